@@ -20,7 +20,7 @@ import type { ClusterNode } from './clusterNode.ts';
 import type { ClusterState, SenderIdentity } from './clusterState.ts';
 import { outgoingExtensions } from './shards.ts';
 
-/** Each message gossips about one node in `GOSSIP_DIVISOR`, but at least `GOSSIP_MIN` nodes. */
+/** A message gossips about 1/`GOSSIP_DIVISOR` of the known nodes, but about at least `GOSSIP_MIN` nodes. */
 const GOSSIP_DIVISOR = 10;
 const GOSSIP_MIN = 3;
 /** The maximum number of random picks per required gossip entry. */

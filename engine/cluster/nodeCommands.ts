@@ -109,7 +109,7 @@ export const failover = (state: ClusterState, argv: readonly Bytes[], call: Call
     myself,
     services: { host },
   } = state;
-  // A primary that shuts down sends this to all its replicas, and names the one that is to take over.
+  // A primary that shuts down sends CLUSTER FAILOVER to all replicas, with its successor's ID after REPLICAID.
   const isHandover = state.behaviour.failsOverAtShutdown && call.fromStream && isKeyword(argv[3], 'replicaid');
   if (isHandover && argv[4] !== myself.name) return OK;
   if (argv.length > 3 && !isHandover) return tooManyArguments(argv);

@@ -28,7 +28,10 @@ export const followClaim = (state: ClusterState, slot: number, owner: ClusterNod
   }
 };
 
-/** Redirects migrations to the shard of `sender` to that primary, except for slots that it already claims. */
+/**
+ * Makes `sender` the target of slots that were migrating to the former primary of its shard. Skips slots that `sender`
+ * already claims.
+ */
 export const followTarget = (state: ClusterState, sender: ClusterNode, configEpoch: number, claimed: Bytes): void => {
   for (const [slot, target] of state.migratingTo) {
     if (target === sender || hasSlot(claimed, slot) || !target.sharesShardWith(sender)) continue;
@@ -70,7 +73,10 @@ export const redirectMoves = (state: ClusterState, old: ClusterNode, successor: 
     for (const [slot, node] of moves) if (node === old) moves.set(slot, successor);
 };
 
-/** The value of the snapshot field `cluster-slot-states`, such as `7<ID,9>ID,`. Empty if no slot is open. */
+/**
+ * Encodes the importing (`<`) and migrating (`>`) slots for the RDB field `cluster-slot-states`, such as `7<ID,9>ID,`.
+ * Empty if there are none.
+ */
 export const encodeOpenSlots = ({ importingFrom, migratingTo }: ClusterState): Bytes => {
   const encode = (moves: ReadonlyMap<number, ClusterNode>, sign: string): string =>
     [...moves].map(([slot, { name }]) => `${slot}${sign}${name},`).join('');

@@ -68,7 +68,7 @@ const applyEpochs = (state: ClusterState, sender: ClusterNode, header: Header): 
     state.currentEpoch = header.currentEpoch;
     noteEpochs(state);
   }
-  // A replica sends its primary's epoch, which Valkey does not record for it.
+  // A replica's header carries its primary's config epoch, so Valkey does not store that as the replica's epoch.
   if (header.configEpoch > sender.configEpoch && (header.primary === null || !state.behaviour.replicatesSetSlot)) {
     sender.configEpoch = header.configEpoch;
     state.saveDurably();
@@ -152,7 +152,7 @@ const handleGossipMessage = (
   if (!applyRole(state, sender, header)) return;
   const owner = sender.isPrimary ? sender : sender.primary;
   const differs = owner !== null && owner.slots.bitmap !== header.slots;
-  // A promoted node without slots claims nothing, but the rest of its shard must follow it.
+  // Process a promotion even if the sender has no slots, because the rest of its shard must replicate from it.
   const isPromoted = wasReplica && state.behaviour.failsOverEmptyShard;
   if (sender.isPrimary && (differs || isPromoted)) applySlotClaims(state, sender, header.configEpoch, header.slots);
   if (differs) correctStaleClaims(state, sender, header.configEpoch, header.slots);

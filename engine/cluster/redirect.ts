@@ -60,7 +60,7 @@ export const redirection = (
     const refusal = refusalWhileDown(state, request);
     if (refusal !== null) return refusal;
   }
-  // A Valkey replica knows its primary's open slots, which matter only to clients that read from it.
+  // A Valkey replica knows its primary's migrating and importing slots, but uses them only for READONLY clients.
   const { myself } = state;
   const seesMoves = myself.isPrimary || request.isReadOnlyClient;
   const target = seesMoves && owner === (myself.primary ?? myself) ? state.migratingTo.get(slot) : undefined;

@@ -10,8 +10,8 @@ import type { ClusterState } from './clusterState.ts';
 const MIGRATION_DELAY_MS = 5000;
 
 /**
- * Returns the number of healthy replicas of this node's primary, if it has at least two, no primary has more, and some
- * primary is orphaned. Otherwise returns 0, and this node does not migrate.
+ * Returns how many healthy replicas this node's primary has, if it can give one to a primary that has none. To give
+ * one, it needs at least two, and no other primary may have more. Otherwise returns 0.
  */
 export const donorReplicaCount = (state: ClusterState): number => {
   const { myself } = state;

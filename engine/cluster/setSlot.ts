@@ -32,7 +32,7 @@ export const setSlot = (state: ClusterState, argv: readonly Bytes[], call: Call)
   const timeoutMs = readTimeout(argv.slice(4));
   if (timeoutMs instanceof ErrorReply) return timeoutMs;
   return state.services.applyAfterReplicas(call, timeoutMs, () => {
-    // Owners and roles may have changed during the wait.
+    // Validate the command again: slot owners and roles may have changed while waiting for the replicas.
     const again = readStep(state, argv);
     return again instanceof ErrorReply ? again : applyStep(state, again);
   });

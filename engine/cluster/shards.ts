@@ -65,8 +65,9 @@ const setShard = (state: ClusterState, node: ClusterNode, shard: Bytes): void =>
 };
 
 /**
- * Whether this node discards a message because of its extensions, as Redis 6.2 does because the length looks wrong.
- * Only 7.0 sends extensions to 6.2. Later versions omit them, which is modelled by ignoring them on receipt.
+ * Whether this node must discard a bus message because it cannot parse the extensions, as when Redis 6.2 receives a
+ * hostname from 7.0. Messages with a shard ID (7.2 and later) are accepted, because real servers of those versions
+ * would send no extensions to 6.2.
  */
 export const isUnreadable = ({ services: { settings } }: ClusterState, { hostname, shard }: Extensions): boolean =>
   hostname !== null && shard === undefined && !settings.version.behaviour.knowsHostnames;

@@ -60,7 +60,10 @@ const NEXT: Transitions<ExportState> = {
 };
 
 const STREAMING: readonly string[] = ['snapshotting', 'replicating', 'waiting-to-pause'];
-/** The pause lasts this many times `cluster-manual-failover-timeout`, and at least `CLAIM_MS` after the grant. */
+/**
+ * The write pause for a slot handover, as a multiple of `cluster-manual-failover-timeout`. The pause also lasts at
+ * least `CLAIM_MS` after FAILOVER-GRANTED is sent.
+ */
 const PAUSE_FACTOR = 2;
 const CLAIM_MS = 2000;
 const LOST_MESSAGE =
@@ -81,7 +84,7 @@ export class ExportJob extends Job<ExportState> {
     this.link = new ExportLink(host, addressFor(settings, { host: target.ip, port: target.port }));
   }
 
-  /** Whether the target has claimed the slots with all their writes. */
+  /** Whether the target took ownership of the slots while writes were still paused here, so that it missed no write. */
   get isHandedOver(): boolean {
     return this.state === 'failover-granted' && this.isPaused && this.owner?.name === this.ends?.target;
   }
@@ -171,7 +174,7 @@ export class ExportJob extends Job<ExportState> {
       const [auth] = authCommands(this.deps.cluster.services.settings);
       this.link.send(auth?.argv ?? this.establishCommand());
       this.transitionTo(auth === undefined ? 'reading-establish-response' : 'reading-auth-response');
-      // After the grant the target may own the slots, so writes stay paused.
+      // After FAILOVER-GRANTED the target may own the slots, so keep writes paused even if the connection closes.
     } else if (this.state !== 'failover-granted') this.fail(LOST_MESSAGE);
   }
 

@@ -1,6 +1,6 @@
 /**
- * The source's connection to the target of a slot migration. It only queues: the job reads `events` at the end of a
- * turn, when no command or script is running.
+ * The source's connection to the target of a slot migration. Replies and connection changes are queued in `events`. The
+ * export job reads them at the end of the event loop iteration, when no command or script is running.
  */
 import type { Connection, ConnectionHandlers, Host } from '../../host.ts';
 import type { Bytes } from '../../core/bytes.ts';

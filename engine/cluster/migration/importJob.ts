@@ -63,12 +63,12 @@ const TRANSITIONS: ReadonlyMap<string, readonly [ImportState, ImportState, strin
 export class ImportJob extends Job<ImportState> {
   protected readonly next: Transitions<ImportState> = NEXT;
   readonly operation = 'IMPORT';
-  /** The source's connection; null if the job is only tracked, or has failed. */
+  /** The connection from the source node. Null if the import has ended, or runs on this node's primary. */
   client: Client | null;
   private wasOnReplica = false;
   private announcedSnapshots: number;
 
-  /** `source` is null if the job comes from the replication stream or the AOF. */
+  /** Creates a slot import. `source` is null if the import was read from the replication stream or the AOF. */
   constructor(
     deps: JobDependencies,
     name: Bytes,
@@ -118,7 +118,10 @@ export class ImportJob extends Job<ImportState> {
     this.transitionTo(state);
   }
 
-  /** Switches to tracking the primary's import. A demoted node must not delete the keys: its new primary does. */
+  /**
+   * Marks the import as running on this replica's primary. The imported keys stay, even after a demotion, because
+   * deleting them is up to the primary.
+   */
   private track(): void {
     this.wasOnReplica = true;
     if (this.state === 'occurring-on-primary') return;
@@ -137,7 +140,7 @@ export class ImportJob extends Job<ImportState> {
       this.fail('Connection lost to source. Check CLUSTER GETSLOTMIGRATIONS on the source node for more information.');
     else if (this.isSilentSince(Math.floor(client.lastInteractionMs / 1000))) this.fail(SILENCE_MESSAGE);
     else if (this.state !== 'waiting-for-ack' && this.takeAckDue()) this.send('ACK');
-    // Valkey stores imports in its snapshots. We repeat the announcement after each, for the nodes that load it.
+    // Unlike Valkey's, our snapshots omit running imports, so replicate ESTABLISH again after each snapshot starts.
     if (this.client === null || this.announcedSnapshots === services.snapshotsBegun()) return;
     this.announcedSnapshots = services.snapshotsBegun();
     services.propagate(this.establishCommand());

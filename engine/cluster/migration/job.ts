@@ -153,7 +153,10 @@ export abstract class Job<State extends string = string> {
     return syncSlots('ESTABLISH', 'SOURCE', source, 'NAME', this.name, 'SLOTSRANGE', ...this.ranges.flat());
   }
 
-  /** Returns the next data command's ID. Both ends count alike, so their instrumentation events can be matched. */
+  /**
+   * Returns an ID for the next migrated key or write. Source and target generate the same sequence of IDs, so their
+   * instrumentation events can be matched.
+   */
   protected nextCommandId(): Bytes {
     return bytes(`${this.name}:${++this.commands}`);
   }

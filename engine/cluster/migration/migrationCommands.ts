@@ -134,12 +134,12 @@ const establish: MigrationHandler = (migrations, argv, call) => {
   }
   call.propagate(argv);
   if (earlier.some((job) => job.name === name)) return OK;
-  // The primary no longer knows about these overlapping imports, so it must have restarted.
+  // Our primary would reject an import that overlaps running imports, so it must have lost them in a restart.
   for (const job of earlier) job.finish('failed', 'Process restarted');
   migrations.add(
     new ImportJob(migrations, detach(name), slots.ranges, isTracked ? null : { name: detach(source), client }),
   );
-  // The source gets no reply after this one.
+  // Send +OK directly, because normal replies to the source node are suppressed once the import exists.
   if (!isTracked) client.push(bytes('+OK\r\n'));
   return NO_REPLY;
 };

@@ -1,8 +1,8 @@
 /**
  * The atomic slot migrations of one node, running and finished (Valkey 9).
  *
- * Always holds at the end of a turn: writes are paused if an export needs that, the stream is watched if there is an
- * export, and the keys of slots that are being imported are hidden.
+ * Invariant: after each event loop iteration, writes are paused if an export needs that, the replication stream is
+ * watched if there is an export, and the keys of slots that are being imported are hidden.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import type { ClusterState } from '../clusterState.ts';
@@ -19,7 +19,7 @@ export class SlotMigrations implements JobDependencies {
   private jobs: Job[] = [];
   /** The jobs that were unfinished when `settle` was last called. */
   private running: readonly Job[] = [];
-  /** The slot map for which the hidden slots were computed. */
+  /** The slot map from which the hidden (still importing) slots were last computed. Used to detect changes. */
   private hiddenFor: unknown = null;
 
   constructor(cluster: ClusterState, services: MigrationServices) {
@@ -65,12 +65,12 @@ export class SlotMigrations implements JobDependencies {
     this.settle();
   }
 
-  /** Whether we have lost this slot to the target of a migration that has all its writes. */
+  /** Whether a migration's target has taken this slot from this node, after receiving every write to the slot. */
   isHandedOver(slot: number): boolean {
     return this.exports.some((job) => job.has(slot) && job.isHandedOver);
   }
 
-  /** Applies the states of the jobs to the server. */
+  /** Updates the write pause, the forwarding of writes and the hiding of imported keys to match the running jobs. */
   settle(): void {
     const { services, cluster, exports } = this;
     if (this.running.some((job) => job.isFinished)) {
