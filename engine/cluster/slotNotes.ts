@@ -7,7 +7,10 @@
 import type { ClusterNode } from './clusterNode.ts';
 import type { ClusterState } from './clusterState.ts';
 
-/** Reports the slots that moved since the last call: one event per new owner, with moves by command kept separate. */
+/**
+ * Emits an instrumentation event per new owner for the slots that changed owner since the last call. Changes made by a
+ * command such as CLUSTER SETSLOT get separate events.
+ */
 export const noteMovedSlots = (state: ClusterState): void => {
   const { commandedSlots } = state;
   const moved = state.takeMovedSlots();

@@ -123,9 +123,9 @@ export class AppCalls {
   }
 
   /**
-   * Matches a command's first appearance on a connection to a library call: `known`, or else the oldest unsent call.
-   * Returns when the call was made, or null if none matches. Calls already unsent at `usedAt`, when the connection last
-   * carried a command, are assumed to be waiting for another connection.
+   * Finds the client library call that produced a newly sent command, and returns when the call was made, or null. Uses
+   * `known` if given, or else the oldest unsent call. Prefers calls made since `usedAt`, when this connection last
+   * carried a command, because older calls are assumed to be waiting for another connection.
    */
   claim(name: string, isBlocking: boolean, known: LibraryCall | null = null, usedAt = 0): number | null {
     if (!this.seen.has(name) && !this.seen.has('')) this.hasUnseen = true;
@@ -162,7 +162,8 @@ export class AppCalls {
   }
 
   /**
-   * Returns the calls being written at this instant. Earlier ones are dropped, because they went to a closed socket.
+   * Returns the calls that the client library reported writing at the current simulated time. Older reports are
+   * discarded: their commands never appeared on a connection, so they went to a closed socket.
    */
   private writingNow(): Map<string, LibraryCall[]> {
     if (this.writingAt !== this.now()) this.writing.clear();

@@ -15,7 +15,8 @@ import { WorkTracker } from './workTracker.ts';
 /** Matches errors that a fully available server also returns, and that therefore do not indicate an outage. */
 const ORDINARY_ERROR = /^(?:NOSCRIPT|BUSYGROUP|BUSYKEY|WRONGTYPE) /;
 /**
- * Matches the only errors that count as downtime for an external client, since users and tests cause others on purpose.
+ * Matches the error replies that count as downtime for a client outside the simulation. Other errors do not count,
+ * because users and tests cause them on purpose.
  */
 const UNAVAILABLE = /^(?:BUSY|CLUSTERDOWN|LOADING|MASTERDOWN|MISCONF|NOREPLICAS|OOM|READONLY|TRYAGAIN) /;
 
@@ -29,8 +30,8 @@ const CONSUMING_COMMAND = /pop|lmove|^xread/;
 export interface AppActivity {
   readonly outage: OutageTracker;
   /**
-   * The periods, in microseconds, in which a blocking command was overdue or a shard was lost, even if other
-   * connections worked.
+   * The periods, in microseconds, in which a blocking command outlasted its timeout or the client could not use a
+   * shard, even if other connections worked.
    */
   readonly late: readonly (readonly [from: number, to: number])[];
   /** The start times of the application's waits for sentinels that did not reply in time. */
@@ -47,11 +48,15 @@ export interface AppActivity {
   readonly waits: readonly AppWait[];
   readonly sources: AppWaits['sources'];
   readonly failures: readonly AppRequestFailure[];
-  /** The periods, in microseconds, from losing a server while idle to the application's next observed attempt. */
+  /**
+   * The periods, in microseconds, from when the idle application lost a server until it next connected or sent data.
+   */
   readonly silences: readonly (readonly [from: number, to: number])[];
   /** When a command of the application first succeeded. Its client library's housekeeping does not count. */
   readonly firstServedMs: number | null;
-  /** For each server, the period from the first WAIT or WAITAOF sent to the first that counted enough replicas. */
+  /**
+   * For each server, the period from the application's first WAIT or WAITAOF until a reply reported enough replicas.
+   */
   readonly firstWaits: readonly { readonly fromMs: number; readonly toMs: number | null }[];
   readonly lastServedMs: number | null;
   /** Whether the last successful command waited over a second for its reply. */
@@ -66,12 +71,12 @@ export interface AppActivity {
   readonly isListening: boolean;
   /** The data node that served the application's last successful command. */
   readonly lastNode?: string | null;
-  /** The oldest loss of a shard that the client has not used successfully since. */
+  /** The oldest ongoing period in which the client lost access to a shard and has had no successful command there. */
   readonly gap?: ShardGap | undefined;
   readonly endedGaps: Readonly<ShardGaps['ended']>;
 }
 
-/** Returns when the oldest pending non-blocking command became due, or `Infinity` if there is none. */
+/** Returns since when the oldest unanswered non-blocking command could have run, or `Infinity` if there is none. */
 export const waitingSince = (pending: readonly SentCommand[]): number =>
   pending.reduce((since, { isBlocking, turnAt }) => (isBlocking ? since : Math.min(since, turnAt)), Infinity);
 
@@ -172,7 +177,7 @@ export class AppHealth {
     const hasFailed = isRefused || this.context.now() - sinceMicros > LATE_MICROS;
     if (hasFailed && !connection.isData) this.unheard(sinceMicros);
     const isNeeded = this.connects.ended(connection, hasFailed ? 'failed' : 'cancelled');
-    // If library calls are observed, they show whether a failure to reach a non-primary affected the application.
+    // Ignore an attempt on a non-primary if library calls are observed: any effect shows up as a failed call.
     if (!isNeeded && !(hasFailed && connection.isData && !this.context.calls.areSeen)) return;
     this.isBroken = true;
     this.recordFailure(sinceMicros, null, connection.server);
@@ -199,9 +204,7 @@ export class AppHealth {
     this.recordFailure(this.context.now(), null, null);
   }
 
-  /**
-   * Called on the reply to a client library's housekeeping command. `isFound` is set for a success from a data node.
-   */
+  /** Called on the reply to a handshake or discovery command, such as HELLO. `isFound` means success on a data node. */
   greeted(name: string, isFound: boolean): void {
     // In a cluster any node replies, which does not show that the slots the application needs are served.
     if (name === 'cluster') this.isOfCluster = true;
@@ -298,7 +301,10 @@ export class AppHealth {
     return UNAVAILABLE.test(error) && (!error.startsWith('READONLY') || server === null || this.writtenTo.has(server));
   }
 
-  /** Records a failure and returns true if a command's wait ends late. A blocking command is due at its timeout. */
+  /**
+   * Records a failure and returns true if a command has waited over `LATE_MICROS` for its reply. For a blocking
+   * command, only the time after its own timeout counts.
+   */
   private noteIfLate(sent: SentCommand): boolean {
     const { name, argv, turnAt, isBlocking: blocks } = sent;
     const sinceMicros = turnAt + (blocks ? blockMicrosOf(name, argv) : 0);

@@ -27,7 +27,10 @@ export interface AppWorkload {
   readonly guard?: (other: EventGuard | null) => EventGuard;
 }
 
-/** A library call's role. A `part` is a command in a transaction, whose result arrives with that of the `whole`. */
+/**
+ * The role of a client library call: `part` for a command inside a transaction, whose result arrives with the
+ * transaction's, and otherwise `whole`.
+ */
 export type CallRole = 'whole' | 'part';
 
 /** The handle of an observed client library call. Invoke it with `null` on a reply, or with the error message. */
@@ -50,8 +53,8 @@ export interface AppHost extends Pick<
   /** Writes a line of output. */
   say(line: string): void;
   /**
-   * Records a call from the application to a client library. `command` is '' if it is not known yet. Pass `role` only if
-   * all retries of the library are announced.
+   * Records a call from the application to a client library. `command` is '' if it is not known yet. Pass `role` only
+   * if every retry by the library will be reported through `WatchedCall.retried`.
    */
   call(command: string, role?: CallRole): WatchedCall;
   /** Records that a client of the application begins or ceases to want a channel or pattern, whether or not it is connected. */

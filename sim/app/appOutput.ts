@@ -20,7 +20,7 @@ interface NumberedLine extends AppLine {
 
 export class AppOutput {
   private readonly kept: NumberedLine[] = [];
-  /** The latest lines after the last kept one. */
+  /** The most recent output lines that are not in `kept`, at most `LAST_LINES`. */
   private recent: NumberedLine[] = [];
   private count = 0;
   /** Lines before this index are kept as they arrive. */

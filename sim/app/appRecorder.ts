@@ -7,7 +7,9 @@ import { type AppHost, type AppWorkload, connectionEndpointsOf } from './appHost
 import { type AppCallbackKind, hashCallbackInput, problemText } from './appRecording.ts';
 import type { AppRecording, RecordedHostCall, RecordedTurn } from '../results/recordings.ts';
 
-/** The first call in a run that the other run did not make. */
+/**
+ * The first Host call, such as a socket write, in which an application differed from its recording of an earlier run.
+ */
 export interface TapeDifference {
   readonly app: string;
   /** The time on the clock of the application's machine, in simulated ms. */
@@ -99,8 +101,8 @@ class RecordedStart {
   private readonly turns: RecordedTurn[];
   private readonly compare: Compare | null;
   /**
-   * The current callback's input hash and calls. Null between callbacks, when calls come from outside the simulation
-   * and are not recorded.
+   * The record of the running application callback: a hash of its input, then its Host calls. Null between callbacks,
+   * because calls made then originate outside the simulation and are not recorded.
    */
   private calls: [number, ...RecordedHostCall[]] | null = null;
   private readonly timers = new Map<Timer, number>();

@@ -1,4 +1,6 @@
-/** Records the failure that began each outage of an application, and how long it then went without an attempt. */
+/**
+ * Records the failure that began each outage of an application, and the periods in which it did not reconnect or send.
+ */
 import { LATE_MICROS } from './appCommands.ts';
 import type { ObservedCommand } from './observedCommand.ts';
 

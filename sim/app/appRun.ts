@@ -164,12 +164,17 @@ export class AppRun {
     );
   }
 
-  /** Whether an unscripted external client has connected. A console does so only in order to send a command. */
+  /**
+   * Whether this is a client on real sockets or a console that has connected. A console connects only to send a
+   * command.
+   */
   get hasConnected(): boolean {
     return this.hasHiddenAttempts && (this.app as OutsideClient).connections > 0;
   }
 
-  /** The work declared with `--progress`, and the work whose results the client reports itself. */
+  /**
+   * The operations that measure the application's progress: `--progress` patterns, and those that the client reports.
+   */
   get declared(): readonly DeclaredWork[] {
     return [
       ...this.traffic.health.works.declared.keys(),
@@ -187,7 +192,8 @@ export class AppRun {
   }
 
   /**
-   * Returns since when the oldest non-blocking command of this work has awaited a reply, or `Infinity` if none does.
+   * Returns since when the oldest non-blocking command that matches `work`, such as a `--progress` pattern, has awaited
+   * a reply. Returns `Infinity` if none is waiting.
    */
   waitingSinceMs(work: DeclaredWork): number {
     const { traffic } = this;
@@ -198,8 +204,8 @@ export class AppRun {
   }
 
   /**
-   * Whether the real operating system can refuse the client's connections unobserved. A scripted client connects
-   * entirely within the simulation.
+   * Whether the client's failed connection attempts are invisible, because the real operating system refuses them.
+   * False for a scripted client, which connects within the simulation.
    */
   private get hasHiddenAttempts(): boolean {
     return this.app instanceof OutsideClient && !this.app.isScripted;

@@ -54,7 +54,10 @@ export class AppScripts {
     } else if (this.noScriptCalls.size < PRELUDES_MAX) this.noScriptCalls.set(text, askedAt);
   }
 
-  /** Returns when the library call began, if this command follows its SCRIPT LOAD or NOSCRIPT. Otherwise `Infinity`. */
+  /**
+   * Returns when the application first requested this script call, if the library had to send SCRIPT LOAD or got
+   * NOSCRIPT before this command. Otherwise returns `Infinity`.
+   */
   begunAt(hash: string, text: string, nowMicros: number): number {
     const refusedAt = this.noScriptCalls.get(text) ?? Infinity;
     this.noScriptCalls.delete(text);
@@ -65,7 +68,8 @@ export class AppScripts {
   }
 
   /**
-   * Records a NOSCRIPT reply. Returns since when the source has been missing if that is over a second, or else null.
+   * Records a NOSCRIPT reply. If the script has been missing for over a second without the application sending its
+   * source, returns the time of the first NOSCRIPT. Otherwise returns null.
    */
   refused(argv: readonly Bytes[], nowMicros: number): number | null {
     const hash = (argv[1] ?? '').toLowerCase();

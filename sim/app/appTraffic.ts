@@ -162,7 +162,7 @@ export class AppTraffic implements AppRequestIndex {
     return this.retries.executedTwice(survives);
   }
 
-  /** Returns the current period of a subscription, or else its most recent period. */
+  /** Returns the record of when a subscription began and ended: the ongoing period, or else the most recent. */
   waitOf(subscription: Subscription): AppWait | undefined {
     return this.health.waits.of(subscription);
   }
@@ -322,7 +322,10 @@ export class AppTraffic implements AppRequestIndex {
     this.health.waits.end(subscription, isBroken ? 'interrupted' : 'answered');
   }
 
-  /** If a successful retry wrote nothing, marks the write of its earlier attempt on the same server as acknowledged. */
+  /**
+   * Marks an unanswered write as acknowledged if its retry on the same server succeeded without writing, as when a
+   * retried SADD finds the member already there.
+   */
   private confirmEarlier({ operation, intent, connection }: SentCommand): void {
     const earlier = intent.operations.at(-1);
     if (operation !== null || earlier?.outcome !== 'unknown') return;

@@ -19,7 +19,10 @@ export interface AppWait {
   readonly fromMs: number;
   /** When the wait ended, or null if it is still in progress. */
   toMs: number | null;
-  /** When the application repeated a wait that ended without a reply, or null if it never did. Absent after a reply. */
+  /**
+   * When the application blocked or subscribed again after this wait broke off, or null if it never did. Absent if the
+   * wait ended with a reply.
+   */
   resumedMs?: number | null;
   /** The blocking command, or null for a subscription. */
   readonly command: Blocking | null;
@@ -36,7 +39,9 @@ export interface Blocking {
   readonly keys: readonly string[];
 }
 
-/** A wait that gets its reply within this time is discarded, because it is too short to contain a relevant outage. */
+/**
+ * A blocking command answered within this time is not recorded, because it is too short to contain a relevant outage.
+ */
 const KEPT_MS_MIN = 500;
 
 export class AppWaits {
@@ -45,7 +50,7 @@ export class AppWaits {
   private readonly open: Map<object, AppWait & { readonly resumed: AppWait | undefined }> = new Map();
   private readonly past: AppWait[] = [];
   private readonly latest: WeakMap<object, AppWait> = new WeakMap();
-  /** The waits that ended without a reply and were not resumed, by subject, oldest first. */
+  /** The blocking commands and subscriptions that broke off and were not repeated yet, by `subject`, oldest first. */
   private readonly broken: Map<string, AppWait[]> = new Map();
   /** Subscriptions that the application has ended since it last subscribed. */
   private readonly closed: AppWait[] = [];
@@ -120,7 +125,7 @@ export class AppWaits {
     if (!isBroken && wait.command === null && wait.toMs - wait.fromMs > KEPT_MS_MIN)
       this.closed.push(Object.assign(wait, { isClosed: true as const, resumedMs: null }));
     if (!isBroken) return;
-    // An attempt that fails immediately does not count as resuming the earlier wait.
+    // A repeated blocking command or subscription that fails immediately does not end the earlier interruption.
     if (wait.resumed !== undefined && how === 'interrupted' && wait.toMs - wait.fromMs <= KEPT_MS_MIN)
       wait.resumed.resumedMs = wait.toMs;
     wait.resumedMs = null;
@@ -129,8 +134,8 @@ export class AppWaits {
   }
 
   /**
-   * Returns whether the application never returned to a broken wait's keys. A single-use key, such as one for an RPC
-   * reply, counts as replaced by the next wait.
+   * Returns whether a blocking command ended without a reply and the application never consumed from its keys again.
+   * For keys used only once, such as RPC reply keys, sending the same command on any key counts as continuing.
    */
   private isAbandoned({ command, resumedMs, toMs }: AppWait): boolean {
     if (command === null || command.keys.length === 0 || resumedMs !== null || toMs === null) return false;
