@@ -66,7 +66,7 @@ export const proxyEndpoint = ({ proxies = [] }: ProcessLists): string | null => 
   return first === undefined ? null : `${sharedName(proxies) ?? first.name}:${first.port}`;
 };
 
-/** The longest time that a proxy takes to notice that a server has changed; 0 without proxies. */
+/** Returns the longest time that any proxy's health checks take to notice a change in a server; 0 without proxies. */
 export const proxiesNoticeWithinMs = ({ proxies = [] }: ProcessLists): number =>
   Math.max(0, ...proxies.map(({ directives }) => noticesWithinMs(readProxyConfig(directives))));
 
@@ -94,6 +94,9 @@ export const freeAddress = (machines: readonly MachineSpec[], wanted: string = a
   return address;
 };
 
-/** Returns the proxies without their `origin`, so that digests do not depend on where they were defined. */
+/**
+ * Returns the proxies without `origin` (the file and key that define each), so that moving a definition does not change
+ * the topology's hash.
+ */
 export const proxiesWithoutOrigins = ({ proxies }: ProcessLists): { readonly proxies?: readonly object[] } =>
   proxies === undefined ? {} : { proxies: proxies.map(({ origin: _origin, ...proxy }) => proxy) };

@@ -79,7 +79,10 @@ export const monitoredServer = (directives: Directives): { readonly host: string
   return words === undefined ? null : { host: words[3] ?? '', port: Number(words[4]) };
 };
 
-/** Points `sentinel monitor` at another address. If that was a known replica, the old primary replaces it as one. */
+/**
+ * Points `sentinel monitor` at `host:port`. If a `known-replica` line has that address, the line gets the old primary's
+ * address instead.
+ */
 export const withMonitored = (directives: Directives, host: string, port: number): Directives => {
   const old = monitoredServer(directives);
   return directives.map((words) => {

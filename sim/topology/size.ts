@@ -49,7 +49,10 @@ export interface SizeModel {
 const KEY_BYTES_DEFAULT = 1024;
 const NANOS_PER_SECOND = 1e9;
 
-/** CPU time in nanoseconds, for each key or command and for each byte. docs/guides/sizing.md has the method. */
+/**
+ * The CPU time of saving, loading, writing and flushing, in nanoseconds: a cost per key or command (`each`) plus a cost
+ * per byte. See docs/guides/sizing.md for how these were derived.
+ */
 const NANOS = {
   save: { each: 300, byte: 11 },
   load: { each: 750, byte: 4 },
@@ -114,7 +117,10 @@ export const atSpeed = (size: DatasetSize, factor: number): DatasetSize => {
   return { ...size, speeds: Object.fromEntries(SPEED_NAMES.map((name) => [name, Math.ceil(speeds[name] * factor)])) };
 };
 
-/** Estimated durations for one shard, in ms. They only serve to plan runs and propose fixes; results come from runs. */
+/**
+ * Estimated fork, save, load and sync durations of one shard, in ms. They are used to plan runs and propose fixes.
+ * Reported results are measured in the simulation instead.
+ */
 export interface SizeTimes {
   readonly forkMs: number;
   readonly saveMs: number;

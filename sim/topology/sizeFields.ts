@@ -38,7 +38,7 @@ const ITEM_BYTES_MIN = 16;
 export const parseAmount = (amount: Amount, isRate: boolean): number | null => {
   if (typeof amount === 'number') return Math.floor(amount);
   const [, digits, prefix = '', unit = '', perSecond] = AMOUNT.exec(amount.trim()) ?? [];
-  // Networks are rated in Gb/s and Mb/s, while Redis writes bytes as gb and mb.
+  // Read `Gb/s` and `Mb/s` as bits, as in network speeds, but `gb` and `mb` as bytes, as in redis.conf.
   const isBits = /^b(?:it|ps)$/i.test(unit) || (/^[KMGT]b$/.test(prefix + unit) && perSecond !== undefined);
   if (digits === undefined || (!isRate && (isBits || perSecond !== undefined))) return null;
   let size = Number(digits) / (isBits ? 8 : 1);
@@ -54,7 +54,10 @@ const parseKeys = (written: string): number | null => {
   return keys >= 1 && keys <= KEYS_MAX ? keys : null;
 };
 
-/** Parses a written size. Calls `wrong` for each invalid field, in which case the result is meaningless. */
+/**
+ * Converts a user's size settings, such as `data: '20GB'`, to numbers. Calls `wrong` for each invalid field, in which
+ * case the result is meaningless.
+ */
 export const readSize = (written: WrittenSize, wrong: (name: string, what: Sentence) => void): DatasetSize => {
   const read = (name: string, amount: Amount, isRate: boolean, min: number): number => {
     const size = parseAmount(amount, isRate);

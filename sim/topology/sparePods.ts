@@ -13,7 +13,10 @@ import type { MachineSpec, ProcessSpec, Topology } from './topology.ts';
 import { allProcesses } from './proxies.ts';
 import { without } from './editProcess.ts';
 
-/** Adds `count` spare pods to a set. Changes nothing if the set has no pods or their names have no ordinals. */
+/**
+ * Adds `count` pods that a later scale-up of `set` can start. Changes nothing if the set has no pods, or if their names
+ * do not end in a number, as `redis-2` does.
+ */
 export const withSparePods = (topology: Topology, set: string, count: number): Topology => {
   const pods = topology.machines.filter(({ pod }) => pod?.set === set);
   const last = pods.at(-1);
@@ -59,7 +62,10 @@ export const withCopies = (topology: Topology, server: ProcessSpec, count: numbe
 
 const SUCCESSOR = '-new';
 
-/** Adds a spare replacement for each pod that `needsOne` selects, unless its set has spare pods already. */
+/**
+ * For each pod that `needsOne` selects, adds a spare (not yet started) pod that can replace it. Skips sets that already
+ * have spare pods.
+ */
 export const withSuccessors = (topology: Topology, needsOne: (pod: Pod) => boolean): Topology => {
   const { machines } = topology;
   const hasSpares = new Set(machines.flatMap(({ pod }) => (pod?.isSpare === true ? [pod.set] : [])));
@@ -76,7 +82,7 @@ export const withSuccessors = (topology: Topology, needsOne: (pod: Pod) => boole
       ...process,
       name: process.name + suffix,
       machine: to.name,
-      // A Deployment's pods are known only by the names of their Services, which the successor takes over.
+      // A Deployment's pod is reached only by its Service names, so the replacement pod takes over these names.
       aliases: [...new Set([...process.aliases, process.name])],
       directives: directivesIn(process, to, (word) => (word === from.address ? to.address : word)),
     }),
@@ -129,7 +135,7 @@ const copyProcess = (process: ProcessSpec, from: MachineSpec, to: MachineSpec): 
     aliases: aliases.map(renamed),
     origin: renamed(process.origin),
     directives: directivesIn(process, to, renamed),
-    // The copy also queries the sentinel in the pod that it was copied from.
+    // When the new pod asks for the primary at startup, it also asks the sentinel of the original pod.
     ...(entrypoint === undefined || ask === null
       ? {}
       : {

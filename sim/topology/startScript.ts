@@ -100,8 +100,8 @@ export interface StartScript {
   /** The server's command at the first start. */
   readonly server: readonly string[];
   /**
-   * The configuration that the first start produced. A start changes the process's `directives` only where its own
-   * result differs from this.
+   * The server configuration that the script produced at the first start. On a restart, the script's output is compared
+   * with it, and only the differences are applied to the process's `directives`.
    */
   readonly directives: readonly (readonly string[])[];
 }
@@ -110,7 +110,7 @@ export interface StartScript {
 export const OWN_INDEX = '<faultline:index>';
 export const OWN_ADDRESS = '<faultline:address>';
 
-/** Returns the placeholder for the address of `name` in the results of the first start. */
+/** Returns the placeholder that represents the IP address of host `name` in a start script's stored output. */
 export const addressToken = (name: string): string => `<faultline:address:${name}>`;
 export const ADDRESS_TOKEN: RegExp = /<faultline:address:([^>]+)>/g;
 

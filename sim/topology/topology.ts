@@ -64,7 +64,7 @@ export interface AskSentinels {
   readonly sentinels: readonly string[];
   /** The sentinels' password, or `null` if they have none. */
   readonly password: string | null;
-  /** Number of rounds of attempts. `pauseMs` is the pause between rounds. */
+  /** How many times the entrypoint tries the list of sentinels. `pauseMs` is the pause between rounds. */
   readonly tries: number;
   readonly pauseMs: number;
   /**
@@ -110,7 +110,7 @@ export interface AskedServers {
 export interface AskedService {
   /** The timeout for one query. */
   readonly timeoutMs: number;
-  /** How many times the query is made, even if it has already been answered. */
+  /** How many times the entrypoint asks the sentinels for the primary, even if an earlier query got a reply. */
   readonly questions: number;
 }
 
@@ -258,8 +258,8 @@ export interface SlotRange {
 }
 
 /**
- * A service that was ignored but may run Redis. As a result, no conclusions can be drawn about what the deployment
- * lacks.
+ * A service that the importer ignored but that may run Redis. Nodes or sentinels that seem to be missing from the
+ * deployment may therefore exist.
  */
 export interface LeftOut {
   readonly name: string;
@@ -353,7 +353,10 @@ export interface Topology {
   readonly chart?: string;
   /** The chart's version. */
   readonly chartVersion?: string;
-  /** Set if the files do not identify the chart (`chart`) or only its version (`version`), so that it was assumed. */
+  /**
+   * What the importer had to assume because the files do not identify it: the Helm chart (`chart`), or only the chart's
+   * version (`version`).
+   */
   readonly chartAssumed?: 'chart' | 'version';
   /**
    * Machines that are containers of one Compose project and have no specified host. Runs treat each as a separate host.
@@ -389,7 +392,7 @@ export const ASSUMED_PASSWORDS = {
   ofHash: 'given-as-a-hash',
 } as const;
 
-/** The fields that releases up to 0.10 did not import, and that the digests of those releases therefore lack. */
+/** Topology fields that were added after Faultline 0.10. Hashes saved by releases up to 0.10 do not include them. */
 export const LATER_FIELDS: readonly string[] = [
   'isOrdered',
   'holdsVolume',

@@ -2,7 +2,8 @@
  * Validates and expands the proxies of a scenario file. A proxy that has only a name forwards connections to the data
  * node that reports `role:master`.
  *
- * Invariant: an unmodelled haproxy.cfg line is an error here, since no warning could qualify the results.
+ * Invariant: a haproxy.cfg line that cannot be simulated is rejected, because for a scenario file there is no warning
+ * that would show that it was ignored.
  */
 import { type Role, roleWord } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -97,7 +98,10 @@ const defaultProxyDirectives = (port: number, servers: readonly ProcessSpec[]): 
   ];
 };
 
-/** Returns the topology with a single role-checking proxy, on its own machine in the first zone. */
+/**
+ * Returns the topology with one HAProxy that forwards to the node that reports `role:master`. The proxy gets its own
+ * machine in the first zone.
+ */
 export const withProxy = (topology: Topology, proxyName: string): Topology => {
   const { machines, processes } = topology;
   const proxy: ProcessSpec = {
@@ -115,7 +119,7 @@ export const withProxy = (topology: Topology, proxyName: string): Topology => {
   return { ...topology, machines: [...machines, machine], proxies: [proxy] };
 };
 
-/** Fills in the defaults of written proxies, and reports their errors. */
+/** Fills in the defaults of the proxies that a scenario file defines, and reports their errors. */
 export const expandProxies = (
   written: readonly WrittenProxy[],
   { name: topology, machines, processes: servers }: Pick<Topology, 'name' | 'machines' | 'processes'>,

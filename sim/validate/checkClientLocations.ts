@@ -1,6 +1,6 @@
 /**
- * Checks that clients are in existing zones and connect to existing hosts. Only user-written scenarios are checked, so
- * that saved runs still replay.
+ * Checks that clients are in existing zones and connect to existing hosts. Saved runs skip this check, so that it
+ * cannot prevent their replay.
  */
 import { said } from '../../engine/core/said.ts';
 import type { Problems } from '../schema/problems.ts';
@@ -18,7 +18,7 @@ export const checkClientLocations = (
   }: Pick<ResolvedScenario, 'topology' | 'workload' | 'plan'>,
   problems: Problems,
 ): void => {
-  // A zone without machines is valid if it has an availability probe.
+  // A zone exists if it contains a machine or an availability probe (a client that measures downtime).
   const zones = [...new Set([...machines, ...workload.probes].map(({ zone }) => zone))];
   // Plan steps may create DNS names during the run.
   const namesFromPlan = Array.isArray(plan)

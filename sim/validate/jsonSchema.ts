@@ -10,7 +10,7 @@ import type { Field, ObjectField, Variant, Variants } from '../schema/field.ts';
 export type Schema = Readonly<Record<string, unknown>>;
 
 const NAMES = { pattern: '^[A-Za-z][A-Za-z0-9._-]{0,62}$' } as const;
-/** The target roles that take no name or number as a parameter. */
+/** The fault targets that need no argument: their names contain no placeholder `N`, `K` or `NAME`. */
 const PLAIN_ROLES: readonly string[] = TARGETS.map(({ name }) => name).filter((name) => !/\b(?:N|K|NAME)\b/.test(name));
 
 export const schemaOf = (field: ObjectField): Schema => {
