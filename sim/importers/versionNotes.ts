@@ -119,7 +119,7 @@ export const olderNotes = (versions: readonly Version[], runsAs6: boolean): read
         : said`${version} is simulated as Redis 7.0; the real version differs: ${differs}`,
     );
 
-/** The first release after each row of `BEFORE_6_2_7`. */
+/** The Redis release that follows each version range in `BEFORE_6_2_7`, such as 6.0 after "Redis 5 or older". */
 const ENDS = ['6.0', '6.2', '6.2.7'] as const;
 
 /** Whether a topology's `notes` report an image that is older than this Redis release. */

@@ -59,7 +59,7 @@ export class Warnings {
   add(warning: Sentence): void {
     const line = asLine(warning);
     const name = line === warning ? null : omissionIn(warning);
-    // A shortened warning is plain text and has lost its `omitted` tag, so restore the tag.
+    // Shortening a warning drops the `omitted` tag that marks it as being about an unmodelled feature. Restore the tag.
     this.lines.set(String(line), name === null ? line : omitted(name, said`${line}`));
   }
 

@@ -223,7 +223,7 @@ const refuseNonBreakingSpaces = (text: string, file: string): void => {
 
 const firstLine = (message: string): string => message.split('\n', 1)[0] ?? message;
 
-/** Turns the library's nodes into the tree, following aliases, within the bounds. */
+/** Converts the YAML library's nodes to a `YamlValue` tree. It expands aliases, and limits the size and depth. */
 class TreeBuilder {
   private readonly file: string;
   private readonly lines: LineCounter;

@@ -26,12 +26,12 @@ export interface RecordingPart {
   readonly increment: Increment | null;
 }
 
-/** The limits of one increment. The limits on socket operations and bytes apply per client. */
+/** The limits of one batch of recorded inputs (`Increment`). Socket operations and bytes are counted per client. */
 const ARRIVALS_MAX = 5000;
 const BYTES_MAX = 4 * 1024 * 1024;
 const MICROS_MAX = 30_000_000;
 
-/** Returns the time up to which a client's socket operations fit into one increment. */
+/** Returns the time at which a client's socket operations reach the count or byte limit of one batch, or Infinity. */
 const fitsUntil = (arrivals: readonly Arrival[]): number => {
   let length = 0;
   const last = arrivals.find(
@@ -58,7 +58,10 @@ export const incrementAfter = ({ world, nowMicros }: InteractiveRun, afterMicros
   };
 };
 
-/** Advances a mirror that is at the increment's beginning. Returns false if it then differs from the original. */
+/**
+ * Replays the next batch of a run's external inputs in `mirror`, a copy of that run. Returns false if their trace
+ * hashes then differ.
+ */
 export const applyIncrement = (
   mirror: InteractiveRun,
   { untilMicros, steps, arrivals, traceHash }: Increment,

@@ -223,7 +223,8 @@ export class InteractiveRun {
   }
 
   /**
-   * The plan and durations that the run would have if it ended at the first sample after all pending client operations.
+   * The plan and durations that the run would have if it ended as soon as possible: at the first periodic state sample
+   * after all pending client operations.
    */
   private get ending(): Pick<ExpandedScenario, 'plan' | 'durationMs' | 'settlingMs'> {
     const {

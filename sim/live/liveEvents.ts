@@ -142,7 +142,7 @@ export class LiveEvents {
   }
 
   private add(type: LiveEventType, node: string | null, { code, values }: Phrase, atMs?: number): void {
-    // A step of the plan is reported before its effects.
+    // Report newly injected faults first, so that a fault is listed before the events that it caused.
     if (type !== 'fault') this.pollPlan();
     const phrase = { code, values };
     const event: LiveEvent = {

@@ -19,7 +19,7 @@ export interface OpenOptions {
   readonly clients?: readonly string[];
   /** Whether the clients send the same commands whatever the replies are, as a user at a console does. */
   readonly isScripted?: boolean;
-  /** The work whose successes decide the clients' downtime, as patterns such as `SET order:*`. */
+  /** Patterns of the operations, such as `SET order:*`, whose successes are used to measure the clients' downtime. */
   readonly progress?: readonly string[];
 }
 

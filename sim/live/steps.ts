@@ -11,8 +11,8 @@ import { ENTRY } from '../validate/planFields.ts';
 import { fullRole } from '../fault/roles.ts';
 
 /**
- * A fault or an action of the scenario language (`npx faultline list --faults`). A role may lack its article, as in
- * `primary`. A partition with one group separates that group from all other machines.
+ * A fault or an action to inject (`npx faultline list --faults`). A target may omit "the", as in `primary`. A partition
+ * with one group separates that group from all other machines.
  */
 export type Step = Pick<PlanEntry, 'do' | 'target' | 'forMs' | 'with'>;
 

@@ -16,9 +16,9 @@ export type KeyFormat = 'compose' | 'manifest' | 'chart' | 'release' | 'rendered
 
 interface Row {
   readonly formats: readonly KeyFormat[];
-  /** Patterns, separated by white space. */
+  /** Patterns of YAML key paths, such as `lifecycle.postStart`, separated by white space. */
   readonly keys: string;
-  /** The row does not apply if `path=value` matches. */
+  /** An exception: the rule does not apply to a YAML key if this matches the text `path=value`. */
   readonly unless?: RegExp;
 }
 
@@ -155,25 +155,28 @@ const HARMLESS_KEYS: readonly (Row & { readonly why: string })[] = [
   { why: 'They are for the other charts of a release.', formats: ['chart'], keys: '/global' },
 ];
 
-/** Unread keys that may change the results. Rows with `needsPeers` apply only if there are several servers. */
+/**
+ * YAML keys that may change a run's results if the importer ignores them. Rows with `needsPeers` apply only if there
+ * are several servers.
+ */
 const DECISIVE_KEYS: readonly (Row & { readonly needsPeers?: true })[] = [
-  // Placement.
+  // Keys that decide on which machine a server runs.
   { formats: ALL, keys: '*ffinit* nodeSelector nodeName placement schedulerName', needsPeers: true },
-  // Networking.
+  // Keys that configure networking and DNS.
   {
     formats: ALL,
     keys: 'hostNetwork hostAliases dnsConfig dnsPolicy *etworkPolicy externalAccess sysctl*',
     needsPeers: true,
   },
-  // Hooks and commands.
+  // Keys that affect how a container starts, stops and restarts.
   {
     formats: ALL,
     keys: `lifecycle* post_start pre_stop stop_signal stopSignal diagnosticMode command args workingDir *Probe restartPolicy
       *nitContainers extraEnvVars* extraPodSpec restore spec.activeDeadlineSeconds update_config`,
   },
-  // Security contexts.
+  // Keys that set a pod's or container's security context.
   { formats: ALL, keys: '*ecurityContext' },
-  // Storage.
+  // Keys that configure volumes and persistence.
   {
     formats: ALL,
     keys: 'volumes volumeMounts volumeDevices extraVolumeMounts hostPath persistence storage dataStorage',
@@ -209,8 +212,8 @@ const harmlessRow = matcherOf(HARMLESS_KEYS);
 const decisiveRow = matcherOf(DECISIVE_KEYS);
 
 /**
- * The effect of an unread key. A `decisive` key may change the results; a `decisiveWithPeers` key only with several
- * servers.
+ * The effect of ignoring a YAML key on import. A `decisive` key may change a run's results; a `decisiveWithPeers` key
+ * only with several servers.
  */
 export type KeyEffect = 'harmless' | 'unknown' | 'decisiveWithPeers' | 'decisive';
 

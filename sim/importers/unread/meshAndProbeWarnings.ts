@@ -1,4 +1,7 @@
-/** Values that are harmless only in some deployments: the port of a probe, and labels, which can ask for a service mesh. */
+/**
+ * Warns about two Kubernetes settings that are not simulated: service mesh sidecars, and TCP probes of a port on which
+ * no server listens.
+ */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { type ProcessSpec, directiveOf, isClusterNode } from '../../topology/topology.ts';
 import { omitted } from '../omitted.ts';
@@ -52,7 +55,7 @@ export const warnOfProbePorts = (tree: YamlValue, servers: readonly ProcessSpec[
   for (const { value: owner, key } of valuesIn(tree))
     for (const [name, probe] of owner.kind === 'map' ? owner.entries : []) {
       const port = entryAt(probe.value, 'tcpSocket', 'port');
-      // Containers without a server have been marked as read.
+      // Skip ports that the importer has marked as read, which include those of containers without a Redis server.
       if (port?.value.kind !== 'scalar' || !isUnread(port.value)) continue;
       const given = String(peek(port.value));
       if (!/^\d+$/.test(given) && !key.endsWith('containers')) continue;

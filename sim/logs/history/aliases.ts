@@ -34,7 +34,7 @@ const ANNOUNCED_MS = 5000;
 const isNumeric = (address: string): boolean => /^[\d.]+:\d+$|:.*:/.test(address);
 
 export class Aliases {
-  /** The addresses that were assigned to a server only by elimination. */
+  /** The addresses that were attributed to a server only because it was the sole primary in the logs. */
   readonly assumed: Set<string> = new Set();
   /**
    * The addresses assigned on a single coincidence: a replica requested a sync just as its primary logged that address.
@@ -49,8 +49,8 @@ export class Aliases {
   }
 
   /**
-   * Assigns an alias on weak evidence, unless it is the address of one of the node's peers or would be its second IP
-   * address.
+   * Attributes an address or ID to `node` on weak evidence. Skips it if it belongs to one of the node's primaries or
+   * replicas, or would be the node's second IP address.
    */
   suggest(alias: string, node: LoggedNode): void {
     const isSecond = isNumeric(alias) && this.addressesOf(node.name).some(isNumeric);
@@ -168,8 +168,8 @@ const hasSnapshotAt = (starts: readonly NodeLogEntry[], atMs: number): boolean =
     .some((start) => Math.abs(start.atMs - atMs - nearestMultiple(start.atMs - atMs, ZONE_STEP_MS)) <= EXCHANGE_MS);
 
 /**
- * Assigns addresses by replication ID. A replica that receives an ID has connected to the primary that created it, or
- * to its replica.
+ * Works out which server has an address from replication IDs. A replica that receives an ID has connected to the
+ * primary that created the ID, or to a replica of that primary.
  */
 const claimByHistory = (aliases: Aliases, all: readonly NodeLogEntry[]): void => {
   const starts = all.filter(({ entry }) => entry.name === 'snapshotStarted' || entry.name === 'replicaAsks');
@@ -258,7 +258,10 @@ const equateInCluster = (aliases: Aliases, { name: node, entries }: LoggedNode):
 const near = ({ node, atMs }: NodeLogEntry, lines: readonly NodeLogEntry[], spanMs: number): NodeLogEntry | undefined =>
   within(lines, atMs + Math.min(spanMs, 0), atMs + Math.max(spanMs, 0)).find((entry) => entry.node === node);
 
-/** Adds the aliases that follow from two logs recording one exchange. The clocks must be aligned. */
+/**
+ * Attributes addresses and IDs to servers by pairing simultaneous lines of two logs, such as a sync request and its
+ * receipt. The clocks must be aligned.
+ */
 export const claimByTime = (aliases: Aliases, all: readonly NodeLogEntry[]): void => {
   const named = (...kinds: readonly string[]): readonly NodeLogEntry[] =>
     all.filter(({ kind }) => kinds.includes(kind));
@@ -324,7 +327,7 @@ export const claimByElimination = (aliases: Aliases, all: readonly NodeLogEntry[
   const monitored = new Set(all.flatMap(({ entry }) => sentinelEventOf(entry)?.monitored || []));
   if (monitored.size > 1 || all.some(({ kind }) => CLUSTER_MESSAGES.includes(kind))) return;
   const latest = new Map<LoggedNode, NodeLogEntry>();
-  // Only a server that has been a primary since its first log line is a candidate for the original primary.
+  // Collect the servers that were promoted or were ever replicas. None of them can be the original primary.
   const promoted = new Set(
     all.filter(({ kind }) => kind === 'branched' || kind === 'promoted').map(({ node }) => node),
   );

@@ -15,8 +15,8 @@ interface ExchangeSide {
   readonly key: string;
   readonly side: 'sent' | 'received' | 'either';
   /**
-   * How reliably the two sides match. The key identifies both servers (`exact`) or one (`likely`), may match another
-   * exchange (`vague`), or the sides may be seconds apart (`loose`).
+   * How reliably `key` pairs this line with the other server's line. It identifies both servers (`exact`) or one
+   * (`likely`), may match an unrelated line (`vague`), or pairs lines that may be seconds apart (`loose`).
    */
   readonly fit: 'exact' | 'likely' | 'vague' | 'loose';
 }
@@ -126,7 +126,8 @@ const samplesOf = (marks: readonly (ExchangeSide & NodeLogEntry)[]): readonly Sa
       const [differenceMs, isLoose] = [right.atMs - left.atMs, one.fit === 'loose'];
       const aheadMs = isLoose ? nearestMultiple(differenceMs, ZONE_STEP_MS) : differenceMs;
       const isUnique = isSingle(one) && isSingle(other);
-      // Loosely timed lines can show only a time zone difference, or that two clocks roughly agree.
+      // Two lines that may be logged seconds apart can show only a time zone difference, or that the clocks roughly
+      // agree.
       const isUseless =
         isLoose &&
         ((!isUnique && aheadMs !== 0) ||
@@ -158,8 +159,8 @@ const samplesOf = (marks: readonly (ExchangeSide & NodeLogEntry)[]): readonly Sa
  */
 const bestOf = (all: readonly Sample[]): Sample | null => {
   const samples = all.slice(0, SAMPLES_MAX);
-  // Retries match each other at many offsets, so only a unique exchange can prove an offset that is not a time zone
-  // difference.
+  // A retried request can be paired with the wrong line of the other log. So accept a clock offset only from a message
+  // that occurs once, or if it equals a time zone difference.
   const isSound = ({ aheadMs, errorMs, weight }: Sample): boolean =>
     weight > WEIGHT.vague || Math.abs(aheadMs - nearestMultiple(aheadMs, ZONE_STEP_MS)) <= errorMs;
   const scored = samples.filter(isSound).map((sample): Sample => {
