@@ -60,7 +60,7 @@ export const validateWritten = (
       checkClientLocations({ topology, workload, plan: scenario.plan ?? [] }, problems);
       const { expects } = scenario;
       if (expects !== undefined) problems.during(() => checkExpected({ expects, workload, topology }));
-      // If there are no other problems, invalid targets are reported later, when the run is set up.
+      // Setting up the run checks the plan's targets. Other problems prevent the setup, so check the targets here.
       if (problems.count > 0 && isAlone)
         checkTargets({ ...scenario, topology, workload, plan: [], expects: { verdicts: {} } }, value, problems);
     }
@@ -87,7 +87,7 @@ const read = (value: unknown, reading: ReadContext, deployed: Topology | null = 
   const given = written.topology;
   const topology =
     given === undefined || 'file' in given ? deployed && withSize(withDns(deployed, given?.dns), given?.size) : given;
-  // A field that is present but was not read is invalid, and has already been reported.
+  // Whether the topology or workload failed validation. `readFields` has then reported it and omitted it.
   const isUnread = (name: 'topology' | 'workload'): boolean =>
     written[name] === undefined && (name === 'topology' || hasField(value, name));
   const workload =

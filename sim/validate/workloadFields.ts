@@ -51,7 +51,7 @@ const COMMANDS_MAX = 256;
 const RUN_MS_MAX = 86_400_000;
 
 interface WorkloadRow {
-  /** A one-sentence description. */
+  /** A one-sentence description of this kind of workload. */
   readonly says: string;
   /** The kind-specific fields that this kind of workload accepts. */
   readonly fields: readonly (keyof ClientWork)[];

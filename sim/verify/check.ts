@@ -27,7 +27,7 @@ export interface FinalState {
    */
   readonly serving: Serving;
   readonly now: Micros;
-  /** The planned end of a run that has ended early, because nothing would have changed until then. */
+  /** The time at which the run was planned to end. Set if the run stopped early because it reached a steady state. */
   readonly steadyUntil?: Micros;
 }
 
@@ -50,9 +50,9 @@ export interface CheckResult {
   readonly phrase?: Phrase;
   /** Number of comparisons made. Shows whether a campaign exercised the invariant at all. */
   readonly comparisons?: number;
-  /** The event of the first violation. */
+  /** The trace event ID of the invariant's first violation. */
   readonly event?: CauseId;
-  /** The events of all violations. */
+  /** The trace event IDs of all violations of the invariant. */
   readonly events?: ReadonlySet<CauseId>;
   /** The evidence for the first violation. The latest observation gives the time of the violation. */
   readonly observations?: readonly Observation[];
@@ -85,15 +85,18 @@ export interface HistoryCheck extends Check {
   finish(): CheckResult;
 }
 
-/** An assumption that a violated invariant has disproved, and that can no longer explain a loss. See `disprovedAssumptions.ts`. */
+/**
+ * Records that a violated invariant has disproved an assumption about the servers' behaviour. The assumption can then
+ * no longer justify a lost write. See `disprovedAssumptions.ts`.
+ */
 export interface DisprovedAssumption {
   /** The check that was violated. */
   readonly check: string;
   /** The subject of the disproved assumption. */
   readonly about: 'positions' | 'promotions' | 'acceptance' | 'waits';
-  /** The event of the first violation, or 0 if the violation concerns the whole run. */
+  /** The trace event ID of the invariant's first violation, or 0 if the violation concerns the whole run. */
   readonly since: number;
-  /** The events of all violations. */
+  /** The trace event IDs of all violations of the invariant. */
   readonly events: ReadonlySet<number>;
 }
 

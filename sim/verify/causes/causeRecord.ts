@@ -1,6 +1,7 @@
 /**
- * The links of causal chains: a node's decision with the records that led to it. They are built from instrumentation
- * events, during the run or from a saved trace. Most events are not decisions and produce no record.
+ * Defines the records from which "X happened because Y" explanations are built. Each holds a node's decision, such as a
+ * vote, and the IDs of its causes. Records are derived from instrumentation events, during the run or from a saved
+ * trace. Most events are not decisions and produce no record.
  */
 import { type Bytes, type ClusterNote, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import { type Phrase, type Wording, renderMessage } from '../../text/phrase.ts';
@@ -12,7 +13,7 @@ export interface CauseRecord {
   readonly id: number;
   /** The simulated time, in microseconds. */
   readonly at: number;
-  /** The event during which the record was created. */
+  /** The ID of the simulation event that was being handled when this record was created. */
   readonly parent: number;
   readonly node: string;
   /**
@@ -175,7 +176,7 @@ export const faultRecord = (
   words: CauseWords = CAUSE_WORDS,
 ): CauseRecord => ({ id, at, parent, node: 'world', rank: RANK.struck, ...worded(said, words), because: [] });
 
-/** Records by id, and by the event and node that they were made in. */
+/** An index of cause records, for lookup by record ID, or by the node and simulation event that produced them. */
 export class CauseIndex implements CauseRecords {
   private readonly byId: Map<number, CauseRecord> = new Map();
   private readonly byEventAndNode: Map<string, CauseRecord[]> = new Map();

@@ -3,7 +3,8 @@
  * silenced the peer, FAIL by other nodes' PFAIL, a received FAIL by its sender's FAIL, a vote by its request, and an
  * election win by its votes.
  *
- * Invariant: records are kept by node ID, so they outlive processes; a node's own suspicions end with its process.
+ * Invariant: records are keyed by cluster node ID, so they survive that node's restart. The PFAIL and FAIL marks that a
+ * process has set on other nodes are discarded when it exits.
  */
 import { type Bytes, CLUSTER_BY_HAND, type CauseId, type ClusterNote, type Note } from '../../../engine/index.ts';
 import type { DisruptionLog } from './disruptionLog.ts';
@@ -38,7 +39,10 @@ export class ClusterCauses {
     this.world = world;
   }
 
-  /** Returns the causes found for an instrumentation event, or an empty list if its own causes need no additions. */
+  /**
+   * Returns the causes of a cluster node's decision, such as the votes behind an election win. Returns an empty list if
+   * there is nothing to add to the causes that `note` already lists.
+   */
   because(process: SimProcess, note: Note): readonly CauseId[] {
     if (this.world.clusterName(process) === null) return NOTHING;
     switch (note.kind) {
@@ -121,7 +125,10 @@ export class ClusterCauses {
     return [...nodes].map((node) => this.failures.get(node)?.get(process) ?? this.suspicions.get(node)?.get(process));
   }
 
-  /** Adds the faults that explain a peer's silence. `because` begins with the last message from that peer. */
+  /**
+   * Returns `because` plus the faults that kept `process` from receiving messages from `node`, or an empty list if
+   * there are none. `because[0]` is the last message that did arrive.
+   */
   private silenceCauses(process: SimProcess, node: Bytes, because: readonly CauseId[]): readonly CauseId[] {
     const [last] = because;
     const other = this.world.clusterProcess(node);
@@ -141,7 +148,10 @@ export class ClusterCauses {
 
 const ballot = (candidate: Bytes, epoch: number): string => `${candidate} ${epoch}`;
 
-/** Appends the found causes to `because`. Returns an empty list if none was found, so the event's own causes apply. */
+/**
+ * Returns `because` followed by the defined IDs in `found`. If there are none, returns an empty list, which callers
+ * treat as "nothing to add".
+ */
 const withFoundCauses = (because: readonly CauseId[], found: readonly (CauseId | undefined)[]): readonly CauseId[] => {
   const known = found.filter((id): id is CauseId => id !== undefined);
   return known.length === 0 ? NOTHING : [...because, ...known];

@@ -88,7 +88,10 @@ export class DecisionLog implements CauseRecords {
     return this.index.inside(event, node);
   }
 
-  /** Adds the faults that explain a peer's silence. `because` begins with the last message from that peer. */
+  /**
+   * Returns `because` plus the faults that kept `process` from receiving messages from `endpoint`, or an empty list if
+   * there are none. `because[0]` is the last message that did arrive.
+   */
   private silenceCauses(process: SimProcess, endpoint: Bytes | null, because: readonly CauseId[]): readonly CauseId[] {
     const [last] = because;
     const other = endpoint === null ? null : this.world.find(endpoint);
@@ -103,7 +106,10 @@ export class DecisionLog implements CauseRecords {
     return last === undefined ? NOTHING : [last.event];
   }
 
-  /** Adds the SDOWN records of the other sentinels that precede the last reply that this sentinel received. */
+  /**
+   * Finds the causes of an ODOWN: `because`, plus the other sentinels' SDOWN decisions. Only decisions made before the
+   * last reply that this sentinel received can have counted towards its quorum.
+   */
   private quorumCauses(process: SimProcess, name: Bytes, because: readonly CauseId[]): readonly CauseId[] {
     const lastWord = Math.max(0, ...because);
     const others = [...(this.sdownRecords.get(name) ?? [])].flatMap(([other, event]) =>

@@ -22,13 +22,13 @@ export interface FaultScope {
 }
 
 export interface Disruption {
-  /** The trace record of the injection. */
+  /** The ID of the trace event at which the fault or action was injected. */
   readonly event: CauseId;
   readonly at: number;
   /** A description, such as `power: redis-main`. */
   readonly what: Wording;
   readonly reach: FaultScope;
-  /** Whether it stays active until it is explicitly ended. */
+  /** Whether the fault stays active until it is explicitly ended, rather than being instantaneous. */
   readonly isLasting: boolean;
   endedAt: number | null;
   endedBy: CauseId | null;
@@ -82,7 +82,7 @@ export class DisruptionLog {
     return this.entries.findLast(({ reach }) => reach.processes?.includes(process) ?? false);
   }
 
-  /** Returns when the process or its machine's links were last affected, or `null` if they never were. */
+  /** Returns when a fault or action last affected the process or its network links, or `null` if none did. */
   lastAt(process: SimProcess, now: number): number | null {
     let last: number | null = null;
     for (const { reach, at, isLasting, endedAt } of this.entries) {

@@ -58,7 +58,7 @@ class AccountCheck implements HistoryCheck {
   }
 }
 
-/** One client's hold of a lock, as that client sees it. */
+/** A period in which one client believes that it holds a lock. */
 interface Hold {
   readonly from: number;
   readonly to: number;

@@ -30,7 +30,10 @@ interface Element {
 interface Deadline {
   readonly element: Element;
   readonly before: number;
-  /** The later element whose pop sets the deadline, or null if the final read sets it. */
+  /**
+   * An element that was pushed after `element`, so that `element` must have been popped first. Null if the deadline is
+   * the final read of the queue.
+   */
   readonly by: Element | null;
 }
 
@@ -123,7 +126,10 @@ const callsOf = (...elements: readonly Element[]): readonly Call[] => {
   ];
 };
 
-/** Calls `visit` for each element, after calling `earlier` for all whose push completed before its push began. */
+/**
+ * Calls `visit` for each of `elements` in push order. Before each visit, `earlier` has been called for every element of
+ * `put` whose push completed before the visited element's push began.
+ */
 const visitInOrder = (
   elements: readonly Element[],
   put: readonly Element[],
@@ -157,7 +163,10 @@ const findReordering = (taken: readonly Element[]): readonly Call[] | null => {
   return found;
 };
 
-/** Assigns each missing element to an unanswered pop, or returns a counterexample if that is impossible. */
+/**
+ * Matches each element that vanished from the queue with a pop that got no reply and may have taken it. Returns a
+ * counterexample if there are too few such pops in time.
+ */
 const assign = (
   elements: readonly Element[],
   taken: readonly Element[],
@@ -199,7 +208,10 @@ const assign = (
   };
 };
 
-/** Returns the missing elements that must have been popped, sorted by deadline. */
+/**
+ * Returns the elements that no call returned but that must have left the queue, sorted by the latest time at which each
+ * can have been popped.
+ */
 const deadlinesOf = (
   elements: readonly Element[],
   taken: readonly Element[],

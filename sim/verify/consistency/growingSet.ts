@@ -61,7 +61,10 @@ const restrictToMembers = (
   return [...those, ...members.flatMap((member) => adds.get(member) ?? []).filter((add) => !known.has(add))];
 };
 
-/** A call that ended before a call of an earlier block began, with the reads that put the two into their blocks. */
+/**
+ * Looks for two calls whose timing contradicts the order in `blocks`: the call that must come second ended before the
+ * other began. Returns both with the reads that prove the order, or an empty list.
+ */
 const outOfOrder = (
   calls: readonly Call[],
   blocks: ReadonlyMap<Call, number>,

@@ -1,6 +1,6 @@
 /**
- * The check `linearizable`: judges every key by itself, the final read included. An asynchronous failover breaks it, so
- * it runs only if the scenario names it.
+ * The invariant `linearizable`: checks each key's calls separately, including the read at the end of the run. Failover
+ * with asynchronous replication violates it, so it runs only if the scenario lists it.
  */
 import { type Call, describeCall, describeResult } from '../../client/call.ts';
 import type { History } from '../../client/history.ts';

@@ -2,8 +2,8 @@
  * What the linearizability checker must know of a kind of key: its state, what each call does to the state, and which
  * calls can be left out. The five kinds are in `models.ts`.
  *
- * Invariant: `essential` and `without` never make a legal history illegal. So if what they return is refuted, the
- * whole history is.
+ * Invariant: removing calls with `essential` or `without` keeps a linearizable history linearizable. So if the
+ * remaining calls are not linearizable, neither is the whole history.
  */
 import type { Call, DataModel } from '../../client/call.ts';
 
@@ -21,14 +21,20 @@ export interface Model {
    * null if the call has no equivalent.
    */
   equivalenceKey(call: Call): string | null;
-  /** Returns a test of whether later replies prove that one completed call followed another, or null if they cannot. */
+  /**
+   * Returns a function that tests whether replies prove that `later` took effect after `earlier`. For example, the
+   * order of two pops proves the order of their pushes. Null if the model has no such test.
+   */
   order(calls: readonly Call[]): ((later: Call, earlier: Call) => boolean) | null;
   /**
    * Returns a more permissive model, or null if none applies to this history. It is tried first because its
    * counterexamples are shorter.
    */
   weaker(calls: readonly Call[]): Model | null;
-  /** Removes the `victims` that can safely be removed, and the calls that depend on them. May also trim results. */
+  /**
+   * Shrinks a history by removing `victims` and the calls that depend on them; read results may be trimmed too. Keeps
+   * any victim whose removal could create a false violation.
+   */
   without(calls: readonly Call[], victims: ReadonlySet<Call>): readonly Call[];
 }
 

@@ -61,8 +61,8 @@ const linesOf = (state: string): string[] => (state === NONE ? [] : state.slice(
 const stateOf = (items: readonly string[]): string => items.map((item) => item + LINE).join('');
 
 /**
- * Removes the victims' items from the history: their calls, and their occurrences in read results. `itemOf` returns a
- * call's item.
+ * Removes the set members or queue elements that the calls in `victims` concern. Drops every call on such an item, and
+ * deletes the item from read results. `itemOf` returns a call's item.
  */
 const withoutItems = (
   calls: readonly Call[],
@@ -147,7 +147,10 @@ interface Span {
   readonly end: number;
 }
 
-/** Two sentinel timestamps, `IN_THE_END` and `NEVER`, that are later than the end of any run. */
+/**
+ * Artificial pop times, later than any run: `IN_THE_END` for elements still in the queue at the final read, and `NEVER`
+ * for elements that no call returned.
+ */
 const IN_THE_END = 2_251_799_813_685_248;
 const NEVER = 4_503_599_627_370_496;
 
@@ -180,7 +183,10 @@ const counter = {
   essential: (calls) => calls.filter(mayMatter),
 } as const satisfies Partial<Model>;
 
-/** A weaker counter model that allows unobserved increments, so that only a value that is too low refutes it. */
+/**
+ * A counter model that reports a violation only for a value that is too low. A higher value is attributed to increments
+ * that are not in the history.
+ */
 const risingModel: Model = {
   ...counter,
   step: (state, call) => {
@@ -227,7 +233,7 @@ export const lockModel: Model = {
     return `${call.argument ?? NONE}${LINE}${call.invokedAt + call.leaseMs * MICROS_PER_MS}`;
   },
   essential: (calls) => calls.filter(mayMatter),
-  // Keep all holds while any refused acquire remains, or that refusal would look wrong.
+  // While a refused acquire remains, keep the successful ones. Otherwise a free lock would seem to be refused.
   without: (calls, victims) => {
     const left = calls.filter((call) => !(victims.has(call) && isRefused(call)));
     if (left.some(isRefused)) return left;

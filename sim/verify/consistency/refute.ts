@@ -2,7 +2,7 @@
  * Shrinks a non-linearizable history to a readable counterexample: first to its shortest illegal prefix, then by
  * removing ever smaller groups of calls.
  *
- * Invariant: the result is illegal, and proves that the whole history is.
+ * Invariant: the shrunk history is not linearizable, which proves that the original history is not either.
  */
 import { type Micros, micros } from '../../../engine/index.ts';
 import type { Call } from '../../client/call.ts';
