@@ -35,7 +35,10 @@ const TURNING_POINTS: readonly LogStatement['kind'][] = [
   'truncated',
 ];
 const EVENTS_MIN = 5;
-/** Assumptions that are rarely false, or would not change what the reader does. A short report omits them. */
+/**
+ * The assumptions behind log inferences that a short report omits, because they are rarely false or would not change
+ * what the reader does.
+ */
 const ROUTINE_ASSUMPTIONS: readonly Assumption[] = [
   ...(['served', 'anyWrites', 'stayed', 'twoServers', 'emptyBuffer', 'readOnly', 'noProxy', 'noReboot'] as const),
 ];
@@ -139,7 +142,7 @@ const provenLoss = ({ loss, statements }: LogIncident, isAlone: boolean): readon
   return sentence && proof ? [{ ...statement(sentence), lines: proof.lines }] : [];
 };
 
-/** The lines that neither a statement nor the table of messages explains. */
+/** Returns the notable log lines that no incident explains, and that are not in the table of known Redis messages. */
 export const unknownLines = ({ unexplained, messages = [] }: LogReport): LogReport['unexplained'] =>
   unexplained.filter(({ file, line }) => !messages.some((message) => message.file === file && message.line === line));
 

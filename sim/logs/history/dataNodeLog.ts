@@ -48,7 +48,10 @@ export class DataNodeLog {
   private readonly failed: Map<string, number> = new Map();
   /** The cluster ID of the node's primary, used if the log does not show the primary's address. */
   private primaryId = '';
-  /** The node's last vote. `failed` is the ID and failure time of the only node that had failed at that time. */
+  /**
+   * The node's last vote in a cluster election. `failed` holds the ID of the only node then marked FAIL, and when it
+   * was marked.
+   */
   private vote: { readonly candidate: string; readonly ms: number; readonly failed: [string, number] } | null = null;
   private loaded: LoadedData = { ...NOTHING, source: 'unknown' };
   /** The replica that last asked for a sync. */
@@ -71,8 +74,8 @@ export class DataNodeLog {
   }
 
   /**
-   * Whether the node is starting at the entry `index`. A primary's snapshot error implies this, as it loads one only at
-   * start-up.
+   * Whether the node is starting up at log entry `index`. An error in loading a snapshot proves this for a primary,
+   * which loads snapshots only at start-up.
    */
   isStartingAt(index: number): boolean {
     const { name, role } = this.node.entries[index] as Entry;
@@ -92,8 +95,8 @@ export class DataNodeLog {
     const isBetween = this.node.entries
       .slice(Math.max(0, index - 1), index + 1)
       .some((entry) => entry.name === 'linkLost' && ms - entry.ms < CHANGE_MS);
-    // A promotion is still logged with the role letter S, so trust an S before it even if the log lacks the earlier
-    // demotion.
+    // A replica logs its promotion with the role letter S. So an S just before a promotion does mean replica, even if
+    // no demotion was logged.
     const changes = role === 'S' ? DEMOTION_MESSAGES : ROLE_CHANGE_MESSAGES;
     const isTold =
       this.isStarting ||
@@ -135,7 +138,7 @@ export class DataNodeLog {
   ): readonly LogHappening[] | null {
     if (name === 'clusterId') this.isMember = first.startsWith('Node');
     if (START_MESSAGES.includes(name)) {
-      // Only a new `starting` line begins another start, as happens after a failed start.
+      // Start-up logs several lines, so report only the first. A repeated `starting` line is a new attempt.
       if (this.isStarting && name !== 'starting') return null;
       [this.isStarting, this.isStopping, this.loaded, this.address] = [true, false, NOTHING, ''];
       return [{ kind: 'starting' }];

@@ -1,6 +1,5 @@
 /**
- * The events decoded from logs: the domain events of a simulated run, plus facts that a run knows without needing an
- * event.
+ * The events decoded from Redis logs: those that a simulated run also emits, plus kinds that only log analysis needs.
  */
 import type { DomainEventBody, EventPeer, Origin } from '../../events/domainEvent.ts';
 import type { Entry } from '../read/logCollector.ts';

@@ -48,8 +48,8 @@ const LOOKAHEAD = 20;
 const ANNOUNCED_MS_MAX = 60_000;
 
 /**
- * Evidence that a log has no events of certain kinds in a period: its lines before and after. It holds only if the log
- * has no gaps.
+ * Evidence that a server did not log something in a period: its log events just before and after the period. It is
+ * valid only if the log has no gaps.
  */
 export interface Absence {
   readonly around: readonly [LogEvent, LogEvent];
@@ -160,7 +160,7 @@ export class LogHistory {
     return atMs + timeOfDayMs(text) - ((atMs + aheadMs) % MS_PER_DAY);
   }
 
-  /** Whether the clocks of two nodes have been compared. */
+  /** Whether the clock offset between two nodes is known, so that their log timestamps can be compared. */
   areAligned(one: string, other: string): boolean {
     const [left, right] = [one, other].map((name) => [...this.clocks].find(([node]) => node.name === name)?.[1].group);
     return left === right;

@@ -79,8 +79,8 @@ const JUMPS_MAX = 3;
 const JUMP_MS_MIN = 250;
 
 /**
- * Shifts the lines after a backward clock jump forward, to preserve their order. An older log appended to a newer one
- * is not a jump: it begins before the first line, and does not follow the start of its own process.
+ * Keeps log lines in order after a clock was set back, by shifting the later timestamps forward. An older log appended
+ * to a newer one is not shifted: it begins before the first line, and does not follow the start of its own process.
  */
 const withoutJumps = (entries: readonly Entry[], onJump: (entry: Entry) => void): readonly Entry[] => {
   const jumps = entries.filter((entry, index) => {
@@ -196,7 +196,8 @@ const joined = (stretches: readonly LogSegment[]): readonly LogSegment[] => {
     const ended = recent
       .filter((chain) => isRestart && lastOf(chain).ms <= first.ms && (chain.port ?? port) === (port ?? chain.port))
       .filter((chain) => !isOtherSentinel(chain, next) && !isOutOfOrder(firstOf(chain), next));
-    // Accept several earlier segments if they do not overlap, since a gap in the log may have hidden a restart.
+    // If the earlier log segments never overlap, continue the last: they may be one server whose restarts are missing
+    // from the log.
     const isSeries =
       !first.followsText &&
       ended.length === chains.length &&

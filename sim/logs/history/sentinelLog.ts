@@ -43,8 +43,8 @@ export class SentinelLog {
   /** The last vote of each peer sentinel, by ID. This sentinel's own vote is under the empty ID. */
   private readonly votes: Map<string, { readonly candidate: string; readonly epoch: number }> = new Map();
   /**
-   * The name of the monitored primary that last had a failure event. It is used for votes and delays, whose lines name
-   * no primary.
+   * The monitored name of the primary that last had a failure event. Log lines about votes and failover delays name no
+   * primary, so they are attributed to this one.
    */
   private failingPrimary = '';
   private epoch = 0;
@@ -218,8 +218,8 @@ export class SentinelLog {
       case SENTINEL_EVENT.abortNotElected: {
         watch.isRequested = false;
         const { votes, known, quorum } = this.tally(watch);
-        // If the votes reached the quorum in the current epoch and still lost, they were not a majority of the known
-        // sentinels.
+        // A leader needs the quorum and a majority. If it lost despite the quorum, it must know at least twice as many
+        // sentinels as voted for it.
         const isMinority = quorum > 0 && votes >= quorum && this.epoch <= watch.attempt;
         return { kind: 'notElected', ...peer, votes, quorum, known: Math.max(known, isMinority ? 2 * votes : 0) };
       }

@@ -21,7 +21,7 @@ type Reason = 'process' | 'role' | 'snapshot' | 'aof' | 'cluster';
 export interface WriteBlocker {
   readonly reason: Reason;
   readonly first: LogEvent;
-  /** The last event that shows the condition. */
+  /** The last log event that shows that the server could not accept writes. */
   last: LogEvent;
   /** The event that ended the period, or null if the log shows none. */
   end: LogEvent | null;

@@ -7,7 +7,10 @@ import { type LoggedNode, portOf } from './loggedNodes.ts';
 /** The time allowed for a new replica's first sync. Replicas may start before their primary. */
 const STARTUP_MS = 30 * MS_PER_SECOND;
 
-/** Whether `node` may be `other`, from the same log, after a restart with its clock set back. */
+/**
+ * Whether `node` and `other`, two servers found in one log, may really be one server that restarted with its clock set
+ * back.
+ */
 export const maySucceed = (node: LoggedNode, other: LoggedNode): boolean => {
   const [[first], [its]] = [node.entries, other.entries];
   if (first === undefined || its === undefined || first.followsText) return false;
@@ -16,8 +19,8 @@ export const maySucceed = (node: LoggedNode, other: LoggedNode): boolean => {
 };
 
 /**
- * Whether an event shows that the server started with existing files. A cluster node that gets ready with the role
- * letter M becomes a replica only through an existing nodes.conf.
+ * Whether an event shows that the server started with existing data files or nodes.conf. Becoming a replica right after
+ * logging "ready" as a primary (M) implies an existing nodes.conf.
  */
 const showsOldFiles = (event: LogEvent): boolean =>
   event.kind === 'dataLoaded' ||
@@ -47,8 +50,8 @@ export const setupIn = (events: readonly LogEvent[]): readonly LogEvent[] => {
     (event) =>
       isNewMember && (event.kind === 'roleDiffers' || isRoleChange('demoted')(event)) && event.by !== 'cluster',
   );
-  // Require that the cluster came up. A primary that lost its files also looks new, but never sees it up, and empties
-  // its old replicas.
+  // Replicas that ask for an unknown replication ID are normal in a new cluster, but only if it comes up. Otherwise
+  // this may be a primary that lost its files and is emptying its old replicas.
   const up = life.find(isKind('clusterUp'));
   const joined = isNewMember && up !== undefined && joining === undefined ? life.filter(isKind('otherHistory')) : [];
   const isNewReplica = start?.isEmpty === true && (!start.isPrimary || joining !== undefined);

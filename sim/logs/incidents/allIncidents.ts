@@ -85,7 +85,10 @@ const ownersIn = (
       ({ servedMs, episode }) =>
         fromMs <= servedMs + lateMs && toMs <= servedMs + ELECTION_MS && episodes.get(episode)?.length !== 0,
     )?.episode;
-  /** For each replica, the episode in which it last lost its link. The resulting resync belongs to the same episode. */
+  /**
+   * For each replica, the primary failure (episode) in which it last lost its link. Its resync is attributed to the
+   * same failure.
+   */
   const broken = new Map<string, Episode | undefined>();
   const ownerOf = (event: LogEvent): Episode | undefined => {
     const { kind, node, atMs } = event;

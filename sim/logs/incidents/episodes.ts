@@ -20,7 +20,7 @@ export interface Tenure {
 }
 
 export interface Episode {
-  /** The shard's primary at the start of the episode, or '' if no log names it. */
+  /** The shard's primary when the failure or failover began, or '' if no log names it. */
   readonly primary: string;
   readonly events: [LogEvent, ...LogEvent[]];
   readonly tenures: Tenure[];
@@ -29,9 +29,9 @@ export interface Episode {
   successor: string;
   /** The event that proves that the shard was available again, or null. */
   served: LogEvent | null;
-  /** The previous episode of the same shard, or null. */
+  /** The same shard's previous failure or failover, or null. */
   readonly previous: Episode | null;
-  /** The start time of the shard's next episode, or Infinity. */
+  /** The start time of the shard's next failure or failover, or Infinity. */
   untilMs: number;
 }
 
@@ -50,7 +50,7 @@ export const ELECTION_MS: number = 15 * MS_PER_SECOND;
  */
 const SETUP_MS = 60 * MS_PER_SECOND;
 /**
- * The maximum number of events per episode. The first events, which show how it began, and the latest event are kept.
+ * The maximum number of log events kept for one failure of a primary. The earliest events and the latest one are kept.
  */
 const EVENTS_MAX = 2000;
 
@@ -200,7 +200,10 @@ class Shards {
     return Math.max(...linkedMs) >= toldMs;
   }
 
-  /** Closes the episode of a FAIL that took the cluster down, when the same node sees the cluster up again. */
+  /**
+   * Handles a node's report that the cluster is up again: ends the outage of the primary whose FAIL took the cluster
+   * down.
+   */
   private onClusterUp(up: LogEvent): void {
     const { history } = this;
     const downMs = lastUpTo(history.all('clusterDown', up.node), up.atMs)?.atMs ?? -Infinity;
@@ -213,8 +216,8 @@ class Shards {
   }
 
   /**
-   * Makes the server that a sentinel reports on the shard's primary, in case the logs lack that failover. Returns false
-   * if, for example, the sentinel has not yet learned of the last failover.
+   * Accepts the server that a sentinel calls the primary as the shard's primary, since the logs may lack a failover.
+   * Returns false if it is not accepted, for example because the sentinel is out of date.
    */
   private adopts(shard: Shard, { node, subject, instance, atMs, kind }: LogEvent): boolean {
     const switchedMs = lastUpTo(this.history.all('switched', node), atMs - 1)?.atMs ?? -Infinity;
@@ -231,8 +234,8 @@ class Shards {
   }
 
   /**
-   * Whether an event belongs to the last episode, because a failover started by SDOWN or FAIL can continue after the
-   * primary recovers.
+   * Whether an event still belongs to the shard's last failure. A failover started by SDOWN or FAIL can continue after
+   * the primary recovers.
    */
   private continuesLastEpisode({ last }: Shard, { atMs }: LogEvent): boolean {
     return (
@@ -344,7 +347,7 @@ export const episodesOf = (history: LogHistory): readonly Episode[] => {
   return shards.episodes;
 };
 
-/** The events of an episode up to the replacement of its primary. */
+/** Returns the log events of a primary's failure, up to the point at which another server replaced it. */
 export const eventsBeforeReplacement = ({ events, replaced }: Episode): readonly LogEvent[] =>
   replaced === null ? events : events.slice(0, Math.max(0, events.indexOf(replaced)));
 
@@ -352,5 +355,5 @@ export const eventsBeforeReplacement = ({ events, replaced }: Episode): readonly
 export const promotionIn = ({ events, successor }: Episode): LogEvent | undefined =>
   events.find((event) => isRoleChange('promoted')(event) && event.node === successor);
 
-/** Returns when the episode's original primary was replaced or available again, or else when the next episode began. */
+/** Returns when the failed primary was replaced or available again, or else when the shard's next failure began. */
 export const endOfTenure = ({ replaced, served, untilMs }: Episode): number => (replaced ?? served)?.atMs ?? untilMs;
