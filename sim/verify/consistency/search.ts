@@ -36,10 +36,10 @@ export const search = (model: Model, calls: readonly Call[], budget: SearchBudge
 
 /** One level of the search stack, with enough information to undo its call and try the next. */
 interface Frame {
-  /** Index of the call: finished calls come first, then open ones. */
+  /** The index in `Search.calls` of the call that was applied at this level. */
   readonly place: number;
   readonly state: string;
-  /** Whether the choice was safe, so that no other call needs to be tried at this depth. */
+  /** Whether applying this call cannot rule out a valid order, so that backtracking need not try another call here. */
   readonly isCertain: boolean;
 }
 

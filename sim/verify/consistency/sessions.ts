@@ -57,7 +57,10 @@ interface SeenWrite {
   readonly by: Call;
 }
 
-/** Replays one client's calls in time order: `known` gets each completed call before `reads` gets any later read. */
+/**
+ * Walks one client's successful calls in time order, passing each read to `reads`. Before that, `known` has received
+ * every call that completed before the read began.
+ */
 const sweep = (calls: readonly Call[], known: (call: Call) => void, reads: (call: Call) => void): void => {
   const over = calls.filter(isOk).sort((left, right) => endOf(left) - endOf(right));
   const begun = calls
@@ -95,7 +98,7 @@ class RegisterKey {
   }
 
   private session(guarantee: Guarantee, own: readonly Call[], findings: ConsistencyFindings): number {
-    /** The newest value seen so far, by writer; under one key if the guarantee is not about single writers. */
+    /** The newest write that the client knows of. Keyed by writer for `monotonic-writes`, and otherwise by ''. */
     const newest = new Map<string, SeenWrite>();
     let compared = 0;
     const learn = (call: Call): void => {

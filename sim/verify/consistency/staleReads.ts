@@ -16,7 +16,7 @@ import { FINAL_READER } from './keyHistories.ts';
 import { byInvocation, endOf, grouped } from './model.ts';
 import { MICROS_PER_MS, microsAsSeconds } from '../../../engine/core/units.ts';
 
-/** The GET of a reader, or a read by a workload with shared registers. */
+/** A read whose staleness can be measured: a GET by a `reader` client, or a read of a key with several writers. */
 type JudgeableRead = Pick<Read, 'client' | 'key' | 'invokedAt' | 'completedAt' | 'value' | 'completedBy'>;
 
 /** A read, and how long its value had been out of date when it was sent (0 for a fresh read). */

@@ -18,7 +18,7 @@ const INITIAL = '';
 interface Chain {
   /** The call that wrote each value, or null for the initial value. */
   readonly makers: readonly (Call | null)[];
-  /** The chain's first call to complete, with the index of its value. `begun` is the last call to be invoked. */
+  /** The call on this chain's values that completed first, with its value's index. `begun` is the call invoked last. */
   readonly over: IndexedCall | null;
   readonly begun: IndexedCall | null;
 }
@@ -57,7 +57,10 @@ class Register {
     return this.selfContained(this.refutation());
   }
 
-  /** Makes a counterexample self-contained: a compare-and-set becomes a plain write if its predecessor was omitted. */
+  /**
+   * Turns each compare-and-set into a plain write if the write of the value that it replaced is not in `calls`.
+   * Otherwise the counterexample would seem to read a value that was never written.
+   */
   private selfContained(calls: readonly Call[]): readonly Call[] {
     const made = new Set(calls.map(valueWritten));
     return calls.map((call): Call => {
@@ -145,21 +148,24 @@ class Register {
 const between = (makers: readonly (Call | null)[], from: number, to: number): readonly Call[] =>
   makers.slice(Math.min(from, to), Math.max(from, to) + 1).filter((maker) => maker !== null);
 
-/** The first and the last call of a chain, and the writes between their clusters. */
+/**
+ * Returns the evidence for a compare-and-set chain's extent in time: the call that completed first, the call that was
+ * invoked last, and the writes that link their values.
+ */
 const boundaryCalls = ({ makers, over, begun }: Chain): readonly Call[] => [
   ...between(makers, makers[0] === null ? 0 : (over?.place ?? 0), begun?.place ?? 0),
   ...[over, begun].flatMap((placed) => (placed === null ? [] : [placed.call])),
 ];
 
 /**
- * Returns two chains that cannot be ordered either way, or null. At least one of them must span an interval: it has a
- * call that began after another of its calls completed.
+ * Returns two compare-and-set chains that must each precede the other, or null. A chain must precede another if one of
+ * its calls completed before a call of the other began.
  */
 const conflict = (chains: readonly Chain[]): readonly [Chain, Chain] | null => {
   const spans = chains
     .filter((chain) => firstCompletedAt(chain) < lastInvokedAt(chain))
     .sort((left, right) => firstCompletedAt(left) - firstCompletedAt(right));
-  // For each prefix of the sorted spans, the span that ends last.
+  // `furthest[i]` is the chain with the latest invocation among `spans[0]` to `spans[i]`.
   const furthest: Chain[] = [];
   for (const [place, span] of spans.entries()) {
     const last = furthest[place - 1];
@@ -173,14 +179,14 @@ const conflict = (chains: readonly Chain[]): readonly [Chain, Chain] | null => {
   }
   for (const chain of chains) {
     if (firstCompletedAt(chain) < lastInvokedAt(chain)) continue;
-    // Look for a span that starts before this chain's last invocation and ends after its first reply.
+    // Look for a conflicting chain: each of the two got its first reply before the other's last invocation.
     const span = furthest[countBelow(spans, lastInvokedAt(chain)) - 1];
     if (span !== undefined && firstCompletedAt(chain) < lastInvokedAt(span)) return [span, chain];
   }
   return null;
 };
 
-/** Returns how many of the sorted spans begin before `time`. */
+/** Counts the chains whose first call completed before `time`. `spans` must be sorted by that completion time. */
 const countBelow = (spans: readonly Chain[], time: number): number => {
   let low = 0;
   let high = spans.length;

@@ -60,7 +60,10 @@ export class DefectViolations {
   }
 }
 
-/** Returns the server if it has lost power since `sinceMicros` and a power loss undid a file rename; otherwise null. */
+/**
+ * Returns the server if a power loss may have undone its save of a file, or else null. That requires a power loss and a
+ * restart since `sinceMicros`, and a lost file rename in its directory.
+ */
 export const ifSaveUndone = (process: SimProcess, sinceMicros: number): SimProcess | null =>
   process.startedAt > sinceMicros &&
   process.directory.hasLostRename &&

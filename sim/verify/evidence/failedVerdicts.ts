@@ -17,17 +17,19 @@ export const failedVerdicts = ({
 
 type Judged = Pick<RunReport, 'verdicts' | 'failurePhrases' | 'ledger'>;
 
-/** Whether the loss counts as a bug only because of another violation that fails the run. */
+/** Whether a lost write is classified as a bug only because of another violated invariant that fails the run. */
 export const followsFromViolation = (report: Judged, { phrase: cause }: LostWrite): boolean =>
   cause?.code.startsWith('doubt.') === true &&
   failedVerdicts(report).some(({ name }) => name === cause.values['check']);
 
-/** Whether everything that this check has found follows from another violation that fails the run. */
+/**
+ * Whether `check` is the lost-write invariant, and all its unexpected losses result from another violated invariant.
+ */
 export const isConsequence = (report: Judged, check: string): boolean =>
   check === LEDGER_CHECK &&
   report.ledger.bugs > 0 &&
   report.ledger.lostWrites.every((write) => write.permitted || followsFromViolation(report, write));
 
-/** The violation that a report leads with; undefined if none fails the run. */
+/** Returns the violation to show first: the earliest that fails the run and is not a consequence of another. */
 export const leadingViolation = (report: Judged): VerdictReport | undefined =>
   failedVerdicts(report).find(({ name }) => !isConsequence(report, name));

@@ -1,13 +1,16 @@
-/** What a violated invariant has found: its separate findings, and what identifies each across runs and builds. */
+/**
+ * Splits and joins the problems (findings) in a violated invariant's message, and derives keys by which the same
+ * problem is recognised across runs and server builds.
+ */
 import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
 
-/** A result names at most this many kinds of findings. */
+/** The maximum number of different kinds of problem that one invariant's result lists. */
 const KINDS_MAX = 16;
 const DIRECTIVE = /^>>> '((?:sentinel )?[^\s']*)/;
 const ASSERTION = /^(\S+):\d+ (.* is not true)$/;
 
-/** A value of a phrase, as a message. */
+/** Returns the value of a message's placeholder `name`, converting a number to a string. */
 export const partOf = ({ values }: Phrase, name: string): Wording => {
   const value = values[name] ?? '';
   return typeof value === 'number' ? String(value) : value;
@@ -34,8 +37,8 @@ const patternOf = (line: string): string => {
 };
 
 /**
- * Identifies a finding about a key or about a server's exit, whatever its nodes, key names and data. The `type` of a
- * key counts if the finding has one. Returns null for other findings.
+ * Returns a grouping key for a message about a Redis key or a server's exit, or null for other messages. It ignores
+ * node names, key names and data, but includes the Redis type if the message has one.
  */
 export const kindOf = (finding: Wording): string | null => {
   if (typeof finding === 'string') return null;
@@ -64,7 +67,10 @@ export const kindOf = (finding: Wording): string | null => {
   }
 };
 
-/** The codes of a finding's first statement, and the types that it names. */
+/**
+ * Returns a fallback key for grouping similar messages, built from their nested message codes and `type` values. Of two
+ * joined messages, only the first is used.
+ */
 const shapeOf = (finding: Wording): string => {
   if (typeof finding === 'string') return finding;
   if (finding.code === 'both') return shapeOf(partOf(finding, 'first'));
@@ -72,7 +78,7 @@ const shapeOf = (finding: Wording): string => {
   return `${finding.code}(${parts.map(([name]) => shapeOf(partOf(finding, name))).join()})`;
 };
 
-/** A violation that names the first finding of each kind, so that one bug does not hide another. */
+/** Returns a `violated` result that lists the first problem of each kind, so that one bug does not hide another. */
 export const severalFindings = (findings: readonly Wording[], comparisons: number): CheckResult => {
   const kinds = new Map<string, { readonly first: Wording; readonly count: number }>();
   for (const finding of findings) {

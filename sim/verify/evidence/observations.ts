@@ -1,4 +1,7 @@
-/** Builders of the evidence that several invariants record. Reports replace its IDs and addresses with names. */
+/**
+ * Builds the observations (such as "node voted") that invariants record as evidence of a violation. Reports replace the
+ * IDs and addresses in them with names.
+ */
 import type { HistoryNote, LeaderNote, VoteNote, WriteNote } from '../../../engine/index.ts';
 import { microsAsSeconds } from '../../../engine/core/units.ts';
 import { type Call, describeCall, describeResult } from '../../client/call.ts';
@@ -53,7 +56,7 @@ export const observeExecution = (server: Server, { argv, id, offset }: WriteNote
   );
 };
 
-/** The execution of an acknowledged write, and its reply. */
+/** Returns two pieces of evidence for a write: its execution on the server, and its acknowledgement to the client. */
 export const observeWrite = (write: WriteRecord): readonly Observation[] => {
   const { operation, executedAt, executedIn, id, offset } = write;
   const [server, command] = [write.executedBy.name, operationText(describeOperation(operation))];

@@ -4,7 +4,10 @@ import type { StrikeReport } from '../../report.ts';
 import type { Expectations } from '../../scenario.ts';
 import type { NodeView } from '../views/nodeView.ts';
 
-/** The invariants about failovers. A scenario that lists one has stated what it expects of failovers. */
+/**
+ * The invariants about failovers. If a scenario expects a verdict for any of them, a kill that causes no failover is
+ * not reported as a failure.
+ */
 const ABOUT_FAILOVERS: readonly string[] = [
   'one-vote-per-epoch',
   'one-leader-per-epoch',

@@ -52,7 +52,8 @@ export const clusterExcuse = (check: string, world: StalledWorld, state: FinalSt
 const ownersOf = (clusterNodes: readonly ClusterView[]): readonly ClusterView[] => {
   const living = clusterNodes.filter((view) => view.isAlive && view.slotOwners.size > 0);
   const assigned = ({ slotOwners }: ClusterView): number => [...slotOwners.values()].reduce((sum, one) => sum + one, 0);
-  // Prefer the fullest map, since a gap means a missed claim. Avoid importing nodes, whose maps may be stale.
+  // Prefer the slot map with the most assigned slots, since a node with gaps has missed an update. On a tie, prefer the
+  // node that imports fewer slots, since it ignores updates for them.
   const [witness] = living.sort(
     (left, right) => assigned(right) - assigned(left) || left.importing.length - right.importing.length,
   );
@@ -94,8 +95,8 @@ const uncovered = (world: StalledWorld, { clusterNodes }: FinalState): Wording |
 };
 
 /**
- * Explains an outage in which a replica won with reused votes. Its epoch is older than that of the dead primary that it
- * replaced, so no other node accepts its claim.
+ * Explains an outage in which a replica promoted itself with votes from an earlier election. Its config epoch is
+ * therefore older than its dead primary's, so no other node accepts its claim to the slots.
  */
 const outdatedWin = (world: StalledWorld, { clusterNodes }: FinalState): Wording | null => {
   for (const view of clusterNodes.filter(
@@ -244,7 +245,8 @@ const neverConnected = ({ topology }: StalledWorld, node: NodeView): Phrase | nu
 };
 
 /**
- * Returns a reason if the faults lasted until the replica's data was too old, by its own clock, to hold an election.
+ * Returns a reason if the replica cannot be elected because the faults kept it disconnected from its primary for longer
+ * than `cluster-replica-validity-factor` allows, as measured by its own clock.
  */
 const tooOld = ({ topology, changedMs, strikes }: StalledWorld, { name, linkLostAt }: NodeView): Phrase | null => {
   const spec = topology.processes.find((process) => process.name === name);

@@ -32,7 +32,10 @@ import {
 import type { NodeView } from '../views/nodeView.ts';
 import { versionExcuse } from './versionExcuse.ts';
 
-/** The shortest clock delay that justifies late recovery. The deadlines already allow for shorter delays. */
+/**
+ * How long after the last fault a backward clock jump must still delay a server's timers to justify a late recovery.
+ * The recovery deadlines already allow for shorter delays.
+ */
 const DELAY_MS_MIN = 5000;
 
 /** The `rdb-key-save-delay` from which a save counts as slow. A few dozen keys then outlast a short `repl-timeout`. */
@@ -119,7 +122,10 @@ export const withExcuses = (
   return [...shown, { name: 'stall-is-excusable', isSafety: false, comparisons: stalls.length, ...result }];
 };
 
-/** Restores the violations attributed to a known defect, unless it is tolerated on every server that shows them. */
+/**
+ * Decides whether the violations that match a known Redis defect count. They are ignored only if the defect is
+ * tolerated on every server that shows them; otherwise they are added to the result.
+ */
 const withKnownDefect = ({ known, ...result }: NamedResult, { defects }: StalledWorld): NamedResult => {
   if (known === undefined) return result;
   const { defect, servers, unexcused } = known;
@@ -138,7 +144,10 @@ const excuse = (check: string, world: StalledWorld, state: FinalState): Wording 
   excuseByRoles(check, world, state) ??
   pauseExcuse(check, world, state);
 
-/** Explains a violation by a crash-looping server that happens to be starting when the run ends. It counts as down. */
+/**
+ * Explains a node that is out of sync because it is in a crash loop. Such a node is treated as down, even if it happens
+ * to be running when the run ends.
+ */
 const restartExcuse = (stall: NamedResult, world: StalledWorld, state: FinalState): Wording | null => {
   if (stall.name !== 'convergence' && stall.phrase?.code !== 'primary.notFollowed') return null;
   const whyDown = ({ isAlive, process }: NodeView): Phrase | null =>
@@ -220,9 +229,7 @@ const proxyExcuse = (check: string, { proxies = [], whyPermanentlyDown }: Stalle
     : joinMessages(dead.filter((why) => why !== null));
 };
 
-/**
- * Explains a late or missing recovery by a Kubernetes operator, which works at its own pace and cannot fix everything.
- */
+/** Returns why a Kubernetes operator recovered the deployment late or not at all, or null if no reason is known. */
 const operatorExcuse = (stall: NamedResult, { reconciler }: StalledWorld, state: FinalState): Wording | null =>
   (isLate(stall) ? reconciler?.actedAfter(state.settledFrom) : reconciler?.whyStuck()) ?? null;
 
@@ -273,7 +280,7 @@ const noServiceAt = (world: StalledWorld, state: FinalState): Phrase | null => {
 const whyNotFollowing = (world: StalledWorld, view: NodeView): Phrase | null => {
   const chain = lineage(world, view);
   const top = chain.at(-1);
-  // A node without a primary is not waiting for one, so only a manual role change can explain it.
+  // The node has no upstream primary that could be at fault, so look for a manual role change.
   if (top === undefined || top === view) return manualRoleReason(world, view);
   const dead = world.whyPermanentlyDown(top.process) ?? refusesAfterFailedSync(top);
   if (dead !== null) return phrase('stall.follows', { node: view.name, primary: top.name, why: dead });

@@ -74,7 +74,10 @@ const tooFew = (
     : phrase('stall.minReplicas', { node: primary.name, needed, why: joinMessages(away, 'list') });
 };
 
-/** Returns a reason if the replica has another primary, and sentinels still wait for `failover-timeout` to fix that. */
+/**
+ * Returns a reason if the replica replicates from the wrong primary, and the `failover-timeout` that sentinels wait
+ * before reconfiguring it has not passed yet.
+ */
 const awaitsReconfiguration = (
   { topology, nowMs }: StalledWorld,
   { sentinels }: FinalState,

@@ -1,4 +1,4 @@
-/** Finds the primaries that reject the probes' writes. Their error code is the evidence for the cause. */
+/** Finds the primaries that reject the availability probes' writes with a given error, such as OOM or NOREPLICAS. */
 import { keySlot } from '../../../engine/index.ts';
 import type { FinalState } from '../check.ts';
 import { clusterNodeById } from '../views/clusterView.ts';
