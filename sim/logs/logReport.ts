@@ -40,7 +40,9 @@ export interface NodeInLogs {
 export interface LogReport {
   /** The incidents, sorted by time. Empty for healthy logs. */
   readonly incidents: readonly LogIncident[];
-  /** Warnings, role changes, flushes, restarts and failures that no statement covers. Empty for healthy logs. */
+  /**
+   * Logged warnings, role changes, flushes, restarts and failures that no incident explains. Empty for healthy logs.
+   */
   readonly unexplained: readonly Unexplained[];
   /** The meanings of the known messages in the logs. Absent in the reports of 0.10 and earlier. */
   readonly messages?: readonly LoggedMessage[];

@@ -36,7 +36,7 @@ const FAILOVER_KINDS: readonly ShownKind[] = [
   ...(['resets', 'tilt', 'tooOld', 'voteDenied'] as const),
 ];
 
-/** The kinds of statements whose advice is the next step listed for their log message. */
+/** The kinds of report statements that take their advice from the table of known Redis log messages. */
 const ADVISED: readonly ShownKind[] = ['crashed', 'diskError', 'slowScript', 'fileUnsaved', 'syncFailed', 'tooOld'];
 
 /** Returns the text that the server logged, without its final full stop. */

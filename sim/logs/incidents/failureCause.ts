@@ -78,7 +78,8 @@ const endedCause = (
       : said`The log of ${name} before that time would tell a shutdown from a crash.`,
     sign,
   );
-  // A later refused connection counts too, if the primary has logged nothing since the failure began.
+  // A refused connection shows that the process had exited. Accept later refusals too, if the primary has logged
+  // nothing since it failed.
   const refusal = [sign, ...(next === undefined ? episode.events : [])].find(
     (event) => isRefusal(event) && event.subject === primary && event.atMs <= endOfTenure(episode),
   );
@@ -194,7 +195,7 @@ const wrongRole = (history: LogHistory, stretches: readonly OutagePeriod[], name
   return withAdvice(inferred('wrongRole', sentence, ['readOnly'], change, dial), isStart ? cure : undefined);
 };
 
-/** Determines why an episode's primary failed. `name` is the primary's display name. */
+/** Determines from the logs why a primary failed. `name` is the primary's display name. */
 export const causeOf = (
   history: LogHistory,
   episode: Episode,
@@ -209,8 +210,7 @@ export const causeOf = (
         ? kind in OWN_FAULTS || kind === 'starting'
         : kind !== 'clusterDown' && kind !== 'alive' && subject === episode.primary,
     );
-  // Prefer a refused connection that was logged before the SDOWN, even if the SDOWN's timeout dates the failure
-  // earlier.
+  // If a refused connection was logged before the SDOWN, derive the cause from the refusal.
   const sign =
     (signs[0] && isMarkedDown(signs[0])
       ? signs.find((event) => isRefusal(event) && event.atMs < (signs[0]?.atMs ?? 0))

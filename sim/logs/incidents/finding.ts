@@ -69,9 +69,9 @@ export interface LogStatement extends CitedStatement {
    * `advice`.
    */
   readonly basis: 'shown' | 'inferred' | 'unknown' | 'advice';
-  /** The assumptions of an inferred statement, as text. */
+  /** The conditions that must be true for this inference from the logs to be right, such as "the logs have no gaps". */
   readonly assumption?: Statement;
-  /** The identifiers of an inferred statement's assumptions. */
+  /** The identifiers of the conditions on which this inference depends, such as `complete` for logs without gaps. */
   readonly assumes?: readonly Assumption[];
   /**
    * Present if the statement describes an event: its time, the most times that one server logged it, and the time of
@@ -143,7 +143,8 @@ const citationsOf = (evidence: LogEvidence): readonly Citation[] => {
 export interface StatementFactory {
   readonly shown: (kind: ShownKind, sentence: Phrase, evidence: readonly (LogEvent | GivenSetting)[]) => LogStatement;
   /**
-   * Creates an inferred statement. If the evidence includes an `Absence`, it also assumes that the logs are complete.
+   * Creates a statement that is inferred from the logs. If it relies on a line being absent, it also assumes that the
+   * logs have no gaps.
    */
   readonly inferred: (
     kind: InferredKind,

@@ -9,7 +9,7 @@ import type { FaultKind } from './failureCause.ts';
 import type { Assumption, CitedStatement, IncidentFindings, LogStatement, LoggedOutage } from './finding.ts';
 import { durationRange, lengthPhrase } from './outageBounds.ts';
 
-/** If an outage's start is more uncertain than this, the summary says "by" its latest time instead of "at". */
+/** If an outage's start time is more uncertain than this, the summary reads "by 10:08:37" instead of "at 10:08:37". */
 const EXACT_MS = MS_PER_SECOND;
 const DOUBTFUL: readonly Assumption[] = ['unreachable', 'used', 'stopsWrites', 'slots', 'noReboot'];
 const MISSED = ['suspected', 'failed', 'unlinked', 'agreed', 'attempted'] as const;
@@ -49,7 +49,10 @@ const faultPhrase = ({ node, statements, outage }: IncidentFindings, fault: Faul
   }[fault];
 };
 
-/** Returns a sentence about what happened, and the statement that supports it unless that is the outage statement. */
+/**
+ * Returns a sentence about what happened in an incident, and the statement to cite for it. The latter is undefined if
+ * the statement about downtime is the evidence.
+ */
 const describeIncident = (
   incident: IncidentFindings,
   fault: FaultKind | undefined,

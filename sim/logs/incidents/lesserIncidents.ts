@@ -71,8 +71,8 @@ export const fillRateOf = (
 };
 
 /**
- * Returns at most one piece of advice. A buffer overflow or a timeout takes priority, as it explains why the backlog
- * was too small.
+ * Returns at most one piece of advice on failed replication. An output buffer overflow or a timeout takes priority over
+ * a backlog that was too small, because it is the cause.
  */
 const adviceFor = (history: LogHistory, events: Series, told: readonly LogStatement[]): readonly LogStatement[] => {
   const overflows = events.filter(isKind('overflowed'));

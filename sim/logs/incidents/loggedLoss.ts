@@ -22,7 +22,9 @@ export interface LoggedLossAnalysis {
   readonly statements: readonly LogStatement[];
 }
 
-/** The input for analysing data loss: an episode and all its events, including the former primary's return. */
+/**
+ * The input for analysing data loss: one failure of a primary and all its log events, including that server's return.
+ */
 interface LossContext {
   readonly history: LogHistory;
   readonly episode: Episode;

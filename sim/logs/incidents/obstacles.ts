@@ -180,7 +180,7 @@ export const minority = (
   if (down?.kind !== 'clusterDown' || down.text === UNSERVED) return [];
   const { node, atMs } = down;
   const isUnjudged = (['failed', 'toldFailed', 'candidate', 'tooOld'] as const).every(
-    // Elections count too: they follow a FAIL, whose log line may be missing.
+    // Look for elections too: an election proves that a node was marked FAIL, even if that log line is missing.
     (sign) =>
       history.between(sign, atMs - 7 * STAGE_MS, atMs + (sign.endsWith('ailed') ? MS_PER_SECOND : STAGE_MS), node)
         .length === 0,

@@ -1,9 +1,9 @@
 /**
  * Derives from logs when a shard had no serving primary, and how that time divides into phases.
  *
- * Invariant: from an outage's latest start to its earliest end, log lines show without a gap that the shard did not
- * serve. The latest end comes from proof that it served again. Every other bound is null unless a line and a known
- * timeout support it.
+ * Invariant: the logs prove that the shard was unavailable throughout, from an outage's latest possible start to its
+ * earliest possible end. The latest possible end comes from proof that it served again. Every other bound is null
+ * unless a line and a known timeout support it.
  */
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -79,7 +79,7 @@ const byHindrance = (history: LogHistory, { reason, first, last, end }: WriteBlo
   const before = lastUpTo(history.of(node), atMs - 1);
   const isLogged =
     reason === 'role' ? isRoleChange('demoted')(first) : isKind('stopping', 'crashed', 'MISCONF', 'clusterDown')(first);
-  // A failed start or save on the first line of a log may be a repeat, so it does not date the outage.
+  // If a log begins with a failed start or save, there may have been earlier ones, so the outage's start is unknown.
   const isDated = isLogged && !isFailedStart(first) && (!isKind('crashed', 'MISCONF')(first) || before !== undefined);
   return {
     sign: first,
@@ -170,7 +170,8 @@ const byReplica = (history: LogHistory, sign: LogEvent): OutagePeriod => {
   const closed = lost && history.between('resumeAsked', lost.atMs, atMs, node).length === 0 ? lost : undefined;
   // The replica last received data at most one of the primary's PING intervals before the fault.
   const silentMs = timeout === null ? null : atMs - timeout.ms - 2 * PING_MS;
-  // Only the primary's log can show that it was not a replica, and that the link closed by an exit, not a reboot.
+  // List what must be assumed without the primary's log: that clients had no other primary, and that an exit closed the
+  // link, not a reboot.
   const unseen: readonly Assumption[] = closed ? ['used', 'noReboot'] : ['used'];
   return {
     sign,
@@ -244,7 +245,7 @@ const byOthers = (history: LogHistory, episode: Episode, primary: string, endMs:
   });
 };
 
-/** Returns every period of the episode for which the logs show that the primary did not serve, sorted by time. */
+/** Returns every period during one failure in which the logs show that the primary was unavailable, sorted by time. */
 const allOutagePeriods = (history: LogHistory, episode: Episode): readonly OutagePeriod[] =>
   episode.tenures
     .flatMap(({ node, since }, index) => {
@@ -282,15 +283,15 @@ const allOutagePeriods = (history: LogHistory, episode: Episode): readonly Outag
     })
     .sort((left, right) => left.fromMs - right.fromMs);
 
-/** Returns the episode's outage periods, if any. Two servers that swap roles within a second cause no outage. */
+/** Returns the periods of unavailability during one failure or failover. A role swap within a second does not count. */
 export const outagePeriodsOf = (history: LogHistory, episode: Episode): readonly OutagePeriod[] => {
   const all = allOutagePeriods(history, episode);
   return all.every(({ sign, fromMs, toMs }) => sign.kind === 'role' && toMs - fromMs < MS_PER_SECOND) ? [] : all;
 };
 
 /**
- * Returns the bounds of an outage's start. The first period gives the latest time. The periods that may describe the
- * same moment give the earliest time.
+ * Returns the earliest and latest time at which an outage can have begun. The first period in `stretches` gives the
+ * latest time, and other evidence of the same failure narrows the earliest.
  */
 const beginOf = (episode: Episode, stretches: readonly OutagePeriod[]): OutagePeriod => {
   const [first] = stretches as [OutagePeriod];
@@ -303,7 +304,8 @@ const beginOf = (episode: Episode, stretches: readonly OutagePeriod[]): OutagePe
         (stretch.earliestMs ?? Infinity) <= first.fromMs,
     )
     .reduce((one, other) => ((other.earliestMs ?? 0) > (one.earliestMs ?? 0) ? other : one), first);
-  // A single observer's earlier complaint may have been right. A closed link then shows only that a machine rebooted.
+  // Distrust the estimated start if a peer reported trouble well before it: the link may have closed only when the
+  // failed machine rebooted.
   const silences = stretches.flatMap((stretch) =>
     stretch.sign.kind === 'suspected' ? (stretch.earliestMs ?? []) : [],
   );
@@ -335,7 +337,8 @@ const latestEnd = (
     const last = switches.findLast((candidate) => candidate.atMs <= (switches[0]?.atMs ?? 0) + SPREAD_MS);
     return last === undefined ? [atMs + ANNOUNCED_MS] : [last.atMs, last];
   }
-  // A log that ends at a promotion may have begun while the cluster was down. A demotion may rest on stale gossip.
+  // In a cluster, a role change may not prove recovery. If the log ends at a promotion, the cluster may still be down,
+  // and a demotion may result from stale gossip.
   const isCut = history.all('clusterUp', node).length === 0 && !history.covers(node, atMs, atMs + PING_MS);
   if (history.isCluster && proof.kind === 'role' && (isCut || !proof.isPrimary)) return [null];
   // The other nodes accept a new primary some seconds before it serves, and a restarted one while it is loading.
@@ -452,7 +455,8 @@ export interface OutageAccount {
 }
 
 /**
- * Returns an episode's outage and the statements about it. `nextMs` is the earliest start of the shard's next outage.
+ * Returns the outage caused by a primary's failure, and the report's statements about it. `nextMs` is the earliest
+ * start of the shard's next outage.
  */
 export const outageOf = (
   history: LogHistory,
@@ -488,7 +492,7 @@ export const outageOf = (
         ? null
         : { earliestMs: clipped(wide.earliestMs), latestMs: clipped(wide.latestMs) },
   };
-  // Valkey also replaces a primary without slots, but that does not take the cluster down.
+  // An election alone does not prove that the failed primary owned slots: Valkey also replaces primaries without any.
   const isElected =
     episode.replaced?.kind === 'role' ? episode.replaced.change === 'promoted' : events.some(isKind('candidate'));
   const ownsSlots = isElected && history.between('clusterDown', begin.fromMs, knownMs).length > 0;

@@ -28,7 +28,7 @@ export interface PrimaryIncident {
   readonly fault: FaultKind;
 }
 
-/** Returns whether the episode's node is known to be a primary. A cluster does not log the role of a failed node. */
+/** Returns whether the failed node is known to be a primary. A cluster does not log the role of a failed node. */
 const isPrimaryIn = (history: LogHistory, { primary, events, replaced, served, previous }: Episode): boolean => {
   const [first] = events;
   const isOnlyVerdict = (['failed', 'toldFailed'] as const).every((kind) =>
@@ -47,7 +47,9 @@ const isPrimaryIn = (history: LogHistory, { primary, events, replaced, served, p
   );
 };
 
-/** Returns a statement about the availability of writes for an episode in which no log line shows an outage. */
+/**
+ * Returns a statement on the availability of writes during a failure or failover for which the logs prove no outage.
+ */
 const withoutOutage = (history: LogHistory, episode: Episode, name: Wording): LogStatement | null => {
   const { events, replaced } = episode;
   const [[first], promotion] = [events, promotionIn(episode)];
@@ -86,7 +88,10 @@ const withoutOutage = (history: LogHistory, episode: Episode, name: Wording): Lo
   );
 };
 
-/** Builds an episode's incident from all its `events`. `nextMs` is the earliest start of the shard's next outage. */
+/**
+ * Builds the incident for one failure of a primary from its `events`. `nextMs` is the earliest start of the shard's
+ * next outage.
+ */
 export const primaryIncident = (
   history: LogHistory,
   episode: Episode,

@@ -64,7 +64,7 @@ export const neverReached = (history: LogHistory, suspicion: LogEvent): LogEvent
   const { node, atMs } = suspicion;
   const start = lastUpTo(history.all('monitoring', node), atMs);
   const startMs = start?.atMs ?? -Infinity;
-  // The sentinel's first SDOWN of any server came no sooner than the timeout, so it gives an upper bound.
+  // The time from `+monitor` to the first SDOWN of any server is an upper bound for `down-after-milliseconds`.
   const [first = suspicion] = history.between('suspected', startMs, atMs, node);
   const dueMs = Math.min(first.atMs, startMs + (downAfterOf(history, suspicion)?.ms ?? DOWN_AFTER_MS_DEFAULT));
   const hasLearnt = (['replicaFound', 'sentinelFound'] as const).some(
