@@ -286,7 +286,10 @@ export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
     'What this deployment does by itself when the machine of its primary loses power, and comes back.',
 };
 
-/** Returns the code that old releases stored for a message, and a mapping from current to old placeholder numbers. */
+/**
+ * Returns the English template by which old releases identified the message `code`, and a function that maps its
+ * current placeholder numbers, such as the 0 of `{0}`, to the old ones.
+ */
 export const releasedMessage = (
   code: string,
 ): { readonly code: string; readonly renumber: (name: string) => string } => {

@@ -66,7 +66,7 @@ export const wordsKorean: Readonly<Record<string, string>> = {
   links: '링크',
   set: '파드 집합',
 
-  // Names of the shrinker's passes.
+  // Names of the passes that shrink a failing scenario to a minimal one.
   'only the failing expectations': '실패한 예상만 남김',
   'fewer steps': '단계 줄이기',
   'shorter recovery phase': '복구 단계 줄이기',

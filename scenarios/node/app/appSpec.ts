@@ -27,7 +27,9 @@ export interface AppSpec extends AppModule {
   /** Environment variables to treat as secrets even though neither their name nor their value looks like one. */
   readonly secretNames?: readonly string[];
   readonly restart: RestartPolicy;
-  /** The patterns of `--progress`. */
+  /**
+   * The `--progress` patterns, such as `SET order:*`: the commands whose successes measure the application's downtime.
+   */
   readonly progress?: readonly string[];
   /** The service definition, if the application is a service in the deployment file. */
   readonly service?: AppService;
@@ -37,7 +39,9 @@ export interface AppSpec extends AppModule {
   readonly watchdogMs?: number;
   /** The limit on memory growth during a run, in MB. */
   readonly watchdogMemoryMb?: number;
-  /** Whether a debugger can attach to the process. A worker thread cannot find that out. */
+  /**
+   * Whether a debugger can attach to Faultline's process. It is passed in, because a worker thread cannot detect this.
+   */
   readonly isDebugged?: boolean;
   /** Whether to wait for a debugger when the application first starts. */
   readonly stopsAtFirstLine?: boolean;

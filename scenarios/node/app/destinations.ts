@@ -2,8 +2,8 @@
  * Routes the connections of one application process. `localhost` maps to the server that publishes the port. A
  * destination that can never exist in the simulation ends the run, because the application would retry forever.
  *
- * Invariant: an address that a server may have announced is left to the network, where it fails as it would in
- * production.
+ * Invariant: connecting to an address that a server may have announced never aborts the run. If the address is
+ * unreachable, the connection fails as it would in production.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { realPasswords } from '../../../sim/secrets/placeholders.ts';
@@ -14,7 +14,9 @@ import { secretsOf } from './js/appSecrets.ts';
 import { serviceEnv } from './serviceEnv.ts';
 import { portsOf } from '../../../sim/topology/proxies.ts';
 
-/** A name to look up and a port, or why there is nothing to connect to. */
+/**
+ * Where an application's connection goes: a host name and port, or else a message on why no such destination exists.
+ */
 export type ConnectionRoute =
   | {
       readonly name: string;
@@ -72,7 +74,10 @@ export class Destinations {
     });
   }
 
-  /** Explains an uncaught error that comes from a variable that is not set. Returns `null` for any other. */
+  /**
+   * Explains an application's uncaught error if it came from reading an unset variable, such as `REDIS_URL` with a
+   * cluster. Returns `null` for other errors.
+   */
   explain(error: string): Said | null {
     const isUnaware = !this.hasConnected && !MULTI_SERVER_VARIABLES.some((name) => this.read.has(name));
     const unset = isUnaware && NO_ADDRESS.test(error) ? this.unsetVariableProblem() : null;
@@ -106,7 +111,10 @@ export class Destinations {
     };
   }
 
-  /** Returns the problem with a name whose lookup has failed, or `null` if it may exist at another time. */
+  /**
+   * Returns an error message for a host name that failed to resolve, or `null` if the name may be valid at another time
+   * in the run.
+   */
   unresolved(name: string, port: number): Said | null {
     const { machines } = this.topology;
     const names = [

@@ -1,7 +1,7 @@
 /**
  * The Node.js built-in modules of a simulated application. Modules that use no time, randomness or promises are Node's
- * own. The others create their promises in the application's realm, because promises of the outer realm would settle
- * only after the run.
+ * own. The others create their promises in the application's `vm` context, because promises of Node's main context
+ * would settle only after the run.
  */
 import assert from 'node:assert';
 import asyncHooks from 'node:async_hooks';

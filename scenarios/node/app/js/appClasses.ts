@@ -1,7 +1,10 @@
 /** The Node.js classes that are exposed as globals to a simulated application. */
 import { unsupportedError } from './unsupportedError.ts';
 
-/** The outer realm's binary classes. Buffers are created there, so the application needs these for `instanceof`. */
+/**
+ * The binary data classes of Node's main context. Buffers are created there, so `instanceof` in the application's `vm`
+ * context needs these same classes.
+ */
 const BINARY = {
   ArrayBuffer,
   SharedArrayBuffer,
@@ -34,7 +37,10 @@ const WEB = {
   btoa,
 } as const;
 
-/** Unsupported classes, whose promises and messages would arrive only after the run. Only `instanceof` works. */
+/**
+ * Classes that an application can use with `instanceof` but cannot construct, because their promises and messages would
+ * arrive only after the simulation has ended.
+ */
 const UNSUPPORTED_CLASSES = {
   Blob,
   BroadcastChannel,

@@ -45,7 +45,10 @@ export const insidePath = (name: string): string =>
  */
 type Transports = (load: (name: string) => unknown) => Readonly<Record<string, unknown>>;
 
-/** Maps each module through which pino uses threads to the packages that get a replacement for it. */
+/**
+ * Maps each module that the pino logger uses for worker threads to the packages that get a thread-free replacement when
+ * they import it.
+ */
 const THREAD_MODULE_USERS: ReadonlyMap<string, readonly string[]> = new Map([
   ['thread-stream', ['pino']],
   ['real-require', ['pino']],

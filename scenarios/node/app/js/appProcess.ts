@@ -1,6 +1,6 @@
 /**
- * One incarnation of an application's process: its globals, its `process` object and its output. An uncaught error
- * terminates it, as in Node.
+ * An application's simulated process, from start to exit: its globals, its `process` object and its output. An uncaught
+ * error terminates it, as in Node.
  */
 import { EventEmitter } from 'node:events';
 import { constants } from 'node:os';
@@ -119,7 +119,8 @@ export class AppProcess {
   }
 
   /**
-   * Loads the mocks module, installs its mocks and calls `done`. The mocks module itself loads against the originals.
+   * Loads the user's mocks module, installs its mocks and calls `done`. The imports that load with that module are not
+   * mocked.
    */
   private installMocks(modules: AppModules, done: (standIns: AppMocks) => void): void {
     const { standIns: module } = this.life.spec;

@@ -12,7 +12,10 @@ import type { AppSpec } from '../appSpec.ts';
 
 type Variables = Readonly<Record<string, string>>;
 
-/** The minimum length at which a value counts as part of a password. Shorter matches are likely coincidences. */
+/**
+ * The minimum length at which an environment variable's value counts as secret for being a substring of a password.
+ * Shorter matches are likely coincidences.
+ */
 const PART_LENGTH_MIN = 6;
 
 /**
@@ -30,7 +33,9 @@ export const holdsSecret = (name: string, value: string, topologies: readonly To
     );
   });
 
-/** The applications, with the names of the variables that hold a password of these deployments. */
+/**
+ * Returns `apps` with `secretNames` extended by the environment variables that contain a password from `topologies`.
+ */
 export const withSecretNames = (apps: readonly AppSpec[], topologies: readonly Topology[]): readonly AppSpec[] =>
   apps.map((app) => {
     const names = Object.entries(app.env)
@@ -51,8 +56,8 @@ export const secretsOf = ({ env, service }: Pick<AppSpec, 'env' | 'service'>): r
   ]);
 
 /**
- * The placeholder for a password whose own placeholder differs between scenarios. Runs of saved scenarios accept it:
- * see `ClientSecrets`.
+ * The text that replaces a password if the scenarios being saved use different placeholders for it. A saved scenario
+ * accepts this text as the password: see `ClientSecrets`.
  */
 const ANY_PASSWORD = 'redacted';
 

@@ -180,7 +180,7 @@ export class FileCalls {
     this.close(fd);
   }
 
-  /** With `recursive`, returns the first directory that it created. */
+  /** Implements `fs.mkdirSync`. With `recursive`, returns the first directory that it created. */
   mkdir(path: Path, given?: OptionsArgument): string | undefined {
     const { recursive = false } = optionsOf(given);
     const place = pathOf(path);

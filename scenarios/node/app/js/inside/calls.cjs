@@ -138,7 +138,7 @@ const watchIoredis = (prototype, asked, subscribes) => {
   const { sendCommand } = prototype;
   /** The calls of each client that have no result yet. @type {WeakMap<object, Set<Call>>} */
   const open = new WeakMap();
-  // A client that is closed without a connection never settles its queued calls.
+  // ioredis never settles the queued calls of a client that is closed while offline, so record them as dropped.
   before(prototype, 'disconnect', (client, reconnects) => {
     if (reconnects) return;
     noteChannels(subscribes, client, 'close', []);
@@ -161,7 +161,7 @@ const watchIoredis = (prototype, asked, subscribes) => {
       };
       if (ends === undefined) watchEnds(command, settled);
       else watchAttempts(command, settled, ends);
-      // Ignore the internal subscriber connections of a cluster client, because it replaces them.
+      // Ignore subscriptions on ioredis's internal cluster connections, which the library itself replaces.
       if (!String(this.options?.connectionName).startsWith('ioredis-cluster'))
         noteChannels(subscribes, this, name === 'quit' ? 'close' : name, name === 'quit' ? [] : command.args);
       command.toWritable = (/** @type {any[]} */ ...given) => {
