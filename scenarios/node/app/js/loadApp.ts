@@ -29,8 +29,8 @@ export interface AppOptions {
   /** The restart policy. Default: `always`, as is usual for application containers. */
   readonly restart?: AppSpec['restart'];
   /**
-   * The work whose successes decide the downtime: a command and a key pattern, such as `SET order:*`, or a list of them.
-   * Default: only attempts that were seen to fail or wait count.
+   * The commands whose successes measure the application's downtime: a command and a key pattern, such as `SET
+   * order:*`, or a list of them. Default: only commands that were seen to fail or wait count as downtime.
    */
   readonly progress?: string | readonly string[];
   /**

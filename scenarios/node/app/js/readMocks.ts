@@ -1,4 +1,7 @@
-/** Reads the exports of a mocks module before any run, by loading it as a run would, but on an inert Host. */
+/**
+ * Reads the exports of the user's mocks module before any run, by loading it in a process whose timers and connections
+ * never fire.
+ */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
 import { shownPath } from '../../io/files.ts';

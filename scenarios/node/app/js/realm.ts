@@ -32,14 +32,19 @@ export class Realm {
   waiting = 0;
   /** Called whenever all pending ticks and microtasks have run. */
   atRest: Call | null = null;
-  /** Called when the application is entered, and when it has returned. */
+  /**
+   * Called with true when the simulator calls into the application's code, and with false when that code has returned.
+   */
   onTurn: (isInside: boolean) => void = () => {};
   private abortError: Error | null = null;
   private readonly due: Call[] = [];
   private readonly failed: UncaughtErrorHandler;
   private readonly rejections: UnhandledRejections = new UnhandledRejections();
   private isInside = false;
-  /** Stores true while the `users` mock runs. It shares the application's process, but must not keep it alive. */
+  /**
+   * Stores true while the mock that simulates web users runs. That mock shares the application's process, but must not
+   * keep it alive.
+   */
   private readonly users: AsyncLocalStorage<boolean> = new AsyncLocalStorage();
 
   /** `failed` receives the application's uncaught exceptions and unhandled rejections. */

@@ -1,11 +1,12 @@
 /**
- * Runs slices of work that a second thread (`samplerWorker.ts`) can interrupt and terminate. That thread follows the
- * slices through shared memory and acts through the inspector: V8 evaluates a sample on top of whatever is running.
+ * Runs work in time slices that a watchdog thread (`samplerWorker.ts`) can interrupt and terminate. That thread tracks
+ * the slices through shared memory, and uses the V8 inspector to sample the stack and memory of the running code.
  *
- * A slice is itself evaluated through the inspector, because a termination unwinds the stack only as far as the
- * innermost evaluation. The `timeout` of `vm` also returns to its caller, but it counts real time.
+ * Each slice of work is started with the inspector's `Runtime.evaluate`, because terminating execution unwinds the
+ * stack only as far as the innermost evaluation. The `timeout` of `vm` could also stop it, but counts wall time, not
+ * CPU time.
  *
- * Invariant: a termination never reaches code outside its slice.
+ * Invariant: terminating a slice of work never aborts code that runs outside that slice.
  */
 import { Session } from 'node:inspector';
 import { runInThisContext } from 'node:vm';
@@ -17,7 +18,10 @@ import { CELLS, CELL_COUNT, STOPPING, type SamplerSetup } from './samplerSetup.t
 export interface Slice {
   /** The CPU time after which this slice of work is terminated. */
   readonly limitMs: number;
-  /** The memory limit. The slice is sampled whenever the process has grown by a fixed fraction of it. */
+  /**
+   * The limit on memory growth during this slice of work. `sample` is called whenever the process has grown by a
+   * quarter of it.
+   */
   readonly memoryMb: number;
   /** Performs the slice's work. Must not throw. */
   work(): void;
@@ -25,7 +29,7 @@ export interface Slice {
   sample(isLate: boolean): boolean;
 }
 
-/** Wraps slice numbers around before they overflow their 32-bit cell in shared memory. */
+/** The mask that wraps the counter of work slices around, before it overflows its 32-bit cell in shared memory. */
 const SLICE_MASK = 0x3fff_ffff;
 
 export class Sampler {
@@ -85,7 +89,7 @@ export class Sampler {
     Atomics.store(cells, CELLS.slice, number);
     if (Atomics.exchange(cells, CELLS.isAwake, 1) === 0) Atomics.notify(cells, CELLS.isAwake);
     this.slice?.work();
-    // If a termination is already under way, wait for it here so that it cannot hit code outside the slice.
+    // If the watchdog thread has begun to terminate this work, wait here, so that it cannot abort later code instead.
     while (Atomics.compareExchange(cells, CELLS.slice, number, number + 1) === STOPPING)
       Atomics.wait(cells, CELLS.slice, STOPPING);
     this.isComplete = true;

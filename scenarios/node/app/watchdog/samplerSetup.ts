@@ -1,15 +1,15 @@
 /** The memory layout and setup data that `sampler.ts` shares with its worker thread. */
 
 /**
- * Indexes into the shared memory. `slice` is odd while a slice runs; `isAwake` is 0 while the thread sleeps. `isFull`
- * is 1 once a sample has found the memory limit exceeded.
+ * Indexes into the memory shared with the watchdog thread. `slice` is odd while supervised work runs. `isAwake` is 0
+ * while the watchdog sleeps. `isFull` is 1 once the memory limit has been exceeded.
  */
 export const CELLS = { slice: 0, limitMs: 1, memoryMb: 2, isAwake: 3, isFull: 4 } as const;
 export const CELL_COUNT = 5;
 
 /**
- * The value that the sampler thread writes to the `slice` cell before it terminates a slice. Whichever thread changes
- * that cell first decides whether the slice completes.
+ * The value that the watchdog thread writes to `CELLS.slice` before it terminates the running work. If the work
+ * finishes and changes that cell first, it is not terminated.
  */
 export const STOPPING = -1;
 

@@ -1,6 +1,6 @@
 /**
- * The thread of `sampler.ts`. It uses the inspector only during a slice that has reached its limit or in which the
- * process has grown a lot, so ordinary runs are never interrupted.
+ * The watchdog thread that `sampler.ts` starts. It interrupts the simulation only if a slice of work exceeds its CPU
+ * limit or memory has grown a lot, so ordinary runs are never interrupted.
  */
 import { once } from 'node:events';
 import { Session } from 'node:inspector/promises';
@@ -11,7 +11,10 @@ import { BYTES_PER_MB } from './memory.ts';
 import { CELLS, STOPPING, type SamplerSetup } from './samplerSetup.ts';
 
 const POLL_MS = 25;
-/** The minimum CPU time charged per poll, so that a thread that blocks forever is stopped too. */
+/**
+ * The minimum CPU time counted against the watched thread per poll, so that even a thread that blocks forever reaches
+ * its limit.
+ */
 const CHARGE_MS_MIN = POLL_MS / 20;
 /** The number of stack samples taken before a termination, since a single sample may fall between two microtasks. */
 const STACKS = 5;
@@ -23,7 +26,10 @@ const { cells, hook, threadId, cpuFile } = workerData as SamplerSetup;
 /** Sends a request to the inspector of one thread, and waits for the reply. */
 type Post = (method: string, params?: object) => Promise<unknown>;
 
-/** Connects to the inspector of the watched thread only. A sample in another thread could swallow its termination. */
+/**
+ * Connects to the inspector of the watched thread only. Evaluating code in any other thread could cancel a pending
+ * termination of that thread's work.
+ */
 const connectToWatchedThread = async (session: Session): Promise<Post> => {
   if (threadId === 0) return (method, params) => session.post(method, params);
   const sessionId = await new Promise<string>((resolve) => {
@@ -40,7 +46,10 @@ const connectToWatchedThread = async (session: Session): Promise<Post> => {
     ]);
 };
 
-/** Takes samples, and terminates the slice if it has reached a limit. */
+/**
+ * Samples the watched thread's stack and memory, and terminates its work if it is over the CPU limit (`isLate`) or the
+ * memory limit.
+ */
 const interrupt = async (slice: number, isLate: boolean): Promise<void> => {
   // Keep this thread alive with a timer, because pending inspector replies do not.
   const alive = setInterval(() => {}, POLL_MS);

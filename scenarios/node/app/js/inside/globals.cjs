@@ -55,8 +55,8 @@ class Response {
 }
 
 /**
- * Patches `then` to wrap handlers from the outer realm, such as `console.log`. A handler runs on the microtask queue of
- * the realm that created it, and the outer queue does not advance during a run.
+ * Patches `Promise.prototype.then` to wrap handlers created outside the application's `vm` context, such as
+ * `console.log`. Unwrapped, they would wait in Node's main microtask queue, which does not advance during a simulation.
  */
 const callAllHandlersHere = () => {
   const { prototype } = Promise;

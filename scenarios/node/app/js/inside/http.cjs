@@ -1,8 +1,8 @@
 // @ts-check
 /**
- * `http.createServer` for a simulated application. It uses no network: the `users` mock calls `request`, which passes
- * Node-style request and response objects to the server's handler. This file is loaded inside the application's
- * context.
+ * `http.createServer` for a simulated application. It uses no network: the function that simulates web users (`users`
+ * in the mocks module) calls `request`, which invokes the server's handler directly. This file is loaded inside the
+ * application's context.
  */
 'use strict';
 

@@ -12,7 +12,10 @@ type Getter = () => unknown;
 
 /** A module of any kind that an ES module can import. */
 export interface Importable {
-  /** Runs the module. Returns `null` if it finished synchronously, or else a promise of the application's realm. */
+  /**
+   * Runs the module. Returns `null` if it finished synchronously, or else a promise created in the application's `vm`
+   * context.
+   */
   evaluate(): Promise<unknown> | null;
   /** Returns a getter for an export, or `null` if there is no such export. `seen` breaks cycles of `export *`. */
   binding(name: string, seen?: Set<Importable>): Getter | null;
@@ -63,7 +66,7 @@ export interface EsModuleDependencies {
   readonly importer: object;
   /** Finds the module `name`, which the statement on `line` imports. */
   find(name: string, line: number): Importable;
-  /** Returns the error for an import that the other module does not export. */
+  /** Returns the error for importing a name that the module `imported.from` does not export. */
   missing(imported: Imported): unknown;
 }
 

@@ -86,7 +86,10 @@ export class LoadProblems {
     );
   }
 
-  /** Creates the error for a native add-on. If a package caught that and threw its own, pass the latter as `error`. */
+  /**
+   * Creates the error for loading a native add-on, which the simulation cannot run. If a package has already thrown its
+   * own error about the add-on, pass that as `error`.
+   */
   native(
     path: string,
     importSite: ImportSite,

@@ -37,7 +37,7 @@ export interface Imported {
 /** An ES module as a function, with what it imports and exports. */
 export interface EsText {
   readonly code: string;
-  /** Whether it has a top-level `await`. */
+  /** Whether the module has a top-level `await`. */
   readonly isAsync: boolean;
   /** The modules that this module imports from, in order, each with the line of its first import. */
   readonly requests: ReadonlyMap<string, number>;
