@@ -34,7 +34,8 @@ const openPipe = (path: string): readonly [number, number] => {
   const both = openSync(path, constants.O_RDWR);
   const ends = [openSync(path, constants.O_RDONLY), openSync(path, constants.O_WRONLY)] as const;
   closeSync(both);
-  // Unlink the FIFO before `rmSync` can `stat` it, which would stop Node.js resolving the next module's symbolic link.
+  // Unlink the FIFO now. If `rmSync` were to `stat` it, Node.js would fail to resolve symbolic links for the next
+  // module that it loads.
   unlinkSync(path);
   return ends;
 };

@@ -26,7 +26,10 @@ const WATCHDOG_MS_DEFAULT = 10_000;
  */
 const CALLBACK_MB_DEFAULT = 512;
 const SLICE_MS = 100;
-/** The clock is read after every callback of an application, and after this many other events. */
+/**
+ * The number of simulation events between the watchdog's readings of the real clock. It also reads the clock after
+ * every application callback.
+ */
 const EVENTS_PER_READING = 256;
 /** The fraction of the memory limit by which usage may grow after a forced garbage collection before the next one. */
 const HEADROOM = 0.125;
@@ -118,8 +121,8 @@ export class Watchdog implements EventGuard {
   }
 
   /**
-   * Called by the sampler in the middle of a long event. Captures the application's stack if a limit is exceeded, and
-   * returns whether the memory limit is.
+   * Called in the middle of a long event. Captures the application's stack if the CPU limit (`isLate`) or the memory
+   * limit is exceeded. Returns whether the memory limit is exceeded.
    */
   private sample(isLate: boolean): boolean {
     // Include garbage, because collecting it here could take longer than the CPU limit.

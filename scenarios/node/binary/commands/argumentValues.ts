@@ -20,7 +20,7 @@ const BY_NAME: readonly (readonly [RegExp, ...string[]])[] = [
   [/\/seconds$/, '<seconds>'],
   [/\/ttl$/, '0', '<ms>'],
   [/\/min-idle-time$/, '<0|0|100>'],
-  // Avoid database 0, which holds the keys that the write ledger tracks.
+  // Avoid database 0, which holds the keys that are checked for lost writes.
   [/[/-]db$|\/SWAPDB\//, '<1|2>'],
   [/^scripting\/.*serialized-value$/, '<reply:FUNCTION-DUMP>'],
   [/serialized-value$/, '<reply:DUMP>'],

@@ -31,7 +31,7 @@ const isExcluded = (command: CommandDoc): boolean =>
   command.flags.some((flag) => flag === 'syscmd' || flag === 'admin') ||
   // MIGRATE needs a second server, and the plan's slot migrations already exercise it.
   command.name === 'MIGRATE' ||
-  // Skip keyless commands such as FLUSHALL, which could delete the writes that the ledger tracks.
+  // Skip keyless commands such as FLUSHALL, which could delete the keys that are checked for lost writes.
   !(command.arguments.some(hasKey) || command.group === 'scripting' || command.name === 'SWAPDB');
 
 /** Generates one random form of a command, or its simplest form if the random stream is null. */

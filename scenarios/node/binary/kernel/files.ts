@@ -63,8 +63,8 @@ class RegularFile extends OpenFile {
   }
 
   /**
-   * Lets the shim assume that writes succeed, except during an fsync: a write then blocks, and simulated time must
-   * pass.
+   * Returns what the system call shim in the server may assume about this file. It may treat writes as successful
+   * without asking, unless the disk has a size limit or a running fsync would block them.
    */
   override promises(): number {
     const isSure =

@@ -1,8 +1,9 @@
 /**
- * Runs a real server binary on the simulated Host. At the end of each event loop turn, its threads run one at a time,
- * in a fixed order, until all of them are blocked.
+ * Runs a real server binary on a simulated machine. At the end of each simulated event loop iteration, the server's
+ * threads run one at a time, in a fixed order, until all are blocked.
  *
- * Invariant: what the server can observe comes from the Host, so its run depends only on the seed and the binary.
+ * Invariant: everything that the real server can observe is simulated, so its run depends only on the seed and the
+ * binary.
  */
 import { assert } from '../../../../engine/core/errors.ts';
 import { type Bytes, EMPTY, type Host, type Timer, ms } from '../../../../engine/index.ts';
@@ -22,8 +23,8 @@ import { CALL_TICKS, CHILDREN, type Channel, type Syscall, type SyscallResult, T
 import type { KernelObserver } from './kernelObserver.ts';
 
 /**
- * The maximum number of exchanges with the shim per turn, so that a server that never blocks cannot stall simulated
- * time.
+ * The maximum number of system call batches that one `Guest.run` handles, so that a server that never blocks cannot
+ * stall simulated time.
  */
 const FRAMES_PER_TURN = 1000;
 const SIGNAL_BITS = 0x7f;
@@ -61,13 +62,16 @@ export class Guest implements System {
   private readonly handlers: Handlers;
   private timer: { readonly handle: Timer; readonly atMicros: number } | null = null;
   /**
-   * The latest monotonic time that the server may have read. It keeps the clock from going back on a slow machine
-   * clock.
+   * The latest monotonic time that the server may have read. It is never given an earlier time, even if its machine's
+   * clock runs slow.
    */
   private shownMicros = 0;
   /** The server's last known replication ID. The shim sends it only when it changes. */
   private replicationId: Bytes = EMPTY;
-  /** The thread to resume first and the result of its call, if the last turn hit `FRAMES_PER_TURN`. */
+  /**
+   * The thread to resume first, and the result of its system call, if the last `run` stopped at its limit
+   * (`FRAMES_PER_TURN`).
+   */
   private ready: readonly [Thread, SyscallResult] | null;
 
   constructor(host: Host, options: GuestOptions) {
@@ -101,7 +105,9 @@ export class Guest implements System {
     this.main.signals.push(SIGTERM);
   }
 
-  /** Runs the server's threads until all are blocked. Must be called at the end of each turn. */
+  /**
+   * Runs the server's threads until all are blocked. Must be called at the end of each simulated event loop iteration.
+   */
   run(): void {
     for (let frames = 0; this.main.status === null; frames++) {
       this.ready ??= this.nextReady();
@@ -166,8 +172,8 @@ export class Guest implements System {
   }
 
   /**
-   * Notifies the observer of a system call, except `futex`: the allocator may wake a thread in the middle of a command,
-   * whereas other calls come after the command.
+   * Notifies the observer of a system call, which shows that the server has finished its current Redis command. `futex`
+   * is skipped, because the allocator may call it in the middle of a command.
    */
   private notifyObserver({ number }: Syscall): void {
     if (number !== CALL.futex) this.options.witness.calling?.();
@@ -180,7 +186,10 @@ export class Guest implements System {
     return children;
   }
 
-  /** Applies a batched call that needs no reply, because the shim has already returned its result to the server. */
+  /**
+   * Applies the effect of a system call that the shim library in the server has already answered locally, so it needs
+   * no reply.
+   */
   private applyBatchedCall(call: Syscall, thread: Thread): void {
     const { task } = thread;
     const { witness } = this.options;

@@ -47,7 +47,9 @@ export class Socket extends OpenFile implements ConnectionHandlers {
   private isFull = false;
   private isCrowded = false;
   private isPaused = false;
-  /** Data from writes that the shim already reported as successful, buffered until the connection has room. */
+  /**
+   * Data from `write` calls that have already returned success to the server, buffered until the connection has room.
+   */
   private held = '';
 
   constructor(system: System, observer: KernelObserver) {

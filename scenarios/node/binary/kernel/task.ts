@@ -100,7 +100,7 @@ export class Wait {
 }
 
 export interface Thread {
-  /** The index of the thread's slot in the shim, through which it gets its turn to run. */
+  /** The index by which the shim library in the server identifies this thread, to let it run. */
   readonly slot: number;
   readonly id: number;
   readonly task: Task;

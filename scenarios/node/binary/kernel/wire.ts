@@ -1,4 +1,7 @@
-/** Encodes and decodes the frames that the shim and the simulator exchange. `shim.h` describes the format. */
+/**
+ * Encodes and decodes the messages between the simulator and the shim, the library that intercepts a real server's
+ * system calls. `shim.h` describes the format.
+ */
 import { type Bytes, EMPTY } from '../../../../engine/index.ts';
 
 /** The maximum number of bytes that one system call reads or writes. */
@@ -18,11 +21,15 @@ const REPLY_HEADER = 48;
 const INPUT_HEADER = 16;
 /** The amount of socket input sent to the shim in advance, which is as much as a server reads in one call. */
 const AHEAD_BYTES = 16 * 1024;
-/** The number of free descriptors reported after the last open one. The shim may assign them to new sockets. */
+/**
+ * The number of free file descriptors, after the last open one, that each reply lists. The shim library in the server
+ * may assign them to new sockets.
+ */
 const SPARE_FDS = 8;
 
 /**
- * Per-descriptor flags that the shim may rely on until the next reply. The higher bits hold a socket's pending error.
+ * Flags that describe a file descriptor, so that the shim library in the server can answer some system calls locally.
+ * They are valid until the simulator's next reply. The higher bits hold a socket's pending error.
  */
 export const PROMISE = {
   isOpen: 1,
@@ -43,7 +50,10 @@ export const CHILDREN = { none: 0, allRun: 1, someEnded: 2 } as const;
 
 export class Syscall {
   readonly number: number;
-  /** The result that the shim has already returned to the server. Unused for the last call of a frame. */
+  /**
+   * The result that the shim library has already returned to the server. Unused for the last call of a batch, which
+   * still waits for its result.
+   */
   readonly result: number;
   readonly input: Bytes;
   /** The call's 64-bit arguments, each as a low and a high 32-bit word. */

@@ -133,7 +133,8 @@ export class DataNode implements KernelObserver {
   idle(): void {
     this.writes.idle();
     this.migrations.finished();
-    // Skip this between the snapshot and the stream of a dual-channel sync: the node has new data but its old ID.
+    // Report no data change midway through a dual-channel sync: the snapshot is loaded, but the replication ID is still
+    // the old one.
     if (this.awaited.size === 0 || this.awaited.has('loaded')) {
       if (this.isFlushed) this.history.changed('emptied');
       this.isFlushed = false;
@@ -247,7 +248,7 @@ export class DataNode implements KernelObserver {
       },
       flushing: () => (this.isFlushed = true),
       version: (product) => (this.isValkey = product === 'Valkey'),
-      // Valkey only. Redis logs the same line for its RDB channel, but that sync ends like any full sync.
+      // Track a dual-channel sync only for Valkey. Redis logs the same line, but its sync ends like any full sync.
       channelSync: () => {
         if (!this.isValkey) return;
         this.awaited.add('loaded').add('streamed');
