@@ -43,8 +43,8 @@ export class ClientSecrets {
   }
 
   /**
-   * Replaces a command's passwords with placeholders. With `inData`, also replaces distinctive secrets in other
-   * arguments, which `restored` reverses.
+   * Replaces a command's passwords with placeholders. With `inData`, also replaces recognisable secrets inside keys and
+   * values; `restored` puts these back into replies.
    */
   command(argv: readonly Bytes[], peer: RemoteServerEndpoint, inData: boolean): readonly Bytes[] {
     const mapped = mapCommand(argv, (password, user) => this.placeholderFor(password, peer, user));
@@ -74,7 +74,8 @@ export class ClientSecrets {
     const found = placeholders.find(password);
     if (found !== password && placeholders.real.size < SEARCHED_MAX) this.redactor.add(password);
     if (found !== null) return found;
-    // A generated test represents a wrong password by a placeholder that the topology does not have.
+    // Do not map a placeholder to the server's password: generated tests send an unknown placeholder as a wrong
+    // password.
     const wanted = user === undefined || isPlaceholder(password) ? null : this.expectedPassword(peer, user);
     return wanted !== null && isPlaceholder(wanted) && !placeholders.real.has(wanted)
       ? placeholders.bind(wanted, password)

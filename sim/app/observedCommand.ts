@@ -37,7 +37,7 @@ export interface ObservedCommand {
 export interface WriteOutcomes {
   /** Returns whether the write is in the data that is served at the end of the run. */
   survives(operation: Operation): boolean;
-  /** Whether the node that executed `later` had the write `earlier`. */
+  /** Returns whether the write `earlier` was in the data of the node that executed `later`. */
   precedes(earlier: Operation, later: Operation): boolean;
   /** When the run ended, or when its external clients stopped, in microseconds. */
   readonly endAt: number;
@@ -74,8 +74,8 @@ export const isScript = ({ name }: ObservedCommand): boolean => /^(?:eval|fcall)
 export const nameOf = (argv: readonly Bytes[]): string => (argv[0] ?? '').toLowerCase();
 
 /**
- * Deduplicates the items, such as jobs, that a retried request creates: the n-th item of each execution shares one
- * record.
+ * Counts the items, such as jobs, that a request creates only once, even if a retry executes the request again. The
+ * n-th item of every execution maps to the same record.
  */
 export class RetryDeduplicator<Thing> {
   private readonly things: Map<LogicalRequest, Thing[]> = new Map();

@@ -50,8 +50,8 @@ const TURNS = listOf(ANYTHING, TURNS_MAX);
 const TURN = listOf(ANYTHING, CALLS_MAX);
 
 /**
- * The schema of an application's recording. Validation of each process start stops at its first invalid turn, because
- * there may be millions.
+ * The schema of an application's recording. For each process start, validation stops at the first invalid callback
+ * record, because there may be millions.
  */
 export const APP_RECORDING: Field = record(
   {

@@ -45,8 +45,8 @@ export const redactingHost = (host: AppHost, secrets: ClientSecrets): AppHost =>
 };
 
 /**
- * Redacts a line of output. If colour codes, which reports strip, hide a secret, the line is redacted without them. It
- * then keeps its length, which is part of the trace hash.
+ * Redacts secrets in a line of output. If ANSI colour codes hide a secret from the search, they are removed first. The
+ * line is then padded or cut to its previous length, because the length affects the trace hash.
  */
 const redactedLine = (line: string, { redactor }: ClientSecrets): string => {
   const text = redactor.text(line);

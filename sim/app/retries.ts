@@ -1,8 +1,9 @@
 /**
  * Distinguishes a retried command from a new command with the same text.
  *
- * A known client library announces each retry. With any other library, a command is a retry if it equals one that got
- * no reply, and the application never otherwise repeats that text. If it does repeat it, the answer is unknown.
+ * A known client library announces each retry. With any other library, a command counts as a retry if it equals one
+ * that got no reply. If the application also sends that same text repeatedly in normal use, retries cannot be
+ * identified.
  */
 import { bytes, toHex } from '../../engine/core/bytes.ts';
 import { sha1 } from '../../engine/core/sha1.ts';
@@ -72,7 +73,8 @@ export class Retries {
   private announced(name: string, orphans: readonly UnansweredAttempt[]): number {
     for (const retry of this.calls.retries) {
       if (retry.name !== name) continue;
-      // Match the earliest eligible attempt, so that a later call is not deprived of its only match.
+      // Match the retry to the earliest unanswered command sent since its call began. Later calls can match only later
+      // commands.
       const index = orphans.reduce(
         (best, { sentAt }, at) => (sentAt >= retry.sinceAt && sentAt < (orphans[best]?.sentAt ?? Infinity) ? at : best),
         -1,

@@ -35,7 +35,10 @@ export interface OutsideListener extends ConnectionHandlers {
   onWritten(length: number, hasRoom: boolean): void;
 }
 
-/** Fast-forwarded periods closer than this are merged, because real time advances the run a little between them. */
+/**
+ * Two periods of fast-forwarded simulated time are merged if they are closer than this. The gap arises because the run
+ * advances at real speed between them.
+ */
 const SKIP_GAP_MICROS = 100_000;
 
 interface Link {
@@ -50,7 +53,7 @@ export class OutsideClient {
   readonly listeners: Map<number, OutsideListener> = new Map();
   readonly skipped: SkippedPeriod[];
   readonly progress: readonly string[];
-  /** The work whose results the client reports itself, by name. */
+  /** The operations whose successes and failures the external client reports itself, by the name that it gave them. */
   readonly works: Map<string, DeclaredWork> = new Map();
   /** The number of connections so far. `arrived` counts the socket operations. */
   connections = 0;
@@ -123,11 +126,14 @@ export class OutsideClient {
     });
     const ordinal = (this.clientIndex + 1) * ARRIVALS_MAX + (index % ARRIVALS_MAX);
     running.kernel.schedulePlan(event, micros(arrival[0]), ordinal);
-    // External input has no cause within the run, even if a listener submitted it during an event.
+    // The socket operation comes from outside the simulation, so do not record the current event as its cause.
     event.parent = NO_CAUSE;
   }
 
-  /** Records a work result from the client. Throws `ScenarioError` if the client uses too many work names. */
+  /**
+   * Records the client's report that a named operation succeeded, failed or finished. Throws `ScenarioError` if the
+   * client uses too many names.
+   */
   reported(result: WorkResult): void {
     const [atMicros, name, how] = result;
     if (this.recorded === null) return;

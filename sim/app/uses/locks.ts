@@ -1,9 +1,11 @@
 /**
  * Tracks locks from their holders' point of view: a lock is held from the reply that grants it until the holder
- * requests its release. If no lock is ever released, all are leases and are held until they expire. Otherwise a missing
- * release may have been dropped by the library or skipped after an error, so that hold ends at an unknown time before
- * its expiry. If a release follows a reconnection and its library call was not observed, it was requested at an unknown
- * time after the connection was lost.
+ * requests its release. There are three special cases:
+ * - If no lock is ever released, all locks are leases, held until they expire.
+ * - If only some releases are missing (dropped by the library, or skipped after an error), those locks are held
+ *   until an unknown time before their expiry.
+ * - If a release follows a reconnection and its library call was not observed, it was requested at an unknown time
+ *   after the connection was lost.
  *
  * A lock is a key that is set only if absent (by SET NX, SETNX or a script), and that is either released later or named
  * like a lock. This excludes keys that are only markers, such as deduplication keys.
@@ -27,7 +29,10 @@ interface LockHold {
   confirmedAt: number;
   expiresAt: number;
   releasedAt: number | null;
-  /** The earliest possible time of the release, if the request may have waited unobserved for a connection. */
+  /**
+   * The earliest time at which the application may have requested the lock's release. Set if the client library may
+   * have queued the request while reconnecting.
+   */
   releasedSinceAt?: number;
 }
 
@@ -75,8 +80,8 @@ export class Locks implements UsageTracker {
   executed(command: ObservedCommand, effect: readonly Bytes[], operation: Operation): void {
     const { name, argv, script, connection } = command;
     const [written, key, value] = [nameOf(effect), effect[1] as Bytes, effect[2] ?? null];
-    // A function, or a script that also writes, can be recognised as a release only by its replicated DEL. A DEL caused
-    // by SET only removes an expired key.
+    // Treat a replicated DEL as a lock release, since functions and scripts that also write show it in no other way.
+    // Ignore a DEL caused by SET, which only removes an expired key.
     if ((written === 'del' || written === 'unlink') && name !== 'set')
       for (const deleted of effect.slice(1)) {
         const last = this.holds.get(deleted)?.at(-1);
@@ -151,7 +156,7 @@ export class Locks implements UsageTracker {
     if (acquired === 0) return null;
     const areLeases = !locks.flat().some(isReleased);
     const latestEnd = ({ releasedAt, expiresAt }: LockHold): number => Math.min(endAt, releasedAt ?? expiresAt);
-    // A lease granted late is uncertain, because the application may have timed out before the reply.
+    // If the reply that granted a lease was slow, the application may have timed out and never used the lock.
     const isCertain = (hold: LockHold): boolean =>
       isReleased(hold) || (areLeases && hold.grantedAt - hold.command.askedAt <= LATE_MICROS);
     const most = overlapsOf(locks, by, latestEnd);
@@ -163,8 +168,8 @@ export class Locks implements UsageTracker {
   }
 
   /**
-   * Marks a lock as released. Among matching holds, prefers the application's last on this connection, or else its
-   * last.
+   * Records an application's release of a lock. If it acquired the key several times, prefers its latest acquisition on
+   * this connection, then its latest before the release was requested.
    */
   private release(
     { by, argv, connection, askedAt, isAskSeen }: ObservedCommand,

@@ -69,7 +69,9 @@ export class StreamTracker implements UsageTracker {
   private readonly claimed: Map<string, Claimed> = new Map();
   /** The counts of processed entries, by application and stream. */
   private readonly readers: Map<string, Map<Bytes, Reader>> = new Map();
-  /** The entries that each script has claimed from consumer groups, kept until its reply arrives. */
+  /**
+   * The stream entries that each Lua script has claimed from consumer groups, kept until the script's reply arrives.
+   */
   private readonly taken: Map<Operation, Taken[]> = new Map();
   /** The streams that cannot be tracked, because a script claimed entries without returning them. */
   private readonly doubtful: Set<Bytes> = new Set();
@@ -90,7 +92,7 @@ export class StreamTracker implements UsageTracker {
       append(this.taken, operation, { key: effect[2] as Bytes, group: effect[3] as Bytes, id: null });
     if (name === 'xadd') this.add(command, effect, operation);
     else if (name === 'xtrim') this.trims.trimmed(effect, operation);
-    // A delivery is replicated as an XCLAIM.
+    // Redis replicates the delivery of a stream entry to a consumer as an XCLAIM.
     else if (name === 'xclaim') this.claimOf(key, group, effect[5]).claims.push({ by: command.by, operation });
     else if (name === 'xack') for (const id of effect.slice(3)) this.claimOf(key, group, id).acks.push(operation);
     else if (name === 'xgroup' && key?.toLowerCase() === 'create') {

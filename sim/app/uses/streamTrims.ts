@@ -1,5 +1,6 @@
 /**
- * Determines which entries added by applications remain in their streams, after applying the trims that were not lost.
+ * Determines which entries added by applications remain in their streams after MAXLEN and MINID trimming. Trims that
+ * were themselves lost, as in a failover, are ignored.
  */
 import type { Bytes } from '../../../engine/index.ts';
 import type { Operation } from '../../client/history.ts';

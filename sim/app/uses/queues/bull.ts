@@ -39,8 +39,8 @@ export class BullQueues implements UsageTracker, QueueRecords {
   /** The operations that have released the lock of a job. */
   private readonly releases: Map<Job, { readonly id: string; readonly operation: Operation }[]> = new Map();
   /**
-   * The arguments (including job IDs) that each operation added to waiting lists, or null if it counted a failed
-   * attempt.
+   * For each write operation, the arguments (including job IDs) that it added to Bull's waiting lists. Null if it also
+   * updated a job's attempt counter, which means that the job failed.
    */
   private readonly waiting: WeakMap<Operation, readonly string[] | null> = new WeakMap();
   private readonly prefixes: Set<string> = new Set();
@@ -61,7 +61,7 @@ export class BullQueues implements UsageTracker, QueueRecords {
     const values = fieldsOf(fields);
     const timestamp = values.get('timestamp');
     if (timestamp === undefined || !['name', 'data', 'opts'].every((field) => values.has(field))) return;
-    // A custom ID may contain colons; the keys of the script show the queue's prefix.
+    // Take the queue's key prefix from the script's `<prefix>:id` key, because a custom job ID may contain colons.
     const prefix =
       command.argv.find((word) => word.endsWith(':id') && key.startsWith(word.slice(0, -2)))?.slice(0, -2) ??
       key.replace(/[^:]*$/, '');

@@ -156,7 +156,8 @@ export class ListQueues implements UsageTracker {
     const all = [...this.pops.values()].flat();
     const { deliveries, doubtful } = this.deliveriesOf(all, outcomes);
     const filled = new Set(this.jobs.map(({ queue }) => queue));
-    // A script may hand out jobs in another form than they were queued in.
+    // If a script popped an element but returned no known job, it may have transformed the job, so tracking is
+    // unreliable.
     for (const { list, isScripted, elements } of all)
       if (isScripted && elements?.length === 0 && filled.has(list)) doubtful.add(list);
     for (const [key, { kind, isEdited }] of this.lists)
@@ -177,8 +178,8 @@ export class ListQueues implements UsageTracker {
   }
 
   /**
-   * Returns whether a received element that looks like a job ID was pushed again, which could be a requeued job or a
-   * new one. An element looks like an ID if the list has had more distinct elements than copies of it.
+   * Returns whether a job ID that an application had popped was pushed to this list again, which could be a requeued
+   * job or a new one. An element counts as an ID if it was pushed fewer times than the list had distinct values.
    */
   private hasReturns(key: string): boolean {
     const { returned, pushes } = this.list(key);
@@ -187,7 +188,8 @@ export class ListQueues implements UsageTracker {
   }
 
   /**
-   * Returns whether a list only signals lock releases: a release pushes to it, and it holds a constant or lock tokens.
+   * Returns whether a list is used to signal lock releases rather than to queue jobs. A lock release must push to it,
+   * and its elements must all be the same constant, or all be tokens of released locks.
    */
   private isSignal({ kind, pushes }: List): boolean {
     const isConstant = pushes.every(({ element, isLiteral }) => isLiteral && element === pushes[0]?.element);
@@ -240,8 +242,9 @@ export class ListQueues implements UsageTracker {
   }
 
   /**
-   * Matches popped elements to jobs. Among equal elements, a pop takes the oldest that its node had, or else repeats
-   * the last delivery. `doubtful` holds the lists that delivered a restored job, which may or may not have run before.
+   * Determines which job each popped list element was. If several jobs have the same element, picks the oldest that was
+   * on the popping node, or else the job delivered last. `doubtful` holds the lists that delivered a job that a worker
+   * had put back, since that job may or may not have run before.
    */
   private deliveriesOf(
     pops: readonly Pop[],
