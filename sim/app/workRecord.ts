@@ -1,8 +1,10 @@
-/** The successes and failures of one piece of an application's work. Times are in simulated ms. */
+/**
+ * The successes and failures of one kind of application operation, such as `SET order:*`. Times are in simulated ms.
+ */
 
 /** If two attempts are further apart than this, the application is not assumed to have needed Redis in between. */
 export const GAP_MS = 2000;
-/** Failures at most this far apart are always merged into one streak. Merging others depends on what else happened. */
+/** An application's failed attempts that are at most this far apart are always merged into one `FailureStreak`. */
 const CLOSE_MS = 1000;
 /** Commands that fail within this time of each other count as one attempt, as in a pipeline. */
 const TOGETHER_MS = 20;
@@ -35,7 +37,10 @@ export const mergeFailureStreaks = (earlier: FailureStreak, later: FailureStreak
 };
 
 export class WorkRecord {
-  /** The work's name in reports: a command, a pattern, or a name chosen by the application. */
+  /**
+   * The name of these operations in reports: a command, a pattern such as `SET order:*`, or a name from the
+   * application.
+   */
   readonly title: string;
   readonly successes: number[] = [];
   readonly setbacks: FailureStreak[] = [];

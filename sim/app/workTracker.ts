@@ -17,9 +17,11 @@ import { WorkRecord, getOrCreateWork } from './workRecord.ts';
 const SHAPES_MAX = 1000;
 const KEYS_MAX = 32;
 
-/** Work that the user has declared with `--progress`, or that a client reports itself. */
+/** The results of the commands that match one `--progress` pattern, or of an operation that a client reports itself. */
 export class DeclaredWork extends WorkRecord {
-  /** Whether the application has attempted this work. */
+  /**
+   * Whether the application has sent a command that matches the `--progress` pattern, or has reported a result itself.
+   */
   isMatched = false;
   /** Whether the application reports the results itself. `finishedMs` is when it reported the work as finished. */
   isReported = false;
@@ -56,8 +58,8 @@ export class WorkTracker {
   }
 
   /**
-   * Returns a `--progress` pattern that matches only this work, or undefined if there is none. A queue's scripts share
-   * most of their keys, and a producer's successes must not count for a worker.
+   * Returns a `--progress` pattern that matches this group of commands and no other, or undefined if there is none. For
+   * example, a queue's producer and worker scripts share most keys, but must not count as each other's progress.
    */
   patternFor(work: WorkRecord): string | undefined {
     const all = [...this.byShape.values()];
@@ -117,7 +119,7 @@ export class WorkTracker {
     work.failed(this.now() / MICROS_PER_MS, this.now() / MICROS_PER_MS);
   }
 
-  /** Returns the declared work whose patterns match this command or the commands of its transaction. */
+  /** Returns the records of the `--progress` patterns that match this command or the commands of its transaction. */
   declaredIn(sent: SentCommand): readonly DeclaredWork[] {
     const commands = sent.transaction === 'queued' ? [sent] : [sent, ...sent.transaction];
     return commands.flatMap(({ argv }) => this.matches(argv).map(([work]) => work));

@@ -30,8 +30,8 @@ const TIMEOUT_MS = 1000;
 const GRAINS = 512;
 const SHARD_GRAINS_MIN = 64;
 /**
- * The longest transfer time of one grain (placeholder value). It arrives whole, so a slow one would look like a dead
- * link.
+ * The longest time allowed for transferring one grain, a tiny value that represents many bytes. No data arrives until
+ * the whole grain does, so a longer transfer would look like a dead replication link.
  */
 const GRAIN_SECONDS_MAX = 4;
 const GRAIN_SECONDS_FROM_SOCKET = 0.5;
@@ -88,7 +88,7 @@ export const ballastClient = (deps: BallastDependencies): ((host: Host) => void)
   const count = grainsPerShard(topology, size);
   const keys = storedKeys(topology, count);
   const tickBytes = (size.writeBytesPerSecond * TICK_MS) / MS_PER_SECOND;
-  // The repeatedly overwritten key is part of the dataset, so subtract its size.
+  // The key that simulates the write load also counts towards the dataset, so subtract its size (`tickBytes`).
   const grain = grainOf('stored', Math.max(GRAIN_BYTES_MIN, (size.dataBytes - tickBytes) / count));
   filling.missing = keys.length;
   return (host) => new BallastClient(host, deps, keys, grain).tick();
@@ -103,7 +103,10 @@ class BallastClient {
   /** For each shard: its overwritten key, and when each unanswered write to it was sent. */
   private readonly shards: readonly { readonly key: Bytes; readonly sentAt: number[] }[];
   private fills = 0;
-  /** The bytes of write load owed to each shard that are still too few to send as a grain (placeholder value). */
+  /**
+   * The simulated write load per shard that has not been sent yet, in bytes. It accumulates until it fills the smallest
+   * placeholder value.
+   */
   private dueBytes = 0;
 
   constructor(host: Host, deps: BallastDependencies, keys: Bytes[], grain: Bytes) {

@@ -56,7 +56,9 @@ export interface Call {
   readonly invokedAt: Micros;
   completedAt: Micros | null;
   outcome: OperationOutcome;
-  /** The result. For `cas`, the value that was read is known before the outcome. */
+  /**
+   * The value that the call returned. For `cas`, it is the value read first, and is set before the outcome is known.
+   */
   result: CallResult;
   /** The event that delivered the reply. */
   completedBy: CauseId;

@@ -37,7 +37,10 @@ export interface ClientProgramContext {
   phaseMs(client: ClientSpec): number;
 }
 
-/** The durations of a run's phases. Do not cache them: they grow during a run with a declared data size. */
+/**
+ * The durations of a run's workload and recovery phases. Do not cache them: if the scenario declares a dataset size,
+ * they can be extended during the run.
+ */
 type Phases = Pick<ExpandedScenario, 'durationMs' | 'settlingMs'>;
 
 /** Returns the time at which the availability probes stop. */

@@ -63,7 +63,7 @@ export class UsageTrackers implements UsageTracker {
   }
 }
 
-/** Adds the entries of consumer groups to the job counts. */
+/** Adds the stream entries that consumer groups process to the job counts, with each entry as one job. */
 const withEntries = (jobs: AppJobsReport | null, streams: AppStreamsReport | null): AppJobsReport | null => {
   if (streams === null) return jobs;
   const { added = 0, run = 0, runTwice = 0, lost = 0, neverRun = 0 } = jobs ?? {};

@@ -17,7 +17,10 @@ const CONNECT_TIMEOUT_MS = 5000;
 /** The default reply timeout. redis-cli has none, but TCP keepalive detects a dead peer in about this time. */
 const ANSWER_TIMEOUT_MS = 30_000;
 
-/** One step of a script. The script receives the reply, or `undefined` if there was none. */
+/**
+ * One step that a cluster administration script yields, such as a command or a pause. The script is resumed with the
+ * reply, or `undefined` if there was none.
+ */
 export type AdminStep =
   | { readonly kind: 'ask'; readonly node: Bytes; readonly argv: readonly Bytes[] }
   /** Sends the commands as one pipeline. The script receives the list of their replies. */
@@ -27,7 +30,7 @@ export type AdminStep =
 
 export type AdminScript<Result> = Generator<AdminStep, Result, Reply | undefined>;
 
-/** The reason why a script cannot continue: a message or a server error. */
+/** The reason why a cluster administration procedure cannot continue: a message or a server error. */
 export class AdminFailure {
   readonly why: Wording;
 
@@ -53,7 +56,7 @@ export interface AdminTask {
   ended(outcome: Wording, isRefused: boolean): void;
 }
 
-/** A program for the Host that runs one script and then does nothing. */
+/** Returns a Host program that runs one cluster administration procedure, such as a reshard, and then stays idle. */
 export const adminProgram =
   (task: AdminTask) =>
   (host: Host): void => {

@@ -106,7 +106,10 @@ class ClusterCreator {
     );
   }
 
-  /** Makes all nodes after index `met` MEET that node. Usually only the first is met, and gossip does the rest. */
+  /**
+   * Sends CLUSTER MEET, with the address of the node at index `met`, to all later nodes. Unless `meetsAll` is set, this
+   * is done only for the first node, and gossip introduces the rest.
+   */
   private meet(met: number = 0): void {
     const { nodes, meetsAll = false } = this.creation;
     const { port } = parseServerName(nodes[met] ?? '');

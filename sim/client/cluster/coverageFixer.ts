@@ -15,8 +15,8 @@ import type { ClusterNodeInfo } from './clusterMembers.ts';
 import { type MoveOptions, moveSlot } from './resharder.ts';
 
 /**
- * The number of consecutive slots given to one node. redis-cli seeds its random choice with the current second, so all
- * slots assigned within a second go to the same node.
+ * The number of consecutive unowned slots given to the same primary. redis-cli seeds its random choice of primary with
+ * the current second, so all slots assigned within a second go to one node.
  */
 const SLOTS_A_SECOND = 1024;
 
@@ -88,7 +88,7 @@ function* gatherKeys(
   if (claimed !== null) return claimed;
   for (const source of holders) {
     if (source === target) continue;
-    // A node that imports the slot lets MIGRATE read its keys, and does not redirect it.
+    // Set the slot to IMPORTING on the source, so that it runs MIGRATE instead of redirecting to the new owner.
     for (const action of ['NODE', 'IMPORTING']) {
       const reply = yield* ask(source.place, 'CLUSTER', 'SETSLOT', slot, action, target.id);
       if (reply instanceof AdminFailure) return reply;

@@ -37,7 +37,7 @@ const MIGRATE_TIMEOUT_MS = 60_000;
 const BATCHES_MAX = 100_000;
 
 export interface MoveOptions {
-  /** Pause before every step but the first. */
+  /** The pause between the steps of a slot migration. */
   readonly pauseMs: number;
   readonly perMigrate: number;
   /** Whether to overwrite keys that already exist on the target (`--cluster-replace`). */
@@ -53,8 +53,8 @@ export interface SlotMove {
   /** The other primaries, which are informed of the new owner with SETSLOT NODE. */
   readonly others: readonly ClusterNodeInfo[];
   /**
-   * The kind of move. `cold` moves only the keys, without changing slot states. `fixes` may also assign the target a
-   * slot that the source sees as unowned.
+   * How the slot is migrated. `reshard` is a normal migration. `cold` transfers only the keys, without SETSLOT. `fixes`
+   * may also assign the target a slot that the source sees as unowned.
    */
   readonly mode: 'reshard' | 'fixes' | 'cold';
 }

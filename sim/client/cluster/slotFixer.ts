@@ -54,7 +54,7 @@ export function* fixSlots({ first, options, withUnreachable }: SlotFix): AdminSc
   return (yield* coverSlots([...uncovered], primaries, options)) ?? phrase('strike.covered', { slots: uncovered.size });
 }
 
-/** A slot, with the state that each primary has for it. */
+/** A slot left migrating or importing, with each primary's state and key count for it. */
 class OpenSlot {
   readonly slot: number;
   readonly primaries: readonly ClusterNodeInfo[];
@@ -79,7 +79,7 @@ class OpenSlot {
   }
 }
 
-/** Closes one open slot. Returns null on success. */
+/** Repairs one slot that was left migrating or importing. Returns null on success. */
 function* fixSlot(open: OpenSlot): AdminScript<AdminFailure | null> {
   const { slot, primaries } = open;
   for (const member of primaries) {
@@ -147,7 +147,7 @@ function* closeSlot(open: OpenSlot): AdminScript<AdminFailure | null> {
   return moved instanceof AdminFailure ? moved : yield* setStable(open.without(importing, meant), slot);
 }
 
-/** Moves all keys to the owner. */
+/** Moves a slot's keys from the importing nodes to the slot's owner, and clears their importing state. */
 function* gather(open: OpenSlot): AdminScript<AdminFailure | null> {
   const { slot, owner, options, primaries } = open;
   if (owner === null) return new AdminFailure(phrase('admin.unowned'));
