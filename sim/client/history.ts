@@ -42,7 +42,7 @@ export interface Operation {
   isOnDisk?: boolean;
 }
 
-/** One GET of a register. */
+/** One GET by a reader client, on a string key that the workload overwrites with unique values. */
 export interface Read {
   /** The zero-based index among the reads. */
   readonly index: number;
@@ -205,7 +205,10 @@ export class History {
     for (const listener of this.completed) listener(operation);
   }
 
-  /** Marks an operation without a reply as acknowledged, because its retry succeeded and had nothing left to write. */
+  /**
+   * Marks a write that got no reply as acknowledged. Called when its retry succeeded without changing data, as when a
+   * retried SADD finds the member already there.
+   */
   confirm(operation: Operation, at: Micros, cause: CauseId): void {
     assert(operation.outcome === 'unknown', 'only an operation without a reply is confirmed later');
     operation.outcome = 'pending';
@@ -271,7 +274,7 @@ export class History {
     return call;
   }
 
-  /** Records the final read, which is not made by any workload client. Listeners are not called. */
+  /** Records the value found in a key when the data is read back at the end of the run. Listeners are not called. */
   found(client: string, request: CallRequest, result: CallResult, askedAt: Micros, at: Micros, cause: CauseId): void {
     const call = this.invokeCall(client, 0, request, askedAt, cause);
     call.outcome = 'ok';

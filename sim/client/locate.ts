@@ -30,8 +30,8 @@ export const locatedClient = (
 };
 
 /**
- * Adapts a locator for a client that starts late. `sentinelOnce` becomes an ordinary Sentinel lookup, without a
- * subscription.
+ * Returns connection settings that look up the current primary. A one-time Sentinel lookup (`sentinelOnce`) becomes a
+ * lookup on every connection, and the subscription to `+switch-master` is disabled.
  */
 export const freshLocator = (locator: Locator): Locator => {
   const { password } = locator;

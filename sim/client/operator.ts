@@ -36,13 +36,13 @@ export interface OperatedServer {
 export class Operator {
   private host: Host | null = null;
 
-  /** The operator's program. It is idle until `run` is called. */
+  /** The entry point of the process that sends the plan's Redis commands. It is idle until `run` is called. */
   readonly program = (host: Host): void => {
     this.host = host;
   };
 
   /**
-   * Sends one command. Must be called within a turn.
+   * Sends one command to a server. Must be called from within the event loop of the operator's simulated process.
    *
    * `done` receives one line: the server's reply, or the reason why there is none. An error counts as a refusal. So
    * does a missing reply, unless the command sends none on success.
@@ -78,7 +78,7 @@ export class Operator {
             else if (ENDING.test(line)) end(phrase('strike.closed'), false);
             else if (!SILENT.test(line)) end(phrase('strike.noAnswer'), true);
           });
-          // An error, such as NOAUTH, may still follow.
+          // The command has no reply on success. Report it as sent, but keep listening for an error such as NOAUTH.
           if (SILENT.test(line)) done(phrase('strike.sent'), false);
         },
         lost: (reason) => {

@@ -188,7 +188,7 @@ class Probe {
       if (probe.read) this.record.read.succeeded(probe.invokedAt, this.now());
       else this.record.read.failed(probe.invokedAt);
       this.finish(probe);
-      // The server replies but rejects writes. Reconnect, because its name may now lead to the new primary.
+      // The server rejects writes. Reconnect, because its hostname or service may now resolve to the new primary.
       if (!probe.written) this.client.close('writes refused', this.key);
     });
   }
@@ -221,7 +221,10 @@ class Probe {
   }
 }
 
-/** The reply value for a lost connection. The probe then waits for a new connection until it times out. */
+/**
+ * The value that a reply callback gets when the connection is lost. The availability probe then waits for a new
+ * connection until it times out.
+ */
 const CONNECTION_LOST = undefined;
 
 const isRefusal = (reply: Reply | undefined): boolean => reply === CONNECTION_LOST || reply instanceof ErrorReply;

@@ -21,7 +21,7 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 const GET: Bytes = bytes('GET');
 
-/** The servers of one reader. */
+/** The connections to the servers from which one reader client reads. */
 interface Sources {
   start(): void;
   /** The clients among which reads are distributed, in order. */

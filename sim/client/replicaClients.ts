@@ -77,7 +77,7 @@ export class ReplicaClients {
       this.clients.delete(endpoint);
       client.end('it is no replica any more');
     }
-    // This replaces the earlier refresh that closing the old connections has just scheduled.
+    // Closing the old connections has just scheduled a quick refresh of the replica list. Replace that timer.
     this.refreshAfter(listed.size === 0 ? SENTINEL_RETRY_MS : REPLICAS_REFRESH_MS);
     for (const [endpoint, server] of listed) this.clientAt(endpoint, server).open();
   }

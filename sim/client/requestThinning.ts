@@ -1,9 +1,10 @@
 /**
- * Decides which requests a client skips during quiet periods. `sim/run/thinning.ts` determines when that is allowed.
+ * Decides which requests a simulated client skips while the deployment is undisturbed. `sim/run/thinning.ts` determines
+ * when skipping is allowed.
  */
 import { MICROS_PER_SECOND } from '../../engine/core/units.ts';
 
-/** How long a client sends every request after a failure. This is longer than it needs to use all of its keys. */
+/** How long a client skips no requests after one has failed. This is long enough for it to use each of its keys. */
 const FULL_RATE_MICROS = 1.5 * MICROS_PER_SECOND;
 
 export class RequestThinning {

@@ -50,9 +50,9 @@ export const sendBehind = (client: ServerClient, argv: readonly Bytes[], answer:
 };
 
 /**
- * Returns the current connection for a key, for requests that must stay together, such as WATCH to EXEC. Send follow-up
- * requests from a reply callback. Returns null if it is not open yet, so retry soon. Redirections are returned as
- * errors, and update the slot map.
+ * Returns the connection that serves a key, for requests that must share one, such as WATCH to EXEC. Returns null if
+ * the connection is not open yet, so retry soon. Send follow-up requests from a reply callback. MOVED and ASK are
+ * returned as errors instead of being followed.
  */
 export const pinnedTo = (client: ServerClient, key: Bytes): Sender | null =>
   client.pinned === undefined ? client : client.pinned(key);

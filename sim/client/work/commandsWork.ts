@@ -2,8 +2,8 @@
  * The `commands` workload: sends the commands that the scenario lists, in random order, with random values for their
  * placeholders. The write ledger does not track them. They exercise replication, persistence and slot migration.
  *
- * Invariant: removing a command from the list changes only the operations that would have used it, so a failure
- * survives shrinking.
+ * Invariant: removing a command from the list changes only the operations that would have used it, so a failure still
+ * reproduces while the list is being minimised.
  */
 import { type Bytes, ErrorReply, type Reply, bytes } from '../../../engine/index.ts';
 import { hashText, mix32 } from '../../../engine/core/hash.ts';

@@ -73,7 +73,7 @@ export interface FinalReadKey {
   readonly isList: boolean;
 }
 
-/** A logical key that a client leaves in the dataset at the end of the run, and its data model. */
+/** One item of a workload's data to read back at the end of the run, such as a set or a queue, with its Redis keys. */
 export interface FinalKeyGroup {
   readonly key: Bytes;
   readonly model: DataModel;
