@@ -120,7 +120,7 @@ class RealServers implements BinaryRun {
         process.hungStart = process.starts;
       },
     });
-    // A real server's timer fires as soon as it starts, so delay the start until the intended first tick.
+    // A real server runs `serverCron` as soon as it starts, so delay the start until its first tick is due.
     if (start.firstTickMs !== undefined) host.block(ms(start.firstTickMs));
     host.onTurnEnd(() => guest.run());
     process.onTerminate(() => guest.terminate());

@@ -7,7 +7,7 @@ import { type Style, styleFor, toned, wrap } from './tables.ts';
 
 /** The minimum number of events shown, even if the report then exceeds its line limit. */
 const EVENTS_MIN = 4;
-/** The line limit for a run's account when it is quoted in another message. */
+/** The maximum number of lines of a run's summary when it is quoted in another message, such as an assertion error. */
 const QUOTED_LINES_MAX = 24;
 
 export interface AccountLayout {
@@ -60,7 +60,10 @@ export const accountText = (
   return textOf(count, '');
 };
 
-/** Formats a run's account without colours, short enough for an assertion message. Returns '' if there is none. */
+/**
+ * Formats the summary of what happened in a run, without colours and short enough for an assertion message. Returns ''
+ * if there is none.
+ */
 export const quotedAccount = (account: RunAccount | undefined): string =>
   account === undefined ? '' : accountText(styleFor({}), account, { linesMax: QUOTED_LINES_MAX });
 

@@ -21,8 +21,8 @@ const section = (style: Style, title: string, { events }: ViolationReport): stri
 };
 
 /**
- * Formats the evidence for the first violation that fails the run. `verbose` adds the other violations that are tied to
- * an event, and the first lost write.
+ * Formats the evidence for the invariant violation that fails the run. `verbose` adds the first lost write, and every
+ * other violation that was detected at a specific simulation event.
  */
 export const evidenceText = (style: Style, report: RunReport, verbose: boolean): string => {
   const further = verbose ? report.verdicts.filter(({ event }) => event !== undefined) : [];

@@ -94,7 +94,7 @@ export class ControlServer {
   close(): Promise<void> {
     return new Promise((resolve) => {
       this.server.close(() => resolve());
-      // Defer this, so that `/wait` requests that were just cancelled get their replies first.
+      // Close the connections later, so that `/wait` requests that were just cancelled get their replies first.
       setImmediate(() => this.server.closeAllConnections());
     });
   }

@@ -1,6 +1,6 @@
 /**
- * Tracks a real server's position in the tree of replication histories. The replication ID and offset are read from its
- * memory, and the reason for each new ID from its log.
+ * Tracks a real server's replication ID and offset, and which earlier ID each new one continues. The ID and offset are
+ * read from the server's memory, and the reason for each new ID from its log.
  *
  * A server without a backlog does not advance its offset. Each write then adds 1 to the reported offset, so that it has
  * a distinct position, as with the built-in engine.
@@ -23,10 +23,16 @@ const STEPS_KEPT = 4096;
 /** The length of `REPLCONF GETACK *`, which follows the writes in the stream if a client has sent WAIT. */
 const GETACK_BYTES = 37;
 
-/** Returns the possible total lengths of the writes in a stream advance: without and with a trailing GETACK. */
+/**
+ * Returns how many bytes of an increase in the replication offset may be writes: all, or all but a trailing `REPLCONF
+ * GETACK`.
+ */
 export const writeBytesOf = ({ bytes }: StreamAdvance): readonly number[] => [bytes, bytes - GETACK_BYTES];
 
-/** Returns the replication position after the first `bytes` of the `total` bytes of writes in a stream advance. */
+/**
+ * Returns the replication ID and offset partway through the offset increase `step`: after `bytes` of its `total` bytes
+ * of writes.
+ */
 export const positionWithin = (step: StreamAdvance, bytes: number, total: number): ReplicationPosition => ({
   id: step.id,
   offset: bytes === total ? step.offset : step.offset - step.bytes + bytes,
@@ -60,8 +66,8 @@ export class History {
   }
 
   /**
-   * Records a batch of executed writes and returns their positions. If the stream grew by exactly their lengths, as
-   * when they are replicated unchanged, each gets its own position. Otherwise all get the last.
+   * Records executed writes, given their lengths in bytes, and returns the replication position of each. If the offset
+   * grew by exactly their total length, each gets its own offset. Otherwise all get the latest offset.
    */
   wroteAll(lengths: readonly number[]): readonly (ReplicationPosition | null)[] {
     const places = lengths.map(() => this.wrote());

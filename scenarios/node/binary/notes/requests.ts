@@ -21,7 +21,10 @@ export interface Request {
   readonly argv: readonly Bytes[];
   /** The request's sequence number on its connection, starting at 1. */
   readonly number: number;
-  /** For a write, the server's replication position just after reading it. Reset to null if the request had to wait. */
+  /**
+   * For a write, the server's replication ID and offset just after it read the request. Reset to null if the command
+   * was delayed, as by CLIENT PAUSE.
+   */
   place: ReplicationPosition | null;
 }
 

@@ -31,7 +31,10 @@ interface MonitoredPrimary {
   leaderEpoch: number;
   /** The epoch of this sentinel's last failover attempt. */
   attempt: number;
-  /** Whether SENTINEL FAILOVER started the attempt. It is then forced, unless it is COORDINATED, which needs votes. */
+  /**
+   * Whether the current failover attempt was started by SENTINEL FAILOVER. Such an attempt needs no votes, unless it
+   * has the COORDINATED option.
+   */
   isRequested: boolean;
 }
 
@@ -170,8 +173,8 @@ export class Sentinel implements KernelObserver {
   }
 
   /**
-   * Returns the quorum and vote counts for an event. The log omits the reason for SDOWN, so PING replies are used for
-   * that.
+   * Returns the quorum and vote counts for a Sentinel event. The log gives no reason for SDOWN, so the time of the last
+   * PING reply shows whether `down-after-milliseconds` expired.
    */
   private tallyOf(
     event: string,

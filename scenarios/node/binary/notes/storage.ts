@@ -76,8 +76,9 @@ export class Storage {
   }
 
   /**
-   * Records the replication positions that a write to a data file reaches. They come from the replication stream, or
-   * else from the clients' `requests`. Returns those from the stream, or null unless the server appended to its AOF.
+   * Records the replication offsets of the data in `chunk`, which the server has appended to an RDB or AOF file. AOF
+   * commands are matched to the replication stream, or failing that to the clients' `requests`. Returns the stream
+   * matches, or null if the file is not the live AOF.
    */
   appended(
     path: Bytes,
@@ -99,7 +100,7 @@ export class Storage {
     const streamed = isLog ? this.positionsWithin(chunk, sizes.at(-1)?.place ?? null) : [];
     for (const extent of isLog && streamed.length === 0 ? requests() : streamed)
       sizes.push({ place: extent.place, size: inode.size - chunk.length + extent.size });
-    // Record size 0 for a received snapshot, which later shrinks when the replica truncates its EOF marker.
+    // A received snapshot shrinks when the replica cuts off its EOF marker, so use size 0: valid at any file length.
     sizes.push({ size: RECEIVED_SNAPSHOT.test(path) ? 0 : inode.size, place });
     this.contents.set(inode, sizes);
     return isLog ? streamed : null;
@@ -145,8 +146,8 @@ export class Storage {
   }
 
   /**
-   * Finds the replication position of each command in an AOF write, since a power loss may keep only some of them.
-   * Commands are matched to stream advances of the same length, where the server wrote the same bytes to both.
+   * Finds the replication offset of each command in an AOF write, since a power loss may keep only some of them. It
+   * matches commands by byte length to the recent increases of the server's replication offset.
    */
   private positionsWithin(chunk: Bytes, before: ReplicationPosition | null): readonly Extent[] {
     const found: Extent[] = [];

@@ -79,8 +79,8 @@ export class Writes {
   }
 
   /**
-   * Clears the positions of unanswered requests when the server goes idle: a blocking command or a pause may delay
-   * them.
+   * Called when the server goes idle. Unanswered writes may be blocked or paused and run later, so this discards the
+   * replication offsets assumed for them.
    */
   idle(): void {
     for (const request of this.unproven.keys()) request.place = null;
@@ -105,8 +105,8 @@ export class Writes {
   }
 
   /**
-   * Reports the unconfirmed writes found in an AOF chunk. Writes executed in one batch, as after a pause, get
-   * individual positions from their offsets in the chunk.
+   * Reports as executed each unanswered write command that appears in `chunk`, an AOF write. A command's replication
+   * offset is looked up in `streamed`, by where the command ends in the chunk.
    */
   logged(chunk: Bytes, streamed: readonly Extent[]): void {
     for (const [request, report] of this.unproven) {
