@@ -52,8 +52,9 @@ export const simulatedAddressOf = (world: World, { kind, name, port }: Endpoint)
 });
 
 /**
- * Returns the endpoint for an address that the server `announcer` has announced. A loopback address means that server's
- * machine, or else a published port. It is always translated, because a real Redis may listen there.
+ * Returns the endpoint for an address in a reply, such as MOVED, from the server `announcer`. A loopback address means
+ * that server's machine, or else a published port. It is never passed on as it is, because the user's real Redis may
+ * listen there.
  */
 export const endpointAt = (
   world: World,

@@ -1,6 +1,6 @@
 /**
- * The real ports of a live deployment. Each outside client has its own port for each endpoint, so the port identifies
- * the client, and a partition can affect one client alone. The ports stay the same after a reset.
+ * The real TCP ports of `faultline up`. Each named external client has its own port for each simulated server. The port
+ * thus identifies the client, so a partition can affect one client alone. A reset keeps the ports.
  */
 import type { Socket } from 'node:net';
 import { bytes } from '../../../engine/index.ts';

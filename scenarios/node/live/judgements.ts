@@ -25,8 +25,8 @@ export class Judgements {
   }
 
   /**
-   * Checks requirements against a stored report. Throws `ConfigError` if they are invalid, or `LiveError` if it is
-   * gone.
+   * Checks requirements such as `rto<=10s` against the stored report `number`. Throws `ConfigError` if they are
+   * invalid, or `LiveError` if the report is no longer stored.
    */
   judge(require: string, number: number): Judgement {
     const evidence = this.kept.find((candidate) => candidate.number === number);

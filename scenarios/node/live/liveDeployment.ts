@@ -55,20 +55,23 @@ export interface DeploymentState extends LiveState {
   readonly lastEvent: number;
 }
 
-/** The minimum simulated time between two updates of the real ports and pending waits. */
+/**
+ * The minimum simulated time between two polls. A poll updates which real ports accept connections, and resolves
+ * pending `wait` calls.
+ */
 const POLL_MICROS = 1000;
 const HEAP_MICROS = 200_000;
 /** The simulated time that passes after an injected step: enough for a command's reply, unless its server is stuck. */
 const REPLY_MICROS = 5000;
 
-/** The current run, with its pacer and pending waits. */
+/** The current simulation, with the `Pacer` that keeps it in step with real time, and the pending `wait` calls. */
 interface CurrentRun {
   readonly run: InteractiveRun;
   readonly pacer: Pacer;
   readonly waits: Waits;
   lookedAt: number;
   heapCheckedAt: number;
-  /** Whether the scenario's plan is on hold until the first client connects. */
+  /** Whether the scenario's faults are delayed until the first client connects. */
   isHeld: boolean;
 }
 
@@ -93,7 +96,8 @@ export class LiveDeployment extends Faults {
   private resets = 0;
 
   private constructor(scenario: ResolvedScenario, options: UpOptions) {
-    // For backward compatibility, `heal` passes its target to `inject` unchanged.
+    // For backward compatibility, `heal('primary')`, which is the step `repair`, is not redirected to the current
+    // primary.
     super((step) => this.inject(step.do === 'repair' ? step : withCurrentPrimary(this.run, step)));
     this.options = options;
     this.scenario = openScenario(scenario, { ...options, progress: [options.progress ?? []].flat() });
@@ -225,8 +229,9 @@ export class LiveDeployment extends Faults {
   }
 
   /**
-   * Reports the result of an attempt at a piece of work, or `finished` if no more attempts will follow. These results
-   * determine the downtime of `client` (default: the first). Throws `ScenarioError` if an argument is invalid.
+   * Lets the application report whether an attempt at the task named `work` succeeded, or `finished` if no more will
+   * follow. These results determine the downtime of `client` (default: the first). Throws `ScenarioError` if an
+   * argument is invalid.
    */
   progress(work: string, result: WorkResult[2], client?: string): void {
     checkOptions('progress', { work, result }, PROGRESS_FIELDS);
@@ -265,8 +270,9 @@ export class LiveDeployment extends Faults {
   }
 
   /**
-   * Returns the input recorded after `afterMicros` if `known` is the current run's number. Otherwise returns the
-   * current run from its start.
+   * Returns the recorded input that a caller lacks to replay this deployment. `known` is the run number from its
+   * previous call. If there has been no reset since, only input after `afterMicros` is returned; otherwise all of the
+   * new run.
    */
   recordingAfter(known: number | undefined, afterMicros: number = 0): RecordingPart {
     const { run } = this.serving();
@@ -320,8 +326,8 @@ export class LiveDeployment extends Faults {
     const { seed = 1, holdsPlan = false } = this.options;
     const { run, atMicros } = warmRun(this.scenario, seed, this.options);
     const pacer = new Pacer(run, { advanced: () => this.poll(current), failed: (error) => this.fail(error) });
-    // Hold the plan only once writes succeed. During start-up or cluster creation, no client could connect to release
-    // it.
+    // Pause until a client connects only if writes already succeed. A deployment paused during start-up would never
+    // accept one.
     const isHeld = holdsPlan && run.world.plan.length > 0 && run.world.probes.some(({ write }) => write.successes > 0);
     const current: CurrentRun = { run, pacer, waits: new Waits(run), lookedAt: 0, heapCheckedAt: 0, isHeld };
     run.events.onEvent = (event) => this.onEvent?.(event);

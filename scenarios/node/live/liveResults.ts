@@ -18,9 +18,12 @@ export interface LiveResult {
   readonly ok: boolean;
   /** The number of runs in which a client connected. Each reset begins a run. */
   readonly usedRuns: number;
-  /** The number of the run that is reported, from 1: the first that fails the requirement, or else the last. */
+  /**
+   * Which run `report` describes, counted from 1, where each reset begins a run: the first that fails `require`, or
+   * else the last.
+   */
   readonly reportedRun: number;
-  /** The report of the reported run, or of the last run if no client connected. */
+  /** The report of the first run that failed `require`, or else of the last run. Each reset begins a run. */
   readonly report: RunReport;
   /** The scenario of the reported run. */
   readonly scenario: ExpandedScenario;
@@ -50,7 +53,9 @@ export class LiveResults {
   private readonly evidence: RunEvidence[] = [];
   private readonly unmatched: Set<string>;
   private usedRuns = 0;
-  /** The latest run that had a client. It is finished later, because it may become the reported run. */
+  /**
+   * The latest run in which a client connected. Its report is built only once another such run ends, or at `finish`.
+   */
   private latest: InteractiveRun | null = null;
   private failed: Reported | null = null;
   /** The background task that finishes and evaluates earlier runs, one at a time. */

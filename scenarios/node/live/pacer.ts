@@ -10,7 +10,10 @@ import type { InteractiveRun } from '../../../sim/index.ts';
 /** How far simulated time may run ahead of real time: enough to answer a simple request without a timer. */
 const AHEAD_MICROS = 100;
 const STEP_MICROS_MAX = 250_000;
-/** Waits up to this long after a request are polled, because timers have only millisecond resolution. */
+/**
+ * After a client request, the pacer polls for a simulation event that is due within this time, because timers have only
+ * millisecond resolution.
+ */
 const POLLED_MICROS = 200;
 /** The idle time after which events are fired in batches, to save wake-ups. */
 const IDLE_AFTER_MICROS = 50_000;

@@ -10,13 +10,16 @@ import type { SilenceData, SilenceRequest } from './silenceWorker.ts';
 
 /** The number of connections that fill the accept queue. Linux queues one more than the backlog of 1. */
 const QUEUE_LENGTH = 2;
-/** How long to wait for the filler connections. One never connects if a client has taken its slot in the queue. */
+/**
+ * How long to wait for the dummy connections that fill a port's accept queue. One of them never connects if a real
+ * client took its slot.
+ */
 const FILL_MS_MAX = 100;
 
 export class PortSilencer {
   /**
-   * Whether ports can be silenced. On systems other than Linux, a full accept queue refuses connections or is
-   * unreliable.
+   * Whether a port can be made to ignore connection attempts by filling its accept queue. This is reliable only on
+   * Linux.
    */
   static readonly isSupported: boolean = process.platform === 'linux';
   private readonly orders: Int32Array = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
@@ -29,7 +32,10 @@ export class PortSilencer {
   } | null = null;
   private hasFailed = false;
 
-  /** Starts the thread if necessary. Resolves to whether ports can be silenced. */
+  /**
+   * Starts the thread that listens without accepting, if necessary. Resolves to whether ports can be made to ignore
+   * connection attempts.
+   */
   prepare(): Promise<boolean> {
     if (!PortSilencer.isSupported || this.hasFailed) return Promise.resolve(false);
     if (this.thread !== null) return this.thread.started;
@@ -47,7 +53,10 @@ export class PortSilencer {
     return this.thread.started;
   }
 
-  /** Silences a port that has no listener, and resolves to whether that worked. `prepare` must have succeeded. */
+  /**
+   * Makes a port that has no listener ignore connection attempts, and resolves to whether that worked. `prepare` must
+   * have succeeded.
+   */
   async begin(port: number): Promise<boolean> {
     if (!(await this.sendRequest({ port, listens: true }))) return false;
     const fillers = Array.from({ length: QUEUE_LENGTH }, () => connect(port, '127.0.0.1').on('error', () => undefined));

@@ -82,7 +82,8 @@ export class RealPort {
     await silence.end(number);
     if (reach === 'refused' || isSilenced) this.stopListening();
     if (reach === 'refused' || (isSilenced && (await silence.begin(number))) || this.server !== null) return;
-    // Listen again. A port that cannot be made silent accepts too, and its simulated connection gets no reply.
+    // Listen again. This is also the fallback if the port cannot ignore connection attempts: clients connect, but get
+    // no reply.
     this.server = createServer({ noDelay: true, pauseOnConnect: true }, this.accept);
     await listenOn(this.server, number);
     this.server.on('error', () => undefined);

@@ -41,7 +41,10 @@ export class Translator {
   private readonly scanner: FrameScanner = new FrameScanner();
   private readonly expected: Expected[] = [];
   private answered = 0;
-  /** The translations of the commands since MULTI; null outside a transaction. */
+  /**
+   * For each command queued since MULTI, the function that rewrites the addresses in its reply, if any. Null outside a
+   * transaction.
+   */
   private queued: (Translation | null)[] | null = null;
   private replies: 'on' | 'off' | 'skip' = 'on';
   private isStreaming = false;
@@ -150,7 +153,7 @@ export class Translator {
   }
 }
 
-/** Combines the translations of a transaction's commands into one for the reply to EXEC. */
+/** Returns a function that rewrites the server addresses in an EXEC reply, using each queued command's own function. */
 const execTranslation =
   (translations: readonly (Translation | null)[]): Translation =>
   ({ items = [] }, portOf) => {

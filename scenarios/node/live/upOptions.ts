@@ -16,8 +16,8 @@ export interface UpOptions {
   /** The TLS certificate and key. Required if the deployment uses TLS. */
   readonly tls?: TlsFiles;
   /**
-   * The work whose successes decide the clients' downtime: a command and a key pattern, such as `SET order:*`, or a list
-   * of them. Default: only attempts that were seen to fail or wait count.
+   * The commands whose successes measure the clients' downtime: a command and a key pattern, such as `SET order:*`, or
+   * a list of them. Default: only commands that were seen to fail or wait count as downtime.
    */
   readonly progress?: string | readonly string[];
   /** Requirements that `stop` evaluates, such as `lost<=0%,rto<=10s`. They also apply to the runs before each reset. */

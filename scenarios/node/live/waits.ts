@@ -17,8 +17,8 @@ export interface WaitOptions {
   /** Only events about this server count. */
   readonly node?: string;
   /**
-   * Only events with a greater `id` count. Default: those since the last injected step that no earlier wait has
-   * returned, so it does not matter whether the event comes before or after the call.
+   * Wait only for an event whose `id` is greater than this. By default, any event since the last injected fault or
+   * action counts, even if it preceded this call, unless an earlier `wait` returned it.
    */
   readonly after?: number;
   /** The timeout: in real time for `up`, and in simulated time for `simulate`. Default: 60 s. */

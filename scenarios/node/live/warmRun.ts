@@ -6,7 +6,10 @@ import { WARM_UP_MS } from '../../../sim/live/interactiveRun.ts';
 /** The time that clients get to connect before the first step of a scenario's plan. */
 const LEAD_MS = 5000;
 
-/** When the warm-up must end so that clients see all of the scenario's plan. Infinite if no step has a fixed time. */
+/**
+ * Returns the simulated time by which the fast-forwarded start-up must end, so that clients can connect before the
+ * first plan step. Infinite if no step has a fixed time.
+ */
 export const warmUpLimitMs = (scenario: ResolvedScenario, seed: number): number => {
   const times = expandScenario(scenario, seed).plan.map(({ when }) =>
     'atMs' in when ? when.atMs : 'atMicros' in when ? when.atMicros / MICROS_PER_MS : Infinity,
