@@ -14,9 +14,9 @@ export interface TimelineRow extends Statement, LogLocation {
   /** Whether the event is good, neutral or bad, which determines the row's colour. */
   readonly tone: 'good' | 'neutral' | 'bad';
   readonly atMs: number;
-  /** The number of occurrences, including the first. */
+  /** How many times the server logged this event, including the first. */
   count: number;
-  /** The time of the last repeat. */
+  /** The time at which the server last logged this event. */
   untilMs: number;
 }
 
@@ -189,5 +189,8 @@ export const timelineOf = (events: readonly LogEvent[]): readonly TimelineRow[] 
   return rows;
 };
 
-/** The event kinds that are never merged, and that end a repeating sequence. */
+/**
+ * The kinds of log events that always get their own timeline row, and after which no repeat is merged into an earlier
+ * row.
+ */
 const CHANGES: readonly string[] = ['starting', 'sentinelUp', 'role', 'switched', 'cleared', 'clusterUp'];

@@ -20,12 +20,14 @@ export interface LoggedMessage extends Citation {
   readonly weight: 'problem' | 'step' | 'notice';
   /** How often the server logged the message. `line` is the first occurrence. */
   readonly count: number;
-  /** Whether the server's log ends soon after the last occurrence, without a recovery. */
+  /**
+   * Whether the problem may be ongoing: the server's log ends soon after this message last appears, without a recovery.
+   */
   readonly isOngoing: boolean;
   readonly meaning: Statement;
-  /** The usual causes. */
+  /** The usual causes of this log message. */
   readonly causes: Statement;
-  /** What to check next. */
+  /** Advice on what to check after seeing this log message. */
   readonly next: Statement;
 }
 

@@ -18,7 +18,7 @@ export interface WriterContext {
 
 export interface MessageExplanation {
   readonly meaning: Phrase;
-  /** The usual causes, the most common first. */
+  /** The usual causes of the log message, the most common first. */
   readonly causes: Phrase;
   /** Advice on what to check or do next. It must make sense without `meaning` and `causes`. */
   readonly next: Phrase;
@@ -27,9 +27,15 @@ export interface MessageExplanation {
 export interface MessageRow {
   /** The row's stable ID, which appears in JSON reports and is the row's anchor in the manual. */
   readonly id: string;
-  /** The log decoder's names for the message. Absent if the decoder does not know it; `words` then begins with `^`. */
+  /**
+   * The names that `decodeMessage` gives this log message. If it gives none, omit this and begin the `words` pattern
+   * with `^`.
+   */
   readonly names?: readonly MessageName[];
-  /** The pattern that the message must match. Without `names`, only the match is kept, and must contain no secret. */
+  /**
+   * The pattern that the log message must match. In a row without `names`, the matched text is kept, so it must contain
+   * no secret.
+   */
   readonly words?: RegExp;
   /** The server states to which the row applies. If absent, it applies to every state, including an unknown state. */
   readonly states?: readonly WriterState[];

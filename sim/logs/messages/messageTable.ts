@@ -26,7 +26,8 @@ const UNNAMED = new RegExp(
 );
 
 /**
- * Returns the part of a message that matches a row for messages unknown to the decoder, or '' if no such row matches.
+ * Matches a log message against the table rows for messages that `decodeMessage` does not know. Returns the matched
+ * text, or ''.
  */
 export const knownPart = (message: string): string => UNNAMED.exec(message)?.[0] ?? '';
 
