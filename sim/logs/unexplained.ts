@@ -78,8 +78,8 @@ const isHealthy = (event: LogEvent): boolean =>
   HEALTHY.includes(event.entry.name) || /^\+(?:monitor|set|slave|sentinel) /.test(event.entry.message);
 
 /**
- * Returns the notable events that are not in `explained`, the events of all incidents. If there are no incidents, `explained` is
- * null, and every event counts that is not known to be healthy.
+ * Returns the notable log events that belong to no incident. If there are no incidents, `explained` is null, and any
+ * event that a healthy server would not log is returned too.
  */
 export const unexplainedEvents = (
   history: LogHistory,

@@ -10,7 +10,7 @@ const DRIFT_PPM_MAX = 500_000;
 export class MachineClock {
   /** Clock drift in parts per million. Positive means that the machine's clocks run fast. */
   private driftPpm = 0;
-  /** The simulated time from which the current rate applies. */
+  /** The simulated time at which the clock's drift was last set. */
   private anchor = 0;
   private wallAtAnchor: number;
   private monotonicAtAnchor = 0;

@@ -4,7 +4,7 @@
  */
 import type { CostKind } from '../../engine/host.ts';
 
-/** The fixed cost of one event loop turn: waking up, polling and finishing. */
+/** The fixed CPU cost of one event loop iteration: waking up, polling and finishing. */
 export const TURN_NANOS = 4000;
 
 export const COST_NANOS: Readonly<Record<CostKind, number>> = Object.freeze({
@@ -13,7 +13,10 @@ export const COST_NANOS: Readonly<Record<CostKind, number>> = Object.freeze({
   keyLoaded: 1000,
   keySaved: 800,
   keyFreed: 1500,
-  /** The cost of a script instruction. It fits a small machine, so that a run with an endless script ends sooner. */
+  /**
+   * The cost of one Lua instruction. It is that of a slow machine, so that simulating an endless script takes less real
+   * time.
+   */
   instruction: 100,
   element: 60,
 });

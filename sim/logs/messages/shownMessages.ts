@@ -6,8 +6,8 @@ import type { LogLocation } from '../read/givenSettings.ts';
 import { EXCERPT_LINES_MAX } from './messageTable.ts';
 
 /**
- * The base rank of each weight. A step that caused an incident, such as a shutdown, gets a bonus that puts it above the
- * resulting problems.
+ * The base display priority of a log message, by severity. A `step` that caused an incident, such as a shutdown, gets a
+ * bonus that puts it above the resulting problems.
  */
 const RANKS = { notice: 0, step: 4, problem: 5 };
 

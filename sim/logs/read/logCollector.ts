@@ -92,10 +92,13 @@ const ROUTINE_GAP_MS_MAX = 2500;
 const REPEATS_MAX = 16;
 
 interface Source {
-  /** The entries into which repeats are merged, by message. Cleared by a message of a non-repeating kind. */
+  /**
+   * Recent log entries by message text, so that repeats can be counted instead of stored. Cleared by a kind of message
+   * that servers do not repeat.
+   */
   readonly repeats: Map<string, Entry>;
   last: Entry | null;
-  /** The number of consecutive routine entries at the end of this source. */
+  /** The number of consecutive routine (uneventful) entries at the end of this process's log. */
   routines: number;
   hasFailedSave: boolean;
   /** The reason that a child process logged for a failed snapshot. The parent logs only the failure. */
@@ -116,15 +119,21 @@ export class LogCollector {
   readonly window: TimeWindow;
   /** Notes for the report on what was skipped while reading the files. */
   readonly notes: Said[] = [];
-  /** The lines outside the order of events: the first for each known message, and for each other kind in each file. */
+  /**
+   * The log lines that cannot be placed on the timeline, such as those without a timestamp. Only the first of each kind
+   * is kept.
+   */
   readonly strays: UnorderedLine[] = [];
 
-  /** Entries outside these times were dropped. */
+  /** The time range of the log entries that were kept. Entries outside it were dropped to limit memory. */
   kept: { readonly fromMs: number; readonly toMs: number } = { fromMs: -Infinity, toMs: Infinity };
   private entries: Entry[] = [];
   private readonly sources: Map<string, Source> = new Map();
   private readonly labels: LabelCache = new Map();
-  /** Routine entries between two others of their source, which are the first to be dropped. */
+  /**
+   * Routine log entries in the middle of a series of routine entries. They are dropped first when there are too many
+   * entries.
+   */
   private readonly idle: Set<Entry> = new Set();
   /** The file that `tail` last announced in a header, by line prefix. */
   private readonly tailed: Map<string, string> = new Map();
@@ -236,7 +245,7 @@ export class LogCollector {
   }
 
   private add(line: ServerLine): void {
-    // Published logs are often wrapped and joined again.
+    // Collapse repeated spaces, which appear when a published log was wrapped and joined again.
     const text = line.message.includes('  ') ? line.message.replace(/ {2,}/g, ' ') : line.message;
     const isKnown = isMessage(text);
     const message = keptPart(text, isKnown);
@@ -326,7 +335,7 @@ export class LogCollector {
       same.lastMs = ms;
       return;
     }
-    // Log stores list the newest line first.
+    // Also merge a repeat with an earlier timestamp, since log stores list the newest line first.
     if (same?.role === line.role && ms <= same.ms && same.ms - ms <= ROUTINE_GAP_MS_MAX && !this.followsText) {
       [same.ms, same.line, same.count] = [ms, number, same.count + 1];
       return;

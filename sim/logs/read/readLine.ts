@@ -11,7 +11,7 @@ import { type RecordFields, fieldsIn, knownFields } from './recordFields.ts';
 import { MONTHS, NO_YEAR, dayMs, monthOf, timeOfDayMs } from '../logTime.ts';
 
 export interface ServerLine {
-  /** The collector's name for the source; empty if it has none. */
+  /** The name that a log collector gave the line's source, such as a pod or container. Empty if there is none. */
   readonly label: string;
   /** The process ID, or 0 if the line has none. */
   readonly pid: number;

@@ -60,7 +60,8 @@ class ScenarioDraft {
     this.signs = eventsBeforeReplacement(found.episode);
     const { earliestMs, latestMs } = found.incident.outage?.began ?? {};
     const lastMs = latestMs ?? found.incident.fromMs;
-    // If no server marked the primary down, the fault was short, however long the gap in the primary's log.
+    // If no server marked the primary down, assume that the fault began at most a second before its latest possible
+    // start.
     const firstMs = Math.max(earliestMs ?? lastMs, this.signs.some(isMarkedDown) ? 0 : lastMs - MS_PER_SECOND);
     this.beganMs = (firstMs + lastMs) / 2;
   }
@@ -107,7 +108,7 @@ const replicasIn = ({ history, found: { episode }, beganMs }: ScenarioDraft): re
     .filter(({ subject }) => subject === primary)
     .map(({ other = '' }) => other);
   const served = history.between('replicaOnline', 0, beganMs, primary).map(({ other }) => other);
-  // After +switch-master, a sentinel lists the replicas again.
+  // A sentinel logs all replicas again after +switch-master, which gives another list of the replicas.
   const switched = episode.events.find(isKind('switched'));
   const moved = history
     .between('replicaFound', switched?.atMs ?? Infinity, (switched?.atMs ?? 0) + MS_PER_SECOND, switched?.node)
@@ -223,7 +224,8 @@ const sentinelsIn = (
     // If an election failed, assume two sentinels: a third could supply the majority that the election lacked.
     isListed ? 0 : signs.some(isKind('notElected')) ? 2 : 3,
   );
-  // The plan refers to the sentinels that were marked down, so they come first.
+  // Put the sentinels that were marked down early in the list, so that they survive its truncation: the plan targets
+  // them.
   const missed = ofOthers.filter(isKind('suspected')).map(({ other }) => other);
   const names = [observer ?? [], ...missed, ...logged, ...named, ...voters.map((id) => aliases.name(id))].flat();
   const known = new Set([...new Set(names)].slice(0, count));

@@ -82,7 +82,10 @@ const stageOf = (event: LogEvent): Stage | null => {
 };
 
 const PRIMARY_STAGES: readonly Stage[] = ['MISCONF', 'restarted', 'emptied', 'demoted'];
-/** The stages of detection and election. After a promotion, they are only late reactions of other sentinels. */
+/**
+ * The failover stages of detection and election. If logged after the promotion, they are only late reactions of other
+ * sentinels.
+ */
 const DETECTION_STAGES: readonly Stage[] = ['suspected', 'agreed', 'notElected', 'noGoodReplica', 'timedOut', 'tooOld'];
 
 /** The longest time between an expired election and its retry. A log excerpt may begin with the expired election. */
@@ -130,11 +133,17 @@ const stagesOf = ({ history, primaries }: LogAnalysis, found: PrimaryIncident): 
 export interface Reproduction {
   /** The seed whose run came closest to the logs. */
   readonly seed: number;
-  /** Whether the run went through the logged stages in order, with no other stages between them. */
+  /**
+   * Whether the simulated run had the same stages as the logs (such as SDOWN, then promotion), in order and with no
+   * others between.
+   */
   readonly isReproduced: boolean;
   /** The stages in the logs, such as `suspected` and `promoted`. */
   readonly logged: readonly string[];
-  /** The stages of the run that the given logs could have shown. */
+  /**
+   * The failover stages of the simulated run, such as `promoted`, limited to those that the user's logs could have
+   * shown.
+   */
   readonly simulated: readonly string[];
   /** A sentence that describes the result. */
   readonly result: Statement;
@@ -146,7 +155,10 @@ const SEEDS: readonly number[] = [1, 2, 3, 4, 5];
 /** The criteria for comparing the logs of a simulated run with the user's logs. */
 export interface ReproductionCriteria {
   readonly logged: readonly Stage[];
-  /** Returns the stages of a run, limited to stages that the user's logs could have shown. */
+  /**
+   * Returns a simulated run's failover stages, such as `promoted`, limited to those that the user's logs could have
+   * shown.
+   */
   readonly stagesIn: (analysis: LogAnalysis) => readonly Stage[];
   /** Whether the logs rule out a later promotion. The run may outlast the logs, but must then not fail over. */
   readonly excludesPromotion: boolean;

@@ -4,7 +4,7 @@ import { said } from '../../../engine/core/said.ts';
 import { isFailedStart, isKind } from '../history/logEvent.ts';
 import type { PrimaryIncident } from '../incidents/primaryIncident.ts';
 
-/** Whether the logs show a failure with its consequences. */
+/** Whether the logs show enough of a primary's failure to infer a scenario: its data loss must have been assessed. */
 export const hasScenario = ({ incident }: PrimaryIncident): boolean => incident.loss !== undefined;
 
 /** Describes the incident's fault if no plan step can simulate it. Returns null otherwise. */
