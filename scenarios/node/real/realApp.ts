@@ -65,7 +65,10 @@ function* freeAddresses(taken: readonly string[]): Generator<string> {
   }
 }
 
-/** Returns an application's environment. As in the simulation, `REDIS_*` variables are added unless it is a service. */
+/**
+ * Returns an application's environment. `REDIS_*` connection variables are added, unless the application is a service
+ * in the deployment file, which sets its own.
+ */
 export const envOf = ({ service, env }: AppSpec, { topology }: ExpandedScenario): Readonly<Record<string, string>> => ({
   NODE_ENV: 'production',
   ...(service === undefined ? serviceEnv(topology) : {}),

@@ -24,7 +24,10 @@ export interface EndNode {
   /** The node's endpoints as `host:port`, for its address, its name and each alias. */
   readonly places: readonly string[];
   readonly answer: ReportedNodeState | null;
-  /** The keys whose values differ from the final read, or null if the node could not be queried. */
+  /**
+   * The keys whose values on this node differ from those read back from the primary after the run. Null if the node
+   * could not be queried.
+   */
   readonly differingKeys: readonly string[] | null;
 }
 
@@ -38,7 +41,7 @@ export interface EndOfRun {
   /** The slot map of each running node. */
   readonly slotMaps: readonly { readonly node: string; readonly map: readonly string[] | null }[];
   readonly lines: readonly LoggedLine[];
-  /** Zones whose probes still fail. */
+  /** The zones whose availability probes still fail at the end of the run. */
   readonly failingZones: readonly string[];
   readonly isCluster: boolean;
   readonly hasSentinels: boolean;
@@ -57,7 +60,7 @@ const violated = (detail: string): CheckResult => ({ verdict: 'violated', detail
 const notExercised = (detail: string): CheckResult => ({ verdict: 'not exercised', detail });
 const notObservable = (detail: string): CheckResult => ({ verdict: 'not observable', detail });
 
-/** Returns the nodes that served the final read, which are those that accept writes. */
+/** Returns the nodes from which the data was read back at the end of the run: those that accept writes. */
 export const servingNodes = ({ nodes, read }: EndOfRun): readonly EndNode[] => {
   const places = new Set<string>([...(read.server === null ? [] : [read.server]), ...read.servers.values()]);
   return nodes.filter((node) => node.places.some((place) => places.has(place)));
@@ -209,7 +212,8 @@ export interface JudgedCheck extends CheckResult {
 }
 
 /**
- * Returns the sources of information that each invariant needs. Unobservable invariants need instrumentation events.
+ * Returns the sources of information, such as `logs`, that each invariant needs. One that cannot be verified on real
+ * servers needs `notes`: the simulator's instrumentation events.
  */
 export const needsOf = (judged: readonly JudgedCheck[]): Readonly<Record<string, readonly ObservationSource[]>> =>
   Object.fromEntries(

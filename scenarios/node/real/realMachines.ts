@@ -53,7 +53,8 @@ export class RealMachineState {
     this.enqueue(async () => {
       await network.removeMachine(this.real);
       await disk.losePower();
-      // Prepare the disk and namespace while the machine is silenced. Doing so at boot would be unrealistically slow.
+      // Prepare the disk and namespace now, while the machine is unreachable, or the next boot would be unrealistically
+      // slow.
       await disk.powerOn();
       // If another machine has taken the new address by now, this machine keeps its old address.
       if (address !== null && this.deps.isFree(address)) {

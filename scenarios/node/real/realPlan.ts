@@ -44,9 +44,12 @@ export class RealPlan {
   /** The most recently queued injection. Steps are chained to it so that they run in time order. */
   private last: Promise<void> = Promise.resolve();
   private isSettled = false;
-  /** Checks the expected order of the events that are observable in a real run. */
+  /**
+   * Checks that events occur in the order of the scenario's `expects.order`, ignoring those that real servers do not
+   * show.
+   */
   readonly order: EventOrder;
-  /** The events of the expected order that are not observable in a real run. */
+  /** The events in the scenario's `expects.order` that cannot be observed on real servers. */
   readonly unobservable: readonly EventPattern[];
 
   constructor(world: RealWorld) {

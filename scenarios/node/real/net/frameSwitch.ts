@@ -27,7 +27,9 @@ export interface Station {
   readonly machine: string;
   /** The VXLAN network identifier of the device that has the address. */
   readonly vni: number;
-  /** Whether this is an observer, whose frames bypass partitions and link faults. */
+  /**
+   * Whether this address belongs to Faultline's monitoring client, whose traffic bypasses partitions and link faults.
+   */
   readonly isObserver?: boolean;
 }
 

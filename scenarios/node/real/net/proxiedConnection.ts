@@ -14,7 +14,7 @@ import type { LinkRules, LinkState } from './linkRules.ts';
 /** An end of a link: a machine or a client. */
 export interface LinkEnd {
   readonly machine: string;
-  /** Whether this end is an observer, whose traffic bypasses all faults. */
+  /** Whether this end is Faultline's monitoring client, whose traffic bypasses all faults. */
   readonly isObserver: boolean;
 }
 

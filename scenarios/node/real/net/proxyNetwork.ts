@@ -86,8 +86,8 @@ export class ProxyNetwork implements WorldNetwork {
   private readonly proxyPorts: Map<string, ProxyPort[]> = new Map();
   private readonly connections: Set<ProxiedConnection> = new Set();
   /**
-   * The running processes by server or application machine name, to identify connections with an unbound source
-   * address.
+   * The PID and machine of each running server and application, by name. Used to find which machine opened a connection
+   * if its source address does not show that.
    */
   private readonly servers: Map<string, { readonly pid: number; readonly machine: RealMachine }> = new Map();
   private clients = 0;

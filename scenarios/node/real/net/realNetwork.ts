@@ -24,7 +24,7 @@ import type { Directives, MachineOfRun, RealMachine, WorldNetwork } from './worl
 /** The tunnel's MTU, large enough for a full 1500-byte frame plus the VXLAN headers. */
 const TUNNEL_MTU = 9000;
 const MTU = 1500;
-/** The MAC address that all devices share; see `readdress`. */
+/** The MAC address that all machines' network devices share, so that no ARP is needed; see `readdress`. */
 const HARDWARE_ADDRESS = '02:00:00:00:00:01';
 /** The VXLAN network identifier of the device that all clients use. */
 const CLIENTS_VNI: number = VNI_MAX;

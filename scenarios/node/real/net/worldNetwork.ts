@@ -40,7 +40,10 @@ export interface WorldNetwork {
   open(): Promise<void>;
   /** Creates the machines. Their DNS names must already be registered. */
   addMachines(specs: readonly MachineOfRun[]): Promise<readonly RealMachine[]>;
-  /** Allocates an address for a client, or for a machine's entrypoint. An observer's traffic bypasses faults. */
+  /**
+   * Allocates an IP address for a client, or for a machine's start script. With `isObserver`, its traffic bypasses
+   * network faults.
+   */
   addClient(machine: string, isObserver?: boolean): Promise<string>;
   /**
    * Prepares a machine's networking at its address. It stays unreachable until `LinkRules` lets its traffic through.
