@@ -19,7 +19,7 @@ import { renderMessage } from '../text/phrase.ts';
 import type { EntrypointContainer } from '../topology/nodeAddresses.ts';
 import { type AskSentinels, type ProcessSpec, passwordOf } from '../topology/topology.ts';
 
-/** The pause after each attempt that fails. */
+/** The pauses of redis-ha's init script after its first, second and third failed attempt. */
 const PAUSES_MS: readonly number[] = [4000, 5000, 6000];
 const FAILOVER_MS = 10_000;
 /** The script's redis-cli has no timeout. A host that is silent for this long is assumed to be reported unreachable. */

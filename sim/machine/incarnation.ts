@@ -1,5 +1,6 @@
 /**
- * One incarnation of a process, from its start to its exit: the queue of its event loop turns, and their durations.
+ * One life of a process, from its start to its exit. It queues and times the process's event loop iterations, called
+ * turns.
  *
  * A turn runs the callbacks of one piece of work, then the program's turn-end handler. It executes at a single
  * simulated instant, but keeps the process busy for the sum of its costs, and its output is sent at the end. Work that
@@ -25,7 +26,7 @@ import type { SimTimer } from './simTimer.ts';
 
 /** The work queue is compacted when it has more than this many consumed slots at its head. */
 const CONSUMED_SLOTS_MAX = 256;
-/** A turn of at least this length blocks the process noticeably. */
+/** An event loop iteration of at least this length counts as blocking the process. */
 const LONG_TURN_MICROS = 100_000;
 
 export class Incarnation implements Owner {
@@ -54,7 +55,8 @@ export class Incarnation implements Owner {
   private waiting: TurnWork[] = [];
   private waitingHead = 0;
   /**
-   * Sockets to flush at the end of the turn: the first `touchedCount` entries. The array is reused and never shrinks.
+   * The sockets to flush when the event loop iteration ends: the first `touchedCount` entries. The array is reused and
+   * never shrinks.
    */
   private readonly touched: SimSocket[] = [];
   private touchedCount = 0;
@@ -88,7 +90,7 @@ export class Incarnation implements Owner {
     }
   }
 
-  /** Whether the process is in a long turn, such as a slow command or a wait for the disk. */
+  /** Whether the process's event loop is blocked, for example by a slow command or a wait for the disk. */
   get isBlocked(): boolean {
     const { now } = this.kernel;
     return (this.isHeld || now < this.busyUntil) && Math.max(now, this.busyUntil) - this.turnAt >= LONG_TURN_MICROS;
@@ -124,7 +126,7 @@ export class Incarnation implements Owner {
     this.costNanos += nanos;
   }
 
-  /** Returns the simulated time within the current turn. */
+  /** Returns the simulated time, including the time spent so far in the current event loop iteration. */
   currentMicros(): Micros {
     return this.isInTurn ? micros(this.kernel.now + Math.floor(this.costNanos / 1000)) : this.kernel.now;
   }
@@ -151,7 +153,7 @@ export class Incarnation implements Owner {
     if (this.waiting.length > 0 || this.exitStatus !== null) this.armResumption();
   }
 
-  /** Keeps the turn from ending until `release` is called. */
+  /** Blocks the process's event loop until `release` is called. */
   hold(): void {
     this.isHeld = true;
   }
@@ -163,7 +165,7 @@ export class Incarnation implements Owner {
     this.endTurn();
   }
 
-  /** Called when the turn's time has elapsed and the process may be idle again. */
+  /** Called when the process is no longer busy. Runs the next queued work, or carries out a requested exit. */
   private resumeDue(): void {
     this.isResumeArmed = false;
     if (!this.isAlive || this.isPaused || this.isHeld) return;
@@ -180,8 +182,8 @@ export class Incarnation implements Owner {
   }
 
   /**
-   * Marks the process as exited, so that it runs no more turns. The caller must close its connections. If `isOutlived`
-   * is set, its children keep running.
+   * Marks the process as exited, so that none of its callbacks run again. The caller must close its connections. If
+   * `isOutlived` is set, its children keep running.
    */
   die(isOutlived: boolean): void {
     this.isAlive = false;
@@ -240,7 +242,9 @@ export class Incarnation implements Owner {
   }
 }
 
-/** A pending callback from the Host to the program. It is scheduled as an event, and runs as an event loop turn. */
+/**
+ * A pending callback into a simulated program. It is scheduled as an event, and runs in its own event loop iteration.
+ */
 export class Callback extends SimEvent implements TurnWork {
   declare readonly isTimer: boolean;
   declare cause: CauseId;

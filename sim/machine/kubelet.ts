@@ -202,7 +202,7 @@ export class Kubelet {
       return;
     }
     this.host?.log('warning', `${process.name} failed its ${kind} probe and will be restarted: ${failure}`);
-    // A reply to INFO has many lines.
+    // Show only the first line of the failed probe's reply, since a reply to INFO has many.
     const shown: Wording =
       failure === timedOut(timeoutMs)
         ? phrase('end.probeTimeout', { ms: timeoutMs })

@@ -13,7 +13,7 @@ import type { CauseId } from '../../engine/core/units.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
 
-/** The hashes of the most frequent texts are computed once. */
+/** The precomputed hashes of the AOF states in `logged` events, which are very frequent. */
 const LOGGED_HASH: Readonly<Record<LoggedNote['state'], number>> = Object.freeze({
   written: hashText('written'),
   synced: hashText('synced'),

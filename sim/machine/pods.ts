@@ -40,7 +40,10 @@ interface PodRecord {
   /** The DNS names of the pod's processes. */
   readonly names: readonly string[];
   isAway: boolean;
-  /** Whether the pod is currently outside its set: it is a spare, was scaled away, or has a successor. */
+  /**
+   * Whether the pod is currently not part of its StatefulSet or Deployment: it is reserved for later, was scaled away,
+   * or was replaced.
+   */
   isSpare: boolean;
   /** When the current pod was created, in simulated microseconds. */
   createdAt: number;
@@ -76,7 +79,7 @@ export class Pods {
   private readonly services: Map<string, Service> = new Map();
   /** The pods that an update has yet to replace, with the update's start time and the time a new pod takes to start. */
   private readonly outdated: Map<Machine, { readonly since: number; readonly startMs: number }> = new Map();
-  /** The number of pods that each set was scaled to, by set name. */
+  /** The number of pods that each StatefulSet was scaled to, by its name. */
   private readonly sizes: Map<string, number> = new Map();
   private readonly refusesOldAddresses: boolean;
   private addresses = 0;
@@ -167,7 +170,7 @@ export class Pods {
       }
       const wasEvicted = heartbeats.isEvicted(machine, spec.pod);
       heartbeats.hear(machine);
-      // Only now does the kubelet learn that its pod was deleted.
+      // The node is reachable again, so its kubelet now learns that the pod was evicted, and removes it.
       if (wasEvicted && member.isSpare) this.remove(machine, () => {});
       else if (wasEvicted) this.replace(machine, POD_START_MS, () => {});
     }
@@ -214,7 +217,7 @@ export class Pods {
     return createdAt <= (this.outdated.get(machine)?.since ?? -1);
   }
 
-  /** The number of pods that the machine's set should have. */
+  /** Returns the desired number of pods in this pod's StatefulSet or Deployment. */
   sizeOf(machine: Machine): number {
     const set = this.memberOf(machine)?.spec.pod?.set ?? '';
     return this.sizes.get(set) ?? this.inSet(set).filter(({ spec }) => spec.pod?.isSpare !== true).length;
@@ -377,7 +380,7 @@ export class Pods {
   ): readonly Machine[] {
     const all = set.flatMap((machine) => this.memberOf(machine) ?? []);
     this.sizes.set(all[0]?.spec.pod?.set ?? '', Math.min(count, all.length));
-    // After a surge, the pods that exist need not be the first ones.
+    // List the existing pods first. After a rolling update with `maxSurge`, they may not be the first in the set.
     const members = [...all.filter(({ isSpare }) => !isSpare), ...all.filter(({ isSpare }) => isSpare)];
     const coming = members.slice(0, count).filter(({ isAway }) => isAway);
     const going = members
@@ -505,7 +508,10 @@ export class Pods {
     };
   }
 
-  /** Points a pod's DNS names to it unless it is spare. Removes spare pods from them if another address remains. */
+  /**
+   * Updates the DNS records of a pod's names: adds its address, and drops those of pods that have left the set. Never
+   * empties a record.
+   */
   private publish(set: readonly PodRecord[], member: PodRecord): void {
     const { names } = this.network;
     const gone = set.filter(({ isSpare }) => isSpare).map(({ machine }) => machine.address);

@@ -47,7 +47,8 @@ const awaitFailover = (starting: StartContext, primary: ServerName, leftMs: numb
   } = starting;
   const sentinelClient = new Sentinels(host, { name, sentinels, ...(password === null ? {} : { password }) });
   sentinelClient.askReplicas((replicas) => {
-    // After a promotion, the only replica that the sentinels list may be this server.
+    // Stop waiting if there is no replica to promote. This server counts too: after a promotion, it may be the only
+    // listed replica.
     const left = replicas === null || replicas.length === 0 ? 0 : leftMs - RETRY_MS;
     host.setTimer(ms(left === 0 ? 0 : RETRY_MS), () =>
       sentinelClient.askPrimary((now) => awaitFailover(starting, now ?? primary, left, done)),

@@ -35,7 +35,8 @@ export class RestartBackoff {
     this.restarts++;
     const delayMs = nowMicros - this.runsFrom > delays.resetAfterMs * MICROS_PER_MS ? delays.firstMs : this.nextMs;
     this.nextMs = Math.min(delayMs === delays.firstMs ? delays.nextMs : delayMs * 2, delays.maxMs);
-    // For Docker, uptime counts from the end of the next delay, so that saved runs keep their trace hashes.
+    // For Docker, count uptime from the end of the next delay instead of this one. Changing that would alter the replay
+    // of saved runs.
     this.runsFrom = nowMicros + (delays === DOCKER_DELAYS ? this.nextMs : delayMs) * MICROS_PER_MS;
     return delayMs;
   }

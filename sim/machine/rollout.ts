@@ -19,7 +19,7 @@ import type { Machine } from './machine.ts';
 /** The operations with which a controller observes and changes pods. */
 export interface Controller {
   isReady(pod: Machine): boolean;
-  /** Whether the pod has not been created again since the update began. */
+  /** Whether the pod still awaits replacement by the current update. */
   isOutdated(pod: Machine): boolean;
   /** Whether the pod has power and is not being replaced. */
   isRemovable(pod: Machine): boolean;

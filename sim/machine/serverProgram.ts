@@ -49,7 +49,10 @@ export interface ServerStart {
   readonly directives: readonly Directive[];
   /** The delay of the server's first cron tick in milliseconds, or undefined for the server's default. */
   readonly firstTickMs: number | undefined;
-  /** Whether the directives come from the topology, so that an error in them aborts the run. */
+  /**
+   * Whether an invalid directive aborts the whole run, which applies if the directives come from the scenario's
+   * topology.
+   */
   readonly isChecked: boolean;
 }
 
@@ -198,7 +201,10 @@ interface SharedServerOptions {
 interface DirectivesOrigin {
   /** Whether the directives include everything that the server has saved in its configuration file. */
   readonly isSaved: boolean;
-  /** Whether the directives come from the topology, so that an error in them aborts the run. */
+  /**
+   * Whether an invalid directive aborts the whole run, which applies if the directives come from the scenario's
+   * topology.
+   */
   readonly isChecked: boolean;
 }
 
@@ -230,7 +236,7 @@ const run = (
     process.resumesWithInput = process.readsInRounds && spec.kind !== 'sentinel' && firstTickMs === undefined;
     const server = start(real, common);
     process.onTerminate(() => server.shutdown('SIGTERM'));
-    // A sentinel has no slots, and never needs more memory than at its start.
+    // The rest applies only to data nodes. A sentinel has no slots, and its memory use does not grow.
     if (!('heldBytes' in server)) return;
     process.server = server;
     if (spec.memoryBytesMax !== undefined) limitMemory(host, process, spec.memoryBytesMax, server);

@@ -48,7 +48,8 @@ export class SimBallast implements Ballast {
   }
 
   /**
-   * Charges the disk for a chunk that the process appended to a file. Snapshots are charged by their writers instead.
+   * Adds the disk time for the simulated data volume in a chunk appended to a file. Snapshots are accounted for
+   * elsewhere.
    */
   appended(chunk: Bytes): void {
     this.disk.stream(ballastBytes(chunk, 'written'), this.running.currentMicros());

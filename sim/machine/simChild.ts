@@ -57,9 +57,9 @@ export class SimChild implements Child {
   private file: Inode | null = null;
   private isOver = false;
   private isPaused = false;
-  /** Whether the iterator is exhausted. */
+  /** Whether the child has produced all chunks of the snapshot. */
   private isDrained = false;
-  /** Whether a slice is scheduled or the parent has not yet read the last one. */
+  /** Whether the child's next batch of output is already scheduled, or the parent has not yet read the last batch. */
   private isBusy = false;
 
   constructor(
@@ -125,7 +125,7 @@ export class SimChild implements Child {
     this.running.children.delete(this);
   }
 
-  /** Called when the next slice is due. */
+  /** Writes the child's next batch of snapshot data to its file or pipe, or finishes the snapshot. */
   private drain(): void {
     this.isBusy = false;
     if (this.isOver || this.isPaused) return;
@@ -158,7 +158,7 @@ export class SimChild implements Child {
     return true;
   }
 
-  /** Delivers data from the pipe to the parent, in one turn. */
+  /** Passes a chunk that the child wrote to its pipe to the parent, and schedules the child's next write. */
   private deliver(chunk: Bytes): void {
     if (this.isOver || this.target.kind !== 'pipe') return;
     this.isBusy = false;
