@@ -65,7 +65,7 @@ export interface NoteSink {
   because?(process: SimProcess, note: Note): readonly CauseId[];
   /** Handles an instrumentation event. `event` is the ID of its trace record. */
   note(process: SimProcess, note: Note, event: CauseId): void;
-  /** Handles the reason why a program could not do something. */
+  /** Receives the reason why a server could not carry out an action. */
   obstacle?(process: SimProcess, obstacle: Obstacle): void;
   /** Handles a vote that a cluster node has counted. */
   voteCounted?(process: SimProcess, voter: string, epoch: number): void;
@@ -101,15 +101,19 @@ export class SimProcess {
   notes: NoteSink | null;
   /** Receives each log message. `line` formats the full log line for a given role letter. */
   onLog: ((message: string, line: (role: string) => string) => void) | null = null;
-  /** Whether a real server binary has run instead of the engine. If so, the data has no digest. */
+  /**
+   * Whether this process has run a real server binary instead of the built-in engine. If so, no checksum of its data is
+   * available.
+   */
   hasRunBinary = false;
   /** The release that the process last ran or emulated, or `null` before its first start. */
   software: Software | null = null;
   /** Whether the process, like Redis, reads every ready connection once before it notices that a connection closed. */
   readsInRounds = false;
   /**
-   * Whether pending input is handled before timers after a pause. A real server runs one cron tick first, but only one
-   * tick in ten handles replication. A simulated server started and paused at whole seconds would always hit that tick.
+   * Whether input is handled before overdue timers after a pause. Real Redis runs one cron tick first, but only one
+   * tick in ten runs the replication cron. A simulated server paused at a whole second would always hit that tick,
+   * which this avoids.
    */
   resumesWithInput = false;
   /** Whether the process has ever been sent SIGTERM. */
@@ -153,7 +157,7 @@ export class SimProcess {
   readonly syncFileRemovals: number[] = [];
   /** When a start first left the AOF inside an open transaction, if that is a known defect of the server's version. */
   transactionOpenSince: number | null = null;
-  /** The number of the last start in which a real server was terminated because it computed endlessly. */
+  /** The value of `starts` when a real server binary was last terminated for computing endlessly, or `null`. */
   hungStart: number | null = null;
   /** Whether the pod's init container has yet to finish. Until then, the process is neither probed nor ready. */
   isInInit = false;
@@ -295,8 +299,8 @@ export class SimProcess {
   }
 
   /**
-   * Sends SIGTERM. The program handles it in a turn and may exit immediately, later or never. Calls `ended` when the
-   * process exits for any reason.
+   * Sends SIGTERM. The program handles it in its event loop, and may exit immediately, later or never. Calls `ended`
+   * when the process exits for any reason.
    */
   terminate(ended: (end: ProcessEnd) => void): void {
     const { running } = this;
@@ -425,13 +429,18 @@ export class SimProcess {
     );
   }
 
-  /** Runs `call` as a turn of the program. This is how plan actions reach the operator's client. */
+  /**
+   * Schedules `call` to run in the process's event loop. Plan steps use this to send commands through the admin client.
+   */
   submit(call: () => void): void {
     if (this.running === null) return;
     this.kernel.schedule(new Callback(KIND.action, this.running, this.starts, call), this.kernel.now);
   }
 
-  /** Like `submit`, but within the current event. Returns false if the process is down. */
+  /**
+   * Passes `call` to the process's event loop immediately, without scheduling an event. Returns false if the process is
+   * down.
+   */
   submitNow(call: () => void): boolean {
     this.running?.submit(new Callback(KIND.action, this.running, this.starts, call));
     return this.running !== null;
@@ -444,7 +453,7 @@ export class SimProcess {
     if (this.running !== null) this.end({ kind: 'power' });
   }
 
-  /** Called by `Incarnation` after the program's last turn. */
+  /** Called when the program has exited with `status`. */
   exited(status: number): void {
     this.kernel.observe(KIND.exit, this.node, status, this.starts, this.kernel.tracing ? { status } : null);
     this.end({ kind: 'exit', status, ...this.terminatedFor });

@@ -12,7 +12,10 @@ const TICK_MS = 100;
 
 export const timersOf = ({ timers = 'spread' }: Pick<Scenario, 'timers'>): Timers => timers;
 
-/** Applies the timer mode recorded in a saved file or link to a scenario. Without a record, timers are `aligned`. */
+/**
+ * Sets whether a scenario's cron timers start in phase (`aligned`) or at random offsets (`spread`), as recorded in a
+ * saved file or link. Without a record, they are `aligned`.
+ */
 export const withRecordedTimers = <Kind extends Pick<Scenario, 'timers'>>(scenario: Kind, recorded: unknown): Kind =>
   recorded === 'spread' ? scenario : { ...scenario, timers: 'aligned' };
 
@@ -23,7 +26,8 @@ export const firstTickMsOf = (
   directives: readonly Directive[],
   timers: Timers,
 ): number | undefined => {
-  // A real deployment starts its sentinels after its replicas, so the primary's first INFO reply lists the replicas.
+  // Delay a sentinel's first tick, so that its first INFO finds the replicas, as in real deployments, where sentinels
+  // start last.
   if (kind === 'sentinel') return timers === 'aligned' || process.startedAt === 0 ? TICK_MS : undefined;
   const isCluster = directives.findLast(({ name }) => name === 'cluster-enabled')?.values[0]?.toLowerCase() === 'yes';
   return timers === 'spread' && isCluster

@@ -112,7 +112,7 @@ export class DnsServer {
     const record = this.find(name);
     if (record === null) return null;
     const addresses = [...(this.listed.get(name) ?? record.addresses)];
-    // Containers that share an address have an entry each.
+    // Remove only one occurrence of the address, since each container that shares it has its own entry.
     for (const withdrawn of this.withdrawals.get(name) ?? []) {
       const index = addresses.indexOf(withdrawn() ?? EMPTY);
       if (index >= 0) addresses.splice(index, 1);

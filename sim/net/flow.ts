@@ -35,7 +35,10 @@ import { ClosureEvent } from '../time/simEvent.ts';
 import { FIN, Segment } from './segment.ts';
 import type { SimSocket } from './simSocket.ts';
 
-/** The first index of the random values for retransmissions. First transmissions use a separate range. */
+/**
+ * The offset in the connection's random number sequence for retransmissions, so that they do not reuse the numbers of
+ * first sends.
+ */
 const RETRANSMIT_DRAWS = 0x20000000;
 const HASTEN_DRAWS = 0x28000000;
 const RESET_DRAW = 0x30000000;
@@ -87,7 +90,7 @@ export class Flow {
     this.draws = flowDraw(kernel.seedLanes, link.hash, connection);
   }
 
-  /** Queues bytes to be sent at the end of the turn. Returns `false` if the send buffer is full. */
+  /** Queues bytes to be sent when the event loop iteration ends. Returns `false` if the send buffer is full. */
   write(chunk: Bytes): boolean {
     this.fresh = this.fresh.length === 0 ? chunk : ((this.fresh + chunk) as Bytes);
     this.queuedBallast += this.ballastSpace(chunk);
@@ -99,7 +102,7 @@ export class Flow {
     this.isClosing = true;
   }
 
-  /** Sends the data written during the turn, at time `departure`. */
+  /** Sends the data written during the current event loop iteration, at time `departure`. */
   flush(departure: Micros): void {
     if (this.isDead) return;
     const fresh = this.fresh;
@@ -304,7 +307,10 @@ export class Flow {
     return ballastBytes(chunk, 'written') + ballastBytes(chunk, 'stored', RECEIVE_BUFFER_BYTES);
   }
 
-  /** Returns the transmission time of `chunk`. Its ballast counts only while a fault limits the link's bandwidth. */
+  /**
+   * Returns the transmission time of `chunk`. The declared data size that it represents counts only while a fault
+   * limits the bandwidth.
+   */
   private lineMicros(chunk: Bytes): number {
     const isLimited = this.unreadBallast > 0 && this.link.bandwidthBytesPerMs < BANDWIDTH_BYTES_PER_MS;
     return this.link.lineMicros(chunk.length + (isLimited ? ballastBytes(chunk) : 0));

@@ -11,7 +11,7 @@ export const RECEIVE_BUFFER_BYTES: number = 3 * 1024 * 1024;
 export const SEND_BUFFER_WAKE_BYTES: number = Math.floor((SEND_BUFFER_BYTES * 2) / 3);
 /** The maximum size of one segment event: the amount that a kernel passes to a network card in one batch. */
 export const SEGMENT_BYTES_MAX: number = 64 * 1024;
-/** The maximum number of bytes read from one connection in one event loop turn. */
+/** The maximum number of bytes read from one connection in one event loop iteration. */
 export const READ_BYTES_MAX: number = 64 * 1024;
 /** The maximum length of a listener's accept queue: Redis's `tcp-backlog`. */
 export const ACCEPT_QUEUE_MAX = 511;

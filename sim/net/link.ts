@@ -24,7 +24,10 @@ export interface LinkChange {
 export class Link {
   readonly from: NetStack;
   readonly to: NetStack;
-  /** A hash of the machine names, so that random values do not depend on the rest of the topology. */
+  /**
+   * A hash of the two machines' names. It seeds the link's random latency and loss, independently of the rest of the
+   * topology.
+   */
   readonly hash: number;
   /** Latency of a segment, in microseconds. */
   latency: QuantileTable;

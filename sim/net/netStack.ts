@@ -31,7 +31,7 @@ export class NetStack {
   readonly network: Network;
   readonly name: string;
   readonly zone: string;
-  /** The machine's index among all nodes. */
+  /** The machine's ID in the simulation kernel, which numbers both machines and processes. */
   readonly node: number;
   /** The machine's index among all machines. */
   readonly place: number;
@@ -115,7 +115,10 @@ export class NetStack {
     if (index >= 0) this.listeners.splice(index, 1);
   }
 
-  /** Starts connecting. The SYN is sent at the end of the turn. Returns an error only if it can be detected locally. */
+  /**
+   * Starts connecting. The SYN is sent when the event loop iteration ends. Returns an error only if it can be detected
+   * locally.
+   */
   connect(
     owner: Owner,
     address: Bytes,

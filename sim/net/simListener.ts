@@ -1,4 +1,4 @@
-/** A listening port and its accept queue. Each event loop turn accepts one connection. */
+/** A listening port and its accept queue. Each event loop iteration accepts one connection. */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { type CauseId, NO_CAUSE } from '../../engine/core/units.ts';
 import type { Connection, ConnectionHandlers, Listener } from '../../engine/host.ts';
@@ -49,7 +49,7 @@ export class SimListener implements Listener, TurnWork {
     return true;
   }
 
-  /** Stops listening. Connections waiting to be accepted are reset at the end of the turn. */
+  /** Stops listening. Connections waiting to be accepted are reset when the event loop iteration ends. */
   close(): void {
     if (this.isClosed) return;
     this.isClosed = true;
