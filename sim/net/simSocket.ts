@@ -44,7 +44,7 @@ export class SimSocket implements Connection, TurnWork {
   readonly remotePort: number;
   readonly isTimer = false;
   cause: CauseId = NO_CAUSE;
-  /** The outgoing flow. Both flows are `null` until the SYN is accepted. */
+  /** The outgoing byte stream. It and the incoming stream are `null` until the SYN is accepted. */
   out: Flow | null = null;
   in: Flow | null = null;
   /** The handshake in progress, on the connecting side. */
@@ -235,7 +235,7 @@ export class SimSocket implements Connection, TurnWork {
     this.wake();
   }
 
-  /** Sends the data written during the turn. */
+  /** Sends the data written during the current event loop iteration. */
   flush(departure: Micros): void {
     if (this.out === null) this.opening?.start(departure);
     else if (this.state === CLOSED && this.error !== null) this.out.reset(departure);
@@ -283,7 +283,8 @@ export class SimSocket implements Connection, TurnWork {
     }
     if (this.state === OPEN && this.isReading && this.receivedBytes > 0) {
       handlers.onData(this.take());
-      // A half-closed peer still reads this turn's reply, so handle its FIN in the next turn.
+      // A half-closed peer still reads our reply, so send that first and handle its FIN in the next event loop
+      // iteration.
       if (this.in?.sender.isShut === true || this.owner.defersClose) return this.wake();
     }
     if (this.state === CLOSED) return;
@@ -301,7 +302,7 @@ export class SimSocket implements Connection, TurnWork {
     this.wake();
   }
 
-  /** Requests a turn if there is pending work. */
+  /** Schedules the socket in its process's event loop if it has anything to report, such as data or a close. */
   wake(): void {
     if (this.isSubmitted || this.state === CLOSED) return;
     const isReadable = this.isReading && (this.receivedBytes > 0 || this.isFinReceived);
@@ -329,7 +330,7 @@ export class SimSocket implements Connection, TurnWork {
     this.receivedBytes = 0;
   }
 
-  /** Returns the data for one turn: whole segments up to a limit, or part of one segment. */
+  /** Takes the data for one read from the receive buffer: whole segments up to a limit, or part of one segment. */
   private take(): Bytes {
     const chunk =
       this.receivedBehind === null && this.receivedBytes <= READ_BYTES_MAX ? this.received : this.takeSegments();

@@ -17,7 +17,10 @@ import type { NetStack } from './netStack.ts';
 import { SimSocket } from './simSocket.ts';
 
 const ROUTER_MICROS = 200;
-/** The first index of the random values for SYNs. Data segments use a separate range. */
+/**
+ * The offset in the connection's random number sequence for SYNs, so that they do not reuse the numbers of data
+ * segments.
+ */
 const SYN_DRAWS = 0x10000000;
 const ANSWER_DRAWS = 0x11000000;
 
@@ -50,12 +53,12 @@ export class TcpHandshake {
     this.connection = mix32(socket.owner.nameHash ^ hashText(endpoint)) + ordinal;
   }
 
-  /** Called at the end of the turn that requested the connection. */
+  /** Sends the first SYN. Called at the end of the event loop iteration that requested the connection. */
   start(departure: Micros): void {
     if (this.attempts === 0) this.sendSyn(departure);
   }
 
-  /** Called when the response arrives. */
+  /** Records the result of the connection attempt, and wakes the connecting process. */
   decide(result: 'open' | NetError): void {
     if (this.result !== null) return;
     this.result = result;
@@ -68,7 +71,7 @@ export class TcpHandshake {
     return this.result !== null;
   }
 
-  /** Reports the result to the program. Data received in the meantime is delivered in later turns. */
+  /** Reports to the program whether the connection opened. Data received in the meantime is delivered afterwards. */
   report(): void {
     const { socket, result } = this;
     if (result === null) return;
@@ -87,7 +90,7 @@ export class TcpHandshake {
     this.retry = null;
   }
 
-  /** Called when no response has arrived in time. */
+  /** Called when a SYN got no response in time. Sends it again, or fails the connection after the last retry. */
   private retryDue(): void {
     this.retry = null;
     if (this.attempts > SYN_RETRIES_MAX) this.decide('timeout');
@@ -156,7 +159,7 @@ export class TcpHandshake {
     this.answer(target, draw, 'open');
   }
 
-  /** A retransmitted SYN finds the socket created by an earlier one, unless that socket is already closed. */
+  /** Returns whether an earlier copy of this SYN has already created a socket on `target` that is still open. */
   private isAnsweredBefore(target: NetStack): boolean {
     const other = this.socket.out?.receiver;
     return other !== undefined && !other.isClosed() && other.boot === target.boot;
@@ -179,7 +182,7 @@ export class TcpHandshake {
     kernel.schedule(answer, micros(kernel.now + back.latencyMicros(draw)));
   }
 
-  /** Called when the response reaches the connecting machine. */
+  /** Called when the SYN-ACK or RST reaches the connecting machine. */
   private answered(target: NetStack, result: 'open' | 'refused'): void {
     const { socket } = this;
     if (target.linkTo(socket.stack).cuts > 0) return target.observeDrop(socket, 'cut');

@@ -16,7 +16,7 @@ import { RECONCILE_EVERY_MS } from '../topology/kubeOperator.ts';
 import { passwordOf } from '../topology/topology.ts';
 import { type Loop, type ManagedResource, type PassEnd, PassError } from './pass.ts';
 
-/** The `task` of the `step` events that an operator emits. */
+/** The task name in the instrumentation events that report a Kubernetes operator's actions. */
 const TASK = 'reconcile';
 const REPLY_TIMEOUT_MS = 5000;
 const WATCH_EVERY_MS = 1000;
@@ -35,13 +35,16 @@ export interface LoopContext {
 }
 
 export class LoopRunner {
-  /** Why the last pass left something unrepaired. */
+  /** Why the operator's last reconcile pass left the deployment unrepaired, if it did. */
   waitsFor: Said | undefined;
   private readonly loop: Loop;
   private readonly context: LoopContext;
   private watched: string | undefined;
   private retryMs = RETRY_MS_MIN;
-  /** When the last pass began, in simulated microseconds, if it found nothing to do. Infinity if no pass is due. */
+  /**
+   * The start of the last reconcile pass, in simulated microseconds, if it found nothing to do. Infinity if no pass is
+   * scheduled.
+   */
   private idleSince = -Infinity;
 
   /** Starts the loop, with its first pass after `firstMs`. */

@@ -43,9 +43,9 @@ export class PassError extends Error {
 
 /** The result of a reconcile pass. */
 export interface PassEnd {
-  /** The time until the next pass, or Infinity if only a change triggers it. */
+  /** The time until the next reconcile pass, or Infinity if only a change of the watched state triggers it. */
   readonly afterMs: number;
-  /** Why the pass left something unrepaired. */
+  /** Why the reconcile pass left the deployment unrepaired, such as a pod that is not ready. */
   readonly waits?: Said | undefined;
 }
 
@@ -124,7 +124,7 @@ export class ManagedResource {
       .join();
   }
 
-  /** Records an action, after which a plan can inject a fault. */
+  /** Records an action of the operator, and emits an event with which a scenario can trigger a fault. */
   *recordAction(
     kind: OperatorAction['kind'],
     pod: ListedPod,

@@ -182,7 +182,7 @@ export const harmsOf = (apps: readonly AppReport[]): AppHarms =>
     ),
   );
 
-/** Returns the maximum of each harm count over several runs. */
+/** Returns the maximum of each count of application damage, such as lost jobs, over several runs. */
 export const worstHarms = (runs: readonly AppHarms[]): AppHarms =>
   harmsBy((name) =>
     combineValues(
@@ -191,14 +191,14 @@ export const worstHarms = (runs: readonly AppHarms[]): AppHarms =>
     ),
   );
 
-/** Returns a message for each harm count above zero. */
+/** Returns a message for each kind of application damage, such as lost jobs, whose count is above zero. */
 export const harmPhrases = (harms: AppHarms): readonly Phrase[] =>
   HARM_NAMES.flatMap((name) => {
     const count = harms[name] ?? 0;
     return count === 0 ? [] : [phrase(`harm.${name}`, { count })];
   });
 
-/** Returns a message that lists the harms that occurred, and the harms that were not measured. */
+/** Returns a message that lists the damage to applications, such as lost jobs, and the kinds that were not measured. */
 export const describeHarms = (harms: AppHarms): Wording => {
   const unknown = HARM_NAMES.filter((name) => harms[name] === null);
   const parts = [

@@ -30,7 +30,7 @@ import {
 import { type ReachabilityHistory, stallsOf } from './stalls.ts';
 import type { Circumstances } from './workOutages.ts';
 
-/** The number of outages whose source is reported. The longest outages are chosen. */
+/** The maximum number of outages for which the report names the failing command and server. The longest are chosen. */
 const SOURCES_MAX = 20;
 
 export const reachabilityOf = (
@@ -94,8 +94,8 @@ const servedBy = (
 };
 
 /**
- * Returns the source of each outage: a stalled wait that covers most of it from its start, or else its first failure.
- * No failure is reported for an outage that began with discarded writes.
+ * Returns the command and server behind each outage of an application. That is a call that hung for most of the outage,
+ * or else the first failed request. An outage that began with lost writes is not blamed on a failed request.
  */
 const sourcesOf = (
   { outages, discarded }: ServiceRecord,
@@ -159,7 +159,8 @@ export const appService = (ended: FinishedRun, app: AppRun): AppService => {
     unmeasured: unseen ?? (isEndless(service) ? null : doubt),
     unservedMs: lengthWithin(service.unserved, 0, reachability.endMs),
   });
-  // Ignore declared work that this instance never did. Another instance, such as a lock's holder, may be doing it.
+  // Ignore the operations that measure progress if this instance never ran them. Another instance, such as a lock's
+  // holder, may do so.
   const works = app.isRecordingOver ? [] : app.declared.filter(({ isMatched }) => isMatched);
   const observed = new ObservedWork(ended, app, circumstances, reachability);
   const all = ended.world.history.operations.filter(({ client }) => client === app.name);
@@ -169,7 +170,8 @@ export const appService = (ended: FinishedRun, app: AppRun): AppService => {
     const sources = sourcesOf(seen, failures, waits, reachability);
     return { ...finished(seen, observed.doubt(seen.outages)), sources };
   }
-  // If the application reports work itself, the writes of that work are unknown, so all its writes count.
+  // If the application reports its progress itself, it is unknown which writes belong to that work, so use all its
+  // writes.
   const operationsOf = (work: DeclaredWork): readonly Operation[] => (work.isReported ? all : work.operations);
   const declared = works.map((work) => declaredWorkDowntime(ended, app, work, circumstances, reachability));
   const service = servedBy(

@@ -134,15 +134,15 @@ export const availabilityOf = ({
   const isHit = ({ name, side }: SidedGroup): boolean => targets.has(name) || (main !== undefined && side !== main);
   const groups = [
     ...builtIn.map((one) => toClientGroup(one, one.side !== main)),
-    // If a fault hits every instance, the application is down.
+    // Exclude instances that a fault hit directly from the overall downtime, unless it hit every instance.
     ...instances.map((instance) => toClientGroup(instance, isHit(instance) && !instances.every(isHit))),
   ];
   return { downtime: worstDowntime(groups), groups, endMs };
 };
 
 /**
- * Marks the downtime as not measured if the client stopped during an outage, since its recovery is unknown. With
- * `isWatched`, availability probes show the recovery for a client that ran until the recovery phase.
+ * Marks a client's downtime as not measured if it stopped during an outage. The exception is a client that ran until
+ * the recovery phase, if availability probes (`isWatched`) show when service returned.
  */
 const unlessStopped = (group: SidedGroup, client: ClientService, repairMs: number, isWatched: boolean): SidedGroup => {
   const { name, untilMs = Infinity } = client;
@@ -153,7 +153,8 @@ const unlessStopped = (group: SidedGroup, client: ClientService, repairMs: numbe
 };
 
 /**
- * Makes the last outage of a restart loop endless if the loop caused several. The service after it is not a recovery.
+ * Marks the last outage as endless if a restart loop caused several, since the server will be killed again after the
+ * run.
  */
 const withEndlessLoop = (outages: readonly Span[], killsMs: readonly number[]): readonly Span[] => {
   const caused = outages.filter((span) =>
@@ -217,7 +218,10 @@ export const downtimeOf = (outages: readonly Span[], repairMs: number): Downtime
       };
 };
 
-/** Returns the partition side with the most `voters`. A tie goes to the least affected side. */
+/**
+ * Returns the side of the network partitions that has the most client groups from `voters`. A tie goes to the side with
+ * less downtime.
+ */
 const mainSide = (groups: readonly SidedGroup[], voters: readonly SidedGroup[]): string | undefined => {
   const sides = groupBy(voters, ({ side }) => side).map((members) => {
     const [{ side }] = members;
@@ -235,7 +239,7 @@ const mainSide = (groups: readonly SidedGroup[], voters: readonly SidedGroup[]):
 const isStranded = ({ hasMetReplica, hasOwnAddress = false, outages }: ClientService): boolean =>
   hasMetReplica && hasOwnAddress && outages.at(-1)?.toMs === null;
 
-/** Whether the client saw what the probes of its zone saw, as far as it can measure. */
+/** Whether a client had no more downtime than the availability probes in its zone, within its measuring precision. */
 const matchesZone = (client: ClientService, zone: SidedGroup | undefined): boolean => {
   if (zone === undefined || isStranded(client)) return false;
   const { outages, fromMs, toMs, resolutionMs } = client;
