@@ -37,9 +37,9 @@ export const sentinelExcuse = (check: string, world: StalledWorld, state: FinalS
 };
 
 /**
- * Explains a disagreement after the leader was reset during a failover. It adopts the new epoch at the promotion but
- * the new address only at the end, so it keeps the old address under the new epoch, and no hello corrects that. Source:
- * sentinelResetMaster.
+ * Explains sentinels that disagree because SENTINEL RESET interrupted the leader's failover. A leader adopts the new
+ * epoch when the replica is promoted, but the new primary's address only when the failover ends. A reset in between
+ * leaves the old address under the new epoch, which no hello message corrects. Source: sentinelResetMaster.
  */
 const resetAsLeader = ({ sentinels }: FinalState): Phrase | null => {
   for (const { name: node, watched } of sentinels)
@@ -158,8 +158,9 @@ const tooFewLeft = (
 };
 
 /**
- * Explains endless failovers after a clock went back. A sentinel whose clock is behind its last pings sends no more,
- * and marks each new primary down. With a quorum of 1, it leads one failover after another.
+ * Explains endless failovers after a sentinel's clock was set back. Its last pings then seem to lie in the future, so
+ * it sends no more, gets no replies, and marks each new primary down. With a quorum of 1, it leads one failover after
+ * another.
  */
 const failsOverBlindly = (world: StalledWorld, { sentinels }: FinalState): Phrase | null => {
   const leadsLate = ({ watched }: SentinelView): boolean =>
@@ -174,7 +175,7 @@ const failsOverBlindly = (world: StalledWorld, { sentinels }: FinalState): Phras
   );
 };
 
-/** A former primary is made a replica within this time of a failover. */
+/** How long a failover counts as recent: sentinels need up to this time to turn the old primary into a replica. */
 const RECENT_MS = 20_000;
 
 /** Returns a reason if too few sentinels can act, counting those in TILT and those whose clock went back as unable. */

@@ -26,7 +26,7 @@ export interface StalledWorld {
   readonly proxies?: readonly SimProcess[];
   /** The Kubernetes operator, if there is one. */
   readonly reconciler?: { whyStuck(): Phrase | null; actedAfter(at: number): Phrase | null } | null;
-  /** The cluster nodes that have made the newest claim to some slot. */
+  /** Returns the cluster nodes that own at least one slot, according to the claim with the highest config epoch. */
   claimants(): readonly ClusterView[];
   readonly find: FindNode;
   readonly nowMs: number;

@@ -17,7 +17,10 @@ import type { Dataset, StoredKey } from './readDataset.ts';
 
 /** Keys that expire within this time of a read are skipped, since they may be missing from the other read. */
 const EXPIRING_MS = 1000;
-/** The expiry tolerance for servers that replicate a TTL as a duration, which the link's latency extends. */
+/**
+ * How much a key's expiry may differ on a replica if the server version replicates relative TTLs. The replica then
+ * starts the TTL later, by the link's latency.
+ */
 const RELATIVE_EXPIRY_MS = 100;
 
 type KeyAspect =
@@ -112,14 +115,15 @@ const differencePhrase = (difference: Difference): Phrase => {
 
 export interface DatasetFinding {
   readonly detail: Wording;
-  /** The finding with the lowest rank comes first, and decides the run's group. */
+  /** The sort order of this difference. The lowest is reported first, and failed runs are grouped by it. */
   readonly rank: number;
-  /** The known defect that has this symptom; null if there is none. */
+  /** The known Redis or Valkey defect that can cause this difference, or null if there is none. */
   readonly defect: DefectName | null;
 }
 
 /**
- * Converts a difference to a finding. Simpler types rank first, so a bug that affects many types forms fewer groups.
+ * Describes a difference between two datasets for the report. Simpler Redis types are ranked first, so that runs with
+ * the same bug tend to report the same type and are grouped together.
  */
 export const findingOf = (
   difference: Difference,
@@ -151,7 +155,7 @@ export const comparisonResult = (
     else if (!defects.excuses(defect, ...processes)) known.push(detail);
     else if (excuses.length === 0) excuses.push(detail, defectPhrase(defect));
   }
-  // A known defect must not hide another difference.
+  // List unexplained differences before those that match a known defect, so that the defect does not hide them.
   if (found.length + known.length > 0) return severalFindings([...found, ...known], keys);
   const [, excuse] = excuses;
   if (excuse !== undefined) return { excuse, ...resultOf('holds', joinMessages(excuses), 0) };

@@ -54,7 +54,7 @@ export function* compareReplica(
     : { ...second, differences: second.differences.filter((difference) => found.has(keyOf(difference)?.key)) };
 }
 
-/** The known defect that has this symptom; null if there is none. */
+/** Returns the known Redis or Valkey defect that can cause this difference between replica and primary, or null. */
 const defectOf = ({ primary, replica }: ComparedReplica, { aspect }: Difference): DefectName | null => {
   if (aspect === 'entriesRead') return 'entriesRead';
   if (primary.mayDiffer || replica.mayDiffer) return 'lostSlotKept';

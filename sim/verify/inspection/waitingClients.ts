@@ -132,7 +132,7 @@ function* replicaReason(world: WaitingWorld, { view }: Blocked, wait: ReplicaWai
     const hasAll =
       Number(own.get(INFO_REPLICATION.replicationOffset)) >= Number(info.get(INFO_REPLICATION.replicationOffset));
     if (replica.sync !== 'connected' || !hasAll) continue;
-    // An older replica may not report what it has synced.
+    // A replica of an older release may not report its AOF fsyncs, so for WAITAOF count only the same release.
     const isSameRelease = replica.process.software?.number === view.process.software?.number;
     if (wait.type === 'replicas' || (isSameRelease && (yield* syncsAof(world.endpointOf(replica), own)))) count++;
   }
@@ -171,7 +171,7 @@ function* lastingReason(world: WaitingWorld, blocked: Blocked): AdminScript<Phra
   const { view, open, argv } = blocked;
   const reason = yield* reasonOf(world, blocked);
   if (reason === null || !(yield* isUnpaused(world.endpointOf(view)))) return null;
-  // A pause or the network may have delayed the start of the timeout until now.
+  // The server may have only just started the command's timeout, after a pause or network delay, so wait it out.
   const graceMs = GRACE_MS + (reason.code === 'waiting.timedOut' ? (waitOf(argv)?.timeoutMs ?? 0) : 0);
   for (let waitedMs = 0; waitedMs < graceMs && open.unanswered.includes(argv); waitedMs += STEP_MS)
     yield* sleepFor(STEP_MS);

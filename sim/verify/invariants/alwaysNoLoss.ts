@@ -98,7 +98,7 @@ export class AlwaysNoLoss implements Check {
     if (write === undefined || state === undefined || state.policy !== 'always' || state.isOff) return;
     this.compared++;
     if (!this.tree.contains(state.syncedId, state.syncedOffset, write.id, write.offset)) {
-      // The write may have been executed under the previous `appendfsync` setting.
+      // No violation if the write was sent before the AOF settings changed: `always` may not have applied yet.
       if (operation.invokedAt < state.changedAt) return;
       this.violations.add(
         phrase('disk.notSynced', { node: write.executedBy.name, place: `${write.id.slice(0, 8)}:${write.offset}` }),

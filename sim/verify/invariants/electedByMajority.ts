@@ -2,8 +2,8 @@
  * Invariant: a cluster replica is elected only with the votes of a majority of the primaries that it knows. Both its
  * own count and the votes that the primaries reported must reach that majority.
  *
- * A manual takeover needs no votes, and its `leader` event is marked as forced. Winning the same election twice is a
- * known defect: see `electionWins.ts`.
+ * A manual takeover needs no votes, and its `leader` event is marked as forced. A replica that promotes itself again
+ * with the same votes shows a known Redis defect: see `electionWins.ts`.
  */
 import type { CauseId, LeaderNote, Note } from '../../../engine/index.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';

@@ -24,7 +24,7 @@ const SAVED: readonly string[] = [
 
 /** The greatest epochs that one sentinel has had. */
 interface Epochs {
-  /** The process's start count when it had these epochs. */
+  /** How many times the sentinel's process had started when these epochs were recorded. Used to detect restarts. */
   start: number;
   current: number;
   /** The current epoch that must survive a restart. `savedBefore` is its previous value. */
@@ -78,7 +78,7 @@ export class EpochsNeverGoBack implements Check {
         undone,
       );
     }
-    // A sentinel whose last save was undone continues from the older file.
+    // A power loss undid the sentinel's last config save, so take the older epochs as the new baseline.
     if (undone !== null) {
       known.current = known.saved = known.savedBefore = note.current;
       known.config.set(note.name, note.config);

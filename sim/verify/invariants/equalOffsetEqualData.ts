@@ -81,7 +81,7 @@ class Digests {
   private indexOf(offset: number): number {
     let low = 0;
     let high = this.offsets.length - 1;
-    // Replicas are mostly close behind their primary, so the last two are tried first.
+    // Replicas are usually close behind their primary, so try the two newest offsets first.
     if (high >= 2 && (this.offsets[high - 2] as number) < offset) low = high - 1;
     while (low < high) {
       const middle = (low + high) >> 1;
@@ -103,7 +103,8 @@ const joinsHistory = (note: HistoryNote): boolean =>
 const RENAMES: readonly HistoryNote['reason'][] = ['promotion', 'newBacklog', 'backlogExpired'];
 
 /**
- * Whether the new history follows a CLUSTER RESET, which promotes a replica and empties it without replicating that.
+ * Whether the node got its new replication ID with an empty dataset, other than by promotion. This indicates CLUSTER
+ * RESET, which empties a replica without writing to the replication stream.
  */
 const isReset = ({ reason, digestLo, digestHi }: HistoryNote): boolean =>
   reason !== 'promotion' && digestLo === 0 && digestHi === 0;
@@ -113,8 +114,8 @@ export class EqualOffsetEqualData implements Check {
   readonly isSafety = true;
   readonly hears: readonly Note['kind'][] = ['stream', 'history', 'moved'];
   /**
-   * The histories whose nodes may legitimately differ. Either the primary deleted a lost slot's keys and its replicas
-   * kept them, or it skipped writes as a replica that the others may have.
+   * The replication IDs under which primary and replicas may legitimately have different data. This happens if the
+   * primary deleted a lost slot's keys without replicating that, or skipped writes while it was still a replica.
    */
   private readonly divergedIds: Set<Bytes> = new Set();
   private readonly histories: Map<Bytes, Digests> = new Map();
@@ -180,7 +181,9 @@ export class EqualOffsetEqualData implements Check {
     ]);
   }
 
-  /** The two digests of a position at which `differs` is true. */
+  /**
+   * Returns the evidence for a data mismatch: the primary's digest and this node's digest at the same ID and offset.
+   */
   observeDifference(
     view: NodeView,
     note: HistoryNote | StreamNote,

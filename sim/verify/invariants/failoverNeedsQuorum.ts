@@ -11,13 +11,11 @@ import { observe, observeVote, observeWin } from '../evidence/observations.ts';
 
 /** What one sentinel knows of one primary. */
 interface OdownState {
-  /**
-   * The old primary in the sentinel's first switch since ODOWN. A switch to an unresolvable name is logged but fails.
-   */
+  /** The old primary in the first `+switch-master` since ODOWN. The event is logged even if the switch fails on DNS. */
   left?: Bytes | null | undefined;
   /** The number of sentinels that agree that the primary is down, or null if it is not ODOWN. */
   agreeing: number | null;
-  /** The value of `agreeing` when the last failover started. */
+  /** How many sentinels agreed that the primary was down when the last failover started, or null without ODOWN. */
   atStart: number | null;
   start?: Observation;
 }
@@ -26,7 +24,7 @@ export class FailoverNeedsQuorum implements Check {
   readonly name = 'failover-needs-quorum-and-majority';
   readonly isSafety = true;
   private readonly odownStates: Map<SentinelView, Map<Bytes, OdownState>> = new Map();
-  /** The votes, by name, epoch and candidate. */
+  /** The votes that sentinels cast, keyed by monitored primary name, epoch and candidate. */
   private readonly voters: Map<string, readonly Observation[]> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;

@@ -19,7 +19,7 @@ import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { observe, positionPhrase, shortId, streamText } from '../evidence/observations.ts';
 
-/** Bytes of a stream to keep; older bytes are not compared. */
+/** The number of most recent bytes kept of each primary's replication stream. Older bytes are not compared. */
 const KEPT_BYTES_MAX = 16 * 1024 * 1024;
 
 export class HistoryPrefix implements Check {

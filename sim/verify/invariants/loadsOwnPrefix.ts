@@ -99,7 +99,7 @@ export class LoadsOwnPrefix implements Check {
       !view.wasReset &&
       this.data.differs(parent, parentOffset, note.digestLo, note.digestHi) === true
     ) {
-      // A later EXEC also applies the incomplete transaction that an earlier process left in the AOF.
+      // Known defect: if the AOF was truncated inside a MULTI, a later EXEC also applies that partial transaction.
       const isInTransaction = view.process.transactionOpenSince !== null;
       if (isInTransaction && this.defects.excuses('openTransaction', view.process)) return;
       this.violations.add(phrase('disk.otherData', where), cause, [

@@ -14,7 +14,7 @@ import { observe, observeExecution } from '../evidence/observations.ts';
 
 const NEVER_WAIT: readonly string[] = ['set', 'sadd', 'incr', 'rpush', 'lpush', 'hset', 'zadd'];
 
-/** States of links to replicas before the snapshot begins. */
+/** The states of a replica's connection in which the primary has not yet started the snapshot for its sync. */
 const UNGRANTED: readonly string[] = ['waitStart', 'waitChannel', 'possiblyWaiting'];
 
 export class MinReplicasStopWrites implements Check {

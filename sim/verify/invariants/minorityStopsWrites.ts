@@ -47,7 +47,7 @@ export class MinorityStopsWrites implements Check {
   private readonly cutOffSince: Map<NodeView, number> = new Map();
   /** The primaries in a minority that could still receive packets from a node that they could not reach. */
   private readonly stillReceiving: Set<NodeView> = new Set();
-  /** The count of fault changes when reachability was last computed. */
+  /** How many times faults had started or ended when reachability was last computed. Used to skip recomputing it. */
   private seen = 0;
   private judged = 0;
   /** The longest time from the loss of a majority to an accepted write, and the limit that applied. */
@@ -116,7 +116,7 @@ export class MinorityStopsWrites implements Check {
     const at = isForced ? now() : changes.lastAt;
     this.seen = changes.count;
     for (const view of views) {
-      // Dead nodes are not judged.
+      // Track only running nodes that cannot reach a majority of the primaries.
       if (!view.isAlive || this.hasMajority(view)) {
         this.cutOffSince.delete(view.node);
         this.stillReceiving.delete(view.node);
