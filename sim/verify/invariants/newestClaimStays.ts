@@ -62,7 +62,8 @@ export class NewestClaimStays implements Check {
   }
 
   /**
-   * Drops a dead node's claims that no other node accepted. They may be unsaved; if saved, its restart repeats them.
+   * Called when a node exits. Forgets its slot claims that no other node has accepted, since they may not have reached
+   * nodes.conf. If they did, the node claims the slots again when it restarts.
    */
   ended(node: NodeView): void {
     for (const [slot, claim] of this.claims.entries())

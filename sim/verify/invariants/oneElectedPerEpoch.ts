@@ -1,6 +1,6 @@
 /**
- * Invariant: at most one replica of the whole cluster is elected in each epoch. That replica may use its votes twice:
- * `electionWins.ts`.
+ * Invariant: at most one replica of the whole cluster is elected in each epoch. The same replica may win twice with the
+ * same votes, which is a known Redis defect (see `electionWins.ts`).
  */
 import type { CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';

@@ -25,23 +25,28 @@ export class OneOwnerPerSlotEpoch implements Check {
   readonly isSafety = true;
   readonly hears: readonly Note['kind'][] = ['slots', 'epoch', 'leader'];
   private readonly views: readonly ClusterView[];
-  /** The first claim, by epoch and then by slot. */
+  /** The first node that claimed each slot in each config epoch, keyed by epoch and then by slot. */
   private readonly owners: Map<number, (Claim | undefined)[]> = new Map();
   /** For each node ID, the epoch in which it has claimed all its slots without a conflict. */
   private readonly settled: Map<Bytes, number> = new Map();
   /** The ID of the node that last claimed each slot. */
   private readonly holders: (Bytes | undefined)[] = new Array<Bytes | undefined>(SLOTS).fill(undefined);
   private readonly moved: Set<number> = new Set();
-  /** The node ID and epoch of each takeover of slots by migration. `voted` has all other takeovers. */
+  /**
+   * The `nodeId epoch` pairs in which a node took another node's slots by migration. `voted` has the other takeovers.
+   */
   private readonly unvoted: Set<string> = new Set();
   private readonly voted: Set<string> = new Set();
-  /** The node ID and epoch of each epoch that a node created without a vote. `elected` has the elections won. */
+  /**
+   * The `nodeId epoch` pairs in which a node raised its own epoch without an election. `elected` has the elections won.
+   */
   private readonly created: Set<string> = new Set();
   private readonly elected: Set<string> = new Set();
   /** The current epoch of each node, by node ID. */
   private readonly currentEpochs: Map<Bytes, number> = new Map();
   /**
-   * The conflicting claims. They are judged at the end, because a node reports a new epoch before the slots it took.
+   * Cases in which two nodes claimed a slot in the same epoch. They are evaluated at the end of the run, because a
+   * migration that permits the conflict is reported only after the new epoch.
    */
   private readonly disputes: {
     readonly claims: readonly string[];

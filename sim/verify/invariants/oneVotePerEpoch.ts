@@ -19,7 +19,7 @@ export class OneVotePerEpoch implements Check {
   readonly name = 'one-vote-per-epoch';
   readonly isSafety = true;
   private readonly votes: Map<SentinelView, Map<Bytes, Map<number, Vote>>> = new Map();
-  /** The generation of each sentinel's configuration file that its recorded votes belong to. */
+  /** How many configuration files each sentinel had had at its last vote. A new file discards the saved votes. */
   private readonly files: Map<SentinelView, number> = new Map();
   private readonly violations: DefectViolations = new DefectViolations('renameNotSynced');
   private compared = 0;

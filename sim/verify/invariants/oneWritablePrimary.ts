@@ -37,7 +37,10 @@ export class OneWritablePrimary implements Check {
   private readonly views: readonly NodeView[];
   private readonly sentinels: readonly SentinelView[];
   private readonly now: () => number;
-  /** For each monitored name, the time since which its nodes' roles have been correct, or null while they are wrong. */
+  /**
+   * For each primary name that sentinels monitor, since when it has had exactly one primary from which all other nodes
+   * replicate. Null while that is not the case.
+   */
   private readonly correctSince: Map<Bytes, number | null> = new Map();
 
   constructor({ nodes, find, views, sentinels, now }: WritablePrimaryDependencies) {
@@ -89,7 +92,9 @@ export class OneWritablePrimary implements Check {
     }
   }
 
-  /** Returns what is currently wrong with the roles of a monitored name's nodes, or null if nothing is. */
+  /**
+   * Returns a problem, such as two primaries or a disconnected replica, among the nodes monitored as `name`, or null.
+   */
   private problem(name: Bytes): Phrase | null {
     const members = this.views.filter((view) => view.isAlive && this.nodes.has(name, view));
     const primaries = members.filter((view) => view.role === 'primary');

@@ -30,7 +30,9 @@ export class SlotEpochsNeverGoBack implements Check {
   /** The slot map of each running node. */
   private readonly maps: Map<NodeView, (Assignment | null)[]> = new Map();
   private readonly wins: ElectionWins = new ElectionWins();
-  /** The nodes that have just won the same election again and are about to take the slots, with their IDs. */
+  /**
+   * The node IDs of replicas that have just promoted themselves again with old votes, and are about to take the slots.
+   */
   private readonly repeating: Map<NodeView, Bytes> = new Map();
   private readonly violations: Violations = new Violations();
   private readonly forced: ReadonlySet<number>;
@@ -52,7 +54,7 @@ export class SlotEpochsNeverGoBack implements Check {
     let mayViolate = !note.byCommand && !isRepeated;
     for (const slot of note.slots) {
       const known = map[slot] ?? null;
-      // A replica of Valkey gets SETSLOT before the new owner claims the slot, and until then any claim wins.
+      // Forget the epoch if a replica gets SETSLOT (Valkey): until the new owner claims the slot, any claim wins.
       map[slot] = note.byCommand && view.role === 'replica' ? null : next;
       if (known === null || next === null) continue;
       this.compared++;

@@ -19,7 +19,7 @@ export class SlotMapsAgree implements Check {
   finish(): CheckResult {
     // A node without a map is in no cluster: it was not added yet, or was removed.
     const mapped = this.views.filter((view) => view.isAlive && view.slotOwners.size > 0);
-    // After a restart, a removed node claims the slots of the keys that it still has.
+    // Ignore nodes that were removed from the cluster: after a restart, they claim the slots of their leftover keys.
     const living = mapped.every(({ isOutside }) => isOutside) ? mapped : mapped.filter(({ isOutside }) => !isOutside);
     const [first] = living;
     if (first === undefined || living.length < 2) return resultOf('not exercised', phrase('primary.fewNodes'), 0);

@@ -70,7 +70,8 @@ export class WaitCountsReplicas implements Check {
   }
 
   private hadIt(view: NodeView, { id, offset, executedBy }: WriteRecord): boolean {
-    // A write before the first replica has no offset. The primary counts a replica as soon as it has sent the snapshot.
+    // Count a replica that is still syncing. A write made before any replica attached has no replication offset, so
+    // WAIT counts a replica as soon as the primary has sent it the snapshot.
     if (view.role === 'replica' && view.sync !== 'connected' && executedBy.id !== id) return true;
     if (view.id !== null && this.tree.contains(view.id, view.offset, id, offset)) return true;
     return this.ledger.positions

@@ -66,7 +66,10 @@ export class WaitaofIsDurable implements Check {
         this.owed.set(view, { write, wait: observe(view, phrase('seen.waitedAof', { node: view.name })) });
   }
 
-  /** Whether a counted replica may have exited before the reply arrived. */
+  /**
+   * Whether any node has exited, resynced or been promoted since the write. If so, a replica that WAITAOF counted may
+   * already be gone.
+   */
   private mayHaveLeft({ executedIn }: WriteRecord): boolean {
     return this.ledger.positions.lastChange > executedIn;
   }

@@ -31,7 +31,7 @@ export const finalReaderFor = (
     ? finalReader(locator, keys, result, now)
     : clusterFinalReader(locator.cluster, locator.password, keys, result, now);
 
-/** A program for the Host that reads each of `keys` once. */
+/** Returns a simulated cluster client that reads each of `keys` into `result`, retrying failed reads. */
 const clusterFinalReader =
   (
     { nodes }: ClusterService,
@@ -48,7 +48,7 @@ const clusterFinalReader =
       },
     });
     const read = (wanted: readonly KeyToRead[], round: number): void => {
-      // Keep the first round's time, since writes executed between rounds may or may not be read.
+      // Record only the first attempt's time: a write executed between retries may or may not appear in the result.
       if (round === 1) result.askedAt = now();
       const missing: KeyToRead[] = [];
       // Count each pending reply, plus one that is released when all requests have been sent.

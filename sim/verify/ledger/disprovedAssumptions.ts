@@ -17,7 +17,7 @@ import { type LossExplanation, isReplacement } from './lossExplanation.ts';
 
 type AssumptionKind = DisprovedAssumption['about'];
 
-/** The safety checks that explanations depend on. */
+/** Maps each safety invariant to the assumption that it verifies. Explanations of lost writes rely on these. */
 const ASSUMPTION_OF_CHECK: Readonly<Record<string, AssumptionKind>> = {
   'history-prefix': 'positions',
   'equal-offset-equal-data': 'positions',
@@ -45,7 +45,8 @@ const ASSUMPTION_OF_CHECK: Readonly<Record<string, AssumptionKind>> = {
 };
 
 /**
- * Returns the assumptions that the violated invariants disprove. A violation without an event affects the whole run.
+ * Returns the assumptions about server behaviour that the violated invariants disprove, so that they no longer justify
+ * lost writes. Each applies from the violation's trace event, or from the run's start if there is none.
  */
 export const disprovedAssumptionsOf = (
   results: readonly (CheckResult & { readonly name: string })[],
@@ -75,7 +76,7 @@ const restsOn = (
   { chain }: LossExplanation,
   write: WriteRecord,
 ): boolean => {
-  // A step without an event is about the end of the run.
+  // Keep the steps of the loss that happened since the violation. Event 0 means the end of the run.
   const steps = chain.filter(({ event }) => event === 0 || event >= since);
   switch (about) {
     case 'positions':

@@ -32,7 +32,7 @@ export class Evictions {
     return this.byKey.size === 0;
   }
 
-  /** Whether this key was evicted at some time, in whatever history. */
+  /** Whether any primary has ever evicted this key. */
   has(key: Bytes): boolean {
     return this.byKey.has(key);
   }

@@ -17,7 +17,7 @@ interface KeyLifetime {
   /** The replication ID of the key's last write, which is at `offset`. */
   id: Bytes;
   offset: number;
-  /** Whether a removal may have emptied the key, which deletes it together with its TTL. */
+  /** Whether a command such as SREM may have removed the key's last element, which deletes the key and its TTL. */
   mayBeGone: boolean;
 }
 
@@ -28,7 +28,7 @@ const ADDING =
   /^(?:[hz]?incr(?:by.*)?|decr.*|append|set(?:range|bit)|hm?set(?:nx)?|[lr]pushx?|l(?:set|insert)|\w+add)$/;
 const REMOVING = /^(?:del|unlink|[hx]del|getdel|[lrs]pop|zpop...|[lsz]rem.*|[lx]trim)$/;
 
-/** The option of SET that has the same meaning as the command's second argument. */
+/** Maps each command that sets a TTL to the SET option with the same time unit, such as PEXPIRE to PX. */
 const UNITS: ReadonlyMap<string, string> = new Map([
   ['setex', 'ex'],
   ['psetex', 'px'],
@@ -102,7 +102,7 @@ export class Expiries {
     const last = lives.findLast((candidate) => this.tree.contains(id, offset, candidate.id, candidate.offset));
     const replaces = REPLACING.test(name) && !options.includes('keepttl');
     const removes = REMOVING.test(name);
-    // A replaced value keeps its own expiry time. If it had none, it takes that of its replacement.
+    // Overwriting a value that has a TTL starts a new lifetime. A value without one shares its replacement's expiry.
     const continues = last !== undefined && (replaces ? last.expiresAt === Infinity : removes || now < last.expiresAt);
     const life = continues ? last : { expiresAt: Infinity, id, offset, mayBeGone: false };
     if (!continues) this.keys.set(key, [...lives.filter((candidate) => candidate !== last), life]);

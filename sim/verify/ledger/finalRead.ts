@@ -18,7 +18,7 @@ import type { Locator } from '../../topology/serviceLocator.ts';
 
 const CONNECT_TIMEOUT_MS = 1000;
 const RETRY_MS = 100;
-/** The close reason after error replies. It is not reported, because the errors themselves are more informative. */
+/** The reason given when the reader reconnects after error replies. Reports show the server's error instead. */
 const PARTIAL = 'not all was answered';
 
 export interface FinalReadResult {

@@ -55,7 +55,7 @@ export interface KeyedPosition extends MovePosition {
   readonly operation: { readonly key: Bytes };
 }
 
-/** How a node got a write: the number of moves, and the replication ID whose history brought it. */
+/** How a write reached a node: how often its key was migrated, and the replication ID at the start of that route. */
 export interface WriteRoute {
   readonly moves: number;
   readonly id: Bytes;
@@ -74,7 +74,7 @@ export class KeyMoves {
   private readonly edges: Map<Bytes, KeyEdge[]> = new Map();
   private readonly sendings: Map<Bytes, SentKey[]> = new Map();
   private readonly evictions: Evictions;
-  /** The deletions of lost slots that were not replicated. */
+  /** Cases in which a primary deleted the keys of a slot that it lost, without replicating the deletion. */
   private readonly unreplicatedDrops: { readonly keepers: Set<NodeView>; readonly spares: Bytes[] }[] = [];
   private movedCount = 0;
 
@@ -136,7 +136,8 @@ export class KeyMoves {
   }
 
   /**
-   * Called when a node begins a history. It keeps keys whose deletion was not replicated, until its data is replaced.
+   * Called when a node changes its replication history. Tracks whether it still has keys that its primary deleted
+   * without replicating the deletion: it keeps them until a full sync or until it is emptied.
    */
   historyBegan(node: NodeView, { reason, id, parent }: HistoryNote): void {
     for (const { keepers, spares } of this.unreplicatedDrops)
@@ -212,8 +213,8 @@ export class KeyMoves {
   }
 
   /**
-   * Whether `edge` is the first event after the write and drops its slot. Such a deletion is not in the replication
-   * stream, so it may have the same offset as the write.
+   * Whether the first migration event of the key after the write is `edge`, and deletes the key because its slot was
+   * lost. Such a deletion is not replicated, so it may have the same offset as the write.
    */
   private dropsFirst(edge: KeyEdge, write: KeyedPosition): boolean {
     const first = this.edgesOf(write.operation.key).find(
@@ -231,7 +232,10 @@ export class KeyMoves {
     return last;
   }
 
-  /** Whether `edge` comes after the write at this position. It does not if the edge itself brought the write. */
+  /**
+   * Whether the key's arrival or removal (`edge`) comes after the write at this replication position. A RESTORE at the
+   * same position is the write itself, so it does not count.
+   */
   private isAfter(edge: KeyEdge, { id, offset }: MovePosition): boolean {
     return (
       (edge.id !== id || edge.offset !== offset || edge.kind === 'dropped') &&

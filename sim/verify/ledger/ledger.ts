@@ -71,7 +71,7 @@ export class Ledger {
   readonly moves: KeyMoves;
   readonly evictions: Evictions;
   readonly commands: PlanCommands;
-  /** Whether a node has `replica-read-only no`. It then acknowledges writes that enter no history. */
+  /** Whether any node has `replica-read-only no`. Such a replica acknowledges writes that are never replicated. */
   readonly hasWritableReplicas: boolean;
   /** The writes that `report` would have counted as lost, had their keys not expired first. */
   readonly expired: Set<Operation> = new Set();
@@ -249,7 +249,8 @@ export class Ledger {
             at / MICROS_PER_MS < untilMs,
         );
     const path = this.tree.path(write.id);
-    // Look for other promotions too, because the chain has only that of the node that serves at the end.
+    // Check whether any replica was promoted without the write before its key expired. `chain` lists only one
+    // promotion.
     const hadRival = this.views
       .flatMap((view) => this.positions.changes(view))
       .some(
@@ -289,8 +290,8 @@ export class Ledger {
   }
 
   /**
-   * Whether an application's write is in the history of a shard that gave its slot away, without sending or dropping
-   * the key. The key had then been deleted or had expired.
+   * Whether an application's write is missing only because its key was deleted or expired before the slot migrated.
+   * This is inferred if the old shard's history still has the write, so the migration found no key to move.
    */
   private wasDeletedBeforeMove(operation: Operation, { serving, clusterNodes }: FinalState): boolean {
     const write = this.write(operation);
@@ -382,7 +383,7 @@ export class Ledger {
   executed(view: NodeView, note: WriteNote, cause: CauseId, now: Micros): void {
     const { id, offset } = note;
     const operation = this.applicationOperationOf(note, cause) ?? this.byToken(view, note, cause, now);
-    // A built-in client's write has a time to live only if it has options.
+    // A built-in client's write can set a TTL only if it has more arguments than `SET key value`.
     const mayExpire =
       operation === null ? note.address === this.commands.sender : operation.kind === 'command' || note.argv.length > 3;
     if (mayExpire) this.expiries.note(view, note, operation, now);
@@ -459,7 +460,7 @@ export class Ledger {
   }
 }
 
-/** For each register: the write whose value it has in the end. */
+/** Returns the last surviving write to each register (a key written with SET), which gives its final value. */
 const lastOfEachRegister = (surviving: readonly WriteRecord[]): ReadonlyMap<Bytes, Operation> => {
   const last = new Map<Bytes, Operation>();
   for (const { operation } of surviving) if (operation.kind === 'register') last.set(operation.key, operation);
