@@ -16,7 +16,7 @@ import type { KeyMoves } from './keyMoves.ts';
 import type { WriteRecord } from './ledger.ts';
 import type { PositionChange, PositionLog, ProcessEndChange } from './positionLog.ts';
 
-/** The records that explanations are made from. */
+/** The records of a run that are needed to explain why a write was lost. */
 export interface LossRecords {
   readonly positions: PositionLog;
   readonly tree: HistoryTree;
@@ -72,7 +72,9 @@ export class Loss {
     );
   }
 
-  /** Whether a rolling update started the node's successor during the life of the process that ended in `end`. */
+  /**
+   * Whether a rolling update started this node's replacement while the process that exited at `end` was still running.
+   */
   hadSuccessor(view: NodeView, end: { readonly event: number; readonly at: Micros }): boolean {
     const { successions } = view.process;
     if (successions.length === 0) return false;
@@ -163,8 +165,8 @@ export class Loss {
   }
 
   /**
-   * Returns the step in which the serving primary (or the source of its data), while a replica, skipped the write or
-   * evicted its key for lack of memory. Returns null if that did not happen.
+   * Returns the event in which the final primary, or the node that it synced from, dropped the write for lack of memory
+   * while it was a replica: it skipped the write or evicted the key. Null if that did not happen.
    */
   leftOut(): LossStep | null {
     const unit = this.serving?.leftOut(this.write) ?? null;
@@ -212,7 +214,8 @@ export class Loss {
   }
 
   /**
-   * Whether the node was behind the write in the write's own history. Offsets in other histories are not comparable.
+   * Whether the node simply had not replicated as far as the write before this change, as opposed to being on a
+   * diverged replication history, whose offsets are not comparable.
    */
   private isBehind({ fromId, fromOffset }: PositionChange): boolean {
     const { id, offset } = this.write;

@@ -3,7 +3,7 @@ import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { Loss, LossStep } from './loss.ts';
 import type { LostCopy } from './lostCopy.ts';
 
-/** The other steps of a loss, besides the copies' outcomes. Each is null if it did not happen. */
+/** Events that can contribute to a lost write, besides what happened on the nodes that had it. Null if absent. */
 interface OtherLossSteps {
   readonly promotion: LossStep | null;
   /** The step in which a replica that got the write after its acknowledgement discarded it. */
@@ -54,8 +54,8 @@ const byFailover = (
 ): Phrase | null => {
   const own = ownCopy(loss, copies);
   if (!loss.hasFailovers || own === undefined) return null;
-  // If a replica had the write, it could have been promoted: then the failover is the cause only if that copy is gone
-  // too.
+  // If replicas had the write too, blame the failover only if the old primary discarded the write and every replica
+  // also discarded it or died.
   if (
     copies.length > 1 &&
     (own.fate !== 'discarded' || copies.some(({ fate }) => fate !== 'discarded' && fate !== 'died'))
@@ -97,6 +97,6 @@ const byCopies = (
   return phrase(loss.hasPrimaryDied && others.length === 0 && !isDiscardedLater ? 'cause.diedBack' : 'cause.isolated');
 };
 
-/** Returns the copy on the node that executed the write. */
+/** Returns what happened to the lost write on the primary that executed it. */
 const ownCopy = ({ write }: Loss, copies: readonly LostCopy[]): LostCopy | undefined =>
   copies.find(({ node }) => node === write.executedBy.name);

@@ -22,7 +22,7 @@ export interface LossExplanation {
 /** The maximum number of key migrations that an explanation follows. */
 const MOVES_EXPLAINED_MAX = 64;
 
-/** The loss rules that apply because the node with the copy was replaced by another node. */
+/** The rules that permit a lost write because another node took over from the node that had the write. */
 const REPLACEMENT_RULES: readonly (LossRule | null)[] = [
   'rule.resynchronised',
   'rule.notServing',
@@ -36,7 +36,10 @@ const REPLACEMENT_RULES: readonly (LossRule | null)[] = [
 
 export const isReplacement = ({ rule }: LossStep): boolean => REPLACEMENT_RULES.includes(rule);
 
-/** Explains a lost write by the outcomes of its copies. A copy that MIGRATE moved is followed to its destination. */
+/**
+ * Explains a lost write by what happened to it on each node that had it. If MIGRATE moved its key, the explanation
+ * continues on the destination shard.
+ */
 export const explainLoss = (loss: Loss, movesLeft: number = MOVES_EXPLAINED_MAX): LossExplanation => {
   const copies = loss.write.holders.map((holder) => lostCopy(loss, holder));
   const arrivals = [...new Set(copies.flatMap(({ arrival }) => (arrival === undefined ? [] : [arrival])))];
@@ -93,8 +96,8 @@ const explainHere = (loss: Loss, acknowledged: readonly LostCopy[]): LossExplana
 };
 
 /**
- * Adds to the cause any termination by the platform and any role change by a Kubernetes operator, since no plan step
- * shows these. The termination of the write's executor takes precedence.
+ * Extends a loss's cause with events that the plan does not show: the platform terminating a process, or a Kubernetes
+ * operator changing a role. Of several terminations, prefers that of the node that executed the write.
  */
 const withPlatformEnd = (loss: Loss, cause: Phrase, chain: readonly LossStep[]): Phrase => {
   const own = chain.filter(({ node }) => node === loss.write.executedBy.name);

@@ -31,7 +31,7 @@ class CopySearch {
 
   result(): LostCopy {
     if (this.has(this.holder)) return this.stillHeld();
-    // A node that loads its file again may evict the key only then.
+    // Check for an eviction first: a node may have reloaded the write after a restart, and evicted its key afterwards.
     const evicted = this.evictedAt(this.holder);
     if (evicted !== null) return evicted;
     const gone = this.lastLoss();
@@ -123,8 +123,8 @@ class CopySearch {
   }
 
   /**
-   * Whether the cluster may legitimately have forgotten a migration. It may not if the promoted replica had replicated
-   * from either end without interruption, and its version replicates migration state.
+   * Whether a failover may legitimately have lost the state of a slot migration. It may not if the promoted replica ran
+   * without a restart or resync since the key arrived, and its version replicates migration state.
    */
   private mayForget(arrival: KeyEdge): boolean {
     const { serving, evidence } = this.loss;
@@ -138,7 +138,10 @@ class CopySearch {
     );
   }
 
-  /** Explains a copy lost without a change of history: the key was evicted, migrated, overwritten or deleted. */
+  /**
+   * Explains a write that the node lost without a restart or resync: its key was evicted, migrated, overwritten or
+   * deleted.
+   */
   private endOfKey(): LostCopy {
     const {
       holder,
@@ -173,7 +176,7 @@ class CopySearch {
         : moves
             .edgesOf(write.operation.key)
             .find(({ kind, sending }) => kind === 'arrived' && sending === edge.sending);
-    // An atomic migration deletes the key some time after it last sent it. Nothing may be written in between.
+    // An atomic migration deletes the key some time after sending it. Losing a write made in between is a bug.
     return arrival === undefined || (edge.sending !== null && !this.has(edge.sending))
       ? this.outcome('unexplained', edge, phrase('step.movedNowhere'), null)
       : {
@@ -192,7 +195,7 @@ class CopySearch {
     );
   }
 
-  /** Explains a copy whose process ended with the write in memory, so that only the disk could have kept it. */
+  /** Explains how a node lost a write when its process ended, by why its snapshot or AOF did not restore the write. */
   private ended(end: PositionChange, ended: ProcessEndChange): LostCopy {
     const { process } = this.holder;
     const { how, aof } = ended;
@@ -260,7 +263,7 @@ class CopySearch {
         : this.heldByDisk(end, held);
     const isWritten = this.has(aof.written);
     const rule = aofRule({ ...aof, hasFailed: aof.hasFailed && !isWritten }, hasLostPower);
-    // An earlier process may have synced what this one only loaded.
+    // Treat a write in the AOF as being on disk: it may have been fsynced before the node's last restart.
     return rule === null && isWritten ? this.heldByDisk(end, what) : this.diedBy(rule, end, what);
   }
 

@@ -73,8 +73,8 @@ export class PlanCommands {
   }
 
   /**
-   * Adds a FLUSHALL to a history that begins with that command's snapshot, and so has its effect without containing it.
-   * See `NodeView.flushedAt`.
+   * Handles a node that starts a replication history from the empty snapshot that FLUSHALL saved. The snapshot has the
+   * offset from before the command, so the FLUSHALL is recorded again for the new history. See `NodeView.flushedAt`.
    */
   historyBegan({ flushedAt: before }: NodeView, { reason, id, offset, parent }: HistoryNote): void {
     if (before === null || id === parent || (reason !== 'load' && reason !== 'promotion')) return;
@@ -111,8 +111,8 @@ export class PlanCommands {
   }
 
   /**
-   * The command that deleted the write on one of these nodes. A key that was deleted does not follow its slot to
-   * another shard.
+   * Returns the plan command that deleted the write on any of these nodes. The slot's current owner is not enough,
+   * since the slot may have migrated after the deletion.
    */
   deleterOn(views: readonly NodeView[], write: WriteRecord): PlanCommand | undefined {
     if (this.commands.length === 0) return undefined;

@@ -70,12 +70,15 @@ interface NodeLog {
   readonly changes: PositionChange[];
   readonly saved: SavedPosition[];
   aof: OpenAof | null;
-  /** The fsynced position before the last hung fsync. The engine reports a blocking fsync before it completes. */
+  /**
+   * The AOF position that was on disk before the last fsync that hung. It is restored if the process dies meanwhile,
+   * because the engine reports a blocking fsync before it completes.
+   */
   beforeHungSync?: { readonly since: number; readonly synced: AofOffset | null };
 }
 
 export class PositionLog {
-  /** The event of the last change of any node. */
+  /** The trace event ID of the most recent exit, load, resync or promotion of any node. */
   lastChange: CauseId = 0 as CauseId;
   private readonly logs: Map<NodeView, NodeLog> = new Map();
 

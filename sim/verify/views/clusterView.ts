@@ -23,7 +23,7 @@ export class ClusterView {
    * The epoch of the node's last election win, if that win reused the votes of an earlier election. Otherwise `null`.
    */
   reusedEpoch: number | null = null;
-  /** For each slot whose owner was set by a command: its rank among those slots, from 1. Otherwise 0. */
+  /** The order, from 1, in which commands such as CLUSTER SETSLOT set each slot's owner. 0 for all other slots. */
   private readonly commandRanks: Uint32Array = new Uint32Array(SLOTS);
   private commands = 0;
   private readonly wins: ElectionWins = new ElectionWins();

@@ -10,13 +10,14 @@
 import type { Bytes, LeaderNote } from '../../../engine/index.ts';
 
 /**
- * Distinguishes first election wins from repeated wins. A takeover also ends an election, whose late votes are kept.
+ * Detects a cluster replica that promotes itself again with the votes of an earlier election. A manual takeover also
+ * counts as a win, because the replica keeps votes that arrive after it.
  */
 export class ElectionWins {
   /** The epoch of each node's last win, by node ID. */
   private readonly epochs: Map<Bytes, number> = new Map();
 
-  /** Whether this node has been promoted since this election began. */
+  /** Whether this win reuses old votes: the node has already been promoted in this epoch or a later one. */
   isRepeated({ leader, epoch, isForced }: LeaderNote): boolean {
     return !isForced && epoch <= (this.epochs.get(leader) ?? -1);
   }

@@ -47,7 +47,8 @@ export class HistoryTree {
       const branch: Branch | undefined = this.branches.get(at);
       if (branch === undefined) return false;
       at = branch.parent;
-      // A replica may adopt a new ID while still behind the fork, in which case it has less of the parent too.
+      // A replica may adopt a new replication ID before reaching the offset at which that ID began. It then lacks the
+      // same number of bytes from the parent ID.
       limit = branch.parentOffset + Math.min(0, limit - branch.start);
     }
     return false;

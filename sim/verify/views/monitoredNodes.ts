@@ -41,7 +41,8 @@ export class MonitoredNodes {
   }
 
   /**
-   * Called when a replica's link closes. Unless it was refused, its primary listed it, so sentinels may remember it.
+   * Called when a replica's link closes. If its pending PSYNC was not refused, the primary has shown it in INFO, so it
+   * is recorded as a replica that sentinels may know.
    */
   private left(view: NodeView, isRefused: boolean): void {
     const primary = this.asked.get(view);

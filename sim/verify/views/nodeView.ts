@@ -17,13 +17,13 @@ interface ReplicationPosition {
 }
 
 /**
- * Records that a node skipped a unit of the replication stream for lack of memory, or deleted a key that its primary
- * still has.
+ * Data that a replica lacks because its memory was full: a replicated write that it skipped, or a key that it evicted
+ * while its primary still has it.
  */
 export interface SkippedData extends ReplicationPosition {
   readonly event: CauseId;
   readonly at: number;
-  /** The deleted key, or `null` if the node skipped the unit that ends at this position. */
+  /** The evicted key, or `null` if the node instead skipped the replicated write that ends at this offset. */
   readonly key: Bytes | null;
 }
 
@@ -87,8 +87,8 @@ export class NodeView {
   /** Whether the node has left a cluster. CLUSTER RESET empties a replica without changing its replication position. */
   wasReset = false;
   /**
-   * FLUSHALL saves the empty dataset with the offset from before the command. If the node has loaded such a snapshot
-   * and applied nothing since, this is that position, and the data is ahead of it by the FLUSHALL. Otherwise `null`.
+   * The replication position of a snapshot saved by FLUSHALL, if the node has loaded one and applied nothing since.
+   * Otherwise `null`. Such a snapshot is empty, although its offset is from before the FLUSHALL.
    */
   flushedAt: ReplicationPosition | null = null;
   /**
@@ -97,8 +97,7 @@ export class NodeView {
    */
   private snapshot: (ReplicationPosition & { isBeforeFlush: boolean | null }) | null = null;
   /**
-   * What the node's data lacks from the history up to its position, keyed by the end of each skipped unit or by the
-   * deleted key.
+   * The writes that the node skipped (keyed by `id:offset`) and the keys that it evicted as a replica (keyed by name).
    */
   private lacking: Map<string, SkippedData> = new Map();
 
@@ -178,7 +177,7 @@ export class NodeView {
     }
   }
 
-  /** Records a coverage point. Some coverage points indicate a lasting state, which is tracked here. */
+  /** Called when the server reaches a named code branch. Updates the flags that it implies, such as `isFull`. */
   marked(name: MarkNote['name']): void {
     if (name === 'aofSyncFailed') this.hasFailedSync = true;
     else if (name === 'aofSyncMended') this.hasFailedSync = false;

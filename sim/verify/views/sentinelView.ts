@@ -57,7 +57,7 @@ export class SentinelView {
   hasTilted = false;
   /** Number of configuration files that the sentinel has had. With each new file it loses its epochs and votes. */
   files = 0;
-  /** The number of the process start that emitted the last instrumentation event. */
+  /** How many times the sentinel had started at its last instrumentation event. Used to detect restarts. */
   private start = 0;
   /** The monitored primaries by name, in order of appearance. Empty while the process is down. */
   readonly watched: Map<Bytes, MonitoredPrimary> = new Map();

@@ -132,7 +132,7 @@ export class ClusterFailoverLog {
   private elected(event: EventOf<'elected'>): void {
     const isRepeated = (this.memberNamed(event.node)?.reusedEpoch ?? null) !== null;
     if (event.isForced) this.began(event, true);
-    // A repeated win has no election event. It is manual unless this node has marked the primary FAIL.
+    // A win with reused votes has no election, so record the failover's start here. Without a FAIL mark, it is manual.
     else if (isRepeated) this.began(event, this.failed.get(event.address)?.has(event.node) !== true);
     const attempt = this.open(event.node);
     if (attempt === undefined) return;
@@ -142,7 +142,7 @@ export class ClusterFailoverLog {
     attempt.reusesVotes = isRepeated;
   }
 
-  /** Completes a failover at the promotion, since no slot assignment follows if the shard has no slots. */
+  /** Marks a failover as complete when its replica is promoted. Waiting for slots would miss shards that have none. */
   private promoted({ node, change, atMs }: EventOf<'role'>): void {
     const attempt = this.open(node);
     if (change === 'promoted' && attempt?.isElected === true) this.succeeded(attempt, [], atMs);

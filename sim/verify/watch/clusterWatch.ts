@@ -116,7 +116,7 @@ export class ClusterWatch {
       slotOf: (server) => {
         const view = this.views.find(({ name }) => name === server);
         if (view?.ownsSlots === true) return view.owners.indexOf(view.id);
-        // A primary that is down has its slots until it is replaced.
+        // A primary that is down has no slot map, so use its last claim, which is valid until another node takes over.
         return view === undefined || view.node.isAlive ? null : this.claims.slotOf(view);
       },
       ownerOf: (slot) => this.owner(slot)?.name ?? null,
