@@ -21,8 +21,8 @@ export interface FindCausesOptions extends CustomCode {
   /** Maximum number of runs after the first. Default: 39, or 119 if there are many settings. */
   readonly runsMax?: number;
   /**
-   * The directory in which a run that is not built in is saved, for the commands that repeat the experiments. With
-   * `null`, nothing is saved. Default: `faultline-failures`.
+   * The directory in which the run is saved, so that the reported commands can replay it. Built-in scenarios need no
+   * file. With `null`, nothing is saved. Default: `faultline-failures`.
    */
   readonly saveTo?: FilePath | null;
   /** Called after each run, with the number of runs so far. */
@@ -59,7 +59,7 @@ export const findCauses = async (
   const report = run(scenario, seed);
   const setup = { scenario, builtIn: builtInName(source), code, saveTo: saveTo === null ? null : pathOf(saveTo) };
   const replay = harmsIn(observe(report)).length === 0 ? null : commandFor(setup, seed);
-  // Functions cannot be sent to a worker.
+  // Run in this thread if an invariant or workload is a function, since functions cannot be sent to a worker.
   const isHere = workers === 1 || [...checks, ...workloads].some(isFunction);
   return runTrials(
     searchCauses({ ...scenario, plan: report.plan }, report, { replay, ...(runsMax === undefined ? {} : { runsMax }) }),

@@ -34,7 +34,7 @@ export interface CauseOptions {
   readonly onBudget?: (runsMax: number) => void;
 }
 
-/** The default run budgets. Including the original run, they total 40 and 120. */
+/** The default limits on experiment runs, for few and for many candidate changes. The original run is not counted. */
 const RUNS = { small: 39, large: 119 } as const;
 const SMALL_CHANGES_MAX = 22;
 
@@ -56,7 +56,7 @@ export function* searchCauses(
   const fitting = all.filter(
     (change) => harms.length > 0 && change.fits?.(evidence) !== false && only?.(change) !== false,
   );
-  // Fixes are few and chosen for this run, so they come first if the budget is short.
+  // Try the fixes first, in case the run limit is reached: there are few, and they match this run's symptoms.
   const changes = (['fix', 'step', 'setting'] as const).flatMap((kind) =>
     fitting.filter((change) => change.kind === kind),
   );
@@ -129,8 +129,8 @@ interface ConfirmedExperiment {
 }
 
 /**
- * Sorts confirmed experiments: specific settings first, then broad settings, then plan steps. Within each group it
- * prefers those that reduce the most serious harm, make nothing worse, and remove that harm entirely.
+ * Sorts the experiments that helped: specific settings first, then broad settings, then removed plan steps. Ties go to
+ * those that reduce the most serious problem (such as data loss), make nothing worse, and remove it entirely.
  */
 const rankExperiments = (
   findings: readonly CauseFinding[],

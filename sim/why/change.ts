@@ -33,9 +33,12 @@ export interface Change {
   readonly cost?: Sentence;
   /** The directive that the change sets, if it does nothing else. */
   readonly setting?: DirectiveSetting;
-  /** Whether the change removes a safeguard. It is then tried only alone, as the damage would mask other changes. */
+  /**
+   * Whether the change removes a safeguard, such as `appendonly`. It is never combined with other changes, because the
+   * damage would hide their benefit.
+   */
   readonly isProtective?: boolean;
-  /** Whether the change helps in many runs, whatever went wrong. If so, it ranks below more specific changes. */
+  /** Whether the change helps whatever the cause, as a shorter `down-after-milliseconds` does. It then ranks lower. */
   readonly isBlunt?: boolean;
   /** Whether the change is worth trying, given what happened in the original run. Default: always. */
   readonly fits?: (evidence: RunEvidence) => boolean;
@@ -46,7 +49,7 @@ export interface Change {
 export interface RunEvidence {
   readonly report: RunReport;
   has(...harms: readonly Harm['kind'][]): boolean;
-  /** Whether the explanation has a step whose code matches. */
+  /** Whether the original run's explanation has a step whose message code matches, such as `noQuorum`. */
   hasStep(code: RegExp): boolean;
 }
 

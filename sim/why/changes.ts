@@ -32,15 +32,15 @@ export const changesOf = (scenario: ExpandedScenario): readonly Change[] => {
 };
 
 /**
- * Applies changes to a scenario. Its expectations describe the original, so only safety invariants can fail the run;
- * the other invariants are still evaluated.
+ * Applies changes to a scenario, and drops its expected results, which describe the unchanged run. All its invariants
+ * are still evaluated, but only safety invariants can fail the run.
  */
 export const withChanges = (scenario: ExpandedScenario, changes: readonly Change[]): ExpandedScenario => {
   const named = Object.keys(scenario.expects.verdicts).map((name) => [name, 'any'] as const);
   return {
     ...changes.reduce((changed, { apply }) => apply(changed), scenario),
     teaches: '',
-    // A change may well make a failover unnecessary.
+    // Accept a run without a failover, since a change may remove the need for one.
     expects: { failovers: { min: 0 }, verdicts: { ...Object.fromEntries(named), ...SAFETY_ONLY.verdicts } },
   };
 };

@@ -39,7 +39,10 @@ const SENTINEL_DEFAULTS: Readonly<Record<string, string>> = {
 };
 /** Directives that are identified by their name together with their first argument. */
 const QUALIFIED: readonly string[] = ['sentinel', 'rename-command', 'client-output-buffer-limit', 'user'];
-/** A directive with more distinct values than this, such as addresses, is removed from all processes in one change. */
+/**
+ * If a directive has more distinct values than this across the processes, one experiment removes it everywhere, instead
+ * of one experiment per value.
+ */
 const VARIANTS_MAX = 2;
 
 const keyOf = ([first = '', second = '']: DirectiveArgs): string => {
@@ -123,7 +126,7 @@ const removals = (key: string, processes: readonly ProcessSpec[]): readonly Chan
           ? short
           : said`${short} on ${namesOf(targets)}`,
       ...(defaultValue === '' ? {} : { fallback: quoteDirectives([defaultValue.split(' ')]) }),
-      // With the secret hidden, the other variant's lines look the same, so these lines cannot be located.
+      // Two values that differ only in a password look the same once it is hidden, so give no file location.
       lines: isSecret && variants.length === VARIANTS_MAX ? [] : lines,
       isProtective: PROTECTIVE.test(key),
       ...costOf(key, lines),

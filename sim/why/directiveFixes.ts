@@ -187,7 +187,7 @@ const sentinelFixes = (sentinels: readonly ProcessSpec[]): readonly Change[] => 
       short: `quorum ${lower}`,
       label: said`with quorum ${lower} in place of ${quorum}`,
     })),
-    // A faster failover can make an anomaly worse without a metric showing it.
+    // Skip the shorter timeout if an invariant was violated: a faster failover could worsen that unnoticed.
     ...downAfter(shorter(downAfterMs), ({ has }) => has('downtime') && !has('invariant')),
     ...downAfter(
       Math.max(downAfterMs * 5, DOWN_AFTER_MS_DEFAULT),

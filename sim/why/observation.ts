@@ -14,7 +14,10 @@ import type { Harm, RunObservation } from '../results/experiments.ts';
 
 /** The largest fraction of the data loss or downtime that may remain for a change to count as an improvement. */
 const REMAINING_FRACTION_MAX = 2 / 3;
-/** The fewest saved writes that count as an improvement, unless the loss vanishes. Timing alone can save a few. */
+/**
+ * How many fewer writes a change must lose to count as an improvement, unless it loses none. Smaller differences can be
+ * due to timing alone.
+ */
 const WRITES_MIN = 10;
 
 /** Step outcomes that count as unfinished: a server that is still shutting down may yet lose data. */
@@ -104,14 +107,14 @@ export const isComparable = (before: RunObservation, after: RunObservation): boo
   (before.isEndless || !after.isEndless);
 
 /**
- * Whether a setting's side effects are small enough to recommend it. Rejecting writes is better than losing them, but
- * not for longer than the period of the writes that it saves. Less downtime never justifies a clearly larger loss.
+ * Whether a setting's side effects are small enough to recommend it. It may add downtime up to the span of writes that
+ * it saves: saving 10 s of writes justifies 10 s. Less downtime never justifies a clearly larger loss.
  */
 export const isAffordable = (before: RunObservation, after: RunObservation): boolean => {
   const savedMs = before.lost === 0 ? 0 : before.lossSpanMs * (1 - after.lost / before.lost);
   return worsened(before, after).every((harm) => {
     if (harm.kind === 'downtime') return amountOf(after, harm) - amountOf(before, harm) <= savedMs;
-    // Any failover can lose the last writes. Accept that if the original run could not verify all its writes.
+    // Accept a brief loss, as in any failover, if the original run had unverified writes that may have been lost too.
     return harm.kind === 'loss' && before.unverified > 0 && after.lossSpanMs <= 2 * LATE_MS;
   });
 };

@@ -1,7 +1,7 @@
 /**
  * Experiments on placement: processes leave shared machines, machines spread over zones, and sentinels are added.
  *
- * Invariant: no machine is added to a plan with a partition, whose sides would not include it.
+ * Invariant: no machine is added if the plan has a network partition, since it would be on neither side.
  */
 import { said } from '../../engine/core/said.ts';
 import { costOfFix } from '../importers/fix/fix.ts';

@@ -2,8 +2,8 @@
  * The search for causes: runs the same seed again with one thing changed, then with groups of changes, and confirms
  * what helped on other seeds.
  *
- * Invariant: a set of changes counts as a cause only if it helps in every compared seed, by more than those seeds
- * differ among themselves, and if every change in the set is needed.
+ * Invariant: a set of changes counts as a cause only if it helps with every compared seed, and every change in it is
+ * needed. Each changed run must be clearly better than the best of the compared unchanged runs.
  */
 import { LATE_MS } from '../outcome/spans.ts';
 import { minimise } from '../explore/minimise.ts';
@@ -20,11 +20,11 @@ const SEEDS_MAX = 7;
  */
 const LEAD_MIN = 3;
 /**
- * A seed is compared if it has at least this fraction of the original loss, downtime or other harm. If too few seeds
- * do, any amount qualifies.
+ * Another seed reproduces the problem if it shows at least this fraction of the original data loss or downtime. If too
+ * few seeds do, any amount counts.
  */
 const SIMILAR = 1 / 4;
-/** The number of runs reserved for confirmation while trying single changes, and while trying groups. */
+/** How many runs the single-change phase and the combination phase must leave for confirming results on other seeds. */
 const RESERVE = { singles: 12, groups: 6 } as const;
 const GROUP_MAX = 4;
 
@@ -84,7 +84,10 @@ export class Search {
     return this.lab.result({ changes: [], seed }) ?? null;
   }
 
-  /** Runs further seeds, two at a time, until it is clear whether the harm depends on the seed. */
+  /**
+   * Reruns the unchanged scenario with more seeds, until it is clear whether `harm` (such as data loss) occurs
+   * reliably.
+   */
   private *repeatOnSeeds(harm: Harm): Trials<HarmInvestigation> {
     const amountIn = (seed: number): number => {
       const run = this.unchanged(seed);
@@ -110,20 +113,22 @@ export class Search {
     if (before === null || after === null || !this.isEvidence(changes, before, after)) return false;
     // A total loss is no improvement: the count is lower only because fewer writes were made.
     if (harm.kind === 'loss' && after.isTotalLoss) return false;
-    // The loss has only moved to a time when the clients have stopped.
+    // No improvement if the availability probes lost writes for longer: the loss only moved to after the clients
+    // stopped.
     if (harm.kind === 'loss' && after.probesLostMs > after.lossSpanMs + LATE_MS) return false;
-    // `min-replicas-to-write` rejects writes until replicas have synced, which can merely shift calls past a race.
+    // `min-replicas-to-write` delays writes until replicas have synced, which can avoid a violation by timing alone.
     const shiftsClients = changes.some(({ id }) => id.startsWith('min-replicas-to-write='));
     if (harm.kind === 'invariant' && shiftsClients && after.lost >= before.lost) return false;
     const least = Math.min(...harmed.map((one) => amountOf(this.unchanged(one) ?? before, harm)));
-    // Check side effects for redundancy too: a change that prevents the failover also keeps the replicas in sync.
+    // Check the side effects of fixes, and of settings that preserve redundancy: they may do so by preventing a
+    // failover.
     const isPriced = changes.some(({ kind }) => kind === 'fix' || (kind !== 'step' && harm.kind === 'redundancy'));
     return isClearlyLess(harm, least, amountOf(after, harm)) && (!isPriced || isAffordable(before, after));
   }
 
   /**
-   * Whether a changed run is a valid comparison. No further plan step may miss, unless the change removes a step, which
-   * can leave later steps without a target.
+   * Whether a changed run can be compared with the original. It must not have more plan steps that failed to take
+   * effect, unless the change removes a step, which can leave later steps without a target.
    */
   private isEvidence(changes: readonly Change[], before: RunObservation, after: RunObservation): boolean {
     return (
@@ -131,13 +136,16 @@ export class Search {
     );
   }
 
-  /** Tries combinations of the changes that did not help alone, because two sufficient causes mask each other. */
+  /**
+   * Tries combinations of the changes that did not help alone. If two settings each cause the problem, only changing
+   * both helps.
+   */
   private *findGroups(open: HarmInvestigation, changes: readonly Change[]): Trials<readonly (readonly Change[])[]> {
     const before = this.unchanged(this.seed) as RunObservation;
     const neutral = changes.filter((change) => {
       const after = this.lab.result({ changes: [change], seed: this.seed });
       if (change.isProtective === true || after === null || this.helps(open, [change], this.seed)) return false;
-      // Always include steps: removing all of them helps, even if removing just one makes the run worse.
+      // Always include removals of plan steps: removing all steps helps, even if removing one makes the run worse.
       if (change.kind === 'step') return true;
       return after === undefined || (this.isEvidence([change], before, after) && isAffordable(before, after));
     });
@@ -189,8 +197,8 @@ export class Search {
   }
 
   /**
-   * Drops the candidates that fail with another seed. Each round takes the next candidate of each harm and kind, so that a
-   * budget that ends early has covered them evenly.
+   * Reruns the promising changes with other seeds, and drops those that no longer help. It alternates between problems,
+   * and between settings and plan steps, so that each gets a share of the remaining runs.
    */
   private *confirm(all: readonly HarmInvestigation[]): Trials<void> {
     const queues = all.flatMap((open) =>

@@ -38,8 +38,8 @@ export const stepChanges = ({ plan }: ExpandedScenario): readonly Change[] =>
   }));
 
 /**
- * Returns a short label that identifies a step by its time, as the run's account does, if no other step is near that
- * time.
+ * Returns a short label such as "without the fault at 5 s", unless the step has no fixed time or another step is within
+ * 100 ms of it.
  */
 const shortOf = ({ when, do: kind }: PlanEntry, others: readonly PlanEntry[]): Pick<Change, 'short'> => {
   if (!('atMs' in when) || others.some((other) => 'atMs' in other.when && Math.abs(other.when.atMs - when.atMs) < 100))

@@ -40,7 +40,7 @@ const MANIFEST_REJECTED = /FATAL AOF MANIFEST/;
 const REJECTIONS: readonly RegExp[] = [DATA_REJECTED, CUT_OFF, TAIL_REJECTED, CONFIG_REJECTED, NODES_REJECTED];
 /** A frame of a stack trace that names its function. */
 const FRAME = /\((\w+)[\w.]*\+0x[0-9a-f]+\)/;
-/** A restart is no longer assumed to be failing once it has run twice as long as the failed start, plus this time. */
+/** A restarting server is assumed to be failing again until it has run twice as long as its failed start, plus this. */
 const START_SLACK_MS = 1000;
 
 interface Exit {
@@ -56,7 +56,9 @@ interface Exit {
   /** Detail from later log lines: the function that received a signal, or what is wrong with a rejected directive. */
   detail: string | null;
   readonly isHang: boolean;
-  /** Whether only a child has crashed, which is known once the server logs its end. */
+  /**
+   * Whether the crash was in a forked child rather than the server. Set when the server logs the child's termination.
+   */
   isChild?: true;
 }
 
@@ -84,7 +86,7 @@ export class ServerExits {
   logged(process: SimProcess, message: string): void {
     const life = this.lifeOf(process);
     const previous = life.last;
-    // Keep a documented panic as the last line, because the engine may log more before its turn ends.
+    // Do not overwrite an intended panic's message: the engine may log further lines before the process exits.
     if (!DOCUMENTED.test(life.last)) life.last = message;
     if (message.includes('BUG REPORT START')) life.crash = null;
     const [, ...reasons] = CRASH.exec(message) ?? [];
@@ -159,8 +161,8 @@ export class ServerExits {
   }
 
   /**
-   * Whether the server must accept its files. A release must read its own files and older releases' data, but need not
-   * know their directives.
+   * Whether rejecting its files at this start would be a bug. A server must load what the same version wrote. After an
+   * upgrade it must load the old data, but may reject old configuration directives.
    */
   private mustRead(process: SimProcess, { version, rejection }: StartLog): boolean {
     const writer = this.writers.get(process);
@@ -236,8 +238,8 @@ const observeExit = ({ process: { name: node }, atMs, reason }: Exit): Observati
 });
 
 /**
- * Whether a crash is expected: documented, or due to a damaged disk or DEBUG. Only DEBUG can otherwise crash the
- * engine, so it is assumed if applications run.
+ * Whether a crash is expected: an intended panic, a damaged disk, or a command such as DEBUG SEGFAULT. If a simulated
+ * server crashes while user applications run, they are assumed to have sent such a command.
  */
 const isExplained = ({ process, reason }: Exit, steps: readonly StrikeReport[], hasApps: boolean): boolean =>
   DOCUMENTED.test(reason) ||
