@@ -27,7 +27,9 @@ const WRITTEN_BYTES_PER_MICRO = 500;
 /** The result of a blocking sync. */
 export type SyncOutcome =
   | { readonly kind: 'done'; readonly error: FileError | null; readonly endsAt: Micros }
-  /** The disk is stuck; `whenUnstuck` will be called. */
+  /**
+   * The fsync cannot complete because the disk hangs. The caller's `whenUnstuck` callback runs when the disk recovers.
+   */
   | { readonly kind: 'stuck' };
 
 /** All problems that this disk has had, used to explain data loss. */
@@ -137,8 +139,8 @@ export class Disk {
   }
 
   /**
-   * Returns when a write to `inode` that starts at `from` can proceed. If it returns `stuck`, `whenUnstuck` is called
-   * later.
+   * Returns the earliest time, not before `from`, at which the file can be written, since writes wait for a running
+   * fsync. Returns `stuck` if that fsync hangs, and calls `whenUnstuck` when the disk recovers.
    */
   writableFrom(inode: Inode, from: Micros, whenUnstuck: () => void): Micros | 'stuck' {
     if (inode.syncsRunning === 0) return from;
@@ -284,7 +286,7 @@ export class Disk {
     return total;
   }
 
-  /** Applies the result of a sync that completes now. */
+  /** Completes an fsync: makes the data durable, unless an injected fault makes the fsync fail or do nothing. */
   private settle(directory: SimDirectory, inode: Inode | null, target: number): FileError | null {
     if (this.failingSyncs > 0) {
       this.failingSyncs--;
@@ -311,7 +313,10 @@ export class Disk {
     return longest;
   }
 
-  /** Returns the completion time of a sync that starts at `from`. */
+  /**
+   * Queues an fsync of `size` bytes, requested at `from`, behind the disk's earlier fsyncs. Returns its completion
+   * time.
+   */
   private takeTurn(directory: SimDirectory, size: number, from: Micros): Micros {
     const draw = drawHash(this.kernel.seedLanes, this.hash, directory.hash, ++directory.syncs);
     const length = SYNC_LATENCY_MICROS.at(draw) + this.extraSyncMicros + Math.floor(size / WRITTEN_BYTES_PER_MICRO);

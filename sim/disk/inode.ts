@@ -78,8 +78,8 @@ export class Inode {
   }
 
   /**
-   * Keeps the durable data, and the rest up to `keptEnd`, truncated at a sector boundary. If `keptEnd` is `null`, each
-   * non-durable sector is randomly kept or zeroed.
+   * Applies a power loss to the file. Synced data survives, and so does unsynced data up to offset `keptEnd`, rounded
+   * to a sector boundary. If `keptEnd` is `null`, each unsynced sector is randomly kept or zeroed.
    */
   losePower(random: RandomStream, keptEnd: number | null): void {
     const size = this.size;

@@ -21,7 +21,7 @@ export class SimDirectory {
   readonly name: string;
   /** The hash of the directory's name, which seeds the random latency of its syncs. */
   readonly hash: number;
-  /** Number of syncs so far, used as an input to random values. */
+  /** The number of fsyncs in this directory so far. It is hashed to give each fsync its own random latency. */
   syncs = 0;
   /** Whether a power loss has undone a rename. */
   hasLostRename = false;
@@ -155,7 +155,7 @@ export class SimDirectory {
    * Applies a power loss. If `hasLied` is set (fsync was ignored), a rename does not flush the file's contents either.
    */
   losePower(random: RandomStream, isOutOfOrder: boolean, undoesNames = false, hasLied = false): void {
-    // Generate this random number even with `undoesNames`, so that the fault does not shift later random values.
+    // Consume this random number even if `undoesNames` makes it unnecessary, so that later random values stay the same.
     const kept = this.changes.length > 0 ? random.below(this.changes.length + 1) : 0;
     if (!undoesNames) this.commit(kept, !hasLied);
     this.hasLostRename ||= this.changes.some(({ kind }) => kind === 'rename');

@@ -70,7 +70,7 @@ type ReplicationEventBody =
 
 /**
  * Failure detection events: `suspected` is SDOWN or PFAIL, `agreed` is ODOWN, and `failed` is FAIL. `isPrimary`
- * describes the other node, and is absent for a FAIL read from a log.
+ * describes the node that is considered down, and is absent for a FAIL read from a log.
  */
 type DetectionEventBody = EventPeer &
   (

@@ -25,7 +25,7 @@ export class NoteDecoder {
     this.sentinels = new SentinelDecoder(this.peerAt);
   }
 
-  /** Returns the function that ends the subscription. */
+  /** Calls `subscriber` with each decoded event. Returns a function that unsubscribes. */
   subscribe(subscriber: Subscriber): () => void {
     this.subscribers.add(subscriber);
     return () => this.subscribers.delete(subscriber);
@@ -47,8 +47,8 @@ export class NoteDecoder {
   }
 
   /**
-   * Emits the event for an obstacle. A buffer overflow does not name its replica, so it waits until the replica is
-   * dropped.
+   * Emits the event for a problem that a server reported, such as a denied vote. An output buffer overflow does not
+   * name its replica, so its event is delayed until the server disconnects that replica.
    */
   obstacle(origin: Origin, obstacle: Obstacle): void {
     if (obstacle.kind === 'overflowed') return this.dataNodes.overflowed(origin.node, obstacle);

@@ -49,7 +49,7 @@ export class SentinelDecoder {
 
   private ofNote(node: string, note: Note): DomainEventBody | null {
     if (note.kind === 'mark') {
-      // The coverage point does not name its primary, so use the primary that was last marked ODOWN.
+      // The "failover delayed" report names no primary, so use the primary that this sentinel last marked ODOWN.
       const peer = note.name === 'sentinelFailoverDelayed' ? this.lastDown.get(node) : undefined;
       return peer === undefined ? null : { kind: 'delayed', ...peer };
     }

@@ -12,8 +12,8 @@ import { type Wording, renderMessage } from '../text/phrase.ts';
 import { type FailureClass, PLAN_CHECK, REPORT_EACH_KIND, failureClasses, sameFailure } from './failureClass.ts';
 
 /**
- * The number of seeds tried on the base binary, starting with the run's own. Its timing differs, so one seed may miss a
- * race.
+ * The number of seeds with which a failed run is repeated on the baseline server of `--against`, starting with its own
+ * seed. That server's timing differs, so a single seed may miss a race.
  */
 export const BASE_SEEDS = 6;
 
@@ -28,7 +28,9 @@ export interface BaseComparison {
 export interface ComparedFailures {
   /** The failures that make the search fail, in their original order. */
   readonly failures: readonly FailureClass[];
-  /** The reason why the base binary does not account for `failures`. Absent if that list is empty. */
+  /**
+   * Why `failures` are not treated as already present in the baseline server of `--against`. Absent if there are none.
+   */
   readonly comparison?: BaseComparison;
 }
 
@@ -53,7 +55,7 @@ export const whyBaseCouldNotRun = (base: RunReport, own: RunReport): Wording | n
   const unserved = violationOf(base, SERVED_CHECK);
   if (unserved?.phrase?.code === 'service.unknownCommand')
     return said`it does not know the command ${String(unserved.phrase.values['command'])}; a module is loaded with --against-module`;
-  // If the service check fails the run on both binaries, neither has been tested.
+  // If the baseline server also served no clients with this seed, the run tested nothing and cannot be compared.
   if (unserved !== undefined && base.seed === own.seed && failedChecks(base).includes(SERVED_CHECK))
     return unserved.phrase ?? unserved.detail;
   const rejected = base.strikes.find(({ outcome }, index) => {
@@ -82,7 +84,7 @@ export const failuresNotInBase = (
       comparison: comparisonOf('not compared', said`the step was tested on neither binary`),
     };
   const failed = failedChecks(run);
-  // A stall's failure class describes only one of the invariants that it violates, so compare all of them.
+  // An unexplained outage can violate several invariants but is reported as one failure, so compare every invariant.
   for (const check of failed.includes(EXCUSE_CHECK) ? run.verdicts.map(({ name }) => name) : failed) {
     const comparison = hiddenViolation(check, run, reruns);
     const own = failures.filter((failure) => failure.check === check);
@@ -97,8 +99,8 @@ const countOf = (violation: VerdictReport | undefined): number =>
     : 1 + Number(violation.phrase?.code === 'found.more' ? violation.phrase.values['count'] : 0);
 
 /**
- * Compares with the base the violations that no failure class describes. After an invariant's first violation, only
- * their count is known.
+ * Checks whether a run violated the invariant `check` more often than every rerun on the baseline server, and returns
+ * null if not. Only counts can be compared, because reports describe just the first violation.
  */
 const hiddenViolation = (check: string, run: RunReport, reruns: readonly RunReport[]): BaseComparison | null => {
   const violation = violationOf(run, check);

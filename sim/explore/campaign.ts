@@ -42,7 +42,8 @@ export const GROUPS_MAX = 200;
 /** The maximum number of seeds stored for each group of expected violations. */
 export const EXCUSED_SEEDS_MAX = 10_000;
 /**
- * The maximum number of runs kept for being the first with some feature. Only errors in custom code yield this many.
+ * The maximum number of runs kept because they were the first to show some behaviour, such as a new error. Only errors
+ * in custom code produce this many.
  */
 export const FIRSTS_MAX = 1000;
 
@@ -126,7 +127,10 @@ export class Campaign {
     return { seed };
   }
 
-  /** Returns an interesting run's seed with a mutated plan, or null if the chosen objective has no run yet. */
+  /**
+   * Picks one of the best runs so far (by data loss, downtime or rarity), and returns its seed with a mutated fault
+   * plan. Returns null if there is no such run yet.
+   */
   private mutant(index: number): Candidate | null {
     const { scenario, firstSeed, shard, shards } = this.setup;
     const stream = new RandomStream(`${firstSeed}/explore/${shard}/${shards}/${this.current.rounds}/${index}`);
@@ -136,7 +140,7 @@ export class Campaign {
     if (parent === null) return null;
     const own = expandedOf(scenario, parent);
     const other = this.parent(stream.pick(OBJECTIVES), stream);
-    // If each seed generates its own deployment, borrow no steps: they may name nodes that this deployment lacks.
+    // If each seed generates its own deployment, copy no steps from another run's plan: they may name missing nodes.
     const mutated = generatesDeployment(scenario)
       ? mutatePlan(own, own.plan, [], stream)
       : mutatePlan(scenario, own.plan, other === null ? [] : expandedOf(scenario, other).plan, stream);
@@ -226,7 +230,10 @@ const addToGroups = (
   );
 };
 
-/** Counts a violation that is only listed, such as expected unavailability, in the group for its failure class. */
+/**
+ * Counts a violation that is reported but does not fail the search, such as expected unavailability, in the group with
+ * the same invariant and cause.
+ */
 export const addExcuse = (
   groups: readonly ExcuseGroup[],
   { seed, plan }: Candidate,

@@ -17,7 +17,10 @@ import { NO_COVERAGE } from './coverage.ts';
 
 const CAMPAIGNS_MAX = 1000;
 
-/** Builds the schema of a failure class with additional fields. The arguments are those of `like`. */
+/**
+ * Builds the schema of a saved `FailureClass` with additional fields: those of the example object `model`, and those in
+ * `required` and `optional`.
+ */
 export const classLike = (model: object, required: SchemaFields = {}, optional: SchemaFields = {}): ObjectField =>
   like({ check: '', cause: '', ...model }, required, { code: FREE_TEXT, label: FREE_TEXT, ...optional });
 

@@ -39,8 +39,8 @@ export const sameGroup = (left: FailureClass & Partial<FailureGroup>, right: typ
   sameFailure(left, right) && left.smallest?.comparison?.result === right.smallest?.comparison?.result;
 
 /**
- * Runs with the same violation that is only listed, because it is expected, also occurs on the base binary, or follows
- * another failure.
+ * Runs that share a violation that is reported but not counted as a failure. It is expected, also occurs on the
+ * baseline server of `--against`, or follows another failure.
  */
 export interface ExcuseGroup extends FailureClass, Detail {
   readonly count: number;
@@ -60,7 +60,7 @@ export interface Tallies {
 export interface CampaignState {
   readonly rounds: number;
   readonly runs: number;
-  /** The number of fresh seeds that were used. */
+  /** The number of seeds run with the scenario's own, unmutated plan. */
   readonly fresh: number;
   readonly failedRuns: number;
   readonly virtualMs: number;
@@ -68,12 +68,10 @@ export interface CampaignState {
   readonly bugs: number;
   readonly coverage: Coverage;
   readonly tallies: Tallies;
-  /** How many runs had each caveat. */
+  /** How many runs had each caveat, which is a warning about an effect that a run's metrics do not show. */
   readonly caveats: Readonly<Record<string, number>>;
   readonly best: BestRuns;
-  /**
-   * The runs that were the first to show some feature. They therefore include the first run with the rarest feature.
-   */
+  /** The runs that were the first to show some behaviour (`Feature`), such as reaching a coverage point. */
   readonly firsts: readonly InterestingRun[];
   readonly groups: readonly FailureGroup[];
   readonly excuses: readonly ExcuseGroup[];
@@ -81,7 +79,9 @@ export interface CampaignState {
   readonly alreadyInBase?: readonly ExcuseGroup[];
   /** The crashes, rejected files and differences in data that followed another failure of their run. */
   readonly laterFailures?: readonly ExcuseGroup[];
-  /** How many runs had each feature, and each signature. */
+  /**
+   * How many runs showed each behaviour, such as `fired:power~1`. `signatures` counts each combination of behaviours.
+   */
   readonly features: Readonly<Record<string, number>>;
   readonly signatures: Readonly<Record<string, number>>;
 }
@@ -139,7 +139,10 @@ export const setupDigest = (
 const textWithout = (setup: unknown, fields: readonly string[]): string =>
   JSON.stringify(setup, (name, value: unknown) => (fields.includes(name) ? undefined : value));
 
-/** Topology fields that the setup hash ignores. They only describe a result's scope or an application's `localhost`. */
+/**
+ * Topology fields left out of the hash that identifies a resumable search. They only describe the limits of the model,
+ * or what an application reaches at `localhost`.
+ */
 const SCOPE_FIELDS: readonly string[] = [
   'omissions',
   'chart',

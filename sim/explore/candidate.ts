@@ -16,7 +16,7 @@ export interface Candidate {
   readonly plan?: readonly PlanEntry[];
 }
 
-/** The scenario that the candidate runs. */
+/** Returns the scenario for one run of a search, with the run's mutated fault plan if it has one. */
 export const scenarioOf = (scenario: ResolvedScenario, { seed, plan }: Candidate): ResolvedScenario => {
   if (plan === undefined) return scenario;
   if (isExpanded(scenario)) return { ...scenario, plan, expects: SAFETY_ONLY };

@@ -36,7 +36,7 @@ export interface WorkloadOperation {
 export interface OperationSource {
   /** Returns the next operation, or null if there is nothing to do now. `process` is the client's connection number. */
   next(process: number): WorkloadOperation | null;
-  /** Skips the next operation without changing the operations after it. */
+  /** Skips the workload's next operation. Later operations get the same keys and values as if it had been sent. */
   skip?(): void;
 }
 

@@ -28,7 +28,10 @@ const expiryMs = (context: PlaceholderContext): number => context.nowMs + pick(c
 
 type Filler = (context: PlaceholderContext, argument: string) => string | number | readonly number[];
 
-/** The value generator of each placeholder. The first match applies. Sizes have few digits, to limit allocations. */
+/**
+ * The value generator of each command placeholder, such as `<member>`. The first matching pattern applies. Patterns
+ * limit the digits of a size, so that a command cannot allocate a huge value.
+ */
 const FILLERS: readonly (readonly [RegExp, Filler])[] = [
   [/^<value>$/, ({ value, valueBytes }) => value.padEnd(valueBytes, '.')],
   [/^<member>$/, (context) => `m${context.below(MEMBERS)}`],
