@@ -28,17 +28,20 @@ const CODE_LENGTH_MAX = 400;
 const PLACEHOLDER_PATTERN = /\{(\w+)\}/g;
 
 /**
- * The prefix of the code of a finding about a key or a process exit. Older files use another code for the same finding.
+ * The prefix of `Cause.code` for violations about a key or a process exit. Older saved runs lack it for the same cause.
  */
 const KIND_PREFIX = 'kind:';
 
-/** Compares two causes by `code` if both codes use the same scheme, and otherwise by their stable English pattern. */
+/**
+ * Whether two failures have the same cause. Compares their codes if both or neither start with `kind:`. Otherwise, or
+ * if a code is missing, compares their English text patterns.
+ */
 export const sameCause = (left: Cause, right: Cause): boolean =>
   left.code !== undefined && left.code.startsWith(KIND_PREFIX) === right.code?.startsWith(KIND_PREFIX)
     ? left.code === right.code
     : left.cause === right.cause;
 
-/** The cause of one finding of a violated invariant. */
+/** Derives a run-independent cause from one message of a violated invariant, by masking node names and numbers. */
 export const findingCauseOf = (finding: Wording, report: RunReport): Cause => {
   const { cause, code = '' } = causeOf(finding, report);
   const kind = kindOf(finding);
@@ -90,8 +93,9 @@ const releasedText = (message: Wording | number, later: (message: Phrase) => str
 };
 
 /**
- * Builds a stable code from a message and its masked values, or '' if only names and numbers remain. `part` selects the
- * relevant part of a released template. For a newer message, all values are used.
+ * Builds an identifier such as `election.votedForTwoOf(mymain)` from a message's code and values. `mask` removes
+ * run-specific names and numbers, and the result is '' if nothing else remains. If the message is in
+ * `RELEASED_TEMPLATES`, only the values in the text that `part` selects are used.
  */
 const codeOf = (
   message: Wording | number,
@@ -112,7 +116,7 @@ const codeOf = (
     .join(',');
   // A message that only wraps or joins other messages contributes no code of its own.
   if (template !== null && /^\{\w+\}(?:, \{\w+\})?$/.test(template)) return values;
-  // Messages whose templates differ only outside the selected part share one code.
+  // Messages share one code if `part` selects the same text from their templates, such as the same first statement.
   const code = Object.entries(RELEASED_TEMPLATES).find(([, other]) => part(other) === template)?.[0] ?? message.code;
   return values === '' ? code : `${code}(${values})`;
 };

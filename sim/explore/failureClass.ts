@@ -41,8 +41,8 @@ export const sameFailure = (left: FailureClass, right: FailureClass): boolean =>
   (sameCause(left, right) || coversDifference(left, right) || coversDifference(right, left));
 
 /**
- * Returns whether a data mismatch saved by 0.10.0, which did not record the key's type, matches a current one of any
- * type.
+ * Returns whether both failures are data mismatches on a replica, with `old` saved by Faultline 0.10.0. That version
+ * did not record the key's type, so it matches a mismatch of any type.
  */
 const coversDifference = (old: FailureClass, current: FailureClass): boolean =>
   old.code?.startsWith('copy.') === true && current.code?.includes('dataset.ofReplica') === true;
@@ -117,8 +117,8 @@ export const failureClasses = (report: RunReport): readonly FailureClass[] => {
 };
 
 /**
- * Returns whether a failure is only a consequence of another in the run, and so forms no group of its own.
- * `failureClasses` still lists it, after its cause, because saved failures may refer to it.
+ * Returns whether a failure is a loss of writes caused by another violation in the same run. A search does not count it
+ * separately, but `failureClasses` still lists it, because saved failures may refer to it.
  */
 export const followsFromAnother = (report: RunReport, failure: FailureClass): boolean =>
   failure.check === LEDGER_CHECK &&

@@ -59,8 +59,8 @@ const addCounts = (left: Counts, right: Counts): Counts => {
 const bySeed = (left: { readonly seed: number }, right: { readonly seed: number }): number => left.seed - right.seed;
 
 /**
- * Merges the shards' lists of best runs. `rare` stays empty, because only each shard knows its first run with a
- * signature. Rare runs are found by their features instead.
+ * Merges the lists of runs with the most data loss and downtime from the shards of a search. `rare` stays empty,
+ * because each shard judged rarity only among its own runs.
  */
 const mergeBest = (shards: readonly BestRuns[]): BestRuns => ({
   loss: shards

@@ -22,7 +22,7 @@ interface MutationContext {
   readonly durationMs: number;
   readonly topology: Topology;
   readonly targets: readonly string[];
-  /** The steps of the plan being mutated, together with those in `other`. */
+  /** The steps of the fault plan being mutated and of a second run's plan. Their targets can be reused in mutations. */
   readonly drawn: readonly PlanEntry[];
   /** The steps of another interesting run's plan. */
   readonly other: readonly PlanEntry[];

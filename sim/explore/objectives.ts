@@ -65,7 +65,10 @@ export const pickRunImpact = ({ downtimeMs, cutOffMs, caveats }: RunImpact): Run
   ...(caveats === undefined ? {} : { caveats }),
 });
 
-/** Returns the downtime by which a run is ranked. If it is unknown, uses the least affected zone's as a lower bound. */
+/**
+ * Returns the downtime by which a search ranks a run. If `downtimeMs` is unknown, uses the unavailability of the least
+ * affected zone as a lower bound.
+ */
 const rankedMs = ({ downtimeMs, unavailableMs }: InterestingRun): number => downtimeMs ?? unavailableMs;
 
 /** Orders runs by downtime, longest first. */
@@ -83,7 +86,7 @@ export const updateBestRuns = (
   return {
     loss: lost === 0 ? best.loss : keep([...best.loss, one], (left, right) => right.lost - left.lost),
     outage: rankedMs(one) === 0 ? best.outage : keep([...best.outage, one], byDowntime),
-    // Keep one run per signature, so that a single unusual behaviour does not fill the list.
+    // Keep one run per combination of behaviours (signature), so that a single rare behaviour does not fill the list.
     rare: best.rare.some((known) => known.signature === signature)
       ? best.rare
       : keep([...best.rare, one], (left, right) => rarityOf(left.features, counts) - rarityOf(right.features, counts)),

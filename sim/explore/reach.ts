@@ -15,7 +15,9 @@ export interface SearchReach {
   readonly commands?: Reached;
   /** The write commands that the search deliberately excludes. */
   readonly commandsLeftOut?: readonly string[];
-  /** Pairs of a node's state and a step that hit it or its peer in that state, such as `syncing: power`. */
+  /**
+   * The coverage of combinations of a node's state and a fault injected into it or its peer, such as `syncing: power`.
+   */
   readonly statePairs?: Reached;
 }
 
@@ -36,7 +38,8 @@ export const reachOf = (
   if (generatorVersion === 1) return {};
   const namesOf = (isSearched: boolean): readonly string[] =>
     serverCommands.filter(({ forms }) => forms.length > 0 === isSearched).map(({ name }) => name);
-  // Also count the bare command name, because a client cannot tell a subcommand from an option, as in `BITOP AND`.
+  // Also count the first word alone, because a recorded name such as `BITOP AND` may end in an option, not a
+  // subcommand.
   const changing = Object.keys(changedData).flatMap((name) => [name, name.replace(/ .*/, '')]);
   return {
     ...(serverCommands.length > 0 && { commands: split(namesOf(true), changing), commandsLeftOut: namesOf(false) }),

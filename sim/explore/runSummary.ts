@@ -14,7 +14,7 @@ import { type Coverage, NO_COVERAGE, addCoverage } from './coverage.ts';
 import { type Detail, type FailureClass, REPORT_EACH_KIND, detailOf, errorClass, messageOf } from './failureClass.ts';
 import { type Feature, featuresOf, signatureOf } from './signature.ts';
 
-/** A violation that is only listed, such as expected unavailability, with its failure class and explanation. */
+/** A violation that is reported but does not fail the search, such as expected unavailability, with its explanation. */
 export interface Excuse extends FailureClass, Detail {}
 
 /** The summary of one run. `detail` is the report's line about the first failure, or empty if there is none. */
@@ -40,7 +40,9 @@ export interface RunSummary extends Detail, Partial<DowntimeLengths> {
   readonly signature: string;
   /** The run's expected unavailability and known server defects, which do not count as failures. */
   readonly excuses: readonly Excuse[];
-  /** The crashes, rejected files and differences in data among `failures` after the first. */
+  /**
+   * The run's failures after its first, limited to crashes, files that a server could not load, and data mismatches.
+   */
   readonly laterFailures?: readonly Excuse[];
   /** With `--against`, the failures that the base binary has too. They are not in `failures`. */
   readonly alreadyInBase?: readonly Excuse[];

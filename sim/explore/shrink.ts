@@ -80,7 +80,10 @@ export interface Shrunk extends FailureClass, Detail {
 }
 
 export const SHRINK_RUNS_MAX = 400;
-/** The maximum number of rounds over all passes. One pass can enable an earlier pass to shrink further. */
+/**
+ * The maximum number of times that the list of shrinking passes is run. A later pass can let an earlier one shrink
+ * more.
+ */
 const ROUNDS_MAX = 4;
 
 /** The state and operations available to a shrinking pass. */
@@ -235,9 +238,10 @@ class Shrinker implements ShrinkContext {
 
   get isOnline(): boolean {
     return (
-      // This check needs no recovery phase, because it compares only replicas that are in sync.
+      // Replica data can be checked without a recovery phase, because only replicas that are in sync are compared.
       this.target.check === REPLICA_DATA_CHECK ||
-      // `newest-claim-stays` reports an event, but a slot claim needs time to propagate.
+      // The invariant `newest-claim-stays` needs the recovery phase, because a slot claim takes time to reach all
+      // nodes.
       (this.target.check !== 'newest-claim-stays' &&
         this.outcome.report?.verdicts.some(
           ({ name, verdict, event }) => name === this.target.check && verdict === 'violated' && event !== undefined,
@@ -302,7 +306,7 @@ class Shrinker implements ShrinkContext {
     return { scenario, seed, ...target, ...detail, traceHash: report?.traceHash ?? '', steps, runs };
   }
 
-  /** Runs a candidate. If its setup fails, shrinking removed something that it needs, so no failure is reported. */
+  /** Runs a smaller scenario. If it cannot be set up, shrinking removed too much, so it counts as not failing. */
   private *outcomeOf(scenario: ExpandedScenario): Attempts<AttemptOutcome> {
     try {
       return yield* outcomeOf(scenario);
@@ -342,7 +346,7 @@ const isSame = (part: ShrinkPart, before: ExpandedScenario, after: ExpandedScena
 
 const partOf = (part: ShrinkPart, { topology, workload, plan, durationMs, settlingMs }: ExpandedScenario): unknown => {
   switch (part) {
-    // Warnings are about the original file, so they are removed.
+    // Ignore import warnings when comparing deployments, because shrinking always removes them.
     case 'deployment':
       return { ...topology, warnings: [] };
     case 'workload':
@@ -365,8 +369,8 @@ interface AttemptOutcome {
 }
 
 /**
- * Returns simpler expectations to try, simplest first: none (safety is always checked), only `check`, then each bound
- * alone.
+ * Returns reduced sets of a scenario's expectations to try while shrinking, simplest first: only the safety invariants,
+ * then also the failing invariant `check`, then each metric limit on its own.
  */
 const simplerExpectations = (expects: Expectations, check: string): readonly Expectations[] => {
   const { verdicts, ...bounds } = expects;

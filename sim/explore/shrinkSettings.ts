@@ -4,15 +4,15 @@ import { minimise } from './minimise.ts';
 import type { Attempts, ShrinkContext } from './shrink.ts';
 
 /**
- * Directives that define the deployment and are never removed. Without them it would fail for another reason that looks
- * the same.
+ * Redis directives that define the deployment, and that shrinking never removes. Without them, a run could fail from
+ * misconfiguration and be mistaken for the original failure.
  */
 const STRUCTURAL =
   /^(?:port|bind|dir|replicaof|sentinel|cluster-(?:enabled|node-timeout)|requirepass|user|aclfile|tls-.*|.*auth|.*user|.*-announce-.*|rename-command|protected-mode)$/;
 
 /**
- * Settings from which the recovery phase's length is derived. With their defaults, a correct server may recover too
- * late.
+ * The Redis settings from which the length of a run's recovery phase is derived. If shrinking reset them to their
+ * defaults, even a correct server might not recover in time.
  */
 const TIMERS: readonly string[] = ['repl-timeout', 'repl-ping-replica-period'];
 

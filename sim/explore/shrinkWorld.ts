@@ -115,7 +115,7 @@ const removable = ({ topology, workload }: ExpandedScenario, isOnline: boolean):
       isClusterNode(process) ||
       (process.directives.some(([word]) => word === 'replicaof') && !isMentioned(topology, process.name)),
   );
-  // A proxy does not start if the name of one of its servers is unknown.
+  // Keep the servers behind a proxy, because the proxy does not start if one of their names cannot be resolved.
   const sets = single.filter((process) => !isProxied(topology, process)).map(({ name }) => [name]);
   if (cluster?.parts !== undefined)
     return [
@@ -227,7 +227,7 @@ const locatorWithout = <Whoever extends Locator>(locator: Whoever, hosts: readon
     : { ...locator, cluster: { ...cluster, nodes: without(cluster.nodes, hosts) } };
 };
 
-/** Removes the names from lists in the plan. */
+/** Removes the given nodes or clients from the groups in plan steps, such as the sides of a partition. */
 const withoutNames = (scenario: ExpandedScenario, names: readonly string[]): ExpandedScenario => ({
   ...scenario,
   plan: scenario.plan.map((entry): PlanEntry =>

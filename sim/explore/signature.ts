@@ -8,7 +8,10 @@ import { type Lanes, lanesHex, rollText } from '../../engine/core/hash.ts';
 import type { RunReport } from '../report.ts';
 import { lossKeyOf } from './cause.ts';
 
-/** One feature of a run: `mark:tilt~2`, `fired:power~1`, `verdict:convergence=violated`. */
+/**
+ * One behaviour observed in a run, such as `verdict:convergence=violated` or `fired:power~1`. The number after `~` is a
+ * count, rounded down to a power of two.
+ */
 export type Feature = string;
 
 /** Returns the features of a run, sorted and without duplicates. */
