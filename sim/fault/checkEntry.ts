@@ -38,7 +38,7 @@ export const checkForm = (entry: PlanEntry, stepPath: string, problems: Problems
   if (row.needsTarget && entry.target === undefined)
     problems.add(`${stepPath}.target`, said`'${entry.do}' requires a target`);
   checkParameters(row, entry, stepPath, problems);
-  // Generated steps may have a `forMs` without effect, since there is no author to mislead.
+  // Reject `forMs` on a step that has no duration, except in generated steps (`mayMiss`), which no user wrote.
   if (entry.forMs !== undefined && row.isOver !== null && entry.mayMiss !== true) {
     problems.add(`${stepPath}.forMs`, said`is not supported by '${entry.do}': ${new Said(row.isOver, {})}`);
   }

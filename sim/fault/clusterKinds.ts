@@ -26,7 +26,7 @@ import { resolveProcess } from './target.ts';
 import type { FaultDependencies } from './faultDependencies.ts';
 import type { ActionName } from '../text/stepKindName.ts';
 
-/** Upper limits of parameters. */
+/** The largest `pauseMs` and `perMigrate` that a slot migration step may set. */
 const PAUSE_MS_MAX = 600_000;
 const PER_MIGRATE_MAX = 10_000;
 
@@ -110,7 +110,7 @@ const clusterAction = (name: ActionName, scriptOf: AdminScriptFactory, traits: K
     traits,
   );
 
-/** The parameters that `optionsIn` reads. */
+/** The optional parameters of plan steps that migrate slots. `optionsIn` reads them. */
 const OPTIONS: Parameters = {
   pauseMs: milliseconds('pause between steps'),
   perMigrate: number('keys', 'keys moved per MIGRATE', { min: 1, max: PER_MIGRATE_MAX }),

@@ -87,7 +87,7 @@ const recreate = onProcess((process, entry, { kernel, proxies = [] }) => {
   const { starts } = process;
   const wasStopped = process.isStoppedByHand;
   const graceMs = numberOf(entry, 'graceMs', process.graceMs ?? 0);
-  // If the old container serves until it is killed, the only downtime is the new container's start-up.
+  // A container that keeps serving until it is killed is down only while its replacement starts, which takes `forMs`.
   const servesUntilKilled = proxies.includes(process) || process.wrapper?.onStop === 'ignores';
   let awaited = 2;
   const step = (): void => {

@@ -25,11 +25,14 @@ export interface Effect {
 
 /** TCP's first retransmission timeout, which doubles each time. */
 const RETRANSMIT_MS = 200;
-/** The lowest probability of consecutive packet losses to consider. A run sends too few packets for rarer cases. */
+/**
+ * When estimating the delay from packet loss, streaks of lost packets that are less likely than this are ignored. A run
+ * sends too few packets for them to occur.
+ */
 const RAREST = 1e-4;
 /** The number of bytes assumed to be queued ahead of a message on a bandwidth-limited link. */
 const QUEUED_BYTES = 100_000;
-/** The reference timeout for clock drift. A drift's delay is how much it changes a timeout of this length. */
+/** A typical timeout, used to express clock drift as a delay: the amount by which the drift changes this timeout. */
 const TIMEOUT_MS = 10_000;
 /** How long a sentinel stays in TILT mode after its clock jumps. */
 export const TILT_MS = 30_000;
@@ -70,8 +73,8 @@ const COMMANDS: readonly (readonly [RegExp, EffectKind])[] = [
 const SETTINGS: readonly EffectKind[] = ['locksOut', 'setsPersistence', 'limitsWrites', 'limitsSync'];
 
 /**
- * Returns the effect of a `command` step. A stall lasts until the reply, except for DEBUG SLEEP and CLIENT PAUSE, whose
- * arguments give the duration.
+ * Classifies the effect of a plan step that sends a Redis command. DEBUG SLEEP and CLIENT PAUSE block the server for
+ * the time in their arguments, and other slow commands block it until they reply.
  */
 const commandEffect = (entry: PlanEntry): Effect => {
   const command = commandText(entry.with?.['argv']).toUpperCase();

@@ -35,7 +35,7 @@ export const expandScenario = (scenario: ResolvedScenario, seed: number): Expand
     ? withJitter(scenario, seed)
     : generated(scenario, scenario.plan as PlanGenerator, new RandomStreams(seed));
   const { plan, topology } = expanded;
-  // The plan and the duration of an interactive run are not known in advance.
+  // An interactive run can inject any fault at any time, so prepare replacement pods for all cases.
   const isOpen = scenario.workload.outside !== undefined;
   const has = (kind: string): boolean => isOpen || plan.some((entry) => entry.do === kind);
   const surged = withSuccessors(

@@ -59,7 +59,7 @@ export interface KindRow {
   readonly isHealed: boolean;
   /** The label in the web UI menu, or `null` if it is not offered there. */
   readonly label: string | null;
-  /** Why this kind does not accept `forMs`, or `null` if it has a duration and accepts it. */
+  /** The error text that explains why this fault or action takes no duration (`forMs`), or `null` if it takes one. */
   readonly isOver: string | null;
   /** An example step for the reference, without `when`. */
   readonly example: Omit<PlanEntry, 'when'>;
@@ -68,7 +68,7 @@ export interface KindRow {
   strike(deps: FaultDependencies, entry: PlanEntry, report: OutcomeReporter): ExecutedStep | null;
 }
 
-/** The target and parameters of a kind. */
+/** The description, target and parameters with which a kind of fault or action is defined. */
 export interface KindTraits
   extends Pick<KindRow, 'says'>, Partial<Pick<KindRow, 'needsTarget' | 'isOver' | 'isHealed' | 'label' | 'check'>> {
   /** The required parameters of `with`. `may` lists the optional ones. */
@@ -80,7 +80,7 @@ export interface KindTraits
 
 const EXAMPLE_MS = 5000;
 
-/** Builds a kind's example step. Required parameters get the initial values that a form suggests. */
+/** Builds the documentation's example step for a fault or action. Required parameters get their `initial` values. */
 const exampleOf = (
   name: string,
   { needs = {}, needsTarget = true, isOver = null, example = {} }: KindTraits,

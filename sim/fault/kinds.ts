@@ -47,7 +47,8 @@ const startAll = (machine: SimProcess['machine']): number => {
 };
 
 /**
- * A connection that closes after SHUTDOWN counts as success only if the server exited: a kill or a reset closes it too.
+ * Wraps `report` so that a connection closed after a command such as SHUTDOWN counts as success only if the server
+ * exited. A kill or a connection reset would close it too.
  */
 const confirmingExit = (process: SimProcess, report: OutcomeReporter): OutcomeReporter => {
   const before = process.lastEnd;

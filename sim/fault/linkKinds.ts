@@ -145,7 +145,7 @@ const reset: KindRow['strike'] = (deps, entry) => {
   };
 };
 
-/** Parameters of faults of links: see `sidesOf`. */
+/** The `from` and `to` parameters, which select the links that a network fault affects. See `sidesOf`. */
 const SIDES: Parameters = {
   from: target('the source, if the step has no target; only one direction is then affected'),
   to: target('the other end (default: all other machines)'),

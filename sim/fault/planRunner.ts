@@ -56,7 +56,7 @@ export class PlanRunner {
   private readonly deps: FaultDependencies;
   private readonly steps: PlanStep[];
   private waiting: PlanStep[];
-  /** The steps whose time has come, and the state that each waits for. */
+  /** The plan steps that are due but still wait for a node to enter a state, such as `saving`. */
   private readonly awaitedStates: Map<PlanStep, StateTime> = new Map();
 
   /** Validates and schedules the plan. Throws a `ScenarioError` that lists every problem. */
@@ -149,7 +149,7 @@ export class PlanRunner {
   active(): readonly boolean[] {
     return this.steps.map(({ row, undo, disruption, hit }) => {
       if (row.name !== 'pause') return row.isFault && (disruption?.reach.stands?.() ?? undo !== null);
-      // A pause ends with its process.
+      // A `pause` fault is no longer active once the paused process has died.
       return undo !== null && (hit?.targets ?? []).some((name) => this.deps.processes.get(name)?.state === 'paused');
     });
   }

@@ -7,7 +7,7 @@ import type { Topology } from '../../topology/topology.ts';
 
 /** The faults allowed on any disk that stores no Sentinel votes. */
 const ON_PLAIN_DISKS: readonly string[] = ['fullDisk', 'ioError', 'undoneRename'];
-/** The faults with lasting damage, which are allowed on only one machine per run. */
+/** The faults that cause permanent damage. A generated plan aims all of them at one machine, so a good copy remains. */
 const ON_THE_VICTIM: readonly string[] = ['lyingFsync', 'tornWrites', 'bitRot', 'newAddress'];
 
 /** Returns the machines that run a data node but no sentinel. */
@@ -18,7 +18,7 @@ export const plainDisksOf = ({ processes }: Topology): readonly string[] => {
   );
 };
 
-/** Returns the alternative targets for a step of this kind. An empty list means that it must keep its target. */
+/** Returns the targets that a mutated plan may give to a fault of this kind. Empty if its target must not change. */
 export const otherTargets = (kind: string, targets: readonly string[], topology: Topology): readonly string[] =>
   ON_THE_VICTIM.includes(kind) ? [] : ON_PLAIN_DISKS.includes(kind) ? plainDisksOf(topology) : targets;
 

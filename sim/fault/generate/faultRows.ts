@@ -102,8 +102,8 @@ const ROW_FACTORIES: Readonly<Record<FaultName, RowFactory | null>> = {
     target: anyServer(random, planContext),
     forMs: randomDurationMs(random, 500),
   })),
-  // If two nodes change their addresses while they cannot reach each other, they never find each other again. Redis 7.0
-  // has this flaw.
+  // Change only one machine's address. In Redis 7.0, two cluster nodes that both change address while partitioned never
+  // find each other again.
   newAddress: lasting(
     ({ deployment }) => deployment === 'cluster',
     (random, { damaged }) => ({

@@ -10,7 +10,9 @@ export interface GeneratedFault {
   readonly rank: number;
 }
 
-/** Generates faults from the rows. Each row is used with the probability `density`, per million. */
+/**
+ * Generates random faults from a table of fault kinds. Each kind is included with probability `density` per million.
+ */
 export const generateFaults = (
   rows: readonly ChaosRow[],
   density: number,

@@ -44,7 +44,7 @@ export interface PlanContext {
   readonly serverName: string | null;
 }
 
-/** The traits of a topology that decide which kinds it supports. */
+/** The properties of a deployment that decide which kinds of fault can be generated for it. */
 export type TopologyTraits = Pick<
   PlanContext,
   'deployment' | 'nodes' | 'sentinels' | 'zones' | 'replicas' | 'hasAof' | 'hasPlainDisks'
@@ -80,7 +80,8 @@ export const planContextOf = (scenario: ResolvedScenario, damage: RandomStream):
   const nodes = topology.processes.filter(isDataNode);
   const diskMachines = plainDisksOf(topology);
   const apart = nodes.filter(({ machine }) => diskMachines.includes(machine));
-  // If every data node shares a machine with a sentinel, pick any: only faults that cannot lose a vote are used.
+  // If every data node shares a machine with a sentinel, pick any. Disk faults that could lose a vote are then not
+  // used.
   const choice = apart.length > 0 ? apart : nodes;
   const hit = choice[damage.below(Math.max(1, choice.length))];
   const { gapMsMin, firstMsMin, quietMsMin } = CHAOS_BOUNDS;
@@ -142,8 +143,8 @@ export const anyApp = (random: RandomStream, apps: readonly string[]): string | 
   apps.length > 0 && random.below(3) === 0 ? random.pick(apps) : undefined;
 
 /**
- * Picks a server or client for a link fault. A probe is replaced by `the clients`, because a fault on its links alone
- * would report a false outage.
+ * Picks a server or client as the target of a network fault. Instead of an availability probe it picks all clients,
+ * because disturbing only the probe would report an outage that no other client sees.
  */
 export const anyLinkEnd = (random: RandomStream, planContext: PlanContext): string => {
   if (planContext.clients.length === 0 || random.below(4) > 0) return anyServer(random, planContext);

@@ -5,7 +5,9 @@ import type { PlanEntry } from '../../scenario.ts';
 import type { Topology } from '../../topology/topology.ts';
 import { oneIn } from './choices.ts';
 
-/** Returns the first positive number of each directive, on any server, that contains one of `names`. */
+/**
+ * Returns the values that the servers configure for the named settings: the first positive number of each directive.
+ */
 const configured = ({ processes }: Topology, ...names: readonly string[]): readonly number[] => {
   const directives = processes
     .flatMap((process) => process.directives)
@@ -64,7 +66,10 @@ export const randomBoundarySizes = (
   return [limit - COMMAND_BYTES, limit + 1];
 };
 
-/** Generates a command that fills a key to about its encoding's entry limit, if its type has such a limit. */
+/**
+ * Generates a command that fills a key to within one element of the size at which Redis changes its encoding, such as
+ * `hash-max-ziplist-entries`. Returns nothing for types without such a limit.
+ */
 export const randomFillCommand = (random: RandomStream, topology: Topology, keyType: string): readonly string[] => {
   const row = ENTRY_LIMITS[keyType];
   if (row === undefined) return [];
@@ -82,7 +87,10 @@ const timeoutsMsOf = (topology: Topology): readonly number[] => [
   ...configured(topology, 'cluster-node-timeout').flatMap((ms) => [ms, 2 * ms]),
 ];
 
-/** Offsets of a fault's duration from a timeout. Servers check some timeouts every 100 ms, others every second. */
+/**
+ * The amounts by which a generated fault is shorter or longer than a configured timeout. They allow for servers
+ * checking some timeouts every 100 ms, and others every second.
+ */
 const MARGINS_MS: readonly number[] = [-500, -100, 100, 500, 1100];
 
 /** Changes one in three fault durations to a value near a configured timeout. */
