@@ -206,8 +206,9 @@ const UNOBSERVABLE_METRICS: readonly string[] = ['failovers', 'failoverMs'] sati
 const LOSSES: readonly string[] = ['lost', 'waitedLost'] satisfies readonly MetricName[];
 
 /**
- * Checks the expected bounds of a real run's metrics. A register shows only its last value, so a superseded write may
- * have been lost first. Such writes may therefore count towards a minimum of lost writes.
+ * Checks a real run's metrics against the scenario's bounds. If a key was overwritten, its final value cannot show
+ * whether the earlier write was lost. Overwritten writes may therefore count towards an expected minimum of lost
+ * writes.
  */
 const boundsOfReal = (run: MetricSource, expects: Expectations): readonly BoundReport[] =>
   boundsOf(run, expects)

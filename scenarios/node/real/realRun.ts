@@ -205,7 +205,10 @@ const endNodes = (world: RealWorld, read: FinalReadResult): Promise<readonly End
       }),
   );
 
-/** Returns the keys whose values on this node differ from the final read. Keys owned by other nodes are ignored. */
+/**
+ * Returns the keys whose values on this node differ from those read back from the primary after the run. Keys of other
+ * shards are ignored.
+ */
 const differingKeys = async (
   world: RealWorld,
   process: RealProcess,

@@ -63,9 +63,9 @@ export class RealWorld {
   readonly machines: Map<string, RealMachineState> = new Map();
   readonly rules: LinkRules;
   readonly network: WorldNetwork;
-  /** Called with every step of a redis-cli. */
+  /** Called each time that a redis-cli cluster operation started by the plan reports its progress. */
   onToolStep: (tool: string, note: StepNote) => void = () => undefined;
-  /** Called with every line of a log. */
+  /** Called with each line that a server logs. */
   heard: (line: LoggedLine) => void = () => undefined;
   private readonly options: RealWorldOptions;
   private readonly logs: ServerLogFiles;

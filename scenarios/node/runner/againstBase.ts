@@ -1,4 +1,7 @@
-/** The runs of `explore --against`. The worker that finds a failing run immediately compares it with the base. */
+/**
+ * The runs of `explore --against`. When a run fails on the server binary under test, its worker reruns it on the
+ * baseline binary to see whether the failure is new.
+ */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
@@ -26,8 +29,8 @@ import type { Wording } from '../../../sim/text/phrase.ts';
 import type { Runner } from './runner.ts';
 
 /**
- * Returns the `failures` of `run` (at least one) that the base does not reproduce. `runBase` reruns the expanded
- * scenario on the base.
+ * Returns those `failures` of `run` that do not also occur on the baseline binary of `--against`. `failures` must not
+ * be empty. `runBase` reruns the scenario on that binary.
  */
 export const compareWithBase = async (
   run: RunReport,
@@ -57,7 +60,10 @@ export const compareWithBase = async (
   return left;
 };
 
-/** Runs a candidate and returns its summary, whose `failures` exclude those that the base also has. */
+/**
+ * Runs one seed and plan of a search, and returns its summary. Its `failures` exclude those that also occur on the
+ * baseline binary of `--against`.
+ */
 export const comparedSummary = async (
   runner: Runner,
   base: Runner,
@@ -81,9 +87,9 @@ export const comparedSummary = async (
 };
 
 /**
- * Returns the run function for shrinking. A smaller run counts as passed unless comparing `failure` with the base still
- * gives `result`, so a new failure never shrinks into a known one. It also counts as passed if time runs out before the
- * comparison ends.
+ * Returns the function that tries smaller scenarios while `failure` is shrunk. Each is also compared with the
+ * `--against` binary, so that a new failure never shrinks into one that both binaries have. A run counts as failing
+ * only if that comparison finishes in time and still gives `result`.
  */
 export const shrinkRunAgainstBase = (
   runner: Runner,
@@ -99,7 +105,7 @@ export const shrinkRunAgainstBase = (
     const failures = failureClasses(report).filter(
       (candidate) => candidate.check !== PLAN_CHECK || isTarget(candidate),
     );
-    // The search has already compared the first run with the base.
+    // The first run is the original failure, which the search has already compared with the `--against` binary.
     if (runs++ === 0 || !failures.some(isTarget)) return report;
     const left = await compareWithBase(report, failures, (other) =>
       isOver() ? Promise.reject(new Error('the budget is spent')) : base.run(scenario, other),

@@ -21,14 +21,19 @@ export interface CampaignRun {
   readonly apps?: Readonly<Record<string, number | null>>;
   /** Names of the checks that were violated, whether that was expected or not. */
   readonly violated: readonly string[];
-  /** Caveats that the metrics do not show. Absent in shard reports from earlier versions. */
+  /**
+   * Problems of the run that its metrics do not show, such as a failed recovery. Absent in shard reports from earlier
+   * versions.
+   */
   readonly caveats?: readonly Caveat[];
   readonly traceHash: string;
   /** The reasons why the result is not `ok`, one line each. */
   readonly failures: readonly string[];
   /** The `failures` in localisable form. */
   readonly failurePhrases?: readonly Wording[];
-  /** Violations that are expected unavailability. */
+  /**
+   * The invariant violations that were tolerated, because the outage was unavoidable or a known server bug caused them.
+   */
   readonly excuses: readonly Excuse[];
   /** The result of each `sometimes` assertion: 1 if it was ever true, otherwise 0. */
   readonly sometimes?: Readonly<Record<string, number>>;

@@ -32,7 +32,10 @@ export class CheckRuns {
     this.budget = new Budget(budgetMs);
   }
 
-  /** Runs a batch of jobs. The baseline and one fault are run however small the budget is. */
+  /**
+   * Runs a batch of `check` jobs within the time budget. The run without faults, and one run with a fault, happen even
+   * if time is up.
+   */
   readonly runner: CheckRunner = async (jobs, phase, done) => {
     const { budget, progress } = this;
     const needsOne = phase !== 'findings' && phase !== this.phase;

@@ -24,7 +24,9 @@ export interface CustomModules {
   readonly apps?: readonly AppSpec[];
   /** Real servers that run in place of the engine. */
   readonly binaries?: Binaries;
-  /** The real servers on which a search reruns its failures. */
+  /**
+   * The baseline server binaries of `--against`, on which `explore` reruns its failures to see whether they are new.
+   */
   readonly base?: Binaries;
 }
 
@@ -34,7 +36,7 @@ export interface LoadedCustomModules {
   /** The custom invariants, workloads and real servers that a run uses. */
   readonly parts: OwnParts & Required<Pick<OwnParts, 'checks' | 'workloads'>>;
   readonly property: AnyProperty | null;
-  /** The real servers that replace those of `parts` in a run on the `--against` base. */
+  /** The baseline servers of `--against`, which replace `parts.realServers` when a failure is rerun for comparison. */
   readonly base?: Pick<OwnParts, 'realServers'>;
 }
 

@@ -15,7 +15,7 @@ import { isThenable } from '../../../sim/client/synchronous.ts';
 const PROPERTY_TIMEOUT_MS = 60_000;
 
 /**
- * Formats an error with its source location. The location follows a semicolon, which keeps it out of the failure class.
+ * Formats an error as `message; at location`. Text after the semicolon is ignored when failures are grouped by cause.
  */
 const errorWithLocation = (error: unknown): string =>
   [

@@ -21,7 +21,7 @@ export type ExploreJob =
       readonly scenario: number;
       readonly candidate: Candidate;
       readonly failure: FailureClass;
-      /** The comparison with the `--against` base, whose result the shrunk failure must keep. */
+      /** How the failure compared with the baseline binary of `--against`. Shrinking must preserve this result. */
       readonly comparison?: BaseComparison | undefined;
       /** The wall-clock time at which shrinking stops with its best result so far, or null for no limit. */
       readonly endsAtWall: number | null;
@@ -39,9 +39,9 @@ export type ExploreResult =
   | { readonly kind: 'shrink'; readonly shrunk: ShrunkFailure | null };
 
 /**
- * Runs a candidate only until it converges and returns its summary. Returns null if the full run is needed: a written
- * plan or a bound may depend on the end of the run, and a failure must be saved with the trace hash that `replay`
- * computes, and compared with the base.
+ * Saves time by stopping a search's run as soon as the deployment has recovered, and returns its summary. Returns null
+ * if the full run is needed. Hand-written plans and metric bounds may depend on the end of the run. Failures need the
+ * full trace hash for `replay`, and the full run for `--against`.
  */
 const earlySummary = (
   { runEarly, base }: Runner,
@@ -95,7 +95,7 @@ const shrinkFailure = async (
     };
   } catch (error) {
     rethrowApplicationError(error);
-    // The expanded plan does not reproduce the failure, so the report shows the original run.
+    // Rerunning the generated steps as a fixed plan did not reproduce the failure, so it is reported unshrunk.
     return null;
   }
 };

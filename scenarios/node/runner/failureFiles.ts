@@ -55,7 +55,7 @@ export const writeFailure = async (
   ordinal: number = 0,
 ): Promise<FailureFiles> => {
   const { scenario, seed, traceHash } = failure;
-  // A property judges a whole run, so it does not apply to a run that was shrunk for a different failure.
+  // Drop the user's `--property` unless it is what failed: it need not hold for a run shrunk for another failure.
   const own = failure.check === PROPERTY_CHECK ? all : { ...all, property: null };
   const name = `${safeName(scenario.name)}-seed${seed}-${safeName(failure.check)}${ordinal === 0 ? '' : `-${ordinal + 1}`}`;
   const file = join(directory, `${name}.json`);

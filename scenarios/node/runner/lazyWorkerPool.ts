@@ -1,8 +1,8 @@
 /**
- * A pool for `--why` that runs small rounds on the current thread and starts workers only for large rounds. A new
- * worker must load and compile the simulator, which this thread has already done for the original run.
+ * A pool for `--why` that runs small batches of jobs on the current thread, and starts workers only for large batches.
+ * A new worker must load and compile the simulator, which this thread has already done.
  *
- * Invariant: the results are those that the workers would return.
+ * Invariant: a job gives the same result on this thread as on a worker.
  */
 import { setImmediate } from 'node:timers/promises';
 import type { JobPool } from '../io/workerPool.ts';

@@ -8,7 +8,10 @@ import type { OmissionName } from '../../../sim/topology/topology.ts';
 export interface ResultOrigin {
   /** Saves the run if necessary, and returns instructions for reproducing it. */
   reproduce(seed: number, measurement?: Measurement<unknown>): readonly string[];
-  /** Returns the seed of the run in which a row's value was measured. Present only for a deployment check. */
+  /**
+   * For a row of a deployment check's fault table, returns the seed of the run that produced `measurement`. Absent for
+   * other results.
+   */
   seedOf?(measurement: Measurement<unknown>): number | undefined;
   /** The `accept` option of a deployment check. */
   readonly accepted?: readonly OmissionName[];
@@ -19,6 +22,9 @@ const ORIGIN = Symbol.for('faultline.origin');
 export const withOrigin = <Result extends object>(result: Result, origin: ResultOrigin): Result =>
   Object.defineProperty(result, ORIGIN, { value: origin, configurable: true });
 
-/** Returns a result's origin, or undefined if the result is a copy or did not come from the library. */
+/**
+ * Returns the information on how to reproduce `result`, or undefined if the result is a copy or did not come from the
+ * library.
+ */
 export const originOf = (result: object): ResultOrigin | undefined =>
   (result as { readonly [ORIGIN]?: ResultOrigin })[ORIGIN];

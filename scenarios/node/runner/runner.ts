@@ -20,13 +20,13 @@ export interface Runner {
   /** Runs a scenario and evaluates the user's property on its report. */
   readonly run: (scenario: ResolvedScenario, seed: number) => Promise<RunReport>;
   /**
-   * Runs a scenario only until it converges. Null for the built-in engine, whose runs are cheap, and with custom code,
-   * which may depend on the rest of the run.
+   * Runs a scenario on real binaries, stopping as soon as the deployment has recovered. Null for simulated servers,
+   * whose runs are cheap, and with custom code, which may need the rest of the run.
    */
   readonly runEarly: ((scenario: ResolvedScenario, seed: number) => RunReport) | null;
   /** Runs a scenario without evaluating the property, and sends the trace to `sink`. */
   readonly trace: (scenario: ResolvedScenario, seed: number, sink: TraceSink) => RunReport;
-  /** The runner for the `--against` base, or null if there is no base. */
+  /** The runner that uses the baseline binaries of `--against`, or null without that flag. */
   readonly base: Runner | null;
 }
 

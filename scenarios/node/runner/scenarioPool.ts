@@ -1,8 +1,8 @@
 /**
  * The pool of `check` and `--why`, whose jobs each have their own scenario. It decides which runs use the result store.
  *
- * Invariant: a field removed from a job is missing from both the run and the store key, so it cannot affect a stored
- * result.
+ * Invariant: a scenario field that is left out of a result's cache key is also removed before the run, so it cannot
+ * affect the cached result.
  */
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { JobPool } from '../io/workerPool.ts';
@@ -15,7 +15,7 @@ export type ScenarioPool<Task extends 'check' | 'trial'> = JobPool<SeedTasks[Tas
 
 export interface ScenarioPoolOptions extends RunnerSetup {
   readonly workers: number;
-  /** Whether results are read from the store and written to it. Only the CLI sets this option. */
+  /** Whether run results are cached on disk and reused. Only the CLI sets this option. */
   readonly usesStore?: boolean;
 }
 
@@ -27,8 +27,8 @@ const hasRecordings = ({ workload }: ResolvedScenario): boolean =>
   workload.apps !== undefined || workload.outside !== undefined;
 
 /**
- * Removes the real passwords, which only applications need, and the importer's remarks, which change with the other
- * services of a file. Reports take both from the original.
+ * Returns the scenario without the fields that do not belong in a cache key: the real passwords, which only
+ * applications need, and the importer's notes and warnings, which change with unrelated services in the file.
  */
 const essential = (scenario: ResolvedScenario): ResolvedScenario => {
   const {

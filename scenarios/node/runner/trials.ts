@@ -11,7 +11,7 @@ import { type ScenarioPool, type ScenarioPoolOptions, scenarioPool } from './sce
 import { lazyWorkerPool } from './lazyWorkerPool.ts';
 
 interface TrialOptions extends ScenarioPoolOptions {
-  /** Rounds of up to this many runs start no workers. */
+  /** The largest batch of `--why` experiments that runs on the current thread instead of starting workers. */
   readonly runsHereMax?: number;
 }
 

@@ -25,8 +25,8 @@ import type { ChaosKind, ChaosOptions } from './simulation.ts';
 
 const KINDS_DEFAULT: readonly ChaosKind[] = ['kill', 'power', 'pause', 'partition', 'clog', 'reset'];
 /**
- * The chaos kinds available to scripts. The rest count events from the start of a run, or change the deployment
- * permanently.
+ * The kinds of random fault that `sim.chaos` can inject. The other kinds are timed by counting events from the start of
+ * the run, or change the deployment permanently.
  */
 const ROWS = CHAOS_ROWS.filter(
   (row) => FAULT_ROWS.includes(row) || ['sentinelFailover', 'clusterFailover'].includes(row.name),
@@ -38,7 +38,7 @@ const MEAN_GAP_MS = 3000;
 const DOWN_MS_MIN = 500;
 
 export class Chaos {
-  /** The steps that have been injected, by the number of their fault. */
+  /** The plan steps injected so far for each random fault, keyed by the fault's sequence number. */
   readonly injected: Map<number, StrikeReport[]> = new Map();
   private readonly loop: EventLoop;
   private readonly kept: readonly number[] | null;

@@ -1,10 +1,12 @@
-/** Distinguishes a script's code from all other code in the process, across promises and callbacks. */
+/**
+ * Distinguishes the code of a `simulate()` test body from all other code in the process, across promises and callbacks.
+ */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { ScriptProcess } from './scriptProcess.ts';
 
 const storage = new AsyncLocalStorage<ScriptProcess | undefined>();
 
-/** The simulated process whose code is running, or undefined outside a script. */
+/** Returns the simulated process whose code is running, or undefined outside a `simulate()` test body. */
 export const currentProcess = (): ScriptProcess | undefined => storage.getStore();
 
 /** Runs `call`, and all asynchronous work that it starts, as code of the simulated `process`. */
