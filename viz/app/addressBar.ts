@@ -37,11 +37,14 @@ export interface AddressBarDependencies {
 export class AddressBar {
   private readonly deps: AddressBarDependencies;
   private debounceTimer = 0;
-  /** The number of runs being opened. While it is above zero, the URL is ahead of the display. */
+  /** The number of runs being opened. While it is above zero, the URL may name a run that is not displayed yet. */
   private openings = 0;
   /** The URL of the displayed run, without any overlay page. */
   private written = withPage(null);
-  /** The root run serialised as a saved run, cached for links. A built-in scenario does not need it. */
+  /**
+   * The original run, without forks, in the saved run format. It is cached for building links, and not needed for a
+   * built-in scenario.
+   */
   private rootText: { readonly root: RunBranch; readonly text: Promise<string> } | null = null;
 
   constructor(deps: AddressBarDependencies) {

@@ -242,7 +242,7 @@ export class AppController {
     ]);
   }
 
-  /** Shows, below the run's story, which remedy would have helped. */
+  /** Shows, below the run's explanation, which change to the deployment would have improved the outcome. */
   private fillRemedy(run: RunView): Promise<void> {
     return showAdvice(run, {
       stage: this.stage,
@@ -281,7 +281,7 @@ export class AppController {
         keys: ['ArrowLeft', 'ArrowRight'],
         shown: '← →',
         says: 'key.pan',
-        // Some presentation remotes send arrows.
+        // When not zoomed in, arrow keys step through the run's key events, since some presentation remotes send them.
         press: (key) =>
           timeline.isZoomed
             ? timeline.pan(key === 'ArrowLeft' ? -PAN_STEP : PAN_STEP)

@@ -18,7 +18,7 @@ export interface BoardPlayerEvents {
   menu(name: string | null, x: number, y: number): void;
 }
 
-/** Returns the index of the last story moment that has begun by `now`, or -1 if none has. */
+/** Returns the index of the last event in the run's narrative (`story`) that has begun by `now`, or -1 if none has. */
 export const momentAt = (story: readonly StoryMoment[], now: number): number =>
   story.findLastIndex(({ at }) => at <= now + 1);
 
@@ -73,7 +73,7 @@ export class BoardPlayer {
     for (const stage of this.compared) stage.seek(now, rate);
   }
 
-  /** Hides everything after the time `from`. Null hides nothing. */
+  /** Hides what happens after the time `from`, so that a lesson's answer is not given away. Null hides nothing. */
   cover(from: number | null): void {
     this.board.isCovered = from !== null;
   }

@@ -1,6 +1,7 @@
 /**
- * The event loop of a script. Each turn of the real event loop either runs one of the script's callbacks, or advances
- * the simulation until one is due. Node.js runs the resulting ticks and microtasks between two turns.
+ * The event loop of a `simulate()` test body. Each iteration of Node's event loop (a turn) either runs one of the
+ * test's callbacks, or advances the simulation until one is due. The resulting ticks and microtasks run before the next
+ * iteration.
  *
  * Invariant: simulated time does not advance while the script has work to do, or while it waits for a module or a file.
  * The script's timers are not events of the run, so a recording replays without them.
@@ -15,7 +16,10 @@ import { ClosureEvent } from '../../../sim/time/simEvent.ts';
 
 /** How long, in real time, the script may wait for a module or file before it is assumed to hang. */
 const STALL_MS_MAX = 30_000;
-/** The maximum number of promises and clock reads in one turn. Beyond it, the script is assumed to loop forever. */
+/**
+ * The maximum number of promises and clock reads in one event loop iteration. Beyond it, the test is assumed to loop
+ * forever.
+ */
 const STEPS_PER_TURN_MAX = 1_000_000;
 
 interface Waiter {
@@ -27,14 +31,20 @@ export class EventLoop {
   readonly run: InteractiveRun;
   /** The first failure. It is wrapped, because a script can throw `undefined`. */
   failure: { readonly error: unknown } | null = null;
-  /** The state of the loop. `ending` means that the test body has returned or failed, and this turn is the last. */
+  /**
+   * The state of the event loop. `ending` means that the test body has returned or failed, and this iteration is the
+   * last.
+   */
   state: 'running' | 'ending' | 'ended' = 'running';
-  /** Callbacks that run after each turn. They fail the script by throwing. */
+  /** Callbacks that run after each event loop iteration. They fail the test by throwing. */
   readonly watchers: (() => void)[] = [];
   /** The unsettled promises of `import()`, and the unfinished requests to the file system. */
   readonly imports: Set<object> = new Set();
   readonly fileRequests: Set<object> = new Set();
-  /** Whether a turn is in progress. Between turns, only a loading module or a file callback can run. */
+  /**
+   * Whether an iteration of this event loop is in progress. Otherwise, the only test code that can run is a loading
+   * module or a file callback.
+   */
   isInTurn = false;
   /** The number of `require` calls on the stack. */
   requireDepth = 0;
@@ -55,7 +65,7 @@ export class EventLoop {
     this.isSilent = isSilent;
   }
 
-  /** Calls `call` in a turn of its own. Returns a function that cancels it. */
+  /** Calls `call` after a simulated delay, in its own event loop iteration. Returns a function that cancels it. */
   schedule(delayMicros: number, call: () => void): () => void {
     const event = new ClosureEvent(KIND.timer, 0, 0, 0, call);
     event.time = micros(this.run.nowMicros + delayMicros);
@@ -94,7 +104,10 @@ export class EventLoop {
     }
   }
 
-  /** Counts a step that takes no simulated time. Returns the script's failure if the turn has had too many. */
+  /**
+   * Counts a new promise or a clock read, to detect endless loops. If this event loop iteration has had too many, fails
+   * the test and returns the error.
+   */
   countStep(): Error | null {
     if (++this.steps <= STEPS_PER_TURN_MAX) return null;
     return this.fail(
@@ -106,11 +119,12 @@ export class EventLoop {
 
   /** Runs until the script has ended. Rejects only if the simulation itself throws. */
   complete(): Promise<void> {
-    // The script may replace these with fake timers.
+    // Keep the real timer functions, since the test may replace them with fake timers.
     const { setImmediate, setTimeout } = timers;
     const turns = this.turns();
     return new Promise((resolve, reject) => {
-      // The second callback runs right after the first and its microtasks, before any real input.
+      // Use two immediates, so that `isInTurn` is cleared right after `next` and its microtasks, before any real I/O
+      // callback.
       const proceed = (): void => {
         setImmediate(next);
         setImmediate(() => void (this.isInTurn = false));
@@ -130,8 +144,8 @@ export class EventLoop {
   }
 
   /**
-   * Runs the turns, yielding wherever microtasks must run. That includes after the watchers, which can resolve
-   * promises.
+   * Runs the event loop's iterations until the test ends. Yields to let microtasks run after each iteration, and again
+   * after `watchers`, which can resolve promises.
    */
   private *turns(): Generator<void, void> {
     try {
@@ -181,7 +195,10 @@ export class EventLoop {
     else event.fire();
   }
 
-  /** Advances the simulation until a callback is due, or there is a new event or sample for the watchers. */
+  /**
+   * Advances the simulation until one of the test's callbacks is due, an event such as a failover is reported, or the
+   * deployment's state is next sampled.
+   */
   private advance(): void {
     const { run, queue, waiters } = this;
     const { nextSampleMicros, world, events } = run;

@@ -31,7 +31,7 @@ export interface FailureSetup extends ScriptSetup {
   readonly modules: CustomModules;
 }
 
-/** Notes that explain to a test's author the CLI flags that a run's account may mention. */
+/** Hints that explain the CLI flags which the run summary in a test's error message may mention. */
 const FLAG_NOTES = [
   ['--progress', '--progress is the option progress of simulate().'],
   ['--verbose', `--verbose is a flag of '${FAULTLINE} replay', for the recording.`],
@@ -119,7 +119,8 @@ const shrinkLines = (
 const saveLines = ({ saveTo, modules, servers }: FailureSetup, result: ScriptResult): readonly string[] => {
   const { recording, report, failure, steps, endedMicros } = result;
   if (saveTo === null || recording === null) return [];
-  // A replay cannot evaluate the test's assertions. It reports that, as it does for an inline property.
+  // `faultline replay` cannot rerun the test's assertions, so save their failure as one that it reports as not
+  // evaluated.
   const isOwn = failure?.isInvariant !== true;
   const test = steps.save(endedMicros, isOwn ? { text: messageOf(failure?.error), origin: failure?.error } : null);
   const message = thrownText(test.failure?.text.split('\n\n')[0]);
@@ -167,7 +168,7 @@ export const explainFailure = async (setup: FailureSetup, failed: ScriptResult):
   const paragraphs = [
     [seedLine(result), ...(isRepeatable ? shrinkLines(failed, result) : [])],
     again === null ? [] : determinismLines(failed, again),
-    // Omit the account if a matcher has already quoted it, or if there was no fault or command to describe.
+    // Omit the run summary if the error message already contains it, or if there was no fault or command to describe.
     messageOf(error).includes(account) || strikes.length + apps.length === 0 ? [] : [account],
     result.failure?.isInvariant === true ? [quotedEvidence(result.report)].filter(Boolean) : [],
     FLAG_NOTES.flatMap(([flag, note]) => (account.includes(flag) ? [note] : [])),

@@ -34,9 +34,9 @@ export interface ScriptSetup {
   readonly servers: Pick<RunOptions, 'realServers' | 'bugs'>;
 }
 
-/** Options for repeating a seed. The repeated run prints nothing. */
+/** Options for rerunning a `simulate()` test with the same seed. The rerun prints nothing. */
 export interface Rerun {
-  /** The numbers of the random faults to inject, or null for all. */
+  /** The sequence numbers of the `sim.chaos` faults to inject, or null for all. */
   readonly faults: readonly number[] | null;
 }
 

@@ -22,7 +22,7 @@ import type { TestSteps } from './testSteps.ts';
 
 const POLL_MS = 50;
 const TIMEOUT_MS = 60_000;
-/** The actions that report when they are complete. */
+/** The actions for which `sim.inject` resolves only when they are complete. */
 const AWAITED_ACTIONS = new Set(['command', 'promote', 'follow', ...CLUSTER_KINDS.map(({ name }) => name)]);
 
 const BOOLEAN = predicateField('true or false', (value) => typeof value === 'boolean');

@@ -1,6 +1,6 @@
 /**
- * One incarnation of the process on a script's machine. Its tasks share its clocks, timers, randomness and connections.
- * The run treats it as an outside client.
+ * The simulated process that runs test code on one machine, from its start until it is killed. Its tasks share its
+ * clocks, timers, randomness and connections.
  *
  * Invariant: callbacks are delayed while the process is paused, and are never called once it has been killed.
  */
@@ -37,11 +37,11 @@ export class ScriptProcess implements SocketDependencies {
   readonly timers: AppTimers;
   readonly destinations: Destinations;
   isKilled = false;
-  /** The callbacks that fell due during a pause. */
+  /** The callbacks that became due while this process was paused. */
   private readonly held: (() => void)[] = [];
   private cryptoModule: Readonly<Record<string, unknown>> | null = null;
 
-  /** `simulated` must not be down. */
+  /** Wraps the process `simulated`, which must not be dead. */
   constructor(loop: EventLoop, simulated: SimProcess) {
     this.loop = loop;
     this.simulated = simulated;
@@ -87,7 +87,10 @@ export class ScriptProcess implements SocketDependencies {
     return this.simulated.machine.clock[clock](this.loop.run.nowMicros);
   }
 
-  /** Calls `call` as code of this process, in a turn of its own. Returns a function that cancels it. */
+  /**
+   * Schedules `call` to run as code of this process, in its own event loop iteration. Returns a function that cancels
+   * it.
+   */
   post(call: () => void, delayMicros: number = 0): () => void {
     let isCancelled = false;
     const cancel = this.loop.schedule(delayMicros, () => this.enter(() => void (isCancelled || call())));
@@ -155,8 +158,8 @@ export class ScriptProcess implements SocketDependencies {
   }
 
   /**
-   * Returns seeded random bytes. Modules are evaluated only in the first run, so they use a separate stream that does
-   * not shift the script's values.
+   * Returns seeded random bytes. Code that runs while a module loads gets a separate random stream: modules load only
+   * in the first run, so a shared stream would give the test different values in a rerun.
    */
   private entropy(count: number): Bytes {
     const { run, imports, isInTurn, requireDepth } = this.loop;

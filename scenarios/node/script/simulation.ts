@@ -39,9 +39,9 @@ export type ChaosKind = Exclude<FaultName, 'jitter' | 'terminate'> | 'sentinelFa
 
 /** Options for the `chaos` method of `Simulation`. */
 export interface ChaosOptions {
-  /** Default: `kill`, `power`, `pause`, `partition`, `clog` and `reset`. */
+  /** The kinds of fault to choose from. Default: `kill`, `power`, `pause`, `partition`, `clog` and `reset`. */
   readonly kinds?: readonly ChaosKind[];
-  /** Lets `kill` also hit the machines of tasks. Default: false. */
+  /** Whether random `kill` faults may also hit the machines that run `sim.spawn` tasks. Default: false. */
   readonly killTasks?: boolean;
 }
 

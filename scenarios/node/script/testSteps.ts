@@ -12,7 +12,8 @@ import { userFrames } from '../app/js/userFrames.ts';
 import { BODY_MACHINE } from './tasks.ts';
 
 /**
- * The maximum number of recorded steps of each kind. The limit is per kind so that a busy loop cannot displace a fault.
+ * The maximum number of `sim` calls of each kind that are kept for the timeline. The limit is per kind, so that many
+ * `sleep` calls cannot push out a fault.
  */
 const STEPS_OF_KIND_MAX = 50;
 const CODE_LENGTH_MAX = 200;

@@ -67,7 +67,7 @@ export class ResultStore {
     });
   }
 
-  /** Returns `undefined` if the result is missing or damaged. */
+  /** Returns the result cached under `key`, or `undefined` if its file is missing or damaged. */
   read(key: string): unknown {
     return attempt(() => {
       const path = this.pathOf(key);

@@ -2,8 +2,8 @@
  * Tracks `import()` in a script. It cannot be replaced, and it may wait for a thread or another process, which no hook
  * reveals. However, its promise can be recognised by the function that creates it.
  *
- * Invariant: the importing code continues in a turn of its own, in the order of the calls, whether or not the module
- * was cached.
+ * Invariant: the code after each `import()` resumes in its own event loop iteration, in call order, whether or not the
+ * module was cached.
  */
 import { callSites, isInLoader } from '../callSites.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
@@ -33,7 +33,8 @@ export const watchImport = (
   const depth = sites[0]?.getFileName()?.endsWith('promise_hooks') === true ? 1 : 0;
   if (!sites.slice(depth, depth + 1).some(isImporter)) return;
   const { imports, isInTurn } = process.loop;
-  // A module that is being loaded cannot wait for a turn, because turns wait for that module.
+  // Do not defer imports made by a module that is still loading: the event loop waits for that module, and would
+  // deadlock.
   const isNested =
     imports.size > 0 &&
     (!isInTurn ||

@@ -1,6 +1,6 @@
 /**
- * Notices the real asynchronous work that a script starts without calling a replaced function. Simulated time waits for
- * modules and files. Any other work would race with it, so it fails the script.
+ * Detects real asynchronous work that a `simulate()` test body starts through functions that are not simulated.
+ * Simulated time waits for module loads and file access. Any other real work would race with it, and so fails the test.
  */
 import { createHook, executionAsyncResource } from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
@@ -60,7 +60,7 @@ const onResource = (_id: number, type: string, _trigger: number, resource: objec
 const onPromise = (promise: Promise<unknown>, parent: Promise<unknown> | undefined): void => {
   const process = currentProcess();
   if (process === undefined || process.loop.state === 'ended') return;
-  // Nothing can be thrown into an endless chain of microtasks, but it can be made to wait for ever.
+  // An endless promise loop cannot be stopped by throwing from this hook, so make its next promise never settle.
   if (process.loop.countStep() !== null) divert(promise, NEVER);
   else if (parent === undefined) watchImport(process, promise, onPromise);
 };
