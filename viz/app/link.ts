@@ -45,7 +45,7 @@ export interface LinkFork {
 export interface LinkView {
   /** Set if the timeline has the full height. */
   readonly isFull?: true;
-  /** The key of the evidence that the timeline is fitted to. */
+  /** The key of the invariant violation or lost write that the timeline is zoomed to, such as `loss-0`. */
   readonly evidence?: string;
   readonly mode: TimeMode;
   /** The start of the visible time range, in virtual microseconds. `to` is its end. */
@@ -63,12 +63,15 @@ export interface RunLink {
   /** The name of a built-in scenario, or the text of a saved run. */
   readonly source: { readonly scenario: string } | { readonly run: string };
   readonly seed: number;
-  /** Whether the named scenario ran with aligned timers. This is assumed for links with a hash but without `timers`. */
+  /**
+   * Whether the built-in scenario ran with all servers' timers in phase (`timers=aligned`). This is assumed for links
+   * that have `hash` but no `timers`.
+   */
   readonly isAligned?: boolean;
   /** The version of the `random` generator that produced the run. Absent for version 1. */
   readonly generator?: number | undefined;
   readonly forks: readonly LinkFork[];
-  /** The index of the displayed run: 0 is the root. */
+  /** The index of the displayed run: 0 is the original run, 1 its first fork, and so on. */
   readonly shown: number;
   /** The trace hash of the displayed run, or null if the link has none. */
   readonly traceHash: string | null;

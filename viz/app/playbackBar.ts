@@ -1,4 +1,4 @@
-/** The playback bar: play and pause, the clock, stepping between story moments, and the speed. */
+/** The playback bar: play and pause, the clock, stepping between the run's key events, and the speed. */
 import { button, element } from '../ui/dom.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';
 import { momentAt } from './boardPlayer.ts';
@@ -6,7 +6,7 @@ import { storyWords } from '../ui/storyWords.ts';
 import { number, text } from '../texts/text.ts';
 import { type Player, SPEEDS } from '../timeline/player.ts';
 
-/** The real time that playback takes to move from one story moment to the next. */
+/** The real time that playback takes to move from one key event of the run to the next. */
 const TRAVEL_SECONDS = 2.2;
 
 export const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
@@ -79,9 +79,9 @@ export class PlaybackBar {
     this.label(this.after, momentIndex + 1, 'control.nextMoment');
   }
 
-  /** Plays to the previous or next story moment. */
+  /** Plays to the previous or next key event in the run's narrative. */
   step(by: 1 | -1): void {
-    // If the previous move is still playing, jump to its destination first.
+    // If playback is still heading for the event chosen by the previous click, jump there first.
     const { player } = this;
     if (player.goal !== null) player.seek(player.goal);
     const moment = this.story[momentAt(this.story, player.now) + by];

@@ -49,7 +49,10 @@ export class Selection {
     this.fill(run, null);
   }
 
-  /** Selects the evidence with this key. Does nothing if the run has no such evidence. */
+  /**
+   * Shows the evidence for the invariant violation or lost write named by `key`, such as `loss-0`. Does nothing if the
+   * run has none.
+   */
   async openEvidence(key: string): Promise<void> {
     const { stage } = this;
     const run = stage.current();
@@ -88,7 +91,7 @@ export class Selection {
       : this.openEvidence(key));
   }
 
-  /** Fits the view to the chain of steps that led to a moment of the story. */
+  /** Opens the "Why" panel for a key event of the run, and zooms the timeline to the chain of events that caused it. */
   async explainMoment({ row, step, code, values, at }: StoryMoment): Promise<void> {
     const { stage } = this;
     const run = stage.current();
@@ -147,8 +150,8 @@ export class Selection {
   }
 
   private fill(run: RunView, evidence: Evidence | null): void {
-    // The story's causal chain explains losses and downtime. Hide it for a violation, where it would look like the
-    // cause.
+    // The chain of causes explains only lost writes and downtime. Hide it for an invariant violation, which it would
+    // seem to explain.
     this.why.root.hidden = evidence !== null && evidence.kind !== 'loss';
     this.evidence.replaceChildren(
       ...(evidence === null ? [] : [evidencePanel(run, evidence, (at) => this.goTo(evidence, at))]),

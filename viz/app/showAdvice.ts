@@ -13,7 +13,7 @@ export interface AdviceDependencies {
 }
 
 /**
- * The largest run, in trace records, for which remedies are tried automatically. Larger runs take too long to repeat.
+ * The largest run, in trace records, that is automatically rerun with changes to find a fix. Larger runs take too long.
  */
 const RECORDS_MAX = 300_000;
 
@@ -21,7 +21,7 @@ export const showAdvice = async (
   run: RunView,
   { stage, session, compare, inject }: AdviceDependencies,
 ): Promise<void> => {
-  // Compare reports rather than runs, because the stage copies the run when it shows another slot's owners.
+  // Identify the run by its report, because `Stage` copies the run object when the user selects another cluster slot.
   const isShown = (): boolean => stage.current()?.report === run.report;
   const sources = session.source?.kind === 'named' ? incidentSources(run.report.scenario) : [];
   const show = (state: AdviceState): void => {
@@ -37,7 +37,7 @@ export const showAdvice = async (
       if (turn === 0) show('searching');
     }
   };
-  // Skip runs with injected bugs: the search would run without the bugs, and mistake their absence for a remedy.
+  // Skip runs with injected bugs: the reruns would lack the bugs, so any change would seem to fix the problem.
   if (run.origin.kind === 'traceAlone' || run.planted.length > 0) return;
   if (run.records > RECORDS_MAX) show('onRequest');
   else await search();

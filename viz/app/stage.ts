@@ -178,7 +178,7 @@ export class Stage {
       board: { story },
     } = recorded;
     document.body.dataset['shown'] = this.run === null ? 'recorded' : 'run';
-    // A recording is not interactive.
+    // Disable clicks while the start screen plays its pre-recorded run.
     find('whiteboard', HTMLElement).inert = this.run === null;
     this.boardPlayer.show(recorded);
     this.transport.load(story, endAt);
@@ -211,7 +211,7 @@ export class Stage {
     void this.showSlotOwners();
   }
 
-  /** Hides everything after the time `from`. Null hides nothing. */
+  /** Hides what happens after the time `from`, so that a lesson's answer is not given away. Null hides nothing. */
   cover(from: number | null): void {
     this.timeline.cover(from);
     this.boardPlayer.cover(from);

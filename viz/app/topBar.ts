@@ -15,7 +15,7 @@ export interface ShownRun {
   /** A description of the changes made by forks, or an empty string if there are none. */
   readonly changes: string;
   readonly planted: readonly string[];
-  /** Replaces the scenario's description if something was changed. */
+  /** The title shown instead of the scenario's description if the user has forked the run with changes. */
   readonly forkTitle?: string;
 }
 

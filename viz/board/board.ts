@@ -38,7 +38,7 @@ export interface BoardEvents {
 
 const TOOTH = 11;
 const SCALE_STEP = 0.1;
-/** The width that a vote tally leaves free for the name of its side of the partition. */
+/** The width reserved for the heading of one side of a network partition, next to that side's vote count. */
 const SIDE_NAME_WIDTH = 210;
 
 export class BoardView {

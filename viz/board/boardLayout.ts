@@ -39,7 +39,10 @@ export interface BoardLayout {
   readonly sides: readonly BoardSide[];
   readonly cards: ReadonlyMap<string, CardBox>;
   readonly detail: CardDetail;
-  /** The y position of the row of vote tallies. Only the tallies and the names of the sides are drawn above `top`. */
+  /**
+   * The y position of the row that shows failover vote counts. Only these counts and the headings of a partition's
+   * sides are drawn above `top`.
+   */
   readonly tallyTop: number;
   readonly top: number;
   /** Whether every card shows all of its content. */
@@ -51,7 +54,7 @@ export interface BoardLayout {
 }
 
 const TOP_ROW = 22;
-/** The minimum width at which a side's name and its vote tally share one row. */
+/** The minimum width of one side of a network partition at which its heading and its vote count fit in one row. */
 const SIDE_WIDTH_SHARED = 560;
 const NARROW = 480;
 const [SIDE_GAP, SIDE_GAP_NARROW] = [36, 16];
@@ -129,7 +132,10 @@ const sidesOf = (casts: readonly SideMembers[], grids: readonly Grid[], width: n
   });
 };
 
-/** A candidate arrangement of the data nodes, with the resulting sides and bands. */
+/**
+ * A candidate layout of the data nodes' cards, with the resulting widths of a partition's sides and the rows of the
+ * other cards.
+ */
 interface Arrangement {
   readonly sides: readonly BoardSide[];
   readonly sentinels: Band;
@@ -168,7 +174,7 @@ function* arrangements(casts: readonly SideMembers[], width: number): Generator<
     yield arranged(all.map((names) => inColumns(names, rows)));
 }
 
-/** The heights that depend on the run rather than on the available space. */
+/** The card heights and header rows that a run's content needs, regardless of the available space. */
 interface Heights {
   readonly details: readonly CardDetail[];
   readonly attached: number;
@@ -200,7 +206,7 @@ const allocateHeight = (arrangement: Arrangement, heights: Heights, room: number
   const fixed = top + sentinels.rows * heights.sentinel + proxies.rows * PROXY_HEIGHT + clients.rows * client + 2;
   const left = (detail: CardDetail, gap: number): number =>
     room - fixed - data.rows * (dataHeightOf(detail) + attached) - gaps * gap;
-  // A card's first two data lines and its strip of writes matter more than space for the links.
+  // Shrink the gaps between cards if that lets a card show two lines of data and its row of writes, but not for more.
   const detail =
     details.findLast((candidate) => left(candidate, candidate.lines > 2 ? GAP_GOOD : GAP_MIN) >= 0) ??
     (details[0] as CardDetail);
@@ -219,7 +225,10 @@ const allocateHeight = (arrangement: Arrangement, heights: Heights, room: number
   return { arrangement, detail, tallyTop, top, gap, rises, spare: spare - (gap - GAP_GOOD) * gaps };
 };
 
-/** Picks the layout that comes closest to wide cards with a line of data and the strip of writes. */
+/**
+ * Picks the best layout: ideally one whose data node cards are wide, and tall enough for a line of data and the row of
+ * writes.
+ */
 const choose = (all: readonly HeightAllocation[], details: readonly CardDetail[]): HeightAllocation => {
   const wide = (width: number): readonly HeightAllocation[] =>
     all.filter(({ arrangement }) => arrangement.data.width >= width);

@@ -85,7 +85,7 @@ export const clusterClientLinks = (
   return [...found.values()];
 };
 
-/** An arrow from each voter to the candidate, for as long as the tally shows their election. */
+/** Returns an arrow from each voter to the candidate of a failover election, or none if the election has not begun. */
 export const votesOf = ({ stage, name, voters }: Tally): readonly BoardLink[] =>
   stage === 'suspected' || stage === 'down'
     ? []
@@ -93,7 +93,10 @@ export const votesOf = ({ stage, name, voters }: Tally): readonly BoardLink[] =>
 
 export const newLink = (): SVGGElement => svg('g', {}, svg('path'), svg('path', { class: 'mark' }), svg('text'));
 
-/** Updates a link's SVG. `isTorn` means that the partition's tear line is drawn, so a cut link needs no cross. */
+/**
+ * Updates the SVG line between two nodes. A partitioned link gets a cross, unless the zigzag line that divides the
+ * diagram is already drawn (`isTorn`).
+ */
 export const updateLink = (
   group: SVGGElement,
   link: BoardLink,

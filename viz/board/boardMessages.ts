@@ -23,7 +23,7 @@ import { isSummarised } from '../model/mechanism/contents.ts';
 export interface Dot extends BoardPoint {
   readonly key: string;
   readonly flight: Flight;
-  /** Whether a card covers the dot. */
+  /** Whether a node's card is drawn on top of this message's dot. */
   readonly isHidden: boolean;
   readonly hasArrived: boolean;
   /** Whether the current lesson step discusses the message. */
@@ -47,7 +47,10 @@ const RADIUS = 5;
 const DOTS_MAX = 60;
 const REACH = 12;
 const LABELLED_MAX = 8;
-/** The maximum number of messages in a run that gets labels. With more, labels would change too fast to read. */
+/**
+ * The number of messages in a run above which ordinary messages get no labels, since these would change too fast to
+ * read.
+ */
 const FLIGHTS_CALM_MAX = 300;
 const [LABEL_LENGTH_MAX, FEATURED_LENGTH_MAX] = [24, 44];
 
@@ -58,7 +61,7 @@ const isSame = (one: Flight, other: Flight): boolean =>
 
 export interface DotContext {
   readonly source: BoardSource;
-  /** The flights for which `isSlow` holds. */
+  /** The messages that are in transit long enough to be seen moving: see `isSlow`. */
   readonly slow: readonly Flight[];
   readonly featured: readonly Flight[];
   readonly layout: BoardLayout;
@@ -126,7 +129,10 @@ export const dotsAt = (
   return dots.slice(0, DOTS_MAX);
 };
 
-/** Returns whether a message belongs to an earlier stage of the election than its sender's tally shows. */
+/**
+ * Returns whether a failover message belongs to an earlier stage than the one displayed, such as a vote after the
+ * election is won.
+ */
 const isOutdatedVote = (flight: Flight, tallies: readonly SideTally[]): boolean => {
   const stage = tallies.find(({ side }) => side.names.includes(flight.from))?.tally.stage;
   if (flight.kind !== 'vote' || isSlow(flight)) return false;
