@@ -73,7 +73,7 @@ const runLines = ({
   '  plan:',
   ...plan.map((entry) => `    ${planLine(entry)}`),
   ...(replay === null ? [] : [`  reproduce: ${guarded(replay)}`]),
-  // The shrink command lacks the test's inline functions, so it could not judge whether a smaller run still fails.
+  // Offer `shrink` only if the failure does not involve the test's own functions, which that command cannot load.
   ...(replay === null || hasOwn || frames.length > 0 ? [] : [`  shrink: ${shrinkLine(guarded(replay), appFlags)}`]),
   ...(hasOwn || replay === null ? [`  to reproduce in this test, with your custom code: seeds: [${seed}]`] : []),
 ];

@@ -1,4 +1,7 @@
-/** Judges a run report, an exploration or a deployment check for a matcher. It reads their outcomes and measures nothing. */
+/**
+ * Decides whether a run report, a multi-seed exploration or a deployment check satisfies a test matcher such as
+ * `toHold`. It uses only the measurements that the result already contains.
+ */
 import { said } from '../../engine/core/said.ts';
 import type { DataLoss, Downtime, Measurement, RunOutcome } from '../../sim/results/outcome.ts';
 import { type Severity, worstOf } from '../../sim/outcome/severity.ts';
@@ -16,7 +19,7 @@ import { failureText } from './libraryFailure.ts';
 export type MatchableResult = RunReport | Exploration | DeploymentCheck;
 
 export interface Verdict {
-  /** Whether the assertion is met, or null if there is no evidence either way. */
+  /** Whether the matcher's assertion is met, or null if the value that it needs was not measured. */
   readonly isMet: boolean | null;
   /** Returns the lines of the explanation. This may save a run, so it is called only for a failed assertion. */
   lines(): readonly string[];
@@ -27,7 +30,7 @@ interface Quantities {
   readonly downtime: Measurement<Downtime>;
 }
 
-/** A limit on one quantity of an outcome. */
+/** A matcher's limit on the data loss or the downtime of a run. */
 export interface Bound<Value> {
   readonly quantity: 'data loss' | 'downtime';
   of(quantities: Quantities): Measurement<Value>;
@@ -36,7 +39,7 @@ export interface Bound<Value> {
   describe(value: Value): string;
 }
 
-/** One run, or one fault of a check with the worst values of its runs. */
+/** One item that a matcher evaluates: a single run, or one fault of a deployment check with its worst results. */
 interface Case {
   readonly name: string;
   readonly seed: number;
@@ -72,8 +75,8 @@ const casesOf = (result: MatchableResult, quantity: Bound<unknown>['quantity']):
       seed,
       quantities: quantitiesOf(outcome),
     }));
-  // Skip faults that reuse another fault's runs. Like `--require`, ignore downtime when the only host is lost, since no
-  // failover could help.
+  // Skip faults whose results are copied from an equivalent fault. Like `--require`, ignore the downtime from losing
+  // the Docker host that all containers share, since no failover could help.
   return result.report.faults
     .filter(({ sameAs, isSharedHost }) => sameAs === undefined && (quantity !== 'downtime' || isSharedHost !== true))
     .map(({ cell, seed, outcome }) => ({ name: cell, seed, quantities: outcome }));
@@ -100,7 +103,10 @@ const omittedIn = (check: DeploymentCheck, quantity: Bound<unknown>['quantity'])
     : `the deployment has parts that are not modelled; to judge it without them, pass accept: ${JSON.stringify(names)}`;
 };
 
-/** Returns the account of what happened in a run. Explorations keep this only for failed runs, and checks never do. */
+/**
+ * Returns the short explanation of the run with this seed, if the result has one. `explore` keeps it only for failed
+ * runs, and `checkDeployment` never does.
+ */
 const accountIn = (result: MatchableResult, seed: number): RunAccount | undefined => {
   if ('traceHash' in result) return result.explanation?.account;
   return 'failed' in result ? result.failed.find((run) => run.seed === seed)?.account : undefined;
@@ -157,7 +163,7 @@ const errorIn = (result: MatchableResult, seed: number): string =>
   ('failed' in result ? result.failed.find((run) => run.seed === seed)?.failures[0] : undefined) ??
   'the run has no outcome';
 
-/** Whether the result is a pass by its own criteria. */
+/** Evaluates `toHold`: whether the run, every run of the exploration, or the deployment check passed. */
 export const holds = (result: MatchableResult): Verdict => {
   if ('findings' in result) return checkHolds(result);
   if ('traceHash' in result) {
@@ -182,7 +188,7 @@ const checkHolds = (check: DeploymentCheck): Verdict => {
   );
   const rowLines = (): readonly string[] => {
     if (row === undefined) return [];
-    // Prefer the seed that the problem names, because the row's seed is that of its worst run.
+    // Use the seed in the problem's message, if any: the table row's worst run may not have had that problem.
     const seed = Number(
       row.problemPhrases?.flatMap((phrase) => (typeof phrase === 'string' ? [] : [phrase.values['seed']]))[0] ??
         row.seed,

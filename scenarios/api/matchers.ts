@@ -4,7 +4,7 @@
  *     expect.extend(matchers);
  *     expect(await explore({ scenario: 'sentinel/primary-killed', seeds: 10 })).toRecoverWithin('10s');
  *
- * Invariant: a matcher passes only on evidence. What was not measured fails it, with or without `.not`.
+ * Invariant: a matcher fails if the value that it tests was not measured, even under `.not`.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';

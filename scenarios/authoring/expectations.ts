@@ -15,7 +15,8 @@ export const everythingHolds: Readonly<Record<string, Verdict>> = {
 };
 
 /**
- * Expected verdicts for any deployment: service is restored, every loss is explained, and any stall was unavoidable.
+ * Expected verdicts for any deployment: service is restored, every lost write is explained, and any failure to recover
+ * is proven unavoidable.
  */
 export const serviceHolds: Readonly<Record<string, Verdict>> = {
   'ledger-no-bugs': 'holds',

@@ -67,7 +67,8 @@ export const readScenario = (
 };
 
 /**
- * A step returned by `kill` or another builder. An object literal has a literal `Name`, so is checked as a `Strike`.
+ * A plan step returned by a helper such as `kill`, whose `do` is typed as `string`. Object literals do not match this
+ * type, so their parameters are checked against the stricter `Strike` type.
  */
 type BuiltStep<Name> = Omit<PlanEntry, 'do'> & { readonly do: Name } & (string extends Name ? unknown : never);
 

@@ -33,8 +33,8 @@ export interface OwnNames {
   readonly workloads?: readonly string[];
   readonly property?: string | null;
   /**
-   * The applications. A replay uses their recordings; the applications themselves are needed only to make a different
-   * run.
+   * The paths of the user's applications. A replay uses recordings of them, so the files are needed only if the run is
+   * changed.
    */
   readonly apps?: readonly string[];
   /** The real servers and their modules. */
@@ -50,7 +50,7 @@ export interface SavedBinary {
   readonly sha256: string;
 }
 
-/** A call of `sim` in a test of `simulate`, or the failure of that test. */
+/** A call such as `sim.kill(…)` that a `simulate` test made, or that test's failure. */
 export interface TestStep {
   /** The machine that made the call. */
   readonly machine: string;
@@ -92,11 +92,11 @@ export interface SavedRun extends SavedExtras {
   /** The version of the file format. */
   readonly faultline: number;
   /**
-   * Set if `forMs` on a `kill` step keeps the process down for that long. Older saved plans may contain `forMs` on a
-   * kill, where it had no effect.
+   * Set if a `kill` step's `forMs` keeps the process down for that long. Older files lack this flag, and their `forMs`
+   * on a `kill` is ignored, as it was when they were saved.
    */
   readonly killsLast?: true;
-  /** The timer mode of the run. A file without this field ran with `aligned` timers. */
+  /** Whether cluster nodes' timers had random phases (`spread`) or not (`aligned`). Absent means `aligned`. */
   readonly timers?: Timers;
   /** The seed of the run. */
   readonly seed: number;

@@ -14,10 +14,10 @@ import type { QuorumCell } from '../quorum/cells.ts';
 import type { QuorumRow } from '../quorum/table.ts';
 import type { ObservedRun } from './observedRun.ts';
 
-/** The seed of a case's first run. */
+/** The seed of the first run of each scenario that tests a claim about Redis. */
 export const CLAIM_SEED = 1;
 
-/** Whether the scenario of this name exists only to test claims. */
+/** Whether the named scenario exists only for `faultline claims`, which tests statements about Redis. */
 export const isClaimScenario = (name: string): boolean => name.startsWith('claims/');
 
 export const CLAIM_GROUPS = ['standalone', 'replication', 'sentinel', 'cluster', 'persistence', 'kubernetes'] as const;
@@ -25,8 +25,8 @@ export const CLAIM_GROUPS = ['standalone', 'replication', 'sentinel', 'cluster',
 export type ClaimGroup = (typeof CLAIM_GROUPS)[number];
 
 /**
- * `holds`: true in all cases. `holds if`: true only if the claim's condition is met. `refuted`: false even then, or in
- * a case without a condition.
+ * The result of testing a statement about Redis. `holds`: true in every test case. `holds if`: false only where its
+ * stated condition is not met. `refuted`: false in some other case.
  */
 export type ClaimVerdict = 'holds' | 'holds if' | 'refuted';
 
@@ -56,7 +56,7 @@ export interface ScenarioCase extends CaseCommon {
   observe(first: ObservedRun, runs: readonly ObservedRun[], other: ObservedRun): ClaimObservation;
 }
 
-/** A test case of a claim that runs cells of the Sentinel availability table. */
+/** A test of a statement about Sentinel that runs combinations of sentinel count, quorum and failed sentinels. */
 export interface SentinelCellsCase extends CaseCommon {
   readonly sentinelCells: readonly QuorumCell[];
   readonly scenario?: never;
@@ -64,7 +64,7 @@ export interface SentinelCellsCase extends CaseCommon {
   observe(rows: readonly QuorumRow[]): ClaimObservation;
 }
 
-/** A test case of a claim that runs cells of the Cluster availability table. */
+/** A test of a statement about Cluster that runs combinations of cluster size and failed primaries. */
 export interface ClusterCellsCase extends CaseCommon {
   readonly clusterCells: readonly ClusterCell[];
   readonly scenario?: never;
@@ -102,16 +102,16 @@ export interface ClaimResult {
   /** The condition of a `holds if` verdict. */
   readonly condition?: string;
   readonly evidence: string;
-  /** The command that reruns the deciding case. */
+  /** The command that reruns the test case that determined the verdict. */
   readonly replay: string;
-  /** The recorded verdict. */
+  /** The verdict that the claim's definition expects. `faultline claims` fails if `verdict` differs. */
   readonly expected: ClaimVerdict;
   readonly cases: readonly CaseResult[];
   /** Translatable forms of the result's sentences, keyed by their English text. Omitted from JSON output. */
   readonly phrases: Readonly<Record<string, Phrase>>;
 }
 
-/** Returns the verdict that follows from the cases, and the deciding case. */
+/** Derives a claim's verdict from the results of its test cases, and returns the case that determined it. */
 export const judge = (
   cases: readonly CaseResult[],
 ): { readonly verdict: ClaimVerdict; readonly decisive: CaseResult | undefined } => {
