@@ -1,4 +1,4 @@
-/** The claims about Cluster. */
+/** Statements about Redis Cluster that `faultline claims` tests by simulation. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { addingANode, removingANode } from '../cluster/members.ts';
 import { minorityPartition } from '../cluster/minorityPartition.ts';

@@ -1,4 +1,4 @@
-/** The claim about the Helm chart. */
+/** A statement about the Helm chart's pods that `faultline claims` tests by simulation. */
 import { type Sentence, allOf, said } from '../../../engine/core/said.ts';
 import type { ProcessSpec } from '../../../sim/topology/topology.ts';
 import { helmThreePods } from '../sentinel/helmPods.ts';

@@ -1,4 +1,4 @@
-/** The claims about persistence. */
+/** Statements about RDB and AOF persistence that `faultline claims` tests by simulation. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { persistedRestart } from '../persistence/primaryRestart.ts';
 import { powerLossSnapshots } from '../persistence/powerLoss.ts';
@@ -43,7 +43,7 @@ export const persistenceClaims: readonly Claim[] = [
       {
         scenario: loadsSnapshot,
         against: loadsLog,
-        // Both load times are simulated: they follow from one table of costs for commands and keys.
+        // The snapshot and AOF load times are not real measurements: both come from the simulator's cost model.
         observe: (snapshot, _runs, log) => {
           const [fast, slow] = [loadedMs(snapshot), loadedMs(log)];
           return {

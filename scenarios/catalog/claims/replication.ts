@@ -1,4 +1,4 @@
-/** The claims about a primary and its replicas. */
+/** Statements about replication that `faultline claims` tests by simulation. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { INFO_REPLICATION } from '../../../sim/protocolNames.ts';
 import { chainedSubtree } from '../replication/chainedSubtree.ts';

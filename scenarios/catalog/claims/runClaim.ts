@@ -20,7 +20,7 @@ import {
 } from './claim.ts';
 import { type ObservedRun, observeRun } from './observedRun.ts';
 
-/** The number of seeds for each Sentinel table cell that a claim uses. `faultline quorum` runs the whole table. */
+/** The number of seeds run for each combination of sentinel count, quorum and failed sentinels that a claim tests. */
 const CELL_SEEDS = 3;
 const CLUSTER_CELL_SEEDS = 1;
 

@@ -1,4 +1,4 @@
-/** The claim about a standalone node. */
+/** A statement about a standalone Redis node that `faultline claims` tests by simulation. */
 import { said } from '../../../engine/core/said.ts';
 import { INFO_REPLICATION } from '../../../sim/protocolNames.ts';
 import type { Claim } from './claim.ts';

@@ -28,7 +28,7 @@ export const threeAndThree = (plan: Partial<ClusterPlan> = {}): Topology =>
 /** A hash tag that maps to `MOVED_SLOT`, a slot of the first primary. */
 export const MOVED_TAG = '3';
 export const MOVED_SLOT = 1584;
-/** The number of keys of each of the two clients that write to `MOVED_SLOT`. */
+/** The number of keys that each of the clients C3 and C4 writes in `MOVED_SLOT`. */
 const KEYS_OF_SLOT = 8;
 
 /** As `clusterClients`, but `C3` and `C4` have all their keys in one slot of the first primary. */

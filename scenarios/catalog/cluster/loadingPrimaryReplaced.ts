@@ -21,7 +21,7 @@ export const loadingPrimaryReplaced: Scenario = {
     'A primary that restarts quickly but takes longer than cluster-node-timeout to load its data is still replaced.',
   topology,
   workload: clusterClients(topology),
-  // The rewrite puts the keys into the base file, where they count as keys and not as commands.
+  // Rewrite the AOF first, so that the keys are in its RDB base file, to which `key-load-delay` applies per key.
   plan: [command(at(14_000), 'n1', 'BGREWRITEAOF'), kill(at(15_000), 'n1'), start(at(16_000), 'n1')],
   durationMs: 45_000,
   settlingMs: 40_000,

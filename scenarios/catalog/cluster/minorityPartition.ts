@@ -38,7 +38,8 @@ export const minorityPartition: Scenario = {
   settlingMs: 20_000,
   expects: {
     verdicts: { ...clusterHolds, 'minority-stops-writes': 'holds' },
-    // Measured over 30 seeds: 38 to 49 writes, a third of what two clients write in 1.5 node timeouts.
+    // Measured over 30 seeds: 38 to 49 writes lost. Two isolated clients write for 1.5 node timeouts, a third of it to
+    // n1.
     lost: { min: 20, max: 70 },
     // Measured on the side of the majority: 7.0 to 10.0 s.
     unavailableMs: { min: 5500, max: 12_000 },

@@ -21,8 +21,8 @@ const topology = threeAndThree({
 const workload = clusterClients(topology);
 
 /**
- * Each availability probe has its own zone, so `unavailableMs`, which takes the least affected zone, measures a
- * surviving slot range.
+ * Kills a primary without a replica. Each slot range is probed from its own zone. `unavailableMs` reports the least
+ * affected zone, so it shows that the other ranges stay available.
  */
 export const partialCoverage: Scenario = {
   name: 'cluster/partial-coverage',

@@ -40,8 +40,8 @@ interface Crash {
 
 const NOTHING: Bounds = { max: 0 };
 /**
- * The outage while a replica is elected. If the migrating slot is on a surviving node, `MOMENT` applies instead: the
- * whole cluster is down only briefly, until the dead node's other slots are served again.
+ * The expected outage of the migrating slot if its node dies and a replica must be elected. `MOMENT` applies if another
+ * node dies: the whole cluster is then down only briefly, until that node is replaced.
  */
 const ELECTION: Bounds = { min: 5500, max: 11_500 };
 const MOMENT: Bounds = { max: 2000 };
@@ -80,8 +80,8 @@ const CRASHES: readonly Crash[] = [
       'If the source dies before the first key moves, the migration state is lost; the importing node stays down until the source returns.',
   },
   {
-    // Measured: 111 to 140 writes lost, the contents of all moved keys, as clients recreate them on the promoted
-    // replica.
+    // Measured: 111 to 140 writes lost. Clients recreate the migrated keys on the source's promoted replica, which
+    // loses their earlier contents.
     victim: 'source',
     step: 'keys',
     lost: { min: 60, max: 200 },
@@ -135,8 +135,8 @@ const CRASHES: readonly Crash[] = [
       'The target dies after both sides have opened the slot: the source still has all the keys and keeps serving them.',
   },
   {
-    // In 3 of 4 runs the target's replica becomes the owner. Otherwise a client recreated a key first: 18 to 36 writes
-    // lost.
+    // In 3 of 4 runs the target's replica gets the slot. In the rest, a client first recreates a migrated key, and 18
+    // to 36 writes are lost.
     victim: 'target',
     step: 'keys',
     lost: { max: 80 },

@@ -8,7 +8,7 @@ import { clusterUnelected } from '../../authoring/expectations.ts';
 import { at, kill, partition, start } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';
 
-/** A replica's data age may reach 10 s plus ten node timeouts, and the first node timeout does not count. */
+/** With this node timeout, a replica cannot be elected after 32 s without its primary: 10 s plus 11 node timeouts. */
 const NODE_TIMEOUT_MS = 2000;
 const CUT_AT_MS = 15_000;
 const CUT_MS = 60_000;

@@ -21,8 +21,8 @@ export const twoPrimariesInTurn: Scenario = {
   plan: [kill(at(FIRST_MS), 'n1'), kill(at(SECOND_MS), 'n2')],
   durationMs: 65_000,
   settlingMs: 20_000,
-  // Measured over 20 seeds: no writes lost. A slot range is unavailable for 7.5 to 10.1 s: during its own failover, and
-  // during the other from FAIL onwards.
+  // Measured over 20 seeds: no writes lost. A slot range is unavailable for 7.5 to 10.1 s: while its own primary is
+  // replaced, and from when the other dead primary is marked FAIL until that one is replaced.
   expects: {
     verdicts: clusterHolds,
     lost: { max: 10 },

@@ -15,7 +15,7 @@ const secondFailover: Scenario = {
     'A promoted replica dies soon after its election. In Redis the other replica waits four node timeouts after the first election; in Valkey it does not.',
   topology: twoReplicasEach,
   workload: clusterClients(twoReplicasEach),
-  // The second failure is detected after the other replica's first election has expired.
+  // The second kill is timed so that the remaining replica's attempt in the first election has already timed out.
   plan: [kill(at(12_000), 'n1'), kill(at(25_500), 'the primary of slot 0')],
   durationMs: 45_000,
   settlingMs: 10_000,
@@ -43,7 +43,7 @@ const threePrimariesAtOnce: Scenario = {
   teaches:
     'Three of seven primaries die. In Redis their replicas can split the vote and wait four node timeouts; from Valkey 8.1 they hold elections in turn.',
   topology: sevenShards,
-  // One zone's clients are enough, and leave a real run the CPU time to keep its schedule.
+  // Use one client and one probe, so that a run against real Redis has enough CPU time to stay on schedule.
   workload: { clients: usual.clients.slice(0, 1), probes: usual.probes.filter(({ zone }) => zone === A).slice(0, 1) },
   plan: ['n1', 'n2', 'n3'].map((name) => kill(at(12_000), name)),
   durationMs: 32_000,
@@ -52,7 +52,7 @@ const threePrimariesAtOnce: Scenario = {
     verdicts: clusterHolds,
     lost: { max: 20 },
     unavailableMs: { min: 3000, max: 35_000 },
-    // A run takes about 5 s without a split vote, and about 18 s with one.
+    // The outage lasts about 5 s without a split vote, and about 18 s with one.
     tolerance: { slowMs: 10_000 },
   },
 };
@@ -86,7 +86,7 @@ const interruptedSlotMove: Scenario = {
   teaches:
     'The source of a slot move dies. In Redis its replica knows nothing of the move, so the keys already moved are lost; in Valkey the replica redirects to them.',
   topology: oneReplicaEach,
-  // Clients that add to sets, because a final read shows each lost member on real servers too.
+  // Use only SADD clients: their lost writes show as missing set members, so they can be counted on real Redis too.
   workload: { probes, clients: usualClients.slice(0, 2).map((spec) => ({ ...spec, keys: 10, hashTag: MOVED_TAG })) },
   plan: [
     moveSlots(at(15_000), 'n1', 'n2', String(MOVED_SLOT), { pauseMs: 600, perMigrate: 4 }),

@@ -30,7 +30,7 @@ export const emptyAfterRestart: Incident = {
     plan: [kill(at(25_000), 'redis-main')],
     durationMs: 40_000,
     settlingMs: 20_000,
-    // The loss covers all earlier writes of the two set clients, and the last values of the register client.
+    // Lost: everything that the two SADD clients wrote before the kill, and the SET client's last values.
     expects: { verdicts: everythingHolds, lost: { min: 450 }, unavailableMs: { max: 3000 } },
   },
 };
