@@ -50,7 +50,7 @@ export const waitIsNotConsensus: Lesson = {
     settlingMs: 15_000,
     expects: {
       verdicts: everythingHolds,
-      // Three clients, ten writes a second each, for eight seconds.
+      // The lost writes are those of three clients, at ten a second each, during the eight seconds that n3 missed.
       lost: { min: 200, max: 260 },
       waitedLost: { min: 200, max: 260 },
     },
@@ -91,7 +91,7 @@ export const unpersistedPrimary: Lesson = {
     durationMs: 22_000,
     settlingMs: 15_000,
     expects: {
-      // The run is shorter than the period of agreement that `sentinels-agree` needs.
+      // `sentinels-agree` gives sentinels 40 s to converge, and this run is too short for that.
       verdicts: { ...noVotesRequested, 'sentinels-agree': 'not exercised' },
       failovers: { max: 0 },
       // All writes of the first twelve seconds are lost.

@@ -71,7 +71,7 @@ export const twoSentinels: Lesson = {
     durationMs: 40_000,
     settlingMs: 20_000,
     expects: {
-      // The run is shorter than the period of agreement that `sentinels-agree` needs.
+      // `sentinels-agree` checks only sentinels that have had 40 s to converge, and this run ends too soon.
       verdicts: { ...noLeaderElected, 'sentinels-agree': 'not exercised' },
       failovers: { max: 0 },
       lost: { max: 70 },

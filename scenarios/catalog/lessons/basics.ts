@@ -163,7 +163,7 @@ const oneFailoverScenario: Lesson['scenario'] = {
 /** A lesson that follows a successful Sentinel failover from start to finish. */
 export const oneFailover: Lesson = {
   name: 'one-failover',
-  // With seed 1, two sentinels ask for votes at the same time.
+  // Avoid seed 1, with which two sentinels request votes at the same time.
   seed: 2,
   diagram: { shows: ['writes'] },
   scenario: oneFailoverScenario,

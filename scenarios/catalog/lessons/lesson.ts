@@ -3,8 +3,8 @@
  * makes before seeing the rest, and one changed setting with its effects. The text is in the web UI's tables under
  * `lesson.NAME.…`, so lessons are available in all its languages.
  *
- * Invariant: every anchor occurs, in the order of the steps; the report proves the prediction's answer; and the
- * original run A and the changed run B differ as specified. `test/simulation/lessons.test.ts` verifies this.
+ * Invariant: each narrated event occurs in the run, in order; the run's metrics confirm the quiz answer; and changing
+ * the setting has the stated effect. `test/simulation/lessons.test.ts` verifies this.
  */
 import { type ScriptedCommand, scriptedClient } from '../../../sim/app/outside/scriptedClient.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
@@ -15,9 +15,9 @@ import type { EventPattern, PlanEntry, Scenario } from '../../../sim/scenario.ts
  * first).
  */
 export type LessonAnchor = ({ readonly strike: number } | { readonly event: EventPattern; readonly nth?: number }) & {
-  /** An offset from the anchor. The web UI shows the first record after this delay, when the effect is visible. */
+  /** A delay after the event or plan step, so that the web UI stops when its effect is visible. */
   readonly afterMs?: number;
-  /** Whether the web UI shows the anchor's message in transit, before it has had any effect. */
+  /** Whether the web UI stops while the matched network message is still in transit, before it has had any effect. */
   readonly isInFlight?: boolean;
 };
 
@@ -25,7 +25,7 @@ export interface LessonStep {
   /** Selects the text `lesson.NAME.step.KEY`. */
   readonly key: string;
   readonly when: LessonAnchor;
-  /** Timeline lanes that the step refers to, in addition to the lane of its record. */
+  /** The nodes and clients that this narration step refers to, besides the one on which its event occurs. */
   readonly about?: readonly string[];
 }
 
@@ -101,7 +101,8 @@ export interface Lesson {
   readonly name: string;
   readonly scenario: Scenario & { readonly plan: readonly PlanEntry[] };
   /**
-   * The scenario that the web UI runs instead of `scenario`, with simpler clients. The other fields describe this run.
+   * A variant of `scenario` with simpler clients, which the web UI runs instead. If present, `steps`, `prediction` and
+   * `comparisons` refer to this variant.
    */
   readonly staged?: Lesson['scenario'];
   /** If present, the web UI shows only this diagram and the narration. */
@@ -128,7 +129,10 @@ export const onNote = (
   node?: string,
 ): LessonAnchor => ({ event: { kind: `note.${kind}`, fields, ...(node === undefined ? {} : { node }) }, nth });
 
-/** Returns an anchor at the arrival of the `nth` message that contains `text`. `from` and `to` may be `any`. */
+/**
+ * Returns the point in a lesson's run at which the `nth` message containing `text` arrives. `from` and `to` may be
+ * `any`.
+ */
 export const onArrival = (from: string, to: string, text: string, nth: number = 1): LessonAnchor => ({
   event: { kind: 'segment', fields: { text, ...(from !== 'any' && { from }) }, ...(to !== 'any' && { node: to }) },
   nth,
@@ -158,7 +162,7 @@ export const withDisks = (topology: Topology): Topology => ({
 /** The address by which sentinels identify the first primary of a built topology. */
 export const FIRST_PRIMARY = '10.0.0.1:6379';
 
-/** Returns an anchor at the `nth` time that a sentinel marks the first primary SDOWN. */
+/** Returns the point in a lesson's run at which a sentinel marks the first primary SDOWN for the `nth` time. */
 export const onDown = (nth: number = 1): LessonAnchor =>
   onNote('sentinel', { event: '+sdown', instance: FIRST_PRIMARY }, nth);
 

@@ -18,7 +18,8 @@ export const rdbAndAof: Lesson = {
     topology,
     workload: scriptedApp(topology, [
       [2000, 'n1', 'SET x 1'],
-      // The simulation annotates each write in the AOF, but a transaction only once, so the size is that of real Redis.
+      // Use a transaction to keep the AOF's size realistic: the simulator adds an annotation for each write, but only
+      // one for a whole transaction.
       [3000, 'n1', 'MULTI'],
       [3010, 'n1', 'INCR visits', VISITS],
       [3100, 'n1', 'EXEC'],

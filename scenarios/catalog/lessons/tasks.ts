@@ -1,6 +1,6 @@
 /**
- * The task at the end of each lesson: the lesson's run without its decisive steps, in which the student must cause the
- * outcome. The text is `lesson.NAME.task`.
+ * The exercise at the end of each lesson. It repeats the lesson's run without the key faults, and the student must
+ * produce the outcome, such as a failover. Its instructions are the text `lesson.NAME.task`.
  *
  * Invariant: the goal is missed unless the student acts, and can be reached from the web UI's menu or console.
  * `test/simulation/lessonTasks.test.ts` verifies this.

@@ -37,7 +37,8 @@ export const powerLossSnapshots: Scenario = {
   ]),
   expects: {
     verdicts: alone,
-    // The snapshot is taken 15 to 16 s after the start; two clients add ten a second each, registers are overwritten.
+    // The writes since the snapshot at 15 to 16 s are lost: ten a second from each of two SADD clients. SET values get
+    // overwritten.
     lost: { min: 60, max: 180 },
     unavailableMs: { min: OUTAGE_MS, max: 9000 },
   },

@@ -1,6 +1,9 @@
-/** Finds the quorum table cases in which one failure more or fewer changes the result. Only these get further seeds. */
+/**
+ * Finds the cases of the quorum table in which one failed node more or fewer changes the result. Only these borderline
+ * cases are rerun with more seeds.
+ */
 
-/** Returns the cells whose result so far differs from that of a cell with one failure more or fewer. */
+/** Returns the table cases whose result differs from the same case with one failed node more or fewer. */
 export const onBorder = <Cell extends { readonly failed: number }>(
   cells: readonly Cell[],
   resultOf: (cell: Cell) => string,

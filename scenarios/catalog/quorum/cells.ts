@@ -40,7 +40,10 @@ export const canFailOver = ({ sentinels, quorum, failed }: QuorumCell): boolean 
 export const survivableFailures = (sentinels: number, quorum: number): number =>
   Math.max(0, sentinels - Math.max(quorum, majorityOf(sentinels)));
 
-/** A claim of the project's source document: `servers` sentinels with this `quorum` survive `survives` failures. */
+/**
+ * A published claim to verify: `servers` sentinels with this `quorum` can still fail over after `survives` of them
+ * fail.
+ */
 export interface DocumentRow {
   readonly servers: number;
   readonly quorum: number;

@@ -33,7 +33,7 @@ export const clusterCells = (
     for (let replicas = 0; replicas <= replicasMax; replicas++) {
       for (const order of ['at once', 'one by one'] as const) {
         for (const fullCoverage of [true, false]) {
-          // One failure is the same in either order.
+          // Start `one by one` at two failures, since a single failure is the same as `at once`.
           const least = order === 'at once' ? 1 : 2;
           for (let failed = least; failed <= primaries; failed++)
             cells.push({ primaries, replicas, failed, order, fullCoverage });
@@ -53,6 +53,6 @@ export const expectedService = ({ primaries, replicas, failed, order, fullCovera
     if (replicas > 0) return 'all';
     return fullCoverage ? 'nothing' : 'part';
   }
-  // Promoted replicas vote, so each failure removes just one voter from the full set.
+  // Each failed primary is replaced before the next fails, so only one voter is ever missing.
   return primaries - 1 >= majorityOf(primaries) ? 'all' : 'nothing';
 };

@@ -13,7 +13,10 @@ import {
 } from './cells.ts';
 import type { CellRun } from './cellRun.ts';
 
-/** One Sentinel case. `odown`, `authorised` and `failover` are true if they were true in every run. */
+/**
+ * The results for one combination of sentinel count, quorum and failed sentinels. `odown`, `authorised` (a leader was
+ * elected) and `failover` are true only if they happened with every seed.
+ */
 export interface QuorumRow extends QuorumCell {
   readonly odown: boolean;
   readonly authorised: boolean;
@@ -22,7 +25,7 @@ export interface QuorumRow extends QuorumCell {
   readonly expected: boolean;
   /** The time to the failover, or `null` if no run had one. */
   readonly failoverMs: { readonly median: number; readonly max: number } | null;
-  /** The largest number of attempts in any run. */
+  /** The largest number of failover attempts in any run. */
   readonly tries: number;
   readonly runs: {
     readonly seeds: number;
@@ -36,7 +39,7 @@ export interface QuorumRow extends QuorumCell {
 
 export interface DocumentVerdict extends DocumentRow {
   readonly verdict: 'right' | 'wrong' | 'not run';
-  /** The number of failures that the runs survived, or `null` if the cases were not run. */
+  /** How many sentinels could fail without preventing a failover in the runs, or `null` if these cases were not run. */
   readonly measured: number | null;
 }
 
@@ -107,7 +110,7 @@ export const quorumReport = (rows: readonly QuorumRow[]): QuorumReport => ({
 const isSame = (left: QuorumCell, right: QuorumCell): boolean =>
   left.sentinels === right.sentinels && left.quorum === right.quorum && left.failed === right.failed;
 
-/** Judges a row of the source document against the number of sentinel failures up to which every run failed over. */
+/** Compares a claimed number of tolerable sentinel failures with the number up to which every run still failed over. */
 const documentVerdict = (row: DocumentRow, rows: readonly QuorumRow[]): DocumentVerdict => {
   const cells = rows
     .filter(({ sentinels, quorum }) => sentinels === row.servers && quorum === row.quorum)
