@@ -40,10 +40,7 @@ export const canFailOver = ({ sentinels, quorum, failed }: QuorumCell): boolean 
 export const survivableFailures = (sentinels: number, quorum: number): number =>
   Math.max(0, sentinels - Math.max(quorum, majorityOf(sentinels)));
 
-/**
- * A published claim to verify: `servers` sentinels with this `quorum` can still fail over after `survives` of them
- * fail.
- */
+/** A claim to verify: `servers` sentinels with this `quorum` can still fail over after `survives` of them fail. */
 export interface DocumentRow {
   readonly servers: number;
   readonly quorum: number;
