@@ -41,7 +41,7 @@ export type Availability = DowntimeCategory;
 /** The part of a run's outcome that is shown in a table row. */
 export interface RowOutcome extends Pick<RunOutcome, 'data' | 'redundancy' | 'restarted' | 'size'>, Causes {
   readonly downtime: Measurement<Downtime>;
-  /** The part of `downtime` in which writes were acknowledged and later lost. Absent if there is none. */
+  /** The part of `downtime` in which the server acknowledged writes that were later lost. Absent if there is none. */
   readonly discardedMs?: number;
   /** The name of the application that had the row's downtime, or null if the built-in clients had it. */
   readonly application: string | null;
@@ -66,7 +66,10 @@ export interface CaseOutcome {
   /** Write downtime of the built-in clients between the injection and the end of the fault, in simulated ms. */
   readonly writeOutageMs: number;
   readonly readOutageMs: number;
-  /** The write downtime of the rollout client that has no timeout. `writeOutageMs` excludes that client. */
+  /**
+   * In a run that rolls out a configuration change, the write downtime of the extra client that has no request timeout.
+   * `writeOutageMs` excludes that client.
+   */
   readonly waitingOutageMs?: number;
   /** Number of failovers that reached the point of announcing a new primary to clients. */
   readonly switches: number;
@@ -99,13 +102,13 @@ export interface CaseOutcome {
   readonly primaries: readonly string[];
   /** Data nodes that are down at the end of the run, or cannot read their primary's snapshots. */
   readonly leftBehind: readonly string[];
-  /** The names of the unmodelled version behaviours and settings on which the result depends. */
+  /** The behaviours of the server version and the settings that are not simulated, but could change this result. */
   readonly unmodelled?: readonly string[];
   /** The server versions, if real binaries ran. */
   readonly realVersions?: readonly string[];
   /** The unmodelled actions of start scripts during the run. Absent if there were none. */
   readonly omissions?: readonly RunOmission[];
-  /** The settings that the run never used. Its result is also valid for deployments that differ only in these. */
+  /** The settings that had no effect in this run, so its result can be reused if only these are changed. */
   readonly unused?: UnusedSettings;
 }
 

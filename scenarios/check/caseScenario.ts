@@ -21,7 +21,7 @@ import { allProcesses, proxiesNoticeWithinMs } from '../../sim/topology/proxies.
 export const FAULT_MS = 20_000;
 /** The length of the recovery phase. It exceeds `repl-timeout`, so that partitioned replicas resync before the end. */
 export const SETTLING_MS = 70_000;
-/** The name of the client in a rollout run that has no request timeout. */
+/** The name of the client without a request timeout that is added to runs that roll out a configuration change. */
 export const WAITING_CLIENT = 'no-timeout';
 /** The time allowed for clients and availability probes to find a new primary. */
 const CLIENT_SWITCH_MS = 15_000;
@@ -75,7 +75,8 @@ const probedWithinMs = (topology: Topology): number =>
 const reconciledWithinMs = ({ operator }: Topology): number => (operator === undefined ? 0 : 2 * RECONCILE_EVERY_MS);
 
 /**
- * Returns the longest time that a Deployment takes to replace a non-replica after its node is lost, or 0 if none does.
+ * Returns the longest time that Kubernetes takes to evict and replace the pod of any of `processes` after its node is
+ * lost. Redis replicas are ignored. Returns 0 if no pod would be replaced.
  */
 const evictedWithinMs = (topology: Topology, processes: readonly ProcessSpec[]): number =>
   Math.max(
@@ -151,7 +152,7 @@ export const caseScenario = (
     durationMs: FAULT_MS + lastingMs(topology, faultCase, withinMs),
     settlingMs: SETTLING_MS + reconciledWithinMs(topology),
     restartsIfDown: true,
-    // Failovers and the recovery of service are results for the table, so any outcome is accepted.
+    // Any number of failovers, and even no recovery, is a result for `check` to report rather than a failed run.
     expects: {
       verdicts: { [SERVICE_CHECK]: 'any', ...(apps.length === 0 ? {} : { [APPS_CHECK]: 'any' }) },
       failovers: { min: 0 },

@@ -53,7 +53,8 @@ export interface LoadOptions extends DeploymentChoice, SizeChoice {
    */
   readonly supervised?: boolean;
   /**
-   * An override file that Compose reads by default, but that was not passed. The report and its rollouts warn of it.
+   * A Compose override file that Docker would read by default, but that was not passed. The report and the instructions
+   * for applying fixes warn about it.
    */
   readonly unreadOverride?: string | undefined;
   /** Other files that may belong to the deployment. The report names those that the given ones do not refer to. */
@@ -67,9 +68,9 @@ export interface LoadOptions extends DeploymentChoice, SizeChoice {
 /** Options for `checkDeployment`. All are optional. */
 export interface CheckDeploymentOptions extends LoadOptions {
   /**
-   * Number of runs per single fault. Setting it disables all shortcuts. By default, a fault gets up to 12 runs as
-   * needed (30 for a race), only one of each group of interchangeable faults is run, and a run ends once its outcome is
-   * certain.
+   * Number of runs per single fault. If set, every fault is run in full with exactly this many seeds. By default, a
+   * fault gets up to 12 runs (30 if timing decides the result), equivalent faults are run only once, and a run ends
+   * when its outcome is certain.
    */
   readonly seeds?: number;
   /** The first seed. Default: 1. */
@@ -93,9 +94,14 @@ export interface CheckDeploymentOptions extends LoadOptions {
   readonly fix?: boolean;
   /** With `fix`: include the fixes that need a migration. Default: `false`. */
   readonly migrate?: boolean;
-  /** The ID of a finding whose fix is tested against every fault, with as many seeds as needed. See `mend.worse`. */
+  /**
+   * The ID of a finding whose fix is to be tested thoroughly against every fault. The finding's `mend.worse` then lists
+   * the faults that the fix makes worse.
+   */
   readonly finding?: string;
-  /** The IDs of findings that are accepted, and so are not proposed as the first change. */
+  /**
+   * The IDs of configuration problems that the user has accepted. Their fixes are not recommended as the first change.
+   */
   readonly acceptedFindings?: readonly string[];
   /**
    * Declare that the data can be rebuilt. Data loss is still measured and counts for requirements, but raises no
@@ -188,7 +194,7 @@ export const checkDeployment = async (
       .join();
   const rounds = wantsFindings ? SEARCHES_MAX : 0;
   let found: FindingsResult | undefined;
-  // Search again if the extra seeds of a search revealed new loss or downtime. Earlier runs are reused.
+  // Looking for findings runs extra seeds. If these reveal new loss or downtime, look again, reusing earlier runs.
   for (let round = 0, known = ''; round < rounds && (round === 0 || known !== levels()); round++) {
     known = levels();
     found = await decideFixes(await findFindings(given, tools), {

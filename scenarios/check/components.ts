@@ -2,8 +2,8 @@
  * Lists the components of a deployment that fail or are updated as a unit: sets of pods, processes, machines, zones,
  * and the links between machines or zones.
  *
- * Invariant: no two components are equivalent. A process that is alone on its machine is still distinct from the
- * machine, because its restart policy cannot act while the machine is down.
+ * Invariant: no two components fail in the same way. Even a machine's only process is listed separately from the
+ * machine: a killed process can restart automatically, but not while its machine is down.
  */
 import { groupBy } from '../../sim/groupBy.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
@@ -30,7 +30,7 @@ export interface Component {
   readonly isSharedHost?: true;
 }
 
-/** The most machines for which each link between two is a component, since the number of links grows quadratically. */
+/** Links between pairs of machines are tested only up to this many machines, since their number grows quadratically. */
 const LINKED_MACHINES_MAX = 6;
 
 /** Returns the components of a topology, in the order in which tables show them. */

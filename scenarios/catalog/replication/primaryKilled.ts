@@ -19,7 +19,7 @@ export const primaryKilled: Scenario = {
   settlingMs: 30_000,
   expects: {
     verdicts: everythingHolds,
-    // The two set clients lose twenty seconds of writes. Most register values are overwritten later.
+    // The two SADD clients lose twenty seconds of writes. Most of the SET client's values are overwritten anyway.
     lost: { min: 300 },
   },
 };

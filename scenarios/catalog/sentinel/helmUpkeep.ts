@@ -39,8 +39,7 @@ export const helmPrimaryHangs: Scenario = {
   durationMs: 110_000,
   settlingMs: 40_000,
   expects: {
-    // The restart races with the failover, depending on the probe's timing. 3 of 16 seeds have both, and lose 10 s of
-    // writes.
+    // The liveness probe's restart races with the failover. In 3 of 16 seeds both happen, and 10 s of writes are lost.
     verdicts: { ...everythingHolds, 'sentinels-agree': 'holds', 'one-writable-primary': 'holds' },
     failovers: { min: 0, max: 1 },
     lost: { max: 400 },

@@ -54,7 +54,7 @@ export const lockHeldTwice: Scenario = {
     'A SET NX PX lock is lost if the primary fails before replicating it: two clients hold the lock at the same time.',
   workload: { clients: ['C1', 'C2', 'C3'].map((name) => sentinelClient(name, 'lock', { lock })), probes },
   plan: lagThenPowerLoss(14_500),
-  // A lock leaves nothing behind that could be read back.
+  // `model-agrees` compares the final data with the writes, and lock clients leave no data to compare.
   expects: expecting({
     'lock-mutual-exclusion': 'violated',
     linearizable: 'violated',

@@ -23,10 +23,10 @@ export const manualFailoverUnderLoad: Scenario = {
   expects: {
     verdicts: failoverForced,
     failovers: { min: 1, max: 1 },
-    // Measured: 330 to 337 writes, 30 a second for 11 s. The first INFO with the wrong role comes immediately, and the
-    // next, which triggers the demotion, 10 s later. Real Redis 7.0 took 11.3 s. The margin is 2 s either way.
+    // Measured: 330 to 337 writes lost, 30 a second for the 11 s until the old primary is demoted (11.3 s on real Redis
+    // 7.0). Sentinels demote it at their second INFO, 10 s after the first. The bounds allow 2 s either way.
     lost: { min: 270, max: 400 },
-    // Some server accepts writes throughout, which is why they are lost.
+    // Clients see no outage, because the old primary keeps accepting the writes that are later lost.
     unavailableMs: { max: 1000 },
     downtimeMs: { min: 8000 },
   },

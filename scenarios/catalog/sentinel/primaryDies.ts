@@ -75,7 +75,8 @@ export const primaryPaused: Scenario = {
     'A command that runs longer than down-after triggers a failover: the old primary resumes as a primary and is then demoted.',
   topology: sleepers,
   workload: clientsOf(sleepers),
-  // Inject between whole seconds. Otherwise outages would end either just before or just after a probe's timeout.
+  // Start at 20.4 s: on a whole second, the outage would end right at a probe's timeout, making its measured length
+  // unstable.
   plan: [command(at(20_400), 'the primary', 'DEBUG', 'SLEEP', String(SLEEP_SECONDS))],
   expects: {
     verdicts: sentinelsHold,

@@ -28,9 +28,9 @@ export const primaryDiskFull: Scenario = {
   expects: {
     verdicts: sentinelsHold,
     failovers: { min: 1, max: 1 },
-    // Nothing is acknowledged that was not sent to the replicas.
+    // No write is lost, because the primary has replicated every write that it acknowledged.
     lost: { max: 0 },
-    // Measured: 4.8 to 5.2 s. No sooner than 3 s after the last PONG; the margin is for two more attempts of a client.
+    // Measured: 4.8 to 5.2 s. SDOWN takes at least 3 s, and the upper bound allows for two more client retries.
     unavailableMs: { min: 3000, max: 9000 },
   },
 };

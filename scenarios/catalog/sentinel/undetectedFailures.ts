@@ -50,7 +50,7 @@ export const flappingPrimary: Scenario = {
     verdicts: noVotesRequested,
     failovers: { max: 0 },
     lost: { max: 0 },
-    // Eight pauses of 2.5 s, each followed by the time until the next attempt.
+    // The outage is eight pauses of 2.5 s, plus the time until the availability probe retries after each.
     unavailableMs: { min: 19_500, max: 24_000 },
   },
 };
