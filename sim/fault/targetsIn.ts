@@ -1,4 +1,7 @@
-/** Parses a step's targets from its `resolved` text, which is all that traces and runs on real processes record. */
+/**
+ * Parses the targets of an injected fault from text such as `n1 | n2 n3`, where `|` separates the sides of a partition.
+ * Traces and runs on real processes record only this text.
+ */
 import type { StrikeReport } from '../report.ts';
 
 const UNTARGETED: readonly string[] = ['world', 'the name server'];

@@ -7,12 +7,15 @@ export interface Versioned {
   readonly versions?: readonly VersionName[];
 }
 
-/** Restricts a row to the version `first` and those listed after it, which include Valkey. */
+/**
+ * Restricts a generated setting or command to server version `first` and those after it in `VERSION_NAMES`, including
+ * Valkey.
+ */
 export const since = (first: VersionName): Versioned => ({
   versions: VERSION_NAMES.slice(VERSION_NAMES.indexOf(first)),
 });
 
-/** Whether every server version in the run supports the row. */
+/** Whether every server version in `used` supports this generated setting or command. */
 export const isAvailable = ({ versions }: Versioned, used: readonly VersionName[]): boolean =>
   versions === undefined || used.every((version) => versions.includes(version));
 

@@ -137,7 +137,8 @@ const slotsOfShards = (shards: number, ownsFew: boolean): readonly ClusterPart[]
 };
 
 /**
- * The possible cluster sizes. Cost is quadratic in nodes, so generator version 2 has fewer outside the target shard.
+ * The shard and replica counts that a random cluster can have. Simulation cost is quadratic in the node count, so
+ * generator version 2 (`later`) adds fewer nodes outside the shard that faults target.
  */
 const CLUSTER_SIZES = {
   first: {
@@ -162,7 +163,7 @@ const generateCluster = (random: RandomStream, needs: DeploymentNeeds, settings:
   const parts: ClusterPart[] = [];
   for (const [index, shard] of shards.entries()) {
     const primary = parts.push(shard) - 1;
-    // The second shard takes the slots that move. Further shards have fewer replicas.
+    // The second shard receives migrated slots, so it may get one more replica than the shards after it.
     const replicas = index === 0 ? own : index === 1 ? Math.min(own, 1 + others) : others;
     for (let replica = 0; replica < replicas; replica++) parts.push({ kind: 'replica', primary });
   }

@@ -18,8 +18,8 @@ const EPISODE_MS = 8000;
 export type EpisodeKind = PlanContext['deployment'] | 'persistence';
 
 /**
- * The generator rows for each kind of episode: the changes made while a node is away, and the final steps that depend
- * on those changes.
+ * The action names for each kind of episode, a generated sequence of faults. `changes` happen while a node is
+ * unavailable, and `endings` then force a failover or restart.
  */
 const EPISODE_ROWS: Readonly<Record<EpisodeKind, Readonly<Record<'changes' | 'endings', readonly string[]>>>> = {
   persistence: {
@@ -40,7 +40,7 @@ const EPISODE_ROWS: Readonly<Record<EpisodeKind, Readonly<Record<'changes' | 'en
   },
 };
 
-/** Picks the period in which each episode's changes happen. */
+/** Picks time windows for one or two episodes: fault sequences in which a shard changes while a node is unavailable. */
 export const generateEpisodeBursts = (random: RandomStream, fromMs: number): readonly Burst[] =>
   Array.from({ length: random.pick([1, 1, 2]) }, (_, index) => {
     const firstMs = fromMs + random.below(10) * STEP_MS + index * EPISODE_MS;
@@ -63,8 +63,8 @@ const generateAbsence = (
 };
 
 /**
- * Generates one episode from `rows`, which must all suit the deployment. Its changes happen between the context's
- * `firstMs` and `lastMs`.
+ * Generates a fault sequence: a node becomes unavailable, its shard changes between `firstMs` and `lastMs`, and the
+ * shard then fails over or restarts. All generators in `rows` must suit the deployment.
  */
 export const generateEpisode = (
   random: RandomStream,

@@ -84,7 +84,7 @@ const generateClient = (random: RandomStream, topology: Topology, needs: FocusNe
   const values = ['<1|2>', ...(oneIn(random, 3) ? ['<value>'] : []), ...sizes];
   const members = ['<m0|m1>', ...(keyType.endsWith('set') ? ['<1|m0>', ...sizes] : [])];
   const filling = oneIn(random, 6) ? randomFillCommand(random, topology, keyType) : [];
-  // The next command often comes after the key has expired, but before the server has deleted it.
+  // Sometimes add short TTLs, so that commands hit keys that have expired but have not been deleted yet.
   const expiry = oneIn(random, 4) ? [`PEXPIRE <${keyType}> <1|20|100|300>`] : [];
   const commands = [...lines, ...filling, ...expiry].map((line) =>
     line.replace(/<value>|<member>/g, (word) => random.pick(word === '<value>' ? values : members)),

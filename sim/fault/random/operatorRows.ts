@@ -27,7 +27,7 @@ import { SETTINGS, SAVE_DELAY } from './settings.ts';
 
 const STEP_MS = CHAOS_BOUNDS.gapMsMin;
 const SPARE_ADDRESSES = 200;
-/** How long before the first fault the epoch is bumped: long enough for all nodes to learn of it. */
+/** How long before the first fault CLUSTER BUMPEPOCH is sent: long enough for all nodes to learn the new epoch. */
 const PAST_MS = 3000;
 const OWNER = `the primary of slot ${FOCUS_SLOT}`;
 const FOLLOWER = `a replica of slot ${FOCUS_SLOT}`;
@@ -48,7 +48,10 @@ const row = (name: string, fits: ChaosRow['fits'], draw: StepGenerator): ChaosRo
   draw: (random, planContext) => [draw(randomTimeMs(random, planContext), random, planContext)].flat(),
 });
 
-/** Generates one slow save or rewrite. A child keeps the delay that was set at its fork, so later children are fast. */
+/**
+ * Generates one slow BGSAVE or AOF rewrite by raising `rdb-key-save-delay` only around the fork. That child process
+ * keeps the delay, while later saves are fast.
+ */
 const slowChild =
   (name: string): StepGenerator =>
   (at, random, { nodes }) => {

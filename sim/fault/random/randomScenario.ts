@@ -39,7 +39,7 @@ import { generateWorkload } from './workloads.ts';
  * The earliest time for a fault. By then replicas have synced, a cluster has formed and sentinels know the replicas.
  */
 const FIRST_MS: Readonly<Record<FailoverMode, number>> = { replication: 5000, sentinel: 12_000, cluster: 8000 };
-/** The possible intervals between the end of the last burst and the recovery phase. */
+/** The possible intervals between the last group of generated faults and the recovery phase. */
 const TAILS_MS: readonly number[] = [4000, 8000, 20_000];
 const EPISODE_TAIL_MS = 6000;
 /** The extra time after the recovery deadline, long enough to see that syncs have ended. */
@@ -60,14 +60,20 @@ const DENSITIES_BESIDE_EPISODES: readonly number[] = [0, 0, 30_000];
 /** The default limit on plan steps. It is higher than for chaos plans, because many actions have several steps. */
 const ENTRIES_MAX = 20;
 
-/** The chaos kind to exclude, because it changes timeouts and so the recovery deadline. `changeSetting` replaces it. */
+/**
+ * The fault kind that `random` plans exclude. It can change Redis timeouts, from which the recovery deadline was
+ * computed. `changeSetting` replaces it.
+ */
 const EXCLUDED_CHAOS_KIND = 'setting';
 
 /** The versions of a run. Servers start as the first, and may be upgraded to the others. */
 const versionsOf = ({ topology }: ResolvedScenario, { versions }: PlanGenerator): readonly VersionName[] =>
   versions ?? [topology.processes[0]?.version ?? VERSION_DEFAULT];
 
-/** Turns stops beyond `stopsMax` into restarts. Losing a whole shard permanently makes a long, uninformative run. */
+/**
+ * Turns permanent `stop` steps after the first `stopsMax` into restarts. Losing a whole shard permanently makes a long,
+ * uninformative run.
+ */
 const withFewStops = (plan: readonly PlanEntry[], stopsMax: number): readonly PlanEntry[] => {
   const further = plan.filter((step) => step.do === 'stop').slice(stopsMax);
   return plan.map((step) => (further.includes(step) ? { ...step, do: 'terminate', forMs: 5000 } : step));

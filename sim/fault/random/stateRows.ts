@@ -10,7 +10,7 @@ import { type ChaosRow, type FailoverMode, type PlanContext, entry, randomTimeMs
 import { THE_OTHERS } from '../linkKinds.ts';
 import { oneIn } from './choices.ts';
 
-/** The names of the generator rows that can cause each state. */
+/** For each transient node state, such as `syncing`, the generated faults and actions that can put a node in it. */
 const CAUSES: Readonly<Record<AwaitedState, readonly string[]>> = {
   saving: ['save', 'rewrite', 'slowRewrite', 'switchAof'],
   restarted: ['restart', 'powerCycle', 'reschedule'],
@@ -71,7 +71,10 @@ const stepOf = (random: RandomStream, when: PlanTime, step: string, target: stri
   });
 };
 
-/** The possible sequences of targets. The peer comes first, since a step on the node itself may end its state. */
+/**
+ * The possible targets of faults that wait for a node's state. The node's peer (its primary or replica) is hit first,
+ * because a fault on the node itself may end that state.
+ */
 const VICTIMS: readonly (readonly string[])[] = [
   ['a node'],
   ['a node'],
@@ -87,7 +90,7 @@ const generateStateSteps = (
   atMs: number,
 ): readonly PlanEntry[] => {
   const isBrief = state === 'handshake' || (state === 'electing' && deployment === 'cluster');
-  // With a slow child, 2500 ms exceeds the two seconds for which `everysec` may postpone an fsync.
+  // During a save, also try a delay of 2500 ms, which exceeds the 2 s that `appendfsync everysec` may postpone a flush.
   const delaysMs = [2, 20, 200, ...(state === 'saving' ? [2500] : [])];
   const when = { atMs, waitsFor: state, ...(isBrief || oneIn(random, 3) ? {} : { delayMs: random.pick(delaysMs) }) };
   return random

@@ -106,7 +106,7 @@ const deployProject = (
   const cluster = clusterOf(reader, nodes, tools);
   for (const name of applications) checkReached(reader, tree, name, nodes, read);
   const placed = { unplaced: unplacedMachines(nodes, processes), published: nodes.flatMap(publishedBy) };
-  // Only swarm services have `restartDelays`, so the last condition excludes them.
+  // Whether a container is on the shared Docker host. Swarm services, recognised by `restartDelays`, are excluded.
   const isOnHost = ({ service }: ComposeNode): boolean =>
     processes.some(
       ({ name, machine, restartDelays }) =>
@@ -230,7 +230,7 @@ export const readNodes = (
     (service) => service.profiles.length > 0 && !service.profiles.some(({ text }) => isChosen(text)),
   );
   const started = services.filter((service) => !dormant.includes(service));
-  // Skip these warnings if no service is started: the resulting error already names the profile.
+  // Warn about services of inactive profiles, unless no service starts: that error already names the profile.
   for (const { name, profiles: own } of started.length === 0 ? [] : dormant)
     for (const profile of own.slice(0, 1))
       reader.warnAt(profile, said`${name} belongs to the profile '${profile.text}' and is not started`);
@@ -356,8 +356,8 @@ const readBuilt = (
 };
 
 /**
- * Returns the entrypoint that runs a node's start script. Omits it, with a warning, if the simulation replaces
- * container ports with host ports, because the script would connect to the container ports.
+ * Returns the entrypoint that reruns a node's start script in the simulation. If any simulated node listens on its
+ * published host port, omits the script with a warning, because it would connect to the container port.
  */
 const scriptOf = (
   reader: ComposeReader,

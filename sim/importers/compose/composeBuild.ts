@@ -21,7 +21,7 @@ export interface Build {
   readonly context: string;
 }
 
-/** Returns the text of the scalar under the key `name` in `value`, or an empty string if there is none. */
+/** Returns the text of the YAML scalar under the key `name`, without substituting variables, or '' if there is none. */
 export const plainText = (value: YamlValue | undefined, name: string): string => {
   const found = value?.kind === 'map' ? value.entries.get(name)?.value : undefined;
   return found?.kind === 'scalar' && found.value !== null ? String(found.value) : '';
@@ -55,7 +55,7 @@ export const buildOf = (reader: ComposeReader, map: YamlMap, path: string, read:
       ? null
       : { image, line: build.line, context: contextOf(build.value) };
   };
-  // Try a throwaway reader first, so that the arguments of non-Redis builds cause no warning or error.
+  // First analyse the build with warnings discarded, so that build arguments of non-Redis services cause no messages.
   return builtBy(reader.scratchReader()) === null && !/^\s*FROM\b.*(?:redis|valkey)/im.test(text)
     ? null
     : builtBy(reader);

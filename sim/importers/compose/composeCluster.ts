@@ -58,7 +58,7 @@ export const clusterOf = (
       output: create.length === 0 ? undefined : '*** ERROR: Invalid configuration for cluster creation.',
       fix: said`list at least ${CLUSTER_PRIMARIES_MIN * (replicas + 1)} nodes`,
     });
-    // A script that was not understood may list more nodes.
+    // If part of the script was not understood, it may list more nodes, so do not claim that the cluster cannot start.
     throw reader.unknown.has(named.key) ? asPlainImportError(error) : error;
   }
   const [node = first] = members;

@@ -51,8 +51,9 @@ export const readReplicas = (reader: ComposeReader, map: YamlMap, path: string):
 const SWARM_KEYS: readonly string[] = ['mode', 'endpoint_mode', 'placement', 'update_config', 'rollback_config'];
 
 /**
- * Returns the first swarm-only `deploy` key of this service, or else of any service, since a file is deployed as a
- * whole. Returns null if there is none. `mode` is also common outside a swarm, so it counts only for its own service.
+ * Returns a `deploy` key that shows that the Compose file is meant for Docker Swarm, or null if there is none. Keys of
+ * any service count, since a file is deployed as a whole. `mode` is also common outside a swarm, so it counts only on
+ * the service in `map`.
  */
 export const swarmKeyOf = (tree: YamlMap, map: YamlMap): string | null => {
   const services = tree.entries.get('services')?.value;

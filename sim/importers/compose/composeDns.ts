@@ -28,7 +28,8 @@ export const readDockerDns = (reader: ComposeReader, tree: YamlMap, map: YamlMap
       const value = valueAt(tree, 'networks', name, 'internal');
       return value?.kind === 'scalar' && String(value.value) === 'true';
     });
-  // With a search domain (the host's, by default), the resolver would retry a short name as a dotted name.
+  // Names without a dot stay in Docker's DNS only with `ndots` above 0 and `dns_search: .`. A search domain would turn
+  // them into dotted names, which are forwarded.
   const keepsShortNames =
     texts('dns_opt').some((option) => /^ndots:0*[1-9]/.test(option)) && texts('dns_search').join() === '.';
   return {
