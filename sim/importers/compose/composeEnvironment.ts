@@ -21,8 +21,8 @@ interface Container {
 }
 
 /**
- * Reads `env_file`, then `environment`, which takes precedence and whose values an `env_file` may use. A missing file
- * is a warning for a simulated `container`, and an error for the user's application.
+ * Reads a service's variables from `env_file` and `environment`. `environment` takes precedence, and an `env_file` may
+ * refer to its values. A missing file is a warning if `container` is given, and otherwise an error.
  */
 export const readEnvironment = (
   reader: ComposeReader,

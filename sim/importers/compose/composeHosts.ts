@@ -97,7 +97,7 @@ const serverOnHost = (
   const at = reader.locate<LocatedText>({ line, key: path, text: '' });
   // Other machines connect to the port that is published on the host.
   const port = Number(place.isOnHost ? portOf(node) : (/:(\d+)\//.exec(published?.text ?? '')?.[1] ?? portOf(node)));
-  // Docker's DNS does not apply between machines, where names refer to hosts.
+  // Drop the Docker DNS settings: these servers are on separate machines, so their names are ordinary host names.
   const { dockerDns: _dockerDns, ...care } = node.service.care;
   const container: HostedContainer = { machine, restart, ...storageOf(node), ...care, ...versions.of(node.image) };
   const isBeside = (host: string): boolean =>

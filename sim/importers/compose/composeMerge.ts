@@ -1,8 +1,9 @@
 /**
  * Merges two services: the one that is extended, and the one that extends it.
  *
- * Source: compose-spec, "extends" and "Merge": maps are merged, lists are joined, the service's own values have
- * precedence; `command` and `entrypoint` are replaced as a whole; `!reset` removes a value, `!override` replaces it.
+ * Source: compose-spec, "extends" and "Merge". Maps are merged, lists are joined, and the extending service's values
+ * take precedence. `command` and `entrypoint` are replaced as a whole. `!reset` removes a value, and `!override`
+ * replaces it.
  */
 import type { YamlEntry, YamlMap, YamlValue } from '../yamlTree.ts';
 

@@ -100,7 +100,8 @@ const warnOfCopy = (
 };
 
 /**
- * Whether a start failure is uncertain: unknown files or variables may prevent it, or the container is never started.
+ * Whether a container that seems unable to start should not be reported as such. Files or variables that the importer
+ * cannot see may let it start, or the service may have zero replicas.
  */
 const mayStart = (
   reader: ComposeReader,
@@ -141,7 +142,7 @@ const nodeOf = (
       return { kind: 'cluster', service: started, image, cluster: readBitnamiCluster(reader, started, read) };
     case 'official': {
       const container = readOfficialImage(reader, started, image, read);
-      // Without its setup, a Bitnami image reads no variables.
+      // A Bitnami image started without its setup script ignores its environment variables, so drop them.
       const own = start === null ? service : { ...service, environment: new Map() };
       if (container.kind !== 'tool') return { service: withWrapper(own, container.wrapper), image, ...container };
       if (container.order !== null) return { kind: 'tool', service, order: container.order };

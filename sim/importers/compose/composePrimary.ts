@@ -59,7 +59,7 @@ export const entrypointOf = (
     ask: {
       primaryName: sentinel.primaryName.text,
       sentinels: containersAt(asked, sentinel.host.text).map((name) => `${name}:${servedPort(asked)}`),
-      // The image asks sentinels without a password.
+      // Bitnami's entrypoint queries the sentinels without a password.
       password: null,
       tries: 1,
       pauseMs: 0,

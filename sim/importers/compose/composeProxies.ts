@@ -108,7 +108,7 @@ export const proxyServices = (
   return { names, found };
 };
 
-/** The keys of a service that decide which configuration it has. */
+/** The Compose service keys that determine which haproxy.cfg a container uses. */
 const CONFIGURING = /^(?:image|build|entrypoint|command|environment|env_file|volumes|configs|secrets)$/;
 /** The ports of HTTP and TLS, MySQL, PostgreSQL, AMQP, MQTT and MongoDB. */
 const OTHER_PORTS: readonly number[] = [80, 443, 3306, 5432, 5672, 1883, 27_017];

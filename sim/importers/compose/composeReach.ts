@@ -56,7 +56,7 @@ const announcement = (node: ComposeNode): readonly (string | undefined)[] => {
   const valuesOf = (lines: Directives, names: readonly string[]): readonly (string | undefined)[] =>
     names.map((name) => lines.findLast((words) => words[0] === name)?.[1]);
   switch (node.kind) {
-    // The announce settings do not depend on the primary, so a dummy address is enough.
+    // Generate the sentinel's directives with a dummy primary address, since only its announce settings are needed.
     case 'sentinel':
       return valuesOf(
         node.sentinel
@@ -128,7 +128,10 @@ export const nodeAt = (
   );
 };
 
-/** Clears a node's `unreachable` reason if protected mode would not refuse the connections in the node's version. */
+/**
+ * Marks a node as reachable if only protected mode blocked it, and its version (before Redis 7) does not apply
+ * protected mode when `bind` is set.
+ */
 export const reachableByVersion = (node: ComposeNode, versions: ImageVersions): ComposeNode =>
   node.kind === 'redis' &&
   node.redis.unreachable?.isSinceRedis7 === true &&

@@ -29,8 +29,8 @@ import { secretsInVariable } from '../secrets/findSecrets.ts';
 const RELEVANT_NAMES = /^(?:(?:REDIS|VALKEY|ALLOW_EMPTY)_|faultline\.)/;
 
 /**
- * The offset between the line numbers of consecutive files, larger than any file. The second file starts at `FILE_LINES
- * + 1`.
+ * Several Compose files are merged into one range of line numbers, each offset by this amount. Line 1 of the second
+ * file is `FILE_LINES + 1`.
  */
 export const FILE_LINES = 2_000_000;
 
@@ -51,7 +51,7 @@ export class ComposeReader {
   private readonly read: ReadText;
   /** The variables that the user passes from the shell or with `--env`. */
   private readonly userVariables: ComposeVariables;
-  /** For each file, the first file of its project. */
+  /** For each Compose file in `files`, the first file of its project, next to which `.env` is read. */
   private readonly roots: readonly string[];
   /** The variables of each `.env` file read so far, keyed by the first Compose file of its project. */
   private readonly variables: Map<string, ComposeVariables> = new Map();
@@ -60,14 +60,14 @@ export class ComposeReader {
   /** The source line of each user-written directive, keyed by the directive's argument array. */
   readonly written: Map<readonly string[], ConfLine> = new Map();
   /**
-   * Keys with unresolved variables, files or scripts, which may configure the real server in ways that the importer
-   * cannot see.
+   * The YAML key paths whose variables, files or scripts could not be resolved. They may configure the real server in
+   * ways that the importer cannot see.
    */
   readonly unknown: Set<string> = new Set();
   private readonly gathered: Warnings = new Warnings();
   /**
-   * Variables already reported as using their default or (next field) a user-supplied value, so that each gets one
-   * warning.
+   * The variables for which a "default value used" warning was given, so that each is reported once. `usedFromOutside`
+   * does the same for values from the shell or `--env`.
    */
   private readonly defaulted: Set<string> = new Set();
   private readonly usedFromOutside: Set<string> = new Set();
@@ -102,12 +102,12 @@ export class ComposeReader {
 
   readonly valueOf: ValueOf = (name) => this.valueAt(name, 1);
 
-  /** The first file of the project that has this line. */
+  /** Returns the first Compose file of the project that contains `line`, a line number across all merged files. */
   projectAt(line: number): string {
     return this.roots[Math.floor(line / FILE_LINES)] ?? this.file;
   }
 
-  /** The value of a variable in the project that has this line. */
+  /** Returns a variable's value from the user, or else from the `.env` of the Compose project that contains `line`. */
   private valueAt(name: string, line: number): string | undefined {
     if (this.userVariables.has(name)) return this.userVariables.get(name);
     const root = this.projectAt(line);

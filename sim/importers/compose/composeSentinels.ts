@@ -31,7 +31,7 @@ export const watchDirectives = (
     checkPassword(reader, sentinel.keys, watch, primary, 'sentinel auth-pass');
     checkReachable(reader, node, primary, said`which it monitors`);
     if (!sentinel.resolvesNames && !isAddress(hostName)) {
-      // Configuration files were validated earlier, so the cause here must be the Bitnami image's variable.
+      // A sentinel.conf without `resolve-hostnames` was rejected earlier, so suggest the Bitnami variable as the fix.
       throw reader.cannotStart(sentinel.resolvesNamesAt, {
         why: said`the primary is specified by hostname (${hostName}), but the sentinel does not resolve hostnames`,
         output: UNRESOLVED,

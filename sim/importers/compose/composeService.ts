@@ -48,7 +48,10 @@ export interface ComposeService {
   readonly isPod?: true;
   /** The extra context that a start script needs when the container is in a pod. */
   readonly inPod?: PodScriptContext;
-  /** The first-start attempt in which the start script runs. If absent, the other servers are assumed to be running. */
+  /**
+   * The state of the deployment's first start-up, as this container's start script sees it. If absent, the script runs
+   * as if the other servers were already up.
+   */
   readonly firstStart?: FirstStart;
   readonly environment: ReadonlyMap<string, LocatedText>;
   readonly replicas: number;
@@ -173,7 +176,7 @@ export const readService = (
     isReadOnly: reader.optionalText(map, 'read_only', path)?.text === 'true',
     hasInit: reader.optionalText(map, 'init', path)?.text === 'true' || map.entries.has('pid'),
     hasOtherStopSignal: signal?.kind === 'scalar' && !/^(?:(?:SIG)?TERM|15)$/.test(String(peek(signal))),
-    // This must come last, after all other keys have been read.
+    // Collect the unread keys last, because any key that has not been read by now is reported as unread.
     unread: unreadIn(map, 'compose'),
   };
 };
