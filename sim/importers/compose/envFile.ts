@@ -14,7 +14,7 @@ export interface EnvVariable {
   readonly line: number;
 }
 
-/** A warning about a line; the key is the variable's name if there is one. */
+/** Reports a warning about a line of an env file. `key` is the variable's name, if the line has one. */
 export type WarnOfLine = (line: number, key: string, message: Sentence) => void;
 
 /** Empty lines and comments between variables. */

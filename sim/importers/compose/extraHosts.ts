@@ -28,7 +28,7 @@ export const readExtraHosts = (reader: ComposeReader, map: YamlMap, path: string
           if (pair === undefined) throw reader.error(item.line, key, said`'${text}' is not in NAME=ADDRESS form`);
           return pair;
         });
-  // The first entry for a name applies.
+  // Reverse the entries before building the map, so that the first address for a name wins.
   return new Map(
     pairs
       .map(([name = '', address = '']) => [name.trim().toLowerCase(), address.trim()] as const)

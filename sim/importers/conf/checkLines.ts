@@ -132,7 +132,8 @@ const isKept = (
     warn(ignoredDirective(place, name));
     return false;
   }
-  // The version is not known yet. `withKnownDirectives` removes either the line or this warning.
+  // Only some server versions accept this line. Once the version is known, `withKnownDirectives` drops it or this
+  // warning.
   warn(ignoredDirective(place, name));
   return true;
 };
@@ -153,7 +154,8 @@ const checkSentinel = (lines: readonly ConfLine[], mainFile: string, image: Tagg
     const config = new Config();
     trySentinel(
       lines.flatMap(({ words: [name = '', ...values] }, index) =>
-        // The trial runs as Redis 7.0, so skip directives of other versions, which were checked earlier.
+        // The sentinel started for validation is Redis 7.0, so omit directives of other versions. They were checked
+        // earlier.
         name === 'sentinel' || directiveProblem(config, [name, ...values]) === null
           ? [directiveOf(name, values, index)]
           : [],
@@ -180,13 +182,13 @@ const refusalOf = (
     ? said`${exit.fix}; if a newer release has added it, name that release in the image's tag`
     : exit.fix;
   const error = cannotStart(at, mainFile, { ...exit, fix });
-  // A tool or a chart's script may fill in a template before the server reads it.
+  // A placeholder such as `${PORT}` may be filled in before the server starts, so do not claim that it cannot start.
   return image === null && words.some((word) => PLACEHOLDER.test(word)) ? asPlainImportError(error) : error;
 };
 
 /**
- * Returns a line with its directive spelled as in the source file, or else as this version writes it. Parsed lines use
- * the setting's current name.
+ * Returns a configuration line with its original directive name, such as `slaveof`, which parsing had normalised. If
+ * that is unknown, uses the name that the server version writes.
  */
 const spelledFor = (config: Config, { words: [name = '', ...values], at }: ConfLine): readonly string[] => [
   configName(at.key) === name ? at.key : (config.writtenName(name) ?? name),

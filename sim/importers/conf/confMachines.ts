@@ -21,7 +21,9 @@ export interface ConfMachines {
   readonly machineOf: ReadonlyMap<ConfServer, MachineSpec>;
   /** The host names by which other servers may refer to each server. */
   readonly aliasesOf: ReadonlyMap<ConfServer, readonly string[]>;
-  /** The server that each reference resolves to, or null if that server's file was not given. */
+  /**
+   * The server that each address in a `replicaof` or `sentinel` directive refers to, or null if its file was not given.
+   */
   readonly meantBy: ReadonlyMap<Reference, ConfServer | null>;
 }
 
@@ -34,7 +36,7 @@ interface Group {
 export const placeServers = (servers: readonly ConfServer[], warn: (warning: Sentence) => void): ConfMachines => {
   const groups = groupByAddress(servers);
   joinByLoopback(servers, groups);
-  // Cluster nodes name no other server, but on the loopback they can meet only on one machine.
+  // Cluster nodes that all use loopback addresses could only reach each other on one machine, so put them together.
   if (servers.every((server) => isLocal(server) && lastValue(server.lines, 'cluster-enabled')?.text === 'yes'))
     for (const group of groups.slice(1)) join(groups, groups[0] ?? group, group);
   const inferred = new Map<string, ConfServer>();

@@ -38,7 +38,8 @@ export const withConfProxies = (
     };
     return {
       at: { file, line: 1, key: 'file' },
-      // A check may look for a server's address in the reply of a sentinel.
+      // A `tcp-check expect` may look for a server's address in a sentinel's reply, so substitute the simulated
+      // address.
       lines: given.map((line) => ({
         ...line,
         words: line.words[1] === 'expect' ? line.words.map((word) => addressOf(word) ?? word) : line.words,

@@ -74,7 +74,7 @@ const readNode = (words: readonly string[], at: LocatedText, warn: (warning: Sen
     warn(said`${file}:${at.line}: ${at.key}: is flagged ${flagText} and is ignored`);
     return null;
   }
-  // Before Redis 4 the port of the bus was not written.
+  // The cluster bus port may be missing, because nodes.conf did not include it before Redis 4.
   if (busPort !== '' && Number(busPort) !== Number(port) + BUS_PORT_ABOVE) {
     throw locatedError(
       at,

@@ -9,8 +9,8 @@ import { withWarnings } from '../warnings.ts';
 const DATA_DIRECTORY = /^\/(?:data|bitnami\/(?:redis|valkey)\/data)\//;
 
 /**
- * Whether a container's nodes.conf is outside the data directory, with an unknown lifetime. Without a container, every
- * directory persists.
+ * Whether a container's nodes.conf is outside its data directory, so that it is unknown whether the file survives as
+ * long as the data. Always false outside containers, where every directory persists.
  */
 const isElsewhere = (process: ProcessSpec): boolean => {
   const [path = ''] = directiveOf(process, NODES_SETTING) ?? [];

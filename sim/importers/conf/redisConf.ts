@@ -15,8 +15,8 @@ import { cannotStart } from '../cannotStart.ts';
 import { BAD_DIRECTIVE, BYTE_ORDER_MARK, missingFile, rejectedLine } from './serverExits.ts';
 
 /**
- * One configuration directive. `at.key` is its name, or the key of the command that contains it; `at.text` holds its
- * values.
+ * One configuration directive with its source location. `at.key` is the directive's name, or the YAML key of the
+ * command line that contains it. `at.text` holds its values.
  */
 export interface ConfLine {
   readonly words: readonly string[];

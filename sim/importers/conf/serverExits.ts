@@ -18,8 +18,8 @@ export const PLACEHOLDER: RegExp = /\$[{(]?[A-Za-z_]|\{[{%]|<%/;
 export const BYTE_ORDER_MARK = '\u00ef\u00bb\u00bf';
 
 /**
- * Whether Redis 8 treats the line, an unknown directive with a value, as a module setting. The server exits if no
- * module uses it, whereas a sentinel loads no modules and starts.
+ * Whether Redis 8 would treat this unknown directive as a module's setting. A data node then exits if no module claims
+ * the setting, whereas a sentinel ignores it.
  */
 export const isLeftToModules = (words: readonly string[], reason: string | null, version?: VersionName): boolean =>
   reason === BAD_DIRECTIVE && words.length > 1 && version?.startsWith('redis-8') === true;
