@@ -106,8 +106,8 @@ const atSizeOf = ({ extent, rpoMs, spanMs }: DataLoss, topology: Topology): Pick
 };
 
 /**
- * Splits one shard's lost writes into separate losses. A new loss begins with a new replication ID after a surviving
- * write. All writes that one flush removes are one loss.
+ * Groups one shard's lost writes into separate incidents. A new incident begins when, after a surviving write, a write
+ * with a new replication ID is lost. All writes that one flush removes are one incident.
  */
 const episodesOf = (shard: readonly AcknowledgedWrite[]): readonly (readonly AcknowledgedWrite[])[] => {
   const episodes: AcknowledgedWrite[][] = [];
@@ -151,7 +151,8 @@ const lossOf = (
   const writesPerMs =
     episode.length / spanMs + (model === null ? 0 : model.writeBytesPerSecond / model.writeBytes / MS_PER_SECOND);
   const isAll = shard.every(({ lost, acknowledgedMs }) => lost !== null || acknowledgedMs > last.acknowledgedMs);
-  // If even the oldest write is lost for another reason, a later snapshot would not have limited the loss.
+  // Decide whether the loss is a rollback to the last snapshot. If every write was lost, the cause for the oldest write
+  // decides.
   const isSinceSave = isAll ? isRolledBack(first) : episode.some(isRolledBack);
   const snapshotMs = spec !== undefined && isSinceSave ? snapshotIntervalMs(spec, writesPerMs) : null;
   // Allow for two saves: the interval begins when a save ends, and a snapshot is as old as the start of its save.
@@ -159,7 +160,8 @@ const lossOf = (
   // With a declared data size, a snapshot is saved before the run, so the data is never entirely unsaved.
   const unsaved = isAll && model === null ? ({ isUnsaved: true } as const) : {};
   if (snapshotMs !== null) {
-    // An old pod keeps accepting writes after its successor has read the snapshot. The span in this run bounds that.
+    // In a rolling update, the old pod keeps accepting writes after the new pod has read the snapshot. Allow the
+    // observed loss period for that.
     const overlapMs = causeOf(last.lost) === 'cause.succeeded' ? spanMs : 0;
     const dueMs = snapshotMs + savesMs + overlapMs;
     // If the server's saves fail, the loss is unbounded.
@@ -168,7 +170,7 @@ const lossOf = (
   }
   if (episode.every(({ lost }) => causeOf(lost) === 'cause.evicted'))
     return { ...known, node: evictorOf(last) ?? known.node, extent: 'evicted', rpoMs: null };
-  // An empty successor may accept writes while the old pod still does.
+  // Replacing a container loses all its data, even if writes that the new pod accepted at the same time survive.
   const isReplaced = first === shard[0] && first.lost?.chain.at(-1)?.ruleId === 'rule.containerReplaced';
   if (isAll || isReplaced || episode.some(isFlushed)) return { ...known, extent: 'shard', rpoMs: null };
   if (episode.some(({ lost }) => causeOf(lost) === 'cause.evicted') || hasSurvivorsInside(episode, shard))
@@ -193,7 +195,8 @@ const lossOf = (
 };
 
 /**
- * How late `min-replicas-max-lag` can act: Redis counts a replica's lag in whole seconds, and checks it once a second.
+ * The most seconds by which Redis can exceed `min-replicas-max-lag`: it counts lag in whole seconds, and checks it once
+ * a second.
  */
 export const LAG_EXCESS_SECONDS = 2;
 const MAX_LAG_DEFAULT = 10;

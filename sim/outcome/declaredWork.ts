@@ -29,7 +29,7 @@ export interface DeclaredWorkDowntime {
 
 const SUGGESTED_MAX = 5;
 
-/** Returns the declared work with the same title from all applications. */
+/** Returns every application's record of the same declared work, such as the same `--progress` pattern. */
 const sameWorkInAllApps = ({ world }: FinishedRun, { title }: DeclaredWork): readonly DeclaredWork[] =>
   world.applications.apps.flatMap(({ declared }) => declared.filter((other) => other.title === title));
 

@@ -1,4 +1,7 @@
-/** The two parts of downtime: "writes fail" and "OK, but lost". Together they cover a group's outages exactly. */
+/**
+ * The two parts of downtime: writes fail (`down`), or are acknowledged but lost (`lost`). Together they make up all
+ * outages.
+ */
 import type { ClientGroup, Span } from '../results/outcome.ts';
 import { lengthWithin, without } from './spans.ts';
 

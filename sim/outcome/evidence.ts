@@ -98,8 +98,8 @@ const lastIdOf = ({ world }: FinishedRun, { id, executedBy }: ExecutedWrite): By
   }, id);
 
 /**
- * Returns whether an acknowledged write counts as downtime, because its primary's history was abandoned. Writes lost in
- * their primary's crash count only as data loss, since it served until then, unless a partition had isolated it.
+ * Returns whether an acknowledged write counts as downtime, because the final primary lacks it. A write lost in a crash
+ * counts only as data loss, unless a partition had isolated the crashed primary.
  */
 const isAbandoned = (ended: FinishedRun, write: ExecutedWrite | undefined, atMs: number): boolean => {
   if (write === undefined) return ended.world.observers.ledger.hasWritableReplicas;

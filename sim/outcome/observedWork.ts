@@ -30,7 +30,8 @@ const WRITING_MS = 5000;
 const IDLE_MS = 5000;
 
 /**
- * Adds suggested `--progress` patterns to a reason: `pattern` for the doubtful work, `other` for work that continues.
+ * Extends the reason why downtime was not measured with `--progress` patterns to try: `pattern` for the commands that
+ * stopped, and `other` for those that continued.
  */
 const withSuggestedPatterns = (reason: Phrase, pattern: string, other?: string): Phrase =>
   phrase(other === undefined ? 'unmeasured.undeclared' : 'unmeasured.undeclaredOrOther', {
@@ -82,7 +83,8 @@ export class ObservedWork {
         ? [{ fromMs: waitingSinceMs ?? 0, toMs: null }]
         : []),
     ]);
-    // A library may close all its connections after a failure on one of them.
+    // Also count blocking reads that the application ended itself near an outage: a library may close all connections
+    // when one fails.
     const left = waits
       .filter((wait) => isEndedVoluntarily(wait, reachability))
       .flatMap((wait) => stallsOf(wait, reachability))
@@ -120,14 +122,17 @@ export class ObservedWork {
     return this.whyFailing() ?? this.whyUnserved(outages);
   }
 
-  /** Describes other work that may not have recovered, for an application whose declared work decides its downtime. */
+  /** Describes commands outside the `--progress` patterns that may not have recovered, or returns null. */
   trouble(outages: readonly Span[]): Phrase | null {
     const last = outages.at(-1);
     if (last?.toMs === null) return phrase('unmeasured.stillFailing', { at: instant(last.fromMs) });
     return this.whyUnread(outages) ?? this.whyFailing();
   }
 
-  /** Returns a reason for doubt if an outside client may simply have been idle after the deployment had recovered. */
+  /**
+   * Returns why an external client's downtime is unreliable, if the client may just have been idle after the recovery.
+   * Otherwise null.
+   */
   private whyQuiet(): Phrase | null {
     const { app, circumstances } = this;
     const { world, partitions } = this.ended;
@@ -159,7 +164,10 @@ export class ObservedWork {
     return null;
   }
 
-  /** Returns a reason for doubt if a consumer stopped reading. A consumer that dies mid-job leaves no broken wait. */
+  /**
+   * Returns why the downtime is unreliable if a queue consumer or subscriber stopped reading, for example in the middle
+   * of a job.
+   */
   private whyUnread(outages: readonly Span[]): Phrase | null {
     const { name: app } = this.app;
     const { sources, lastServedMs } = this.activity;
@@ -195,7 +203,8 @@ export class ObservedWork {
     // A test may stay idle after a success. A late reply is not a success, since the client may have given up on it.
     const untilMs = app.isOutside && !isLastLate ? (lastServedMs ?? 0) : circumstances.endMs;
     const { works } = app;
-    // A library also sends abandoned calls from its queue, so the last work stays due until the client disconnects.
+    // Expect the most recent operation to recur until the client disconnects: its last success may be only a queued
+    // call that the client had given up on.
     const stayedMs = Math.max(untilMs, Math.min(app.leftMs, circumstances.endMs));
     const idle = [...outages, ...circumstances.skipped];
     const overdueIn = (successes: readonly number[]): Overdue | undefined =>

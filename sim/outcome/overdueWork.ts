@@ -6,9 +6,9 @@ import { GAP_MS } from '../app/workRecord.ts';
 import type { Span } from '../results/outcome.ts';
 import { LATE_MS, endOf, lengthWithin, without } from './spans.ts';
 
-/** Work is regular if it was done this often, over at least this time. */
+/** An application's operation counts as regular if it succeeded at least `count` times over at least `ms`. */
 const REGULAR = { count: 5, ms: 1000 } as const;
-/** Slower work is regular if its last two intervals differ by less than this fraction. */
+/** An infrequent operation counts as regular if its last two intervals differ by less than this fraction. */
 const STEADY = 1 / 4;
 
 /** A period in which an application's regular work was not done. */
@@ -31,7 +31,8 @@ const pausesOf = (successes: readonly number[], isAfterOutage: (atMs: number) =>
     const [before = 0, last = 0] = slow.slice(-2);
     const isFast = count >= REGULAR.count && spanMs >= REGULAR.ms;
     const intervalMs = isFast ? spanMs / (count - 1) : Math.abs(before - last) < last * STEADY ? last : null;
-    // Calls that were queued in an outage may succeed after the loop that made them has ended.
+    // If the last success was right after an outage, it may be just a queued call, so keep the deadline of the previous
+    // pause.
     const earlierMs = toMs === null && isAfterOutage(fromMs) ? pauses.at(-1)?.dueMs : undefined;
     const dueMs = intervalMs === null ? earlierMs : Math.max(2 * intervalMs, LATE_MS);
     if (dueMs !== undefined && (toMs ?? Infinity) - fromMs > dueMs) pauses.push({ fromMs, toMs, dueMs });

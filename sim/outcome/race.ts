@@ -34,7 +34,8 @@ export const raceIn = ({ world: { views, observers, nodeLog, scenario }, firstSt
       }
       const synced = changes.slice(index).find((later) => reasonOf(later)?.endsWith('-sync'));
       const untilMs = synced === undefined ? Infinity : msOf(synced);
-      // After a split vote a failover takes minutes, so a primary that restarts automatically can always return first.
+      // A restarted primary always counts as racing the failover, because a split vote can delay the failover by
+      // minutes.
       const isRace =
         (failsOver && isEndOfPrimary(end) && atMs < scenario.durationMs) ||
         handovers.some((change) => msOf(change) > atMs - CLOSE_MS && msOf(change) < untilMs + CLOSE_MS);

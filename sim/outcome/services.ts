@@ -17,7 +17,7 @@ export interface WriteEvidence {
   readonly history: History;
   readonly probes: readonly ProbeRecord[];
   readonly workload: ResolvedScenario['workload'];
-  /** The pacing of the clients and probes that skip requests, by name. */
+  /** For each client or availability probe, by name, the record of the requests that it skipped to speed up the run. */
   readonly paces?: ReadonlyMap<string, RequestThinning> | undefined;
   /** When the first step of the plan took effect; Infinity if none did. */
   readonly firstStepMs: number;
@@ -25,7 +25,10 @@ export interface WriteEvidence {
   readonly endMs: number;
   /** Returns a value that identifies the key's shard. */
   shardOf(key: Bytes): unknown;
-  /** Returns whether a write acknowledged at `atMs` counts as downtime, because its primary's history was abandoned. */
+  /**
+   * Returns whether a write acknowledged at `atMs` counts as downtime, because it went to a primary whose writes were
+   * later discarded.
+   */
   isDiscarded(operation: Operation, atMs: number): boolean;
   isProbeDiscarded(probe: ProbeRecord, value: number, atMs: number): boolean;
 }
@@ -79,7 +82,8 @@ const probeService = (evidence: WriteEvidence, probe: ProbeRecord): ZonedService
     acknowledgedAttempt(evidence, invokedAt, completedAt, (atMs) => evidence.isProbeDiscarded(probe, value, atMs)),
   );
   const pauses = evidence.paces?.get(probe.spec.name)?.pauses;
-  // The probe's own record ignores an interruption that ends within its timeout.
+  // Find brief outages from delayed probe writes. The availability probe itself records only outages longer than its
+  // timeout.
   const skipped = acknowledged.flatMap(({ invokedAt, completedAt }, index): readonly Span[] => {
     const sentAt = acknowledged[index - 1]?.invokedAt ?? invokedAt;
     const resumedAt = pauses?.get(sentAt);

@@ -47,8 +47,8 @@ export const isEndedVoluntarily = (wait: AppWait, reachability: ReachabilityHist
   );
 
 /**
- * Returns the periods of a wait in which its server was unreachable. If only the end of the run closed an outside
- * client's connection, the last period stays open.
+ * Returns the periods in which the server of a blocking command or subscription was unreachable. A period that lasts
+ * until the run ends has no end time.
  */
 const unreachableIn = (wait: AppWait, reachability: ReachabilityHistory): readonly Span[] =>
   faultsOn(wait.route, wait.fromMs, reachability).flatMap((fault) => {
@@ -57,16 +57,17 @@ const unreachableIn = (wait: AppWait, reachability: ReachabilityHistory): readon
     return span.toMs - span.fromMs > LATE_MS ? [{ ...span, toMs: isOpen ? null : span.toMs }] : [];
   });
 
-/** Returns whether a wait's server was unreachable when the wait ended, or still is. */
+/** Returns whether the server of a blocking command or subscription was unreachable when that ended, or still is. */
 export const isStalled = (wait: AppWait, reachability: ReachabilityHistory): boolean =>
   unreachableIn(wait, reachability).some(({ toMs }) => toMs === null || toMs === wait.toMs);
 
-/** Returns whether a fault ended a wait, or made the application abandon it. */
+/** Returns whether a fault ended a blocking command or subscription, or made the application abandon it. */
 export const isBroken = (wait: AppWait, reachability: ReachabilityHistory): boolean =>
   wait.isInterrupted === true || isStalled(wait, reachability);
 
 /**
- * Returns the periods in which a wait stalled: while its server was unreachable, and from its failure until it resumed.
+ * Returns the periods in which a blocking command or subscription could receive nothing: while its server was
+ * unreachable, and from its failure until it was reissued.
  */
 export const stallsOf = (wait: AppWait, reachability: ReachabilityHistory): readonly Span[] => {
   const { toMs, resumedMs = null, isClosed } = wait;
