@@ -42,7 +42,7 @@ export type CopyFate = 'died' | 'discarded' | 'kept' | 'moved' | 'taken' | 'evic
  * One step in the explanation of a lost write: what happened to one copy, and the rule under which that is expected.
  */
 export interface CauseStep {
-  /** The process that held this copy. */
+  /** The server that held this copy of the lost write. */
   readonly node: string;
   /** The ID of the trace event. `atMs` is its simulated time. */
   readonly event: number;
@@ -55,15 +55,22 @@ export interface CauseStep {
   readonly phrase?: Phrase;
   readonly rulePhrase?: Phrase;
   /**
-   * What became of the copy, as a code. `ruleId` is the code of `rule`. Both are absent in reports of earlier versions.
+   * What became of this server's copy of the lost write, as a code. `ruleId` is the code of `rule`. Both are absent in
+   * reports of earlier versions.
    */
   readonly fate?: CopyFate;
   readonly ruleId?: LossRule;
   /** The primary that evicted the key. */
   readonly by?: string;
-  /** For an `unexplained` copy that the disk should have kept: when the node started without it. */
+  /**
+   * When the node restarted without the write. Set only if the loss is `unexplained` and the disk should have kept the
+   * write.
+   */
   readonly restartedMs?: number;
-  /** For an `unexplained` copy: the `appendfsync` setting, and whether the server had reported the write as fsynced. */
+  /**
+   * The `appendfsync` setting, and whether the server had reported the write as fsynced. Set only if the loss is
+   * `unexplained`.
+   */
   readonly aof?: { readonly policy: string; readonly isSynced: boolean };
 }
 
@@ -105,7 +112,7 @@ export interface LedgerReport {
   readonly lost: number;
   /** Number of losses that are expected under this configuration. */
   readonly permitted: number;
-  /** Number of losses that no rule explains. */
+  /** Number of lost writes that the configuration and the faults do not explain, which indicates a bug. */
   readonly bugs: number;
   /** Number of acknowledged writes that could not be verified. */
   readonly unknown: number;
@@ -130,7 +137,7 @@ export interface EvidenceCall {
   readonly invokedMs: number;
   /** When the call completed, or `null` if it never got a reply. */
   readonly completedMs: number | null;
-  /** The result, or `null` if there is no meaningful result. */
+  /** The result of the client's call, or `null` if it has no meaningful result. */
   readonly result: string | null;
 }
 
@@ -176,7 +183,7 @@ export interface VerdictReport {
   readonly detail: string;
   /** `detail` in localisable form. Absent for custom invariants. */
   readonly phrase?: Phrase;
-  /** If the invariant was violated by expected unavailability: the reason why it was unavoidable. */
+  /** The reason why the outage that violated the invariant was unavoidable, if it was. */
   readonly excuse?: string;
   /** `excuse` in localisable form. */
   readonly excusePhrase?: Phrase;
@@ -213,7 +220,7 @@ export interface StrikeReport {
   readonly entry: PlanEntry;
   /** The simulated time at which the step ran, or `null` if it never ran (not exercised). */
   readonly atMs: number | null;
-  /** What the target resolved to. */
+  /** The concrete target that the plan step's name or role resolved to, or `null` if it matched nothing. */
   readonly resolved: string | null;
   /** The processes or machines that the step hit. Absent if it matched nothing, and in reports of earlier versions. */
   readonly targets?: readonly string[];
@@ -389,7 +396,7 @@ export interface RunReport {
   readonly traceHash: string;
   /** The scenario's `timers` setting. If absent, the timers were `aligned`. */
   readonly timers?: Timers;
-  /** The version of the `random` generator that generated the run. Absent for version 1. */
+  /** The version of the `random` scenario generator that produced the run. Absent for version 1. */
   readonly drawnByVersion?: number;
   /** The commands that clients with `countsChanges` saw changing data, by the server's own count. */
   readonly changedData?: readonly string[];
@@ -403,7 +410,7 @@ export interface RunReport {
   readonly eventsByKind: Readonly<Record<string, number>>;
   /** The steps of the plan. A generated plan is expanded. */
   readonly plan: readonly PlanEntry[];
-  /** The outcome of each step. */
+  /** The outcome of each fault and action in the plan. */
   readonly strikes: readonly StrikeReport[];
   /** How often each kind of step hit a target, keyed by kind. Kinds that never did are omitted. */
   readonly fired: Readonly<Record<string, number>>;

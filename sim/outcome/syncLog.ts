@@ -19,7 +19,7 @@ interface SyncState {
   syncSinceMs: number | null;
   /** When the server began to load its files, or null if it is not loading them. */
   loadSinceMs: number | null;
-  /** The causes of the interruptions since the server last served or was in sync. */
+  /** The causes of the server's interrupted syncs and loads, since it last served or was in sync. */
   failures: SizeCause[];
   /**
    * Whether the replication link has failed since the last handshake. This avoids counting one failure at both ends.
@@ -133,7 +133,8 @@ export class SyncLog {
   private sampleNode(node: SyncState, nowMs: number): void {
     const { view } = node;
     node.isSaving = view.process.server?.isSavingAtExit?.() === true;
-    // A hook that fails over before its server stops ends the sync by promoting the replica.
+    // A replica promoted during its full sync, as by a preStop hook's failover, also counts as a sync that was cut
+    // short.
     if (node.isUnsynced && view.role === 'primary') this.stopsDuringSync++;
     node.isUnsynced = (view.sync === 'handshake' || view.sync === 'transfer') && this.reachedPrimary(view) !== null;
     if (isLoading(view)) {

@@ -10,7 +10,10 @@ import type { SummarySource } from './runSummary.ts';
 
 type Words = readonly string[];
 
-/** The circumstance that each kind of plan step creates, for matching against unmodelled version differences. */
+/**
+ * Maps a kind of plan step to its situation, such as a slot move. It selects the unmodelled version differences to warn
+ * about.
+ */
 const STEP_CIRCUMSTANCES: Readonly<Record<string, Circumstance>> = {
   moveSlots: 'slot move',
   fixSlots: 'slot move',
@@ -20,7 +23,10 @@ const STEP_CIRCUMSTANCES: Readonly<Record<string, Circumstance>> = {
   power: 'power loss',
 };
 
-/** The circumstance that each command in a plan creates, for matching against unmodelled version differences. */
+/**
+ * Maps a command in a plan to its situation, such as a manual failover. It selects the unmodelled version differences
+ * to warn about.
+ */
 const COMMAND_CIRCUMSTANCES: Readonly<Record<string, Circumstance>> = {
   failover: 'manual failover',
   'cluster failover': 'manual failover',

@@ -2,7 +2,9 @@
 import type { RunReport, VerdictReport } from '../report.ts';
 
 const SERVICE_INVARIANTS: readonly string[] = ['clients-served', 'service-restored', 'stall-is-excusable'];
-/** The invariants on the final state, which has not settled if the service or a replica is still down. */
+/**
+ * The invariants that check a run's final state. They are expected to fail if the service or a replica is still down.
+ */
 const FINAL_STATE_INVARIANTS: readonly string[] = [
   'convergence',
   'one-writable-primary',

@@ -14,19 +14,22 @@ export interface Circumstances {
   readonly skipped: readonly Span[];
 }
 
-/** Clients notice a disturbance within this time. */
+/** Clients are assumed to notice a fault, a crash or an outage within this time. */
 const NOTICED_MS = 5000;
 /** A delay shorter than this counts as jitter. */
 const JITTER_MS = 100;
 /**
- * The number of gaps between successes needed to estimate a pace. With fewer before the first fault, later gaps count.
+ * The number of intervals between successes needed to estimate an operation's usual rate. With fewer before the first
+ * fault, later intervals are used too.
  */
 const GAPS_MIN = 3;
 
 const elapsedMs = ({ skipped }: Circumstances, fromMs: number, toMs: number): number =>
   toMs - fromMs - lengthWithin(skipped, fromMs, toMs);
 
-/** Returns the first moment of the period that lies in a disturbance, or undefined if there is none. */
+/**
+ * Returns the first time in the period at which a plan step, an application crash or an outage occurred, or undefined.
+ */
 const disturbedAt = ({ disturbances }: Circumstances, fromMs: number, toMs: number): number | undefined => {
   const found = disturbances.find((span) => span.fromMs <= toMs && endOf(span) >= fromMs);
   return found && Math.max(found.fromMs, fromMs);
@@ -65,7 +68,8 @@ export const failurePeriodsOf = ({ successes, setbacks }: WorkRecord, circumstan
   }
   if (last.isMixed && last.toMs - last.fromMs > GAP_MS && sinceMs <= 2 * Math.min(last.stepMs, GAP_MS) + JITTER_MS)
     return isCalm(last) ? endless : { spans, unsettled: last };
-  // Failures that recur without a new disturbance may come from a second, slower client.
+  // If failures keep recurring without a new fault, a second, slower client may still be failing, so recovery is
+  // uncertain.
   const latestMs = circumstances.disturbances.findLast(({ fromMs }) => fromMs <= last.fromMs)?.fromMs ?? 0;
   const since = series.filter(({ toMs }) => toMs >= latestMs);
   const stepMs = since.reduce((most, { fromMs }, at) => Math.max(most, fromMs - (since[at - 1]?.toMs ?? fromMs)), 0);
@@ -73,16 +77,19 @@ export const failurePeriodsOf = ({ successes, setbacks }: WorkRecord, circumstan
   return isDue ? { spans, unsettled: { ...last, fromMs: since[0]?.fromMs ?? last.fromMs } } : { spans };
 };
 
-/** The successes of a piece of declared work, overall or on one shard. */
+/** The times at which an operation that measures an application's progress succeeded, overall or on one shard. */
 export interface SuccessSeries {
   readonly times: readonly number[];
   /** Returns when the work first met a failure between the success at `index` and `toMs`. */
   troubleAt(index: number, toMs: number): number | undefined;
-  /** Returns when another instance took over work that stopped at `fromMs`, unless an instance was already doing it. */
+  /**
+   * Returns when another application instance took over the work that this one stopped at `fromMs`. Undefined if
+   * another was already doing it.
+   */
   takenOverAt(fromMs: number, overdueMs: number): number | undefined;
   /**
-   * Whether this is one shard's series. Keys reach a shard irregularly, so a gap is an outage only with a failure
-   * there.
+   * Whether these are the successes on a single shard. A shard is used irregularly, so a gap counts as an outage only
+   * if a request to it failed.
    */
   readonly isShard: boolean;
 }
@@ -91,11 +98,11 @@ export interface Gaps {
   /** The outages, each with the index of the preceding success. The last has no end if the work has not resumed. */
   readonly spans: readonly (Span & { readonly index: number })[];
   /**
-   * Set if the work's state after the success at `atMs` is unclear: it was not due again, it stopped for no known
-   * reason, or it is irregular and paused for no known reason.
+   * Set if it is unclear whether an outage followed the success at `atMs`. The operation was not due again (`notDue`),
+   * stopped for no known reason (`stopped`), or is irregular and had an unexplained gap (`paused`).
    */
   readonly doubt?: { readonly kind: 'notDue' | 'stopped' | 'paused'; readonly atMs: number };
-  /** A gap between successes that is longer than this is an outage, even without a disturbance. */
+  /** A gap between two successes that is longer than this is an outage, even if no fault explains it. */
   readonly overdueMs: number;
 }
 
@@ -112,7 +119,8 @@ const usualGaps = (times: readonly number[], circumstances: Circumstances): read
   const usual =
     before.length >= GAPS_MIN ? before : gaps.filter((gap) => disturbedAt(circumstances, ...gap) === undefined);
   if (usual.length > 0) return usual.map((gap) => elapsedMs(circumstances, ...gap));
-  // Work that was disturbed from its start shows its pace only by gaps that are too short to be outages.
+  // Every gap between successes overlaps a fault or outage, so estimate the usual interval from the gaps that are too
+  // short to be outages.
   const short = gaps.map((gap) => elapsedMs(circumstances, ...gap)).filter((ms) => ms <= LATE_MS);
   return short.length >= GAPS_MIN ? short : [];
 };
@@ -123,7 +131,8 @@ export const gapsOf = (
 ): Gaps => {
   const usual = usualGaps(times, circumstances);
   const longestMs = usual.reduce((most, ms) => Math.max(most, ms), 0);
-  // If the work's interval exceeds the time before the first fault, its idle time by then is the only sign of its pace.
+  // A rare operation may succeed only once before the first fault. The time from then to the fault is the only hint of
+  // its interval.
   const beforeMs =
     circumstances.firstStepMs === Infinity ? undefined : times.findLast((atMs) => atMs <= circumstances.firstStepMs);
   const idleMs = beforeMs === undefined ? 0 : elapsedMs(circumstances, beforeMs, circumstances.firstStepMs);
@@ -141,7 +150,8 @@ export const gapsOf = (
     const nextMs = Math.min(ownMs ?? Infinity, takenOverAt(lastMs, overdueMs) ?? Infinity);
     const toMs = Math.min(nextMs, circumstances.endMs);
     const lengthMs = elapsedMs(circumstances, lastMs, toMs);
-    // Work that had stopped before a disturbance was not stopped by it.
+    // If the operation never resumed, look for a cause only until it was next due. A later fault cannot have stopped
+    // it.
     const dueMs = nextMs === Infinity ? Math.min(toMs, lastMs + longestMs + LATE_MS) : toMs;
     const [troubleMs, disturbedMs] = [
       troubleAt(index, dueMs),

@@ -2,7 +2,8 @@
  * HAProxy in TCP mode, as a program on the Host. It knows nothing of Redis: health checks decide which servers get new
  * connections.
  *
- * The proxy's `belief` instrumentation event lists the servers that may get the next connection to the write port.
+ * The proxy reports, in an instrumentation event of the kind `belief`, which servers may get the next connection to its
+ * write port.
  */
 import {
   type Bytes,

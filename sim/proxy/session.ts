@@ -131,7 +131,7 @@ export class Session implements ConnectionHandlers {
     else this.after(Math.ceil(leftMs), () => this.closeIfIdle(limitMs));
   }
 
-  /** Replaces the session's one timer. */
+  /** Calls `then` after `delayMs`, and cancels the session's previous timer. */
   private after(delayMs: number, then: () => void): void {
     this.clearTimer();
     if (delayMs !== Infinity) this.timer = this.host.setTimer(ms(delayMs), then);

@@ -11,11 +11,14 @@ import { type Lanes, mix32 } from '../../engine/core/hash.ts';
 export const drawHash = (seed: Readonly<Lanes>, link: number, connection: number, segment: number): number =>
   nextDraw(flowDraw(seed, link, connection), segment);
 
-/** Computes the part of `drawHash` that all segments of a connection share, so that the connection can cache it. */
+/**
+ * Computes the per-connection part of the hash from which a TCP segment's random latency and loss are derived, so that
+ * it can be cached.
+ */
 export const flowDraw = (seed: Readonly<Lanes>, link: number, connection: number): number =>
   mix32(mix32(mix32(seed.lo ^ 0x3c6ef372) ^ seed.hi ^ link) + Math.imul(connection, 0x9e3779b1));
 
-/** Completes `drawHash` for one segment, given the connection's `flowDraw`. */
+/** Returns the random 32-bit value for one TCP segment. `flow` is its connection's hash, from `flowDraw`. */
 export const nextDraw = (flow: number, segment: number): number => mix32(flow + Math.imul(segment, 0x85ebca77));
 
 /** Derives a second, independent random value for the same object. */

@@ -9,7 +9,7 @@ import { assert } from '../../engine/core/errors.ts';
 
 export class QuantileTable {
   private readonly points: readonly number[];
-  /** Number of bits of the random value below the table index. */
+  /** The number of low bits of a random 16-bit value that interpolate between two table entries. */
   private readonly shift: number;
 
   /** `points` must be 2^k + 1 non-decreasing integers, with k from 1 to 8. */
