@@ -48,7 +48,7 @@ export interface AppJobsReport {
    * waiting. Absent if no application consumes them in a recognisable way.
    */
   readonly neverRun?: number;
-  /** Number of runs that were a queue's own retry of a failed job. Absent if there were none. */
+  /** Number of job executions in which the queue itself retried a failed job. Absent if there were none. */
   readonly retried?: number;
   /** Number of jobs that ran although the application got no acknowledgement for them. Absent if there were none. */
   readonly unacknowledged?: number;
@@ -119,7 +119,7 @@ export interface AppProgress {
 
 /** Exits of an application with the same status and error. */
 export interface AppCrash {
-  /** When the first of these exits happened. */
+  /** When the application first exited with this status and error. */
   readonly atMs: number;
   readonly status: number;
   /** The last error that the application printed before it exited, or `null` if there was none. */
@@ -142,11 +142,14 @@ export interface AppReport extends AppTrafficReport {
   /** Present if the application's last outage never ended. `outageMs` then counts it only until the end of the run. */
   readonly isOutageEndless?: true;
   /**
-   * The work declared with `--progress`, or self-reported, that this instance attempted. If there is any, it alone
-   * determines the downtime.
+   * The results of each operation that measures this instance's progress, as chosen with `--progress` or reported by
+   * the application. If there are any, they alone determine the downtime.
    */
   readonly progress?: readonly AppProgress[];
-  /** Present if the declared work has recovered, but something else that the application does has not, or may not have. */
+  /**
+   * A warning that the operations that measure progress have recovered, but others of the application have not, or may
+   * not have.
+   */
   readonly otherWork?: Statement;
   /**
    * Suggested `--progress` patterns for the application's most frequent commands. Present only if no work was declared.

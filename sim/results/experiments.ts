@@ -24,7 +24,7 @@ export interface Experiment extends Statement {
   readonly changes: readonly ChangeReport[];
   /** The harms, such as data loss or downtime, that the experiment reduces. */
   readonly reduces: readonly Harm[];
-  /** The seeds with which the experiment was confirmed for at least one item of `reduces`. */
+  /** The seeds with which a rerun confirmed that the changes reduce at least one of the problems in `reduces`. */
   readonly seeds: readonly number[];
   /** The experiment's result with the original seed. */
   readonly result: RunObservation;
@@ -39,12 +39,15 @@ export interface Experiment extends Statement {
 /** The results of the experiments for one harm, such as data loss or downtime. */
 export interface HarmReport {
   readonly harm: Harm;
-  /** The seeds that were run without changes. `harmedSeeds` lists the seeds in which this harm occurred. */
+  /**
+   * The seeds with which the unchanged scenario was run. `harmedSeeds` lists those in which this problem, such as data
+   * loss, occurred.
+   */
   readonly seeds: readonly number[];
   readonly harmedSeeds: readonly number[];
-  /** The indexes in `Causes.experiments` of the experiments that reduce this harm. */
+  /** The indexes in `Causes.experiments` of the experiments that reduce this problem, such as data loss. */
   readonly experiments: readonly number[];
-  /** The reason why no experiment reduces this harm. Absent if `experiments` is not empty. */
+  /** The reason why no experiment reduces this problem, such as data loss. Absent if `experiments` is not empty. */
   readonly note?: Statement;
 }
 
@@ -56,14 +59,14 @@ export interface Causes {
   readonly harms: readonly HarmReport[];
   /** The confirmed experiments: settings first, the most effective at the top, and then steps of the plan. */
   readonly experiments: readonly Experiment[];
-  /** The other changes that were run, and did not clearly help in all seeds. */
+  /** The changes to the scenario that were tried, but did not clearly help with every seed. */
   readonly tried: readonly ChangeReport[];
   /**
-   * The changes without a conclusion: they could not be run, the budget ran out, or they helped with a harm that occurs
-   * in few seeds.
+   * The changes to the scenario whose effect is unknown: they could not be run, the limit of runs was reached, or the
+   * problem that they reduced occurs with too few seeds.
    */
   readonly undecided: readonly ChangeReport[];
-  /** The number of runs, without the original. `runsMax` is the budget. */
+  /** The number of experimental reruns. `runsMax` is the limit. */
   readonly runs: number;
   readonly runsMax: number;
 }
@@ -110,6 +113,9 @@ export interface RunObservation {
   readonly violated: readonly string[];
   /** Whether clients were served before the first fault. */
   readonly wasServed: boolean;
-  /** Steps of the plan that had no target, were refused or did not finish, and recorded applications that could not continue. */
+  /**
+   * The number of plan steps that had no target, were refused or did not finish, plus the recorded applications whose
+   * replay could not continue.
+   */
   readonly misses: number;
 }

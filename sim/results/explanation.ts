@@ -8,7 +8,10 @@ export type StepTone = 'plain' | 'outage' | 'loss' | 'good';
 /** A value in a sentence. A number whose name ends in `Ms` is a time, and a list holds names. */
 export type StepValue = string | number | Phrase | readonly string[];
 
-/** One thing that a sentence asserts, named by `is`. It holds at the time of its step, or at `atMs` if that is set. */
+/**
+ * A fact that a sentence of a run's explanation states, such as that a node is down. `is` names its kind. It holds at
+ * the sentence's time, or at `atMs` if that is set.
+ */
 export type StepFact = { readonly atMs?: number } & (
   | {
       readonly is:
@@ -114,7 +117,7 @@ export interface ExplanationStep {
   readonly values: Readonly<Record<string, StepValue>>;
   /** The sentence and its reason, in English. */
   readonly text: string;
-  /** What the sentence asserts. */
+  /** The facts that the sentence states, such as that a node is down, in a form that can be checked. */
   readonly facts: readonly StepFact[];
   /** The step's role: a `trigger` disturbed the deployment, and a `blocker` kept it from recovering. */
   readonly part: 'trigger' | 'blocker' | 'event';
@@ -158,7 +161,10 @@ export interface AccountEvent extends Statement {
 export interface RunAccount {
   /** The run's outcome, with the most severe problem first. Empty if only a trace of the run is available. */
   readonly headline: readonly HeadLine[];
-  /** For each kind of harm, the step indexes of the faults that can explain it. Only `--why` shows which matter. */
+  /**
+   * For each kind of problem, such as data loss, the indexes of the steps with the faults that may have caused it. Only
+   * `--why` shows which did.
+   */
   readonly faults: Readonly<Record<HarmName, readonly number[]>>;
   readonly setup: Statement;
   /** The run's events, sorted by time. */

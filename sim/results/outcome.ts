@@ -129,7 +129,7 @@ export interface RunOmission extends Omission {
   readonly phrase: Phrase;
 }
 
-/** The assumptions behind a result. */
+/** What was simulated, and so what a result applies to: versions, chart, placement, load and unmodelled features. */
 export interface Scope {
   readonly versions: readonly string[];
   /** Set if real server binaries ran. `versions` then lists the versions that they logged, such as `Redis 7.0.15`. */
@@ -184,7 +184,7 @@ export interface SyncLoop {
   readonly attempts: number;
 }
 
-/** Full syncs and loading after the warm-up. */
+/** Statistics on the full syncs and data loads in a run with a declared dataset size, excluding the warm-up. */
 export interface SyncsAtSize {
   /** The number of full syncs that began. */
   readonly fullSyncs: number;
@@ -192,7 +192,7 @@ export interface SyncsAtSize {
   readonly longestSyncMs: number | null;
   /** The longest time that a server took to load its own files, or `null` if no server loaded any. */
   readonly longestLoadMs: number | null;
-  /** The first 50 interruptions of servers. */
+  /** The first 50 cases in which a server lost its link during a full sync, or was terminated by the platform. */
   readonly interruptions: readonly Interruption[];
   readonly loops: readonly SyncLoop[];
   /** The servers that were still loading or syncing at the end, other than the servers in `loops`. */
@@ -242,7 +242,9 @@ export interface RunOutcome {
   readonly availability: Availability;
   /** Whether all replicas were back in sync. */
   readonly redundancy: Measurement<Redundancy>;
-  /** The assumptions behind the result. */
+  /**
+   * What was simulated, and so what the outcome applies to: versions, chart, placement, load and unmodelled features.
+   */
   readonly scope: Scope;
   /**
    * Servers that were restarted at the end so that the data could be read back. See the scenario option

@@ -2,7 +2,10 @@
 import type { RestartPolicy } from '../topology/topology.ts';
 import type { Bytes } from '../../engine/core/bytes.ts';
 
-/** A recorded call. Timers, DNS lookups, connections and calls are numbered from 0 on each start. */
+/**
+ * A recorded action of an application, such as setting a timer or writing to a socket. Timers, DNS lookups, connections
+ * and library calls are numbered from 0 on each start.
+ */
 export type RecordedHostCall =
   | readonly ['timer', delayMs: number]
   | readonly ['clear', timer: number]
@@ -27,7 +30,7 @@ export interface AppRecording {
   readonly name: string;
   readonly zone: string;
   readonly restart: RestartPolicy;
-  /** The patterns of `--progress`. */
+  /** The `--progress` patterns, which select the commands that measure the application's downtime. */
   readonly progress?: readonly string[];
   readonly starts: readonly (readonly RecordedTurn[])[];
 }
@@ -55,13 +58,13 @@ export interface OutsideSpec {
   /** The client's socket operations, in chronological order. */
   readonly arrivals: readonly Arrival[];
   /**
-   * For each arrival, a hash of everything that the client had received by then. A replay in which it receives something
-   * else stops there. Without this list, all arrivals happen whatever the replies are.
+   * For each socket operation in `arrivals`, a hash of all that the client had received by then. A replay stops where
+   * the hash differs. Without this list, all operations are replayed whatever the replies are.
    */
   readonly heard?: readonly number[];
   /** The fast-forwarded periods, which do not count as the client's downtime. */
   readonly skipped?: readonly SkippedPeriod[];
-  /** The patterns of `--progress`. */
+  /** The `--progress` patterns, which select the commands that measure the client's downtime. */
   readonly progress?: readonly string[];
   /** The work results that the client reported, in chronological order. */
   readonly results?: readonly WorkResult[];

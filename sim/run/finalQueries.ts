@@ -117,7 +117,7 @@ const primaryOfOutside = ({ applications, history, observers, views }: World, { 
 const keysOfUnreadSlots = ({ history, scenario: { topology, workload } }: World): readonly KeyToRead[] => {
   if (topology.cluster === undefined) return [];
   const read = new Set(finalReadKeys(workload.clients).map(({ key }) => key));
-  // Include the probes' keys, because outside clients may have written nothing.
+  // Also read the availability probes' keys, because external clients may have written nothing.
   const probed = workload.outside === undefined ? [] : workload.probes.map(probeKey);
   const keys = [...probed, ...history.operations.flatMap(({ key }) => (read.has(key) ? [] : [key]))];
   // At least one key is needed to show that the cluster is available.

@@ -90,7 +90,10 @@ const maySend = ({ scenario: { workload, plan }, applications }: World, command:
 /** Matches an XREADGROUP that rereads pending entries, which raises delivery counts only in that server's memory. */
 const REREADS_PENDING = /xreadgroup [^;]*streams (?![^ ;]+ >(?: ;|$))/i;
 
-/** The aspects of streams that servers do not preserve in this run. Redis 6.2 lacks the counters. */
+/**
+ * Returns the stream metadata to ignore when comparing copies of the data: delivery counts after a reread, and the
+ * counters that Redis 6.2 lacks.
+ */
 const unpreserved = (world: World): readonly ContentAspect[] => [
   ...(maySend(world, REREADS_PENDING) ? (['deliveries'] as const) : []),
   ...(world.scenario.topology.processes.some(({ version }) => version === 'redis-6.2')

@@ -32,7 +32,7 @@ type WriteCounts = Pick<LedgerReport, 'acknowledged' | 'unknown'>;
 export const SERVED_CHECK = 'clients-served';
 /** The check that some node serves at the end. */
 export const SERVICE_CHECK = 'service-restored';
-/** If a scenario names this check, stalls are allowed if they are proven to be unavoidable. */
+/** The name of the invariant with which a scenario accepts outages that are proven to be unavoidable. */
 export const EXCUSE_CHECK = 'stall-is-excusable';
 
 /** The expectations for a plan that was not written for this deployment: only safety invariants are judged. */
@@ -48,7 +48,8 @@ export const judge = (
     const { name: check, isSafety, verdict } = result;
     const detail = result.phrase ?? result.detail;
     const wanted = expected[check];
-    // Saved failures accept any verdict here. They must still not pass on a server that lacks their commands.
+    // Fail if the server lacks one of the scenario's commands, even if the scenario accepts any verdict, as saved
+    // failures do.
     if (wanted === 'any' && result.phrase?.code === 'service.unknownCommand')
       return [phrase('failure.violated', { check, detail })];
     if (wanted === 'any' || verdict === 'not observable') return [];

@@ -68,7 +68,7 @@ export interface ObservedWorld {
   readonly statements: Statements;
 }
 
-/** The kinds of instrumentation event from a data node that can cause a decision. */
+/** The kinds of data node events that are recorded as possible causes of later decisions, such as a failover. */
 const DECISIONS: readonly Note['kind'][] = ['replica', 'sync', 'cluster', 'vote', 'leader', 'slots'];
 
 const RECONNECTIONS: readonly string[] = [SENTINEL_EVENT.commandLink, SENTINEL_EVENT.pubsubLink];
