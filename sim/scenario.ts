@@ -34,11 +34,11 @@ export type AwaitedState =
   | 'importing';
 
 /**
- * When a step runs: at a fixed time, or after a delay from the nth record that matches a pattern. Times are in
- * simulated ms.
+ * When a plan step runs: at a fixed time, or a delay after the nth event that matches a pattern. Times are in simulated
+ * ms.
  */
 export type PlanTime =
-  /** A fixed time, plus a random delay of up to `jitterMs`. All steps with jitter in a run move together. */
+  /** A fixed time, plus a random delay of up to `jitterMs`. All steps with jitter in a run are shifted together. */
   | { readonly atMs: number; readonly jitterMs?: number }
   /** From `atMs` on, the step waits until a node is in this state, and then for `delayMs`. */
   | { readonly atMs: number; readonly waitsFor: AwaitedState; readonly delayMs?: number }
@@ -92,7 +92,7 @@ export interface PlanGenerator {
   readonly entriesMax?: number;
 }
 
-/** A write command that a server has described. */
+/** A write command as a server describes it, from which random workloads are generated. */
 export interface ServerCommand {
   /** The command's name in upper case, such as `HSET` or `XGROUP CREATE`. */
   readonly name: string;
@@ -100,7 +100,10 @@ export interface ServerCommand {
   readonly keyType: string;
   /** Whether the command can add data. */
   readonly adds: boolean;
-  /** Whether the command is preferred, like those of the user's modules. Preferred commands get half of the search. */
+  /**
+   * Whether random workloads favour the command, as they do those of the user's modules. Favoured commands get half of
+   * the search.
+   */
   readonly isPreferred?: boolean;
   /** Ways to call the command, written like a client's `commands`, simplest first. Empty if deliberately excluded. */
   readonly forms: readonly string[];
@@ -321,15 +324,18 @@ export interface Expectations extends Readonly<Partial<Record<MetricName, Bounds
   readonly order?: readonly EventPattern[];
 }
 
-/** How far two medians may differ: by a percentage, or by an absolute amount in the metric's unit. */
+/**
+ * How far a metric's medians in the simulation and on real Redis may differ: by a percentage, or by an absolute amount
+ * in the metric's unit.
+ */
 export interface Tolerance {
   readonly percent?: number;
   readonly ms?: number;
   /** Tolerance in percentage points, for a metric that is itself a percentage. */
   readonly points?: number;
   /**
-   * For a scenario whose runs are either fast or slow: the write outage above which a run is slow. The share of slow
-   * runs is then compared, and the durations of the other runs.
+   * The write outage, in ms, above which a run counts as slow. If set, the simulation and real Redis are compared by
+   * their percentage of slow runs, and by the durations of their other runs.
    */
   readonly slowMs?: number;
 }
@@ -355,7 +361,9 @@ export interface Scenario {
   readonly restartsIfDown?: boolean;
   /** What the servers' clocks show at the start, in seconds since the Unix epoch. Default: 1700000000. */
   readonly startUnixSeconds?: number;
-  /** Whether the servers' cron timers are spread or aligned. Default: `spread`. */
+  /**
+   * Whether the servers' cron timers start at different offsets (`spread`) or in phase (`aligned`). Default: `spread`.
+   */
   readonly timers?: Timers;
   /** The version of `random` that generated this deployment. Absent for version 1. It does not affect the run. */
   readonly drawnByVersion?: number;

@@ -12,11 +12,11 @@ export const nameServer = (names: DnsServer, topology: Topology, spec: ProcessSp
   for (const alias of [spec.name, ...spec.aliases]) {
     const name = bytes(alias);
     const known = names.find(name);
-    // A machine that is down at set-up is a spare pod, so it does not join an existing record.
+    // A pod that is reserved for later is powered off at set-up, so do not add its address to an existing DNS record.
     if (!machine.isUp && known !== null) continue;
     const ttlMicros = own.includes(alias) ? (names.ttlMicros ?? 0) : 0;
     names.set(name, [...(known?.addresses ?? []), machine.address], ttlMicros);
-    // A machine without power cannot withdraw a record.
+    // Docker removes a stopped container's DNS record, but only while its machine has power.
     if (spec.dockerDns !== undefined)
       names.withdrawWhile(name, () =>
         process.state === 'dead' && !process.lingers && machine.isUp ? machine.address : null,

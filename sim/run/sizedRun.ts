@@ -114,7 +114,7 @@ export class SizedRun {
     const { phases } = this;
     const { now } = this.world.kernel;
     const nowMs = now / MICROS_PER_MS;
-    // An interactive run lasts as long as its user wants.
+    // Do not extend the duration of an interactive run, whose user decides when it ends.
     const isPlanned = this.world.scenario.workload.outside === undefined;
     this.isBusy = this.syncs.sample(nowMs) && this.extendedMs < EXTENSION_MS_MAX;
     if (this.isBusy) {

@@ -16,12 +16,14 @@ import { proxiesNoticeWithinMs } from '../topology/proxies.ts';
 import type { Operation } from '../client/history.ts';
 
 /**
- * How long nothing may change before a run can end. This exceeds the periods of the tasks that react to a change, and a
- * cluster's replica migration delay.
+ * How long the servers' state must stay unchanged before a run may end early. This exceeds the intervals of the
+ * periodic tasks that react to a change, and a cluster's replica migration delay.
  */
 const QUIET_MS = 7000;
 const MIN_REPLICAS_MAX_LAG_DEFAULT = 10;
-/** The smallest memory limit that allows an early end. The built-in clients could reach a lower limit. */
+/**
+ * The smallest server memory limit with which a run may end early. The built-in clients could still fill a lower limit.
+ */
 const MEMORY_BYTES_MIN = 32 * BYTES_PER_MIB;
 
 /** Returns a test of whether the world can end now with the outcome that it would have at its planned end. */
@@ -114,8 +116,8 @@ const isSentinelSteady = ({ observers, sentinels }: World, { isTilted, watched }
   );
 
 /**
- * Whether all acknowledged writes survive and none is pending. After a loss, clients must keep writing for the planned
- * time, so that the percentage lost matches the full run.
+ * Whether all acknowledged writes survive and none is pending. A run with a loss must not end early, because that would
+ * change the percentage lost.
  */
 const isNothingLost = (world: World, primaries: readonly NodeView[]): boolean =>
   world.history.operations.every((operation) =>

@@ -24,9 +24,15 @@ import { LAG_EXCESS_SECONDS } from '../outcome/dataLoss.ts';
 const CLIENT_SENDS_EVERY = 17;
 /** In quiet periods a probe sends one request in this many. Each shard still writes, and so fsyncs, every second. */
 const PROBE_SENDS_EVERY = 7;
-/** How long before a plan step all requests are sent. Covers the writes that `appendfsync everysec` may lose. */
+/**
+ * How long before a plan step the clients stop skipping requests. It spans the writes that `appendfsync everysec` may
+ * lose.
+ */
 const BEFORE_MS = 1500;
-/** How long after a change all requests are sent. This is longer than a client's timeout. */
+/**
+ * How long after a fault or a server's state change the clients skip no requests. This is longer than a client's
+ * timeout.
+ */
 const AFTER_MS = 1200;
 /** A failover usually follows its detection within this time. */
 const ELECTION_MS = 10_000;
@@ -51,7 +57,8 @@ export class Thinning {
     this.failsOverWithinMs = detectionMsOf(topology) + ELECTION_MS;
     this.world = world;
     this.stepsMs = [durationMs, ...plan.flatMap(({ when }) => ('atMs' in when ? when.atMs : []))];
-    // Do not thin clients that the plan names: they may be partitioned with a primary that later loses their writes.
+    // Clients that the plan names never skip requests: they may be partitioned with a primary that later loses their
+    // writes.
     const named = JSON.stringify(plan);
     const paced = (
       users: readonly { readonly name: string }[],
@@ -74,7 +81,10 @@ export class Thinning {
       .filter((at) => at < beforeMs * MICROS_PER_MS).length;
   }
 
-  /** Whether the run is not worth finishing, because `counts` is unlikely to hold. */
+  /**
+   * Whether skipping requests has probably changed the result already, so that the run should be repeated with all
+   * requests.
+   */
   isSpoiled(): boolean {
     const { world, paces } = this;
     if (paces.size === 0) return false;
@@ -91,7 +101,9 @@ export class Thinning {
     );
   }
 
-  /** Whether the report matches that of an unthinned run, apart from request counts and latencies. */
+  /**
+   * Whether the report is the same as if the clients had skipped no requests, apart from request counts and latencies.
+   */
   counts({ ledger, outcome, failures }: RunReport): boolean {
     const { paces } = this;
     if (paces.size === 0) return true;
@@ -103,7 +115,8 @@ export class Thinning {
       failures.length === 0 &&
       outcome?.data.measured === true &&
       !this.wasSurprised &&
-      // What a disk keeps of its unsynced data depends on all that was written before.
+      // Reject the run if a primary lost power: which unsynced data its disk keeps depends on every earlier write,
+      // including skipped ones.
       !this.world.views.some((view) => view.role === 'primary' && hasLostPower(view)) &&
       !ledger.lostWrites.some(({ client, acknowledgedMs: atMs }) => isNearPause(client, atMs, atMs)) &&
       !outcome.availability.groups.some(({ members, discarded }) =>
@@ -119,7 +132,8 @@ export class Thinning {
   private isQuiet(): boolean {
     const { kernel, observers, plan, views, proxies } = this.world;
     const nowMs = kernel.now / MICROS_PER_MS;
-    // A stopping server's hook may pause its clients, and a stopping proxy emits no instrumentation events.
+    // Skip no requests while a primary or proxy is stopping: a preStop hook may pause clients, and a stopping proxy
+    // emits no events.
     if (
       views.some(({ process, role }) => process.isStopping && role === 'primary') ||
       proxies.processes.some(({ isStopping }) => isStopping)
@@ -143,7 +157,10 @@ const dependsOnShutdownTiming = ({ plan, topology }: ExpandedScenario): boolean 
   plan.some((entry) => ['recreate', 'deletePod', 'rollingUpdate', 'drain'].includes(entry.do)) &&
   topology.processes.every(({ next }) => next === undefined);
 
-/** Whether nothing in the scenario depends on the number of writes. */
+/**
+ * Whether clients may skip requests to speed up the run, because nothing in the scenario depends on the number of
+ * writes.
+ */
 const canThin = ({ topology, workload: { clients, probes }, durationMs, settlingMs }: ExpandedScenario): boolean => {
   const probed = (probes.length * (durationMs + settlingMs)) / PROBE_PERIOD_MS;
   const writes = clients.reduce((sum, client) => sum + operationsIn(client, durationMs), probed);
@@ -154,7 +171,7 @@ const canThin = ({ topology, workload: { clients, probes }, durationMs, settling
     probes.length > 0 &&
     isPredictable(topology) &&
     clients.every(isUsual) &&
-    // Each fsync's random duration depends on how many fsyncs came before it.
+    // With `appendfsync always`, skipping writes would change the random durations of all later fsyncs.
     nodes.every((node) => directiveOf(node, 'appendfsync')?.[0]?.toLowerCase() !== 'always') &&
     nodes.every((node) => writes < writesUnnoticed(node, durationMs + settlingMs))
   );
@@ -165,7 +182,10 @@ const isUsual = ({ kind, operationsPerSecond, rates, loop, wait, ttlMs, valueByt
   operationsPerSecond === CLIENT_DEFAULTS.operationsPerSecond &&
   (rates ?? loop ?? wait ?? ttlMs ?? valueBytes) === undefined;
 
-/** The fewest writes that could fill a buffer or start a save. Thinned probes suffice for a low save point. */
+/**
+ * Returns the fewest writes that could fill one of a node's buffers or trigger a save. Ignores save points so low that
+ * they trigger even when requests are skipped.
+ */
 const writesUnnoticed = (node: Pick<ProcessSpec, 'directives'>, lengthMs: number): number => {
   const sizes = node.directives.flatMap(([name, ...values]) => {
     if (name === 'repl-backlog-size' || name === 'auto-aof-rewrite-min-size') return values;

@@ -6,7 +6,10 @@ import { without } from '../topology/editProcess.ts';
 import type { ProcessSpec, Topology } from '../topology/topology.ts';
 import type { World } from './world.ts';
 
-/** `volumes`: no server was replaced. `exits`: none was even stopped, so restart policies and signals are unused too. */
+/**
+ * The settings that had no effect on a run. `volumes` applies if no container was replaced. `exits` applies if no
+ * server even stopped, and adds restart policies and signal handling.
+ */
 export type UnusedSettings = 'volumes' | 'exits';
 
 export const UNUSED_SETTINGS: readonly UnusedSettings[] = ['volumes', 'exits'];

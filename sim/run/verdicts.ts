@@ -158,7 +158,10 @@ const unlessDamaged = (result: CheckResult, damagedLoad: Phrase | null): CheckRe
     ? result
     : { ...resultOf('unknown', joinMessages([damagedLoad, result.phrase ?? result.detail])), excuse: damagedLoad };
 
-/** Changes a violation of the two digest invariants to `unknown` if digests can differ for a documented reason. */
+/**
+ * Changes a violation of the two invariants that compare data checksums to `unknown`, if the data may legitimately
+ * differ, as with writable replicas.
+ */
 const unlessMayDiffer = ({ scenario, observers }: World, result: NamedResult): NamedResult => {
   const { name, isSafety, verdict } = result;
   if (verdict !== 'violated' || (name !== 'equal-offset-equal-data' && name !== 'loads-own-prefix')) return result;

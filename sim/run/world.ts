@@ -103,7 +103,10 @@ export class World {
   private waiting: SimProcess[] = [];
   /** What cluster creation is waiting for, or null if the cluster exists or none is needed. */
   clusterWaitsFor: Phrase | null = null;
-  /** Whether the recovery phase ends faults. False if outside clients ended all faults before finishing the run. */
+  /**
+   * Whether the simulator ends the remaining faults for the recovery phase. False in an interactive run with no fault
+   * still active.
+   */
   repairs = true;
   /** The real server binaries of this run, or null if the engine runs all servers. */
   readonly binaries: BinaryRun | null;
@@ -283,7 +286,7 @@ export class World {
     return this.processes.get(name);
   }
 
-  /** Whether the machine is a pod that its set does not need now. */
+  /** Whether the machine is a pod that its StatefulSet or Deployment does not currently need. */
   isSpare(machine: Machine): boolean {
     return this.pods.isSpare(machine);
   }
@@ -455,7 +458,10 @@ export class World {
     this.places.set(endpoint, this.places.has(endpoint) && this.places.get(endpoint) !== name ? null : name);
   }
 
-  /** Causes are only in the trace, so they are computed only if there is one. */
+  /**
+   * Returns the hook that finds the causes of an event. Only traces show causes, so it is omitted if no trace is
+   * written.
+   */
   private causes(): Pick<NoteSink, 'because'> {
     return this.kernel.tracing ? { because: (process, note) => this.observers.chronicle.because(process, note) } : {};
   }
