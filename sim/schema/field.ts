@@ -67,7 +67,7 @@ export interface Variant {
   readonly says: string;
   readonly needs: readonly string[];
   readonly refuses: readonly string[];
-  /** The fields whose description differs in this variant. */
+  /** The field definitions that this variant overrides, such as the parameters of one kind of plan step. */
   readonly fields: SchemaFields;
 }
 

@@ -44,7 +44,7 @@ export type ParameterType =
 
 /** Fields common to all parameter descriptions. */
 export interface FieldBase {
-  /** A short description, written to follow the name. */
+  /** A short description of the field, worded to follow the field's name in documentation. */
   readonly says: string;
   /** Set if the field is required. Required fault parameters are listed in the fault's definition instead. */
   readonly isNeeded?: true;
@@ -65,7 +65,10 @@ export interface Parameter extends FieldBase {
   readonly initial?: number;
   /** For a string, the allowed values. */
   readonly oneOf?: readonly string[];
-  /** Set if the consumer looks the value up itself and suggests the closest match for an unknown one. */
+  /**
+   * Set if an unknown value is reported by the code that uses it, with the closest match, instead of by schema
+   * validation.
+   */
   readonly isLookedUp?: true;
   /** Set for text that Faultline generated, which may have any length and any characters. */
   readonly isFree?: true;
@@ -206,7 +209,8 @@ export const unmetExpectation = (parameter: Parameter, value: unknown): Sentence
 };
 
 /**
- * Clamps a number to the parameter's bounds. Older saved plans may exceed them, which always had the bound's effect.
+ * Clamps a number to the parameter's limits. Older saved plans may have values beyond a limit, which always behaved
+ * like the limit.
  */
 export const withinBounds = ({ type, min = -Infinity, max = Infinity }: Parameter, value: PlanValue): PlanValue =>
   type === 'number' && typeof value === 'number' ? Math.min(max, Math.max(min, value)) : value;

@@ -18,7 +18,7 @@ class ScenarioErrors extends ScenarioError {
 const errorOf = (problems: readonly Sentence[]): ScenarioError =>
   problems.length === 1 ? new ScenarioError(problems[0] as Sentence) : new ScenarioErrors(problems);
 
-/** Returns the individual problems of an error. */
+/** Returns the individual validation messages that a `ScenarioError` contains. */
 export const problemsOf = (error: ScenarioError): readonly Sentence[] =>
   error instanceof ScenarioErrors ? error.problems : [error.said];
 
@@ -36,7 +36,7 @@ export const readingFile = <Value>(file: string, read: () => Value): Value => {
 };
 
 export class Problems {
-  /** The total number of problems, including those that are not listed. */
+  /** The total number of validation errors, including those beyond the reporting limit. */
   count = 0;
   private readonly reported: Sentence[] = [];
 

@@ -1,4 +1,7 @@
-/** Descriptions of files that Faultline writes and reads back. They appear in no reference, so they need no prose. */
+/**
+ * Schema helpers for the files that Faultline writes and reads back. These files are undocumented, so their fields have
+ * no descriptions.
+ */
 import {
   type Field,
   type ListField,

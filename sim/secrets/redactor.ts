@@ -58,7 +58,9 @@ export class Redactor {
   private readonly forms: Map<string, Strength> = new Map();
   private readonly secrets: Set<string> = new Set();
   private readonly names: ReadonlySet<string>;
-  /** The secrets' forms, sorted longest first so that a secret that contains another is replaced whole. */
+  /**
+   * Each secret in plain and encoded forms, longest first, so that a secret that contains another is replaced whole.
+   */
   private ordered: readonly (readonly [string, Strength])[] | null = null;
 
   /** `names` lists words that also have a harmless meaning in the texts, such as server names. */
@@ -79,12 +81,12 @@ export class Redactor {
     for (const line of secret.split(/\r?\n/)) if (line.length >= LINE_LENGTH_MIN) this.add(line);
   }
 
-  /** Whether any secret is distinctive enough for `everywhere` to replace it. */
+  /** Whether any secret is long or unusual enough to be replaced wherever it appears. */
   get hasDistinctive(): boolean {
     return this.sorted().some(([, strength]) => strength === 'distinctive');
   }
 
-  /** Replaces only the distinctive secrets, which cannot be anything else. */
+  /** Replaces every occurrence of the secrets that are too long or unusual to be ordinary words. */
   everywhere(text: string, replacement: (found: string) => string): string {
     return this.sorted().reduce(
       (rest, [form, strength]) =>

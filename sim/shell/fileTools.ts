@@ -1,8 +1,8 @@
 /**
  * Models the programs that create, move and list files. Owners, permissions and times are not modelled.
  *
- * Invariant: a program fails only where the files are known. Elsewhere, the image is assumed to have the directories
- * that a script uses.
+ * Invariant: a missing file or directory is an error only in directories whose contents are known. Elsewhere, the image
+ * is assumed to have the directories that a script uses.
  * Source: POSIX, "Utilities"; GNU coreutils and BusyBox for their usual options.
  */
 import { textOf } from './shellText.ts';

@@ -31,8 +31,8 @@ const inAsh = (script: ShellScript): readonly ShellCommand[] => {
 };
 
 /**
- * Returns the command that Bash implicitly execs. It considers only the right side of the last line's outermost
- * operator.
+ * Returns the final command of `bash -c` if Bash replaces itself with it, like `b` in `a && b`. Only the right side of
+ * the last line's outermost operator qualifies.
  */
 const inBash = (script: ShellScript, text: string): readonly ShellCommand[] => {
   const command = lastOf(script);

@@ -16,10 +16,13 @@ import type { ToolContext } from '../tool.ts';
 import { type Process, type ProcessTree, isInit, lineageOf } from './processTree.ts';
 import { reachesServer } from './serverSettings.ts';
 
-/** How the script reacts in the experiment. `leaves` means that it exits while its server runs in the background. */
+/**
+ * How a start script reacts to SIGTERM or to its server's crash. `leaves` means that it exits while its server runs in
+ * the background.
+ */
 export type TrialResult = Wrapper[keyof Wrapper] | 'leaves' | 'unknown';
 
-/** Thrown to end the experiment as soon as its result is known. */
+/** Thrown to stop interpreting a start script as soon as its reaction to SIGTERM or a server crash is known. */
 export class TrialDecided extends Error {
   readonly result: TrialResult;
 
@@ -29,7 +32,7 @@ export class TrialDecided extends Error {
   }
 }
 
-/** The parts of the shell interpreter that the experiment uses. */
+/** The parts of the shell interpreter needed to test how a start script reacts to SIGTERM or a server crash. */
 export interface TrialShell {
   readonly processes: ProcessTree;
   readonly place: ToolContext;
@@ -50,14 +53,20 @@ const KILLED = 137;
 const INTERRUPTED = 143;
 /** A `sleep` of at least this length counts as endless: it only keeps the container alive. */
 const ENDLESS_MS = 3_600_000;
-/** The longest foreground `sleep` that delays a trap harmlessly. A longer sleep may use up the grace period. */
+/**
+ * The longest foreground `sleep` after which a SIGTERM trap still runs in time. A longer sleep may use up the grace
+ * period.
+ */
 const PROMPT_MS = 2000;
 
 export const isEndless = (words: readonly string[]): boolean =>
   /^(?:tail .*(?:-[fF]\b|--follow)|sleep inf)/.test(words.join(' '));
 
 export class SignalTrial {
-  /** Counts the commands whose results are not known, or could show the script that its server is gone. */
+  /**
+   * The number of commands that make the script's behaviour uncertain: their results are unknown, or they could detect
+   * the server's exit.
+   */
   doubts = 0;
   private readonly event: 'stop' | 'crash';
   private readonly hasInit: boolean;
@@ -137,7 +146,10 @@ export class SignalTrial {
     yield* this.block(shell, shell.processes.current, this.sleepMs > PROMPT_MS);
   }
 
-  /** Returns the experiment's result when the container's command exits with this status. */
+  /**
+   * Classifies the script's reaction to SIGTERM or a server crash, given that the container's command exited with
+   * `status`.
+   */
   ended(status: number): TrialResult {
     if (!this.hasHappened) return this.server !== null && this.doubts + this.sleepMs === 0 ? 'leaves' : 'unknown';
     if (this.sleepMs > (this.serverState === 'signalled' ? 0 : PROMPT_MS)) return 'unknown';
@@ -191,7 +203,8 @@ export class SignalTrial {
   }
 
   /**
-   * Handles a process that waits forever. Returns only if a trap interrupts it. `isSlow` means a trap would run late.
+   * Called when the script would wait forever, to decide its reaction to SIGTERM or a server crash. Returns only if a
+   * trap interrupts the wait. `isSlow` means that a trap would run late.
    */
   private *block(shell: TrialShell, blocked: Process | null, isSlow: boolean = false): Coroutine<Status> {
     shell.leaveJob();
