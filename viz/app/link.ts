@@ -64,8 +64,8 @@ export interface RunLink {
   readonly source: { readonly scenario: string } | { readonly run: string };
   readonly seed: number;
   /**
-   * Whether the built-in scenario ran with all servers' timers in phase (`timers=aligned`). This is assumed for links
-   * that have `hash` but no `timers`.
+   * Whether the built-in scenario ran with `timers=aligned`: each server's timer first fires 100 ms after its start.
+   * This is assumed for links that have `hash` but no `timers`.
    */
   readonly isAligned?: boolean;
   /** The version of the `random` generator that produced the run. Absent for version 1. */
