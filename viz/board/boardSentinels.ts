@@ -12,7 +12,7 @@ import { HEAD_HEIGHT, heightOf } from './cardSizes.ts';
 
 const EYE = 'M-8 0Q0 -9 8 0Q0 9 -8 0Z';
 const EYE_WIDTH = 21;
-/** How far the pupil of a sentinel's eye moves towards its primary, in pixels. */
+/** A sentinel is drawn as an eye. This is how far its pupil shifts towards the primary's card, in pixels. */
 const GAZE = 2.5;
 const TIMER_RADIUS = 9;
 

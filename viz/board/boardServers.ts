@@ -155,7 +155,8 @@ export const updateServer = (
   });
   set(part(group, 'badge').lastElementChild as Element, { d: badge === null ? '' : BADGES[badge] });
   drawCountdown(part(group, 'timer'), BADGE_RADIUS, timeLeft);
-  // Test with the widest slot range, so that either every primary's card shows its slots or only the slot bar does.
+  // Measure the longest possible slot range, not this node's, so that either all primaries' cards show their slots or
+  // none does.
   const hasRanges = server.slots === '' || widthOf(`${text('state.primary')} 10923-16383`) <= inside.width;
   writeRow(part(group, 'role'), inside, 1, hasRanges ? roles : roles.filter((role) => !role.endsWith(server.slots)));
   // Omit the write count if the card lists the keys.

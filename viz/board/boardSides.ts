@@ -7,20 +7,25 @@ import type { Lane } from '../model/lanes.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
 import { shardsOf } from '../model/mechanism/shards.ts';
 
-/** The names of the nodes on one side of the whiteboard, by kind. */
+/**
+ * The nodes on one side of a network partition in the diagram, by kind. Without a partition, one side holds all nodes.
+ */
 export interface SideMembers {
   readonly names: readonly string[];
   /** The data nodes, grouped as an initial primary and its replicas. */
   readonly shards: readonly (readonly string[])[];
-  /** Sentinels that have a card of their own. */
+  /**
+   * The sentinels that are drawn as separate cards, rather than attached to the card of a data node on the same
+   * machine.
+   */
   readonly sentinels: readonly string[];
   readonly proxies: readonly string[];
   readonly clients: readonly string[];
 }
 
 /**
- * Returns the partition whose sides are drawn at a time: the active one, else the next, else the last. Returns null if
- * no partition splits the data nodes and includes them all.
+ * Returns the network partition by which the diagram is divided at time `at`: the active one, else the next, else the
+ * last. A partition counts only if it separates data nodes and puts each of them on a side. Null if there is none.
  */
 export const partitionAt = ({ faults, lanes, isLive, hasNoSides }: BoardSource, at: number): FaultSpan | null => {
   if (hasNoSides === true) return null;

@@ -1,4 +1,4 @@
-/** The top row of each side of the whiteboard: the side's name, and the tally of its sentinels. */
+/** Draws the failover vote count above each side of a network partition, or above the whole diagram. */
 import { type Tally, tallyOf } from '../model/mechanism/tallies.ts';
 import type { BoardServer } from '../model/story/boardState.ts';
 import { text } from '../texts/text.ts';
@@ -64,7 +64,7 @@ export const updateTally = (
     [text(`tally.${stage}.short`, { count, needed }), 0],
   ] as const;
   const wide = ([words, shown]: readonly [string, number]): number => widthOf(words, true) + shown * PIP + 2 * PADDING;
-  // A tally in the first row leaves space for the name of its side.
+  // If the vote count is in the top row, leave space for the heading of its side of the partition.
   const room = side.width - (top === 0 ? nameWidth : 0);
   const chosen = options.find((option) => wide(option) <= room) ?? [stage === 'forced' ? '!' : `${count}/${needed}`, 0];
   const [words, shown] = chosen;

@@ -17,7 +17,7 @@ export class Caption {
   );
   private shown: object | null = null;
 
-  /** Shows a story moment, or the text `otherwise` if `moment` is undefined because nothing has happened yet. */
+  /** Shows the caption of a key event of the run, or the text `otherwise` if nothing has happened yet. */
   show(moment: Sentence | undefined, otherwise: string = ''): void {
     if (moment === this.shown) return;
     this.shown = moment ?? null;

@@ -5,7 +5,7 @@ import { isSummarised } from '../model/mechanism/contents.ts';
 /** The height of a card's name row. `ROW` is the height of each row below it. */
 export const HEAD_HEIGHT = 21;
 export const ROW = 16;
-/** The height of a card's strip of writes, including the line that marks the writes on disk. */
+/** The height of the bar that shows a node's writes on its card, including the line that marks the writes on disk. */
 export const STRIP_HEIGHT = 14;
 export const FOOT_HEIGHT = 4;
 export const PROXY_HEIGHT = 24;

@@ -55,12 +55,18 @@ interface Line {
   readonly isOnDisk?: boolean;
 }
 
-/** The content of a card's data lines. Each array holds alternative texts, and is empty if there is nothing to show. */
+/**
+ * The texts to show on a data node's card. Each array holds longer and shorter versions of one line, or is empty to
+ * omit it.
+ */
 export interface DataLineContent {
   readonly count: readonly string[];
   readonly warning: readonly string[];
   readonly card: Card | undefined;
-  /** The alternative texts for the node's view of its cluster. */
+  /**
+   * Longer and shorter versions of the line about the peers that this node sees as failed, and the slots that it is
+   * moving.
+   */
   readonly view: readonly string[];
   readonly busPort: readonly string[];
   readonly troubles: readonly string[];

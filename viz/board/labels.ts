@@ -63,7 +63,7 @@ export const boxAround = ({ x, y }: BoardLabel['origin'], halfWidth: number, hal
   bottom: y + halfHeight,
 });
 
-/** The labels of one frame. */
+/** Collects the diagram's text labels for one animation frame, and places them without overlaps. */
 export class Labels {
   private readonly taken: BoardBox[] = [];
   private readonly wanted: BoardLabel[] = [];

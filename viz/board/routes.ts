@@ -116,8 +116,8 @@ export class Routes {
   }
 
   /**
-   * Returns a route's cost, from the length that is hidden by cards, or that leaves the board or the partition side of
-   * both ends.
+   * Returns a penalty for a line between two cards. It grows with the length that passes under cards, outside the
+   * diagram, or outside the side of a partition that both cards are on.
    */
   private costOf(route: Route, from: CardBox, to: CardBox): number {
     const { cards, sides, top, width, height } = this.layout;

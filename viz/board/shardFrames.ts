@@ -16,8 +16,8 @@ export interface ShardFrame extends BoardBox {
 const PADDING = 3;
 
 /**
- * Returns the slot owner of a node's shard. A dead node stays in its last shard, and a replaced primary in its
- * successor's.
+ * Returns the primary that owns the slots of `node`'s shard. A dead node counts in the shard that it was last in. For a
+ * primary that was failed over, the result is its successor.
  */
 const ownerOf = (
   source: BoardSource,

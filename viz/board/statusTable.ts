@@ -12,8 +12,8 @@ const NAMES = Object.keys(TABLES) as readonly TableName[];
 /** The maximum number of data nodes for which a table opens by default. With more, the diagram needs the space. */
 const OPEN_NODES_MAX = 3;
 /**
- * The minimum stage heights, in pixels, at which a table opens by default. The second leaves space on the cards for
- * typed keys and lost writes.
+ * The minimum heights of the diagram area, in pixels, at which the status table opens by default. The larger applies if
+ * the cards must also show typed keys or lost writes.
  */
 const [ROOM_MIN, ROOM_WITH_DATA_MIN] = [240, 340];
 
@@ -64,7 +64,10 @@ export class StatusTable {
     }
   }
 
-  /** Draws the open table. `room` is the height of the stage, or 0 if a table may open only on request. */
+  /**
+   * Draws the open status table. `room` is the height of the diagram area; pass 0 to stop a table from opening by
+   * default.
+   */
   draw(source: BoardSource, { servers }: BoardState, room: number, shortOf: (name: string) => string): void {
     const isKnown = source.board.contents.length > 0;
     const isLesson = source.diagram !== undefined;

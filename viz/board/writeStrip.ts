@@ -11,12 +11,15 @@ const BAR = 8;
 const CELLS_MAX = 12;
 const CELLS_MIN = 4;
 const COLOURS = 6;
-/** The minimum width of the diverged part, so that a few diverged writes stay visible among thousands. */
+/**
+ * The minimum width, in pixels, of the part of a node's write bar that the newest primary lacks, so that a few such
+ * writes stay visible among thousands.
+ */
 const DIVERGED_WIDTH_MIN = 4;
 /** The number of writes that a replica may lack without a warning, since they may be in flight. */
 const IN_FLIGHT_MAX = 5;
 
-/** The number formatter, created once because every strip is labelled in every frame. */
+/** The number formatter. It is created once, because each node's write count is formatted in every animation frame. */
 const { format: number } = new Intl.NumberFormat(language);
 
 export const termClass = (term: number): string => `term-${term % COLOURS}`;

@@ -26,7 +26,7 @@ const intoOneFile = (): Plugin => ({
       const licences = bundle[NOTICES_FILE];
       if (licences?.type !== 'asset') throw new Error(`the build did not produce ${NOTICES_FILE}`);
       delete bundle[NOTICES_FILE];
-      // The SBOM of the regular web UI build also covers this single-file build.
+      // Drop this build's SBOM, since the SBOM of the regular web UI build lists its packages too.
       delete bundle[SBOM_FILE];
       let html = String(page.source).replace(
         '</body>',

@@ -111,7 +111,7 @@ const legend = (localize: Localize): HTMLElement =>
     ),
   );
 
-/** Renders a fault case's result after the fixes, if it changed. */
+/** Renders a fault's result with the suggested configuration fixes applied, or nothing if they made no difference. */
 const afterFix = (
   report: CheckReport,
   fixed: CheckReport | null,
@@ -230,7 +230,7 @@ const FAULTS: readonly string[] = [
   'partition with clients',
 ];
 
-/** The minimum number of harmless links for which their rows are collapsed. */
+/** The number of network links whose failure has no effect from which their table rows are collapsed. */
 const FOLDED_MIN = 4;
 
 /** Renders the matrix of fault pairs. It is symmetric, so only the lower half is filled. */

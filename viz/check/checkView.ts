@@ -106,8 +106,8 @@ export const checkView = (
 };
 
 /**
- * Returns a button that opens the run that demonstrates a finding, or null if that run used the fixed files or the rule
- * no longer exists.
+ * Returns a button that opens the run that demonstrates a configuration problem. Returns null if that run used the
+ * fixed configuration, or if this version no longer detects the problem.
  */
 const evidenceLink = (
   { id, proof, marginal, afterMends, covers }: Finding,
