@@ -1,4 +1,4 @@
-/** Charts a deployment's headroom: the dataset sizes that it sustains at each write rate, and its current position. */
+/** Charts the largest dataset that a deployment sustains at each write rate, and marks its declared size and rate. */
 import type { Headroom } from '../../scenarios/check/headroom.ts';
 import { amountText, rateText } from '../../sim/text/formatValues.ts';
 import { text } from '../texts/text.ts';

@@ -1,4 +1,7 @@
-/** One claim of "True or false?". Its measurement stays hidden until the reader has guessed. */
+/**
+ * The card for one statement about Redis in the "True or false?" quiz. The simulated result stays hidden until the
+ * reader has guessed.
+ */
 import type { Claim, ClaimVerdict } from '../../scenarios/catalog/claims/claim.ts';
 import type { Localize } from '../texts/localizer.ts';
 import { element } from '../ui/dom.ts';

@@ -1,7 +1,7 @@
 /**
- * The statement of a claim, and its measurement: the progress, and then the verdict with its evidence.
+ * Shows a claim about Redis with the simulation that tests it: first the progress, then the verdict with its evidence.
  *
- * Invariant: the verdict that is shown was measured. A claim's `expected` is never read.
+ * Invariant: the displayed verdict comes from simulating the claim, never from the claim's `expected` field.
  */
 import type { Claim, ClaimCase, ClaimResult, ClaimVerdict } from '../../scenarios/catalog/claims/claim.ts';
 import type { Localize } from '../texts/localizer.ts';
@@ -23,7 +23,8 @@ export class ClaimView {
   private state: Measurement['state'] | undefined;
 
   /**
-   * `onStage` lists the claim's cases that belong to the open run. If it is given, only those are shown, without links.
+   * `onStage` lists the claim's test cases that use the run being displayed. If it is given, only those cases are
+   * shown, without links.
    */
   constructor(claim: Claim, localize: Localize, onStage: readonly ClaimCase[] | null = null) {
     this.claim = claim;
@@ -34,7 +35,7 @@ export class ClaimView {
       .map((part, index) => (index % 2 === 0 ? part : element('code', {}, part)));
   }
 
-  /** Shows the progress or result of the measurement. Null hides it. */
+  /** Shows the progress or result of simulating the claim, or nothing if `measurement` is null. */
   show(measurement: Measurement | null, guess?: ClaimVerdict): void {
     this.progress.value = measurement?.state === 'running' ? measurement.fraction : 0;
     if (measurement?.state === this.state) return;

@@ -12,7 +12,7 @@ import { Measurements } from './measurements.ts';
 import { TabStore } from './tabStore.ts';
 import { claimText } from './claimText.ts';
 
-/** The number of upcoming claims that are measured in advance while the reader thinks. */
+/** The number of upcoming quiz statements that are simulated in advance while the reader thinks. */
 const AHEAD_MAX = 3;
 
 export class ClaimsPage {
@@ -28,7 +28,7 @@ export class ClaimsPage {
   constructor(sheet: HTMLDialogElement, localize: Localize) {
     const topics = element('nav', { class: 'row', 'aria-label': claimText('topics') });
     sheet.querySelector('h2')?.after(element('p', { class: 'row' }, this.score, this.reset));
-    // Otherwise the dialog would open with the focus on the button that clears the guesses.
+    // Focus the close button. Otherwise the dialog would open with the focus on the button that clears the guesses.
     sheet.querySelector('.close')?.setAttribute('autofocus', '');
     sheet.append(element('p', {}, claimText('intro', { count: claims.length })), topics);
     for (const group of CLAIM_GROUPS) {

@@ -1,4 +1,4 @@
-/** The numbers of the claims that each lesson shows. */
+/** For each lesson, the numbers of the "True or false?" claims that it demonstrates. */
 export const LESSON_CLAIMS: Readonly<Record<string, readonly number[]>> = {
   'one-write': [1],
   'rdb-and-aof': [32, 33],

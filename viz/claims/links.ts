@@ -12,8 +12,8 @@ const link = (query: string, label: string): HTMLElement => element('a', { href:
 export const claimAddress = (n: number): string => pageAddress(`?page=claims&claim=${n}`);
 
 /**
- * Returns the links to a case's runs. A case made of quorum table cells links to the table of its largest deployment,
- * like the CLI's `replay`.
+ * Returns links to the runs behind one test case of a claim. If the case uses results from the quorum tables, links to
+ * the table of its largest deployment instead.
  */
 export const caseLinks = (one: ClaimCase): readonly HTMLElement[] => {
   if (one.sentinelCells !== undefined) {

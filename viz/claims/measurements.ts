@@ -1,4 +1,7 @@
-/** Measures claims one at a time. It has a worker of its own, because a claim blocks its worker until it is done. */
+/**
+ * Simulates the "True or false?" claims one at a time, on a dedicated worker, because each blocks its worker until it
+ * is done.
+ */
 import type { ClaimResult } from '../../scenarios/catalog/claims/claim.ts';
 import { RunStoreClient } from '../worker/runStoreClient.ts';
 import { TabStore } from './tabStore.ts';
@@ -33,7 +36,10 @@ export class Measurements {
     return this.running?.n === n ? { state: 'running', fraction: this.running.fraction } : { state: 'waiting' };
   }
 
-  /** Measures these claims in this order. A running measurement is abandoned unless it comes first. */
+  /**
+   * Simulates the claims with these numbers, in order. A simulation in progress is abandoned unless its claim is the
+   * first without a result.
+   */
   want(numbers: readonly number[]): void {
     this.wanted = numbers;
     const next = numbers.find((n) => results.get(n) === undefined && !this.failures.has(n));
@@ -68,7 +74,7 @@ export class Measurements {
       this.failures.set(n, error instanceof Error ? error.message : String(error));
       this.endWorker();
     }
-    // Another instance may have measured the other claims meanwhile.
+    // Refresh all requested claims: another `Measurements` object shares the cache, and may have added their results.
     for (const each of this.wanted) this.onChange(each);
     this.want(this.wanted);
   }

@@ -1,4 +1,7 @@
-/** Above the story of a `claims/` run: the claims that it tests, their verdicts, and what it measured. */
+/**
+ * Shows, above the explanation of a `claims/…` scenario's run, the claims about Redis that it tests, with their
+ * verdicts and evidence.
+ */
 import { CLAIM_SEED } from '../../scenarios/catalog/claims/claim.ts';
 import { claims } from '../../scenarios/catalog/claims/index.ts';
 import type { Localize } from '../texts/localizer.ts';
@@ -54,7 +57,7 @@ export class TestedClaims {
         ),
       );
     }
-    // Scroll back to the top, since a link to a late moment may have scrolled the story down.
+    // Scroll the panel back to the top, since a link to a late point in the run may have scrolled it down.
     this.root.closest('.panels')?.scrollTo(0, 0);
     this.measurements.want([...this.views.keys()]);
   }

@@ -32,7 +32,7 @@ const STARTERS: readonly string[] = [
   'sentinel/helm-rolling-update',
 ];
 
-/** These groups come first; the others follow in the order of the catalogue. */
+/** The scenario groups that are listed first. The others follow in the order of the catalogue. */
 const FIRST_GROUPS: readonly string[] = ['sentinel', 'replication', 'cluster', 'persistence'];
 
 /** Search synonyms, added to the cards whose text matches each pattern. */

@@ -47,7 +47,7 @@ export interface PanelState {
   /** The lesson's main run, or null while it is being computed and only the introduction is available. */
   readonly a: RunView | null;
   readonly compared: Compared | null;
-  /** The grade of the student's task, or null if the task's run is not displayed. */
+  /** The grade of the lesson's final exercise, or null if the exercise's run is not displayed. */
   readonly grade: TaskGrade | null;
 }
 
@@ -212,7 +212,10 @@ export const gradedAnswer = (given: string | null, right: string): readonly HTML
   element('p', { class: 'good verdict' }, text(given === right ? 'lessons.right' : 'lessons.shown', { answer: right })),
 ];
 
-/** Runs that diverge before this time do so merely because the changed setting is in their configuration files. */
+/**
+ * If a lesson's two runs first differ before this time, that is only because their configuration files differ, not
+ * their behaviour.
+ */
 const IMMEDIATE_DIVERGENCE_MICROS = 1_000_000;
 
 const compareBody = (state: PanelState): readonly HTMLElement[] => {

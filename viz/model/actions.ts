@@ -105,7 +105,10 @@ const SERVER = ['server'] as const;
 const LINKS = ['link', 'server', 'client'] as const;
 const ANYWHERE = ['time', 'server', 'client', 'link'] as const;
 
-/** Convenience actions, each a variant of a fault kind that matches a common intent. */
+/**
+ * Extra menu actions, such as "Restart" and "Isolate from all others". Each is a standard plan step with preset
+ * parameters.
+ */
 const VARIANTS: readonly ActionRow[] = [
   {
     name: 'cutOneWay',

@@ -25,7 +25,10 @@ const INJECTED = 1;
 /** Messages that arrive within this time of each other are treated as sent together. */
 const TOGETHER_MICROS = 1000;
 
-/** Returns the position of each anchor in the run, or null for an anchor that does not occur. */
+/**
+ * Finds the event of the run that each lesson step refers to (its anchor). An entry is null if that event does not
+ * occur.
+ */
 export const findAnchors = (
   recording: Recording,
   anchors: readonly LessonAnchor[],
