@@ -1,7 +1,7 @@
 /**
- * Finds the causes and effects of a trace record, from parent links and from the records that a decision was based on
- * (`because`). An instrumentation event has no children, so its effects are what its node did next in the same turn or
- * as the leader of a failover.
+ * Finds the causes and effects of a trace record, from its parent link and from the records that a decision was based
+ * on (`because`). A server's report of an internal event, such as a vote, has no children. Its effects are what that
+ * server did next in the same event loop iteration, or as the leader of a failover.
  *
  * Invariant: causes have smaller row numbers than their effects.
  */
@@ -81,8 +81,8 @@ export class CausalLinks {
   }
 
   /**
-   * Returns the instrumentation events emitted within `event` before `row`. A decision is based on the vote, not on the
-   * message that requested it.
+   * Returns the internal events that a server reported while handling the trace record `event`, before `row`. For a
+   * vote request, this finds the vote itself, which is the real cause of a later decision.
    */
   private notedIn(event: number, row: number): readonly number[] {
     return this.children(event).filter(
@@ -96,7 +96,10 @@ export class CausalLinks {
     return this.reach(row, (from) => (from === row ? [...this.children(row), ...next] : this.children(from)));
   }
 
-  /** Returns the records that follow an instrumentation event in the same turn of its node. */
+  /**
+   * Returns the trace records that follow `row` and have the same parent: what its node did next while handling the
+   * same event.
+   */
   private laterInTurn(row: number): readonly number[] {
     const found: number[] = [];
     for (let next = this.nextSibling[row] as number; next !== NONE; next = this.nextSibling[next] as number)

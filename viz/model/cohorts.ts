@@ -21,8 +21,8 @@ export const recoveryOf = ({ downtime }: ClientGroup): Downtime['recovery'] | nu
   downtime.measured ? downtime.value.recovery : null;
 
 /**
- * Returns the cohorts, most affected first and partitioned clients last. The first group therefore has the deployment's
- * downtime.
+ * Merges client groups with similar downtime into cohorts, and sorts them: most affected first, partitioned clients
+ * last. The first group's downtime is thus the one reported for the deployment.
  */
 export const cohortsOf = ({ outcome }: Grouped): readonly Cohort[] => {
   const { groups = [], endMs = 0 } = outcome?.availability ?? {};

@@ -26,13 +26,19 @@ export interface VerdictPair {
   readonly right: string;
 }
 
-/** The length of one part of downtime, up to the end of the run. `recovery` is null if it was not measured. */
+/**
+ * The duration of one category of downtime (see `DowntimePart`), up to the end of the run. `recovery` is null if
+ * downtime was not measured.
+ */
 export interface DowntimePartMetric {
   readonly ms: number;
   readonly recovery: Downtime['recovery'] | null;
 }
 
-/** One part of the downtime of the same clients in both runs. A side is null if its run lacks these clients. */
+/**
+ * One category of downtime for the same clients in two compared runs. `left` or `right` is null if that run lacks these
+ * clients.
+ */
 export interface DowntimePair {
   /** The clients that the row describes, or null for all clients. */
   readonly clients: Wording | null;

@@ -52,7 +52,10 @@ const meansOf = (change: ForkChange): readonly string[] =>
     ? change.entries.map((entry) => entry.do)
     : [change.kind === 'console' ? (change.argv[0]?.toLowerCase() ?? '') : change.kind];
 
-/** Grades `run`. `changes` are the forks that led to it from the task's run, which on its own misses the goal. */
+/**
+ * Grades a student's attempt at a lesson's exercise. `changes` are what the student did to the exercise's initial run,
+ * and `run` is the result.
+ */
 export const gradeTask = ({ by, goal }: LessonTask, run: RunView, changes: readonly ForkChange[]): TaskGrade => {
   if (changes.length === 0) return 'open';
   if (!goal.every((claim) => claimHolds(run, claim))) return 'missed';

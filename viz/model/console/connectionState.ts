@@ -22,7 +22,10 @@ export const needsOwnConnection = (argv: readonly string[]): boolean => UNREPEAT
 
 const isInTransaction = (earlier: Commands): boolean => earlier.some((argv) => nameOf(argv) === 'multi');
 
-/** The commands that take effect when `argv` follows `earlier`. */
+/**
+ * Returns the commands that execute when `argv` is sent after `earlier`: none if MULTI queues it, `earlier` for EXEC,
+ * and otherwise `argv` itself.
+ */
 export const executedBy = (earlier: Commands, argv: readonly string[]): Commands =>
   isInTransaction(earlier) ? (nameOf(argv) === 'exec' ? earlier : []) : [argv];
 

@@ -1,6 +1,7 @@
 /**
- * Exports a run as JSON for Perfetto and Chrome's trace viewer. Machines become processes, lanes threads, states
- * slices, moments instants, and messages flows. Faults are slices of a separate process.
+ * Exports a run as JSON for Perfetto and Chrome's trace viewer. Each machine becomes a Perfetto process, and each
+ * server or client a thread. States become slices, key events instants, and messages flows. Faults are slices of a
+ * separate process.
  *
  * Source: the Trace Event Format, JSON object form. Its times are in microseconds, like the run's.
  */

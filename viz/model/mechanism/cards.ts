@@ -1,6 +1,6 @@
 /**
- * Computes the data listed on a data node's card at a given time: the followed write, the keys, and recently erased
- * keys.
+ * Computes what a data node's card lists at a given time: its keys, recently erased keys, and the lost write that the
+ * diagram is tracking.
  */
 import type { KeyPreview } from '../../../engine/keyspace/preview.ts';
 import { firstNot } from '../sorted.ts';
@@ -15,7 +15,7 @@ import {
 } from './writeTree.ts';
 import { type FileKind, type Statuses, seriesAt } from './statuses.ts';
 
-/** A lost write, which can be followed through the run. */
+/** A lost write that the diagram can track, by showing which nodes have it at each time. */
 export interface FollowedWrite {
   readonly command: string;
   /** The time of the write's acknowledgement. Null if the user typed the write, which is then shown by its command. */
@@ -26,7 +26,7 @@ export interface FollowedWrite {
 }
 
 export interface CardItem {
-  /** A key with its value, or the followed write. */
+  /** The item on the card: a key with its value, or the lost write that the diagram is tracking. */
   readonly what: KeyPreview | FollowedWrite;
   /**
    * Whether the node has the item. `erased` means lost in a crash, restart or full sync; `deleted` means removed by a
@@ -79,7 +79,7 @@ const LINGER_MICROS = 5_000_000;
 export class Cards {
   private readonly source: CardSource;
   private readonly tracks: NodeTracks | undefined;
-  /** When the node first had the followed write. */
+  /** The time at which this node first had the lost write that the diagram is tracking, or Infinity if it never did. */
   private readonly hadFrom: number;
   private readonly filledFrom: number;
 
@@ -159,7 +159,8 @@ export class Cards {
   }
 
   /**
-   * Returns the keys in a file or on disk: the keys that the node had in memory when it was at that file's position.
+   * Returns the keys in a node's RDB file, AOF or disk. They are inferred from what the node had in memory just after
+   * the last write stored there.
    */
   private keysIn(track: FileKind | 'disk', time: number): readonly KeyPreview[] {
     if (this.tracks === undefined) return [];
@@ -179,8 +180,8 @@ export class Cards {
   }
 
   /**
-   * Returns whether the node still has all its earlier writes after its data was replaced, because it was merely
-   * behind.
+   * Returns whether the node still has at time `to` all the writes that it had at `from`, as when a lagging replica
+   * gets a full sync.
    */
   private hasLostNothing(from: number, to: number): boolean {
     if (this.tracks === undefined) return false;

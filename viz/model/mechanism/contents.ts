@@ -39,7 +39,10 @@ export const isSameKey = (one: KeyPreview, other: KeyPreview): boolean =>
 export const isSameValue = (one: KeyPreview, other: KeyPreview): boolean =>
   isSameKey(one, other) && one.size === other.size && one.items.join() === other.items.join();
 
-/** Returns whether any node's keys were summarised, in which case no card of the run lists keys. */
+/**
+ * Returns whether any node's data changed too often for all its keys to be recorded. No node's card then lists ordinary
+ * keys.
+ */
 export const isSummarised = (contents: readonly NodeContents[]): boolean =>
   contents.some(({ changes }) => changes.at(-1)?.isSummary === true);
 
@@ -113,7 +116,9 @@ export class Contents {
   }
 }
 
-/** Returns whether two summaries are equal. Key counts are compared only as zero or non-zero. */
+/**
+ * Returns whether two summaries of a node's data have the same expiring keys, and agree on whether the node is empty.
+ */
 const isSameSummary = (one: Content, other: Content): boolean =>
   one.isSummary &&
   Math.sign(one.count) === Math.sign(other.count) &&

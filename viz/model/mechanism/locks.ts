@@ -9,7 +9,7 @@ import type { Recording } from '../recording.ts';
 export interface LockHold {
   readonly client: string;
   readonly key: string;
-  /** The start of the hold, in simulated microseconds. */
+  /** The time at which the client acquired the lock, in simulated microseconds. */
   readonly from: number;
   readonly to: number;
 }

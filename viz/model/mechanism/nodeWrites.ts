@@ -34,7 +34,10 @@ export interface NodeWrites {
   readonly isEmpty: boolean;
   /** Whether the node loaded a file whose writes cannot be identified, so that `count` is a lower bound. */
   readonly isPartlyUnknown: boolean;
-  /** The most writes that any node has had so far, which sets the scale of all write strips. */
+  /**
+   * The most writes that any node has had so far. It corresponds to the full width of the write bar on each node's
+   * card.
+   */
   readonly scale: number;
 }
 
@@ -72,7 +75,8 @@ export const nodeWritesAt = (
   return new Map(
     all.map(({ name, state, holds, memory, disk, path }) => {
       const root = path[0]?.branch;
-      // A replica that was moved to another shard may be promoted with the history of its old one.
+      // Compare slots too: a replica that moved to another shard and was promoted may still have its old shard's
+      // writes.
       const slots = all.find((one) => one.name === holds)?.slots;
       const newest = primaries.find(
         (primary) =>

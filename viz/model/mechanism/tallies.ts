@@ -18,7 +18,8 @@ export interface Tally {
 const ELECTIONS = ['won', 'forced', 'running', 'lost'] as const;
 
 /**
- * Returns the tally for one side of a partition, or for all servers. Returns null if there is no suspicion or election.
+ * Returns how many of `servers` suspect the primary or voted in the latest election, and how many are needed. Null if
+ * there is no suspicion or election.
  */
 export const tallyOf = (servers: readonly BoardServer[]): Tally | null => {
   const sentinels = servers.flatMap(({ name, state, suspicion }) =>

@@ -10,7 +10,10 @@ export interface Voters {
   readonly isMajority: boolean;
 }
 
-/** Counts the voters on one side, excluding replaced primaries. Returns null if the deployment has no elections. */
+/**
+ * Counts the running sentinels, or slot-owning cluster primaries, on one side of a partition. Returns null if the
+ * deployment has neither.
+ */
 export const votersOf = (side: readonly string[], { servers, slots }: BoardState): Voters | null => {
   const owners = votersIn(slots);
   const voters = servers.filter(({ name, kind }) => (owners.length > 0 ? owners.includes(name) : kind === 'sentinel'));
