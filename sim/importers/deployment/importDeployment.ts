@@ -68,8 +68,8 @@ const refuseLarge = ({ file, text }: DeploymentFile): void => {
 };
 
 /**
- * Fits the settings to each server's version. With `without`, only Redis 7.0's settings are kept, as in earlier
- * releases.
+ * Removes the settings that each server's version rejects. If the deprecated option `without` is given, keeps only
+ * Redis 7.0's settings, as earlier Faultline releases did.
  */
 const withSettings = (topology: Topology, { without }: DeploymentChoice): Topology =>
   without === undefined

@@ -24,8 +24,8 @@ export interface InfoSize {
 
 const KIB = 1024;
 /**
- * The minimum measurements for deriving speeds. Save times are whole seconds, and small forks are mostly fixed
- * overhead.
+ * The shortest save and smallest dataset from which INFO timings give a usable speed. INFO reports save times in whole
+ * seconds, and forking a small process is mostly fixed overhead.
  */
 const SAVE_SECONDS_MIN = 3;
 const FORKED_BYTES_MIN = 100 * BYTES_PER_MIB;

@@ -21,7 +21,10 @@ interface NodeLayout {
   readonly failsOver: boolean | null;
 }
 
-/** The literal value of the first of these arguments that a resource has; null for an expression, undefined if it has none. */
+/**
+ * Looks up the first of `names` that a Terraform resource sets. Returns its literal value, null if it is an expression,
+ * or undefined if none is set.
+ */
 type Argument = (...names: readonly string[]) => string | null | undefined;
 
 interface Service {
@@ -59,7 +62,7 @@ const ofReplicationGroup = (argument: Argument): NodeLayout => {
   };
 };
 
-/** Returns the node layout for a service tier. The tier `single` has no replicas; other tiers fail over to replicas. */
+/** Returns the node layout of a managed Redis tier. `single` names the tier without replicas, such as `Basic`. */
 const byTier = (tier: string | null, single: string, shards: number | null, replicas: number | null): NodeLayout =>
   tier === null ? UNKNOWN : tier === single ? STANDALONE : { shards, replicas: replicas || 'some', failsOver: true };
 

@@ -110,7 +110,7 @@ const inSentinel = (sentinel: ProcessSpec, fix: Fix): ProcessSpec => {
 
 const inDataNode = (node: ProcessSpec, fix: Fix, topology: Topology): ProcessSpec => {
   const [words, password] = [directiveOfFix(fix), passwordOf(node)];
-  // `client-output-buffer-limit` is identified by its name and its client class.
+  // The number of words that identify the setting: two for `client-output-buffer-limit replica`, otherwise one.
   const named = (words?.length ?? 0) > 2 ? 2 : 1;
   if (words !== null) return withDirective(node, words.slice(0, named), words.slice(named));
   switch (fix.kind) {

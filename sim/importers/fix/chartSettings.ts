@@ -38,11 +38,11 @@ const flagsKey = (values: ValuesEdit, path: string): Key => {
   return { has: (words) => hasOption(flags, words), set: (words) => values.rewrite(path, withArguments(flags, words)) };
 };
 
-/** The keys that one kind of pod reads. */
+/** The Helm values keys from which one kind of pod, such as the replicas, gets its Redis settings. */
 interface PodKeys {
-  /** The key to which a new directive is added. */
+  /** The Helm values key to which a directive is added if no key contains it yet. */
   readonly added: Key;
-  /** Keys that override `added`, or that can take its place. */
+  /** The other Helm values keys that may already contain the directive, in which case it is changed there. */
   readonly others: readonly Key[];
 }
 
@@ -67,8 +67,8 @@ const setBitnamiDirective = (
 ): boolean => {
   const shared = textKey(values, common);
   const isOwnCommon = values.reader.has(common);
-  // With sentinels, the chart's default common configuration is read after the section's configuration, and overrides
-  // it.
+  // With Sentinel, the chart's default `commonConfiguration` overrides `replica.configuration`, so a directive in that
+  // default must be set as a flag.
   const isInDefault = hasDirective(COMMON_CONFIGURATION, words);
   const flags = new Map(sections.map(([, section]) => [section, flagsKey(values, `${section}.extraFlags`)]));
   return setIn(

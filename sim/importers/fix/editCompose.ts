@@ -59,7 +59,7 @@ export const editCompose = (
           ? service.at('deploy', 'restart_policy', 'condition').set([], 'any')
           : service.at('restart').set([], 'unless-stopped'),
       );
-    // The containers of one service cannot share a data directory.
+    // Skip services with several containers, which would all write to the same volume.
     case 'volume':
       return changeAll(
         data.filter((service) => countOf(service) === 1),
@@ -203,7 +203,7 @@ const addVolume = (service: EditableService, given: string | undefined): boolean
 };
 
 const setPassword = (service: EditableService, isSentinel: boolean): boolean => {
-  // With this variable, redis-cli in a health check logs in.
+  // Set REDISCLI_AUTH, so that redis-cli in the health check can authenticate with the new password.
   if (service.at('healthcheck').has()) service.setVariable('REDISCLI_AUTH', PASSWORD);
   if (!usesBitnamiSetup(service)) return !isSentinel && setPasswordOptions(service, PASSWORD);
   const names = isSentinel ? ['MASTER_PASSWORD'] : isReplica(service) ? ['PASSWORD', 'MASTER_PASSWORD'] : ['PASSWORD'];

@@ -40,7 +40,7 @@ export const editSentinelConf = (text: string, fix: Fix): string => {
     .reduce((before, name) => withSentinelLine(before, name, fix), changed);
 };
 
-/** A number, or a variable or placeholder of a script. */
+/** Matches a numeric argument in a sentinel directive, or a script's substitute for it, such as `${QUORUM}`. */
 const NUMBER = String.raw`(?:\d+|\$+\{[^}]*\}|\$+\(\w+\)|\$+\w+|[A-Z_]{2,})`;
 
 const outsideComments = (text: string, change: (line: string) => string): string =>

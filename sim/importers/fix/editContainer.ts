@@ -47,7 +47,7 @@ const startsDirectly = (container: EditableContainer): boolean => {
   const words = commandOf(container);
   const isPrefixed = container.image?.kind === 'official' && !container.entrypoint.has();
   const first = (isPrefixed ? withServerProgram(words, 'redis-server') : words).findIndex(isServerProgram);
-  // A wrapper may precede the server. In a client command, however, `redis-server` may be just a host name.
+  // Allow a wrapper before the server, but not a client: in `redis-cli -h redis-server`, the word is a host name.
   return first === 0 || (first > 0 && container.image !== null && !words.some((word) => TOOL_PROGRAM.test(word)));
 };
 

@@ -36,8 +36,8 @@ export interface ImportContext {
 }
 
 /**
- * Returns the files with the fix applied, or null if it is impossible or already present. Placements have their own
- * file: see `placementText`. `chart` is the chart that the files were read as, in the format of `--chart`.
+ * Returns the deployment files with the fix applied, or null if it is impossible or already present. Fixes that move
+ * servers between machines use `placementText` instead. `chart` is the files' Helm chart, as in `--chart`.
  */
 export const editFiles = (
   files: readonly DeploymentFile[],

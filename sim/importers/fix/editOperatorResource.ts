@@ -22,8 +22,8 @@ export const editOperatorResource = (
 type Fixer = (spec: YamlEdit, fix: Fix, name: string, all: readonly ManifestEdit[]) => boolean;
 
 /**
- * Sets a directive in a list of lines. An empty list first gets `byDefault`, which the operator applies only to an
- * empty list.
+ * Sets a directive in a Kubernetes operator's list of configuration lines. If the list is empty, adds `byDefault` too,
+ * because the operator stops applying these defaults once the list has an entry.
  */
 const putLine = (list: YamlEdit, words: readonly string[], byDefault: readonly string[] = []): boolean =>
   list.rewrite([], withLine(list.items().length === 0 ? byDefault : (list.texts() ?? []), words));

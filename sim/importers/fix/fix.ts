@@ -16,14 +16,20 @@ export type Fix =
   | { readonly kind: 'sentinels'; readonly count: number; readonly quorum: number }
   /** The number of replicas of the primary. */
   | { readonly kind: 'replicas'; readonly count: number }
-  /** The restart policy, or a supervisor for servers outside containers. */
+  /**
+   * Makes servers restart after they exit: by a restart policy, or with `isSupervisor` by a supervisor outside
+   * containers.
+   */
   | { readonly kind: 'restart'; readonly isSupervisor?: true }
   /**
    * Puts every data node's data directory on a volume: the volume mounted at `mount`, or else a new one. `directory` is
    * the current data directory, if it may differ from the image's default.
    */
   | { readonly kind: 'volume'; readonly mount?: string; readonly directory?: string }
-  /** A password from a variable or a Secret. `password` is a placeholder for files that can refer to neither. */
+  /**
+   * Makes the servers require a password, taken from a variable or a Kubernetes Secret. `password` is a placeholder for
+   * files that can refer to neither.
+   */
   | { readonly kind: 'password'; readonly password: string }
   /** Gives each data node its own `requirepass` as `masterauth`. */
   | { readonly kind: 'masterauth' }
@@ -45,7 +51,7 @@ export type Fix =
   | { readonly kind: 'grace'; readonly seconds: number }
   /** How long a rolling update waits after each data pod. */
   | { readonly kind: 'minReady'; readonly seconds: number }
-  /** The machine of each process and the zone of each machine: a placement file. */
+  /** Moves processes to other machines, and machines to other zones. This fix is written as a placement file. */
   | {
       readonly kind: 'place';
       readonly machines: Readonly<Record<string, readonly string[]>>;
@@ -113,7 +119,7 @@ export const monitoredNames = (processes: readonly ProcessSpec[]): readonly stri
   ),
 ];
 
-/** The text of a placement file. */
+/** Returns the YAML for a `--place` file, which assigns processes to machines and machines to zones. */
 export const placementText = ({ machines, zones }: Extract<Fix, { kind: 'place' }>): string => {
   const section = (name: string, entries: Readonly<Record<string, readonly string[]>>): string =>
     Object.keys(entries).length === 0
