@@ -7,8 +7,8 @@ const TOOL = /\b(?:redis|valkey)-cli\b/;
 const URL_HOST = /\b(?:redis|valkey)s?(?:[+-]sentinel)?:\/\/([^\s/:"',]+)(?::\d+)?(?![^\s/]*@)/;
 const VARIABLE_HOST = /\b\w*(?:HOST|ADDR|ADDRESS|SERVER)S?\b["']?\s*[:=]\s*["']?([\w.-]+)/;
 /**
- * Matches the replication variables of Bitnami's images. They are not reported, because the fix adds the password for
- * them.
+ * Matches Bitnami's replication variables, such as REDIS_MASTER_HOST. They are not reported as clients that lack a
+ * password, because the fix that adds the password also configures replication.
  */
 const OWN_VARIABLE = /\b(?:REDIS|VALKEY)_(?:MASTER|PRIMARY|SENTINEL)_HOST\b/;
 

@@ -40,8 +40,8 @@ const linesOf = ({ directives }: ProcessSpec): readonly string[] =>
 const withCurrentName = ([name = '', ...values]: readonly string[]): readonly string[] => [configName(name), ...values];
 
 /**
- * Whether the last relevant line has the expected value. One `client-output-buffer-limit` line may cover several
- * classes.
+ * Whether a directive's last occurrence in `lines` has the given values. For `client-output-buffer-limit`, only lines
+ * with the same client class count.
  */
 const isLast = (lines: readonly string[], [name, first = '', ...rest]: readonly string[]): boolean => {
   const own = name === 'sentinel' || rest.length === 0 ? lines : lines.filter((line) => line.includes(` ${first} `));

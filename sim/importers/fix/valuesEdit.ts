@@ -22,8 +22,8 @@ export interface ValuesSource {
 export class ValuesEdit {
   readonly chart: Chart;
   /**
-   * Reads the values as they were before any edit. Like all paths in this class, its paths use the Redis charts' key
-   * names.
+   * Reads the Helm values as they were before any edit. Paths use the Redis charts' key names, such as `master`, even
+   * for Valkey charts.
    */
   readonly reader: HelmReader;
   private readonly sources: readonly ValuesSource[];
@@ -65,8 +65,8 @@ export class ValuesEdit {
   }
 
   /**
-   * Maps a path to this chart's keys. Older Valkey charts use the Redis key names, so these are kept if the values use
-   * them.
+   * Translates a values path to this chart's keys, such as `master` to `primary` for Valkey. Keeps the Redis names if
+   * the user's values use them, as older Valkey charts do.
    */
   private keysOf(path: string): readonly string[] {
     const { root, rootPath, spelled } = this.chart.place;

@@ -44,8 +44,8 @@ export const withFix = (start: LoadedDeployment, fix: Fix, load: Load): LoadedDe
 };
 
 /**
- * Expands a fix into file edits. An existing volume needs only `dir`; data in `/` must move, as nothing can be mounted
- * there.
+ * Expands a fix into the file edits that it needs. To put data on a volume that is already mounted, only `dir` is set.
+ * If the data is in `/`, where nothing can be mounted, a volume is added and `dir` is set to `/data`.
  */
 const editsFor = (fix: Fix): readonly Fix[] => {
   if (fix.kind !== 'volume') return fix.kind === 'place' ? [] : [fix];

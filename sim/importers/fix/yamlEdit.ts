@@ -258,8 +258,8 @@ interface Located {
 }
 
 /**
- * Finds the deepest existing node on a path. With `isAtAnchor`, an alias at the last key is followed too. `child` is an
- * extra final key whose alias is never followed.
+ * Finds the deepest existing YAML node on a path. Aliases along the path are followed, but an alias at the last key
+ * only if `isAtAnchor` is set. If `child` is given, that entry of the node is located instead.
  */
 const locate = (text: string, [index, ...path]: YamlPath, isAtAnchor: boolean, child?: string | number): Located => {
   const document = [...parseAllDocuments(text, { version: '1.2', uniqueKeys: false })].filter(
@@ -273,7 +273,7 @@ const locate = (text: string, [index, ...path]: YamlPath, isAtAnchor: boolean, c
     if (next === null) return found;
     const node = (isPair(next.item) ? next.item.value : next.item) as Node | null;
     const target = isFollowed && isAlias(node) ? node.resolve(document) : node;
-    // An alias of a scalar or of an empty collection is replaced by the value.
+    // Follow a YAML alias only to a non-empty collection. Otherwise the edit replaces the alias itself.
     found = {
       ...next,
       node: isCollection(target) && target.items.length > 0 ? target : node,

@@ -40,11 +40,11 @@ export const flowText = (value: unknown, style?: Scalar.Type): string => {
  */
 export const patchedScalar = ({ type, value: old }: Scalar, source: string, value: string): string | null => {
   if (typeof old !== 'string' || old.trim() === '' || !source.includes('\n')) return null;
-  // A single word may need quotes.
+  // Do not patch an unquoted YAML scalar into a single word, since a word such as `yes` would need quotes.
   if (type === Scalar.PLAIN && !value.includes(' ')) return null;
   if (type === Scalar.BLOCK_LITERAL) return patchedLines(source, old, value);
   const [, open = '', body = '', close = ''] = FRAMES[type ?? Scalar.PLAIN].exec(source) ?? [];
-  // Words alternate with white space, and folding changes only the white space.
+  // YAML line folding changes only white space, so the words of the source text line up with those of the parsed value.
   const [written, before, after] = [tokensOf(body), tokensOf(old), tokensOf(value)];
   if (written.length !== before.length) return null;
   const indent = /\n( *)\S/.exec(source)?.[1] ?? '';

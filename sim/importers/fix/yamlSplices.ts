@@ -102,7 +102,7 @@ export const additions = (text: string, parent: Collection, key: string | null, 
     ? [`${' '.repeat(column)}- ${inline}`]
     : blockLines(text, key === null ? [value] : { [key]: value }, column);
   const end = lineEnd(text, endOf(text, last));
-  // Deeper comments belong to the last item, and blank lines may belong to its block scalar.
+  // Insert after any comments indented under the last item, or after blank lines that are part of its block scalar.
   const comments = new RegExp(`^(?:(?:\\n[ \\t]*)*\\n {${column + 1},}#.*)*`).exec(text.slice(end))?.[0].length ?? 0;
   const at = end + (keepsBlankLines(text, last) ? blankLinesAt(text, end) : comments);
   return [spliced(text, at, at, `\n${lines.join('\n')}`)];
@@ -151,8 +151,7 @@ export const removal = (text: string, parent: Collection, item: Pair | Node): st
   if (items.length === 1) return spliced(text, startOf(parent), end, isMap(parent) ? '{}' : '  []');
   const blanks = keepsBlankLines(text, previous) ? blankLinesAt(text, to) : 0;
   if ((isMap(parent) ? /^ *$/ : /^ *- +$/).test(before)) return spliced(text, from, to + blanks + 1, '');
-  // The item shares its line with an outer list's dash. The next item moves up to that dash, unless a comment is
-  // between them.
+  // The removed item follows an outer list's dash, as in `- a: 1`. Move the next item up, unless a comment precedes it.
   const gap = /^[^\n]*\s*/.exec(text.slice(end))?.[0] ?? '';
   if (text[end + gap.length] === '#') return spliced(text, text.slice(0, startOf(parent)).trimEnd().length, to, '');
   return spliced(text, startOf(parent), end + gap.length, '');

@@ -23,9 +23,9 @@ export const CLOUDPIRATES_VALKEY_PATHS: readonly string[] = [
 interface IdentifyingKeys {
   /** Paths that only this chart has. */
   readonly own: readonly string[];
-  /** Paths that other charts have too. Two matches are enough to identify the chart. */
+  /** Values paths that this Helm chart shares with other charts. Finding two of them is enough to identify it. */
   readonly shared?: readonly string[];
-  /** Paths of which at least one must be present for `shared` to count. */
+  /** Helm values paths of which at least one must be present before the `shared` paths can identify the chart. */
   readonly needs?: readonly string[];
   /** Paths whose presence rules this chart out. */
   readonly not?: readonly string[];
@@ -171,7 +171,10 @@ export const refuseOtherChart = (values: Values, map: YamlMap, path: string): vo
   }
 };
 
-/** Keys with which other charts choose the topology. Ignoring one would check a different deployment. */
+/**
+ * Matches the keys with which unsupported Helm charts choose their topology. Such values are rejected, because ignoring
+ * the key would simulate the wrong deployment.
+ */
 const TOPOLOGY_KEY =
   /^(?:mode|deployment(?:Mode|Type)|replication|replicaCount|nodes|shards|ha|highAvailability|sentinels)$/;
 /** Keys that users of Bitnami's chart often put at the top by mistake. */

@@ -60,7 +60,7 @@ const PROBE_DEFAULTS: ProbeDefaults = { delay: 30, every: 15, timeout: 15, failu
 const PRIMARY_OR_CONNECTED: HealthQuestion = { command: ['ROLE'], wants: ['master', ' connected '] };
 /** How long the preStop hook waits for the failover that it requests. */
 const HOOK_MS = 30_000;
-/** The number of rounds without a reply after which the sidecar resets a sentinel. */
+/** The number of consecutive checks without a reply after which the redis-ha chart's sidecar resets a sentinel. */
 const RESET_AFTER = 5;
 
 export interface RedisHaRelease {

@@ -104,8 +104,8 @@ const instancesOf = (reader: HelmReader, ha: RedisHaRelease, placeOf: PodPlaceme
 };
 
 /**
- * Returns the text that the init container substitutes for `REPLACE_ANNOUNCE<n>`. The CRLF keeps 10.0.0.1 from matching
- * 10.0.0.10.
+ * Returns the pod address that HAProxy expects in a sentinel's reply, which replaces `REPLACE_ANNOUNCE<n>` in the
+ * chart's configuration. A trailing CRLF keeps 10.0.0.1 from matching 10.0.0.10.
  */
 const announced = ({ name, resolvesNames }: RedisHaRelease, { machines }: Deployed, index: number): string =>
   resolvesNames ? `${name}-announce-${index}.${NAMESPACE}.svc` : escaped(`${machines[index]?.address}\r\n`);
@@ -168,7 +168,7 @@ const chartLines = (reader: HelmReader, ha: RedisHaRelease, servers: Deployed): 
     ['mode', 'http'],
     ['bind', `:${HEALTH_PORT}`],
     ...(ha.sentinelPort === SENTINEL_PORT ? pods.flatMap(naming) : []),
-    // Clients see only the port of the Service.
+    // Make the simulated HAProxy listen directly on the Kubernetes Service's port, the only port that clients see.
     ...listening('primary', reader.integer('haproxy.servicePort', 6379, 1, PORT_MAX)),
     ...pods.map((pod) => `use-server R${pod} if { nbsrv(names-${pod}) ge 2 }`.split(' ')),
     ...(reader.boolean('haproxy.readOnly.enabled', false)

@@ -28,7 +28,7 @@ import { readValues } from './valuesFiles.ts';
 import { withTls } from '../tlsLines.ts';
 import { IN_MEMORY } from '../images/dataDirectory.ts';
 
-/** The names shown for guessed charts, where the name differs from the product's. */
+/** The chart names for the warning that a Bitnami chart was assumed. Other kinds are shown as `redis` or `valkey`. */
 const GUESSED: Readonly<Partial<Record<Chart['kind'], string>>> = { cluster: 'redis-cluster', older: 'redis 13' };
 
 /**

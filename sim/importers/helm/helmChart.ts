@@ -115,8 +115,8 @@ export const findChart = (values: Values, wanted?: string): Chart | null => {
 };
 
 /**
- * Whether an apparent subchart is really the `redis` or `valkey` section in which the cluster and redis-ha charts
- * configure servers.
+ * Whether a top-level `redis:` or `valkey:` key holds the server settings of a cluster or redis-ha chart, and so is not
+ * a subchart.
  */
 const isSection = ({ isGuessed, place: { root } }: Chart, wanted: string): boolean =>
   isGuessed &&
@@ -291,8 +291,8 @@ const identifySubchart = (name: string, entry: YamlEntry): ChartIdentity | null 
 };
 
 /**
- * Whether the values fit redis-ha although no key is unique to it: they have `haproxy` or `redis.config`, and no
- * foreign keys.
+ * Whether Helm values look like those of the redis-ha chart: they set `haproxy` or `redis.config`, and have only
+ * top-level keys that redis-ha has.
  */
 const isHaAlone = (map: YamlMap): boolean =>
   ['haproxy', 'redis.config'].some((path) => hasAt(map, path)) &&
