@@ -87,8 +87,8 @@ export class ImageVersions {
   private readonly images: TaggedImage[] = [];
 
   /**
-   * `as` forces one version for all servers; if it is null, their images decide. See `DeploymentChoice` for `newest`
-   * and `without`.
+   * `as` forces one server version for all images; if it is null, their tags decide. `newest` caps the Redis version,
+   * and `without` lists versions not to use.
    */
   constructor(as: VersionName | null, newest: VersionName = NEWEST.redis, without: readonly VersionName[] = []) {
     this.as = as;
@@ -124,8 +124,8 @@ export class ImageVersions {
   }
 
   /**
-   * Whether the import reproduces an earlier Faultline release, which had no substitution messages and ignored chart
-   * versions.
+   * Whether to import as earlier Faultline releases did: ignore Helm chart versions, and do not report that an image is
+   * simulated as another version.
    */
   get isLegacyImport(): boolean {
     return this.without.length > 0;
@@ -181,15 +181,15 @@ export class ImageVersions {
   }
 }
 
-/** The releases that each version title without a minor number covers. */
+/** The server releases that are simulated exactly by `Valkey 8` and `Valkey 9`, whose names have no minor version. */
 const SIMULATED_AS: Readonly<Record<string, readonly string[]>> = {
   'Valkey 8': ['Valkey 8.0'],
   'Valkey 9': ['Valkey 9.0', 'Valkey 9.1'],
 };
 
 /**
- * Returns a tag's release, such as `Redis 7.4`. Returns null if it has no minor version or is below 7, which
- * `olderNotes` covers.
+ * Returns an image tag's release, such as `Redis 7.4`. Returns null if the tag has no minor version, or is older than 7
+ * (`olderNotes` reports those).
  */
 const releaseOf = ({ product, tag }: TaggedImage): string | null => {
   const [release] = /^(?:[7-9]|\d\d)\.\d+/.exec(tag) ?? [];

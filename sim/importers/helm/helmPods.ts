@@ -61,7 +61,10 @@ export const placementWithoutPreset = (
   mayShare: mayShareNodes(reader, section, 'none'),
 });
 
-/** The quorum of `count` sentinels. It also checks the primary's name at `nameAt`. */
+/**
+ * Reads `sentinel.quorum`, and warns if `count` sentinels cannot reach it. Throws if the monitored primary's name, at
+ * the values path `nameAt`, is invalid.
+ */
 export const readQuorum = (reader: HelmReader, nameAt: string, count: number): number => {
   const quorum = reader.integer('sentinel.quorum', 2, 1, QUORUM_MAX);
   if (quorum > count) {
@@ -119,8 +122,8 @@ const hasZoneKey = (map: YamlMap): boolean => {
 };
 
 /**
- * Returns the chart's full name: `fullnameOverride` if set. Otherwise it is `nameOverride` or the chart's name,
- * prefixed with the release name; a release name that already contains it is used alone.
+ * Returns the base name of a Helm release's resources: `fullnameOverride` if set, and otherwise `RELEASE-NAME`. NAME is
+ * `nameOverride` or the chart's name, and is omitted if the release name already contains it.
  */
 export const readName = (reader: HelmReader, otherwise: string): string => {
   const path = reader.text('fullnameOverride', '') === '' ? 'nameOverride' : 'fullnameOverride';
@@ -180,7 +183,7 @@ export const linesOfText = (
   if (text.includes('{{')) throw reader.error(path, said`contains a template, which the importer does not render`);
   const { file, line, key } = reader.locate(path);
   const lines = readConf(padToLine(text, line), file, () => 'unknown', key);
-  // Sentinel's own lines refer to others that the chart adds, so they are checked later.
+  // Validate sentinel directives later, because they depend on lines that the chart adds, such as `sentinel monitor`.
   if (kind === 'sentinel') return lines.map(({ words }) => words);
   return checkLines(lines, kind, file, (warning) => reader.note(warning)).map(({ words }) => words);
 };

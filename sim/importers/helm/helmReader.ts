@@ -44,14 +44,14 @@ export class HelmReader {
     return this.gathered.all;
   }
 
-  /** The full key of a value. */
+  /** Returns a Helm value's key as the user writes it, including any subchart prefix, such as `redis.auth.enabled`. */
   key(path: string): string {
     const spelled = this.place.spelled(path);
     const isShared = path.startsWith('global.') && !this.place.root.entries.has('global');
     return isShared ? spelled : [this.place.rootPath, spelled].filter((part) => part !== '').join('.');
   }
 
-  /** A warning about the value at `path`; if no file has it, the line is that of the nearest parent. */
+  /** Adds a warning about the Helm value at `path`. If the value is not set, it points to the nearest parent key. */
   warn(path: string, message: Sentence): void {
     this.note(said`${formatLocation(this.locate(path), this.file)}: ${message}`);
   }
@@ -141,7 +141,7 @@ export class HelmReader {
     const isShared = path.startsWith('global.') && !root.entries.has('global');
     const from = isShared ? { map: values.tree, file: values.file } : { map: root, file: rootFile };
     const own = walkFrom(from, values, spelled(path));
-    // Fall back to the untranslated path, which older versions of the chart still use.
+    // Fall back to the Redis chart's key names, such as `master` for `primary`, which older chart versions still use.
     const older = own.isWhole ? own : walkFrom(from, values, path);
     return older.isWhole ? older : own;
   }

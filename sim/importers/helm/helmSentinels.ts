@@ -45,8 +45,8 @@ const PAUSE_MS = 5000;
 /** The number of sentinel queries in a start script: one to check that a primary exists, and one to get its address. */
 const QUESTIONS = 2;
 /**
- * How long before the end of the grace period the hooks stop waiting for a failover. Writes stay paused slightly
- * longer.
+ * How long before the end of a pod's grace period its preStop hooks stop waiting for a failover. Writes stay paused for
+ * `PAUSE_SPARE_MS` longer.
  */
 const HOOK_SPARE_MS = 10_000;
 const PAUSE_SPARE_MS = 2000;
@@ -67,7 +67,7 @@ export const sentinelPods = (reader: HelmReader, chart: Chart): Pick<Topology, '
   const pods = Array.from({ length: values.pods }, (_, index) => podOf(values, index));
   const [first] = pods;
   if (first !== undefined) {
-    // The sentinel reads the chart's lines first, then those of the values.
+    // Validate the user's `sentinel.configuration` together with the chart's own directives, which precede it.
     const at = reader.locate('sentinel.configuration');
     checkLines(
       sentinel(values, pods, first, reader.file).directives.map((words) => ({ words, at })),
@@ -182,7 +182,7 @@ const dataNode = (values: HelmValues, pods: readonly Pod[], pod: Pod, file: stri
       ...values.configuration,
       ...(first === undefined || first === pod ? [] : [['replicaof', first.host, String(port)]]),
     ],
-    // The chart passes everything as options of the command.
+    // The server has no configuration file to rewrite, because the chart passes its settings as command-line options.
     configFile: 'none',
     ...(entrypoint === null ? {} : { entrypoint }),
     restart: RESTART,
@@ -232,8 +232,8 @@ const sentinel = (values: HelmValues, pods: readonly Pod[], pod: Pod, file: stri
 };
 
 /**
- * Returns an entrypoint that queries the other pods' sentinels. The real scripts use the Service, which excludes the
- * starting pod.
+ * Returns an entrypoint that asks the other pods' sentinels for the primary. The chart's real scripts ask through a
+ * Kubernetes Service, which likewise excludes the pod that is starting.
  */
 const discoveryEntrypoint = (values: HelmValues, pods: readonly Pod[], pod: Pod): Entrypoint | null => {
   const others = pods.filter((other) => other !== pod);

@@ -16,7 +16,7 @@ export const hasOrderedPods = (reader: HelmReader, { kind }: Chart): boolean => 
   return isStateful && isOrdered('replica.podManagementPolicy');
 };
 
-/** The sections that can name a claim for several pods, each with the number of its pods. */
+/** Returns the Helm values sections that can set `existingClaim`, each with the number of pods that would mount it. */
 const claimantsOf = (reader: HelmReader, { kind }: Chart, nodes: number): Readonly<Record<string, number>> => {
   if (kind === 'cloudPirates') return { persistence: nodes };
   if (kind !== 'redis') return {};

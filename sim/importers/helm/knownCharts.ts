@@ -5,14 +5,16 @@
  */
 
 export type ChartKind =
-  /** Bitnami's `redis` and `valkey`; `older`: `redis` before version 14, with other keys. */
+  /**
+   * Bitnami's `redis` and `valkey` charts. `older` is its `redis` chart before version 14, which has different keys.
+   */
   | 'redis'
   | 'older'
   /** Bitnami's `redis-cluster` and `valkey-cluster`. */
   | 'cluster'
   /** DandyDeveloper's `redis-ha`, which was `stable/redis-ha`. */
   | 'ha'
-  /** `valkey` of the Valkey project; `valkey1`: from version 1.0, with Sentinel and other keys. */
+  /** The Valkey project's `valkey` chart. `valkey1` is version 1.0 and later, which has Sentinel and different keys. */
   | 'valkey'
   | 'valkey1'
   /** CloudPirates' `redis` and `valkey`. */
@@ -150,16 +152,19 @@ export const differsFromModelled = ({ modelled }: KnownChart, version: string): 
   return major !== undefined && (major !== own || (major === 0 && minor !== ownMinor));
 };
 
-/** Kinds whose image is known without a pinned version. The other charts follow the newest release. */
+/**
+ * The Helm charts that get the image tag of the modelled chart version if the user gives no version. Other charts are
+ * assumed to run the newest server release.
+ */
 const WITH_OWN_IMAGE: readonly ChartKind[] = ['older', 'ha', 'cloudPirates', 'valkey', 'valkey1'];
 
-/** Defaults that differ for charts which share an importer with another chart, keyed by kind and product. */
+/** Overrides of default Helm values, for charts that are read by another chart's importer. Keyed by `KIND PRODUCT`. */
 const OWN_DEFAULTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'redis valkey': { 'sentinel.masterSet': 'myprimary' },
   'valkey1 valkey': { deploymentStrategy: 'Recreate' },
 };
 
-/** Returns, by path, the defaults in which this chart version differs from the importer's assumptions. */
+/** Returns the default Helm values that depend on the chart and its version, such as `image.tag`, keyed by path. */
 export const defaultsOf = (chart: KnownChart, version: string): Readonly<Record<string, string>> => {
   const own = OWN_DEFAULTS[`${chart.kind} ${chart.product}`] ?? {};
   if (!isPinned(version)) return WITH_OWN_IMAGE.includes(chart.kind) ? defaultsOf(chart, chart.modelled) : own;

@@ -26,8 +26,7 @@ export const findLocalChart = (manifestFile: string, path: string, beside: Nearb
   if (described === null) return null;
   const chart = chartDescribedBy(readYaml(described.text, described.file), path);
   if (chart === null) return null;
-  // Require the exact path: user-supplied files normally match by suffix, which could select an override named
-  // values.yaml.
+  // Accept only the values.yaml next to Chart.yaml. Matching by path suffix could pick the user's own values.yaml.
   const own = described.file.replace(/Chart\.yaml$/, 'values.yaml');
   const given = beside.given.filter(({ file }) => file === own);
   const defaults = findValueFile(manifestFile, path, 'values.yaml', { ...beside, given });

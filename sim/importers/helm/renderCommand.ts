@@ -29,7 +29,7 @@ export const renderRelease = (
   { name, repository, version }: ReleasedChart,
   hasValues: boolean,
 ): Said => {
-  // Argo CD names a registry without its scheme.
+  // Default to `oci://`, because Argo CD writes the URL of an OCI registry without a scheme.
   const [, scheme = 'oci', address] =
     /^\s*(?:(https?|oci):\/\/(?:\S*@)?)?([\w-]+[.:][^\s?@]*?)\/*(?:\s|$)/.exec(repository) ?? [];
   const url = `${scheme}://${address}`;
@@ -70,7 +70,7 @@ export const withRenderCommand = (
   )) {
     const text = textOrNull(path, read);
     if (text === null) continue;
-    // Helm reads a path without a leading dot as the name of a repository, if there is no such folder.
+    // Prefix a relative path with `./`, so that Helm cannot mistake it for a repository name.
     const folder = (/^(?:\.\.\/|\/|[A-Za-z]:)/.test(path) ? path : `./${path}`).replace(/\/Chart\.yaml$/, '');
     const command = renderWith([
       /^name:\s*["']?([a-z0-9][a-z0-9-]{0,40})["']?\s*$/m.exec(text)?.[1] ?? 'redis',

@@ -116,8 +116,8 @@ const monitored = (
       ask: { ...ask, servers: { places, waitMs: 0 }, keepsRole: true, failoverWaitMs },
       waitForPrimaryMs: 0,
     },
-    // Extend the startup probe to cover the failover wait, because the real wait continues across restarts by that
-    // probe.
+    // A restarted primary waits for a failover. In the real chart, that wait survives restarts by the startup probe,
+    // which is modelled by allowing the probe more failures.
     ...(startup === undefined
       ? {}
       : {

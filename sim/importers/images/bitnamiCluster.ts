@@ -114,7 +114,7 @@ export const readBitnamiCluster = (
   const { nodes, password, announceIp, isDynamic } = requiredOf(reader, service, variables);
   const port = integerOf(reader, nonEmptyVariable(variables, 'PORT_NUMBER'), PORT_DEFAULT, 1, PORT_MAX);
   const announced: readonly (readonly [string, LocatedText | null])[] = [
-    // With dynamic addresses the image announces the container's own address, which the others see anyway.
+    // With dynamic IPs, the image announces the container's own address. Peers see that anyway, so omit the directive.
     ['cluster-announce-ip', isDynamic ? null : announceIp],
     ['cluster-announce-hostname', nonEmptyVariable(variables, 'CLUSTER_ANNOUNCE_HOSTNAME')],
     ['cluster-preferred-endpoint-type', nonEmptyVariable(variables, 'CLUSTER_PREFERRED_ENDPOINT_TYPE')],
@@ -141,8 +141,8 @@ export const readBitnamiCluster = (
     port: replaced === null ? port : portOf(reader, replaced, port),
     password: requiredPassword(flags) ?? (isOpen ? inFile : password),
     creates: creates ? { nodes, replicas } : null,
-    // The image passes the port before the file and the passwords after it. With ALLOW_EMPTY_PASSWORD it passes no
-    // password, even if one is set.
+    // Keep the image's order: port, configuration file, then passwords. With ALLOW_EMPTY_PASSWORD, the image ignores
+    // any password.
     directives: [
       ...(port === PORT_DEFAULT ? [] : [['port', String(port)]]),
       ...file,

@@ -233,8 +233,8 @@ export const savePoints = (reader: ComposeReader, variables: BitnamiVariables): 
 };
 
 /**
- * Returns the `replica-announce-*` directives. By default the image announces the primary's port, even if the replica
- * listens on another port, and the machine's own address, which has no effect here.
+ * Returns the `replica-announce-*` directives that Bitnami's image sets. By default it announces the primary's port,
+ * even if the replica listens on another. The default address, the container's own, needs no directive.
  */
 const announcement = (
   reader: ComposeReader,
