@@ -142,8 +142,8 @@ export const LAG_MS = 500;
 export const RESTART_MS = 500;
 
 /**
- * Whether a fault is used in pairs. Maintenance, crash variants and the shared host, which contains everything, are
- * not.
+ * Whether a fault is also tested together with a second fault. Only kills, pauses, power losses and partitions are, and
+ * never those of the Docker host that all containers share.
  */
 const isPaired = ({ component, fault }: Failure): boolean =>
   component.isSharedHost !== true && ['kill', 'pause', 'power', 'partition', 'partition with clients'].includes(fault);
@@ -165,7 +165,7 @@ export const pairedFailures = (topology: Topology): readonly FaultCase[] =>
 const overlap = (left: Failure, right: Failure): boolean => {
   const shares = left.component.machines.some((machine) => right.component.machines.includes(machine));
   if (left.component.kind === 'links' || right.component.kind === 'links') {
-    // The links of a machine that is powered off or partitioned carry no traffic anyway.
+    // Cutting a link adds nothing if the other fault already powers off or partitions a machine at either end.
     const ends = (failure: Failure): readonly string[] => [...failure.component.machines, ...failure.component.others];
     const [links, other] = left.component.kind === 'links' ? [left, right] : [right, left];
     if (other.component.kind === 'links') return false;

@@ -76,7 +76,10 @@ const measuredOf = (faultCase: FaultCase, sample: RaceSample): MeasuredFault => 
   runs: lossRunsOf(sample),
 });
 
-/** A verdict seen in at most this fraction of seeds is too rare to be reused for an interchangeable fault. */
+/**
+ * If a fault's verdict occurs in at most this fraction of its seeds, equivalent faults (such as the same fault on
+ * another replica) are run themselves instead of copying its result.
+ */
 const RARE = 1 / 3;
 
 /** Ranks a fault case by rarity, lowest for the most likely: updates, then processes, then machines. Pairs add up. */
@@ -135,7 +138,8 @@ export class FaultTable {
     this.withinMs = plan.withinMs ?? recoveryWindowMs(topology);
     this.cells = all.filter((faultCase) => isSelected(faultCase, plan));
     if (this.cells.length === 0) throw new ConfigError(said`--only: no fault name contains '${plan.only ?? ''}'`);
-    // An application may prefer some nodes, so with applications no faults are treated as interchangeable.
+    // Equivalent faults on different nodes normally share their runs. Not so with applications, which may prefer a
+    // node.
     const comparable =
       (plan.apps ?? []).length > 0 ? [] : this.cells.filter((faultCase) => !this.seedsOf(faultCase).isExact);
     this.twins = new Map(comparable.length === 0 ? [] : twinsOf(topology, comparable));
@@ -156,7 +160,7 @@ export class FaultTable {
     this.primaries = baseline?.primaries ?? [];
     if (baseline === undefined || this.unserved !== null) return this.report();
     checkApps(baseline, plan.apps ?? []);
-    // Which proxy a client uses depends on the seed.
+    // Treat every proxy as serving clients, like a primary, since the seed decides which proxy a client uses.
     const serving = [...baseline.primaries, ...(topology.proxies ?? []).map(({ name }) => name)];
     await this.runFaults(
       cells.filter((faultCase) => !twins.has(faultCase)),
@@ -190,7 +194,10 @@ export class FaultTable {
     return [...this.samples].flatMap(([one, sample]) => (sample.outcomes.length === 0 ? [] : measuredOf(one, sample)));
   }
 
-  /** Runs faults outside the table, on any topology. With a `race`, their variants are run too. */
+  /**
+   * Runs named faults on any topology, without adding them to this table. If `race` is set (timing decided the result),
+   * the fault is also run under other assumptions, such as other server start times.
+   */
   async repeat(
     wanted: readonly { topology: Topology; cell: string; seeds: number; race?: CheckRow['race'] }[],
   ): Promise<readonly (MeasuredFault | 'absent' | 'unfinished')[]> {
@@ -213,7 +220,10 @@ export class FaultTable {
     });
   }
 
-  /** Adds the extra seeds that were run for findings to each row whose result they change, and returns the report. */
+  /**
+   * Returns the report, after updating each row whose result changes once the extra seeds that were run to confirm
+   * findings are included.
+   */
   adoptExtraSeeds(): CheckReport {
     const kindOf = ({ verdict, availability, outcome: { data } }: CheckRow): string =>
       JSON.stringify([verdict, availability, data.measured && data.value.extent]);
@@ -352,13 +362,13 @@ export class FaultTable {
   }
 
   private seedsOf({ failures }: FaultCase): Seeds {
-    // Pairs with a Kubernetes operator are run even if no others are.
+    // Faults paired with an operator outage run even if pairs are disabled, and then get the seeds of a single fault.
     return failures.length === 1 || this.plan.pairs.max === 0 ? this.plan.singles : this.plan.pairs;
   }
 }
 
 const checkApps = ({ apps = [] }: CaseOutcome, placed: readonly PlacedApp[]): void => {
-  // One instance may do all the work, as the holder of a lock does.
+  // An application fails only if none of its instances worked, since one instance may hold a lock and do everything.
   const fileOf = (app: CaseApp): string => placed.find(({ name }) => name === app.name)?.file ?? app.name;
   const idle = apps.find((app) => apps.every((other) => fileOf(other) !== fileOf(app) || !other.hasWorked));
   if (idle === undefined) return;

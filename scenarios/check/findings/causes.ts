@@ -11,7 +11,10 @@ import { type Harm, isLessened, levelOf } from './harm.ts';
 
 type Causes = readonly Proposal[];
 
-/** Yields sets of fixes to try, and receives the `HARM` level that remains with each. Returns the smallest best set. */
+/**
+ * Finds the smallest set of fixes that reduces a loss or downtime most. Yields each set to try, and is resumed with the
+ * severity (a `HARM` level) that remains with it.
+ */
 function* search(candidates: Causes): Generator<Causes, Causes, number> {
   let [best, least]: [Causes, number] = [[], Infinity];
   for (const set of [...candidates.map((candidate) => [candidate]), ...(candidates.length > 1 ? [candidates] : [])]) {

@@ -90,8 +90,8 @@ const compatible = async (
 };
 
 /**
- * Adds each fix's own steps to a combined migration. The combined run stops at its first problem, such as locked-out
- * clients, which hides the problems of other fixes.
+ * Returns the rollout of several fixes, extended with the steps that each fix needs alone. Simulating them together
+ * reveals only the first problem, such as locked-out clients, so steps would otherwise be missed.
  */
 const withNeedsOf = (fixes: readonly CombinedFix[], rollout: Rollout): Rollout => {
   const having = (safety: Rollout['safety']): readonly CombinedFix[] =>

@@ -1,8 +1,8 @@
 /**
  * Assigns each data loss and downtime (harm) in the results table to the findings that cause it.
  *
- * Invariant: each harm is inherent in the kind of deployment, is covered by a finding of at least its severity, or
- * leaves a finding undecided.
+ * Invariant: no loss or downtime goes unreported. It is unavoidable in this kind of deployment, or a finding of at
+ * least its severity explains it, or the search for its cause is reported as unfinished.
  */
 import { groupBy } from '../../../sim/groupBy.ts';
 import { applyFix } from '../../../sim/importers/fix/applyFix.ts';
@@ -17,7 +17,10 @@ import { type Proposal, type Suspect, fixesOf, proposalsOf } from './findingRule
 import { type Harm, describeInherentHarm, harmsOf } from './harm.ts';
 import { UNEXPLAINED } from './unexplained.ts';
 
-/** A loss or downtime with the proposals whose fixes together reduce it. `faults` includes interchangeable faults. */
+/**
+ * A fault's data loss or downtime, with the configuration problems whose fixes reduce it (`causes`). `faults` names
+ * that fault and the equivalent faults on other nodes.
+ */
 export interface CoveredHarm extends Harm {
   readonly causes: readonly Proposal[];
   readonly faults: readonly string[];
@@ -31,8 +34,8 @@ export interface Coverage extends Required<Pick<CheckReport, 'inherent'>> {
 }
 
 /**
- * Assigns the table's losses and downtimes to causes. `proved` lists the problems that a rule's own run has confirmed.
- * `others` names the faults that rules have run, whether selected or not.
+ * Finds which configuration problems cause each loss and downtime in the fault table. `proved` lists the problems
+ * already confirmed by a run. `others` names faults that were run to test problems, even if not selected.
  */
 export const coverHarms = async (
   table: FaultTable,
@@ -51,7 +54,7 @@ export const coverHarms = async (
   const testable = proposals.filter(({ suspicion: { mend } }) => mend !== null && applyFix(topology, mend) !== null);
   const proofOf = ({ id }: Proposal): Harm | undefined =>
     harms.find(({ row }) => proved.some((suspect) => suspect.id === id && suspect.proof.name === row.cell));
-  // Among equally helpful fixes, prefer a rule that was proved by this fault, then a rule without a run of its own.
+  // Order the fixes to try: first those whose problem this very fault confirmed, then those with no dedicated test run.
   const specific = testable.filter(({ suspicion }) => suspicion.proof(topology) === null);
   const candidatesFor = (harm: Harm): readonly Proposal[] => {
     const rank = (proposal: Proposal): number =>
@@ -65,12 +68,12 @@ export const coverHarms = async (
     ...report.faults.flatMap((twin) => (twin.sameAs === cell ? twin.cell : [])),
   ];
   const causesOf = (harm: Harm, tested: readonly Proposal[]): readonly Proposal[] => {
-    // One rule's fix may include that of another.
+    // A confirmed problem is also a cause if the fixes that helped already contain its fix.
     const isIncluded = (proposal: Proposal): boolean =>
       fixesOf([...tested, proposal]).length === fixesOf(tested).length;
     if (tested.length > 0)
       return testable.filter((proposal) => tested.includes(proposal) || (proofOf(proposal) && isIncluded(proposal)));
-    // If a rule has no fix to try but one primary fault has proved it, it also covers the other primary faults.
+    // A confirmed problem with no fix to test is assumed to explain any matching loss or downtime when a primary fails.
     const untested = proposals.findLast(
       (proposal) => !testable.includes(proposal) && proofOf(proposal) && proposal.suspicion.mayCause(harm),
     );

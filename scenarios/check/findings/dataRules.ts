@@ -79,7 +79,7 @@ const noVolume: FindingRule = {
   suspect: (topology) => {
     const primary = primariesOf(topology).find((process) => !process.persistentData);
     if (primary === undefined) return null;
-    // A pod may fail over to a replica before it is replaced, so the proof must delete all pods together.
+    // Deleting one pod may just cause a failover, so all pods must be deleted together to show the data loss.
     const areAllHit = isPod(topology, primary) && replicationsOf(topology).some((link) => link.primary === primary);
     const { path, unusedMount } = primary.dataDirectory ?? {};
     const unkept =
@@ -134,9 +134,10 @@ const minReplicasUnset: FindingRule = {
       mayCause: isSplitBrain,
       mend: directiveFix(topology, 'min-replicas-to-write', '1'),
       alongWith: [
-        // A promoted replica needs a replica of its own.
+        // With `min-replicas-to-write 1`, a promoted replica accepts writes only if it has a replica too, so ensure
+        // two.
         ...(replicas.length > 1 ? [] : [{ kind: 'replicas', count: 2 } as const]),
-        // A lag of 0 turns the feature off.
+        // `min-replicas-max-lag 0` disables `min-replicas-to-write`, so restore the default.
         ...(maxLagOf(primary) === 0 ? [directiveFix(topology, 'min-replicas-max-lag', '10')] : []),
       ],
     };

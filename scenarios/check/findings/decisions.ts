@@ -2,8 +2,8 @@
  * Classifies each fix as recommended, a trade-off or rejected, and chooses the change to make first. Reports and
  * `--fix` only read the result.
  *
- * Invariant: if the fix to make first can be simulated, it has been tested against all selected faults, and `worse`
- * lists each fault that it makes worse.
+ * Invariant: the fix that the report recommends first has been run against all selected faults, if it can be simulated.
+ * Its `worse` field lists each fault whose result it worsens.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { statement } from '../../../sim/results/outcome.ts';
@@ -50,7 +50,7 @@ export const decideFixes = async (found: FindingsResult, tools: DecisionTools): 
   const lead = rankedRows(tools.table.report())[0]?.cell;
   const candidates = [
     ...helping(harms.filter((harm) => harm.row.cell === lead || severityOf(harm) !== 'low')),
-    // Do not choose by severity while a finding is undecided, since that finding may be more severe.
+    // Do not recommend the most severe finding while some rule's runs are incomplete: its finding may be more severe.
     ...found.findings.flatMap(({ id, severity }) =>
       severity === 'low' || found.unfinished.length > 0 ? [] : { id, first: {} },
     ),
@@ -85,7 +85,10 @@ const decision = (kind: FixDecision['kind'], reason: Said): FixDecision => ({ ki
 
 const withFix = (finding: Finding, mend: FindingFix): Finding => ({ ...finding, mend });
 
-/** Decides on a finding's fix from the runs of its proof, and from any new problems that the fix causes. */
+/**
+ * Marks a finding's fix as recommended, a trade-off or rejected, by whether it removed the problem in a rerun and
+ * whether it causes new problems.
+ */
 const withDecision = (finding: Finding): Finding => {
   const { mend, phrases = {} } = finding;
   if (mend === null) return finding;

@@ -18,7 +18,8 @@ export interface DeploymentChange {
   readonly before: Topology;
   readonly after: Topology;
   /**
-   * The old and new servers combined. Added pods are spare; other added servers must be stopped when the run begins.
+   * A topology with both the old servers and those that the change adds. Added pods are not started at first; the plan
+   * must stop other added servers when the run begins.
    */
   readonly both: Topology;
   /** The old definitions of the servers that the platform replaces. */
@@ -110,7 +111,7 @@ const revisionOf = (old: ProcessSpec, fresh: ProcessSpec, isMoved: boolean): Rev
     directives: fresh.directives,
     ...(fresh.entrypoint === undefined ? {} : { entrypoint: fresh.entrypoint }),
     ...(fresh.wrapper === undefined ? {} : { wrapper: fresh.wrapper }),
-    // The fix edits the very file that a data node keeps, so the new directives replace it.
+    // A data node normally keeps its config file, but the fix edits that file, so simulate it as being rewritten.
     configFile: fresh.kind === 'redis' && (keeping === 'kept' || keeping === 'set') ? 'rewritten' : keeping,
     persistentData: fresh.persistentData,
     startsEmpty: !old.persistentData || isMoved,

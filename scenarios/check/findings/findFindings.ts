@@ -2,7 +2,8 @@
  * Finds a deployment's problems and their fixes. Each problem must appear in the fault table or in its rule's own run,
  * and must disappear in a run with the fix. A simulated rollout then decides how the fix can be applied.
  *
- * Invariant: every finding is about the original files. A problem that only a fix introduces is part of that fix.
+ * Invariant: every finding is about the user's original files. A problem that a fix would introduce is reported as part
+ * of that fix, not as a separate finding.
  */
 import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import type { Redactor } from '../../../sim/secrets/redactor.ts';
@@ -150,7 +151,10 @@ class Search {
     return this.loaded.get(key) ?? null;
   }
 
-  /** Finds the suspected problems whose outage also occurs in their control run. Returns that run's name by rule ID. */
+  /**
+   * Finds the suspected problems that cannot be tested, because writes also stay down in a control run without the
+   * suspected condition. Returns the control run's name by rule ID.
+   */
   private async masked(
     suspects: readonly Suspect[],
     { topology }: LoadedDeployment,
@@ -187,7 +191,8 @@ class Search {
   }
 
   /**
-   * Runs each suspect's proof. One bad run confirms a problem; dismissing it takes all seeds, including the table's.
+   * Runs the scenario that would show each suspected problem, and returns the confirmed problems. One bad run confirms
+   * a problem. Dismissing it takes `PROOF_SEEDS` clean seeds, or more if more were already run.
    */
   private async reproduce(suspects: readonly Suspect[]): Promise<readonly Problem[]> {
     const made = new Map(
@@ -208,7 +213,7 @@ class Search {
     });
   }
 
-  /** Applies each problem's fix to `start`, and reruns its proof. */
+  /** Applies each problem's fix to the deployment `start`, and repeats the run that showed the problem. */
   private async verify(problems: readonly Problem[], start: LoadedDeployment): Promise<void> {
     const { load } = this.tools;
     const tried = problems.flatMap((problem) => {
@@ -229,13 +234,14 @@ class Search {
   }
 
   /**
-   * Finds new problems in the fully fixed files, and folds each into the fix that causes it. Returns whether a fix
-   * grew.
+   * Looks for new problems that appear once all fixes are applied. Each is attached to the fix that causes it, which is
+   * extended to solve it too if possible. Returns whether any fix was extended.
    */
   private async fold(problems: readonly Problem[], masked: readonly string[]): Promise<boolean> {
     const { given, tools } = this;
     const good = problems.filter(isFixed);
-    // Apply manual fixes last: some other fixes can only be applied to the files, which lack the manual changes.
+    // Apply manual fixes last. They change only the simulated model, not the files, and some other fixes need the
+    // files.
     const ordered = good.toSorted((left, right) => Number(!right.fixed.isManual) - Number(!left.fixed.isManual));
     const all = ordered.reduce(
       (loaded: LoadedDeployment, { fixes }) => withFixes(loaded, fixes, tools.load) ?? loaded,
@@ -259,7 +265,10 @@ class Search {
     return grown.size > 0;
   }
 
-  /** Returns the first fix that causes the problem alone, or else the last fix after which its rule suspects it. */
+  /**
+   * Returns which of `fixes` introduced a new problem: the first that reproduces it when applied alone, or else the
+   * last after which the configuration suggests it.
+   */
   private async causeOf({ finding }: Problem, fixes: readonly Problem[]): Promise<Problem> {
     const candidates = fixes.flatMap((fix) =>
       suspectsOf((fix.fixed as LoadedDeployment).topology).flatMap((suspect) =>

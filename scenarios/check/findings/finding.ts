@@ -83,12 +83,16 @@ export interface FindingRule {
    */
   readonly lacks?: ProcessKind;
   /**
-   * Set if the rule is only about data loss. It then does not apply to a cache, and its runs are searched for races.
+   * Set if the rule is only about data loss. It is then skipped for caches, and gets extra runs if timing decides the
+   * loss.
    */
   readonly isAboutLoss?: true;
   /** Set if the rule concerns a declared dataset size. It then runs with one seed, also at half or twice the speeds. */
   readonly dependsOnSpeeds?: true;
-  /** The maximum number of seeds that verify the fix, for a long proof without a race. Default: as many as needed. */
+  /**
+   * The maximum number of seeds used to verify the fix, for a rule whose run is long and does not depend on timing.
+   * Default: as many as needed.
+   */
   readonly seedsMax?: number;
   /** Whether the finding relies on an assumption about the environment that the user has not confirmed. */
   readonly isAdvisory?: (topology: Topology) => boolean;
@@ -108,7 +112,7 @@ export interface Rollout {
   /** What happened when the change was applied with the platform's usual command, or `null` if nothing went wrong. */
   readonly hazard: string | null;
   readonly steps: readonly string[];
-  /** The assumptions of the simulated rollout, which must be checked before the first step. */
+  /** What the simulation assumed about the running deployment. The operator must check this before applying the fix. */
   readonly conditions?: readonly string[];
   /** The result of simulating the steps or, for a migration, the last procedure that was tried. */
   readonly evidence: string;
@@ -169,7 +173,10 @@ export interface Finding {
     readonly failure: string;
     /** The first seed that shows the problem. */
     readonly seed: number;
-    /** The variant of the fault that shows the problem. Absent if the default assumptions show it. */
+    /**
+     * The changed assumption, such as another server start time, under which the problem appears. Absent if none is
+     * needed.
+     */
     readonly variant?: Variant;
     readonly evidence: string;
     /** The number of runs. */
@@ -183,8 +190,8 @@ export interface Finding {
    */
   readonly harm?: { readonly losesData: boolean; readonly staysDown: boolean; readonly losesAll?: true };
   /**
-   * Set if the problem depends on the assumed speeds. `faster`: it disappears at twice the speeds. `slower`: it appears
-   * only at half the speeds, at which its proof was run.
+   * Set if the problem depends on the assumed disk, network and CPU speeds. `faster`: it disappears at twice these
+   * speeds. `slower`: it appears only at half these speeds, at which the reported run was made.
    */
   readonly marginal?: 'faster' | 'slower';
   /** Set on the finding to deal with first. `helps` names a fault in the table whose result its fix improves. */
@@ -202,14 +209,14 @@ export interface Finding {
     readonly isManual?: true;
     /** The changed lines. */
     readonly edits: readonly Edit[];
-    /** Whether the proof, repeated on the fixed files, never shows the problem and loses no more data. */
+    /** Whether the run that showed the problem, repeated with the fix, no longer shows it and loses no more data. */
     readonly verified: boolean;
     readonly evidence: string;
     /** The change as a unified diff, with secrets redacted. Absent in reports from earlier versions, as is `cost`. */
     readonly diff?: string;
     /** The trade-off of the fix, or the resources that it needs. */
     readonly cost?: string;
-    /** The results that the fix makes worse: in the finding's proof, and in the whole table if `compared` is set. */
+    /** What the fix makes worse, in the run that showed the problem and, if `compared` is set, in all other faults. */
     readonly worse?: readonly Statement[];
     /**
      * The number of faults rerun with the fix. Set for the first finding, and for the one that the `finding` option

@@ -50,8 +50,8 @@ export interface Proposal extends Pick<
 export interface Suspect extends Proposal {
   readonly proof: Proof;
   /**
-   * Returns this suspect on machines `factor` times as fast, or null if it does not apply. Only for speed-dependent
-   * rules.
+   * Returns the same suspected problem on machines `factor` times as fast, or null if it does not apply there. Present
+   * only for rules that depend on machine speeds.
    */
   readonly atSpeed?: (factor: number) => Suspect | null;
 }
@@ -87,7 +87,10 @@ export const suspectsOf = (topology: Topology, isCache: boolean = false): readon
     return proposal && proof ? [{ ...proposal, proof, ...(rule.dependsOnSpeeds && { atSpeed }) }] : [];
   });
 
-/** Evaluates a rule at scaled machine speeds. The resulting proof also scales the speeds of the fixed deployment. */
+/**
+ * Returns the problem that a rule suspects if machines are `factor` times as fast, or null. Its fix is later verified
+ * at the same speeds.
+ */
 const suspectAtSpeed = (rule: FindingRule, topology: Topology, factor: number): Suspect | null => {
   const changed = topologyAtSpeed(topology, factor);
   const own = changed && proposalOf(rule, changed);
@@ -100,7 +103,10 @@ const suspectAtSpeed = (rule: FindingRule, topology: Topology, factor: number): 
   return proof && { ...own, severity: 'low', suspicion, proof, atSpeed: () => null };
 };
 
-/** Turns a proposal into a suspect whose proof is the table's fault that caused `harm`. */
+/**
+ * Pairs a rule's proposed problem with a run that can demonstrate it: the fault that caused the loss or downtime
+ * `harm`.
+ */
 export const suspectOfHarm = (proposal: Proposal, harm: Harm, topology: Topology): Suspect => {
   const suspicion = {
     ...proposal.suspicion,

@@ -29,7 +29,7 @@ export const levelOf = (row: CheckRow, kind: Harm['kind']): number => {
   const isUnknown = kind === 'loss' ? !data.measured : !downtime.measured && application === null;
   // Treat an unmeasured result as serious, unless the run violated an invariant, which fails the check anyway.
   if (isUnknown && row.isUnsound !== true && Math.max(loss, outage) < HARM.outage) return HARM.outage;
-  // Do not rate an unmeasured loss as small. The finding for the outage already covers this row.
+  // Rate an unmeasured loss as none rather than small: this fault is reported anyway, for its outage or violation.
   return kind === 'downtime' ? outage : isUnknown ? HARM.none : loss;
 };
 
@@ -56,15 +56,16 @@ export const severityOf = ({ row, kind, level, isByDesign }: Harm): FindingSever
 /** Whether the same fault causes clearly less of this loss or downtime in `after`. */
 export const isLessened = ({ row, kind, level }: Harm, after: CheckRow): boolean => {
   const { data } = after.outcome;
-  // `unmeasured.split` only ever replaces a bounded loss, which is better than losing everything.
+  // A loss that is unmeasured only because two primaries remain was a limited loss, so it improves on losing
+  // everything.
   if (level === HARM.emptied && !data.measured) return data.reason.phrase.code === 'unmeasured.split';
   if (isUnmeasured(row) && !isUnmeasured(after) && levelOf(after, kind) < level) return true;
   return rowChanges(row, after, '').some((change) => change.kind === kind && change.direction === 'better');
 };
 
 /**
- * Describes a loss or downtime that is inherent in this kind of deployment, or returns null. `isUnexplained` means that
- * no finding covers it.
+ * Describes a loss or downtime that any deployment of this kind would have, such as a brief failover outage, or returns
+ * null. `isUnexplained` means that no configuration problem was found to cause it.
  */
 export const describeInherentHarm = (harm: Harm, isUnexplained: boolean): Said | null => {
   const { row, kind, level, isByDesign } = harm;

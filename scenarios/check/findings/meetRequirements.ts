@@ -2,7 +2,8 @@
  * Looks for settings with which a deployment meets its requirements. Each candidate is an experiment on the faults that
  * break them.
  *
- * Invariant: a setting is kept only if it ends a breach in the runs, causes no new one in the whole table, and can be rolled out.
+ * Invariant: a setting is kept only if it makes some fault meet a requirement, makes no other fault miss one, and can
+ * be applied to the running deployment.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { groupBy } from '../../../sim/groupBy.ts';

@@ -32,7 +32,10 @@ const showsReads = (outcome: CaseOutcome): Said =>
       ? said`writes continue`
       : said`writes are rejected, but reads continue`;
 
-/** Every node has the same data, so all are OOM-killed, and killed again after reloading it. */
+/**
+ * The rule for a `maxmemory` that is unset or too close to the container's limit. Replicas hold the same data, so all
+ * nodes are OOM-killed, and killed again after reloading it.
+ */
 const memoryLimitKills: FindingRule = {
   id: 'memory-limit-kills',
   severity: 'high',
@@ -56,7 +59,7 @@ const memoryLimitKills: FindingRule = {
       proof: fillMemoryProof,
       isBad: isDead,
       shows: showsReads,
-      // A maxmemory below the declared data would be no fix.
+      // Offer no fix if the declared dataset would not fit into the proposed `maxmemory`.
       mend:
         (sizeModelIn(topology)?.dataBytes ?? 0) >= limit * SHARE_OF_DATA
           ? null
