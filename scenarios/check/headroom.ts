@@ -19,9 +19,9 @@ export type BreakCause = SizeCause | 'capacity';
 
 /** A limit on one quantity, in bytes or bytes a second. */
 export interface Limit {
-  /** The largest value that worked. `null` if even the smallest one that was tried failed. */
+  /** The largest dataset size or write rate that worked. `null` if even the smallest one tried failed. */
   readonly worksUpTo: number | null;
-  /** The smallest value that failed, and why. `null` if none did. */
+  /** The smallest dataset size or write rate that failed, and why. `null` if none did. */
   readonly breaks: { readonly at: number; readonly cause: BreakCause } | null;
 }
 

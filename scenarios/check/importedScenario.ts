@@ -153,7 +153,7 @@ const planWithManualPromotion = (
   const host = primary.aliases[0] ?? primary.name;
   const beside = poweredOff.filter((machine) => machine !== primary.machine);
   const plan = primaryPowerLossPlan(primary.name).flatMap((entry): readonly PlanEntry[] => {
-    // With a single replica there is no second one to lag, and no other one to re-point.
+    // If there is only one replica, drop the plan steps that delay or reconfigure a second replica.
     if (processes.length === 2 && (entry.target === 'a replica' || entry.with?.['to'] === 'replica 2')) return [];
     if (entry.do === 'point') return [{ ...entry, with: { ...entry.with, name: host } }];
     return entry.do === 'power' || entry.do === 'boot'

@@ -13,7 +13,7 @@ import type { FaultCase } from './failures.ts';
 import { replicationsOf } from './replications.ts';
 import { allProcesses } from '../../sim/topology/proxies.ts';
 
-/** A fault whose runs are reused for another, interchangeable fault. */
+/** The fault whose results are copied for an equivalent fault, such as killing replica 1 for killing replica 2. */
 export interface Twin {
   readonly cell: FaultCase;
   /** Maps each process in the fault that was run to its counterpart in the interchangeable fault. */
@@ -78,7 +78,10 @@ class Colouring {
     }));
   }
 
-  /** Colours the processes for a fault case, and returns them sorted by colour. */
+  /**
+   * Gives each process a class number (colour) that is equal for processes that this fault affects in the same way.
+   * Returns the processes sorted by that number.
+   */
   of({ failures }: FaultCase): readonly { readonly name: string; readonly colour: number }[] {
     const marks = ({ name, machine }: ProcessSpec): readonly string[] =>
       failures
@@ -88,7 +91,7 @@ class Colouring {
           return isHit ? [kindOf(failure)] : [];
         })
         .sort();
-    // A cut link adds an edge between its ends, since two cuts among four machines can pair them in different ways.
+    // Record which machines each cut link joins, so that cutting A-B and C-D differs from cutting A-C and B-D.
     const cuts = failures.map(({ component }) => component).filter(({ kind }) => kind === 'links');
     const isCut = (one: string, other: string): boolean =>
       cuts.some(({ machines, others }) => machines.includes(one) && others.includes(other));
@@ -187,8 +190,8 @@ const definitionOf = (
 };
 
 /**
- * Labels the context in which a directive names a machine. Proxy servers with equal options get the same label, except
- * backup servers, of which only the first is used.
+ * Returns a label for how a directive refers to a machine, used to decide whether two machines are equivalent. HAProxy
+ * `server` lines with equal options share a label, except `backup` lines, as only the first is used.
  */
 const referenceContext = (directive: string, values: readonly string[]): string => {
   if (directive === 'server') return `server ${values.slice(values.includes('backup') ? 0 : 2).join(' ')}`;

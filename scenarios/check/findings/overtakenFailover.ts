@@ -19,7 +19,7 @@ import { originsOf, primaryOff } from './proofs.ts';
 import { dataNodesOf, primaryOf, replicasOf, sentinelsOf } from '../../../sim/importers/roles.ts';
 
 const SENTINELS_WANTED = 3;
-/** The recommended `failover-timeout`, which is shorter than the time between the proof's two failures. */
+/** The recommended `failover-timeout`. It ends a stalled failover before the test run's second primary failure. */
 const FAILOVER_TIMEOUT_MS_WANTED = 20_000;
 const PRIORITY_DEFAULT = 100;
 
@@ -33,8 +33,8 @@ const AFTERWARDS_MS = 60_000;
 /** The longest that a normal failover takes beyond `down-after-milliseconds`. */
 const SWITCH_MS = 15_000;
 /**
- * The normal number of primary switches: one per failure. A third shows that the stalled failover undid the second,
- * which rules out other causes of the outage.
+ * The normal number of failovers when the primary fails twice. A third switch shows that the stalled first failover
+ * resumed and undid the second, which is the problem that this rule looks for.
  */
 const SWITCHES_EXPECTED = 2;
 

@@ -177,7 +177,7 @@ const kubernetesPlatform = (files: readonly DeploymentFile[], topology: Topology
         ['kubectl rollout restart', `${set.kind.toLowerCase()}/${set.name}`, ...namespaceOf(set)].join(' '),
       );
     if (restarts.length > 0) return said`Run ${apply}. If that replaces no pod, run ${allOf(restarts)}.`;
-    // A controller replaces its own pods.
+    // An operator or Helm controller replaces its pods itself, so it needs no `kubectl rollout restart`.
     return sets.length === 0 || topology.operator !== undefined || topology.chart !== undefined
       ? said`Run ${apply}.`
       : said`Run ${apply}, then kubectl rollout restart for the pods that it did not replace.`;

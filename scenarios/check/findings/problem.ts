@@ -35,8 +35,8 @@ export const isFixed = (problem: Problem): problem is Problem & { fixed: LoadedD
   problem.fixed?.verified === true;
 
 /**
- * Builds the problem of rule `id`, or returns null. Its severity and fixes follow from the losses and downtimes that it
- * covers.
+ * Builds the configuration problem that the finding rule `id` detected, or returns null if there is none. Its severity
+ * and fixes are derived from the data losses and downtimes that it was found to cause.
  */
 export const problemOf = (
   id: string,
@@ -50,7 +50,7 @@ export const problemOf = (
   const proposal = worst?.causes.find((cause) => cause.id === id);
   if (worst === undefined || proposal === undefined) return own;
   const ofProof = harms.filter(({ row }) => row.cell === own?.finding.proof.failure);
-  // The rule's own run may show a loss or downtime that is not in the table.
+  // Keep the rule's default severity as a minimum if its test run shows something that the fault table does not.
   const beyond = own !== null && (ofProof.length === 0 || proposal.dependsOnSpeeds) ? own.suspect.severity : 'low';
   const severity = urgencyOf(beyond) < urgencyOf(severityOf(worst)) ? beyond : severityOf(worst);
   const suspect = { ...(own?.suspect ?? suspectOfHarm(proposal, worst, topology)), severity };

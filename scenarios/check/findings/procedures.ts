@@ -165,7 +165,7 @@ const inStages = ({ before, after, changed, added }: DeploymentChange): readonly
       recipients(said`every data node except ${primary.name}`, replicas),
     ),
     prefer(directiveOf(primary, PRIORITY)?.[0] ?? PRIORITY_DEFAULT),
-    // The sentinels have made the servers write their temporary roles and priority to their files.
+    // During the failovers the servers saved their temporary roles and priority, so rewrite their configuration files.
     ...(dataNodesOf(after).every((node) => configFileOf(node) === 'kept') ? [rewrite] : []),
   ];
   return [[...forth, ...back], forth];

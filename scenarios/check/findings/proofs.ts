@@ -15,7 +15,10 @@ import { directiveName } from '../../../sim/importers/versionNotes.ts';
 import { primariesOf } from '../../../sim/importers/roles.ts';
 import { HARM, downtimeHarm } from '../summary/harms.ts';
 
-/** Returns a prover that runs the named fault or pair of faults. It yields null if the deployment has no such case. */
+/**
+ * Returns a function that builds, for a topology, the run of the named fault or pair of faults, such as `n1/kill`. That
+ * function returns null if the topology has no such fault.
+ */
 export const caseProof =
   (...names: readonly string[]) =>
   (topology: Topology): Proof | null => {
@@ -41,14 +44,14 @@ export const caseProofOf =
     return names.length === 0 ? null : caseProof(...names)(topology);
   };
 
-/** A prover that cuts power to the first primary's machine, even if a fix has renamed that machine. */
+/** Builds a run that cuts power to the first primary's machine, even if a fix has renamed that machine. */
 export const primaryOff: Prover = caseProofOf((topology) =>
   primariesOf(topology)
     .slice(0, 1)
     .map((primary) => `${hostOf(topology, primary)}/power`),
 );
 
-/** Returns a prover that runs a rule's custom plan steps at the usual fault time. */
+/** Returns a function that builds, for a topology, a run that injects the given steps at `FAULT_MS`. */
 export const planProof =
   (name: Sentence, entries: (topology: Topology) => readonly Omit<PlanEntry, 'when'>[]) =>
   (topology: Topology): Proof | null => {
@@ -68,7 +71,7 @@ export const planProof =
 export const isDown = ({ availability }: CaseOutcome): boolean =>
   availability === 'when repaired' || availability === 'not even repaired';
 
-/** The proof and criteria shared by rules about deployments that have no failover. */
+/** How rules demonstrate that a deployment has no failover: power off the primary, and check that writes stay down. */
 export const WITHOUT_FAILOVER: Pick<Suspicion, 'proof' | 'isBad' | 'mayCause'> = {
   proof: primaryOff,
   isBad: (run) => isDown(run) || (run.switches === 0 && downtimeHarm(run) > HARM.small),

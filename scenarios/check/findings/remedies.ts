@@ -27,7 +27,7 @@ export const remediesFor = (
   requirements: Requirements,
   topology: Topology,
 ): readonly Remedy[] => {
-  // No fix edits a proxy.
+  // Propose nothing for a proxy's faults, since automatic fixes cannot edit a proxy's configuration.
   const isOfProxy = topology.proxies?.some(({ name }) => row.cell.startsWith(`${name}/`)) === true;
   if (about === 'other' || isOfProxy) return [];
   const all = about === 'loss' ? forLoss(row, requirements, topology) : forDowntime(requirements, topology);

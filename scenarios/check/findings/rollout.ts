@@ -63,7 +63,7 @@ interface Attempt {
   untried: readonly Procedure[];
   /** The damage that deploying the change directly does, or null if it is harmless or not yet known. */
   hazard: Sentence | null;
-  /** The failure at the declared dataset size, if the attempt is being repeated with a tiny dataset. */
+  /** What went wrong in the rollout at the declared dataset size. Set when it is being retried with a tiny dataset. */
   harmAtSize?: Sentence;
   /** The resulting rollout. Undefined while the search is in progress, and null if time ran out. */
   result?: Rollout | null;
@@ -122,7 +122,7 @@ const attemptOf = (release: Release, { platform, shown: all }: RolloutTools): At
   if (!touchesServers(change))
     attempt.result = rolloutOf('direct', [platform.deploy([], false)], null, said`no server restarts`, 0);
   else if (platform.kind === 'swarm') attempt.result = onSwarm(attempt, worst);
-  // Skip the direct run if it is known to lose data, unless clients may be locked out, which only a run shows.
+  // Do not simulate a plain deployment that is already known to lose data, unless it may also lock clients out.
   else if (worst !== undefined && !needsNewClients(attempt)) fallBack(attempt, lostWrites(worst));
   return attempt;
 };
@@ -153,8 +153,8 @@ const advance = (attempt: Attempt, sample: RaceSample, tools: RolloutTools): voi
   const harm = own ?? (isDirect ? attempt.shown.map(lostWrites)[0] : null) ?? null;
   const runs = sample.outcomes.length + (sample.race?.runs ?? 0);
   attempt.untried = others;
-  // A direct run may pass despite missing preparations: its syncs are instant, and it does not check the change's
-  // effect.
+  // Reject a plain deployment that needs preparatory steps, even if its run passed: the run's syncs are instant, and it
+  // does not check that the change took effect.
   if (isDirect && (harm !== null || preparations(change, release.fixes).length > 0)) {
     fallBack(attempt, harm);
     if (attempt.result) attempt.result = { ...attempt.result, runs };
@@ -168,7 +168,8 @@ const advance = (attempt: Attempt, sample: RaceSample, tools: RolloutTools): voi
     const evidence = evidenceOf(change, procedure, all.filter(countsForDowntime));
     attempt.result = rolloutOf(safety, steps, attempt.hazard ?? harmAtSize ?? null, evidence, runs);
   } else if (others.length === 0 && release.before.size !== undefined && !needsNewClients(attempt)) {
-    // Retry without the declared size: a size problem, which may be what is being fixed, does not justify a migration.
+    // All procedures failed at the declared dataset size, so retry with a tiny one. The size itself may be the problem
+    // being fixed, which is no reason to advise a migration.
     const [{ size: _before, ...before }, { size: _after, ...after }] = [release.before, release.after];
     Object.assign(attempt, attemptOf({ ...release, before, after }, tools), { harmAtSize: harm });
   } else if (others.length === 0 || needsNewClients(attempt)) {

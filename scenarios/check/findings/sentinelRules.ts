@@ -21,7 +21,8 @@ const THREE_SENTINELS = { kind: 'sentinels', count: SENTINELS_WANTED, quorum: 2 
 const majorityOf = (count: number): number => Math.floor(count / 2) + 1;
 
 /**
- * Returns a proof, with its control, that powers off the primary's machine and, unless `isShared`, a sentinel's too.
+ * Returns two runs: one that takes down the primary and a sentinel (`proof`), and one that takes down only the primary
+ * (`control`). `isShared` means that both are on one machine.
  */
 const withSentinelDown = (primary: ProcessSpec, isShared: boolean): Pick<Suspicion, 'proof' | 'control'> => {
   const both = caseProofOf((topology) => {
@@ -172,7 +173,7 @@ const downAfterTooLong: FindingRule = {
       where: originsOf(sentinelsOf(topology)),
       ...(downAfter >= DOWN_AFTER_MS_LONG && { proof: primaryOff }),
       isBad: (outcome) => downtimeHarm(outcome) === HARM.long,
-      // A fault may end before the sentinels react.
+      // An outage for the whole fault can also be due to this setting, if the fault ended before `down-after` elapsed.
       mayCause: ({ kind, level, row }) => kind === 'downtime' && (level < HARM.outage || row.outageMs.max <= downAfter),
       mend: { kind: 'downAfter', ms: DOWN_AFTER_MS_WANTED },
     };

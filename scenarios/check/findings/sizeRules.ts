@@ -166,7 +166,7 @@ const probeRule = (id: string, during: 'load' | 'sync', proofOf: (sized: SizedDe
             ? said`the ${name} probe restarts a server after ${patience}, but loading takes about ${duration(neededMs)}: it never finishes`
             : said`the ${name} probe restarts a replica after ${patience}, while it frees or loads data in a full sync of about ${duration(neededMs)}`,
         proof: proofOf(sized),
-        // A replica's probe may fail because its primary is down.
+        // For a load, count only the primary's restarts: a replica's probe may fail just because its primary is down.
         isBad: isInterrupted('probe', during, during === 'load' ? sized.primary.name : undefined),
         mend: {
           kind: 'liveness',

@@ -85,7 +85,7 @@ export const slowDns: FindingRule = {
         return other !== node && other?.kind === 'redis';
       }),
     );
-    // `docker stack deploy` has no `dns_opt`, and Docker forwards a name with a dot in any case.
+    // The `dns_opt` fix works neither in Swarm, which lacks it, nor for names with a dot, which Docker always forwards.
     const isFixable = first.restartDelays === undefined && !names.some((candidate) => candidate.includes('.'));
     return {
       says: said`while ${name} is stopped, a DNS server that takes ${time} to deny its name blocks the failover`,

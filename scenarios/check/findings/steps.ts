@@ -1,6 +1,6 @@
 /**
- * The steps of a rollout, as values. Each yields both its instruction and the plan that simulates it, so what is
- * printed is what was run.
+ * The steps for applying a fix to a running deployment. Both the printed instructions and the simulated plan are
+ * derived from these steps, so the user is shown exactly what was tested.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { GRACE_MS } from '../../../sim/fault/containerKinds.ts';
