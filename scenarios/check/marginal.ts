@@ -20,7 +20,7 @@ export const topologyAtSpeed = (topology: Topology, factor: number): Topology | 
 const verdictOf = ({ lost, availability, outcome: { size } }: CaseOutcome): string =>
   JSON.stringify([lost > 0, availability === 'serves on' ? 'recovers' : availability, size?.loops.length === 0]);
 
-/** Speeds matter if a server synced, loaded or was interrupted, or if a fork may reach a memory limit. */
+/** Whether machine speeds can affect a run: a server synced, loaded or was interrupted, or has a memory limit. */
 const dependsOnSpeeds = ({ processes }: Topology, { outcome: { size } }: CaseOutcome): boolean =>
   size !== undefined &&
   (size.fullSyncs + size.interruptions.length > 0 ||

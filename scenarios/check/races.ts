@@ -1,7 +1,8 @@
 /**
- * Searches for the bad outcomes of races. If a run came close to losing a dataset, a few seeds prove nothing, so the
- * scenario gets many more, and is then repeated with other start times. If a new pod merely returned before its
- * failover, the run is repeated only in the variant in which other nodes notice the old pod's loss sooner.
+ * Adds runs for faults whose result depends on timing, such as a primary that restarts empty just after its failover.
+ * If a run came close to losing a dataset, the scenario gets many more seeds, and is repeated with other server start
+ * times. If a new pod merely returned before its failover, the run is repeated only with the old pod's address refusing
+ * connections, so that its loss is noticed sooner.
  *
  * Invariant: runs with other server start times count only for data loss. Downtime uses the default start time.
  */
@@ -10,11 +11,11 @@ import type { CaseOutcome } from './caseRun.ts';
 import { type CheckPhase, type Runs, type Sample, type SampleRequest, isComplete } from './runs.ts';
 import { type Variant, varied, variantsOf } from './variants.ts';
 
-/** The maximum number of seeds for a race. They are run in batches of `BATCH_SEEDS`. */
+/** The maximum number of seeds for a fault whose data loss depends on timing. They run in batches of `BATCH_SEEDS`. */
 const RACE_SEEDS = 30;
 const BATCH_SEEDS = 6;
 const SEEDS_PER_VARIANT = 2;
-/** The margin by which a variant's downtime must exceed that of every seed to count as worse. */
+/** How much longer than in every normal run the downtime must be under a changed assumption to count as worse. */
 const DOWNTIME_MARGIN_MS = 2000;
 
 export interface VariedOutcome extends CaseOutcome {
@@ -22,20 +23,28 @@ export interface VariedOutcome extends CaseOutcome {
 }
 
 export interface RaceSample extends Sample {
-  /** The results of the variants. Present if a run had a race that the seeds did not settle. */
+  /**
+   * The results of rerunning the fault under other assumptions, such as other server start times. Present only if the
+   * result depended on timing and more seeds were not conclusive.
+   */
   readonly race?:
     | undefined
     | {
-        /** The number of runs in variants. */
+        /** The number of runs made under changed assumptions, such as other server start times. */
         readonly runs: number;
-        /** The variant runs with the worst loss and the worst downtime, if they are worse than every seed. */
+        /**
+         * Of the runs under changed assumptions, those with the worst loss and downtime, if worse than every normal
+         * run.
+         */
         readonly worse: readonly VariedOutcome[];
       };
 }
 
 type Outcomes = Omit<RaceSample, 'planned'>;
 
-/** Returns the runs that count for data loss: all seeds, and any variant runs that were worse. */
+/**
+ * Returns the runs that count for data loss: every seed, plus worse runs under other assumptions such as start times.
+ */
 export const lossRunsOf = ({ outcomes, race }: Outcomes): readonly VariedOutcome[] => [
   ...outcomes,
   ...(race?.worse ?? []),
@@ -48,7 +57,7 @@ export const isEmptying = ({ outcome: { data } }: Pick<CaseOutcome, 'outcome'>):
   data.measured && ['shard', 'dataset'].includes(data.value.extent);
 
 export interface RaceSampleRequest extends SampleRequest {
-  /** Whether the user specified the number of seeds, so that a race adds none. */
+  /** Whether the user specified the number of seeds, so that none are added for timing-dependent results. */
   readonly isExact?: boolean;
   /** Whether these outcomes are already conclusive, so that races need no further runs. */
   readonly isDecided?: (outcomes: readonly CaseOutcome[]) => boolean;
@@ -62,7 +71,7 @@ const variantsFor = (wanted: RaceSampleRequest, { outcomes }: Sample): readonly 
   return variantsOf(wanted.scenario).filter((variant) => variant === 'refused' || mayLoseAll(wanted, outcomes));
 };
 
-/** Like `Runs.sample`, with further runs for the scenarios that have a race. */
+/** Like `Runs.sample`, but adds runs for scenarios whose result depends on the timing of a server's return. */
 export const sampleRaces = async (
   runs: Runs,
   wanted: readonly RaceSampleRequest[],

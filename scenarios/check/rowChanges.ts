@@ -13,14 +13,14 @@ import { PER_CENT } from '../../engine/core/units.ts';
 import { type CheckRow, lostOf } from './table.ts';
 
 /**
- * A difference between two times counts if it exceeds the fixed part plus `share` of the shorter time. `verdictMs` is
- * the fixed part for a downtime whose verdict changes between available and recovers.
+ * How much two durations must differ to count as a change: `downtimeMs` or `lossMs`, plus `share` of the shorter one.
+ * `verdictMs` replaces `downtimeMs` if the verdict changed between "available" and "recovers".
  */
 export const TOLERANCE = { downtimeMs: 2000, verdictMs: 500, lossMs: 1000, share: 0.1 } as const;
 
 /**
- * The threshold for a worse loss against an older report, whose lost fraction depends on timing: double, plus one
- * point.
+ * Old reports store only the fraction of writes lost, which varies with timing. A loss counts as worse only if it
+ * exceeds twice that fraction plus one percentage point.
  */
 const OLDER_LOSS = { factor: 2, more: 0.01 } as const;
 
@@ -40,7 +40,8 @@ const downtimeRank = ({ outcome: { downtime }, availability }: CheckRow): Severi
   !downtime.measured && availability === 'when repaired' ? [OUTLASTS, 0] : downtimeSeverity(downtime);
 
 /**
- * Returns 1 if `now` is clearly worse, -1 if clearly better, or else 0. Amounts are compared only if bounded (kind 0).
+ * Compares two severities: 1 if the second is clearly worse, -1 if clearly better, or else 0. Their durations are
+ * compared only if both are finite (category 0); otherwise the categories decide.
  */
 const signOf = ([kindThen, then]: Severity, [kindNow, now]: Severity, toleranceMs: number): number => {
   if (kindThen !== 0 || kindNow !== 0) return Math.sign(kindNow - kindThen);
@@ -87,7 +88,7 @@ const lossChange = (then: CheckRow, now: CheckRow, name: Wording): Change | null
   if (before.measured && !after.measured)
     return { direction: 'worse', says: said`makes the data loss of ${name} unknown (before: ${from})` };
   if (!before.measured && loses) {
-    // The share of a lost dataset is not comparable: an older report counted only the writes before the fault.
+    // Compare the measured fractions. Counting a lost dataset as 100% would not match what older reports stored.
     const isWider = lost && now.lostShare.max > then.lostShare.max * OLDER_LOSS.factor + OLDER_LOSS.more;
     return isWider
       ? {
@@ -114,7 +115,7 @@ const invariantChange = (
     ? null
     : { direction: 'worse', says: said`violates an invariant in ${name}: ${problemPhrases?.[0] ?? problem}` };
 
-/** The earlier rows that each quantity is compared with. */
+/** The earlier results with which a fault's loss, downtime and invariant violations are each compared. */
 export type EarlierRows = Readonly<Record<RowChange['kind'], CheckRow>>;
 
 /**

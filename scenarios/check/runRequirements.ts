@@ -51,8 +51,8 @@ export const parseRunRequirements = (text: string): Requirements => {
 };
 
 /**
- * Returns the downtime that a limit applies to. An external client counts even while partitioned, because it is what
- * the user is testing. If none has connected, the deployment's own outages leave the downtime unmeasured.
+ * Returns the downtime to compare with an `rto` limit. It includes the user's own external clients, even while they are
+ * partitioned. If such clients were expected but none connected, any outage makes it "not measured".
  */
 export const testedDowntime = (
   { availability, scope }: RunOutcome,

@@ -65,7 +65,7 @@ export class Runs {
   private readonly options: RunsOptions;
   /** Outcomes by scenario and seed. */
   private readonly known: Map<string, Map<number, CaseOutcome>> = new Map();
-  /** A number for each distinct topology, which keeps the keys of scenarios short. */
+  /** Maps each serialised topology to a small ID, which keeps the cache keys of scenarios short. */
   private readonly topologies: Map<string, number> = new Map();
   private readonly numbers: WeakMap<Topology, Partial<Record<UnusedSettings | 'none', number>>> = new WeakMap();
 
@@ -110,7 +110,8 @@ export class Runs {
       if (jobs.length === 0) break;
       const record = ({ runs, scenario }: (typeof jobs)[number], outcome: CaseOutcome): void => {
         runs.set(outcome.seed, outcome);
-        // Do not share outcomes with `omissions` or `problems`, which may cite a line of this deployment's files.
+        // Cache the outcome for deployments that differ only in unused settings, unless its messages may cite these
+        // files.
         if (outcome.unused !== undefined && outcome.omissions === undefined && outcome.problems.length === 0)
           this.runsOf(scenario, hasApps, outcome.unused).set(outcome.seed, outcome);
         for (const [owner, entry] of entries.entries()) if (entry.runs === runs) changed?.(owner, sampleOf(entry));

@@ -1,6 +1,6 @@
 /**
- * Decides how many seeds a fault needs: one if it had no effect, a few if their outcomes agree, and the maximum if they
- * differ, are near a limit, or must show that a race is safe.
+ * Decides how many seeds to run for a fault: one if it had no effect, and a few if their results agree. The maximum is
+ * used if results differ, are close to a required limit, or depend on timing and must prove a pass.
  */
 import { LATE_MS } from '../../sim/outcome/spans.ts';
 import type { CaseOutcome } from './caseRun.ts';
@@ -12,7 +12,7 @@ import { MS_PER_SECOND } from '../../engine/core/units.ts';
 
 /** The number of seeds that suffices if their outcomes agree. */
 const SEEDS_FEW = 3;
-/** The largest difference between times that still counts as agreement, since clients retry once a second. */
+/** Downtimes or loss periods of different seeds count as equal within this margin, as clients retry once a second. */
 const SPREAD_MS_MAX = 1500;
 /** The fraction of a limit from which a value counts as near that limit. */
 const NEAR = 0.7;
@@ -21,7 +21,7 @@ export interface SeedLimits {
   readonly max: number;
   /** Whether the fault is known to disturb the deployment, as that of a primary does. */
   readonly disturbs?: boolean;
-  /** The amount by which times are known to vary without any race. Default: 0. */
+  /** How much downtime is expected to vary between seeds from the timing of cluster pings alone. Default: 0. */
   readonly phaseMs?: number;
   /** The requirements that apply to the fault. */
   readonly requirements?: Requirements | null;
@@ -38,7 +38,7 @@ export const seedsNeeded = (
   if (outcomes.length < SEEDS_FEW) return Math.min(max, SEEDS_FEW);
   if (new Set(outcomes.map(kindOf)).size > 1 || isNearLimit(outcomes, requirements)) return max;
   if (certifies && outcomes.some(({ race }) => race !== undefined)) return max;
-  // Varying times reveal a race that may sometimes end worse. If data is already lost, the verdict cannot get worse.
+  // If times vary between seeds, another seed may end worse, so run more. Fewer suffice if data is already lost.
   const varies = isSpread(outcomes, certifies ? 0 : phaseMs);
   return Math.min(max, !varies ? SEEDS_FEW : outcomes.some(({ lost }) => lost > 0) ? 2 * SEEDS_FEW : max);
 };
@@ -74,7 +74,8 @@ const kindOf = ({ availability, switches, problems, apps = [], harms = {}, outco
   ]);
 
 /**
- * Whether times vary widely between seeds. Variation within `phaseMs` counts only if it could raise the `HARM` level.
+ * Whether downtime or data loss varies widely between seeds. Variation within the expected `phaseMs` is ignored, unless
+ * it could cross a severity threshold.
  */
 const isSpread = (outcomes: readonly CaseOutcome[], phaseMs: number): boolean =>
   [downtimeMsOf, rpoMsOf].some((of) => {
@@ -83,7 +84,10 @@ const isSpread = (outcomes: readonly CaseOutcome[], phaseMs: number): boolean =>
     return most - least > SPREAD_MS_MAX && !isExplained;
   });
 
-/** Whether the worst value is just within a limit, including `LATE_MS`, which separates "available" from "recovers". */
+/**
+ * Whether the worst result is just below a limit, so that another seed might exceed it. The limits are the user's
+ * requirements and `LATE_MS`, the downtime above which a fault no longer counts as "available".
+ */
 const isNearLimit = (outcomes: readonly CaseOutcome[], requirements: Requirements | null): boolean =>
   (
     [

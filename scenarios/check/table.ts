@@ -76,8 +76,9 @@ export interface CheckRow {
   /** The seed of the worst run. */
   readonly seed: number;
   /**
-   * Set if a race caused the fault to be rerun under other assumptions (variants). `runs` counts the variant runs not
-   * included in the row's `runs`. `variant` and `downtimeVariant` identify the worst run and the worst downtime.
+   * Set if the result depended on timing, so the fault was rerun under other assumptions, such as other server start
+   * times. `runs` counts these extra runs. `variant` is the assumption of the worst run, and `downtimeVariant` that of
+   * the worst downtime.
    */
   readonly race?: { readonly runs: number; readonly variant?: Variant; readonly downtimeVariant?: Variant };
   /** Set if a run violated the simulator's own invariants. That run contributes to no verdict. */
@@ -89,7 +90,7 @@ export interface CheckRow {
    * fault, with the names of the nodes exchanged.
    */
   readonly sameAs?: string;
-  /** Set if the result of the first seed differs at half or at twice the assumed speeds of a declared size. */
+  /** Set if the first seed's result changes when the assumed disk, network and CPU speeds are halved or doubled. */
   readonly isMarginal?: true;
   /** Unmodelled server behaviour that the runs depend on; see `Scope`. Absent if there is none. */
   readonly unmodelled?: readonly string[];
@@ -205,7 +206,7 @@ const raceOf = (
 /** Builds the row of a fault from the runs of an interchangeable fault, with the node names mapped. */
 export const twinRow = (faultCase: FaultCase, twin: Twin, { outcomes, race }: RaceSample): CheckRow => {
   const row = rowOf(faultCase, outcomes, race);
-  // Drop the causes, since they may name the nodes of the other fault.
+  // Drop the cause texts, since they name the nodes of the fault that was actually run.
   const { lossCause: _loss, downtimeCause: _downtime, ...outcome } = row.outcome;
   const { data, redundancy, restarted, size } = outcome;
   const renamed = (name: string): string => twin.names.get(name) ?? name;
@@ -239,14 +240,15 @@ export const twinRow = (faultCase: FaultCase, twin: Twin, { outcomes, race }: Ra
 };
 
 /**
- * Combines the worst value of each quantity. `shown` is the run with the worst loss, possibly a variant, and wins ties.
+ * Combines the worst loss, downtime and redundancy of a fault's runs. `shown` is the run with the worst loss, and wins
+ * ties.
  */
 const worstOutcome = (runs: readonly CaseOutcome[], shown: CaseOutcome): RowOutcome => {
   const outcomes = [...runs.filter((run) => run === shown), ...runs].map(({ outcome }) => outcome);
   const worst = (severityOf: (outcome: RowOutcome) => Severity): RowOutcome =>
     worstOf(outcomes, severityOf) ?? shown.outcome;
   const { downtime, discardedMs, application, downtimeCause } = worst((outcome) => downtimeSeverity(outcome.downtime));
-  // Unverified writes must not disappear behind a known loss, unless nothing can be worse than that.
+  // If any run's loss is unmeasured, report that instead of a known loss, unless a whole shard or dataset was lost.
   const { data, lossCause } =
     (isEmptying(shown) ? undefined : outcomes.find((outcome) => !outcome.data.measured)) ?? shown.outcome;
   const { size } = worst(({ size: own }) => [
@@ -330,8 +332,8 @@ export interface CheckReport {
   readonly seeds: { readonly singles: number; readonly pairs: number; readonly asNeeded?: true };
   readonly faults: readonly CheckRow[];
   /**
-   * The losses and downtimes that every deployment of this kind has, with their faults. Findings cover all others.
-   * Absent if the check did not search for findings.
+   * The losses and downtimes that any deployment of this kind has, with the faults that cause them. All others are
+   * explained by findings. Absent if the check did not search for findings.
    */
   readonly inherent?: readonly (Statement & { readonly faults: readonly string[] })[];
   /** The number of files that were passed, if there are several. `topology` names only one. */

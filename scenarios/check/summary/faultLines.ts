@@ -59,7 +59,7 @@ export const faultLines = (report: CheckReport, topology: Topology): readonly Fa
 export const bySubject = (lines: readonly FaultLine[]): readonly (readonly [FaultLine, ...FaultLine[]])[] =>
   groupBy(lines, ({ subject }) => JSON.stringify(subject));
 
-/** Returns the faults that none of `lines` covers. */
+/** Returns the faults whose results are not shown in any of the report lines in `lines`. */
 export const withoutLine = (faults: readonly CheckRow[], lines: readonly FaultLine[]): readonly CheckRow[] =>
   faults.filter(({ cell, sameAs = cell }) => !lines.some(({ rows }) => rows.some((row) => row.cell === sameAs)));
 

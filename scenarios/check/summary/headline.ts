@@ -51,7 +51,10 @@ const unknownOf = ({ cell, outcome }: CheckRow): Said =>
     ? said`The downtime of ${cell} could not be measured.`
     : said`Whether ${cell} loses data could not be measured.`;
 
-/** Names a finding whose own run loses a dataset or, with `hasOutages`, stays down. The table may lack that fault. */
+/**
+ * Returns a sentence about a finding whose test run loses a whole dataset or, with `hasOutages`, keeps writes down.
+ * That run may use a fault that the results table does not have.
+ */
 const beyondTable = (findings: readonly Finding[], hasOutages: boolean): readonly Said[] => {
   const certain = findings.filter(({ isAdvisory }) => isAdvisory !== true);
   const losing = certain.find(({ harm }) => harm?.losesAll === true);
