@@ -45,7 +45,7 @@ export interface Moment {
   readonly label: string;
   /** The label in localisable form. Absent if the label only quotes Redis. */
   readonly phrase?: Phrase;
-  /** The node that the moment is about, such as the suspected node. */
+  /** The node that this timeline event is about, such as the node marked SDOWN. */
   readonly subject?: string;
 }
 
@@ -98,7 +98,7 @@ export const buildMoments = (recording: Recording, report: RunReport): readonly 
 const isAtStart = ({ rows }: Recording, row: number): boolean =>
   rows.kind[(rows.parent[row] as number) - 1] === KIND.start;
 
-/** The kind and label that turn a trace record into a moment. */
+/** The kind and label of a trace record's marker on the timeline. */
 interface Meaning {
   readonly kind: MomentKind;
   readonly said: Wording;

@@ -54,8 +54,8 @@ export interface Candidate {
 
 export interface Remedy extends Candidate {
   /**
-   * The problem that the remedy reduces. `anomaly` is a broken guarantee that clients see, such as a lock with two
-   * holders.
+   * The problem that the suggested setting reduces. `anomaly` is a broken guarantee that clients see, such as a lock
+   * with two holders.
    */
   readonly helps: 'loss' | 'anomaly' | 'downtime';
   readonly before: RunObservation;
@@ -64,9 +64,9 @@ export interface Remedy extends Candidate {
 }
 
 export interface Advice {
-  /** The best of the candidates that helped, or null. */
+  /** The best of the setting changes that improved the run, or null if none did. */
   readonly remedy: Remedy | null;
-  /** The candidates that were run and did not help. */
+  /** The setting changes that were simulated and did not improve the run. */
   readonly tried: readonly Candidate[];
 }
 

@@ -1,10 +1,9 @@
 /**
- * Keeps paused ("parked") simulations along a run, so that inspecting an instant need not replay from the start. A
- * simulation cannot be copied or rewound: it is advanced to the instant, and is used up if it is queried. Each `tend`
- * call advances a replacement a little. Some are spaced evenly along the run, and some wait just before the last
- * inspected instant, where the next request is likely.
+ * Keeps copies of a run paused at various times, so that inspecting a point in time need not replay from the start. A
+ * copy cannot be cloned or rewound, so querying its servers uses it up. `tend` prepares replacements in the background:
+ * some evenly spaced along the run, and some just before the last inspected time.
  *
- * Invariant: a parked simulation has only executed the run, so an instant is the same whichever simulation reaches it.
+ * Invariant: a paused copy has never been queried or modified, so every copy gives the same state at a given time.
  */
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { TraceDetail, TraceSink } from '../../sim/time/traceEvent.ts';
@@ -14,8 +13,8 @@ import type { Recording } from './recording.ts';
 /** The maximum number of paused simulations spaced evenly along a run. */
 export const LADDER_MAX = 6;
 /**
- * The limit on the total trace rows executed by the evenly spaced simulations, which grow by about 70 bytes per row.
- * The longest run that the web UI opens keeps one of these, and one near the last inspected instant.
+ * The limit on the total number of trace records executed by the paused copies spaced along a run. Each record costs a
+ * copy about 70 bytes. The longest supported run gets one such copy, plus one near the last inspected time.
  */
 const LADDER_ROWS_MAX = 3_500_000;
 /** How many rows before the last inspected row the nearby simulations are paused. */
@@ -88,8 +87,8 @@ export class ReplayCheckpoints {
   }
 
   /**
-   * Advances a simulation a little towards a target time that has none. Returns false if all targets are filled or
-   * nothing has been inspected yet.
+   * Does a little background work towards the next missing checkpoint (a copy of the run, paused at a chosen time).
+   * Returns false if none is missing, or nothing has been inspected yet.
    */
   tend(): boolean {
     this.moving ??= this.next();
@@ -130,8 +129,8 @@ export class ReplayCheckpoints {
   }
 
   /**
-   * Sets the target times for upcoming requests near `row`. `end` is the latest time that a replay reaches, in virtual
-   * microseconds.
+   * Chooses the times at which to keep paused copies of the run: just before the trace record `row`, and evenly along
+   * the run. `end` is the latest time that a replay reaches, in virtual microseconds.
    */
   private wantNear(row: number, end: number): void {
     const { rows, count } = this.recording;
@@ -143,14 +142,14 @@ export class ReplayCheckpoints {
     this.ladder = timesOf(Array.from({ length: steps }, (_, step) => Math.floor((count * (step + 1)) / (steps + 1))));
     this.near = timesOf(NEAR_ROWS.slice(0, this.isLong ? 1 : NEAR_ROWS.length).map((before) => row - before));
     if (this.moving === null) return;
-    // Nearby targets have priority, so pause the simulation that was heading elsewhere.
+    // Checkpoints near the inspected record come first, so pause the copy that was advancing to another time.
     this.park(this.moving.visit);
     this.moving = null;
   }
 
   /**
-   * Picks the next target time, nearby targets first, and the simulation to advance to it: the nearest spare, or else a
-   * new one.
+   * Picks the next missing checkpoint, preferring those near the last inspected time. Returns its time, and a spare or
+   * new copy of the run to advance to it.
    */
   private next(): ReplayCheckpoints['moving'] {
     const targets = new Set([...this.near, ...this.ladder]);
@@ -163,8 +162,8 @@ export class ReplayCheckpoints {
   }
 
   /**
-   * Stores a simulation at its current time. Other simulations that are not at a target are dropped, except the
-   * furthest if the run is not long.
+   * Keeps `visit`, a paused copy of the run. Drops other copies that are not at a checkpoint time, but keeps the most
+   * advanced as a spare unless the run is long.
    */
   private park(visit: SteppedRun): void {
     const targets = new Set([...this.near, ...this.ladder]);

@@ -165,7 +165,7 @@ interface StoredRun {
   events: EventList | null;
   readonly isTraceAlone: boolean;
   readonly injected: number;
-  /** The search for a remedy, or its result. */
+  /** The search for a setting that would have improved this run: in progress, finished, or null if not started. */
   advice: Generator<number, Advice> | Advice | null;
 }
 

@@ -13,7 +13,10 @@ import type { Recording } from '../recording.ts';
 import { firstAtLeast } from '../sorted.ts';
 
 export interface WriteBranch {
-  /** The primary that executed the branch's writes, or `''` for a file of unknown origin, which adds no writes. */
+  /**
+   * The primary that executed this sequence of writes. It is `''` if the branch stands for a loaded file of unknown
+   * origin, and has no writes.
+   */
   readonly author: string;
   /** The index of the branch that this branch continues, or `ROOT`. */
   readonly parent: number;
@@ -23,14 +26,16 @@ export interface WriteBranch {
 
 export interface Position {
   readonly branch: number;
-  /** The number of writes from the root. */
+  /** The number of writes in this dataset's history, counted from the first write of the run (the root of the tree). */
   readonly count: number;
 }
 
 export const ROOT = -1;
 export const NO_WRITES: Position = { branch: ROOT, count: 0 };
 
-/** Positions in the write tree over time, stored in columns. */
+/**
+ * Which writes a node's memory or file holds over time: parallel arrays of times and of the last write's `Position`.
+ */
 export interface Track {
   /** The times of the changes, in ascending simulated microseconds. */
   readonly at: readonly number[];
@@ -50,7 +55,10 @@ export interface NodeTracks {
 
 export interface WriteTree {
   readonly branches: readonly WriteBranch[];
-  /** For each branch, the ascending `count` values of the writes that the ledger counts as acknowledged. */
+  /**
+   * For each branch of the write history, the sequence numbers (`Position.count`) of its acknowledged writes, in
+   * ascending order.
+   */
   readonly acknowledged: readonly (readonly number[])[];
   /** The position with the most writes that any node has reached, over time. */
   readonly longest: Track;
@@ -75,7 +83,7 @@ export const pathTo = (branches: readonly WriteBranch[], position: Position): re
   return path;
 };
 
-/** The last write that two positions have in common. */
+/** Returns the last write that two datasets share before their histories diverge. */
 export const sharedPosition = (branches: readonly WriteBranch[], one: Position, other: Position): Position => {
   const others = pathTo(branches, other);
   return pathTo(branches, one).reduce((shared, { branch, count }, place) => {
@@ -91,7 +99,7 @@ export const acknowledgedIn = ({ branches, acknowledged }: WriteTree, position: 
     return sum + firstAtLeast(own, count + 1, 0, own.length);
   }, 0);
 
-/** Whether data at `position` has the write that ends at `write`. */
+/** Returns whether the dataset whose last write is at `position` includes the write at `write`. */
 export const includesWrite = (branches: readonly WriteBranch[], position: Position, write: Position): boolean => {
   let { branch, count } = position;
   while (branch > write.branch) ({ parent: branch, base: count } = branches[branch] as WriteBranch);
@@ -178,7 +186,10 @@ class Builder {
     node.disk.move(at, laterOf(node.rdb.last, node.synced.last));
   }
 
-  /** Converts write offsets, grouped by replication ID, into position counts grouped by branch. */
+  /**
+   * Converts the replication offsets of writes, keyed by replication ID, into their sequence numbers
+   * (`Position.count`), grouped by branch.
+   */
   countsOf(offsets: ReadonlyMap<string, readonly number[]>): readonly (readonly number[])[] {
     const counts = this.branches.map((): number[] => []);
     for (const [id, own] of offsets) {
@@ -219,7 +230,8 @@ class Builder {
     }
     const position = resolve(node.history, offset);
     node.memory.move(at, position);
-    // A start reveals what the files really held, so correct their tracks.
+    // What a node loads at start-up shows what its files really held, so correct any file that was assumed to hold
+    // more.
     if (reason !== 'start' && reason !== 'load') return;
     for (const file of [node.rdb, node.aof, node.synced])
       if (sharedPosition(this.branches, file.last, position).count < file.last.count) file.move(at, position);

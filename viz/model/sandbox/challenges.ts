@@ -4,8 +4,8 @@ import { SETUP_PRESETS, type Setup } from './setup.ts';
 export interface Challenge {
   readonly name: 'failover' | 'lose' | 'wipe' | 'stall' | 'fence' | 'survive';
   /**
-   * The type of challenge: `play` grades the user's moves on this deployment, and `build` tests the user's deployment
-   * with fixed faults.
+   * The type of challenge: `play` grades the faults and commands that the user applies to a given deployment, and
+   * `build` tests the user's own deployment with fixed faults.
    */
   readonly kind: 'play' | 'build';
   readonly setup: Setup;

@@ -8,8 +8,8 @@ export interface WriteCopies {
   /** The data nodes that have the write in memory. */
   readonly holders: readonly string[];
   /**
-   * A second or new primary of the same shard that lacks the write. Either of two primaries may be the one that
-   * remains.
+   * A primary of the same shard that lacks the write, as after a failover or in a split brain, or null. With two
+   * primaries, either may be the one that survives.
    */
   readonly rival: string | null;
   /** The data nodes that are down or loading, whose disks may have the write. */

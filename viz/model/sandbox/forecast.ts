@@ -1,6 +1,6 @@
 /**
- * Explains a sandbox session. A copy of the session is run ahead without further moves and explained as a finished run,
- * so the result also predicts exactly what will happen unless the user acts.
+ * Explains a sandbox session. A copy of the session is run ahead with no further user actions, so the explanation also
+ * predicts exactly what will happen unless the user acts.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { ExplanationStep } from '../../../sim/results/explanation.ts';
@@ -10,7 +10,7 @@ import { Sandbox } from './sandbox.ts';
 import { END_MICROS, type Script, START_MICROS } from './script.ts';
 
 export interface ForecastStep extends Sentence, Pick<ExplanationStep, 'weight'> {
-  /** Whether the step describes a move made by the user. */
+  /** Whether this step of the explanation describes a fault or repair that the user injected. */
   readonly isInjected: boolean;
 }
 
@@ -22,11 +22,14 @@ export interface Forecast {
 }
 
 const AHEAD_MICROS = 45_000_000;
-/** The minimum weight of a step that is announced in advance. Less important steps are only listed. */
+/**
+ * The minimum importance (`weight`) at which an upcoming event is announced in the sandbox. Less important events are
+ * only listed.
+ */
 const ANNOUNCED_WEIGHT = 50;
 /** Among steps within this time of each other, the caption shows the most important. */
 const TOGETHER_MICROS = 200_000;
-/** How long a more important caption is protected from being replaced by a minor, unannounced step. */
+/** How long the caption of an important event stays visible before a minor event may replace it. */
 const READING_MICROS = 2_000_000;
 
 /**
@@ -39,7 +42,7 @@ export const forecast = (script: Script): Forecast => {
   const until = Math.min(END_MICROS, Math.max(script.now, script.moves.at(-1)?.at ?? 0) + AHEAD_MICROS);
   if (script.moves.length === 0) return { steps: [], until: END_MICROS };
   const all = new Sandbox({ ...script, now: until }).run.finish().explanation?.steps ?? [];
-  // Drop a `heal` step that has a simultaneous `healed` step, which is more informative.
+  // Drop the "heal" action from the explanation if a `healed` event at the same time describes it in more detail.
   const isRepeated = ({ code, atMs }: ExplanationStep): boolean =>
     code === 'heal' && all.some((other) => other.code === 'healed' && other.atMs === atMs);
   const steps = all

@@ -1,4 +1,6 @@
-/** Grades a challenge by simulation: it replays the user's moves, or tries the user's deployment with fixed faults. */
+/**
+ * Grades a sandbox challenge: replays the user's faults and commands, or tests the user's deployment with fixed faults.
+ */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { describeOperation } from '../../../sim/client/history.ts';
 import type { Step } from '../../../sim/live/steps.ts';
@@ -133,7 +135,7 @@ const wipe = (script: Script): readonly Condition[] => {
 const stall = (script: Script): readonly Condition[] => {
   const steps = stepsOf(script);
   const sandbox = new Sandbox({ ...script, now: Math.min(script.now, END_MICROS - 2 * RECOVERY_SECONDS * SECOND) });
-  // Make a harmless move, which discards any later moves.
+  // Close a console's connection. This is harmless, but any new action discards the user's later actions.
   sandbox.act({ client: CLI1, node: 'n1', argv: [] });
   pass(sandbox, RECOVERY_SECONDS);
   const running = sandbox.frames.scene().servers.filter(({ state }) => state === 'running');
@@ -209,7 +211,7 @@ const GRADERS: Readonly<Record<Challenge['name'], (script: Script) => readonly C
 };
 
 /**
- * Returns whether the faults caused the result, as `--why` tests it: without them, the run has no loss and no failover.
+ * Returns whether the user's faults caused the result: a rerun without them must have no lost writes and no failover.
  */
 const needsFaults = (script: Script): boolean => {
   const { run } = new Sandbox({ ...script, now: Math.min(END_MICROS, script.now + RECOVERY_SECONDS * SECOND) });
@@ -221,7 +223,9 @@ const needsFaults = (script: Script): boolean => {
 
 const SCRIPTS_AND_FLUSHES = /^(?:eval|fcall|flush)/i;
 
-/** Returns whether the conditions that are met would still be met without the EVAL, FCALL and FLUSH commands. */
+/**
+ * Returns whether the challenge's met conditions would still be met without the user's EVAL, FCALL and FLUSH commands.
+ */
 const needsNoScript = (name: Challenge['name'], script: Script, conditions: readonly Condition[]): boolean => {
   const moves = script.moves.filter((move) => !('argv' in move && SCRIPTS_AND_FLUSHES.test(move.argv[0] ?? '')));
   if (moves.length === script.moves.length) return true;
@@ -229,7 +233,8 @@ const needsNoScript = (name: Challenge['name'], script: Script, conditions: read
 };
 
 /**
- * Returns a challenge's conditions; it is solved if all are met. Moves after the current playback time do not count.
+ * Returns a challenge's conditions; it is solved if all are met. User actions after the current playback time do not
+ * count.
  */
 export const grade = ({ name, kind, setup }: Challenge, whole: Script): readonly Condition[] => {
   const script = { ...whole, moves: whole.moves.filter(({ at }) => at < whole.now) };
@@ -241,7 +246,7 @@ export const grade = ({ name, kind, setup }: Challenge, whole: Script): readonly
     { name: 'byFaults', isMet: needsFaults(script) },
     { name: 'noScript', isMet: needsNoScript(name, script, conditions) },
   ];
-  // Do not list a condition about causes as met until the goal has been reached.
+  // Conditions on how the goal was reached, such as "by faults", are shown as met only once the goal is reached.
   return [
     ...conditions,
     { name: 'noAdmin', isMet: !usesAdmin(script) },

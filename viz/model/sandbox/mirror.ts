@@ -13,7 +13,7 @@ export type MirrorState = 'current' | 'behind' | 'limit' | 'diverged';
 export class Mirror {
   readonly run: InteractiveRun;
   readonly frames: Frames;
-  /** The number of the deployment's run that this mirror copies. */
+  /** Which run of `faultline up` this object copies. The number increases with each reset of the deployment. */
   readonly number: number;
 
   constructor(number: number, { scenario, seed }: NonNullable<RecordingPart['start']>) {
