@@ -1,6 +1,6 @@
 /**
- * A variant reruns a fault under a different assumption about something that deployment files do not specify but a race
- * may depend on: how long a server takes to start, or how a deleted pod's address treats connections.
+ * Defines variants: reruns of a fault with a different server start time, or with a deleted pod's address refusing
+ * connections. Deployment files specify neither, but both can change the result.
  */
 import { type Said, type SaidValue, said } from '../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
@@ -22,7 +22,8 @@ const startsContainer = (entry: PlanEntry): boolean =>
 const startMsOf = (variant: Variant): number => Number(variant.slice(0, -1)) * MS_PER_SECOND;
 
 /**
- * Returns the variants that apply to a scenario. There are none if its plan restarts nothing or sets `startMs` itself.
+ * Returns the alternative assumptions, such as server start times, under which a scenario can be rerun. There are none
+ * if its plan restarts nothing or sets `startMs` itself.
  */
 export const variantsOf = ({ plan }: ResolvedScenario): readonly Variant[] => {
   const entries: readonly PlanEntry[] = Array.isArray(plan) ? plan : [];
@@ -43,7 +44,7 @@ export const varied = (scenario: ResolvedScenario, variant: Variant | undefined)
   };
 };
 
-/** Appends a variant's assumption to a statement about its run. */
+/** Appends a run's changed assumption to a statement, such as ", if a server takes 3 s to start". */
 export const assuming = <Statement extends SaidValue>(
   statement: Statement,
   variant: Variant | undefined,

@@ -37,10 +37,12 @@ export interface QuorumFlags {
   readonly quiet?: boolean;
 }
 
-/** Without `--seeds`, a case has one seed, or this many if one failure more or less changes its result. */
+/**
+ * The default number of seeds for a table case whose result changes if one node more or fewer fails. Others get one.
+ */
 const BORDER_SEEDS = { sentinel: 3, cluster: 2 } as const;
 const SEEDS_MAX = 100_000;
-/** The divisor of `--seeds` for Cluster cells, which get fewer seeds than Sentinel cells. */
+/** Cases of the Cluster table get `--seeds` divided by this number. Sentinel cases get all the seeds. */
 const CLUSTER_SEEDS_SHARE = 5;
 const TABLES = ['sentinel', 'cluster'] as const;
 
@@ -70,7 +72,7 @@ export const quorumCommand = async (flags: QuorumFlags): Promise<number> => {
   const threads = new WorkerPool<QuorumJob, QuorumRun>({ program: builtProgram('quorumWorker'), setup: null, workers });
   const pool = flags.fresh === true ? threads : storedPool(threads, 'quorum');
   const run = async (given: readonly QuorumJob[]): Promise<void> => {
-    // The cells with most processes take longest: they come first, so that no worker is left with one at the end.
+    // Run the largest deployments first: they take longest, and would otherwise keep one worker busy at the end.
     const jobs = given.toReversed();
     const bar = progressBar(jobs.length, flags.quiet === true, 'runs');
     const results = await runAll(pool, jobs, (done) => bar.update(done)).finally(() => bar.stop());

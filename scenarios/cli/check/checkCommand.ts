@@ -201,7 +201,7 @@ const print = (
     ? [checkJson(printed, gateJson(printed, gate))]
     : [checkText(style, printed, detailOf(options)), gateText(style, gate)].filter((part) => part !== '');
   process.stdout.write(`${parts.join(quiet ? '\n' : '\n\n')}\n`);
-  // With `--json`, standard output holds the document alone.
+  // With `--json`, print the GitHub annotations to stderr, so that stdout contains only JSON.
   for (const line of annotations) (json ? process.stderr : process.stdout).write(`${line}\n`);
 };
 

@@ -63,8 +63,8 @@ export class CheckDisplay implements RunsProgress {
     const { live, latest, stream } = this;
     const startedAt = performance.now();
     this.log.update(done);
-    // Each run fills part of the remainder, so the bar never shrinks. Skip the baseline run, before which nothing is
-    // planned.
+    // The number of planned runs can grow, so advance the bar by a share of what is left; it then never moves back.
+    // Skip the first, fault-free run, when no total is known yet.
     if (done > 1) this.share += (1 - this.share) / (planned - done + RUNS_UNPLANNED);
     if (live === null || (done > FIRST_RUNS && startedAt < this.drawsAt)) return;
     if (latest !== null) this.table = harmTable(styleFor(stream), latest.report(), this.topology);

@@ -110,7 +110,7 @@ const inherentText = (style: Style, { inherent = [] }: CheckReport): string =>
     .join('\n');
 
 const QUALIFYING: readonly CheckTopic[] = ['coverage', 'omissions'];
-/** Summary topics that the fault table has no column for. They appear only for checks that requested them. */
+/** Summary topics that the fault table has no column for. They exist only with applications or dataset size options. */
 const BEYOND_TABLE: readonly CheckTopic[] = ['applications', 'size'];
 
 const summaryText = (style: Style, { outcome }: CheckReport, isWanted: (topic: CheckTopic) => boolean): string =>

@@ -85,7 +85,8 @@ export const writeFixed = (
     patched.map((one) => ({ ...one, file: pathFrom(base, one.file) })),
     CONTEXT,
   );
-  // Git skips this preamble. Its indentation keeps users' names from looking like a part of the diff.
+  // `git apply` ignores text before the diff. It is indented so that no name from the user's files looks like a diff
+  // line.
   const preamble = `Fixes: ${[...fixed.included, ...(result.requirementSearch?.added.length ? ['--require'] : [])].join(', ')}\n${fixText(styleFor({}), rolloutText(fixed.rollout), 2)}`;
   const patch = { path: targets.patch, text: `${preamble}\n\n${diff.replace(/\n$/, '')}` };
   writeTextFiles(patched.length === 0 ? copies : [...copies, patch]);

@@ -67,8 +67,8 @@ const fingerprintOf = (topology: Topology, ignored: readonly string[] = []): str
 };
 
 /**
- * Whether the baseline's fingerprint differs only because this release models more of the same deployment. The baseline
- * may list the newly modelled parts as omissions.
+ * Whether the deployment is unchanged although its hash differs from the baseline's, because this Faultline release
+ * imports fields that the baseline's release ignored.
  */
 const isRemodelled = ({ inputs, outcome }: BaselineDocument, topology: Topology): boolean => {
   if (inputs === undefined || !isOfEarlierRules(inputs) || inputs.fingerprint === fingerprintOf(topology)) return false;
@@ -99,8 +99,8 @@ export const inputsOf = (
 const words = (all: string): readonly string[] => all.trim().split(/\s+/);
 
 /**
- * The finding rules of releases whose reports did not list them. `FIRST_RULES` belong to the first release;
- * `SECOND_RULES` came with the release that added `gist`.
+ * The IDs of the findings that early releases could detect, since their reports do not list them. `FIRST_RULES` are
+ * from the first release; `SECOND_RULES` came with the release that added the JSON field `gist`.
  */
 const FIRST_RULES = words(`
   cluster-without-replicas cluster-without-spare-majority down-after-too-long down-after-too-short empty-password
@@ -180,7 +180,7 @@ type BaselineDocument = CheckReport &
 /** Reads the baseline file for `topology`, the deployment being checked. Throws `ConfigError` or `ScenarioError`. */
 export const readBaseline = (file: string, topology: Topology): Baseline => {
   const found = existsSync(file) ? readTextFile(file).trim() : null;
-  // A shell empties the file before the command starts, if it is also the target of `>`.
+  // The baseline is empty if the user redirects the output to the same file, since `>` truncates it first.
   if (found === null || found === '')
     throw new ConfigError(
       said`baseline: ${file} is missing or empty; to write it, run the check with: --no-baseline --json > ${quoteArgument(file)}`,

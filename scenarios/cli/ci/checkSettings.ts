@@ -60,7 +60,7 @@ export const withFoldersSearched = ({ files, overrides }: DeploymentPaths): Depl
     isFolder(path) ? findDeployment(path) : { files: [path], overrides: [] },
   );
   const early = found.slice(0, -1).find((paths) => paths.overrides.length > 0);
-  // Overrides apply to the last project only.
+  // Compose override files apply only to the last project, so reject a folder with one in an earlier position.
   if (early !== undefined)
     throw new ConfigError(said`${pathArguments(early)}: a folder with an override file must be the last argument`);
   return {
