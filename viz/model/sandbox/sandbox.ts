@@ -1,8 +1,9 @@
 /**
- * A sandbox session: an interactive run that follows a script. Going back in time starts a new run; later moves stay in
- * the script and happen again, until a new move replaces them.
+ * A sandbox session: an interactive run driven by the list of the user's faults and commands. Rewinding replays the
+ * list in a new run. Later actions stay in the list and happen again, unless the user does something new first.
  *
- * Invariant: the run's state at a given time depends only on the script, not on how the user navigated there.
+ * Invariant: the run's state at a given time depends only on the deployment and the user's recorded actions, not on
+ * rewinding or skipping.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -30,14 +31,18 @@ import {
 import { CONSOLES } from './setup.ts';
 import { topologyFor } from './topology.ts';
 
-/** The simulated time that a move takes, so that its reply and first effects appear even while playback is paused. */
+/**
+ * How far simulated time advances after each user action, so that its reply and first effects appear even while
+ * playback is paused.
+ */
 const MOVE_MICROS = 5000;
 
 export type MessageFault = 'delay' | 'reset';
 
 const DELAY_MS = 5000;
 /**
- * How long before a message its delay must be injected, since a link's delay is fixed when the sender's turn begins.
+ * How long before a message is sent the latency fault must be injected to delay it. The latency is fixed when the
+ * sender's event loop iteration begins.
  */
 const BEFORE_SENDING_MICROS = 100;
 
@@ -48,7 +53,7 @@ interface SandboxRun {
   readonly run: InteractiveRun;
   readonly consoles: Consoles;
   readonly frames: Frames;
-  /** The number of the script's moves that this run has executed. */
+  /** The number of the user's recorded faults and commands that this run has executed. */
   made: number;
 }
 
@@ -109,7 +114,8 @@ export class Sandbox {
   }
 
   /**
-   * Makes a move now and discards all later moves. Throws `ScenarioError`, and changes nothing, if the move is invalid.
+   * Applies a user's fault or command now, and discards any actions recorded for later times. Throws `ScenarioError`,
+   * and changes nothing, if it is invalid.
    */
   act(deed: SandboxAction): void {
     const { made } = this.parts;
@@ -136,7 +142,7 @@ export class Sandbox {
         ? { do: 'clog', with: { from, to, delayMs: DELAY_MS }, forMs: 1 }
         : { do: 'reset', with: { from, to } };
     let when = Math.floor(how === 'delay' ? sentAt - BEFORE_SENDING_MICROS : Math.min(now, (sentAt + at) / 2) - 1);
-    // Keep clear of the other moves, since a plan step takes a microsecond.
+    // Keep this fault at least 2 µs from the user's other actions, since injecting a fault takes a microsecond.
     for (const move of this.moves.toReversed()) if (Math.abs(move.at - when) < 2) when = move.at - 2;
     when = Math.max(when, START_MICROS + 2);
     if (this.moves.length >= MOVES_MAX) throw limitReached();

@@ -1,5 +1,6 @@
 /**
- * The script of a sandbox session: all of the user's moves. It reproduces the session and is stored in share links.
+ * The script of a sandbox session: its deployment and all the user's faults and commands. It reproduces the session and
+ * is stored in share links.
  *
  * Invariant: a script that `readScript` returns is bounded in time, in size and in its deployment.
  */
@@ -26,11 +27,13 @@ export type Move = SandboxAction & { readonly at: number };
 
 export interface Script {
   readonly setup: Setup;
-  /** The user's moves, in chronological order. */
+  /** The faults that the user injected and the commands that they typed, in chronological order. */
   readonly moves: readonly Move[];
   /** The simulated time that is shown, in microseconds. */
   readonly now: number;
-  /** The timer mode. It is absent in links that ran with aligned timers. */
+  /**
+   * `spread` gives each cluster node's timer a random phase. Absent in older links, whose sessions ran without that.
+   */
   readonly timers?: 'spread';
 }
 
@@ -95,8 +98,8 @@ export const readScript = (value: unknown): Script => {
 };
 
 /**
- * Adapts a session to another deployment. Missing servers are removed from partitions, and other moves that name them
- * are dropped.
+ * Adapts a sandbox session to another deployment. Servers that no longer exist are removed from partitions, and other
+ * faults and commands that name them are dropped.
  */
 export const adaptToSetup = (script: Script, setup: Setup): Script => {
   const kept = serversOf(setup);

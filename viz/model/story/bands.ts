@@ -17,8 +17,8 @@ export interface BandSpan {
   readonly from: number;
   readonly to: number;
   /**
-   * Set for lost writes that do not count as downtime, such as the last writes before a crash. The span's length is not
-   * a metric.
+   * Set if the span marks lost writes that do not count as downtime, such as the last writes before a crash. Its
+   * duration is then not meaningful.
    */
   readonly isUntimed?: true;
 }
@@ -33,14 +33,17 @@ export interface ServiceBand {
 /** The input for the service rows. A run without an outcome yet is drawn from the replies alone. */
 export type BandsSource = BoardSource & { readonly report?: Pick<RunReport, 'outcome'> };
 
-/** The fraction of the run's length within which two span boundaries count as equal. */
+/**
+ * The tolerance, as a fraction of the run's length, within which two clients' spans count as the same, so that they
+ * share a timeline row.
+ */
 const SAME_SHARE = 1 / 60;
 /** The minimum length of a span, as a fraction of the run. Shorter spans of intermittent service are not shown. */
 const SHORT_SPAN_SHARE = 1 / 90;
 
 /**
- * Builds the service rows. Events from `until` onwards are hidden, so they do not split clients that were alike until
- * then.
+ * Builds the timeline rows that show when clients were served. Clients with similar results share a row. Events from
+ * `until` onwards are ignored, as while a lesson hides them.
  */
 export const buildBands = (source: BandsSource, until: number = Infinity): readonly ServiceBand[] => {
   const { board, endAt } = source;
@@ -57,8 +60,8 @@ const isClient = ({ lanes }: BoardSource, client: string): boolean =>
   lanes.some(({ name, kind }) => name === client && kind === 'client');
 
 /**
- * Returns a row for each client group. While the run is hidden after `until`, groups that were alike until then share a
- * row.
+ * Returns a timeline row for each client group. If `until` is finite, later events are ignored, and clients with
+ * similar results up to then share a row.
  */
 const groupBands = (source: BandsSource, groups: readonly ClientGroup[], until: number): readonly ServiceBand[] => {
   const bands = groups.map((group): ServiceBand => {

@@ -35,7 +35,7 @@ export interface BoardFacts {
   readonly flights: readonly Flight[];
   readonly contents: readonly NodeContents[];
   readonly locks: readonly LockHold[];
-  /** The lost writes. The whiteboard follows the first until the user selects another. */
+  /** The lost writes. The diagram shows which nodes have the first of them, until the user selects another. */
   readonly lost: readonly FollowedWrite[];
   readonly writes: WriteTree;
   readonly suspicions: readonly Suspicions[];
@@ -69,7 +69,7 @@ export const buildBoard = (
   const further = apps
     .filter(({ name }) => told.every(({ client }) => client !== name))
     .map(({ name }) => appOutcomes(recording, name));
-  // A write that the user typed comes first.
+  // Sort the lost writes that the user typed in a console first, since the diagram tracks the first one.
   const isTyped = ({ client }: LostWrite): number =>
     Number(scenario.workload.outside?.some(({ name }) => name === client));
   const losses = source.operations.losses

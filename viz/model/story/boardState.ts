@@ -139,8 +139,8 @@ export class Board {
   }
 
   /**
-   * Returns the board's state at a given time. If `isCovered` is true, writes that are lost later appear as
-   * acknowledged.
+   * Returns the diagram's state at a given time. `isCovered` means that a lesson is hiding the future, so writes that
+   * are lost later still appear as acknowledged.
    */
   stateAt(time: number, isCovered = false): BoardState {
     const { lanes, faults } = this.source;
@@ -261,8 +261,8 @@ export class Board {
   }
 
   /**
-   * Returns when to start drawing a timeout. It runs from the last reply, but is shown only from the latest fault
-   * within it.
+   * Returns when to start drawing a countdown such as `down-after-milliseconds`. It really starts at the last reply,
+   * but is drawn only from the latest fault injected while it ran.
    */
   private beginOf({ from, to }: TimerSpan): number {
     return this.source.faults.reduce(

@@ -8,8 +8,8 @@ import { momentOf } from './story.ts';
 import type { StoryMoment, StorySource } from './storyMoment.ts';
 
 /**
- * The explanation step codes related to each kind of decision. Several nodes make these decisions, but only one gets a
- * step.
+ * For each kind of timeline marker, a pattern for the codes of the explanation steps that describe it. For example,
+ * several sentinels may reach ODOWN, but share one `agreed` step.
  */
 const RELATED: Partial<Record<MomentKind, RegExp>> = {
   odown: /^agreed/,
@@ -56,8 +56,8 @@ export const stepOfRecord = (source: StorySource, row: number): number | null =>
 };
 
 /**
- * Returns the chain of causes for a step, by default the run's outcome. For a doomed write, the chain leads to its
- * loss.
+ * Returns the chain of causes for the explanation step `index`, by default the run's outcome. If the step acknowledges
+ * a write that is lost later, explains that loss.
  */
 export const chainOf = (source: StorySource, index: number = stepsOf(source).length - 1): readonly StoryMoment[] => {
   if (index < 0) return [];

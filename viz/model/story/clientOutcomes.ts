@@ -59,13 +59,13 @@ export const appOutcomes = (
     if (word === '' || (!isAnswer && messages.from[message] !== own)) continue;
     const column = columnAt(rows.at[row] as number, endAt);
     const fate = !isAnswer ? UNANSWERED : word.startsWith('-') || word === 'error' ? FAILED : OK;
-    // Within a column, a reply overrides an unanswered request, and an error overrides both.
+    // Within one time interval, a reply overrides an unanswered request, and an error overrides both.
     if (strip[column] === 0 || strip[column] === UNANSWERED || fate === FAILED) strip[column] = fate;
   }
   return { client, strip };
 };
 
-/** The values stored in a strip: indexes in `OPERATION_RESULTS` plus 1. */
+/** The outcome codes stored in `ClientOutcomes.strip`: indexes in `OPERATION_RESULTS` plus 1. */
 const [OK, FAILED, UNANSWERED] = [1, 2, 3];
 
 export const columnAt = (at: number, endAt: number): number =>
@@ -97,7 +97,8 @@ export const clientOutcomeAt = (
   if (last?.isError === true && last.at > time - RECENT_REPLY_MICROS)
     return { fate: 'failed', error: last.text.split(' ')[0] };
   if (told === undefined) return { fate: null };
-  // The current column may include future replies, so use it only if a reply has already arrived in it.
+  // Outcomes are stored per time interval. The current one may include future replies, so use it only once a reply has
+  // arrived in it.
   const isReplied = isLive === true || (last?.kind === 'reply' && columnAt(last.at, endAt) === columnAt(time, endAt));
   const until = isReplied ? time : time - (endAt + 1) / OUTCOME_COLUMNS;
   const fate =

@@ -86,7 +86,10 @@ const arrange = (
   return { at: items.at(-1)?.at ?? null, nodes: [...new Set([...nodes, ...others])], items };
 };
 
-/** Returns the evidence for a violation that has only a trace event, as a custom invariant may report. */
+/**
+ * Returns the evidence for a violation that gives only the ID of a trace record and no details, as a custom invariant
+ * may.
+ */
 const bareItems = (recording: Recording, { event = 0, detail }: VerdictReport): readonly EvidenceItem[] => {
   const row = event - 1;
   if (row < 0 || row >= recording.count) return [];

@@ -2,7 +2,7 @@
  * Selects the messages that the whiteboard draws: requests, replies, replication, votes and reconfiguration commands.
  * Pings are omitted. In a busy run, requests and replication are sampled at intervals, and replies are omitted.
  *
- * Invariant: flights are in the order of their arrival.
+ * Invariant: the selected messages are sorted by arrival time.
  */
 import { SENTINEL_COMMAND } from '../../../engine/protocol/sentinelNames.ts';
 import { COMMAND_REPLICAOF, COMMAND_SLAVEOF } from '../../../engine/protocol/wireNames.ts';
@@ -34,8 +34,8 @@ export interface Message extends Omit<Flight, 'kind' | 'text'> {
 }
 
 /**
- * The number of messages of one kind to which a link is sampled down. Sampling starts when a run has over twice as many
- * in total.
+ * The approximate maximum number of messages of one kind drawn for each link in a busy run. A run is busy if it has
+ * over twice this many in total.
  */
 const SAMPLES_MAX = 600;
 /** The minimum interval between the sampled messages of a link. */

@@ -1,5 +1,5 @@
 /**
- * The story of a run: its setup, the most important events of its account, and its outcome.
+ * Selects the events that the web UI narrates for a run: its setup, its most important events, and its outcome.
  *
  * Invariant: the story also includes every action of the user.
  */
@@ -10,7 +10,7 @@ import { NONE } from '../recording.ts';
 import type { StoryMoment, StorySource } from './storyMoment.ts';
 
 export const MOMENTS_MAX = 10;
-/** Minor events are added to the story only until it has this many moments. */
+/** Minor events are added to a run's narrative only while it has fewer than this many events. */
 const MOMENTS_MIN = 7;
 
 export const buildStory = (source: StorySource): readonly StoryMoment[] => {
@@ -18,7 +18,8 @@ export const buildStory = (source: StorySource): readonly StoryMoment[] => {
   const where = (isMeant: (step: ExplanationStep) => boolean): readonly number[] =>
     steps.flatMap((step, index) => (isMeant(step) ? [index] : []));
   const chosen = new Set(where((step) => isOneOf(step, ['begins', 'ends'])));
-  // The user's actions do not count towards the limit, so that a fork keeps its parent's key moments.
+  // Faults that the user added do not count towards the limit on events, so they never displace the original run's key
+  // events.
   const injected = where((step) => isInjected(source, step) || isPinned(source, step));
   for (const { step, rank } of (account?.events ?? []).toSorted((left, right) => right.rank - left.rank))
     if (!injected.includes(step) && chosen.size < (rank >= 0 ? MOMENTS_MAX : MOMENTS_MIN)) chosen.add(step);
@@ -31,8 +32,8 @@ const isInjected = ({ report: { plan }, injected }: StorySource, { planIndexes }
   planIndexes.some((index) => index >= plan.length - injected);
 
 /**
- * Returns whether a step is timed in microseconds, as the web UI times user actions. This still identifies them in a
- * saved run.
+ * Returns whether an explanation step comes from a plan step timed with `atMicros`. The web UI times the user's actions
+ * that way, so this identifies them even in a saved run.
  */
 const isPinned = ({ report: { plan } }: StorySource, { planIndexes }: ExplanationStep): boolean =>
   planIndexes.some((index) => 'atMicros' in (plan[index]?.when ?? {}));

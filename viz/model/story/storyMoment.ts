@@ -14,7 +14,7 @@ export interface Sentence extends Pick<ExplanationStep, 'code' | 'values' | 'ton
 }
 
 export interface StoryMoment extends Sentence, Pick<ExplanationStep, 'facts' | 'about'> {
-  /** The headline of the run's account, which describes the outcome. Only the last moment has it. */
+  /** The sentences that summarise the run's outcome. Only the last event of the narrative has them. */
   readonly headline?: readonly Phrase[];
   /** The moment's trace row, or `NONE`. */
   readonly row: number;

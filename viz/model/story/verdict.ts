@@ -114,7 +114,8 @@ const downtimeOf = ({ availability: { downtime, endMs } }: RunOutcome, report: V
       return [pill('outage', isEveryone ? 'verdict.untilRepaired' : 'verdict.cutOffUntilRepaired', { clients })];
     if (recoveryOf(first) !== 'recovered') return [];
     const parts = downtimeParts(first, 0, endMs);
-    // Omit a sub-second part of the downtime next to a longer part, since the header has no space for it.
+    // Downtime has a badge for failed writes and one for discarded writes. To save space, omit the shorter if it is
+    // under a second.
     const msMin = Math.min(LATE_MS, Math.max(1, parts.down, parts.lost));
     return DOWNTIME_PARTS.filter((part) => parts[part] >= msMin).map((part) => {
       const values = { part: { code: `bands.${part}`, values: {} }, time: duration(parts[part]) };
