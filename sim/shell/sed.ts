@@ -20,7 +20,10 @@ interface Cycle {
   index: number;
   line: string;
   appended: string[];
-  /** Why the cycle ended early: `deleted` suppresses the line, and `quit` makes it the last line. */
+  /**
+   * Why sed stopped processing the current line early: `deleted` suppresses the line, and `quit` makes it the last
+   * line.
+   */
   end: 'deleted' | 'quit' | null;
 }
 
@@ -174,7 +177,8 @@ class SedReader {
 }
 
 /**
- * Applies a sed script to a text. Text with unknown parts stays unknown, unless that part is the container's address.
+ * Applies a sed script to a text. If the text has placeholders for values known only at run time, other than the
+ * container's address, it is returned unchanged.
  */
 const applyScript = (text: string, edit: Edit, isQuiet: boolean, { unknown }: ToolContext): string => {
   if (unknown.sourceIn(text) !== null && !unknown.isOwnAddress(text)) return text;

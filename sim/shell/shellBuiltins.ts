@@ -138,7 +138,7 @@ const changeDirectory: Builtin = (args, { place: { values, files, unknown } }) =
 
 const SIGNALS: ReadonlyMap<string, string> = new Map(Object.entries({ 0: 'EXIT', 15: 'TERM' }));
 
-/** The `trap` builtin. Signal traps run only in a `SignalTrial`, since nothing else sends a signal to a script. */
+/** The `trap` builtin. Signal traps run only while a script's reaction to SIGTERM is tested (`SignalTrial`). */
 const trap: Builtin = (args, { place: { values } }) => {
   const [action = '', ...signals] = args[0] === '--' ? args.slice(1) : args;
   const names = signals.map((signal) => SIGNALS.get(signal) ?? signal.toUpperCase());

@@ -30,7 +30,7 @@ import { ScriptWaits } from './waits.ts';
 
 export interface ShellContainer extends ContainerFiles {
   readonly variables: ReadonlyMap<string, string>;
-  /** Whether the platform adds this variable, whose value is not known yet. */
+  /** Returns whether the platform sets this environment variable at run time, so that its value is not known yet. */
   hasVariableLater?(name: string): boolean;
   readonly ownName: string;
   /** The host name with its domain, as `hostname -f` prints it. Absent if there is no domain. */
@@ -39,9 +39,14 @@ export interface ShellContainer extends ContainerFiles {
   readonly program: string;
   /** The image's `/bin/sh`. Absent if it is not known. */
   readonly sh?: ImageShell | undefined;
-  /** The network and clock of a live run. If absent, other servers are assumed to be up, with unknown replies. */
+  /**
+   * The network and clock that the script can use. If absent, other servers are assumed to be up, with unknown replies.
+   */
   readonly environment?: ScriptEnvironment;
-  /** The signal or crash experiment. If present, the script is interpreted beyond the start of its server. */
+  /**
+   * A test of how the script reacts to SIGTERM or a server crash. If present, interpretation continues after the server
+   * starts.
+   */
   readonly trial?: SignalTrial;
 }
 
@@ -187,7 +192,10 @@ export class ShellCommands {
     if (this.jobs > 0) throw new JobAbandoned();
   }
 
-  /** Stops interpretation at a command that never returns. Reports a problem if the script has started nothing. */
+  /**
+   * Stops interpretation at a command that never returns. Throws `ShellProblem` if the script has neither started a
+   * server nor created a cluster.
+   */
   waitForever(): never {
     this.leaveJob();
     if (this.server !== null || this.order !== null) throw new ScriptFinished();
@@ -199,7 +207,10 @@ export class ShellCommands {
     return this.network === null || (yield* this.network.isOpen(host, port));
   }
 
-  /** Runs a background job (`&`). In a live run, the job is interpreted only up to its first wait. */
+  /**
+   * Runs a background job (`&`). If the script has a clock and a network, the job is interpreted only up to its first
+   * wait.
+   */
   *inBackground({ commands: [first], operator }: Pipeline, job: Coroutine<Status>): Coroutine<Status> {
     const was = this.isInBackground;
     this.isInBackground = this.place.isLive || first?.kind === 'simple';
@@ -251,12 +262,16 @@ export class ShellCommands {
   }
 
   *evaluate(text: string, isTested: boolean): Coroutine<Status> {
-    // A single unknown word can be passed on, but any other unknown text could contain any command.
+    // Do not evaluate text with parts known only at run time, unless each is a single word. They could contain any
+    // command.
     if (this.place.unknown.unboundedSourceIn(text) !== null) return this.emit(['eval', text], null);
     return yield* this.shell.script(this.read(text), isTested);
   }
 
-  /** Runs a command and emits its result. If the command depends on unknown text, its output and status are unknown. */
+  /**
+   * Runs a command and writes its output. If it depends on a value known only at run time, its output and status are
+   * marked unknown.
+   */
   *runAndEmit(words: readonly string[], coroutine: Coroutine<ToolResult | null>): Coroutine<Status> {
     try {
       return this.emit(words, yield* coroutine);
@@ -327,7 +342,8 @@ export class ShellCommands {
   }
 
   /**
-   * Normalises a script's line endings. A live run also drops the leading empty lines, which only align line numbers.
+   * Normalises a script's line endings. If it runs with a clock and a network, also drops the leading empty lines,
+   * which only align line numbers.
    */
   private asRead(given: string): string {
     return (this.place.isLive ? given.replace(/^\n+/, '') : given).replaceAll('\r\n', '\n');
@@ -447,8 +463,8 @@ export class ShellCommands {
   }
 
   /**
-   * Runs a nested script. Outside a live run nothing happens after the start, so even a background script is
-   * interpreted up to its server.
+   * Runs a nested script. Without a clock and a network, a background script is treated as a foreground one, and
+   * interpreted until it starts its server.
    */
   private *runScript(script: ShellScript, isTested: boolean): Coroutine<Status> {
     const was = this.isInBackground;
@@ -578,7 +594,10 @@ export class ShellCommands {
     return paths.find((path) => this.place.files.at(path) !== null) ?? null;
   }
 
-  /** Starts the server. If it runs in the foreground, interpretation ends here, except in a `SignalTrial`. */
+  /**
+   * Handles the command that starts the server. A foreground server ends the interpretation, unless the script's
+   * reaction to signals or crashes is being tested.
+   */
   private *start(given: readonly string[]): Coroutine<Status> {
     const { files, values } = this.place;
     if (this.server !== null)

@@ -123,7 +123,9 @@ export class ShellExpansion {
     return this.calculate(yield* this.textOf(word));
   }
 
-  /** Evaluates an arithmetic expression. Returns a decimal integer, or a marker for unknown text. */
+  /**
+   * Evaluates an arithmetic expression. Returns a decimal integer, or a placeholder if the value cannot be determined.
+   */
   calculate(text: string): string {
     const { values, work, unknown } = this.context;
     const construct = `$((${text}))`;

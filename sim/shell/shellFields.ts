@@ -30,7 +30,7 @@ export const splitFields = (pieces: readonly Piece[], separators: string): reado
   const fields: ShellField[] = [];
   const signs = separators.replace(/[\\\]^-]/g, '\\$&');
   const runs = new RegExp(`[${signs}]|[^${signs}]+`, 'g');
-  // Blanks that have ended a field belong to a separator that follows them.
+  // Blanks followed by another `IFS` character count as one separator, so `a ,b` has no empty field.
   let state: 'between' | 'inside' | 'after blanks' = 'between';
   let start = 0;
   for (const { kind, text: whole } of pieces)

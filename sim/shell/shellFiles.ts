@@ -66,7 +66,10 @@ export class ShellFiles {
   /** The script line that wrote each line of text, keyed by that text. */
   readonly writtenAt: Map<string, number> = new Map();
   directory = '/data';
-  /** The number of file changes so far. A loop that changes nothing is treated as a wait loop. */
+  /**
+   * The number of file changes so far. A shell loop that changes no file or variable is assumed to be waiting for
+   * something.
+   */
   changes = 0;
 
   /** `files` are the files left by an earlier start. */
@@ -197,7 +200,7 @@ export class ShellFiles {
       this.put(`${absolutePath}/${DIRECTORY_MARK}`, { file, key, text: '', isRewritten: true });
   }
 
-  /** Writes a file. Pass false for `isCounted` if the caller updates `changes` itself. */
+  /** Writes a file. Pass false for `isCounted` if the caller updates the count of file changes itself. */
   write(path: string, text: string, isCounted: boolean = true): void {
     this.work.checkSize(text.length);
     if (DEVICE.test(path)) return;

@@ -10,7 +10,10 @@ import type { ShellWork } from './shellWork.ts';
 const LENGTH_MAX = 2000;
 /** The maximum number of parts in an expression, counting each repetition of a group. Each part uses stack space. */
 const PARTS_MAX = 2000;
-/** The fixed cost of starting a search or entering a group, in characters examined. */
+/**
+ * The fixed cost of starting a regex search or entering a group, counted as characters towards the interpreter's work
+ * limit.
+ */
 const CHARACTERS_OF_CALL = 20;
 
 /** Tests whether a character matches one token of a pattern. */
@@ -268,7 +271,7 @@ const isWordCharacter = (character: string | undefined): boolean => character !=
 
 /** Splits a pattern into tokens: bracket expressions such as `[a-z]`, escaped characters and single characters. */
 export const tokenizePattern = (pattern: string, work: ShellWork): readonly string[] => {
-  // Charge for the worst case, in which each `[` causes a scan to the end of the pattern.
+  // Count the worst case towards the interpreter's work limit: each `[` may cause a scan to the end of the pattern.
   work.chargeScan(pattern.length * pattern.split('[').length);
   return pattern.match(/\[\^?\]?(?:\[:\w+:\]|[^\]])*\]|\\[^]|[^]/g) ?? [];
 };
