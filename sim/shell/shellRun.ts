@@ -58,7 +58,10 @@ export interface ShellRunResult {
 type CommandOfKind<Kind extends ShellCommand['kind']> = Extract<ShellCommand, { kind: Kind }>;
 
 const ROUNDS_MAX = 1000;
-/** In a live `SignalTrial`, a loop that runs alongside the server counts as endless after this many iterations. */
+/**
+ * When a script's reaction to signals or crashes is tested with a clock and a network, a loop that runs alongside the
+ * server counts as endless after this many iterations.
+ */
 const TRIAL_ROUNDS = 100;
 /** The maximum nesting depth of commands, including function calls. A function may call itself to retry. */
 const NESTING_MAX = 250;
@@ -139,7 +142,8 @@ export class ShellRun {
         return [path, { ...file, text, ...(source === null ? {} : { unknown: source }) }];
       }),
     );
-    // Look for unknown text in the server's arguments, the files that they name, and the files included from there.
+    // The server's configuration must be fully known. Search its arguments, the files that they name and their includes
+    // for values known only at run time.
     const read = new Set(server);
     for (const text of read)
       for (const path of server?.includes(text) === true ? [text] : (text.match(INCLUDED) ?? []))
@@ -173,7 +177,10 @@ export class ShellRun {
     );
   }
 
-  /** Resolves a status that decides the next command. Throws `UnknownStatus` if it is unknown and cannot be assumed. */
+  /**
+   * Returns an exit status as a number, for choosing a branch. Throws `UnknownStatus` if it is unknown and success
+   * cannot be assumed.
+   */
   private resolveStatus(status: Status): number {
     if (typeof status === 'number') return status;
     if (!status.isAssumed) throw status;
@@ -442,8 +449,8 @@ export class ShellRun {
   }
 
   /**
-   * Runs a `while` or `until` loop. In a live run, `ShellWork` and `ScriptWaits` bound it. Otherwise, a loop that makes no
-   * progress is assumed to end if other processes can change its condition.
+   * Runs a `while` or `until` loop. With a clock and a network, only the interpreter's limits bound it. Without them, a
+   * loop that just waits for something external, such as a reply, is assumed to end.
    */
   private *loop(command: CommandOfKind<'while'>, isTested: boolean): Coroutine<Status> {
     const { values, files, unknown, isLive, work } = this.context;
@@ -459,7 +466,7 @@ export class ShellRun {
       if (ended === null) return 0;
       status = ended;
       const isTried = trial !== undefined && this.commands.server !== null;
-      // The loop's next iteration may restart the server.
+      // The server started in this iteration. Run another, to see whether the loop restarts it.
       if (isTried && server === null) continue;
       if (isLive ? !isTried || rounds < TRIAL_ROUNDS : changes() !== before && rounds < ROUNDS_MAX) continue;
       if (!isLive && unknown.assumptions !== assumptions) return 0;
@@ -544,7 +551,8 @@ function* catchControlTransfer(coroutine: Coroutine<Status>): Coroutine<Status |
 }
 
 /**
- * Returns whether `set -e` applies to a step's status. A compound command's failure comes from an exempt inner command.
+ * Returns whether a failure of this pipeline exits the shell under `set -e`. For `if`, loops and `{ }`, only the
+ * commands inside count.
  */
 const endsShell = ({ commands: [first, second] }: Pipeline): boolean =>
   second !== undefined ||

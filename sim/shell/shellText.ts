@@ -52,15 +52,21 @@ export const decodeShellEscapes = (
  */
 export const isAscii = (text: string): boolean => !/[^\0-\x7f]/.test(text);
 
-/** Matches the markers of unknown text. Each is one private-use character, so that no string operation can split it. */
+/**
+ * Matches the placeholders for text known only at run time. Each is one private-use character, so that no string
+ * operation can split it.
+ */
 const MARKS = /[\uE000-\uF8FF]/g;
 const FIRST_MARK = 0xe000;
 const SOURCES_MAX = 6400;
 const OWN_ADDRESS = 'hostname -i';
-/** The command reported as the source of an unknown-text marker that an earlier script left in a file. */
+/** The command to name as the origin of an unknown value whose placeholder an earlier script left in a file. */
 const IN_FILE = 'cat';
 
-/** An exit status that depends on an unknown value, whose source is the message. Thrown if it would decide a branch. */
+/**
+ * An exit status that depends on a value known only at run time. The message names the command behind that value.
+ * Thrown if a branch depends on the status.
+ */
 export class UnknownStatus extends Error {
   /** Whether the status is assumed to be success and reported as not modelled, instead of being thrown. */
   readonly isAssumed: boolean;
@@ -79,14 +85,17 @@ export class UnknownTexts {
   private readonly sources: string[] = [];
   private readonly words: Set<string> = new Set();
 
-  /** Returns a marker for arbitrary unknown text, possibly empty. `source` is the command that would print it. */
+  /** Returns a placeholder character for the output of the command `source`, which is unknown and may be any text. */
   mark(source: string): string {
     if (!this.sources.includes(source) && this.sources.length < SOURCES_MAX) this.sources.push(source);
     const index = this.sources.indexOf(source);
     return String.fromCharCode(FIRST_MARK + (index < 0 ? SOURCES_MAX - 1 : index));
   }
 
-  /** Returns a marker for unknown text that is assumed to be one word, such as an address, a process ID or a reply. */
+  /**
+   * Returns a placeholder character for unknown output that is assumed to be one word, such as an address or a process
+   * ID.
+   */
   markWord(source: string): string {
     this.words.add(source);
     return this.mark(source);
@@ -105,7 +114,10 @@ export class UnknownTexts {
     return this.sourcesIn(text).find((source) => source !== OWN_ADDRESS) ?? this.sourcesIn(text)[0] ?? null;
   }
 
-  /** Like `sourceIn`, but ignores unknown output that is assumed to be a single word. */
+  /**
+   * Returns the command whose unknown output is part of the text, or null. Ignores output that is assumed to be a
+   * single word.
+   */
   unboundedSourceIn(text: string): string | null {
     return this.sourcesIn(text).find((source) => !this.isWord(source)) ?? null;
   }
@@ -121,7 +133,7 @@ export class UnknownTexts {
     return text;
   }
 
-  /** Replaces the markers of unknown text with `…`, for messages. */
+  /** Replaces the placeholders for values known only at run time with `…`, for messages. */
   forDisplay(text: string): string {
     return text.replace(MARKS, '…');
   }

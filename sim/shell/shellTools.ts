@@ -32,7 +32,10 @@ const SEQUENCE_MAX = 1000;
 
 type Filter = (text: string, options: Options, context: ToolContext) => string | null;
 
-/** Creates a tool that transforms the text of a file or of its input. Unknown text stays unknown. */
+/**
+ * Creates a model of a text filter such as `cut` or `sort`. Input with placeholders for unknown values passes through
+ * unchanged.
+ */
 const filter =
   (letters: string, change: Filter, long?: Readonly<Record<string, string>>): Tool =>
   (args, input, context) => {

@@ -58,7 +58,10 @@ export class ShellValues {
   mayReturn = false;
   /** The exit status of the last command. */
   status: Status = 0;
-  /** The number of variable changes so far. A loop that changes nothing is treated as a wait loop. */
+  /**
+   * The number of variable changes so far. A shell loop that changes no file or variable is assumed to be waiting for
+   * something.
+   */
   changes = 0;
 
   constructor(environment: ReadonlyMap<string, string>, dialect: Dialect, owner: Owner) {

@@ -1,8 +1,8 @@
 /**
  * Limits the cost of interpreting a script: the number of steps, and the amount of text.
  *
- * Invariant: code that scans text charges for it while scanning, and code that creates text charges beforehand. So
- * every script either terminates or waits.
+ * Invariant: all text that the interpreter scans or creates counts towards a limit, so no script can run forever
+ * without waiting.
  */
 import { said } from '../../engine/core/said.ts';
 import { ShellProblem } from './shellSyntax.ts';
@@ -24,7 +24,7 @@ export class ShellWork {
     this.length = 0;
   }
 
-  /** Charges for one command. Like the other charging methods, it throws `ShellProblem` if a limit is exceeded. */
+  /** Counts one command towards the script's step limit. Throws `ShellProblem` if the limit is exceeded. */
   step(): void {
     this.chargeScan(CHARACTERS_OF_STEP);
   }
@@ -38,7 +38,7 @@ export class ShellWork {
       );
   }
 
-  /** Charges for newly created text, such as a variable's value or a command's output. */
+  /** Counts new text, such as a variable's value or a command's output, towards the script's size limit. */
   chargeText(characters: number): void {
     this.length += characters;
     this.checkSize(this.length);

@@ -84,8 +84,9 @@ export class Options {
 }
 
 /**
- * Reads a file, or returns null if it does not exist. A file that the image or platform may provide has unknown text.
- * In a live run that applies only to system files, since the first start showed which files the script needs.
+ * Reads a file, or returns null if it does not exist. Returns a placeholder for a file that the image or platform may
+ * provide. With a clock and a network, only system files get one, since the first start showed which files the script
+ * needs.
  */
 export const textAt = (path: string, { files, work, unknown, isLive }: ToolContext): string | null => {
   if (path === '/dev/null') return '';

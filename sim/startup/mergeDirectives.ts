@@ -26,7 +26,8 @@ const byKey = (lines: Lines): ReadonlyMap<string, Lines> => {
 };
 
 /**
- * Applies the difference between the script's `first` and current (`now`) results to the process's directives, `own`.
+ * Updates a process's directives (`own`) with whatever its start script generates differently `now` than at the `first`
+ * start.
  */
 export const mergeDirectives = (own: Lines, first: Lines, now: Lines): Lines => {
   const [ofOwn, ofFirst, ofNow] = [byKey(own), byKey(first), byKey(now)];
@@ -40,6 +41,7 @@ export const mergeDirectives = (own: Lines, first: Lines, now: Lines): Lines => 
       ? after.map((line) => line.map((word, at) => (word === before[0]?.[at] ? (words[at] ?? word) : word)))
       : after;
   });
-  // Append only new settings. A setting that was removed from the first start's result stays removed.
+  // Append only settings that the script did not generate at the first start, so that a deliberately removed setting
+  // stays removed.
   return [...kept, ...now.filter((words) => !ofOwn.has(keyOf(words)) && !ofFirst.has(keyOf(words)))];
 };
