@@ -171,7 +171,8 @@ export class ScriptedStart {
         const words = [...container.command, ...container.environment, ...container.files.map(({ text }) => text)]
           .join(' ')
           .split(/[^\w.-]+/);
-        // Do not warn about the name of a pod beyond the size of its set, or about a name that the script has computed.
+        // Warn about an unresolved name only if it appears literally in the script, and is not just a missing pod, like
+        // `redis-5` in a set of three.
         const isKnown = (platform.recorded(name) ?? platform.recorded(name.replace(/\d+/, '0'))) !== null;
         if (name !== '' && !isKnown && words.includes(name)) this.omit(container, askedOutside(name));
       },

@@ -19,13 +19,20 @@ import { type DraftStep, justBefore } from './step.ts';
 import { namesPhrase, sentenceOf, stepPhrases } from './stepWords.ts';
 import { disturbedMs, endsOf } from './symptoms.ts';
 
-/** Weight thresholds: steps below `major` are details, and steps at or below `repeated` are omitted. */
+/**
+ * Importance thresholds for the steps of an explanation: those below `major` are details, and those at or below
+ * `repeated` are omitted.
+ */
 const WEIGHT = { major: 50, repeated: 22 } as const;
 const SAME_MS = 100;
-/** The amounts added to a step's weight if it is a harm, such as data loss, or a cause of harm. */
+/**
+ * The importance added to an explanation step that reports damage such as data loss (`harm`), or that led to it
+ * (`cause`).
+ */
 const BONUS = { harm: 200, cause: 100 } as const;
 /**
- * The steps that are shown with their detail, because the title alone says too little. Recovery blockers always are.
+ * The kinds of explanation step that are shown with their detail, because the title alone says too little. Steps that
+ * blocked recovery always are.
  */
 const DETAILED: Parameters<typeof isOneOf>[1] = [
   ...(['clockJump', 'wrongName', 'bitRot', 'upgrade', 'moveSlots', 'fixSlots', 'scale', 'recreate'] as const),
@@ -117,8 +124,8 @@ const eventsOf = (runHistory: RunHistory, steps: readonly DraftStep[], harms: Ru
   );
   // A node that marks the cluster down causes no loss, but explains why an isolated primary stops losing writes.
   const firstFenced = steps.find((step) => isOneOf(step, ['clusterDown']));
-  // These steps add nothing: the headline covers losses before the faults, and a group without failed writes had only
-  // the loss.
+  // Rank two kinds of event last, since the data loss is reported anyway: a lost write from before the faults, and an
+  // outage in which writes were only discarded.
   const redundant = [
     runHistory.last(['doomed'], justBefore(disturbedMs(runHistory))),
     ...harms.outages.flatMap(({ group, step }) => (failedMs(runHistory, group) < LATE_MS ? [step] : [])),

@@ -28,7 +28,7 @@ const FATES: Readonly<Partial<Record<CopyFate, LossKind>>> = {
   kept: 'stranded',
 };
 
-/** The disk symptom that each of the ledger's loss rules implies for a server that went down. */
+/** Maps each disk-related reason for a lost write to a symptom, which is used to find the fault that caused it. */
 const ON_DISK: Readonly<Partial<Record<LossRule, Symptom['is']>>> = {
   'rule.diskLied': 'forgotten',
   'rule.diskDamaged': 'damaged',
@@ -59,10 +59,16 @@ const isAfterRun = ({ endMs }: RunHistory, write: LostWrite): boolean => {
   return copy !== undefined && copy.atMs > endMs && lossKindOf(copy) === 'discarded';
 };
 
-/** Returns the node that removed a copy. For an eviction that is the primary, since a replica only repeats it. */
+/**
+ * Returns the node responsible for removing a copy of a lost write. For an eviction that is the primary, since a
+ * replica only repeats it.
+ */
 const actorOf = ({ node, by = node }: CauseStep): string => by;
 
-/** Returns the key that groups lost copies into one step. Evictions and deletions are grouped by rule, not by time. */
+/**
+ * Returns the key by which lost copies of writes are grouped into one explanation step: the node, the kind of loss, and
+ * its time. Evictions and deletions use their reason instead of the time.
+ */
 const keyOf = (copy: CauseStep): string =>
   `${actorOf(copy)} ${lossKindOf(copy)} ${lossKindOf(copy) === 'removed' ? copy.ruleId : copy.atMs}`;
 
@@ -165,7 +171,8 @@ const loss = (runHistory: RunHistory, copy: CauseStep, write: LostWrite, writes:
   const restart = runHistory
     .all('role')
     .find((role) => role.node === node && role.change === 'started' && role.atMs >= atMs);
-  // The count is only a minimum if no primary executed some writes, since the ledger does not know which node had them.
+  // The count of discarded writes is only a minimum if some lost writes were executed by no primary, since it is
+  // unknown which node had those.
   const isMinimum = runHistory.report.ledger.lostWrites.some(
     (candidate) => candidate.position === null && candidate.acknowledgedMs < atMs,
   );

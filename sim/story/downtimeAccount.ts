@@ -17,7 +17,9 @@ import { faultsOf, isFailing } from './symptoms.ts';
 
 export interface DowntimeExplanation {
   readonly account: DowntimeAccount;
-  /** A cause that follows from the setup of the deployment or its clients, and that no step reports. */
+  /**
+   * A cause of the downtime that lies in the setup, such as a missing restart policy, and not in an event of the run.
+   */
   readonly circumstance: Phrase | null;
   /** A sentence that breaks the downtime down into phases. */
   readonly time: Phrase | null;
@@ -25,10 +27,13 @@ export interface DowntimeExplanation {
 
 /** The precision of durations in reports: a tenth of a second. */
 const SHOWN_MS = 100;
-/** The fraction of an outage that a blocker must cover to count as the cause of its length. */
+/**
+ * An obstacle to recovery, such as a missing quorum, explains an outage's length if it lasts for this fraction of the
+ * outage.
+ */
 const LASTING = 1 / 3;
 const BLOCKERS_MAX = 2;
-/** A phase that exceeds this fraction of the downtime counts as its cause. */
+/** A phase of an outage counts as its cause if it takes more than this fraction of the downtime. */
 const MOSTLY = 3 / 4;
 
 /** Explains the downtime. `outage` is the longest outage of the group that determines the deployment's downtime. */
@@ -59,7 +64,10 @@ export const explainDowntime = (runHistory: RunHistory, outage: ExplainedOutage)
   return { account: { cause: cause === null ? null : statement(cause), phases, blockers }, circumstance, time };
 };
 
-/** Returns an outage's blockers, with repeats merged. A proof that recovery was impossible covers the whole outage. */
+/**
+ * Returns the obstacles to recovery during an outage, such as a missing quorum, longest first. A proof that recovery
+ * was impossible counts as lasting for the whole outage.
+ */
 const blockersOf = (runHistory: RunHistory, outage: ExplainedOutage): readonly Blocker[] => {
   const { span, step: end } = outage;
   const isOwn = isAfterFault(runHistory, outage);
@@ -131,7 +139,10 @@ const rejections = (runHistory: RunHistory, { group, span }: ExplainedOutage): P
   return error === null ? null : phrase('why.rejected', { error });
 };
 
-/** Returns the error code behind most failures. A third suffices, as each also fails a request while reconnecting. */
+/**
+ * Returns the error code that accounts for over a third of the clients' failures, or null. A third suffices because
+ * each such error causes a second failure while the client reconnects.
+ */
 export const usualError = (clients: readonly Pick<ClientReport, 'errors'>[]): string | null => {
   const errors = clients.flatMap((client) => Object.entries(client.errors));
   const total = (some: Readonly<typeof errors>): number => some.reduce((sum, [, count]) => sum + count, 0);

@@ -153,7 +153,9 @@ const gaveUp = ({ node, other }: { readonly node: string; readonly other: string
   other,
 });
 
-/** Returns whether an election was won between the losing sentinel's ODOWN and the end of its own attempt. */
+/**
+ * Returns whether the election `won` took place while the sentinel in `lost` was making its own unsuccessful attempt.
+ */
 const isDuring = (runHistory: RunHistory, won: DomainEvent, lost: EventOf<'notElected'>): boolean => {
   const since =
     runHistory.all('agreed').findLast(({ node, atMs }) => node === lost.node && atMs <= lost.atMs)?.atMs ?? 0;

@@ -15,7 +15,7 @@ import type { HarmName } from '../results/explanation.ts';
 
 export interface RunHarms extends Results {
   readonly faults: Readonly<Record<HarmName, readonly Fault[]>>;
-  /** The explanation steps that report a harm, and all steps that led to them. */
+  /** The explanation steps that report damage, such as data loss or downtime, and all steps that led to them. */
   readonly steps: ReadonlySet<DraftStep>;
   readonly downtime: DowntimeExplanation | undefined;
   /** Why a running replica is not in sync at the end; null if that was not determined. */
@@ -32,7 +32,8 @@ export const harmsOf = (runHistory: RunHistory, results: Results): RunHarms => {
   const down = runHistory.missing.flatMap((node) =>
     runHistory.isUp(node, runHistory.endMs) ? [] : causesOfExit(runHistory, node, runHistory.endMs),
   );
-  // Isolated clients may be the only clients with an outage. An endless outage is reported without the others.
+  // Explain the outages of the most affected client group, or those of other groups if it had none. If its worst outage
+  // never ends, explain only that.
   const ends = (own[0]?.span.toMs === null ? own.slice(0, 1) : own.length > 0 ? own : outages)
     .filter((outage) => isAfterFault(runHistory, outage))
     .map(({ step }) => step);

@@ -41,8 +41,8 @@ export const lossAccountOf = (report: RunReport): LossAccount | undefined => {
 };
 
 /**
- * Returns the step without which a write would have survived: the promoted replica never had the write or lost it, or
- * else the server that executed the write lost it.
+ * Returns the event that sealed a write's loss: a replica was promoted without it or lost it, or else the server that
+ * executed it lost it.
  */
 const decisiveStep = ({ node, chain }: LostWrite): CauseStep | undefined => {
   const promotion = chain.find(isPromotion);

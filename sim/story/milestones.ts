@@ -16,7 +16,10 @@ export class MilestoneLog {
     else this.fullAtMs = Math.min(this.fullAtMs, event.atMs);
   }
 
-  /** Returns whether to drop a repeated failure. The first few are kept, and then one per `RETRY_GAP_MS`. */
+  /**
+   * Returns whether to skip recording a repeated failure, such as a failed reconnect. The first few are kept, and then
+   * one per `RETRY_GAP_MS`.
+   */
   private isRepeated({ kind, node, atMs, text = '', ...rest }: DomainEvent): boolean {
     if (!RETRIED.has(kind)) return false;
     // Ignore the text of a sync event: it is a replication position, which differs between attempts.
@@ -66,7 +69,7 @@ const milestoneOf = (event: DomainEvent): DomainEvent | null => {
     case 'failed':
       return event.isPrimary ? event : null;
     case 'cleared':
-      // A cluster node may have become a replica since it was marked PFAIL.
+      // In a cluster, keep the event even for a replica, which may have been a primary when it was marked PFAIL.
       return event.isPrimary || event.monitored === undefined ? event : null;
     case 'candidate':
       return event.monitored === undefined && !event.isManual ? event : null;

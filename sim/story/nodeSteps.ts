@@ -91,7 +91,7 @@ export const addPlatformSteps = (runHistory: RunHistory): void => {
 const addEndpointSteps = (runHistory: RunHistory): void => {
   for (const { fromMs, toMs, former, primary: node } of runHistory.report.managed?.interruptions ?? []) {
     if (toMs === null || node === null || node === former) continue;
-    // The service moves the endpoint when it has the reply to its promotion.
+    // The service moves the endpoint just after the promotion, so give both the promotion's time.
     const { atMs: sinceMs = 0 } = runHistory.roleAt(node, toMs) ?? {};
     runHistory.add(
       draft({ atMs: toMs - sinceMs <= ORDER_MS ? sinceMs : toMs }, 'endpointMoved', WEIGHT.promoted, {
