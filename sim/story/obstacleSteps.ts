@@ -16,7 +16,10 @@ import { type DraftStep, draft, justBefore } from './step.ts';
 import type { StepFact } from '../results/explanation.ts';
 import { causesOfExit, stepsBehind } from './symptoms.ts';
 
-/** The steps' weights. Root causes rank above the blockers of a failover, which are often their effects. */
+/**
+ * The importance of each kind of explanation step. Root causes rank above a blocked failover, which is often their
+ * effect.
+ */
 const WEIGHT = { root: 93, loop: 92, several: 85, overflowed: 76, flushed: 75, syncBegan: 61, routed: 34 } as const;
 /** The number of consecutive sync failures after which a replica is reported as unable to sync. */
 const FAILURES_MIN = 3;

@@ -68,7 +68,10 @@ export const addOutageSteps = (runHistory: RunHistory, losses: readonly DraftSte
 export const sourceOf = ({ report }: RunHistory, { name }: ClientGroup, span: Span): OutageSource | undefined =>
   report.apps?.find((app) => app.name === name)?.outageSources?.find(({ fromMs }) => fromMs === span.fromMs);
 
-/** Returns an application's declared work with the worst downtime, or undefined for any other client group. */
+/**
+ * Returns the operation with the worst downtime among those that measure an application's progress. Undefined if the
+ * client group is not an application.
+ */
 export const workOf = ({ report }: RunHistory, { name }: ClientGroup): Record<'work' | 'app', string> | undefined => {
   const { progress = [] } = report.apps?.find((app) => app.name === name) ?? {};
   const worst = worstOf(progress, ({ downtime }) => downtimeSeverity(downtime));
@@ -220,7 +223,7 @@ const causesOf = (
     if (step.part !== 'blocker' || step.atMs > atMs) return false;
     const error = rejectionOf(step);
     if (error === undefined) return step.code === 'expired' ? toMs === null : untilMs >= fromMs;
-    // Ignore rejections by a server that these clients do not use or cannot reach.
+    // Ignore error replies from a server that the affected clients do not use or cannot reach.
     const nodes = step.about;
     const isAsked =
       error === 'READONLY' ||
@@ -231,7 +234,7 @@ const causesOf = (
     return isAsked && !isCut && untilMs >= (toMs === null && error === 'LOADING' ? atMs - RECOVERY_MS : fromMs);
   });
   const all = within.filter((step) => isOneOf(step, ['promoted']));
-  // The failover of a server that an application did not use explains nothing.
+  // A failover does not explain an application's outage if the application used none of the servers involved.
   const used = serversOf(runHistory, group, span, fromMs);
   const isUsed = group.kind !== 'application' || all.some(({ about }) => about.some((node) => used.includes(node)));
   const promotions = isUsed ? all : [];
@@ -251,7 +254,8 @@ const causesOf = (
   );
   const faults = [...known, ...holds.map(({ fault }) => fault)];
   const isOfFault = ({ causes }: DraftStep): boolean => faults.some(({ step }) => causes.includes(step));
-  // After an unhindered failover, only a DNS record or a proxy still has to change.
+  // If nothing blocked the failover, only a later DNS or proxy change can have ended the outage, not a restart or a
+  // fault's end.
   const isHindered = promotions.every((promotion) => blockers.some((step) => step.atMs < promotion.atMs));
   const repair = runHistory.latest(
     atMs,
@@ -277,7 +281,8 @@ const addOutage = (
   const { fromMs, toMs } = span;
   const atMs = toMs ?? runHistory.endMs;
   const clients = clientsOf(runHistory, group, span);
-  // Programs read `who` in a report's JSON. The sentences use `sufferers`.
+  // `who` names the affected clients for programs that read the JSON report. The sentences use a separate value,
+  // `sufferers`.
   const who = clients.length > 0 ? clients : phrase('group.zone', { name: group.name });
   const outage: StepFact = { is: 'outage', group: group.name, clients, fromMs, toMs };
   const causes = causesOf(runHistory, group, span);

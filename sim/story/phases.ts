@@ -22,7 +22,8 @@ interface Period {
   readonly toMs: number;
   readonly detail?: string;
   /**
-   * The minimum phase length for which `detail` is shown. If the phase is shorter, other phases took most of its time.
+   * The minimum length of a downtime phase for which `detail`, such as a timeout setting, is shown. The setting does
+   * not explain a shorter phase.
    */
   readonly detailMsMin?: number;
 }
@@ -62,7 +63,10 @@ export const phasesOf = (runHistory: RunHistory, group: ClientGroup): readonly P
 const lengthOf = (periods: readonly Period[]): number =>
   periods.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
 
-/** Joins the details of a phase's periods, if they cover at least two thirds of the phase. Returns '' otherwise. */
+/**
+ * Returns the settings or errors to show for a downtime phase, if they apply to at least two thirds of its time.
+ * Returns '' otherwise.
+ */
 const detailOf = (pieces: readonly Period[]): string => {
   const known = pieces.filter(({ detail, detailMsMin = 0 }) => detail !== undefined && lengthOf(pieces) >= detailMsMin);
   return 3 * lengthOf(known) < 2 * lengthOf(pieces) ? '' : [...new Set(known.map(({ detail }) => detail))].join(', ');

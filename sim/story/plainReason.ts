@@ -35,7 +35,8 @@ const outcomeOf = (code: string, outcome: Value, nodes: NonNullable<Value>): Phr
       ? phrase('plain.accepted', { nodes })
       : phrase('plain.reply', { reply: outcome.replace(/\.$/, '') });
   if (typeof outcome !== 'object') return undefined;
-  // Differing outcomes of several targets use the code `both`, which has no plain sentence: it does not name them.
+  // A step whose targets had different outcomes gets no plain sentence, because its message does not say which target
+  // had which.
   return ifKnown(`plain.${outcome.code}`, { ...outcome.values, nodes });
 };
 

@@ -202,7 +202,7 @@ const sentence = (
   if (kind === 'kill' || kind === 'pause') {
     const alive = nodes.filter((node) => runHistory.stateAt(node, justBefore(atMs))?.kind !== 'ended');
     if (alive.length === 0) return { code: 'idle' };
-    // The end of a pause comes after the steps of the same instant, and so undoes a new pause too.
+    // If an earlier pause ends at the instant that this one begins, the resume runs last and cancels the new pause too.
     const isResumed = (node: string): boolean =>
       strikes.some((other) => other.entry.do === 'pause' && other.endedMs === atMs && other.targets?.includes(node));
     if (kind === 'pause' && alive.every(isResumed)) return { code: 'idle.resumed' };

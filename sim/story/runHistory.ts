@@ -43,7 +43,10 @@ export class RunHistory {
   /** The explanation's steps, in the order in which they were added. */
   readonly steps: DraftStep[] = [];
   readonly faults: Fault[] = [];
-  /** For each step that reports a recovery blocker or a proxy's route, the time at which that state ended. */
+  /**
+   * For each explanation step about a lasting state, such as a missing quorum or a proxy's route, when that state
+   * ended.
+   */
   readonly untilMs: Map<DraftStep, number> = new Map();
   private readonly byKind: ReadonlyMap<string, readonly DomainEvent[]>;
   private readonly lives: ReadonlyMap<string, readonly DomainEvent[]>;
@@ -104,7 +107,7 @@ export class RunHistory {
 
   /** Returns when a server that was down between `fromMs` and `toMs` restarted, or `fromMs` if it was not down. */
   backMs(node: string, fromMs: number, toMs: number): number {
-    // For a proxy, only its routing changes are recorded.
+    // A proxy's starts are not recorded, so take its next routing change as the time of its restart.
     if (this.proxies.includes(node))
       return this.all('routed').find((one) => one.node === node && one.atMs > fromMs)?.atMs ?? toMs;
     const life = this.lives.get(node) ?? [];

@@ -147,7 +147,8 @@ export const unsyncedStep = (
   );
 
 /**
- * Returns the final step's tone, based on the worst problem. It is `good` only if all was measured and nothing failed.
+ * Returns the severity with which an explanation's last step is shown. It is `good` only if everything was measured and
+ * nothing failed.
  */
 const endingTone = (runHistory: RunHistory, { anomalies, outages }: Results): DraftStep['tone'] => {
   const { report, missing } = runHistory;
@@ -187,7 +188,7 @@ export const ending = (runHistory: RunHistory, results: Results): DraftStep => {
   const code = codes.find(([applies]) => applies)?.[1] ?? 'ends';
   const check = anomaliesOf(runHistory.report.verdicts)[0]?.name ?? '';
   const harm = losses[0] ?? anomaly;
-  // If the same faults caused the loss and the outage, only the outage's blockers are added to the causal chain.
+  // If the same faults caused the data loss and the outage, list only what delayed recovery, not the outage itself.
   const isRelated = faultsOf(runHistory, [outage]).some((fault) => faultsOf(runHistory, [harm]).includes(fault));
   const blockers = (isRelated ? (outage?.causes ?? []) : []).filter(({ part }) => part === 'blocker');
   const service = harm === undefined || isDown ? [outage] : blockers;

@@ -41,7 +41,8 @@ type SymptomName =
     );
 
 /**
- * The effects that can produce each symptom, in tiers. A later tier counts only if no fault matches an earlier tier.
+ * For each symptom, the fault effects that can cause it, in groups by priority. A later group is used only if no fault
+ * matches an earlier one.
  */
 const CAUSES: Readonly<Record<SymptomName, readonly (readonly EffectKind[])[]>> = {
   down: [['stops']],
@@ -77,7 +78,10 @@ export interface Symptom {
   /** The nodes that show the symptom. `peers` lists the nodes that they needed to reach. */
   readonly nodes: readonly string[];
   readonly peers?: readonly string[];
-  /** The end of the period, beginning at `sinceMs`, during some part of which a cause must have been in effect. */
+  /**
+   * The end of the period in which to look for the symptom's cause. A fault must have been active between `sinceMs` and
+   * this time.
+   */
   readonly atMs: number;
   readonly sinceMs?: number;
   /** The minimum length of a stall or delay that can explain the symptom. */

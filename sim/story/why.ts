@@ -22,9 +22,12 @@ const withoutRepeats = (steps: readonly ExplanationStep[], indexes: readonly num
   return groupBy(indexes, keyOf).map(([first]) => first);
 };
 
-/** The number of triggers in a causal chain that rank above all other events. */
+/** How many of the initial faults get priority when a chain of causes is shortened. */
 const TRIGGERS_MAX = 2;
-/** A blocker of at most this weight only prolongs downtime, so it does not displace the steps that lead to a loss. */
+/**
+ * An obstacle to recovery of at most this importance only prolongs downtime, so it is dropped first when a data loss is
+ * explained.
+ */
 const MAJOR = 60;
 
 /**

@@ -41,7 +41,10 @@ const THINGS = {
   'compared.increments': '{count|increment|increments} accounted for',
 } as const;
 
-/** The messages that name what an invariant examined. Callers pass no `count`, since `comparedAll` adds it. */
+/**
+ * The messages that name what an invariant examined, such as "datasets compared at equal offsets". `comparedAll` fills
+ * in their `count`.
+ */
 export const COMPARED: Readonly<Record<keyof typeof THINGS, string>> = THINGS;
 
 export const FINDINGS = {

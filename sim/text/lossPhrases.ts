@@ -120,5 +120,5 @@ export const LOSS_RULES = {
   'rule.replacedWhileDown': 'a primary that is down can be replaced by a replica that lacks its last writes',
 } as const;
 
-/** The code of a rule under which losing a copy of a write is expected. */
+/** The code of a reason why a server may legitimately lose a write, such as asynchronous replication. */
 export type LossRule = keyof typeof LOSS_RULES;
