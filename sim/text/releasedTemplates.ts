@@ -5,7 +5,10 @@
  * Invariant: no text here changes. Reword a message in `sim/text`; a new message needs no entry.
  */
 
-/** The released template of every message that can be part of a failure's cause, by code. */
+/**
+ * The English text that earlier releases used for each message in a failure's cause, by code. Saved failures are
+ * identified by it.
+ */
 export const RELEASED_TEMPLATES: Readonly<Record<string, string>> = {
   both: '{first}; {second}',
   list: '{first}, {second}',
@@ -46,7 +49,8 @@ export const RELEASED_TEMPLATES: Readonly<Record<string, string>> = {
   found: '{count} {what}',
   'found.none': 'no {what}',
   'found.more': '{first} (and {count} more)',
-  // Later releases saved these messages with key names and log lines in their codes, so their files match by text.
+  // Saved failures match these messages by their text, because later releases stored key names and log lines with their
+  // codes.
   'exit.crashed': '{node} crashed at {at} s: {reason}',
   'exit.rejected': '{node} rejected a file that it had written, at {at} s: {reason}',
   'exit.rejects': '{line}',
@@ -298,6 +302,6 @@ export const RELEASED_TEMPLATES: Readonly<Record<string, string>> = {
   'doubt.promotions': '{check} was violated: that its primary was replaced explains nothing',
   'doubt.acceptance': '{check} was violated: the write should not have been accepted',
   'doubt.waits': '{check} was violated: WAIT had acknowledged it without reason',
-  // This newer message only adds detail to a released message, so it renders as the released cause.
+  // This newer message wraps an older one. Render only the older text, so that saved failures still match.
   'cause.ended': '{cause}',
 };

@@ -1,7 +1,7 @@
 /**
- * The bandwidth of a network card or a disk, as used by ballast (placeholders for a declared data size). Snapshots
- * queue behind each other. Writes queue only behind writes and delay snapshots, because one grain of a snapshot
- * represents many small transfers that would interleave with them.
+ * The bandwidth of a network card or a disk, for simulating a declared data size. Snapshots queue behind each other.
+ * Writes wait only for other writes, and delay snapshots, since real writes would interleave with a snapshot's
+ * transfer.
  */
 import { type Bytes, ballastBytes } from '../../engine/index.ts';
 import { MICROS_PER_SECOND } from '../../engine/core/units.ts';

@@ -45,7 +45,7 @@ export interface EventGuard {
 export class Kernel {
   /** The watchdog for users' applications, or null if none run in the simulation. */
   guard: EventGuard | null = null;
-  /** Called after each event, while the plan waits for a state. */
+  /** Called after each event while a plan step is waiting for a node to reach a state, such as `syncing`. */
   afterEvent: (() => void) | null = null;
   now: Micros = micros(0);
   readonly seed: number;
@@ -61,7 +61,7 @@ export class Kernel {
   /** Number of events fired so far, by kind. Observations are not counted. */
   readonly eventsByKind: number[] = KIND_NAMES.map(() => 0);
   events = 0;
-  /** The ID of the last record. */
+  /** The ID of the last trace record. */
   lastId: CauseId = NO_CAUSE;
   /** Whether a sink is attached. Record details are needed only in that case. */
   tracing = false;
@@ -90,7 +90,10 @@ export class Kernel {
     return this.nodeNames[node] as string;
   }
 
-  /** Schedules `event` for the time `at`, which must not be in the past. Its parent is the current record. */
+  /**
+   * Schedules `event` for the time `at`, which must not be in the past. The event being processed is recorded as its
+   * cause.
+   */
   schedule(event: SimEvent, at: Micros): void {
     assert(at >= this.now, 'event scheduled in the past');
     event.time = at;
@@ -155,7 +158,7 @@ export class Kernel {
     else this.guard.run(work, () => this.now);
   }
 
-  /** Returns `false` if it has paused before the end. */
+  /** Fires the events up to `at`. Returns `false` if `pauses` stopped it early. */
   private fireUntil(at: Micros, pauses: (() => boolean) | null): boolean {
     const queue = this.queue;
     for (let event = queue.pop(at); event !== null; event = queue.pop(at)) {
@@ -167,20 +170,23 @@ export class Kernel {
     return true;
   }
 
-  /** Returns the ID of the current record. */
+  /** Returns the trace ID of the event that is being processed. */
   cause(): CauseId {
     return this.current;
   }
 
-  /** Restores `cause` as the current record, for deferred work such as the input of a busy process. */
+  /**
+   * Makes the earlier event `cause` the cause of what happens next. Used for deferred work, such as the input of a busy
+   * process.
+   */
   resumeCause(cause: CauseId): void {
     assert(cause <= this.lastId, 'a cause is in the future');
     this.current = cause;
   }
 
   /**
-   * Records an observation at the current time and returns its ID. The current record does not change. `detail` is
-   * needed only while `tracing` is set.
+   * Adds a trace record for something that happens during the current event, such as a dropped segment, and returns its
+   * ID. `detail` is needed only while `tracing` is set.
    */
   observe(kind: number, node: number, a: number, b: number, detail: TraceDetail | null): CauseId {
     const id = this.record(kind, node, a, b);
@@ -199,7 +205,7 @@ export class Kernel {
     this.tracing = sink !== null;
   }
 
-  /** Lets the sink, if any, sample a state that is not part of the trace. */
+  /** Gives the trace sink, if any, a way to poll state that is not in the trace, such as a pod's status. */
   offer(gauge: Gauge | DataGauge): void {
     if (gauge.kind === 'data') this.sink?.watchData?.(gauge);
     else this.sink?.watch?.(gauge);

@@ -5,7 +5,7 @@
  * fire at a scheduled time. The second contains observations, which are recorded during an event.
  */
 export const KIND_NAMES = [
-  // Events.
+  // Kinds of events, which fire at a scheduled time.
   'start',
   'timer',
   'segment',
@@ -28,7 +28,7 @@ export const KIND_NAMES = [
   'world',
   'probe',
   'boot',
-  // Observations.
+  // Kinds of observations, which are recorded while an event is processed.
   'drop',
   'giveUp',
   'log',
@@ -57,7 +57,7 @@ export const KIND_NAMES = [
 
 export type TraceKindName = (typeof KIND_NAMES)[number];
 
-/** The number of each kind. */
+/** The numeric ID of each kind of trace record, by name. */
 export const KIND: Readonly<Record<TraceKindName, number>> = Object.freeze(
   Object.fromEntries(KIND_NAMES.map((name, index) => [name, index])) as Record<TraceKindName, number>,
 );

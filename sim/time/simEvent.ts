@@ -18,9 +18,9 @@ export const CANCELLED = 2;
 export abstract class SimEvent {
   declare time: Micros;
   declare sequence: number;
-  /** The record that scheduled this event. */
+  /** The trace ID of the event that scheduled this event. */
   declare parent: CauseId;
-  /** One of `KIND`. */
+  /** The kind of event, as a number from `KIND`. */
   declare readonly kind: number;
   /** The index of the process or machine that the event belongs to. */
   declare readonly node: number;

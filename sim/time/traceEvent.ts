@@ -42,7 +42,7 @@ export interface TraceRecord {
 /** A polled view of state that no trace record reports. Reading it does not affect the simulation. */
 export interface Gauge {
   /**
-   * `pod` gauges give the pod's status. `blocked` gauges are non-empty while the process is in a long event loop turn.
+   * What is polled: a pod's status (`pod`), or whether a process's event loop is blocked (`blocked`, non-empty if so).
    */
   readonly kind: 'pod' | 'blocked';
   readonly name: string;
@@ -67,9 +67,9 @@ export interface DataGauge {
 /** Receives every trace record, in ID order. Must not modify the simulation. */
 export interface TraceSink {
   record(record: TraceRecord): void;
-  /** Receives each gauge that is created while the sink is attached. */
+  /** Receives each new gauge, with which the sink can poll state outside the trace, such as a pod's status. */
   watch?(gauge: Gauge): void;
-  /** Receives each process's data gauge that is created while the sink is attached. */
+  /** Receives a gauge for each new process, with which the sink can poll its data and files. */
   watchData?(gauge: DataGauge): void;
   /** Receives the replication position of each write that the ledger counts as acknowledged. */
   acknowledge?(id: string, offset: number): void;

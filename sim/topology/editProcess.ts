@@ -4,7 +4,9 @@ import type { ProcessSpec } from './topology.ts';
 
 export type DirectiveArgs = readonly string[];
 
-/** Applies `edit` to the directives of a process, and to those of its next definition (`next`). */
+/**
+ * Applies `edit` to a process's current directives, and to those that it gets when its container is replaced (`next`).
+ */
 export const editLines = (
   process: ProcessSpec,
   edit: (lines: readonly DirectiveArgs[]) => readonly DirectiveArgs[],

@@ -112,8 +112,8 @@ const checkDistinct = (
 };
 
 /**
- * Returns a machine for each process or proxy that names none. If the topology lists no machines, also returns those
- * that are named.
+ * Returns the machines that a topology implies without listing them: one for each process or proxy without a `machine`.
+ * If it lists no machines at all, also those that its processes name.
  */
 const impliedMachines = ({ machines, processes, proxies = [] }: WrittenTopology): readonly WrittenMachine[] => {
   const known = new Set((machines ?? []).map(({ name }) => name));

@@ -148,7 +148,8 @@ const containerOf = (
   if (resource === 'RedisCluster') return { ...file, preStop: { failover: { script: 'cluster' } } };
   const entrypoint = { ask: null, waitForPrimaryMs: 0, follows: isFailover ? `127.0.0.1:${process.port}` : null };
   if (service === undefined || resource === 'RedisSentinel') return { ...file, entrypoint };
-  // The hook knows only the password of its own server.
+  // The preStop hook knows only its own server's password, so it can log in to the sentinels only if theirs is the
+  // same.
   const { password } = service;
   const sentinelAccess = {
     sentinels: service.sentinels,

@@ -34,7 +34,7 @@ export const lostFiles = (
   const hasNodes = lostAt === undefined ? hasData : lostAt === 'restart' || lostAt === event;
   if (!hasData && !hasNodes) return null;
   const [nodesFile = 'nodes.conf'] = (spec && directiveOf(spec, NODES_SETTING)) ?? [];
-  // What a restart does to the configuration is decided by `configFile`.
+  // Exclude redis.conf on a restart: the process's `configFile` setting decides whether that file survives.
   const isConfiguration = (path: string): boolean => event === 'restart' && path === 'redis.conf';
   return { hasData, has: (path) => (path === nodesFile ? hasNodes : hasData && !isConfiguration(path)) };
 };

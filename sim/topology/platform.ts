@@ -107,7 +107,9 @@ export interface HandOver {
 /** The sidecar of the chart redis-ha, which restarts a server that disagrees with the sentinels about the primary. */
 export interface Sidecar {
   readonly everyMs: number;
-  /** The time until a disagreement is checked again. */
+  /**
+   * How long the sidecar waits before it checks again that its server disagrees with the sentinels about the primary.
+   */
   readonly recheckMs: number;
   /** The number of consecutive rounds without a sentinel's reply after which the sidecar sends SENTINEL RESET. */
   readonly resetAfter: number;
@@ -143,7 +145,7 @@ export interface PreStop {
 
 export const UPDATE_STRATEGIES = ['rolling', 'recreate', 'onDelete', 'operator'] as const;
 
-/** How an update replaces the pods of a set. */
+/** How an update replaces the pods of a StatefulSet or Deployment. */
 export interface PodUpdate {
   /**
    * - `rolling`: a few pods at a time, from last to first.
@@ -182,9 +184,9 @@ export interface Pod {
   readonly mayShare?: boolean;
   /** Whether the pod can run only on its host, so that `check` does not drain its node. */
   readonly isPinned?: boolean;
-  /** Whether the pod exists only after its set is scaled up, or updated with a surge. */
+  /** Whether the pod exists only after a scale-up, or as an extra pod of a rolling update (`maxSurge`). */
   readonly isSpare?: boolean;
-  /** How the set is updated. Default: one pod at a time, as in a StatefulSet. */
+  /** How the pod's StatefulSet or Deployment is updated. Default: one pod at a time, as in a StatefulSet. */
   readonly update?: PodUpdate;
   /** Whether the pod belongs to a Deployment, which replaces an evicted pod without waiting for the pod's node. */
   readonly inDeployment?: boolean;
