@@ -15,7 +15,10 @@ export type RecordedHostCall =
   | readonly ['write', connection: number, chunk: Bytes]
   | readonly ['cancel' | 'close' | 'shutdown' | 'reset' | 'pause' | 'resume', connection: number]
   | readonly ['say', line: string]
-  /** A client library call. `whole` and `part` are calls with that `CallRole`. */
+  /**
+   * A call to a client library. `part` is a command whose result arrives with its transaction's, and `whole` has its
+   * own result.
+   */
   | readonly ['call' | 'whole' | 'part', command: string]
   | readonly ['retried', call: number, command: string]
   | readonly ['written' | 'dropped', call: number]
