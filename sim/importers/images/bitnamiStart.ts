@@ -26,7 +26,10 @@ export interface BitnamiStart {
   readonly service: ComposeService;
 }
 
-/** Markers by which the models of the image's scripts report that they ran. */
+/**
+ * The file that the mock Bitnami setup script creates to show that it ran. The mock run.sh then adds `SETUP_FLAG` to
+ * the server's arguments.
+ */
 const SETUP_FILE = '/.bitnami-setup-ran';
 const SETUP_FLAG = '--configured-by-setup';
 
@@ -64,7 +67,8 @@ export const bitnamiStart = (
     throw reader.errorAt(at, said`starts its own server after the image's setup, which is not supported; call run.sh`);
   const edited = [...started.written.keys()].find((path) => /^(?:\/opt)?\/bitnami\/.*\.conf$/.test(path));
   if (edited !== undefined) reader.warnAt(at, omitted('script', said`its changes to ${edited} are not applied`));
-  // The image's entrypoint runs the setup before the command, so only run.sh sees what the command exports.
+  // Bitnami's entrypoint runs the setup before the user's command, so exported variables reach the setup only under a
+  // custom entrypoint.
   const isEarly = !OWN_ENTRYPOINT.test(service.entrypoint.words[0] ?? '');
   const exported = [...started.variables]
     .filter(([name]) => READ_BY_SETUP.test(name) && (isEarly || name.endsWith('_EXTRA_FLAGS')))
@@ -88,8 +92,8 @@ const scriptsOf = ({ kind, product }: KnownImage): string =>
   `/opt/bitnami/scripts/${product}${kind === 'bitnamiSentinel' ? '-sentinel' : kind === 'bitnamiCluster' ? '-cluster' : ''}`;
 
 /**
- * Returns mocks of the image's scripts, and its configuration file before setup, as mounts. Messages about them cite
- * the given location.
+ * Returns mounts with mocks of a Bitnami image's start scripts and default configuration file. Messages about these
+ * files point to `line` and `key`.
  */
 const imageFiles = (image: KnownImage, { line, key }: LocatedText): readonly Mount[] => {
   const { kind, product } = image;

@@ -112,7 +112,8 @@ export const bitnamiData = (
 });
 
 /**
- * Returns when nodes.conf is lost, if it is not stored with the data in `directory`. See `storageOf` for `declared`.
+ * Returns which event deletes nodes.conf: a container restart, a container replacement, or none. Returns nothing if it
+ * is stored with the data in `directory`. `declared` lists the image's volumes.
  */
 export const nodesFileOf = (
   service: ComposeService,

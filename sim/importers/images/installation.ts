@@ -25,18 +25,17 @@ import { CannotStartError } from '../cannotStart.ts';
 export interface InstallationMember {
   readonly name: string;
   readonly at: SourceLocation;
-  /** The member's machines: one per replica of a Compose service, or the pod. */
+  /** The machines on which this container runs: one per replica of a Compose service, or its Kubernetes pod. */
   readonly machines: readonly MemberMachine[];
   readonly isPod: boolean;
-  /** The names of the members that start before this member. */
+  /** The names of the services or containers that must start before this one, as with `depends_on`. */
   readonly after: readonly string[];
-  /** The host names that the member resolves without DNS. */
+  /** The host names that this container's start script resolves without the deployment's DNS. */
   readonly hosts: readonly ScriptHost[];
-  /** Interprets the member's start-up, and returns what it runs. Throws `ScenarioError`. */
+  /** Interprets the container's start command, and returns the server or tool that it runs. Throws `ScenarioError`. */
   read(start: FirstStart): ComposeNode | ClusterTool | null;
   /**
-   * Called if the member's script cannot be interpreted, so that the import continues without it. If absent, the import
-   * fails.
+   * Called if the container's start script cannot be interpreted, to skip the container. If absent, the import fails.
    */
   readonly giveUp?: ((error: ScenarioError) => void) | undefined;
 }
@@ -52,8 +51,8 @@ export interface MemberMachine {
 }
 
 /**
- * A round of start attempts. In `first`, other containers may still start; in `again`, all that can start have started;
- * in `assumed`, wait loops are assumed to succeed.
+ * A round of attempts to interpret containers' start scripts. In `first`, some peers are not up yet. In `again`, every
+ * peer that can start is up. In `assumed`, loops that wait for peers are assumed to succeed.
  */
 type Round = 'first' | 'again' | 'assumed';
 
@@ -64,12 +63,12 @@ const provisional = (network: 18 | 19, index: number): string =>
   `198.${network}.${Math.floor(index / 250)}.${(index % 250) + 1}`;
 
 export class Installation {
-  /** The names that scripts have looked up. */
+  /** The host names that the containers' start scripts have resolved. */
   readonly lookedUp: Set<string> = new Set();
   private readonly reader: ComposeReader;
   private readonly members: InstallationMember[] = [];
   private readonly results: Map<InstallationMember, Result> = new Map();
-  /** The members whose directives have names in place of addresses. */
+  /** The containers whose start scripts looked up IP addresses, which the importer replaced with host names. */
   private readonly byAddress: Set<InstallationMember> = new Set();
   private readonly addresses: Map<string, string> = new Map();
 
@@ -77,7 +76,9 @@ export class Installation {
     this.reader = reader;
   }
 
-  /** Adds a member and reads it immediately, unless its script queries other containers. */
+  /**
+   * Adds a container and interprets its start command. If that queries other containers, it is deferred to `finish`.
+   */
   add(member: InstallationMember): void {
     this.members.push(member);
     try {
@@ -88,7 +89,10 @@ export class Installation {
     }
   }
 
-  /** Starts the postponed members, and returns the results of all members in order. Throws `ScenarioError`. */
+  /**
+   * Interprets the start scripts that had to wait for other containers, and returns what each container runs, in the
+   * order in which they were added. Throws `ScenarioError`.
+   */
   finish(): readonly Result[] {
     const pending = (): readonly InstallationMember[] => this.members.filter((member) => !this.results.has(member));
     const isFree = ({ after }: InstallationMember): boolean => !pending().some(({ name }) => after.includes(name));
@@ -114,7 +118,10 @@ export class Installation {
     return this.members.map((member) => this.results.get(member) ?? null);
   }
 
-  /** Tries to start a member. Returns null on success, otherwise the error. */
+  /**
+   * Tries to interpret a container's start script, given the peers started so far. Returns the error, or null on
+   * success.
+   */
   private attempt(member: InstallationMember, round: Round): Error | null {
     const neighbours = this.neighboursOf(member, round);
     const start = new FirstStart(round === 'assumed' ? 'assumed' : neighbours);
@@ -181,7 +188,7 @@ export class Installation {
       this.lookedUp.add(name);
       const found = named(name);
       if (found.length === 0 && !hosts.some((host) => host.name === name)) {
-        // Treat two kinds of name as nonexistent: a pod whose ordinal exceeds its set, and a pod's bare name without a
+        // Names that resemble a pod's do not resolve: `redis-3.redis` in a set of three, or `redis-0` without its
         // domain.
         const isAbsent =
           name === '' || all.some(({ machine }) => [machine.name, ...machine.names].some((one) => isAlike(one, name)));

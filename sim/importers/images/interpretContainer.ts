@@ -43,8 +43,8 @@ const templateOf = (service: ComposeService, program: string): Template => {
 };
 
 /**
- * Whether a mount may contain unknown files from the host, another Compose service or an external Secret. Only a pod's
- * own volumes have a `subPath`.
+ * Whether a mount may contain files that the importer cannot list: from the host, another Compose service or an
+ * external Secret. A pod's own volumes, recognised by having `subPath`, are fully known.
  */
 const isUnlisted = ({ hostPath, volume, subPath, target }: Mount): boolean =>
   hostPath !== null || (volume !== null && subPath === undefined && target !== '/data');
@@ -97,8 +97,8 @@ export const interpretContainer = (
     find: (path) => {
       const found = findMounted(reader, mounts, path, read, { ...at, text: path }, true);
       if (found === null) return null;
-      // Inline content is padded with empty lines to preserve its line numbers. Strip them from a single value that a
-      // script may read.
+      // The importer pads inline files with empty lines to keep line numbers. Remove them from a one-word file, such as
+      // a password.
       const text = /^\n+\S+\n?$/.test(found.text) ? found.text.trimStart() : found.text;
       return { file: found.file, key: null, text, isRewritten: found.access !== 'directory' };
     },
@@ -119,7 +119,7 @@ export const interpretContainer = (
     secrets: () => inPod?.secrets() ?? [],
     template: () => {
       const common = inPod?.template();
-      // A Bitnami image supplies the entrypoint.
+      // If the pod sets no entrypoint, use the one that the importer has filled in for a Bitnami image.
       return templateOf(
         common === undefined ? service : { ...common, entrypoint: common.entrypoint ?? service.entrypoint },
         program,

@@ -95,7 +95,7 @@ export const findMounted = (
     place.key.endsWith('PASSWORD_FILE') ||
     mayNamePassword(path.replace(/.*\//, '')) ||
     (isSecret && isFile && !OTHER_SECRET.test(path));
-  // Assume a password only for files read by a script or a PASSWORD_FILE variable, not for files that the server reads.
+  // A missing file gets a placeholder password only if a start script or a PASSWORD_FILE variable reads it.
   const isWanted = isFirst || place.key.endsWith('PASSWORD_FILE');
   if (isWanted && isPassword && (file === null ? isSecret : isMissing(file, read))) {
     reader.warnAt(mount, said`${file ?? path} is not in these files; assuming that it holds a password`);

@@ -94,7 +94,7 @@ const DIRECTORIES: readonly string[] = [
 ];
 const REPLICAS_MAX = 100;
 
-/** The properties that differ between images that start the server without a setup script. */
+/** The defaults of an image that starts Redis without a setup script: its directives, working directory and volumes. */
 interface Layout {
   /** The directives that the image's server build has by default. */
   readonly first: Directives;
@@ -213,7 +213,7 @@ const containerOf = (
       },
     };
   }
-  // Options of the command are set again at every start, whatever a sentinel had changed.
+  // A `--replicaof` on the command line applies at every start, even if Sentinel has since changed the node's role.
   const hasPrimaryInCommand = lastLine(checked, 'replicaof')?.at.key === command.at.key;
   const redis = containerOfLines(reader, service, checked, {
     keys: keysOf(command),

@@ -34,7 +34,9 @@ export type ContainerCommand =
       /** Files that a start script has made, by path. */
       readonly written: ReadonlyMap<string, StartFile>;
       readonly writtenBy: WrittenBy;
-      /** Whether a start script looks up addresses, which the configuration then holds as host names. */
+      /**
+       * Whether the start script resolves host names to IP addresses. The imported configuration has the names instead.
+       */
       readonly looksUp: boolean;
       /** The server's command, and the variables that a start script has set. */
       readonly words: readonly string[];
@@ -149,7 +151,7 @@ export const checkArguments = (reader: ComposeReader, at: LocatedText, given: Se
     });
   const config = new Config();
   const isSetting = (name: string): boolean => config.presentText(bytes(name)) !== null;
-  // The warning does not name the consumed option, because it may have become the password.
+  // In `--requirepass --appendonly`, the second option becomes the password, so the warning must not quote it.
   for (const [name = '', value = ''] of given.options)
     if (isSetting(name) && value.startsWith('--') && isSetting(value.slice(2).replace(/ .*/s, '')))
       reader.warnAt(

@@ -29,8 +29,8 @@ const linesIn = (
   });
 
 /**
- * Converts the operator's CONFIG SET calls to equivalent directives. `save` is reset first, as it accumulates in a
- * file.
+ * Converts the settings that a Kubernetes operator applies with CONFIG SET to redis.conf directives. Adds `save ""`
+ * before each `save`, because CONFIG SET replaces save points whereas a file adds to them.
  */
 export const appliedLines = (objects: KubernetesObjects, manifest: Manifest): ProcessSpec['directives'] =>
   linesIn(objects, manifest, pathIn(manifest)).flatMap((words) =>

@@ -155,7 +155,7 @@ interface ReadPods {
 
 const readPods = (objects: KubernetesObjects, workloads: readonly Workload[], read: ReadText): ReadPods => {
   const installation = new Installation(objects.reader);
-  // All members share this list. It is complete by the time scripts run, which is after all pods have been added.
+  // All containers share this list of Service hosts. It grows as pods are added, before any script resolves a name.
   const hosts = [...serviceHosts(objects, workloads)];
   const servers: { readonly given: Omit<PodContainer, 'written'>; isFromInit: boolean }[] = [];
   let pods = 0;
