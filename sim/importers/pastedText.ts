@@ -20,8 +20,8 @@ export interface Pasted {
 }
 
 /**
- * Splits text into leading prompts, output and trailing prompts. Prompts between outputs stay, since they may separate
- * two servers.
+ * Splits text pasted from a terminal into leading prompt lines, command output and trailing prompt lines. Prompts in
+ * the middle stay, since they may separate the outputs of two servers.
  */
 export const splitPasted = (text: string): Pasted => {
   const lines = text.split(/(?<=\n|\r(?!\n))/);

@@ -26,8 +26,8 @@ export const pinnedHost = (valueOf: (key: string) => YamlValue | undefined): Pic
 };
 
 /**
- * Returns the single node that a required node affinity allows, or ''. A rule that allows several nodes is not marked
- * as read.
+ * Returns the only Kubernetes node that a pod's required node affinity allows, or ''. A rule that allows several nodes
+ * is not marked as read, so the importer treats it as an unhandled key.
  */
 const onlyNode = (affinity: YamlValue | undefined): string => {
   const [term, other] = itemsAt(affinity, ...REQUIRED);

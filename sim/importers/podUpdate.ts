@@ -27,13 +27,13 @@ export interface UpdatedSet {
   readonly kind: string;
   readonly replicas: number;
   /**
-   * The path of the strategy's type. `options` and `minReady` are the paths of its options and of `minReadySeconds`, or
-   * null.
+   * The dotted YAML path of the update strategy's `type`. `options` and `minReady` are the paths of `rollingUpdate` and
+   * `minReadySeconds`, or null.
    */
   readonly type: string;
   readonly options: string | null;
   readonly minReady: string | null;
-  /** The path of the partition, if it is not among the options. */
+  /** The dotted YAML path of a StatefulSet's rolling update `partition`, if it is not under `options`. */
   readonly partition?: string;
   /** Whether a data directory is on a volume that outlives the pod. */
   readonly hasVolume?: boolean;
@@ -89,7 +89,7 @@ export const readUpdate = (
   };
 };
 
-/** The `podManagementPolicy` of a manifest. It makes no difference to a single pod. */
+/** Reads whether a StatefulSet starts its pods in order (`podManagementPolicy`). Ignored if it has only one pod. */
 export const readOrder = (reader: UpdateReader, kind: string, replicas: number): Pick<Pod, 'isOrdered'> =>
   kind === 'StatefulSet' && replicas > 1 && reader.text('spec.podManagementPolicy', '') !== 'Parallel'
     ? { isOrdered: true }

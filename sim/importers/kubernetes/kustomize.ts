@@ -82,7 +82,7 @@ export const kustomized = (
       return [];
     });
   let reads = 0;
-  // A resource that is also passed directly is read through its kustomization.
+  // Build the kustomizations first, so that a file that the user also passed directly gets their changes.
   const manifests = [...given.filter(isKustomization), ...given].flatMap((file) => build(file));
   for (const check of checks) check(manifests);
   return { files: [...files.values()], manifests };

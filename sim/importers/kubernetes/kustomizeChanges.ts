@@ -52,7 +52,7 @@ export const withChanges = ({ tree, manifests }: Kustomization): readonly Manife
     };
   });
 
-/** Kustomize changes the images in every list `containers` or `initContainers`, wherever it is. */
+/** Applies a kustomization's `images` overrides to every `containers` and `initContainers` list, at any depth. */
 const withImages = (map: YamlMap, images: readonly YamlValue[]): YamlMap => {
   const changed = (key: string, value: YamlValue): YamlValue => {
     if (value.kind === 'scalar') return value;
@@ -178,7 +178,7 @@ const targetsOf = (file: string, key: string, item: YamlValue, read: ReadText): 
 
 const isTarget = ({ kind, name, tree }: Manifest, target: Target): boolean => {
   const labels = labelsIn(entryAt(tree, 'metadata', 'labels')?.value);
-  // A label that the manifest lacks may come from a kustomization, so only another value rules it out.
+  // Only a conflicting label value excludes the manifest from a patch, since a kustomization may add missing labels.
   const isExcluded = target.labels.split(',').some((term) => {
     const [, label = '', value] = /^\s*([\w./-]+)==?([\w.-]+)\s*$/.exec(term) ?? [];
     return labels.has(label) && labels.get(label) !== value;
@@ -187,8 +187,8 @@ const isTarget = ({ kind, name, tree }: Manifest, target: Target): boolean => {
 };
 
 /**
- * Whether `text` may match `pattern`. Only the literal prefix is compared, since regular expressions from files are
- * never executed.
+ * Whether `text` may match the regular expression `pattern`. Only the pattern's literal prefix is compared, because
+ * regular expressions from users' files are never executed.
  */
 const fits = (text: string, pattern: string): boolean =>
   /^[\w-]+$/.test(pattern)

@@ -77,7 +77,7 @@ export const pongProbes = (
 };
 
 const timedProbe = (objects: KubernetesObjects, manifest: Manifest, path: readonly string[]): HealthProbe => {
-  // As in Kubernetes, 0 means the default.
+  // Read a probe's timing field. As in Kubernetes, a value of 0 selects the default.
   const given = (key: string, max: number): number => integerIn(objects, manifest, [...path, key], 0, 0, max);
   return {
     asks: PONG_PROBE.asks,

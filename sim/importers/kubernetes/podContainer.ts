@@ -31,7 +31,7 @@ export interface PodContainer {
   readonly isInit?: true;
 }
 
-/** The path of a container in messages. */
+/** Returns the key path by which messages refer to a pod's container, such as `containers.redis`. */
 export const pathOf = (container: YamlMap): string => `containers.${textAt(container, 'name')}`;
 
 /** Describes a pod's container as a `ComposeService`. Throws `ScenarioError` if the input is invalid. */

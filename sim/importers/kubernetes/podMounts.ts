@@ -55,7 +55,7 @@ export const mountsOf = (
     if (volume === undefined && !workload.claims.includes(name))
       throw objects.reader.errorAt(at, said`the pod has no volume named '${name}'`);
     const held = volume === undefined ? null : projectedFiles(objects, volume, at, pod);
-    // The files of a Secret that is managed elsewhere are there, but cannot be read.
+    // If a mounted Secret is not among the given manifests, assume that its files exist but have unknown contents.
     const missingSecret = volume === undefined ? undefined : missingSecretOf(objects, volume);
     const unreadable: Mount = { ...NONE, target, volume: name, isReadOnly: true, line: item.line, key: at.key };
     if (held?.size === 0) return [missingSecret === undefined ? unreadable : { ...unreadable, missingSecret }];
@@ -186,7 +186,8 @@ const projectedFiles = (
         throw objects.missing(name, at);
       const items = itemsAt(reference, 'items');
       if (texts === null) {
-        // The object is not in the files, so only the paths listed in `items` are known.
+        // The Secret or ConfigMap is not among the given manifests, so only the paths in the volume's `items` are
+        // known.
         return items.map((item) => {
           const key = textAt(item, 'key');
           const held = objects.text(kind, name, key, at, false) ?? '';

@@ -70,8 +70,8 @@ const antiAffinityTerms = ({ pod, labels }: Pick<Workload, 'pod' | 'labels'>): r
   );
 
 /**
- * Returns the settings that a pod inherits from its set. `otherwise` holds the operator's defaults for what the
- * manifests omit.
+ * Returns the settings that a pod inherits from its workload, such as its grace period and disruption budget.
+ * `otherwise` holds a Kubernetes operator's defaults for what the manifests omit.
  */
 export const memberOf = (
   { reader, manifests }: KubernetesObjects,

@@ -34,8 +34,8 @@ import { isAddress } from '../../topology/addresses.ts';
 import { serversAt } from '../../topology/proxies.ts';
 
 /**
- * The name of a resolver that emulates cluster IPs, which are not simulated: the proxy tracks the pod by resolving its
- * name often.
+ * The name of an HAProxy `resolvers` section that the importer adds. Stable Service IPs are not simulated, so the proxy
+ * instead re-resolves the Service's name often, to follow a pod that changes address.
  */
 const CLUSTER_IP = 'cluster-ip';
 const CLUSTER_IP_RESOLVER: readonly (readonly string[])[] = [
@@ -108,7 +108,8 @@ const groupOf = (
     probedPorts: http.map(({ port }) => port),
     locate: (server, found, line) => {
       if (found.length > 0 || isAddress(server.host)) return behindClusterIp(objects, server, found, line);
-      // Charts and operators are imported without their namespace.
+      // Strip `.NAMESPACE.svc` from the host, because servers from charts and operators may be imported under another
+      // namespace.
       const host = server.host.replace(/\.[^.]+\.svc(?:\..*)?$/, '');
       const meant = serversAt(servers, { ...server, host });
       return (

@@ -125,7 +125,7 @@ export const redisFailover = (objects: KubernetesObjects, manifest: Manifest): O
   };
 };
 
-/** The sentinels' Deployment has Kubernetes' default strategy. */
+/** Returns the update strategy of the sentinels' Deployment, which is Kubernetes' default rolling update. */
 const deploymentOf = (
   { reader }: KubernetesObjects,
   manifest: Manifest,

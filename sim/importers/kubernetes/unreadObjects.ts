@@ -13,7 +13,10 @@ import { type YamlValue, entryAt, itemsAt, markRead, textAt } from '../yamlTree.
 import type { KeyFormat } from '../unread/keyTable.ts';
 import { unreadIn, warnOfUnread } from '../unread/unreadKeys.ts';
 
-/** Kinds that importers read, or that concern only permissions, storage, monitoring and other services. */
+/**
+ * Matches the Kubernetes object kinds that need no warning: importers read them, or they concern only permissions,
+ * storage, monitoring and other services.
+ */
 const USUAL =
   /^(?:ConfigMap|Service|\w*Secret|PodDisruptionBudget|Namespace|PersistentVolume\w*|StorageClass|ServiceAccount|\w*Role(?:Binding)?|\w+Monitor|PrometheusRule|Ingress|Certificate|PriorityClass|Redis\w*)$/;
 
@@ -35,7 +38,7 @@ export const warnOfUnreadObjects = (
   const warn = (at: SourceLocation, message: Said): void => reader.warnAt({ ...at, key: inPod(at.key) }, message);
   for (const manifest of own) {
     warnOfProbePorts(manifest.tree, serversOf(manifest), warn);
-    // A pod's own label overrides that of its namespace.
+    // Check the namespace for service mesh injection only if the pod has no such label, since the pod's label wins.
     const namespaceObject = manifests.find(({ kind, name }) => kind === 'Namespace' && name === namespace);
     if (!warnOfMesh(templateOf(manifest.tree), warn) && namespaceObject !== undefined)
       warnOfMesh(namespaceObject.tree, warn);
@@ -77,8 +80,8 @@ const selectsAll = (policy: YamlValue): boolean => {
 };
 
 /**
- * Marks non-Redis containers, init containers and their volumes as read. The containers get a warning elsewhere, and
- * `initContainers.ts` runs the init containers that can affect the servers.
+ * Suppresses "unread field" warnings for a pod's non-Redis containers, its init containers, and volumes that Redis does
+ * not mount. These containers are reported or interpreted elsewhere.
  */
 const skipOthers = (pod: YamlValue | undefined): void => {
   const servers: readonly YamlValue[] = serversIn(pod);
