@@ -33,7 +33,8 @@ export interface ProxyGroup extends Pick<ProxyReading, 'tag' | 'probedPorts'> {
   readonly lines: readonly ProxyLine[];
   readonly instances: readonly ProxyInstance[];
   /**
-   * Overrides how a `server` line's address is resolved. `found` holds the servers that have that address themselves.
+   * Overrides how the address in an HAProxy `server` line is resolved. `found` holds the servers that match it
+   * directly.
    */
   readonly locate?: (server: ServerConfig, found: readonly ProcessSpec[], at: ProxyLine) => ResolvedServer | null;
 }

@@ -27,7 +27,7 @@ export interface ProxyLine extends SourceLocation {
 export interface ResolvedServer {
   /** The servers at the address. There are several if they share the name. */
   readonly servers: readonly ProcessSpec[];
-  /** A replacement address, followed by options to add. If absent, the line is unchanged. */
+  /** The new address for the HAProxy `server` line, followed by options to add. If absent, the line is unchanged. */
   readonly words?: Words;
 }
 

@@ -37,7 +37,7 @@ export const importRendered = (objects: KubernetesObjects, versions: ImageVersio
     const read = chart === null ? null : readerOf(chart.name, set);
     if (chart === null || read === null) continue;
     const values = new RenderedValues(objects, set);
-    // Earlier Faultline releases read the image tag only for Bitnami's `redis` and `valkey` charts.
+    // When imitating earlier Faultline releases, read the image tag only for Bitnami's `redis` and `valkey` charts.
     if (!versions.isLegacyImport || read === readBitnamiValues) putTag(values, set);
     read(objects, set, values);
     const found = chartOfRelease(values.merged(), chart);
@@ -96,7 +96,7 @@ type Reader = (objects: KubernetesObjects, set: Manifest, values: RenderedValues
 
 const readerOf = (name: string, set: Manifest): Reader | null => {
   const isBitnami = containersOf(set).some((container) => IMAGES.test(textAt(container, 'image')));
-  // The chart's other pods are those of HAProxy, which `readRedisHaValues` reads too.
+  // Start from redis-ha's StatefulSet only. `readRedisHaValues` also reads the chart's HAProxy Deployment.
   if (name === 'redis-ha') return set.kind === 'StatefulSet' ? readRedisHaValues : null;
   if (!isBitnami) return null;
   return /^(?:redis|valkey)$/.test(name)
@@ -181,7 +181,8 @@ export const putProbesAndResources = (
     if (probe === null) continue;
     for (const [key, otherwise] of PROBE_KEYS)
       values.put(`${path}.${key}`, Number(textAt(probe.value, key) || otherwise), probe.line);
-    // Some probes pass the configured timeout to their script, and have a `timeoutSeconds` one second longer.
+    // Recover the timeout in the Helm values: some charts pass it to the probe's script, and add 1 s for
+    // `timeoutSeconds`.
     const timeout = Number(textAt(probe.value, 'timeoutSeconds') || 1);
     const ofCommand = Number(/\.sh (\d+)$/.exec(textsOf(itemsAt(probe.value, 'exec', 'command')))?.[1] ?? timeout);
     values.put(

@@ -189,7 +189,7 @@ const readCloudPiratesValues = (rendered: Rendered): void => {
   else {
     const lines = blankMatchingLines(conf, GENERATED_LINES);
     values.put('config.content', isStored(set) ? lines.text : lines.text.replace(/^save ""$/m, ''), lines.line);
-    // Skip this for a standalone server, whose ConfigMap already contains the `extraConfig` lines.
+    // Read `extraConfig` from the init script, except for a standalone server, whose ConfigMap already contains it.
     const extra = architecture === 'standalone' ? undefined : /<< 'EOF'\n([^]*?)^EOF$/m.exec(script)?.[1];
     if (extra !== undefined) values.put('extraConfig', extra, init?.line);
     values.putTexts('extraFlags', /"\$CONFIG_FILE"(.*)$/m.exec(commandOf(server))?.[1]?.match(/\S+/g) ?? []);

@@ -38,7 +38,10 @@ export class RenderedValues {
     return mergeValues(this.parts);
   }
 
-  /** Pairs a tree with its source file, converting project-wide line numbers to lines of that file. */
+  /**
+   * Pairs Helm values with their source file, converting line numbers counted across all manifests to lines of that
+   * file.
+   */
   private partOf(tree: YamlMap): ValuesLayer {
     const { file = this.set.file, line } = this.reader.locate<SourceLocation>({ line: tree.line, key: '' });
     return { file, tree: withLineOffset(tree, line - tree.line) };

@@ -113,8 +113,8 @@ export const secretsInFiles = (
       ...passwordsInText(text),
       ...[...text.matchAll(REST_OF_LINE)].map(([, rest = '']) => rest.trim()),
     ]),
-    // In YAML, lower-case keys such as `secret`, `key` and `auth` name other objects. Only upper-case variables with
-    // such names are secrets.
+    // Lower-case YAML keys such as `secret` and `auth` usually refer to other objects, so only upper-case ones count as
+    // secrets.
     ...assigned
       .filter(([name]) => isSecretName(name) && (/pass/i.test(name) ? !/key$/i.test(name) : !/[a-z]/.test(name)))
       .map(([, value]) => value),
@@ -134,7 +134,8 @@ export const secretsInFiles = (
 };
 
 /**
- * Returns the keys and names in files. In a message, a password that equals one of them is indistinguishable from it.
+ * Returns the YAML keys and `name:` values in deployment files. Redaction needs them, because a password such as
+ * `redis` cannot be told from the same word used as a name.
  */
 export const namesInFiles = (texts: readonly string[]): readonly string[] =>
   texts.flatMap((text) =>

@@ -47,7 +47,7 @@ export class SourceTexts {
       return load();
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
-      // A script may have computed the password that the message quotes.
+      // Also search the error's own quotations for passwords: one that a start script computed appears in no file.
       const redactor = this.redactor(null, quotationsIn(error.said).flatMap(passwordsInText));
       if (error instanceof ImportError) throw error.reworded((sentence) => redactor.sentence(sentence), error.warnings);
       const redacted = redactor.sentence(error.said);

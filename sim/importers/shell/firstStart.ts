@@ -20,7 +20,7 @@ import { DiffersLater, interpretStart, queriedBy } from './startScript.ts';
 import { storeScript } from './storeScript.ts';
 import { SENTINEL_PORT } from '../../topology/addresses.ts';
 
-/** The rest of the deployment, as seen by the containers of one server. */
+/** The other hosts and servers that a container's start script can resolve and query during the import. */
 export interface Neighbours {
   readonly address: string;
   /** The host names that the script resolves without the deployment's DNS. */
@@ -46,10 +46,12 @@ const MAY_START = /(?:redis(?:-stack)?|valkey)-(?:server|sentinel)|entrypoint|\b
 const ADDRESS = /(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}(?!\w|\.\d)/g;
 
 export class FirstStart {
-  /** Whether the script must run again on restarts, because later starts may differ from the first. */
+  /** Whether the container's start script must run again on simulated restarts, because its result may then differ. */
   isLive = false;
   asksServer = false;
-  /** Whether looked-up addresses were replaced with host names in the result. */
+  /**
+   * Whether IP addresses that the start script looked up were replaced with host names in the server's configuration.
+   */
   looksUp = false;
   /** The script to run on restarts, or null if it need not run again or could not be stored. */
   script: StartScript | null = null;
@@ -59,7 +61,8 @@ export class FirstStart {
   private readonly passwords: string[] = [];
 
   /**
-   * `neighbours` is null if the other containers are not known yet, and 'assumed' if they are assumed to be running.
+   * `neighbours` describes the peers that the start script can query. It is null if they have not been read yet, and
+   * 'assumed' to treat them all as running.
    */
   constructor(neighbours: Neighbours | 'assumed' | null) {
     this.neighbours = neighbours;
@@ -132,7 +135,7 @@ export class FirstStart {
     const named = (text: string): string => this.named(text, neighbours);
     return {
       ...followed,
-      // Skipped programs are already reported in `rehearsal.omissions`.
+      // The programs that the interpreter skipped already have warnings in `rehearsal.omissions`, so list none here.
       skipped: [],
       writtenAt: new Map([...followed.writtenAt].map(([text, line]) => [named(text), line])),
       server: followed.server && withoutAnnounced([...followed.server, ...rehearsal.options], isOwn).map(named),

@@ -29,7 +29,7 @@ export const interpolate = (template: string, valueOf: ValueOf): Interpolated =>
   let missing: string | null = null;
   const decide = (name: string, operator: string, word: () => string): string => {
     const value = valueOf(name);
-    // With a colon an empty value counts as not set.
+    // In `${NAME:-default}`, unlike `${NAME-default}`, an empty value counts as unset.
     const isSet = value !== undefined && !(value === '' && operator.startsWith(':'));
     if (operator.endsWith('+')) return isSet ? word() : '';
     if (isSet) return value;

@@ -20,7 +20,7 @@ export interface Template {
   readonly fullName: string;
 }
 
-/** Information about a container that the importer has but its script does not see. */
+/** The context of a container's start script: its source location, pod, mounts, platform variables and secrets. */
 export interface ScriptSource {
   readonly at: SourceLocation;
   readonly isInit: boolean;
@@ -62,8 +62,8 @@ export class RecordedContainer {
   }
 
   /**
-   * Returns the container in storable form. It still contains passwords, and does not yet have the results of the first
-   * start.
+   * Returns the command, variables and files needed to rerun the start script in a simulation. Passwords are not
+   * redacted yet, and the files that the script writes are not included yet.
    */
   stored(): ScriptContainer {
     const { at, mounts, platformVariables } = this.source;
@@ -146,7 +146,8 @@ export class RecordedContainer {
       try {
         this.container.find(path);
       } catch (error) {
-        // Ignore an unreadable path: it is a directory, or a file that a run reports if the script needs it.
+        // The path is a directory or an unreadable file. If the script really needs it, the simulation reports that
+        // later.
         if (!(error instanceof ScenarioError)) throw error;
       }
     }

@@ -21,7 +21,7 @@ export interface NewServer {
   readonly monitors?: ReadonlyMap<string, readonly [host: string, port: string]>;
 }
 
-/** The rest of the deployment, as seen by one container. */
+/** The other hosts and mock servers that a start script can resolve and connect to during the import. */
 export interface Peers {
   readonly address: string;
   lookUp(name: string): readonly string[];
@@ -121,7 +121,7 @@ export class Rehearsal implements ScriptEnvironment {
       send: (argv, done) => {
         const isLogin = argv[0]?.toLowerCase() === 'auth';
         if (isLogin) this.passwords.push(argv.at(-1) ?? '');
-        // Accept any password here. A wrong password is detected on later starts.
+        // The mock server accepts any password. A wrong one is detected when the script runs again in the simulation.
         isKnown ||= isLogin;
         done(isLogin ? OK : isKnown ? this.reply(server, argv) : new ErrorReply('NOAUTH Authentication required.'));
         return nothing;

@@ -35,11 +35,11 @@ export interface Original {
   rehearsal(isInit: boolean, textAt: (path: string) => string | null): Rehearsal;
   /** Whether `lines` equal the original configuration, treating an address and its host name as equal. */
   isSame(lines: Lines): boolean;
-  /** Replaces provisional addresses in `text` with placeholder tokens. */
+  /** Replaces the temporary IP addresses used during the import with placeholders in `text`. */
   withTokens(text: string): string;
 }
 
-/** A password, and a way in which the texts spell it. */
+/** A password, and one form in which it appears in a script or file, such as with backslash escapes. */
 type Secret = readonly [password: string, spelling: string];
 
 const GUESSES_MAX = 32;
@@ -82,12 +82,12 @@ export const storeScript = (original: Original): StartScript | null => {
     const hide = passwordRedactor(secrets, passwords, words, hidesValues);
     return verified(original, containers.map(hide), passwords);
   };
-  // Try first without replacing whole values, because a variable may equal a password such as `redis` by coincidence.
+  // First try without redacting every value that equals a password: `HOST=redis` may match the password by coincidence.
   for (const hidesValues of [false, true]) {
     const whole = tried(all, hidesValues);
     if (whole !== null) return whole;
   }
-  // The script may depend on a value that only looks like a password, so try hiding those values one at a time.
+  // Redacting everything broke the script. Redact the known passwords, then each suspected one that leaves it working.
   const certain = all.filter(([password]) => used.has(password));
   for (const hidesValues of [false, true]) {
     if (tried(certain, hidesValues) === null || all.length > GUESSES_MAX) continue;
@@ -197,7 +197,9 @@ const verified = (
   return null;
 };
 
-/** Whether a password is empty or exactly one placeholder token, so that another password can be substituted. */
+/**
+ * Whether a password argument is fully redacted: it is empty, or is exactly one of the script's secret placeholders.
+ */
 const isHidden = (word: string, { secrets }: StartScript): boolean =>
   word === '' || secrets.some((_secret, index) => word === secretToken(index));
 
