@@ -1,8 +1,8 @@
 /**
- * Adds runs for faults whose result depends on timing, such as a primary that restarts empty just after its failover.
- * If a run came close to losing a dataset, the scenario gets many more seeds, and is repeated with other server start
- * times. If a new pod merely returned before its failover, the run is repeated only with the old pod's address refusing
- * connections, so that its loss is noticed sooner.
+ * Adds runs for faults whose result depends on a race between a server's restart and a failover. If a run came close to
+ * losing a dataset, the scenario gets many more seeds, and is repeated with other server start times. If a new pod
+ * merely returned before its failover, the run is repeated only with the old pod's address refusing connections, so
+ * that its loss is noticed sooner.
  *
  * Invariant: runs with other server start times count only for data loss. Downtime uses the default start time.
  */
