@@ -21,7 +21,7 @@ const BUILD_SUFFIX = /-[\w-]{8}\.cjs$/;
 
 /** Compiles a CommonJS module to a script that returns its function. */
 export const compileCached = (folder: string, filename: string, source: Buffer): Script => {
-  // The tag changes with V8's flags, which differ between commands.
+  // Put V8's cache version tag in the file name: it depends on V8's flags, which differ between subcommands.
   const path = join(folder, `${basename(filename).replace(BUILD_SUFFIX, '')}-${cachedDataVersionTag()}`);
   const origin = createHash('sha256').update(`${process.version} ${process.arch} ${filename}\0`).update(source);
   const checksumOf = (data: Buffer): Buffer => origin.copy().update(data).digest();

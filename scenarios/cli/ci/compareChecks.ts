@@ -102,7 +102,10 @@ const isResampled = ({ inputs, report }: Baseline, present: CurrentCheck): boole
   );
 };
 
-/** Returns why a report skipped a fault, or null if the report would include the fault if its deployment had it. */
+/**
+ * Returns why a report does not contain a fault: time ran out (`notRun`), or the options excluded it (`notSelected`).
+ * Returns null if neither applies.
+ */
 const skipReasonOf = ({ outcome, seeds }: CheckReport, { cell, kinds }: CheckRow): 'notRun' | 'notSelected' | null => {
   if (outcome.coverage.notRun.includes(cell)) return 'notRun';
   return !cell.includes(outcome.coverage.only ?? '') || (kinds.length > 1 && seeds.pairs === 0) ? 'notSelected' : null;
@@ -122,7 +125,8 @@ const compareFaults = (
   const counterpartOf = (row: CheckRow): EarlierRows | null => {
     const same = earlier.get(row.cell);
     if (same !== undefined) return worstRows([same]);
-    // An older report may lack a fault that its deployment had, so only a fault that replaces another counts as new.
+    // Early releases tested fewer faults, so absence from their report proves nothing. Against such a baseline, a fault
+    // is new only if one of the same kind has disappeared, as after a rename.
     const isNew =
       skipReasonOf(then, row) === null && (!isOlder || (removedKinds.has(faultKindOf(row)) && !row.isSharedHost));
     return isNew ? (worstOfKind.get(faultKindOf(row)) ?? null) : null;
@@ -131,7 +135,7 @@ const compareFaults = (
   const changes = rows.flatMap(({ row, counterpart }) => {
     const isNew = !earlier.has(row.cell);
     const name = isNew ? said`${row.cell} (new, against the worst of its kind)` : row.cell;
-    // A new fault that is milder than the worst of its kind has improved nothing.
+    // A new fault is compared with the baseline's worst fault of that kind, so being milder is not an improvement.
     return (counterpart === null ? [] : rowChanges(counterpart, row, name))
       .filter(({ direction }) => !isNew || direction !== 'better')
       .map((one) => ({ ...one, cell: row.cell }));
@@ -188,13 +192,16 @@ const sizeGaps = (then: Scope['size'], now: Scope['size']): readonly ComparisonG
   return gap('size', speeds, said`These speeds differ from those of the baseline, which can change results`);
 };
 
-/** Whether the faults that a finding covers were just as harmful in the baseline, so that only the finding is new. */
+/**
+ * Whether the loss or downtime that a new finding explains was already in the baseline, so that it is no regression.
+ */
 const isOldHarm = (
   { covers = [] }: Finding,
   { report, inputs }: Baseline,
   { regressions }: PartialComparison,
 ): boolean => {
-  // With `--only`, the covered faults may be missing from both reports.
+  // Releases up to 0.10 could miss a finding, so do not require its faults in the baseline: `--only` may have omitted
+  // them.
   const mayOverlook = isOfEarlierRules(inputs);
   return (
     covers.some((name) => mayOverlook || report.faults.some(({ cell }) => cell === name)) &&
@@ -240,7 +247,10 @@ const compareFindings = (
   };
 };
 
-/** Whether some fault breaks one requirement of a list. `survives` still selects the faults that a bound applies to. */
+/**
+ * Whether any fault in the report breaks the single requirement `part`, such as `rto<=15s`. If the requirements include
+ * `survives`, such as `survives=1machine`, only those faults count.
+ */
 const breaks = (report: CheckReport, part: string, { survives }: Requirements): boolean => {
   const faults = report.faults.filter(
     ({ kinds }) =>

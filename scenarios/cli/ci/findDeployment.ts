@@ -188,7 +188,7 @@ const composeIn = (all: readonly DeploymentFile[]): readonly Candidate[] => {
       .map((file) => ({ files: [file], isLikely: mentionsRedis([file]) })),
   ];
   if (named.some(({ isLikely }) => isLikely)) return named;
-  // Try other names only as a fallback. Next to a standard file, Compose also ignores `compose.prod.yaml`.
+  // Consider files such as `compose.prod.yaml` only if no file with a standard Compose name appears to run Redis.
   const others = all.filter((file) => /^services\s*:/m.test(file.text) && mentionsRedis([file]));
   return [...named, ...others.map((file) => ({ files: [file], isLikely: true }))];
 };

@@ -53,7 +53,10 @@ export interface GateDecision {
   readonly isUnmetAsBefore: boolean;
   /** The faults whose results fail the check. */
   readonly failingFaults: readonly string[];
-  /** Evidence that the decision needs and does not have. Any of these fails the check. */
+  /**
+   * Messages about results that are needed to pass but are missing, such as faults not run in time. Each fails the
+   * check.
+   */
   readonly missing: readonly Statement[];
   /** Why the check fails, in a few words each. */
   readonly reasons: readonly Statement[];
@@ -83,7 +86,8 @@ export const judgeCheck = (result: DeploymentCheck, asked: CheckDeploymentOption
     .map((finding): JudgedFinding => {
       const { id, severity = severityOf(id) } = finding;
       const reason = acceptances.find((acceptance) => acceptance.id === id)?.reason ?? null;
-      // If the baseline's release knew this finding but skipped the search for it, judge it by its severity instead.
+      // A finding normally fails only if it is new since the baseline. If the baseline could have looked for it but did
+      // not, that is unknown, so its severity decides.
       const isCovered =
         baseline !== null &&
         (baseline.findings.includes(id) || baseline.inputs.rules.includes(id) || !baseline.inputs.known.includes(id));
@@ -175,7 +179,8 @@ const missingEvidence = (
 export const gateJson = ({ findings }: DeploymentCheck, gate: GateDecision): GateResults => ({
   findings: findings.map((finding) => {
     const reason = gate.findings.find((candidate) => candidate.finding === finding)?.accepted ?? null;
-    // `afterMends` is kept for compatibility. Problems that appear only after a fix are listed in `mend.folded`.
+    // `afterMends` (the problem appears only after other fixes) is always false now, and kept for JSON compatibility.
+    // Such problems are listed in `mend.folded`.
     return { afterMends: false, ...finding, ...(reason === null ? {} : { accepted: { reason } }) };
   }),
   inputs: gate.inputs,

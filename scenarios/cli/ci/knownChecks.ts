@@ -1,6 +1,6 @@
 /**
- * What the release that wrote a baseline was able to check. A later release that adds a finding or an invariant must not
- * fail a pull request that changed nothing.
+ * Lists the findings and invariants that each Faultline release can detect. Comparisons with a baseline use them, so
+ * that upgrading Faultline does not fail a pull request that changed nothing.
  */
 import { CHECKS } from '../../../sim/verify/checkRows.ts';
 import { FINDING_RULES } from '../../check/findings/findingRules.ts';
@@ -36,7 +36,9 @@ export const KNOWN_BEFORE: readonly string[] = `
 export const isOfEarlierRules = ({ known = KNOWN_BEFORE }: { readonly known?: readonly string[] }): boolean =>
   !known.includes(UNEXPLAINED.loss.id);
 
-/** Whether the row has problems, and each is the violation of an invariant that is not in `known`. */
+/**
+ * Whether all of a fault's problems are violations of invariants that the baseline's release lacked (not in `known`).
+ */
 export const violatesOnlyUnknown = ({ problemPhrases = [] }: CheckRow, known: readonly string[]): boolean =>
   problemPhrases.length > 0 &&
   problemPhrases.every((problem) => {

@@ -49,7 +49,7 @@ const METRICS: readonly {
   readonly name: string;
   readonly unit: MetricRow['unit'];
   readonly of: (figures: ComparedMetrics) => number | null;
-  /** Whether a stored run has this metric. */
+  /** Whether a run's results include this metric, which stored results may lack. Default: always. */
   readonly isIn?: (figures: ComparedMetrics) => boolean;
 }[] = [
   { name: 'acknowledged writes lost', unit: '%', of: ({ lostPercent }) => lostPercent },
@@ -132,7 +132,9 @@ export const compareEnvironments = (
   };
 };
 
-/** Keeps only the runs that have a given metric, and drops columns left empty, except the first. */
+/**
+ * Keeps only the runs that have a given metric. Drops environments with no such run, except the first (the reference).
+ */
 const withMetric = (
   columns: readonly EnvironmentRuns[],
   isIn?: (figures: ComparedMetrics) => boolean,
