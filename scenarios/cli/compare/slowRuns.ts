@@ -1,6 +1,7 @@
 /**
- * Compares how often runs are slow, for scenarios whose median is uninformative because a run either loses an election
- * or does not. Two proportions differ if Fisher's exact test (two-sided) is significant at the 5 % level.
+ * Compares how often runs have a long outage in each environment. This suits scenarios in which a failed election makes
+ * some runs much slower, so that the median says little. Two proportions differ if Fisher's exact test (two-sided) is
+ * significant at the 5 % level.
  */
 import type { SlowCount, SlowRuns } from '../documents/compareDocument.ts';
 

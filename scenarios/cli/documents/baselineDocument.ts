@@ -8,9 +8,9 @@ export interface CheckInputs {
   /** A hash of the simulated deployment that ignores its file names, or `null` if applications ran. */
   readonly fingerprint: string | null;
   readonly firstSeed: number;
-  /** The IDs of the findings whose search was completed. */
+  /** The IDs of the configuration problems that the check finished testing for, whether or not it found them. */
   readonly rules: readonly string[];
-  /** The findings and invariants that this release has, whether or not they were evaluated. */
+  /** The names of all findings and invariants that this Faultline release can detect, even those not evaluated. */
   readonly known: readonly string[];
 }
 

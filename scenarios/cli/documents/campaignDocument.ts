@@ -56,7 +56,9 @@ export interface CampaignReport {
   readonly sometimes?: readonly SometimesRow[];
   /** The `sometimes` assertions that were true in no run. */
   readonly neverTrue?: readonly string[];
-  /** The number of lost writes that no rule explains, in all runs. */
+  /**
+   * The number of lost writes, in all runs, that Redis's expected behaviour does not explain, and that indicate a bug.
+   */
   readonly bugs: number;
   /** Violations that are expected unavailability, grouped by reason. */
   readonly excuses: readonly ExcuseGroup[];
@@ -69,8 +71,8 @@ export interface CampaignReport {
 }
 
 /**
- * The results for one value, over all instances and seeds. Times are medians over the seeds, for the most affected
- * instance.
+ * The results for one value of the `--vary` setting, over all application instances and seeds. Times are medians over
+ * the seeds, for the most affected instance.
  */
 export interface VariedRow {
   readonly value: string;
@@ -101,7 +103,7 @@ export interface VariedRow {
   readonly unmodelled?: readonly string[];
   /** The number of runs that did not meet the scenario's expectations. */
   readonly failedRuns: number;
-  /** The last line that each instance printed in the first run. */
+  /** The last line that each application instance printed in the first run. */
   readonly said: readonly string[];
 }
 

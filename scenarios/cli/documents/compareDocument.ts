@@ -15,7 +15,7 @@ export interface MetricRow {
   readonly spreads: Readonly<Record<string, MetricDistribution | null>>;
   /** The difference between each environment's median and that of the first. */
   readonly differences: Readonly<Record<string, number>>;
-  /** The percentage of the first environment's runs that do not exceed each other environment's median. */
+  /** For each other environment, the percentile of its median among the runs of the first environment. */
   readonly ranks: Readonly<Record<string, number>>;
   /** The smallest difference between medians that this number of runs can detect. */
   readonly smallestShown: Readonly<Record<string, number>>;

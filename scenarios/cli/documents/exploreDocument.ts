@@ -19,8 +19,8 @@ export interface FailedRow extends FailureClass, Detail {
   readonly runs: number;
   readonly seeds: readonly number[];
   /**
-   * The path of the shrunk run. `null` with `--no-shrink`, or if the failure depends on the expectations of its own
-   * plan.
+   * The path of the minimised run. `null` with `--no-shrink`, or if the run only missed an expectation that applies to
+   * its exact plan.
    */
   readonly shrunk: string | null;
   /** The path of the shrunk run, or else of the run as it was found. */
@@ -39,7 +39,7 @@ export interface FailedRow extends FailureClass, Detail {
   readonly consequences: readonly Consequence[];
   /** The command that replays the failure. */
   readonly replay: string;
-  /** With `--against`: why this failure fails the search. */
+  /** With `--against`: the result of comparing this failure with the base binary, which shows why it counts. */
   readonly comparison?: BaseComparison;
 }
 
@@ -50,7 +50,7 @@ export interface WorstRow extends RunImpact {
   readonly unavailableMs: number;
   readonly entries: number;
   readonly signature: string;
-  /** The number of runs that share this run's rarest feature. */
+  /** How unusual the run is: the number of runs in the search that showed its least common behaviour. */
   readonly rarity: number;
   readonly replay: string;
 }
@@ -68,7 +68,10 @@ export interface ExploreReport extends SearchReach {
   readonly rounds: number;
   /** Whether no run failed, and each `sometimes` assertion was true in some run. */
   readonly ok: boolean;
-  /** The number of failed runs. With `--against`, a run whose failures are all in the base does not count. */
+  /**
+   * The number of failed runs. With `--against`, a run does not count if all its failures also occur on the base
+   * binary.
+   */
   readonly failedRuns: number;
   /** One row for each distinct kind of failure, in the order in which they were found. */
   readonly failed: readonly FailedRow[];
@@ -76,7 +79,7 @@ export interface ExploreReport extends SearchReach {
   readonly laterFailures?: readonly ExcuseGroup[];
   /** With `--against`: the failures that also occur on the base binary. They do not fail the search. */
   readonly alreadyInBase?: readonly ExcuseGroup[];
-  /** The worst run for each objective. */
+  /** The most extreme run for each search goal: most data lost, longest downtime and rarest behaviour. */
   readonly worst: Readonly<Record<Objective, WorstRow | null>>;
   /** The coverage points, faults, invariants and `sometimes` assertions that no run reached. */
   readonly notExercised: readonly NotExercised[];
@@ -99,9 +102,11 @@ export interface ExploreReport extends SearchReach {
   readonly failoverMs: Distribution;
   /** The number of runs whose loss or downtime was not measured, or whose clients never recovered. */
   readonly caveats: Readonly<Record<Caveat, number>>;
-  /** The number of distinct run signatures. */
+  /** The number of distinct behaviours (run signatures) that the search saw. */
   readonly signatures: number;
-  /** The number of lost writes that no rule explains, in all runs. */
+  /**
+   * The number of lost writes, in all runs, that Redis's expected behaviour does not explain, and that indicate a bug.
+   */
   readonly bugs: number;
   /** The simulated time of all runs. */
   readonly virtualMs: number;

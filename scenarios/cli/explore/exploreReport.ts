@@ -194,7 +194,10 @@ const worstRow = async (
   };
 };
 
-/** Returns the top run for an objective. Rarity is recomputed from the final counts of the whole search. */
+/**
+ * Returns the run with the most loss, the longest downtime or the rarest behaviour, as `objective` selects. Rarity is
+ * recomputed from the final counts of the whole search.
+ */
 const worstOf = ({ best, firsts, features }: CampaignState, objective: Objective): InterestingRun | undefined => {
   if (objective !== 'rare') return best[objective][0];
   const [first, ...others] = firsts;

@@ -167,8 +167,8 @@ export class CampaignRunner {
           this.progress.update(++done, failed);
         },
         isOver: () => budget.isSearchOver(failed > 0) || (this.options.stopsAtFirst && firstFailure < round.length),
-        // No hard deadline with `--against`: new failures take longest to compare, so they would be abandoned most
-        // often.
+        // With `--against`, let running jobs outlast the time limit. New failures take longest to compare with the base
+        // binary, so a cut-off would drop exactly those.
         endsAt: this.options.own.base === undefined ? budget.hardDeadline : null,
         needsOne: runs === 0,
       },

@@ -1,6 +1,6 @@
 /**
- * `faultline merge`: combines the reports of all shards into the report that a single machine would have printed. It
- * runs simulations only to shrink a failure that a single machine would have chosen and no shard has shrunk.
+ * `faultline merge`: combines the reports of a search that was split with `--shard` into the report of an unsplit
+ * search. It simulates only if a failing run that this report shows has not been shrunk by any shard.
  */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';

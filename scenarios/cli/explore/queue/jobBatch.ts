@@ -1,8 +1,8 @@
 /**
  * Tracks a batch of queued jobs and the results received for them.
  *
- * Invariant: a batch ends as if its jobs had started in order. On an early stop, it waits for the jobs before the last
- * one that has a result, and abandons those after it.
+ * Invariant: an early stop leaves no gaps in the results. If job 7 is the last with a result, the batch waits for the
+ * jobs before it and abandons those after it.
  */
 import type { StopConditions } from '../../../node/io/workerPool.ts';
 import type { ExploreResult } from '../../../node/runner/exploreJob.ts';

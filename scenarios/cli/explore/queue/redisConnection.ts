@@ -81,7 +81,7 @@ export const connectTo = async ({ shown, options }: RedisAddress): Promise<Redis
     maxRetriesPerRequest: null,
     connectTimeout: CONNECT_MS_MAX,
     retryStrategy: () => (hasConnected ? RETRY_MS : null),
-    // After a failover, the name or proxy may lead a new connection to the new primary.
+    // Reconnect on READONLY: after a failover, the same host name or proxy may lead to the new primary.
     reconnectOnError: ({ message }) => {
       if (!hasConnected || !message.includes('READONLY')) return false;
       client.emit(DEMOTED);
