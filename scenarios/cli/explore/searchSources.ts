@@ -30,7 +30,7 @@ export const sourcesOf = (
 ): SearchSources => {
   const present = [...texts.values()].filter((text) => text !== null);
   const words = new Set(present.flatMap((text) => text.replace(ESCAPED, '').match(/\w+/g) ?? []));
-  // Neither a scenario nor Kubernetes takes variables from this shell, though scripts in pods mention many.
+  // Shell variables do not affect JSON scenarios or Kubernetes files, even if scripts in pods mention their names.
   const takesVariables = !/\.json$/i.test(argument) && topology.machines.every(({ pod }) => pod === undefined);
   const variables = Object.fromEntries(Object.entries(shell).filter(([name]) => takesVariables && words.has(name)));
   const files = present.map((text) => ({ text }));
@@ -52,8 +52,8 @@ export const sourcesOf = (
 };
 
 /**
- * Returns the first file or variable that has changed, or `null`. Files that only one of the two imports looked for are
- * ignored, because that difference comes from the importer and not from the user.
+ * Returns the first input file or shell variable that changed since a search was saved, or `null`. A file that was read
+ * only then or only now is ignored, since that reflects a change in Faultline's importer, not a user's edit.
  */
 export const changedSource = (before: SearchSources, now: SearchSources): Sentence | null => {
   const earlier = new Map(before.files.map(({ file, hash }) => [file, hash]));

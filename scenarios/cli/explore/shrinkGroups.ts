@@ -11,7 +11,10 @@ const SHRUNK_GROUPS_MAX = 12;
 
 export interface ExploredFailure {
   readonly group: FailureGroup;
-  /** The shrunk run. Null if shrinking was skipped or timed out, or the failure depends on its plan's expectations. */
+  /**
+   * The minimised run. Null if shrinking was skipped or timed out, or the failed expectation applies only to the exact
+   * plan.
+   */
   readonly shrunk: ShrunkFailure | null;
 }
 

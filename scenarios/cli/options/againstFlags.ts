@@ -30,8 +30,9 @@ const usageOf = ({ servers }: Binaries): string =>
     .join(' ');
 
 /**
- * Returns the base binaries, or `{}` without `--against`. Throws `ConfigError` if they cannot be used. The base
- * inherits no server or module from `--binary`, because a new bug in that file would then pass as a known one.
+ * Returns the reference binaries given with `--against`, or `{}` without that flag. Throws `ConfigError` if they are
+ * unusable. No server or module defaults to that of `--binary`: a new bug in it would then occur on both sides, and be
+ * dismissed as already known.
  */
 export const baseOf = (
   flags: AgainstFlags & BinaryFlags & { readonly queue?: string },

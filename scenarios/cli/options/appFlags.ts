@@ -129,7 +129,7 @@ const deployedApp = async (
     restart,
     ...(zone === null ? {} : { zone }),
   });
-  // Exclude values that the file took from `--env`, because the replay command must repeat those flags.
+  // The service's variables, except those whose values came from `--env`, which the replay command must pass again.
   const inFile = Object.entries(environment).filter(
     ([name, value]) => env[name] !== value || choice.variables?.[name] !== value,
   );

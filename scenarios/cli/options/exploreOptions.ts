@@ -66,7 +66,10 @@ export interface ExploreCommandOptions {
   readonly stopsAtFirst: boolean;
   /** The address of the Redis queue that distributes runs to remote workers, or null to run locally. */
   readonly queue: string | null;
-  /** The multiplier for the number of runs per round. Changing it changes the search's results, wherever it runs. */
+  /**
+   * The value of `--machines`, which multiplies the runs per search round. It changes the results even of a local
+   * search.
+   */
   readonly machines: number;
 }
 

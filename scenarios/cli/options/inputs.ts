@@ -109,7 +109,7 @@ export const loadInputs = async (
   ]
     .map((input) => applyNoExcuses(applyFailoverDelay(applySizeFlags(input, flags), flags), flags))
     .map((input) => {
-      // Do not fit the plan to applications for a saved run, or on real processes, where faults cannot target them.
+      // Let the plan target applications only in a new simulated run, not in a saved run or on real processes.
       const own = input.seed === null && world === 'virtual' ? { ...input.own } : { ...input.own, apps: [] };
       return { ...input, scenario: withFittedPlan(input.scenario, own) };
     });

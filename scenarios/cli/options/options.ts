@@ -51,7 +51,7 @@ export interface RunOptions {
   readonly shard: Shard;
   readonly workers: number;
   readonly isWorkersGiven: boolean;
-  /** Whether the experiments of `--why` use the result store. */
+  /** Whether `--why` may reuse cached results of earlier runs. False with `--fresh`. */
   readonly usesStore: boolean;
   readonly verify: boolean;
   readonly trace: string | null;
@@ -65,9 +65,9 @@ export interface RunOptions {
   readonly csv: string | null;
   /** The requirements that each run must meet, or null. */
   readonly gate: RunGate | null;
-  /** Whether to find the causes by experiment. */
+  /** Whether `--why` was given: find the causes of loss or downtime by rerunning with changed settings and faults. */
   readonly why: boolean;
-  /** The IDs of the changes to make before the run. */
+  /** The IDs given with `--change`: changes from `--why`, such as a removed setting, to apply before the run. */
   readonly changes: readonly string[];
   readonly json: boolean;
   readonly quiet: boolean;

@@ -11,7 +11,7 @@ import { type Style, indent, plural, seconds, table, wrap } from '../../node/io/
 const downtimeText = (downtime: Measurement<Downtime>): string =>
   downtime.measured ? localize(downtimePhrase(downtime.value)) : translate`not measured`;
 
-/** Returns a downtime row for each kind of work that the user declared, as with `--progress`. */
+/** Returns a downtime row for each command pattern that the user tracks with `--progress`, such as `SET order:*`. */
 const workRows = (apps: readonly AppReport[]): readonly (readonly string[])[] =>
   [...new Set(apps.flatMap(({ progress = [] }) => progress.map(({ work }) => work)))].map((work) => [
     `  ${escapeControls(work)}`,
