@@ -27,8 +27,8 @@ export interface VerdictPair {
 }
 
 /**
- * The duration of one category of downtime (see `DowntimePart`), up to the end of the run. `recovery` is null if
- * downtime was not measured.
+ * How long writes failed, or how long they were acknowledged but discarded, up to the end of the run. `recovery` is
+ * null if downtime was not measured.
  */
 export interface DowntimePartMetric {
   readonly ms: number;
@@ -36,8 +36,8 @@ export interface DowntimePartMetric {
 }
 
 /**
- * One category of downtime for the same clients in two compared runs. `left` or `right` is null if that run lacks these
- * clients.
+ * One kind of downtime (failed or discarded writes) for the same clients in two compared runs. `left` or `right` is
+ * null if that run lacks these clients.
  */
 export interface DowntimePair {
   /** The clients that the row describes, or null for all clients. */
