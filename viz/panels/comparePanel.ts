@@ -16,9 +16,9 @@ export interface ComparisonSide {
   readonly letter: string;
   readonly name: string;
   readonly view: RunView;
-  /** This run's record at the point of divergence, or null if the run has ended by then. */
+  /** This run's first trace record that differs from the compared run's, or null if this run has ended by then. */
   readonly record: RecordView | null;
-  /** Shows this run at the point of divergence. */
+  /** Shows this run at the time at which the two compared runs first differ. */
   jump(): void;
 }
 

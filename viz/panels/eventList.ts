@@ -45,7 +45,7 @@ export class EventListView {
   private now = 0;
   private requestId = 0;
   private settle = 0;
-  /** The latest keyboard move, which may still be loading its rows. */
+  /** The promise of the latest keyboard navigation in the list, which may still be loading its rows. */
   private moving: Promise<void> = Promise.resolve();
 
   constructor(events: EventListEvents) {

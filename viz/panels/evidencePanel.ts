@@ -1,5 +1,6 @@
 /**
- * The panel that describes evidence, numbered like its badges on the timeline, with links to the run's other findings.
+ * The panel that lists the events behind an invariant violation, lost write or failed test, numbered as on the
+ * timeline. It also links to the run's other failures.
  */
 import type { Evidence, EvidenceItem } from '../model/story/evidence.ts';
 import type { RunView } from '../model/runStore.ts';

@@ -18,7 +18,8 @@ const lossTable = (found: readonly Loss[], go: (loss: Loss) => void): HTMLElemen
     ms === undefined ? '–' : text('report.seconds', { seconds: msAsSeconds(ms, 3) });
   const rows = found.slice(0, SHOWN_MAX).map((loss) => {
     const { acknowledgedMs, client, operation, chain } = loss.write;
-    // Clamp times to the acknowledgement: a write to an already replaced primary is bound to be lost from the start.
+    // Show no time earlier than the acknowledgement. A write to a primary that was already replaced is lost because of
+    // an earlier event.
     const times = chain.map(({ atMs }) => Math.max(atMs, acknowledgedMs)).sort((left, right) => left - right);
     const cells = [
       linkButton(timeOf(acknowledgedMs), () => go(loss)),

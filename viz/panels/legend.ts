@@ -91,7 +91,10 @@ const SUSPICION = {
   voters: [],
 } as const;
 
-/** Sample server states that display each symbol, for symbols that are not named after a state. */
+/**
+ * The fake server states from which legend icons are drawn. A symbol that is itself a state, such as `primary`, needs
+ * no entry.
+ */
 const SAMPLES: Readonly<Record<string, Partial<BoardServer>>> = {
   timer: { state: 'replica', timeLeft: 0.6 },
   loading: { state: 'starting', condition: 'loading' },

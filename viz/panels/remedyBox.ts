@@ -1,6 +1,6 @@
 /**
- * The box below the story. It shows a setting that helped in trial runs, with its cost, and links to an incident's
- * public reports.
+ * The box below a run's explanation. It suggests a setting that improved the outcome in reruns, with its drawback, and
+ * links to public reports of the incident, if any.
  */
 import { incidents } from '../../scenarios/catalog/incidents/index.ts';
 import type { Advice, Candidate, Remedy } from '../model/remedy.ts';
@@ -12,11 +12,14 @@ export interface RemedyEvents {
   compare(remedy: Remedy): void;
   /** Opens the menu of faults. */
   inject(): void;
-  /** Starts the search for a remedy, if it did not start automatically. */
+  /** Starts the search for a setting that would have improved the run, if it did not start automatically. */
   search(): void;
 }
 
-/** The state of the search for a remedy. `onRequest` means that the run is too long to search automatically. */
+/**
+ * The state of the search for a setting that would have improved the run. `onRequest` means that the run is too long to
+ * search automatically.
+ */
 export type AdviceState = Advice | 'searching' | 'onRequest';
 
 /** The smallest change in downtime that is worth reporting. */
@@ -68,7 +71,10 @@ export const remedyBox = (state: AdviceState, events: RemedyEvents): HTMLElement
 
 const settingOf = ({ directive, value }: Candidate): string => `${directive} ${value}`;
 
-/** The parts of downtime in which one of the runs is clearly better. The remedy's run is on the right. */
+/**
+ * Describes each downtime metric in which the run `side` is clearly better. `left` is the original run, and `right` the
+ * run with the suggested setting.
+ */
 const changes = ({ downtimes }: Remedy, side: 'left' | 'right'): readonly string[] =>
   downtimes
     .filter(

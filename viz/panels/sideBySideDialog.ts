@@ -19,7 +19,7 @@ export class SideBySideDialog {
   private readonly slider = element('input', { type: 'range', min: '0', 'aria-label': text('stages.time') });
   private readonly dialog = element('dialog', { id: 'stages', class: 'sheet', 'aria-label': text('stages.title') });
   private pace = paceOf([], 1);
-  /** The times of the story moments of both runs. */
+  /** The times of both runs' key events, to which the Previous and Next buttons jump. */
   private times: readonly number[] = [];
 
   constructor(parent: HTMLElement) {

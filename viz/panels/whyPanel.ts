@@ -1,6 +1,6 @@
 /**
- * The "Why" panel: a chain of at most seven steps from the trigger, each a button that seeks to its time. The selected
- * trace record is available below the chain.
+ * The "Why" panel: a chain of at most seven causes, from the triggering fault onwards. Clicking one moves playback to
+ * its time. The selected trace record is shown below.
  */
 import { chainOf, stepOfRecord } from '../model/story/chains.ts';
 import type { StoryMoment, StorySource } from '../model/story/storyMoment.ts';
@@ -35,7 +35,10 @@ export class WhyPanel {
     this.explain(this.source === null ? null : stepOfRecord(this.source, row));
   }
 
-  /** Hides chains that reach the time `from`, while a lesson's question is unanswered. */
+  /**
+   * Hides any chain of causes with an event at or after `from`, so that it cannot give away a lesson's answer. Null
+   * hides nothing.
+   */
   cover(from: number | null): void {
     this.coveredFrom = from;
     this.explain(this.chosen);

@@ -227,7 +227,7 @@ const clusterRows = (primaries: number, fullCoverage: boolean): readonly Row[] =
   CLUSTER_ROWS.map(([replicas, order, title]) => ({
     title: text(title),
     isChosen: false,
-    // With a single failure the order is irrelevant, so both rows share one cell.
+    // With one failed primary, "at once" and "one by one" are the same case, so both rows use one simulation.
     cells: range(1, primaries).map((failed) => ({
       primaries,
       replicas,

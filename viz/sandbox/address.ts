@@ -9,7 +9,7 @@ import { pack, unpack } from '../app/link.ts';
 import { CHALLENGES, type Challenge } from '../model/sandbox/challenges.ts';
 
 export interface SandboxLink {
-  /** The session's script, not validated yet, or null if the link has none. */
+  /** The sandbox session's deployment, faults and commands, not validated yet. Null if the link has none. */
   readonly script: unknown;
   /** The trace hash of the run at the script's current time. */
   readonly traceHash: string | null;

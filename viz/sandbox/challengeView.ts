@@ -65,7 +65,7 @@ export class ChallengeView {
     );
   }
 
-  /** Clears the grade when a new move has made it out of date. */
+  /** Clears the challenge's grade, which is out of date once the user injects another fault or types a command. */
   forgetGrade(): void {
     this.result.replaceChildren();
   }

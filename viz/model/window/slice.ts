@@ -51,7 +51,10 @@ export const arrowAt = (recording: Recording, row: number): Arrow | null => {
   return { row, sentAt, at, from, to, word, text, isDropped: recording.messages.isDropped[message] === 1 };
 };
 
-/** The operation with the worst outcome in each lane and column that has any operations. */
+/**
+ * The client operation with the worst outcome in each timeline row (lane) and time interval (column) that has any
+ * operations.
+ */
 export interface OperationSlice {
   /** The index of each lane's first operation, plus a final end index. Within a lane, operations are in time order. */
   readonly starts: Int32Array;
@@ -59,7 +62,7 @@ export interface OperationSlice {
   readonly column: Uint16Array;
   /** The simulated time, in microseconds. */
   readonly at: Float64Array;
-  /** The outcome of each operation, as an index into `FATES`. */
+  /** The outcome of each operation, as an index into `OPERATION_RESULTS`. */
   readonly fate: Uint8Array;
   readonly row: Int32Array;
   /** The text of each operation. Empty if there are too many operations. */
