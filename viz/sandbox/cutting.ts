@@ -32,7 +32,7 @@ export const listenForCuts = (room: HTMLElement, cut: (side: readonly string[]) 
   });
   addEventListener('pointermove', (event) => {
     if (from === null || !isLong(event)) return overlay.remove();
-    // Capturing keeps the release from being a click on a node.
+    // Capture the pointer, so that ending the drag over a node does not count as a click on that node.
     room.setPointerCapture(event.pointerId);
     const { left, top, width, height } = room.getBoundingClientRect();
     const [dx, dy] = [event.clientX - from.x, event.clientY - from.y];

@@ -1,6 +1,6 @@
 /**
- * Keeps a sandbox session's forecast up to date, on a dedicated worker. Playback waits for the forecast only after a
- * fault.
+ * Keeps the sandbox's captions up to date by simulating the session ahead (a forecast) on a dedicated worker. Playback
+ * waits for the result only after the user injects a fault.
  */
 import type { Forecast } from '../model/sandbox/forecast.ts';
 import { END_MICROS, type Script } from '../model/sandbox/script.ts';
@@ -10,7 +10,10 @@ import { SandboxClient } from './client.ts';
 import type { Narrator } from './narrator.ts';
 import { sandboxText } from './sandboxText.ts';
 
-/** A new forecast is made this long before the last one ends, in simulated microseconds. */
+/**
+ * The sandbox is simulated ahead to produce captions. This is redone when playback comes within this many simulated
+ * microseconds of where it stopped.
+ */
 const RENEW_MICROS = 25_000_000;
 
 export class Forecaster {
@@ -18,10 +21,13 @@ export class Forecaster {
   private readonly narrator: Narrator;
   private client: SandboxClient | null = null;
   private script: Script | null = null;
-  /** The session's deployment and its moves, as JSON. */
+  /** The session's deployment and each of the user's faults and commands, as JSON, used to detect what has changed. */
   private parts: readonly string[] = [];
   private until = 0;
-  /** The time from which the session differs from the version whose forecast was last requested. */
+  /**
+   * The simulated time of the user's earliest change since events were last predicted. Predictions from then on are
+   * invalid.
+   */
   private changedAt = Infinity;
   /** Whether a fault's consequences are still being computed. Playback waits meanwhile, or the captions would lag. */
   isBehind = false;
@@ -31,7 +37,10 @@ export class Forecaster {
     this.narrator = narrator;
   }
 
-  /** Called when the session's deployment or moves change. */
+  /**
+   * Called when the user changes the deployment, injects a fault or types a command. Predicts the session's events
+   * again.
+   */
   change(script: Script): void {
     const parts = [script.setup, ...script.moves].map((part) => JSON.stringify(part));
     const first = [...parts, ''].findIndex((part, index) => part !== this.parts[index]);
@@ -47,13 +56,16 @@ export class Forecaster {
     this.follow(script);
   }
 
-  /** Called when the session's time changes. Requests a new forecast if the current one is about to run out. */
+  /**
+   * Called when playback advances or seeks. Simulates the session further ahead if its predicted events are about to
+   * run out.
+   */
   follow(script: Script): void {
     this.script = script;
     if (this.until >= Math.min(END_MICROS, script.now + RENEW_MICROS) || this.client?.isBusy === true) return;
     const { parts } = this;
     this.client ??= new SandboxClient(this.speak);
-    // If the request fails, it is not retried until the user's next move.
+    // Mark the forecast as complete, so that a failed request is not retried until the user acts again.
     this.until = END_MICROS;
     this.changedAt = Infinity;
     const coming = this.client.ask('forecast', script);
@@ -67,7 +79,8 @@ export class Forecaster {
       this.isBehind = false;
       this.narrator.setSteps(steps);
     } else if (this.script?.moves.length !== 0) {
-      // Show the still-valid part of an outdated forecast, or a user who keeps acting would never get captions.
+      // The user acted while these events were being predicted. Show those before that action, or a user who keeps
+      // acting would never get captions.
       this.narrator.setSteps(
         steps.filter(({ at }) => at < this.changedAt),
         false,

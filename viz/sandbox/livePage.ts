@@ -1,4 +1,7 @@
-/** The view of `faultline up --view`: the stage shows a mirror of the deployment, and faults go to its control API. */
+/**
+ * The page of `faultline up --view`. It draws a local replay of the running deployment, and sends the user's faults to
+ * its control API.
+ */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { LiveEvent } from '../../sim/live/liveEvents.ts';
 import type { ForecastStep } from '../model/sandbox/forecast.ts';
@@ -29,7 +32,10 @@ const inject = async (step: Step, localize: Localize): Promise<void> => {
   showAlert(localize(phrase ?? error));
 };
 
-/** Converts an event that `up` prints into a caption. A live deployment has real clients, so it has no forecast. */
+/**
+ * Converts an event that `faultline up` prints into a caption. Unlike in the sandbox, events cannot be predicted,
+ * because the clients are real.
+ */
 const captionOf = ({ atMs, phrase, type }: LiveEvent, localize: Localize): ForecastStep => ({
   at: Math.floor(atMs * MICROS_PER_MS),
   code: 'live',

@@ -36,8 +36,8 @@ export class Narrator {
   }
 
   /**
-   * Discards the steps from time `at`, which a move has invalidated. `lastAction` is the interim caption if the move is a
-   * fault.
+   * Discards the predicted events from time `at` onwards, which a user action has invalidated. If that action was a
+   * fault, `lastAction` is shown as the caption until they are recomputed.
    */
   forgetFrom(at: number, lastAction: string | null): void {
     this.lastAction = lastAction;

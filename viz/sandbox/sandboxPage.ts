@@ -74,7 +74,10 @@ export class SandboxPage {
   private script: Script = newScript(SETUP_PRESETS.sentinel);
   private traceHash: string | null = null;
   private challenge: Challenge | null = null;
-  /** The furthest time to which the current moves have been run, with its board, for the slider. */
+  /**
+   * The latest simulated time reached since the user's last action, with the diagram data up to then. The time slider
+   * uses both.
+   */
   private furthest: { readonly at: number; readonly board: BoardSource } | null = null;
   private frameAt = 0;
   /** The number of requests to open a session. Only the response to the latest is shown. */

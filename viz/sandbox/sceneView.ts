@@ -72,7 +72,9 @@ export class SceneView {
     if (this.scene !== null) this.draw(this.scene.board, now, speed);
   }
 
-  /** Draws the whiteboard alone, at any time that `source` covers. */
+  /**
+   * Draws the diagram and caption at time `at`, without updating the controls. `source` must have data for that time.
+   */
   draw(source: BoardSource, at: number, speed: number): void {
     if (source !== this.drawn) this.board.show(source);
     this.drawn = source;

@@ -1,4 +1,7 @@
-/** The evidence in red: a line at the time of the failure, its messages, and a numbered badge for each item. */
+/**
+ * Draws the events behind a failure in red on the timeline: a line at the time of the failure, the messages involved,
+ * and a numbered badge for each event.
+ */
 import { messageText } from '../texts/text.ts';
 import { evidenceTitle } from '../ui/evidenceWords.ts';
 import { drawArrow } from './arrowsLayer.ts';

@@ -127,8 +127,8 @@ const changingBeliefs = (
 };
 
 /**
- * Returns rows for the cluster nodes' views of a slot's owner, or else for the clients' views of the primary. There are
- * none if sentinels or proxies exist, since their own rows show their views.
+ * Returns timeline rows that show which node each cluster member sees as a slot's owner or, outside a cluster, which
+ * node each client sees as primary. Returns none if there are sentinels or proxies, whose own rows show the primary.
  */
 const beliefRows = (run: RunView, beliefs: ReadonlyMap<string, readonly PrimaryViewSpan[]>): readonly RowContent[] => {
   if (run.lanes.some(({ kind }) => kind === 'sentinel' || kind === 'proxy')) return [];

@@ -1,6 +1,6 @@
 /**
- * The pace of story playback: each moment gets time to be read, and the gaps play in a few seconds however long they
- * are.
+ * The variable speed at which a run is played: each key event's caption gets time to be read, and the time between
+ * events passes in a few seconds.
  */
 import type { StoryMoment } from '../model/story/storyMoment.ts';
 import { piecewise } from './timeMap.ts';

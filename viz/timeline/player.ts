@@ -3,7 +3,10 @@ import type { Pace } from './pace.ts';
 
 export const SPEEDS: readonly number[] = [0.01, 0.1, 0.5, 1, 2, 5, 10, 30];
 
-/** The playback rate reported while paused, since the whiteboard's message dots always need a rate. */
+/**
+ * The playback speed reported while paused. The diagram needs a speed to decide how long delivered messages stay
+ * visible.
+ */
 const RATE_STILL = 0.3;
 /** The interval, in real seconds, over which the current playback rate is measured. */
 const RATE_STEP = 0.1;
@@ -15,7 +18,10 @@ export class Player {
   private before: number | null = null;
   private until: { readonly at: number; readonly speed: number; readonly arrived: () => void } | null = null;
   private pace: Pace | null = null;
-  /** The playback speed in simulated seconds per real second, or null to follow the story's pace. */
+  /**
+   * The playback speed in simulated seconds per real second, or null for a variable speed that slows down at each key
+   * event.
+   */
   speed: number | null = null;
   /** The time beyond which playback and seeking cannot go, in virtual microseconds. */
   limit: number = Infinity;
@@ -69,7 +75,10 @@ export class Player {
     requestAnimationFrame((time) => this.frame(time));
   }
 
-  /** Plays up to `at` in `seconds` of real time, then stops and calls `arrived`. Pausing cancels the move. */
+  /**
+   * Plays up to `at` in `seconds` of real time, then stops and calls `arrived`. If playback is paused first, `arrived`
+   * is not called.
+   */
   playTo(at: number, seconds: number, arrived: () => void): void {
     this.pause();
     if (at <= this.at || seconds <= 0) {
