@@ -10,7 +10,7 @@ import type { Layout } from './layout.ts';
 import type { MessageFamily, Palette } from '../ui/palette.ts';
 import type { TimeMap } from './timeMap.ts';
 
-/** The visible part of the run, as positions on the time map. */
+/** The visible part of the timeline, as positions from 0 (the start of the run) to 1 (its end). */
 export interface TimeWindow {
   readonly from: number;
   readonly to: number;
@@ -23,7 +23,8 @@ export interface TimelineScene extends DrawingSurface {
   readonly window: TimeWindow;
   readonly palette: Palette;
   /**
-   * The latest slice from the worker, which may be for an earlier time range. Its lanes are those of `layout.nodeRows`.
+   * The messages and client operations last fetched from the worker, possibly for a range that was visible earlier. Its
+   * lanes are those of `layout.nodeRows`.
    */
   readonly slice: Slice | null;
   readonly hiddenFamilies: ReadonlySet<MessageFamily>;
@@ -32,7 +33,10 @@ export interface TimelineScene extends DrawingSurface {
   /** The time from which everything is hidden, or null if nothing is hidden. */
   readonly coveredFrom: number | null;
   readonly selected: Pick<RecordView, 'row' | 'arrow'> | null;
-  /** The selected evidence. While it is set, only its lanes and messages are drawn. */
+  /**
+   * The selected invariant violation, lost write or failed test. While it is set, only the nodes and messages involved
+   * are drawn.
+   */
   readonly evidence: Evidence | null;
 }
 
@@ -63,7 +67,10 @@ export const detailOf = (scene: Pick<TimelineScene, 'map' | 'window' | 'evidence
 export const isKnown = ({ coveredFrom }: TimelineScene, at: number): boolean =>
   coveredFrom === null || at < coveredFrom;
 
-/** The extra width drawn past the start of the hidden range, so that a state that has just begun is visible. */
+/**
+ * When a lesson hides the rest of a run, bars extend this many pixels past the cut-off, so that a state that has just
+ * begun is visible.
+ */
 export const PRESENT_WIDTH = 26;
 
 /** The visible part of a span of time, in whole pixels; null if there is none. */

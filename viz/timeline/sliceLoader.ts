@@ -11,7 +11,10 @@ export interface HiddenMessages {
 
 /** The margin prefetched on each side, as a fraction of the visible range, so that panning needs no wait. */
 const PREFETCH_MARGIN = 0.5;
-/** A slice is reused until an edge of the visible range has moved by this fraction of its width. */
+/**
+ * Fetched messages and operations are reused until an edge of the visible range has moved by this fraction of its
+ * width.
+ */
 const DRIFT_MAX = 0.1;
 const COLUMN_PIXELS = 4;
 
@@ -28,7 +31,7 @@ export class SliceLoader {
     this.loaded = loaded;
   }
 
-  /** Discards the loaded slice after the run, its rows, the time scale or the filter has changed. */
+  /** Discards the fetched messages and operations after the run, its rows, the time scale or the filter has changed. */
   forget(): void {
     this.slice = null;
     this.requestedWindow = null;

@@ -1,4 +1,7 @@
-/** The ticks of the time axis: round times, or the times of the evidence while the scale is fitted to it. */
+/**
+ * The ticks of the time axis: round times or, while the timeline is zoomed to a failure, the times of that failure's
+ * events.
+ */
 import { ticks } from 'd3';
 import { secondsText } from '../ui/evidenceWords.ts';
 import { type TimelineScene, timeAt, xOf } from './scene.ts';

@@ -13,11 +13,11 @@ export interface TimeMap {
    * Returns the position of a time: 0 at the start of the run and 1 at the end. Times outside the run are extrapolated.
    */
   positionOf(at: number): number;
-  /** Returns the time at a position. It is the inverse of `position`. */
+  /** Returns the time at a position on the timeline. It is the inverse of `positionOf`. */
   at(position: number): number;
 }
 
-/** The longest that a gap between moments appears on the compressed time scale. */
+/** On the compressed time scale, a longer gap between two timeline markers is drawn as if it lasted this long. */
 const GAP_SHOWN_MICROS = 1_500_000;
 
 export const realTime = (endAt: number): TimeMap => piecewise('real', [0, Math.max(1, endAt)], [0, 1]);
@@ -67,7 +67,10 @@ export const timesOf = ({ items }: Evidence): readonly number[] =>
     (left, right) => left - right,
   );
 
-/** The range of positions in which `evidenceTime` puts the evidence, with a small margin on each side. */
+/**
+ * The part of the time axis (from 0 to 1) over which `evidenceTime` spreads a failure's events, including a small
+ * margin on each side.
+ */
 export const EVIDENCE_WINDOW = { from: 0.25, to: 0.75 } as const;
 const EVIDENCE_MARGIN = { micros: 500_000, place: 0.045 } as const;
 

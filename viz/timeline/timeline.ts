@@ -116,7 +116,8 @@ export class Timeline {
   }
 
   /**
-   * Shows only the lanes and messages of `evidence`. Evidence with a single time is shown with everything before it.
+   * Zooms to the events behind a failure, showing only the nodes and messages involved. If they all have the same time,
+   * shows the run from its start to that time.
    */
   focus(evidence: Evidence): void {
     const { run } = this;

@@ -11,7 +11,7 @@ const figureWords = (figure: DowntimePartMetric | null): string => {
   return recovery === 'never' || recovery === 'afterRepair' ? text(`pair.${recovery}`, { time }) : messageText(time);
 };
 
-/** The heading of a row, and its two cells. */
+/** Returns the texts of one row of a downtime comparison: its heading, and the value in each of the two runs. */
 export const downtimeCells = ({ clients, part, left, right }: DowntimePair): readonly [string, string, string] => {
   const what = text(`bands.${part}`);
   return [clients === null ? what : text('verdict.of', { clients, what }), figureWords(left), figureWords(right)];

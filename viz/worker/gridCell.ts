@@ -13,15 +13,15 @@ export const GRID_SEED = 1;
 
 export const isOfSentinel = (cell: GridCell): cell is QuorumCell => 'sentinels' in cell;
 
-/** Predicts a cell's result by counting votes, without simulating. */
+/** Predicts the result of one failure case in the quorum table by counting votes, without simulating. */
 export const countedResult = (cell: GridCell): GridResult => {
   if (!isOfSentinel(cell)) return expectedService(cell);
   return canFailOver(cell) ? 'failover' : canDetect(cell) ? 'noLeader' : 'noQuorum';
 };
 
 /**
- * The count that decides a cell: the surviving nodes against the number that must agree or vote. `unowned` counts
- * failed primaries without a replacement.
+ * The numbers that explain a result in the quorum table: how many nodes survive, and how many must agree or vote.
+ * `unowned` counts failed primaries without a replacement.
  */
 export type Arithmetic =
   | { readonly kind: 'agree' | 'votes'; readonly left: number; readonly needed: number }

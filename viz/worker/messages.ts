@@ -73,7 +73,10 @@ export interface WorkerRequests {
   readonly search: { readonly ask: { readonly run: number; readonly text: string }; readonly answer: SearchView };
   readonly messageWords: { readonly ask: { readonly run: number }; readonly answer: readonly WordCount[] };
   readonly presets: { readonly ask: { readonly run: number }; readonly answer: readonly Preset[] };
-  /** Does one step of the search for a remedy. The result is null until the search ends. */
+  /**
+   * Does one step of the search for a setting that would have improved the run. The result is null until the search
+   * ends.
+   */
   readonly advice: { readonly ask: { readonly run: number }; readonly answer: Advice | null };
   /** Exports a run as the text of a file. `from` and `to` are the visible range, in virtual microseconds. */
   readonly export: {
@@ -93,7 +96,7 @@ export interface WorkerRequests {
    */
   readonly quorumResult: { readonly ask: GridCell; readonly answer: GridResult };
   readonly quorumScenario: { readonly ask: GridCell; readonly answer: ResolvedScenario };
-  /** Measures a claim. The worker does nothing else meanwhile. */
+  /** Simulates the "True or false?" claim number `n`. The worker does nothing else meanwhile. */
   readonly claim: { readonly ask: { readonly n: number }; readonly answer: ClaimResult };
   /** Ids of the runs that are still open. */
   readonly openRuns: { readonly ask: Readonly<Record<string, never>>; readonly answer: readonly number[] };

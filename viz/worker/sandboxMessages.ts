@@ -23,7 +23,10 @@ export interface SandboxRequests {
   goTo(micros: number): SandboxSnapshot;
   act(deed: SandboxAction): SandboxSnapshot;
   hinder(what: { readonly flight: Flight; readonly how: MessageFault }): SandboxSnapshot;
-  /** Computes the forecast for a script. No session needs to be open. */
+  /**
+   * Simulates the given session ahead, to predict what happens if the user does nothing more. No session needs to be
+   * open.
+   */
   forecast(script: Script): Forecast;
   grade(challenge: Challenge): readonly Condition[];
   /** Catches up with the live deployment whose control API is at this address. */

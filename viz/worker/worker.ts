@@ -122,8 +122,8 @@ let openings: readonly {
 let loading: readonly number[] = [];
 let isAwake = false;
 /**
- * The channel that schedules the worker's next turn. A message to itself arrives after pending requests, but sooner
- * than a timer.
+ * The channel through which the worker schedules its next chunk of work. A message to itself arrives after pending
+ * requests, but sooner than a timer.
  */
 const turns = new MessageChannel();
 
@@ -140,7 +140,10 @@ const wake = (): void => {
   turns.port2.postMessage(null);
 };
 
-/** Advances the first queued run. If there is none, prepares for the next inspection of the displayed run. */
+/**
+ * Simulates the first queued run for up to `TURN_MS`. If none is queued, prepares replay checkpoints, which speed up
+ * inspecting the displayed run.
+ */
 const turn = (): void => {
   const [first] = openings;
   const until = performance.now() + TURN_MS;
