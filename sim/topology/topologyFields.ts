@@ -222,7 +222,7 @@ const PROCESS: ObjectField = object<WrittenProcess>(
     probes: PROBES,
     preStop: PRE_STOP,
     sidecar: SIDECAR,
-    graceMs: whole('ms', 'the grace period of its container between SIGTERM and SIGKILL, outside a pod', {
+    graceMs: whole('ms', "the grace period of its container between SIGTERM and SIGKILL; it overrides the pod's", {
       max: MS_MAX,
     }),
     services: list('the aliases that resolve to it only while its pod is ready', ALIASES_MAX, text('a name')),

@@ -57,7 +57,7 @@ export interface ProcessInput {
   readonly preStop?: PreStopInput;
   /** Restarts a data node that disagrees with the sentinels of its entrypoint about the primary, as redis-ha's sidecar does. */
   readonly sidecar?: Sidecar;
-  /** The grace period of its container between SIGTERM and SIGKILL, outside a pod. */
+  /** The grace period of its container between SIGTERM and SIGKILL; it overrides the pod's. */
   readonly graceMs?: number;
   /** The aliases that resolve to it only while its pod is ready. */
   readonly services?: readonly string[];
