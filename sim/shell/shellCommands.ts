@@ -4,18 +4,17 @@
  * Invariant: a command that is not understood is reported, and its output is unknown.
  */
 import { type Sentence, said } from '../../engine/core/said.ts';
-import type { ImageShell } from '../topology/startScript.ts';
 import { type Dialect, dialectOf, dialectOfSh } from './dialects.ts';
 import { NETWORK_PROGRAMS, NetworkTools, durationMsOf } from './networkTools.ts';
 import { type ScriptFailure, failureOf, isFragment } from './processes/failures.ts';
 import { lastCommands } from './processes/lastCommands.ts';
 import { ProcessTree, isInit, lineageOf } from './processes/processTree.ts';
 import { inForeground, isDaemon } from './processes/serverSettings.ts';
-import { type SignalTrial, isEndless } from './processes/signalTrial.ts';
+import { isEndless } from './processes/signalTrial.ts';
 import { SERVER_PROGRAM, TOOL_PROGRAM, withServerProgram } from './programs.ts';
 import { BUILTINS, ControlTransfer, setOptions } from './shellBuiltins.ts';
 import type { ShellExpansion } from './shellExpansion.ts';
-import { type ContainerFiles, ShellFiles, type StartFile } from './shellFiles.ts';
+import { ShellFiles, type StartFile } from './shellFiles.ts';
 import { ShellStreams } from './shellStreams.ts';
 import { ShellProblem, readScript } from './shellSyntax.ts';
 import { evaluateTest } from './shellTest.ts';
@@ -24,31 +23,10 @@ import { QUERIES, TOOLS, WITHOUT_EFFECT } from './shellTools.ts';
 import type { Pipeline, ShellScript } from './shellTree.ts';
 import { BLANKS, ShellValues, exportedVariable } from './shellValues.ts';
 import { ShellWork } from './shellWork.ts';
-import type { Coroutine, ScriptEnvironment } from './scriptEnvironment.ts';
+import type { Coroutine } from './scriptEnvironment.ts';
 import { DONE, type ToolContext, type ToolResult, failure, printed } from './tool.ts';
 import { ScriptWaits } from './waits.ts';
-
-export interface ShellContainer extends ContainerFiles {
-  readonly variables: ReadonlyMap<string, string>;
-  /** Returns whether the platform sets this environment variable at run time, so that its value is not known yet. */
-  hasVariableLater?(name: string): boolean;
-  readonly ownName: string;
-  /** The host name with its domain, as `hostname -f` prints it. Absent if there is no domain. */
-  readonly fullName?: string;
-  /** The server that the image's own entrypoint starts. */
-  readonly program: string;
-  /** The image's `/bin/sh`. Absent if it is not known. */
-  readonly sh?: ImageShell | undefined;
-  /**
-   * The network and clock that the script can use. If absent, other servers are assumed to be up, with unknown replies.
-   */
-  readonly environment?: ScriptEnvironment;
-  /**
-   * A test of how the script reacts to SIGTERM or a server crash. If present, interpretation continues after the server
-   * starts.
-   */
-  readonly trial?: SignalTrial;
-}
+import { type ShellContainer, providedFiles } from './shellContainer.ts';
 
 /** An unsupported construct that the interpreter skipped. */
 export interface SkippedConstruct {
@@ -111,22 +89,6 @@ const SETTINGS_FILE = /^[\w./-]+\.(?:conf|acl)$/;
 /** Variables of the shell and of the image whose values are not modelled. */
 const UNKNOWN_VARIABLE = /^(?:[$!-]|HOME|PPID|LINENO|(?:REDIS|VALKEY)_VERSION)$/;
 const UNKNOWN_IN_BASH = /^(?:BASH_VERSION|BASHPID|FUNCNAME|PIPESTATUS|OSTYPE|EPOCHSECONDS|SECONDS)$/;
-
-/** The files in which a container finds its own name. */
-const providedFiles = ({ ownName, fullName = ownName, environment }: ShellContainer): ReadonlyMap<string, string> => {
-  const [, namespace] = /\.([^.]+)\.svc\.cluster\.local$/.exec(fullName) ?? [];
-  const names = [...new Set([fullName, ownName])].join('\t');
-  return new Map(
-    Object.entries({
-      '/etc/hostname': `${ownName}\n`,
-      '/proc/sys/kernel/hostname': `${ownName}\n`,
-      ...(namespace === undefined ? {} : { '/var/run/secrets/kubernetes.io/serviceaccount/namespace': namespace }),
-      ...(environment === undefined
-        ? {}
-        : { '/etc/hosts': `127.0.0.1\tlocalhost\n${environment.address}\t${names}\n` }),
-    }),
-  );
-};
 
 export class ShellCommands {
   readonly place: ToolContext;

@@ -14,7 +14,8 @@
 import { said } from '../../engine/core/said.ts';
 import type { ScriptFailure } from './processes/failures.ts';
 import { ControlTransfer, arithmeticStatus, declarationOf } from './shellBuiltins.ts';
-import { ScriptFinished, ShellCommands, type ShellContainer, type SkippedConstruct } from './shellCommands.ts';
+import { ScriptFinished, ShellCommands, type SkippedConstruct } from './shellCommands.ts';
+import type { ShellContainer } from './shellContainer.ts';
 import { ShellExpansion } from './shellExpansion.ts';
 import { expandBraces } from './shellFields.ts';
 import type { StartFile } from './shellFiles.ts';

@@ -1,7 +1,7 @@
 /** Interprets the command of a Compose service or a pod's container, with its variables and mounted files. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { withServerProgram } from '../../shell/programs.ts';
-import type { ShellContainer } from '../../shell/shellCommands.ts';
+import type { ShellContainer } from '../../shell/shellContainer.ts';
 import type { ShellRunResult } from '../../shell/shellRun.ts';
 import { skippedProgram } from '../../startup/scriptedStart.ts';
 import type { ReadText } from '../../topology/topology.ts';

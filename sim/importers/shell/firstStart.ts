@@ -5,7 +5,7 @@
  * Invariant: addresses that a script has looked up are replaced with names before the importer sees the result.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import type { ShellContainer } from '../../shell/shellCommands.ts';
+import type { ShellContainer } from '../../shell/shellContainer.ts';
 import { ShellRun, type ShellRunResult, withoutAnnounced, withoutAnnouncedLines } from '../../shell/shellRun.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
 import { runSync } from '../../shell/scriptEnvironment.ts';

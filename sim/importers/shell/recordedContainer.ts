@@ -5,7 +5,7 @@
  * Invariant: data files, keys and certificates are never collected.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import type { ShellContainer } from '../../shell/shellCommands.ts';
+import type { ShellContainer } from '../../shell/shellContainer.ts';
 import { isWithin } from '../../shell/shellFiles.ts';
 import { DATA_FILE } from '../../startup/containerFiles.ts';
 import type { ScriptContainer, ScriptFile, ScriptVolume } from '../../topology/startScript.ts';

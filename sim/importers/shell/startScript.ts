@@ -4,7 +4,7 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import { NETWORK_PROGRAMS } from '../../shell/networkTools.ts';
-import type { ShellContainer } from '../../shell/shellCommands.ts';
+import type { ShellContainer } from '../../shell/shellContainer.ts';
 import { ShellRun, type ShellRunResult } from '../../shell/shellRun.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
 import { runSync } from '../../shell/scriptEnvironment.ts';

@@ -5,7 +5,7 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { SignalTrial, TrialDecided, type TrialResult } from '../../shell/processes/signalTrial.ts';
-import type { ShellContainer } from '../../shell/shellCommands.ts';
+import type { ShellContainer } from '../../shell/shellContainer.ts';
 import { ShellRun } from '../../shell/shellRun.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
 import { runSync } from '../../shell/scriptEnvironment.ts';
