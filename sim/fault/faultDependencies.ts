@@ -50,6 +50,6 @@ export interface FaultDependencies {
   readonly beliefs: ReadonlyMap<string, string>;
   /** Called when a machine has powered on again without a plan action. Restart policies then start its processes. */
   bootedByItself(machine: Machine): void;
-  /** Starts each of the given processes that is down and is a server, a proxy or an outside client. */
+  /** Starts each of the given processes that is down and is a server, a proxy or a client of `up` or `simulate`. */
   restart(processes: readonly SimProcess[]): void;
 }

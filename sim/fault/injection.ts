@@ -51,7 +51,7 @@ export interface KindRow {
   readonly says: string;
   readonly isFault: boolean;
   readonly needsTarget: boolean;
-  /** The required parameters of `with`. */
+  /** The parameters that a plan step of this kind must have in its `with` field. */
   readonly parameters: readonly string[];
   /** All parameters that `with` accepts. */
   readonly takes: Parameters;

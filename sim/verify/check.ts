@@ -100,7 +100,7 @@ export interface DisprovedAssumption {
   readonly events: ReadonlySet<number>;
 }
 
-/** Builds an invariant's result, with the detail in English and, if it is a message, also in localisable form. */
+/** Builds an invariant's result. The detail is stored in English and, unless it is a plain string, for translation. */
 export const resultOf = (verdict: Verdict, detail: Wording, comparisons?: number): CheckResult => ({
   verdict,
   detail: renderMessage(detail),

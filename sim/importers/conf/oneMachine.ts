@@ -10,7 +10,7 @@ import { lastValue } from './redisConf.ts';
 
 export const ON_ONE_MACHINE: Said = said`their addresses put all servers on one machine; 127.0.0.1 refers to that machine`;
 
-/** Whether the server's file lets only clients on its own machine use it. */
+/** Whether the server listens only on a loopback address, or announces one to its cluster. */
 export const isLocal = ({ loopbackOnly, lines }: ConfServer): boolean =>
   loopbackOnly !== null || isLoopback(lastValue(lines, 'cluster-announce-ip')?.text ?? '');
 
