@@ -150,7 +150,7 @@ describe('SENTINEL subcommands that report state', () => {
     expect(fields(bench.run('sentinel', 'master', 'one')).get('num-slaves')).toBe('2');
   });
 
-  test("SENTINEL SENTINELS shows each peer's down report and vote", () => {
+  test('SENTINEL SENTINELS shows whether each other sentinel sees the primary as down, and its vote', () => {
     const bench = new SentinelBench();
     const peer = bench.peer('b');
     Object.assign(peer, { isDown: true, votesFor: 'c'.repeat(40) });
@@ -243,7 +243,7 @@ describe('SENTINEL subcommands that change state', () => {
     ]);
   });
 
-  test('SENTINEL SET publishes each option, hides passwords, and keeps options before an invalid one', () => {
+  test('SENTINEL SET applies options up to the first invalid option, and hides passwords in +set events', () => {
     const bench = new SentinelBench();
     const reply = bench.run(
       'sentinel',
@@ -333,7 +333,7 @@ describe('SENTINEL subcommands that change state', () => {
     expect(bench.primary.options.quorum).toBe(7);
   });
 
-  test('SENTINEL DEBUG applies the periods that precede an invalid argument', () => {
+  test('SENTINEL DEBUG applies the timing settings that come before an invalid argument', () => {
     const bench = new SentinelBench();
     expect((bench.run('sentinel', 'debug') as MapReply).entries[4]).toEqual(['DEFAULT-DOWN-AFTER', '30000']);
     expect(said(bench.run('sentinel', 'debug', 'PING-period', '500', 'ask-period', 'x'))).toBe(

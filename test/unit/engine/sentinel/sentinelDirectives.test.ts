@@ -151,7 +151,7 @@ describe('the rewriting of sentinel directives', () => {
 
   const owner = (words: readonly Bytes[]): string => (words[0] === 'sentinel' ? sentinelOptionOf(words) : 'other');
 
-  test('rewriting sentinel.conf keeps comments and positions, and drops stale lines and old spellings', () => {
+  test('rewriting sentinel.conf keeps comments, drops stale lines and renames known-slave in place', () => {
     const bench = new SentinelBench({ lines: ['known-replica one 10.0.1.2 6379'] });
     const old =
       '# mine\nsentinel known-slave one 10.0.1.9 6379\nsentinel auth-pass one gone\n# end\nsentinel monitor one 10.0.1.7 6379 9\n';

@@ -103,7 +103,7 @@ describe('propagation to the replication stream', () => {
     expect(takeStream(node)).toEqual(['MULTI | SET b 1 | SELECT 1 | SET c 1 | EXEC']);
   });
 
-  test("no-op writes are not propagated, and write events carry their transaction's end offset", () => {
+  test('no-op writes are not propagated, and writes in MULTI report the replication offset of EXEC', () => {
     const { session, node } = single();
     session.ask('SADD', 's', '1');
     takeStream(node);
@@ -122,7 +122,7 @@ describe('propagation to the replication stream', () => {
     ]);
   });
 
-  test("an expired key's DEL is propagated before the write that found it, in one transaction", () => {
+  test('a write to an expired key is propagated as one transaction: DEL, then the write', () => {
     const { session, node, deployment } = single();
     session.ask('DEBUG', 'SET-ACTIVE-EXPIRE', '0');
     for (const key of ['a', 'b', 'c']) session.ask('SET', key, '1', 'PX', '50');

@@ -45,7 +45,7 @@ const recorder = (heard: string[], name: string, onData: (chunk: string) => void
 });
 
 describe('HeldHost', () => {
-  it('HeldHost queues events while it is held, and delivers them in order on release', () => {
+  it('a paused HeldHost queues network and timer events, and delivers them in order on release', () => {
     const inner = new Listened();
     const host = new HeldHost(inner);
     const heard: string[] = [];
@@ -79,7 +79,7 @@ describe('HeldHost', () => {
     ]);
   });
 
-  it('HeldHost accepts a connection made while held only on release, and then delivers its data', () => {
+  it('a connection made while HeldHost is paused is accepted on release, and loses no data', () => {
     const inner = new Listened();
     const host = new HeldHost(inner);
     const heard: string[] = [];
@@ -128,7 +128,7 @@ describe('HeldHost', () => {
     expect(heard).toEqual(['first got a']);
   });
 
-  it('HeldHost stops delivering queued events if a handler holds it again', () => {
+  it('HeldHost stops delivering queued events if an event handler pauses the host again', () => {
     const inner = new Listened();
     const host = new HeldHost(inner);
     const heard: string[] = [];
@@ -152,7 +152,7 @@ describe('HeldHost', () => {
     expect(heard).toEqual(['client got hold', 'client got b', 'client got c']);
   });
 
-  it('connections of the inner host keep working while HeldHost is held', () => {
+  it('connections opened directly on the wrapped host keep working while HeldHost is paused', () => {
     const inner = new Listened();
     const host = new HeldHost(inner);
     const heard: string[] = [];
@@ -186,7 +186,7 @@ describe('HeldHost', () => {
     expect(heard).toEqual(['one: 10.0.0.1', 'two: ', 'others']);
   });
 
-  it('HeldHost closes a connection that opened while held if the attempt was then cancelled', () => {
+  it('cancelling a connection attempt closes the socket even if it opened while HeldHost was paused', () => {
     const inner = new Listened();
     const host = new HeldHost(inner);
     const heard: string[] = [];

@@ -38,7 +38,7 @@ const socketOf = (result: MigrateSocket | NetError | undefined): MigrateSocket =
 };
 
 describe('the connections of MIGRATE', () => {
-  it('a MIGRATE socket collects the replies of one exchange, and is reused for the next', () => {
+  it('a MIGRATE socket collects all replies to a batch of commands, and stays open for reuse', () => {
     const { host, sockets, get } = bench((argv) => (argv[0] === 'PING' ? OK : error('ERR no')));
     const socket = socketOf(get());
     const results: ExchangeResult[] = [];

@@ -37,7 +37,7 @@ describe('configuration text', () => {
     );
   });
 
-  it('each directive has its file and line, which errors about it include', () => {
+  it("an error about a configuration directive includes the directive's file and line", () => {
     const [first] = parseConfigText(bytes('\nport abc'), 'redis.conf');
     expect(first?.place).toBe('line 2 of redis.conf');
     if (first === undefined) throw new Error('no directive');

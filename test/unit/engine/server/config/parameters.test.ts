@@ -21,7 +21,7 @@ const TABLES: readonly string[] = [
   'versions.ts',
 ];
 
-test('every setting is modelled, harmless or reported as not modelled', () => {
+test('every setting that the engine never reads is listed as either harmless or not modelled', () => {
   const engine = join(packageRoot(), 'engine');
   const source = readdirSync(engine, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts') && !TABLES.some((table) => `/${name}`.endsWith(`/${table}`)))

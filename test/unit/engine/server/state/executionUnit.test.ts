@@ -40,7 +40,7 @@ const unitOf = (...chunks: readonly string[]): { readonly unit: ExecutionUnit; r
 const SELECT_0 = encodeCommand([bytes('SELECT'), bytes('0')]);
 
 describe('a propagated request', () => {
-  test('a canonical request is propagated byte for byte, wherever it was split into chunks', () => {
+  test('a well-formed RESP request is propagated byte for byte, even if it arrived in two chunks', () => {
     fc.assert(
       fc.property(fc.array(argument, { minLength: 1, maxLength: 12 }), fc.nat(), (argv, cut) => {
         const wire = encodeCommand(argv);
@@ -58,7 +58,7 @@ describe('a propagated request', () => {
     ['a wrong byte in place of the LF after a bulk length', '*3\r\n$3\rXset\r\n$1\r\nk\r\n$1\r\nv\r\n'],
     ['a wrong byte in place of the LF after the argument count', '*3\rX$3\r\nset\r\n$1\r\nk\r\n$1\r\nv\r\n'],
     ['wrong bytes in place of the final CRLF', '*3\r\n$3\r\nset\r\n$1\r\nk\r\n$1\r\nv\n\r'],
-  ])('a non-canonical request is re-encoded for propagation: %s', (_, wire) => {
+  ])('a request in irregular RESP or inline form is propagated as standard RESP: %s', (_, wire) => {
     const { unit, argv } = unitOf(wire);
     expect(argv).toEqual(['set', 'k', 'v']);
     expect(unit.take(true).encode(0).text).toBe(encodeCommand(argv));
@@ -73,7 +73,7 @@ describe('a propagated request', () => {
     expect(taken.forFile()).toBe(taken);
   });
 
-  test('a request is encoded together with the rest of its unit, and not repeated in the next unit', () => {
+  test("a client's request is propagated once, in the same batch as the commands added after it", () => {
     const { unit, argv } = unitOf(encodeCommand(['set', 'k', 'v'].map(bytes)));
     unit.add(0, [bytes('del'), bytes('x')]);
     expect(unit.take(false).encode(0).text).toBe(encodeCommand(argv) + encodeCommand(['del', 'x'].map(bytes)));
