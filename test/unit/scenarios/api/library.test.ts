@@ -73,7 +73,7 @@ describe('a property callback', () => {
       () => Promise.reject(new TypeError('no such field')),
       'TypeError: no such field',
     ],
-  ])('explore passes or fails a run by the result of its property: %s', async (_, property, failure) => {
+  ])("the result of the user's property callback decides whether a run passes: %s", async (_, property, failure) => {
     const { failed } = await run({ property });
     expect(failed.flatMap(({ failures }) => failures)).toEqual(failure === null ? [] : [`property: ${failure}`]);
   });
@@ -88,7 +88,7 @@ describe('a property callback', () => {
     expect(new library.FoundFailure(found).cause).toBe(cause);
   });
 
-  test('explore rejects, instead of failing a run, if a property is misused or never settles', async () => {
+  test('explore throws if the property callback is misused or its promise never settles', async () => {
     await expect(run({ property: () => [] })).rejects.toThrow('property: must return a boolean');
     await expect(run({ property: () => runScenario('nothing') })).rejects.toThrow(ScenarioError);
     vi.useFakeTimers();

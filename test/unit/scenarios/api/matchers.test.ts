@@ -54,7 +54,7 @@ test('the matchers assert on the data loss, downtime and failures of a single ru
   );
 });
 
-test('a matcher that fails on an exploration names the worst seed', () => {
+test('a matcher that fails on the result of explore() names the seed of the worst run', () => {
   expect(found).toHold();
   expect(() => expect(found).toLoseNoWrites()).toThrow(
     /2 of 2 runs exceeded.*to reproduce in this test: seeds: \[\d\]/s,

@@ -25,7 +25,7 @@ describe('the summary of a check', () => {
     ).toContain('in 3 of 3 faults: after a/kill, the whole dataset; after a/power, 0.9 s of writes on n1.');
   });
 
-  test('the check summary never counts unverified writes as kept', () => {
+  test('the check summary reports data loss as not measured if writes could not be read back', () => {
     const rows = [row('a/kill', unverified())];
     expect(summary(rows)).toContain(
       'Data loss is not measured after a/kill: 600 of 600 acknowledged writes could not be read back',

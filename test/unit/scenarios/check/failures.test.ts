@@ -33,7 +33,7 @@ describe('fault cases', () => {
     expect(() => faultCaseNamed(beside, names(beside).slice(0, 3).join(' + '))).toThrow(/at most 2/);
   });
 
-  test('two faults are not paired if one of them includes the other', () => {
+  test('overlapping faults, such as killing a node and powering off its machine, are never combined', () => {
     const pairs = pairedFailures(beside).map(({ name }) => name);
     expect(pairs).toContain('n1/kill + n2/kill');
     expect(pairs).toContain('n1/kill + n2/power');

@@ -18,7 +18,7 @@ const replicas = (second: string): string => `services:
 const SAME = 'command: redis-server --replicaof main 6379';
 
 describe('interchangeable faults', () => {
-  test('faults of identical replicas are interchangeable, but not with faults of the primary', () => {
+  test('the same fault on two identical replicas counts as equivalent, but on the primary it does not', () => {
     const twins = twinsIn(replicas(SAME));
     expect(twins.get('b/kill')).toMatchObject({ cell: { name: 'a/kill' } });
     expect(Object.fromEntries(twins.get('b/kill')?.names ?? [])).toEqual({ main: 'main', a: 'b', b: 'a' });
@@ -43,14 +43,14 @@ describe('interchangeable faults', () => {
     expect(twinsIn(text).has('b/kill')).toBe(true);
   });
 
-  test('partitioning a cluster primary from its own replica or from another is not interchangeable', () => {
+  test("partitioning a primary from its own replica and from another shard's replica are distinct faults", () => {
     const twins = twinsIn(readSeed('cluster.compose.yaml'));
     const standIn = (name: string): string => twins.get(name)?.cell.name ?? name;
     expect(standIn('redis-node-2/kill')).toBe('redis-node-0/kill');
     expect(new Set([3, 4, 5].map((node) => standIn(`redis-node-0 - redis-node-${node}/partition`))).size).toBe(2);
   });
 
-  test('pairs of faults within a shard are not interchangeable with pairs across shards', () => {
+  test("killing a primary with its own replica is distinct from killing it with another shard's replica", () => {
     const twins = twinsIn(readSeed('cluster.compose.yaml'), null, 'compose.yaml', pairedFailures);
     const names = [0, 1, 2].flatMap((primary) =>
       [3, 4, 5].map((replica) => `redis-node-${primary}/kill + redis-node-${replica}/kill`),

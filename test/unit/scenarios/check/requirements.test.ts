@@ -99,7 +99,7 @@ describe('requirements', () => {
   });
 
   test.each(HARM_NAMES)(
-    'a requirement on %s limits that count in the worst run, and fails if it is not measured',
+    'a limit on the application metric %s fails if any run exceeds it or does not measure it',
     (name) => {
       const withHarms = (harms: AppHarms) => run({ apps: [APP], harms });
       const others = Object.fromEntries(HARM_NAMES.map((other) => [other, 9]));
@@ -116,7 +116,7 @@ describe('requirements', () => {
     },
   );
 
-  test('a shared-host fault counts for survives and rpo alone, but not for rto with or without rpo', () => {
+  test('a power cut of the shared Docker host is ignored if rto is required, but fails survives or rpo alone', () => {
     const host = faultCaseOf('docker-host/power', ['machine'], { isSharedHost: true });
     const rows = [
       [faultCaseOf('a/power'), run()],
@@ -128,7 +128,7 @@ describe('requirements', () => {
     expect(judged('survives=1machine', ...rows).reasons[0]?.text).toContain('--spread');
   });
 
-  test('a fault that was not run fails only the requirements that cover it', () => {
+  test('a skipped process fault fails the rto requirement, but not survives=1machine', () => {
     const faultCases = [faultCaseOf('a/power'), faultCaseOf('a/kill', ['process'])] as const;
     for (const coverage of [{ notRun: ['a/kill'] }, { partlyRun: ['a/kill'] }]) {
       const partial = report([rowOf(faultCases[0], [run()])], coverage);

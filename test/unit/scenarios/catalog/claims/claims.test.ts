@@ -37,7 +37,7 @@ describe("the claims' statements", () => {
     for (const { n, statement } of claims) expect(NOTES).toContain(`${n}. ${statement}`);
   });
 
-  test('a claim has a condition exactly if it has cases that meet it and cases that do not', () => {
+  test('a conditional claim about Redis is tested both with and without its condition', () => {
     for (const { n, condition, cases, expected } of claims) {
       expect([n, condition !== undefined]).toEqual([n, expected === 'holds if']);
       expect([n, cases.some((one) => one.condition === 'not met')]).toEqual([n, condition !== undefined]);
@@ -74,11 +74,11 @@ describe("a claim's verdict", () => {
       [seen(true, 'met'), seen(true, 'not met'), seen(false, 'not met')],
       'holds if',
     ],
-  ])("judge derives a claim's verdict from its cases: %s", (_what, cases, verdict) => {
+  ])('the verdict on a claim about Redis follows from its test cases: %s', (_what, cases, verdict) => {
     expect(judge(cases).verdict).toBe(verdict);
   });
 
-  test('judge returns the deciding case, so that it can be replayed', () => {
+  test("judge returns the test case that decided a claim's verdict, with its replay command", () => {
     expect(judge([seen(true, 'met'), seen(false, 'not met')]).decisive?.replay).toBe('not met');
     expect(judge([seen(false), seen(true, 'met')]).decisive?.replay).toBe('undefined');
   });
@@ -92,7 +92,7 @@ describe('runs of claims', () => {
     for (const { evidence, replay } of cases) expect(PAGE).toContain(`- ${evidence}. \`${replay}\``);
   });
 
-  test.each([2, 21])('the progress of claim %i rises to 1', (n) => {
+  test.each([2, 21])('while claim %i is tested, the reported progress never falls and ends at 100 percent', (n) => {
     const fractions: number[] = [];
     runClaim(findClaim(n) as Claim, readSeed, (fraction) => fractions.push(fraction));
     expect(fractions).toEqual([...fractions].sort((left, right) => left - right));

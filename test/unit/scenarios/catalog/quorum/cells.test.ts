@@ -17,7 +17,7 @@ describe('cells of the Sentinel quorum table', () => {
     expect(new Set(cells.map((cell) => JSON.stringify(cell))).size).toBe(168);
   });
 
-  test('a failover needs both the quorum and a majority of sentinels, so it implies detection', () => {
+  test('failover is predicted only if the surviving sentinels form both a quorum and a majority', () => {
     fc.assert(
       fc.property(fc.constantFrom(...quorumCells(7)), (cell) => {
         if (canFailOver(cell)) expect(canDetect(cell)).toBe(true);

@@ -17,7 +17,7 @@ test('a cluster table row reports no differences when all runs match the predict
   });
 });
 
-test('a run that differs from the prediction makes its row mixed, and the row names its seed', () => {
+test('a cluster table row is marked "mixed" and names the seed if one run has an unpredicted outcome', () => {
   const row = clusterRow(CELL, [good(1), { ...good(2), served: 'nothing', recoveredMs: null }]);
   expect(row).toMatchObject({ state: 'mixed', differs: [{ seed: 2, what: 'served nothing, expected all' }] });
 });

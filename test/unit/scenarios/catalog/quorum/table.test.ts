@@ -61,7 +61,7 @@ describe('the Sentinel quorum table', () => {
     expect(report.document.find(({ servers }) => servers === 3)).toMatchObject({ verdict: 'wrong', measured: 0 });
   });
 
-  test('a violated invariant counts as a difference and fails the quorum report', () => {
+  test('the quorum report fails if a run violates an invariant, and names that invariant', () => {
     const report = quorumReport(
       rows((cell, run) =>
         cell.sentinels === 1 && cell.failed === 0 ? { ...run, violated: ['one-vote-per-epoch'] } : run,
