@@ -81,7 +81,7 @@ describe('RDB files', () => {
     );
   });
 
-  test('values that stay packed after loading give the same RDB and AOF output as unpacked values', () => {
+  test('a loaded RDB file is saved to the same RDB and AOF whether its values are decoded lazily or not', () => {
     fc.assert(
       fc.property(randomData(5), (commands) => {
         const direct = filled(commands);

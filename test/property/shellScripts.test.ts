@@ -126,7 +126,7 @@ test('a random sequence of shell tokens runs or throws a ShellProblem', () => {
   );
 });
 
-test('a random script with reachable servers runs, stalls or throws a ShellProblem', () => {
+test('a random shell script that can reach servers either runs, stalls or throws a ShellProblem', () => {
   const peers = { address: '10.0.0.1', lookUp: () => ['10.0.0.2'], serverAt: () => ({ port: 6379, password: null }) };
   fc.assert(
     fc.property(fc.array(fc.constantFrom(...PIECES), { maxLength: 12 }), (pieces) => {

@@ -71,7 +71,7 @@ const size = ({ plan, topology, workload, durationMs, settlingMs }: ExpandedScen
 ];
 
 describe('shrinking', () => {
-  test('shrink leaves the parts listed in keeps unchanged', () => {
+  test('shrink does not change the deployment, workload or plan if its keeps option lists them', () => {
     fc.assert(
       fc.property(aPlan, fc.subarray([...SHRINK_PARTS], { minLength: 1 }), (plan, keeps) => {
         const scenario = scenarioWith(plan) as ExpandedScenario;
@@ -138,7 +138,7 @@ describe('shrinking', () => {
     );
   });
 
-  test('shrink rejects a run that passes or fails with another invariant', () => {
+  test('shrink throws if the run passes, or does not violate the requested invariant', () => {
     const scenario = scenarioWith([]);
     expect(() => shrink(scenario, 4, null, () => reportWith([]))).toThrow('seed 4 does not fail');
     expect(() => shrink(scenario, 4, FAILURE, runThat(['kill'], false))).toThrow('does not fail with prefix');

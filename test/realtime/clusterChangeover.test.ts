@@ -89,7 +89,7 @@ const untilFollowing = async (nodes: readonly ClusterProcess[]): Promise<void> =
 requireRedis(() =>
   describe('switching a cluster node between the engine and redis-server', () => {
     it(
-      'a node keeps its ID, slots, epochs and data when switched between the engine and Redis',
+      'a cluster node keeps its ID, slots, epochs and data when switched between Faultline and Redis',
       { tags: 'nightly' },
       async () => {
         const directories = KINDS.map(() => mkdtempSync(join(tmpdir(), 'faultline-node-')));

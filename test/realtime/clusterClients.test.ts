@@ -130,7 +130,7 @@ const untilEnough = async (loads: readonly Load[], sinceMs: number): Promise<voi
 };
 
 requireRedis(() =>
-  it('ioredis and node-redis keep writing through a failover of an engine cluster', async () => {
+  it('ioredis and node-redis keep writing through a failover in a cluster of Faultline servers', async () => {
     await withNodes(
       Array.from({ length: 6 }, () => 'faultline' as const),
       async (nodes) => {

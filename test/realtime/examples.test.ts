@@ -20,12 +20,12 @@ describe.each(EXAMPLES)('the example $folder', (example) => {
     return;
   }
 
-  it('the example passes when it starts its own simulated deployment', async () => {
+  it("the example project's tests pass when they start their own simulated deployment", async () => {
     const { status, output } = await runInCopy(source, command);
     expect(status, output).toBe(0);
   });
 
-  it('the example passes under faultline up, which counts both of its writes', async () => {
+  it("the example project's tests pass under faultline up, which reports two acknowledged writes", async () => {
     const { status, output } = await runInCopy(source, [process.execPath, COMMAND, 'up', 'sentinel', '--', ...command]);
     expect(status, output).toBe(0);
     expect(output).toContain('n1 is killed.');
@@ -33,7 +33,7 @@ describe.each(EXAMPLES)('the example $folder', (example) => {
   });
 
   requireRedis(() => {
-    it('the example passes on real Redis', { tags: 'nightly' }, () =>
+    it("the example project's tests pass on real Redis", { tags: 'nightly' }, () =>
       withRealShape('sentinel', async (variables, injected) => {
         const { status, output } = await runInCopy(source, command, variables);
         expect(status, output).toBe(0);

@@ -294,7 +294,7 @@ describe('HAProxy', () =>
         ['', 2000, { promoted: [2000, 6000], demoted: [10_000, 12_000], killed: [4000, 6000] }],
         ['inter 1s', 0, { promoted: [1000, 3000], demoted: [5000, 6000], killed: [2000, 3000] }],
       ])(
-        'both proxies detect server changes in the expected time with "%s" and timeout check %d',
+        'real and simulated HAProxy mark servers UP and DOWN on time with "%s" and timeout check %d',
         { tags: 'nightly', repeats: 2 },
         (options, checkMs, windows) =>
           onBench(

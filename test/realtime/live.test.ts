@@ -62,7 +62,7 @@ const knock = async (port: number, withinMs = 10_000): Promise<string> => {
 };
 
 describe('a live deployment', () => {
-  test('a server refuses when killed, is unreachable when off or partitioned, and hangs when paused', async () => {
+  test('a killed server refuses connections, and a powered-off, partitioned or paused server is silent', async () => {
     const live = await started('replication');
     const seen = [];
     for (const step of [
@@ -79,7 +79,7 @@ describe('a live deployment', () => {
     expect(seen).toEqual(['ECONNREFUSED', silent, 'no reply', silent].flatMap((during) => [during, '+PONG']));
   });
 
-  test('the report counts the lost writes of a minority-side client, and the run replays without it', async () => {
+  test('writes lost in a minority partition are reported per client, and the saved run replays identically', async () => {
     const live = await started('sentinel', { clients: ['minority', 'majority'] });
     const cutOff = await RawClient.open(portOf(live, 'n1'));
     const sentinels = places(live.clients[1]?.env['REDIS_SENTINELS']);
@@ -102,7 +102,7 @@ describe('a live deployment', () => {
   });
 
   test(
-    "the reported downtime matches a cluster client's own, although its refused connects are unseen",
+    'the reported downtime matches the outage that a cluster client measures after a primary is killed',
     { tags: 'nightly', repeats: 2 },
     async () => {
       const live = await started('cluster');
@@ -325,7 +325,7 @@ requireRedis(() =>
   }),
 );
 
-test('a live deployment has the same fault methods as simulate, and a misspelt fault does not compile', async () => {
+test('a live deployment has fault methods such as clog and heal, and rejects a misspelt fault name', async () => {
   const live = await started('standalone');
   expect(await live.clog('primary', { delayMs: 5, forMs: 100 })).toMatchObject({
     resolved: 'n1',
