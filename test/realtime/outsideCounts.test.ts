@@ -56,7 +56,7 @@ test('faultline up reports as many acknowledged writes as the application counte
 });
 
 test.concurrent.each(COUNTED)(
-  "the report matches the application's own counts under faults, with %s and the %s pattern",
+  'the reported counts under faults match those kept by an application using %s (%s pattern)',
   LIVE,
   async (library, pattern) => {
     const runs: CountedRun[] = [];

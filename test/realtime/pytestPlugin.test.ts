@@ -62,7 +62,7 @@ if (hasToolchain(PYTEST)) {
   );
 
   test.each(GENERATIONS.filter((name) => existsSync(join(CORPUS, name, 'python'))))(
-    'the Python tests of the compatibility corpus %s still pass',
+    'the pytest tests saved for backward compatibility with %s still pass',
     async (name) => {
       const result = await runInCopy(join(CORPUS, name, 'python'), ['pytest', '-q'], {}, parent);
       expect(result).toMatchObject({ status: 0, output: expect.stringMatching(/\d+ passed/) });

@@ -340,7 +340,7 @@ const namespaceTests = (): unknown =>
     showsLinks('namespaces');
 
     it(
-      'terminate stops a server cleanly with SIGTERM, in a real run as in the simulation',
+      'the terminate fault stops both a real and a simulated server cleanly with SIGTERM',
       { tags: 'nightly' },
       async ({ expect: expectHere }) => {
         const asked = save(single('asked', 7641, [['appendonly', 'yes']], [terminate(at(1500), 'n1', { forMs: 500 })]));

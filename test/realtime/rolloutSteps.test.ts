@@ -486,7 +486,7 @@ describe('rollouts on real servers', () =>
     }
 
     for (const warning of WARNINGS) {
-      test.concurrent(`${nameOf(warning.given)}: ignoring the warning and deploying directly loses the dataset`, () => {
+      test.concurrent(`${nameOf(warning.given)}: deploying a fix directly loses all data, as the check report warns`, () => {
         const { hazard, changed } = adviceOf(warning);
         return withSite(warning.given, changed, async (site) => {
           const earlier = [...site.writer.acknowledged];
@@ -500,7 +500,7 @@ describe('rollouts on real servers', () =>
     }
 
     test.runIf(hasCompose)(
-      'the printed Compose command deploys what was checked, and needs every option and variable',
+      'the Compose command in a rollout deploys the checked services and has no redundant option',
       async () => {
         const given = COMPOSE.layered;
         const { steps, changed } = adviceOf({ given, advice: ofFinding('no-restart-policy') });

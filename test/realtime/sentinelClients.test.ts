@@ -99,7 +99,7 @@ const callsOfGet = (stats: string): number => Number(/cmdstat_get:calls=(\d+)/.e
 requireRedis(() =>
   describe('simulated clients of a real Redis with sentinels', () => {
     it(
-      'writers follow a failover unless they ask Sentinel only once, and readers use the other replica',
+      'after a failover, writers that query Sentinel again use the new primary, and readers a replica',
       { tags: 'nightly' },
       async () => {
         const kinds = ['redis', 'redis', 'redis'] as const;

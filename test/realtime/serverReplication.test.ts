@@ -184,7 +184,7 @@ describe('replication', () =>
       },
     );
 
-    it('a real replica partially resyncs from a promoted engine replica', async () => {
+    it('a real Redis replica partially resyncs from a Faultline replica that was promoted', async () => {
       await withServers([startServerProcess('redis', PRIMARY)], async (old) => {
         if (old === undefined) return;
         fill(old);

@@ -71,6 +71,6 @@ const sharedSearch = async (): Promise<void> => {
 
 requireTool('gcc', () =>
   requireRedis(() =>
-    test("a worker runs its own --binary, and is rejected if the SHA-256 differs from the search's", sharedSearch),
+    test("a search worker is accepted only if its --binary has the same SHA-256 as the coordinator's", sharedSearch),
   ),
 );

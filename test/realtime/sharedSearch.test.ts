@@ -114,7 +114,7 @@ describe('a search on several machines', () =>
     );
 
     test(
-      'a killed distributed search resumes from its last round, and matches a local --machines search',
+      'a distributed search that is killed and resumed prints the same report as a local search',
       { tags: 'nightly' },
       async () => {
         const words = [...SEARCH, '--seeds', '260', '--machines', '2'];
