@@ -90,7 +90,7 @@ const releases = (): void => {
   describe.each(fewerInCi(bugs, 2))('the upstream bug %s', (_, name, seed, affected, fixed, check) => {
     const flags = [...ONE, '--seed', String(seed), '--no-excuses', '--binary', affected];
 
-    test('the failure is new against the fixed release, and known against the affected release', async () => {
+    test('a failure counts as new if the --against binary has the fix, and as known if it has the same bug', async () => {
       const target = written(caseOf(name));
       expect(await search(target, ...flags, '--against', fixed)).toMatchObject({
         failed: [{ check, comparison: { result: 'new' } }],
@@ -123,7 +123,7 @@ const releases = (): void => {
   });
 
   test.for(['replication', 'persistence', 'sentinel', 'cluster'])(
-    '200 seeds of %s/random pass against the same binary',
+    '200 seeds of %s/random find no new failure when a binary is compared with itself',
     { tags: 'nightly', timeout: 3_600_000 },
     async (family) => {
       const flags = ['--seeds', '200', '--no-mutate', '--no-excuses', '--binary', OLD, '--against', OLD];
@@ -133,7 +133,7 @@ const releases = (): void => {
 };
 
 const results = (): void => {
-  test('a known failure is listed, and neither fails nor stops the search', async () => {
+  test('a failure that the --against binary also has is listed, but does not fail or stop the search', async () => {
     const junit = join(directory, 'known.xml');
     const flags = ['--seeds', '2', '--stop-at-first', '--junit', junit, '--github'];
     const { status, out } = await explore(sending(['BUG.OLD']), ...BOTH, ...flags);
@@ -176,7 +176,7 @@ const results = (): void => {
     expect([failed, alreadyInBase?.[0]?.check]).toEqual([[], 'no-crash']);
   });
 
-  test('a new failure does not shrink into a known one', async () => {
+  test('shrinking a new failure does not turn it into a failure that the --against binary also has', async () => {
     const target = sending(['PING', 'BUG.GUARD', 'BUG.OLD']);
     expect((await search(target, '--seeds', '1', ...BUILD)).failed).toMatchObject([{ entries: 1 }]);
     const { failed } = await search(target, '--seeds', '1', ...BOTH);
@@ -205,19 +205,19 @@ const results = (): void => {
       /shutdown-timeout/,
     ],
     ['a command that a client sends', () => sending(['BUG.OLD'], [], [client]), /EXPIRETIME/],
-  ])('a run is not compared if the base lacks %s', async (_, target, reason) => {
+  ])('a failure is reported as "not compared" if the --against binary lacks %s', async (_, target, reason) => {
     const base = ['--against', serverOf('redis-6.2'), '--against-module', BASE_MODULE];
     expect((await search(target(), ...ONE, ...BUILD, ...base)).failed).toMatchObject(failing('not compared', reason));
   });
 
-  test('a run is not compared if the base lacks its module', async () => {
+  test('a failure is reported as "not compared" if the --against binary lacks a module that the run needs', async () => {
     const { failed } = await search(sending(['BUG.OLD']), ...ONE, ...BUILD, '--against', SERVER);
     expect(failed).toMatchObject(failing('not compared', /unknown command 'BUG.OLD'/));
   });
 };
 
 const nothingHidden = (): void => {
-  test('a step that never happens fails the search, although it never happens on the base either', async () => {
+  test('a search fails if a planned fault is never triggered on either of the two compared binaries', async () => {
     const plan = [{ when: { atMs: 1000, waitsFor: 'syncing' }, do: 'kill', target: 'n1' }];
     const target = written({ ...JSON.parse(readFileSync(sending(['PING']), 'utf8')), plan });
     expect((await search(target, ...ONE, ...BOTH)).failed).toMatchObject(failing('not compared', /neither binary/));
@@ -235,7 +235,7 @@ const nothingHidden = (): void => {
     });
   });
 
-  test('a shrunk failure does not pass on a server that lacks its command', async () => {
+  test('a saved failing scenario still fails on a server that does not know a command that it sends', async () => {
     const client = { name: 'C2', kind: 'commands', server: 'n1:6379', commands: ['BUG.OLD'], fromMs: 1500 };
     const { failed } = await search(sending(['PING'], [], [client]), '--seeds', '1', ...BUILD);
     const { status, out } = await faultline('run', failed[0]?.file ?? '', '--binary', SERVER);
@@ -245,7 +245,7 @@ const nothingHidden = (): void => {
 
 const otherFlags = (): void => {
   test.each(['BUG.OLD', 'BUG.NEW'])(
-    'sharded and resumed searches of %s give the same report as a single search',
+    'a search that sends %s gives the same report when split with --shard or continued with --resume',
     async (command) => {
       const target = sending([command]);
       const flags = [target, '--no-shrink', '--no-mutate', ...BOTH];

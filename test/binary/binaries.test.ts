@@ -163,7 +163,7 @@ const reports = (): void => {
   });
 
   test.each([1, 2])(
-    'the final read matches the model when a power loss may cut an AOF write short (%i nodes)',
+    'the final data matches the expected data after a power loss that may truncate the AOF (%i nodes)',
     (nodes) => {
       // After a pause, the server writes the commands of all waiting clients at once.
       const pauses = Array.from({ length: 8 }, (_, index) => pause(at(2000 + 200 * index), 'n1', 190));
@@ -209,7 +209,7 @@ const reports = (): void => {
 };
 
 const safety = (): void => {
-  test('without the shim, a program can neither connect nor create a file', async () => {
+  test('a launched program cannot connect or create a file, even if it does not use the preloaded shim', async () => {
     const listener = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
     await once(listener, 'listening');
     const program = compiled('escape');
@@ -293,7 +293,7 @@ const commands = (): void => {
     expect((await faultline('view', saved)).errors).toContain('add --binary PATH');
   });
 
-  test('--why runs its experiments on the real binary', { tags: 'nightly' }, async () => {
+  test('--why repeats the run with changed settings on the real binary', { tags: 'nightly' }, async () => {
     const why = (await faultline('run', name, '--binary', binary, '--why', '--verbose')).out;
     expect(why).toMatch(/as it ran +180 .*\n +min-replicas-to-write 1 +102 /);
     expect(why).toMatch(/--binary \S+redis-server --change/);

@@ -291,7 +291,7 @@ const differences = (): void => {
     expect(found).toEqual(twice(copies));
   });
 
-  test('the ledger still tracks the writes of a server that has lost its configuration file', () => {
+  test('lost and surviving writes are still accounted for after a server loses its configuration file', () => {
     const scenario = loaded({
       name: 'no-configuration',
       topology: { processes: [{ name: 'n1', configFile: 'kept', directives: [['appendonly', 'yes']] }] },
@@ -362,7 +362,7 @@ const differences = (): void => {
     expect(lines.at(-1)).toContain('Bad file format');
   });
 
-  test('the final read does not make a real server evict what it reads', () => {
+  test('reading all keys at the end of a run does not make a real server evict them', () => {
     const directives = [
       ['maxmemory', '4mb'],
       ['maxmemory-policy', 'allkeys-lru'],
@@ -431,7 +431,7 @@ const differences = (): void => {
     },
   );
 
-  test.each([1, 2, 3])('Valkey 8 may load its snapshot before its stream begins (seed %i)', (seed) => {
+  test.each([1, 2, 3])('a Valkey 8 dual-channel sync after a role swap is reported as successful (seed %i)', (seed) => {
     const directives = [['dual-channel-replication-enabled', 'yes']];
     const scenario = loaded({
       name: 'dual',
@@ -450,7 +450,7 @@ const differences = (): void => {
     expect(JSON.stringify(explanation)).not.toContain('does not arrive');
   });
 
-  test('the ledger allows more lost writes with no-appendfsync-on-rewrite', () => {
+  test('extra writes lost because of no-appendfsync-on-rewrite are not reported as a bug', () => {
     const directives = [
       ['appendonly', 'yes'],
       ['no-appendfsync-on-rewrite', 'yes'],
