@@ -34,7 +34,7 @@ const moveSlot = (slot: number, from: ClusterProcess, to: ClusterProcess): void 
 requireRedis(() =>
   describe.each(KINDS)('slot ownership on %s nodes', (kind) => {
     simulatedTest(
-      "a node that missed a move votes for the new owner's replica, although the old owner has the greater epoch",
+      "a node that was down during a slot migration still votes for the replica of the slot's new owner",
       () =>
         withDirectory(async (directory) => {
           const quick = ['--cluster-node-timeout', '2500'];

@@ -86,25 +86,28 @@ requireVersions(() =>
       simulatedTest.each([
         [`real ${version}`, `our ${version}`],
         [`our ${version}`, `real ${version}`],
-      ] as const)('the replica (%s) of a primary (%s) that lost a slot deletes its keys too', async (second, first) => {
-        await withNodes([first, `our ${version}`, second], async ([old, taker, replica]) => {
-          const nodes = [old, taker, replica] as [ClusterProcess, ClusterProcess, ClusterProcess];
-          await makeCluster(nodes.slice(0, 2));
-          await follow(nodes[2], nodes[0]);
-          // {b} is in slot 3300, {c} in 7365.
-          nodes[0].cli('MSET', '{b}1', 'value', '{b}2', 'value');
-          nodes[0].cli('SET', '{c}', 'value');
-          await eventually(
-            () => nodes[2].cli('DBSIZE'),
-            (count) => count === '3',
-          );
-          nodes[1].cli('CLUSTER', 'SETSLOT', '3300', 'NODE', nodes[1].name);
-          await eventually(
-            () => nodes.map((node) => node.cli('DBSIZE')).join(),
-            (counts) => counts === '1,0,1',
-          );
-        });
-      });
+      ] as const)(
+        'a replica (%s) deletes the keys of a slot when its primary (%s) loses the slot',
+        async (second, first) => {
+          await withNodes([first, `our ${version}`, second], async ([old, taker, replica]) => {
+            const nodes = [old, taker, replica] as [ClusterProcess, ClusterProcess, ClusterProcess];
+            await makeCluster(nodes.slice(0, 2));
+            await follow(nodes[2], nodes[0]);
+            // {b} is in slot 3300, {c} in 7365.
+            nodes[0].cli('MSET', '{b}1', 'value', '{b}2', 'value');
+            nodes[0].cli('SET', '{c}', 'value');
+            await eventually(
+              () => nodes[2].cli('DBSIZE'),
+              (count) => count === '3',
+            );
+            nodes[1].cli('CLUSTER', 'SETSLOT', '3300', 'NODE', nodes[1].name);
+            await eventually(
+              () => nodes.map((node) => node.cli('DBSIZE')).join(),
+              (counts) => counts === '1,0,1',
+            );
+          });
+        },
+      );
 
       simulatedTest.each([
         [`real ${version}`, `our ${version}`],

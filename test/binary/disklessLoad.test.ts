@@ -118,29 +118,31 @@ describe('repl-diskless-load', () =>
       );
     }
 
-    simulatedTest('with on-empty-db, an engine replica is empty after a cut sync until the next one succeeds', () =>
-      withServers(
-        [primary('redis', '--rdb-key-save-delay', '200'), replica('faultline', 'on-empty-db', ...OFTEN)],
-        async (one, two) => {
-          if (one === undefined || two === undefined) return;
-          fill(one);
-          follow(two, one.port);
-          await eventually(
-            () => field(two, 'persistence', 'loading'),
-            (value) => value === '1',
-          );
-          one.cli('CONFIG', 'SET', 'repl-diskless-sync-delay', '3');
-          one.cli('CLIENT', 'KILL', 'TYPE', 'replica');
-          await eventually(
-            () => field(two, 'persistence', 'loading'),
-            (value) => value === '0',
-          );
-          expect(two.cli('DBSIZE')).toBe('0');
-          one.cli('CONFIG', 'SET', 'rdb-key-save-delay', '0');
-          await isUp(two);
-          expect(two.cli('DBSIZE')).toBe(String(KEYS));
-        },
-      ),
+    simulatedTest(
+      'with on-empty-db, an interrupted full sync leaves the replica empty until a later sync succeeds',
+      () =>
+        withServers(
+          [primary('redis', '--rdb-key-save-delay', '200'), replica('faultline', 'on-empty-db', ...OFTEN)],
+          async (one, two) => {
+            if (one === undefined || two === undefined) return;
+            fill(one);
+            follow(two, one.port);
+            await eventually(
+              () => field(two, 'persistence', 'loading'),
+              (value) => value === '1',
+            );
+            one.cli('CONFIG', 'SET', 'repl-diskless-sync-delay', '3');
+            one.cli('CLIENT', 'KILL', 'TYPE', 'replica');
+            await eventually(
+              () => field(two, 'persistence', 'loading'),
+              (value) => value === '0',
+            );
+            expect(two.cli('DBSIZE')).toBe('0');
+            one.cli('CONFIG', 'SET', 'rdb-key-save-delay', '0');
+            await isUp(two);
+            expect(two.cli('DBSIZE')).toBe(String(KEYS));
+          },
+        ),
     );
 
     simulatedTest.each((['redis', 'faultline'] as const).flatMap((kind) => MODES.map((mode) => [kind, mode] as const)))(

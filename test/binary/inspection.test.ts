@@ -40,7 +40,7 @@ const DATA = [
 ];
 
 requireVersions(() => {
-  test('Redis 8.8 loses a persisted field when it loads its AOF, and Valkey 9 does not', () => {
+  test('Redis 8.8 loses a hash field after HPERSIST when it reloads its AOF, and Valkey 9 does not', () => {
     const steps = persisted('h', 'f v g w');
     const report = run({ steps });
     expect(report.failures).toEqual([
@@ -77,13 +77,16 @@ requireVersions(() => {
     ['XSETID x 5-0 ENTRIESADDED 9', 'entries-added'],
     ['XSETID x 5-0 MAXDELETEDID 2-0', 'max-deleted-entry-id'],
     ['XCFGSET x IDMP-MAXSIZE 7', 'IDMP settings'],
-  ] as const)('the replica and AOF comparisons both detect an unpropagated %s', ([command, difference]) => {
-    const report = run({ steps: DATA, later: [hidden(command)], hasReplica: true });
-    for (const name of ['replica-data-matches', 'aof-data-matches'])
-      expect(verdictNamed(report, name)?.detail).toContain(difference);
-  });
+  ] as const)(
+    'a command hidden from the replica and the AOF (%s) is detected as a data mismatch in both',
+    ([command, difference]) => {
+      const report = run({ steps: DATA, later: [hidden(command)], hasReplica: true });
+      for (const name of ['replica-data-matches', 'aof-data-matches'])
+        expect(verdictNamed(report, name)?.detail).toContain(difference);
+    },
+  );
 
-  test('Valkey 9 does not wake a client when a list overwrites a string', () => {
+  test('Valkey 9 leaves a BLPOP client blocked when SORT STORE replaces a string with a list', () => {
     const after = (...later: string[]) =>
       run({ version: 'valkey-9', steps: ['RPUSH l 1'], waits: 'BLPOP q 0', later }).failures;
     expect(after('SORT l STORE q')).toEqual([]);

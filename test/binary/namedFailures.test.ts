@@ -55,7 +55,7 @@ requireVersions(() => {
     expect(run('nodes-conf-on-full-disk', binaries)).toMatchObject({ groups: [], defects: ['redis#10924'] });
   });
 
-  test('a promoted replica may delete the keys of a slot that it assigns to another shard', () => {
+  test('a promoted replica may delete its keys in a slot that it believes another shard owns', () => {
     const { groups, log, report } = run('promotion-drops-foreign-slot', serverOf('valkey-9'));
     expect(log).toMatch(/^n4 .*I have keys for slot 1584.*Deleting keys/m);
     expect(groups).toEqual([]);
@@ -77,7 +77,7 @@ requireVersions(() => {
     expect(defects).toContain('redis#10737');
   });
 
-  test('writes that Valkey 9.1 omits from its AOF after a dual-channel sync are a single failure', () => {
+  test('writes missing from the AOF after a Valkey 9.1 dual-channel sync are reported as one failure', () => {
     const [name, binary] = ['aof-misses-dual-channel', serverOf('valkey-9')];
     const { groups, report, failsAsSaved } = run(name, binary);
     expect(groups).toEqual([expect.stringMatching(/^set:\S+ is missing C1:24/)]);
