@@ -39,7 +39,7 @@ describe('flags', () => {
 });
 
 describe('campaigns', () => {
-  test('each seed of a campaign is assigned to exactly one shard', () => {
+  test('splitting a range of seeds with --shard assigns each seed to exactly one part', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 50 }), fc.integer({ min: 1, max: 7 }), (seeds, count) => {
         const shares = Array.from({ length: count }, (_, index) =>

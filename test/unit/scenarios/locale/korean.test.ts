@@ -99,7 +99,7 @@ describe('the Korean translation tables', () => {
     ).toEqual([]);
   });
 
-  test('no Korean message spells out both forms of a particle', () => {
+  test('no Korean message uses a two-form grammatical particle such as 은(는)', () => {
     expect(
       Object.entries(korean).filter(([, said]) =>
         /은\(는\)|이\(가\)|을\(를\)|과\(와\)|\(으\)로|\(이\)/.test(said ?? ''),

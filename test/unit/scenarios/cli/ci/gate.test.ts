@@ -36,11 +36,11 @@ describe('--fail-on', () => {
     ['high', true],
     ['medium', false],
     ['low', false],
-  ] as const)('with --fail-on %s, a check with a medium finding has ok set to %s', (failOn, ok) => {
+  ] as const)('with --fail-on %s, a check with a medium-severity finding passes: %s', (failOn, ok) => {
     expect(judgeFixture({ findings: [NO_SENTINELS] }, { failOn }).gate.ok).toBe(ok);
   });
 
-  test('the report shows why a finding is accepted, and warns of accepted findings that were not found', () => {
+  test('the report gives the reason for each accepted finding, and warns of accept entries that match nothing', () => {
     const acceptances = [
       { id: 'no-volume', reason: 'a cache' },
       { id: 'single-node', reason: 'cheap' },
@@ -163,14 +163,14 @@ describe('faults that are only in the baseline or only in the current report', (
     expect(gate).toMatchObject({ ok: false, comparison: { regressions: [] } });
   });
 
-  test('a deployment that no longer serves is a regression, and one that now serves passes', () => {
+  test('a deployment that stops serving clients fails the baseline comparison; one that starts serving passes', () => {
     const unserved = { rows: [], unserved: 'no primary' };
     expect(against(then, unserved).comparison?.regressions).toMatchObject([{ kind: 'unserved' }]);
     expect(against(unserved, then).ok).toBe(true);
     expect(against(unserved, unserved).ok).toBe(false);
   });
 
-  test('an unchanged deployment does not regress with more seeds', () => {
+  test('data loss found only by running more seeds on an unchanged deployment is not a regression', () => {
     const more = { rows: [row('main/kill', { loss: 5 }, { runs: 12 })] };
     const gate = against({ topology: topologyOf() }, more);
     expect([gate.ok, gapsOf(gate)]).toEqual([true, { sampling: ['main/kill'] }]);
@@ -188,7 +188,7 @@ describe('comparison of findings and requirements with a baseline', () => {
     expect(against({ findings: [{ ...NO_VOLUME, afterMends: true }] }, one).ok).toBe(false);
   });
 
-  test('the comparison warns if a resolved finding had a fix that was not safe to deploy directly', () => {
+  test('the baseline comparison warns if the fix for a resolved finding needs a staged rollout', () => {
     const rollout = { safety: 'steps', hazard: 'lost', steps: [], evidence: '', runs: 2, phrases: {} } as const;
     const fix = { change: '', edits: [], verified: true, evidence: '', rollout };
     const gapsAfter = (found: typeof NO_VOLUME) => against({ findings: [found] }, { findings: [] }).comparison?.gaps;
@@ -196,14 +196,14 @@ describe('comparison of findings and requirements with a baseline', () => {
     expect(gapsAfter(NO_VOLUME)).toEqual([]);
   });
 
-  test('a report with findings disabled neither exempts findings from --fail-on nor resolves any', () => {
+  test('if either the baseline or the check ran without findings, no finding counts as known or resolved', () => {
     const [without, one] = [{ asked: { findings: false } }, { findings: [NO_VOLUME] }];
     expect(against(without, one).ok).toBe(true);
     expect(against(without, one, { failOn: 'high' }).ok).toBe(false);
     expect(against(one, without).comparison).toMatchObject({ improvements: [], gaps: [{ kind: 'findings' }] });
   });
 
-  test('each requirement is compared with the baseline separately, even if the baseline required none', () => {
+  test('a newly broken requirement is a regression, but a requirement that the baseline also broke is not', () => {
     const asked = { require: 'survives=1machine,rpo<=1s,rto<=15s' };
     const made = (down: number): CheckResultSpec => ({ rows: [row('main/power', { loss: 'dataset', down })] });
     const same = against(made(14_000), { ...made(14_000), asked });
@@ -213,7 +213,7 @@ describe('comparison of findings and requirements with a baseline', () => {
     ]);
   });
 
-  test('an unmodelled part of the deployment fails the requirements only if the baseline lacks it', () => {
+  test('with a baseline, a component that is not simulated fails the requirements only if it is new', () => {
     const topology = { ...topologyOf(), omissions: [{ name: 'proxy' as const, text: 'haproxy' }] };
     const asked = { require: 'rto<=15s' };
     expect(against({ asked }, { asked, topology }).ok).toBe(false);

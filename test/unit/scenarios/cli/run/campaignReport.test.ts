@@ -22,7 +22,7 @@ const RUNS: readonly CampaignRun[] = [
   { ...runOf(4, {}), ok: false, figures: {}, failures: ['it broke'] },
 ];
 
-test('each campaign metric names the first seed with its maximum, ignoring runs without the metric', () => {
+test('for each metric, a multi-seed report names the first seed that reached the maximum', () => {
   const { figures, violated } = campaignReport('own/one', RUNS, 1);
   expect([figures.lost, figures.failoverMs, figures.unavailableMs?.seed, figures.staleMs]).toEqual([
     { runs: 3, median: 7, p90: 7, max: 7, seed: 2 },
@@ -57,7 +57,7 @@ test('the campaign CSV has one line per run, and quotes the names of violated in
   expect(lines[4]?.split(',').length).toBe(names.length);
 });
 
-test('a sometimes assertion that is never true fails a whole campaign, but not a single shard', () => {
+test('a "sometimes" assertion that is never true fails a multi-seed run, but not a partial --shard run', () => {
   const runs = [runOf(1, { lost: 0 }), runOf(2, { lost: 0 })].map((run, index) => ({
     ...run,
     sometimes: { 'a write is lost': 0, 'a failover': index },

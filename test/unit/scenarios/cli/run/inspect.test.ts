@@ -10,7 +10,7 @@ import { createAppDirectory, linesOf, scenario } from '../../../../support/appRu
 
 const { write } = createAppDirectory();
 
-test("--inspect pauses on line 1 of the first start only, with the file's URL and source map", async () => {
+test("--inspect pauses on the application's first line, with a source map, but not after restarts", async () => {
   const file = write(
     'worker.ts',
     'const role: string = "worker";\nconsole.log(role);\nsetTimeout(() => { process.exit(0); }, 100);',

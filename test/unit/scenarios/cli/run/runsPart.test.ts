@@ -3,7 +3,7 @@ import { readRunsPart } from '../../../../../scenarios/cli/run/runsPart.ts';
 
 const PART = { index: 1, count: 2, build: 'b', seed: 1, seeds: 4, search: 's', wallMs: 1, runs: [] };
 
-test('the number of seeds in a shard report is bounded', () => {
+test('a --shard report that claims more than ten million seeds is rejected', () => {
   expect(readRunsPart(PART, 'a.json')).toEqual(PART);
   expect(() => readRunsPart({ ...PART, seeds: 10_000_001 }, 'a.json')).toThrow(/^a\.json: shard\.seeds: /);
 });

@@ -60,7 +60,7 @@ describe('a batch of dispatched jobs', () => {
     expect(heard).toEqual([1, 0, 2]);
   });
 
-  test('a stopped job batch waits for jobs before a received result, and abandons later jobs', async () => {
+  test('a stopped batch waits for the jobs ahead of its last finished job, and abandons the rest', async () => {
     let isStopped = false;
     const round = new JobBatch(['a', 'b', 'c', 'd'], { isOver: () => isStopped });
     isStopped = true;

@@ -98,7 +98,7 @@ describe('an unhandled promise rejection', () => {
     ]);
   });
 
-  test('unhandledRejection listeners get a rejection unless it is handled within the same event', async () => {
+  test('unhandledRejection does not fire for a promise that is caught in the same event loop turn', async () => {
     expect(
       linesOf(
         await run(`

@@ -9,7 +9,7 @@ import { appWorkloads } from '../../../../../../scenarios/node/app/js/appWorkloa
 import { readerIn } from '../../../../../../scenarios/node/io/files.ts';
 import { type Scenario, runScenario } from '../../../../../../sim/index.ts';
 
-test('the ledger counts exactly the increments lost on an isolated primary, all as expected losses', async () => {
+test('the reported number of lost writes equals the INCRs that an application lost on an isolated primary', async () => {
   const scenario = resolve(findScenario('sentinel/primary-isolated') as Scenario, readerIn(null));
   const app = await loadApp(fileURLToPath(new URL('../../../../../support/apps/increments.cjs', import.meta.url)));
   const report = runScenario(scenario, 1, { workloads: appWorkloads(app) });
