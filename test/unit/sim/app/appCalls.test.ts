@@ -52,7 +52,7 @@ test('slow or repeatedly failing calls count as downtime, but command errors and
   ]);
 });
 
-test('a connection in use is not matched with an older call that waits for another connection', () => {
+test('a sent command is not linked to an older library call that is waiting for another connection', () => {
   let now = 1;
   const calls = new AppCalls(() => now);
   calls.begin('evalsha');

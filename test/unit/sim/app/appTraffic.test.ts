@@ -65,7 +65,7 @@ test('an outage lasts from the first unanswered command to the next reply, and r
   expect(outageMs()).toBe(4000);
 });
 
-test('replies delayed by over a second count as one outage, however many commands were waiting', () => {
+test('several commands whose replies are delayed by the same stall count as one outage', () => {
   const { open, at, outageMs } = traffic();
   const connection = open();
   for (const ms of [100, 200, 300]) {

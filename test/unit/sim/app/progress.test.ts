@@ -5,6 +5,6 @@ test.each([
   ['order:17', 'SET order:*'],
   ['sess:QwErTyUiOpAsDfGh-jKlZxCvBnM', 'SET sess:*'],
   ['queue:outgoingEmailNotifications', 'SET queue:outgoingEmailNotifications'],
-])('the command pattern for a SET of the key %s is %s', (key, pattern) =>
+])('a SET of the key %s is grouped under the pattern %s', (key, pattern) =>
   expect(patternLike('set', key)).toBe(pattern),
 );

@@ -3,7 +3,7 @@ import type { AppCalls } from '../../../../sim/app/appCalls.ts';
 import type { LogicalRequest } from '../../../../sim/app/observedCommand.ts';
 import { Retries } from '../../../../sim/app/retries.ts';
 
-test('identical commands of several connections each count as retried, in whatever order they were lost', () => {
+test('two identical commands that are lost and resent count as two retries, even if lost out of order', () => {
   const announced = new Set([10, 20].map((sinceAt) => ({ name: 'blpop', sinceAt })));
   const retries = new Retries({ announces: () => true, retries: announced } as unknown as AppCalls);
   for (const sentAt of [20, 10]) retries.orphaned('blpop q 3', { intent: {} as LogicalRequest, sentAt });

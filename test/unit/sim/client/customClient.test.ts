@@ -99,7 +99,7 @@ describe("a custom workload's client with the deployment's default discovery", (
     expect(outcomes(heard.filter(({ askedAt }) => askedAt > 17_000))).toEqual(new Set(['ok']));
   });
 
-  test("a custom client's requests to a paused server time out as unknown, identically in every run", () => {
+  test('a custom client\'s requests to a paused server time out reproducibly, with the outcome "unknown"', () => {
     const topology = primaryWithReplicas(appendOnly('everysec'));
     const plan = [pause({ atMs: 5000 }, 'redis-main', 4000)];
     const first = run(topology, plan, adds, { timeoutMs: 300 });

@@ -112,7 +112,7 @@ const CONVERSATIONS: Readonly<Record<string, readonly Exchange[]>> = {
 
 describe('address translation', () => {
   test.each(Object.entries(CONVERSATIONS))(
-    'address translation handles %s, however the bytes are split',
+    'server addresses in replies are translated correctly wherever the stream is split: %s',
     (_, exchanges) => {
       const split = (text: string, sizes: number[]): string[] => {
         const chunks: string[] = [];

@@ -51,7 +51,7 @@ describe('redis-cli plan steps on real Redis', () => {
     expect(outcomes).toEqual(['moved']);
   });
 
-  test('a slot step has no target for an unknown name, and is skipped for a role it cannot resolve', () => {
+  test('moveSlots and fixSlots do nothing if their target node is unknown or cannot be determined', () => {
     expect(
       inject(deps, { when: at, do: 'moveSlots', target: 'n1', with: { to: 'n9', slots: 1 } }, () => undefined),
     ).toBe('nobody');
@@ -61,7 +61,7 @@ describe('redis-cli plan steps on real Redis', () => {
     );
   });
 
-  test('a command step replaces idOf with the node ID, and is not sent if the ID is unknown', () => {
+  test('a planned command gets the cluster node ID in place of idOf, and is not sent if the ID is unknown', () => {
     const replicate = (idOf: string): ReturnType<typeof inject> =>
       inject(
         deps,

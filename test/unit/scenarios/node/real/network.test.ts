@@ -118,7 +118,7 @@ describe('resetting a TCP connection from its next segment', () => {
     },
   );
 
-  test('a RST yields no resets, and segmentOf detects a SYN and matches both directions of a connection', () => {
+  test('a TCP RST triggers no further reset, and both directions of a connection get the same identifier', () => {
     expect(resetsFor(segment('', 0x14))).toEqual([]);
     const [forth, answer] = resetsFor(segment('x', 0x18)).map(({ frame }) => segmentOf(frame));
     expect(forth).toEqual(answer);

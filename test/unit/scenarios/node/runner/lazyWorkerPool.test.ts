@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { runAll } from '../../../../../scenarios/node/io/workerPool.ts';
 import { lazyWorkerPool } from '../../../../../scenarios/node/runner/lazyWorkerPool.ts';
 
-test('small rounds run in-process until the first large round, from which on all go to workers', async () => {
+test('job batches run in the main thread until one exceeds the size limit; from then on they use workers', async () => {
   const property = fc.asyncProperty(fc.array(fc.array(fc.nat())), fc.nat(10), async (rounds, jobsMax) => {
     const pool = lazyWorkerPool<number, string>(
       { runSome: async (jobs) => jobs.map((job) => `worker ${job}`), close: async () => undefined },

@@ -54,7 +54,7 @@ const paths = (): readonly string[] =>
   readdirSync(cache, { recursive: true, encoding: 'utf8' }).map((name) => join(cache, name));
 const files = (): readonly string[] => paths().filter((path) => statSync(path).isFile());
 
-test('the result store computes any value only once per setup, and reads it back exactly', async () => {
+test("a cached job result is read back unchanged, and is recomputed if the workers' setup differs", async () => {
   const pool = storedPool(echo, null);
   const anything = fc.anything({ withMap: true, withSet: true, withBigInt: true, withTypedArray: true });
   const jobs = fc.sample(anything, 200).map((value) => [value]);

@@ -156,7 +156,7 @@ describe('the cluster client', () => {
     expect([answers, writes(b)]).toEqual([['OK'], ['SET k v']]);
   });
 
-  test('the cluster client can abandon the request for one key and stay open', () => {
+  test('the cluster client stays open after it gives up on one unanswered request', () => {
     const { world, says, send, act } = setUp();
     says.set('a', () => undefined);
     const answers = send();

@@ -88,7 +88,7 @@ const three = (): Record<string, Node> => ({
 });
 
 describe('CLUSTER NODES', () => {
-  test("readMembers parses a node's role and its owned, migrating and importing slots", () => {
+  test("a CLUSTER NODES line is parsed into the node's role and its owned, migrating and importing slots", () => {
     const [, own] = readMembers(
       nodesText({ a: { slots: '' }, b: { slots: '5 10-12 [7->-c0] [9-<-a0]', follows: 'a' } }, 'b'),
       bytes('known:1'),
@@ -108,7 +108,7 @@ describe('CLUSTER NODES', () => {
     ]);
   });
 
-  test('readMembers marks a failed, disconnected node as failing', () => {
+  test('a node that CLUSTER NODES lists as failed and disconnected is parsed as failing', () => {
     const text = nodesText({ a: { slots: '' }, b: { slots: '1', isDead: true }, c: { slots: '' } }, 'a').replace(
       'connected 1',
       'disconnected 1',
@@ -280,7 +280,7 @@ describe('redis-cli --cluster fix', () => {
   const changes = ({ asked }: ReturnType<typeof play>): readonly string[] =>
     asked.filter((line) => !/KEYSINSLOT/.test(line));
 
-  test('fixSlots changes nothing if no slot is open', () =>
+  test('fixSlots changes nothing if no slot is migrating or importing', () =>
     expect(fix(three())).toMatchObject({ asked: [], outcome: '0 open slots fixed' }));
 
   test('fixSlots completes the move of a slot that one node is migrating and another is importing', () => {
@@ -295,7 +295,7 @@ describe('redis-cli --cluster fix', () => {
     ]);
   });
 
-  test('if two nodes have keys of an open slot, fixSlots gives it and all keys to the node with most', () => {
+  test('fixSlots gives a half-migrated slot to the node that holds most of its keys, and moves the rest there', () => {
     const played = fix({
       ...three(),
       a: { slots: '0-99 [7->-b0]', keys: ['x'] },
@@ -319,7 +319,7 @@ describe('redis-cli --cluster fix', () => {
     expect(played.outcome).toBe('1 open slot fixed');
   });
 
-  test('fixSlots closes a slot that a node without keys is importing and no node is migrating', () => {
+  test("fixSlots cancels a slot's import if the importing node has no keys and no node is migrating it", () => {
     expect(changes(fix({ ...three(), b: { slots: '100-199 [7-<-a0]' } }))).toEqual([
       'b: CLUSTER SETSLOT 7 STABLE',
       'c: CLUSTER SETSLOT 7 NODE a0',
@@ -327,7 +327,7 @@ describe('redis-cli --cluster fix', () => {
     ]);
   });
 
-  test('fixSlots closes a slot that its owner is migrating and no node is importing', () => {
+  test("fixSlots cancels a slot's migration if no node is importing the slot", () => {
     expect(changes(fix({ ...three(), a: { slots: '0-99 [7->-b0]', keys: ['x'] } }))).toEqual([
       'a: CLUSTER SETSLOT 7 STABLE',
     ]);
@@ -397,7 +397,7 @@ describe('redis-cli --cluster fix', () => {
 });
 
 describe('adding and removing cluster nodes', () => {
-  test('a new replica meets a cluster member, and replicates only once it knows its primary', () => {
+  test('addNode sends CLUSTER MEET, then CLUSTER REPLICATE once the new replica knows its primary', () => {
     let [isMet, rounds] = [false, 0];
     const alone = bytes(nodesText({ d: { slots: '' } }, 'd'));
     const played = play(
@@ -432,7 +432,7 @@ describe('adding and removing cluster nodes', () => {
     );
   };
 
-  test("a new primary gets the cluster's functions, and meets a member at its actual bus port", () => {
+  test("addNode copies the cluster's functions to a new primary, and passes the bus port to CLUSTER MEET", () => {
     expect(joining([])).toMatchObject({
       asked: [
         'a: FUNCTION DUMP',

@@ -98,7 +98,7 @@ describe('one direction of a proxied connection', () => {
     expect(made.came).toEqual(['7000 open']);
   });
 
-  test('a lossy proxied link drops chunks independently, and a chunk lost twice delays the next', () => {
+  test('on a lossy proxied link, a chunk that is lost twice also delays the chunk behind it', () => {
     const made = pipeOf([0, 0, 1, 0, 1]);
     made.state = { ...WHOLE, lossPercent: 30 };
     made.pipe.send(data('a'));
