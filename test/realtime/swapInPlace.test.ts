@@ -189,7 +189,7 @@ const expectNothingLost = async ({ primary, replicas, writers }: Deployment): Pr
 describe('switching a running deployment between the engine and redis-server', () =>
   requireRedis(() => {
     it(
-      'swapping Redis and the engine with RDB files needs only partial resyncs, and loses no write',
+      'replacing redis-server with Faultline and back, using RDB files, needs no full sync and loses no write',
       { tags: 'nightly' },
       () =>
         withDeployment([], async (deployment) => {
@@ -224,25 +224,28 @@ describe('switching a running deployment between the engine and redis-server', (
         }),
     );
 
-    it('swapping Redis and the engine with an AOF causes full syncs, and loses no write', { tags: 'nightly' }, () =>
-      withDeployment(['--appendonly', 'yes'], async (deployment) => {
-        const { primary, replicas } = deployment;
-        await untilWriting(deployment);
-        for (let round = 0; round < ROUNDS; round++) {
-          for (const replica of replicas) {
-            const before = await syncs(primary);
-            await replica.changeOver();
-            await untilWriting(deployment);
-            expect(await syncs(primary), `${replica.name} is ${replica.kind}`).toEqual({
-              full: before.full + 1,
-              partial: before.partial,
-            });
-          }
-          await primary.changeOver();
+    it(
+      'replacing redis-server with Faultline and back, using an AOF, causes full syncs but loses no write',
+      { tags: 'nightly' },
+      () =>
+        withDeployment(['--appendonly', 'yes'], async (deployment) => {
+          const { primary, replicas } = deployment;
           await untilWriting(deployment);
-          expect((await syncs(primary)).partial, `the primary is ${primary.kind}`).toBe(0);
-        }
-        await expectNothingLost(deployment);
-      }),
+          for (let round = 0; round < ROUNDS; round++) {
+            for (const replica of replicas) {
+              const before = await syncs(primary);
+              await replica.changeOver();
+              await untilWriting(deployment);
+              expect(await syncs(primary), `${replica.name} is ${replica.kind}`).toEqual({
+                full: before.full + 1,
+                partial: before.partial,
+              });
+            }
+            await primary.changeOver();
+            await untilWriting(deployment);
+            expect((await syncs(primary)).partial, `the primary is ${primary.kind}`).toBe(0);
+          }
+          await expectNothingLost(deployment);
+        }),
     );
   }));

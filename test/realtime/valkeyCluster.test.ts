@@ -10,7 +10,7 @@ import { requireVersions } from '../support/versionPrograms.ts';
 
 requireVersions(() =>
   test.each(pairs('valkey-8.1'))(
-    'an open slot of a primary (%s) reaches its replica (%s), and survives a failover',
+    "a slot's migration state is replicated from a primary (%s) to its replica (%s) and survives a failover",
     keepOpenSlot,
   ),
 );

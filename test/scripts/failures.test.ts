@@ -95,7 +95,7 @@ test('an endless chain of promises makes simulate fail', { tags: 'nightly' }, as
   expect(message).toContain('never lets simulated time pass');
 });
 
-test('sim.sometimes must hold in only one seed, and is not enforced when FAULTLINE_SEED is set', async () => {
+test('sim.sometimes passes if at least one seed satisfies it, and is ignored when FAULTLINE_SEED is set', async () => {
   const body: Body = (sim) => sim.sometimes('second', sim.seed === 2);
   await expect(run(body, { seeds: 3 })).resolves.toBe(undefined);
   vi.stubEnv('FAULTLINE_SEED', '1');

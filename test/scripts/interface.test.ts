@@ -30,7 +30,7 @@ describe.each(SHAPES)('client libraries on a %s deployment', (deployment) => {
     }, options),
   );
 
-  test('BullMQ runs a delayed job after the primary has been killed, with the same trace twice', async () => {
+  test('BullMQ runs a delayed job after the primary is killed, and repeating the seed gives the same trace', async () => {
     const hashes = new Set();
     const body: Body = async (sim) => {
       const connection =
@@ -244,7 +244,7 @@ describe('tasks started with sim.spawn', () => {
     }));
 
   test.each(['kill', 'power', 'terminate'] as const)(
-    'after %s, a task never continues, and a new one can start',
+    'a task from sim.spawn never continues after the fault %s, but its machine can run a new task',
     (fault) =>
       run(async (sim) => {
         const seen: string[] = [];
@@ -272,7 +272,7 @@ describe('tasks started with sim.spawn', () => {
     }));
 
   test.each([false, true])(
-    'sim.chaos pauses tasks, kills them only with killTasks (%s), and ends healthy',
+    'sim.chaos pauses spawned tasks, and kills them only if killTasks is true (killTasks: %s)',
     (killTasks) =>
       run(async (sim) => {
         await sim.chaos(30, { kinds: ['kill', 'pause', 'power'], killTasks });

@@ -17,7 +17,7 @@ const scripts = generateScripts(SEED, COUNT).map((script, index) => ({ ...script
 const digests: string[] = [];
 
 test.for(scripts)(
-  'generated script $index ($library on $shape) replays, and reports an injected failure',
+  'random test $index ($library on $shape) replays identically, and fails if an error is injected',
   async (script) => {
     const { result, points, digest } = await runGenerated(script);
     digests[script.index] = digest;

@@ -101,7 +101,7 @@ describe.each(['ioredis', 'iovalkey', 'redis'])('an application that uses %s', (
       [LATE_REPLY],
     ));
 
-  test("the reported entries of a consumer group match the application's counts", () =>
+  test('the report counts as many added and processed stream entries as the application does', () =>
     holds(library, 'stream', (app, own, { payload }) => {
       expect(failedCalls(app)).toBe(own.failed);
       expect(app.streams).toMatchObject({ added: own.acknowledged, processed: own.received });
@@ -139,7 +139,7 @@ test.each(['bull', 'bullmq'])("the reported jobs of %s match the application's c
   }),
 );
 
-test('a Bull job whose data vanishes after its ID is fetched counts as lost, although the worker runs', async () => {
+test('a Bull job counts as lost if a restart erases its data after the worker has fetched its ID', async () => {
   const env = { LIBRARY: 'bull', PATTERN: '', PAYLOAD: 'unique', TIMES: '1000,5000,44900' };
   const plan: PlanEntry[] = [{ ...SLOW, with: { ...SLOW.with, delayMs: 8 } }, ...FAULTS.restart(2005)];
   const { apps = [] } = runScenario({ ...scenario, plan, durationMs: 45_000 }, 1, {

@@ -120,7 +120,7 @@ describe.each(SEEDS)('atomic slot migration with seed %i', (seed) => {
     expect(report.ledger.lostWrites.some(isMigrating)).toBe(true);
   });
 
-  test("writes after the source's pause times out are lost if the target's slot claim arrives late", () => {
+  test('writes are lost if a migration source resumes them before it learns that the target owns the slots', () => {
     const report = run(
       seed,
       [...SLOW, move(MOVE_MS), pause(afterStep('failover-granted', 1, 50), 'n2', 3000)],

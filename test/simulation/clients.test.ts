@@ -60,7 +60,7 @@ describe('the recommendations in clients.md', () => {
   });
 });
 
-test('no setting of node-redis behind sentinels shortens an outage', () => {
+test('in the stored measurements, no node-redis setting shortens the outage of a Sentinel deployment', () => {
   for (const cell of CLIENT_CASES.filter(
     ({ library, way, settings }) => library === 'node-redis' && way === 'sentinels' && settings !== '',
   )) {

@@ -58,7 +58,7 @@ describe('a cluster with one killed primary and one manual failover', () => {
     expect(gapMs).toBeCloseTo(Number(switchedMs) - Number(silentMs));
   });
 
-  test("a failover's causes lead from the vote request back to the kill or the manual command", () => {
+  test('the report traces a cluster failover back to the kill or CLUSTER FAILOVER command that caused it', () => {
     const chain = first?.because ?? [];
     expect(chain[0]).toMatch(/^at \S+ s n5 requested votes in epoch 7 to replace n1, rank 0 /);
     expect(chain.join('\n')).toMatch(/n[2-6] marked n1 FAIL: 2 of 3 primaries agree/);
@@ -99,7 +99,7 @@ describe('a node that takes slots over without a greater epoch', () => {
   );
 });
 
-test('a target with an invalid slot, or a cluster target without a cluster, is rejected', () => {
+test('a fault target is rejected if its slot does not exist, or if it needs a cluster and there is none', () => {
   const run = (name: string, target: string): unknown =>
     runScenario({ ...resolvedScenario(name), plan: [{ when: at(1000), do: 'kill', target }] }, 1);
   expect(() => run('cluster/primary-killed', 'the primary of slot 16384')).toThrow(

@@ -125,7 +125,7 @@ test('the injected bug staleSlotMap leaves slots without an owner and violates s
   expect(verdictOf(report, 'slot-maps-agree')).toBe('violated');
 });
 
-test('a FLUSHALL counts as one loss, although two successive primaries acknowledged the writes', () => {
+test('one FLUSHALL is reported as one data loss, even if it removes writes from before and after a failover', () => {
   const send = (atMs: number, ...argv: string[]) => ({ when: { atMs }, do: 'command', target: 'n4', with: { argv } });
   const scenario = loaded({
     name: 'flushed',

@@ -53,33 +53,45 @@ describe('a slot migration whose source dies', () => {
 });
 
 describe('a replica that wins again with the votes of its last election', () => {
-  test.each(VARIANTS)('a third manual failover is reported as reusing earlier votes, as Redis does: %j', (variant) => {
-    const report = runCase('failover-thrice-redis', variant);
-    expect(report.failures).toEqual([]);
-    const [first, second, third] = clusterFailovers(report);
-    expect([first?.reusesVotes, second?.reusesVotes]).toEqual([undefined, undefined]);
-    if (third === undefined) throw new Error('the third failover is missing');
-    expect(third).toMatchObject({ replica: 'n4', name: 'n1', epoch: first?.epoch, isByHand: true, reusesVotes: true });
-    expect(third.steppedDownMs).toBeGreaterThan(third.atMs);
-    expect(third.because.at(-1)).toMatch(/^because at 30.000 s command: n4/);
-    expect(clusterFailoverText(styleFor({ isTTY: false, columns: 400 }), third)).toMatch(
-      /reused the votes from epoch \d+, as Redis does [^]* n4\s+stepped down at 30/,
-    );
-    expect(verdictOf(report, 'elected-by-majority')?.comparisons).toBe(2);
-  });
+  test.each(VARIANTS)(
+    'a replica promoted again after a manual failback reuses the votes of its first election: %j',
+    (variant) => {
+      const report = runCase('failover-thrice-redis', variant);
+      expect(report.failures).toEqual([]);
+      const [first, second, third] = clusterFailovers(report);
+      expect([first?.reusesVotes, second?.reusesVotes]).toEqual([undefined, undefined]);
+      if (third === undefined) throw new Error('the third failover is missing');
+      expect(third).toMatchObject({
+        replica: 'n4',
+        name: 'n1',
+        epoch: first?.epoch,
+        isByHand: true,
+        reusesVotes: true,
+      });
+      expect(third.steppedDownMs).toBeGreaterThan(third.atMs);
+      expect(third.because.at(-1)).toMatch(/^because at 30.000 s command: n4/);
+      expect(clusterFailoverText(styleFor({ isTTY: false, columns: 400 }), third)).toMatch(
+        /reused the votes from epoch \d+, as Redis does [^]* n4\s+stepped down at 30/,
+      );
+      expect(verdictOf(report, 'elected-by-majority')?.comparisons).toBe(2);
+    },
+  );
 
   const twice = [command(12_000, 'n4', 'CLUSTER', 'FAILOVER'), command(15_000, 'n1', 'CLUSTER', 'FAILOVER')];
 
   test.each([
     ['is forced', command(21_000, 'n4', 'CLUSTER', 'FAILOVER', 'FORCE'), true],
     ['is automatic', { when: { atMs: 16_000 }, do: 'stop', target: 'n1' }, false],
-  ])('a replica also reuses its earlier votes if the third failover %s', (_, third, isByHand) => {
-    const report = runCase('failover-thrice-redis', { with: { plan: [...twice, third], settlingMs: 45_000 } });
-    expect(report.failures).toEqual([]);
-    expect(clusterFailovers(report)[2]).toMatchObject({ reusesVotes: true, isByHand });
-    // As in Redis 7.0.15: without its old primary the replica never steps down, and the cluster stays down.
-    expect(verdictOf(report, 'stall-is-excusable')?.detail).toMatch(
-      isByHand ? /^no unavailability at the end$/ : /^n4 took over with votes from the outdated epoch/,
-    );
-  });
+  ])(
+    'after a failover and a failback, a replica reuses its old votes if the next failover %s',
+    (_, third, isByHand) => {
+      const report = runCase('failover-thrice-redis', { with: { plan: [...twice, third], settlingMs: 45_000 } });
+      expect(report.failures).toEqual([]);
+      expect(clusterFailovers(report)[2]).toMatchObject({ reusesVotes: true, isByHand });
+      // As in Redis 7.0.15: without its old primary the replica never steps down, and the cluster stays down.
+      expect(verdictOf(report, 'stall-is-excusable')?.detail).toMatch(
+        isByHand ? /^no unavailability at the end$/ : /^n4 took over with votes from the outdated epoch/,
+      );
+    },
+  );
 });
