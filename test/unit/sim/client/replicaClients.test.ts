@@ -99,7 +99,7 @@ describe('a client that reads from replicas', () => {
     expect(new Set(setup.reads(500))).toEqual(new Set(['r1', 'r2']));
   });
 
-  test('a replica reader drops unlisted replicas and adds new ones at its periodic refresh', () => {
+  test('a client that reads from replicas periodically refreshes its replica list from the sentinels', () => {
     const setup = setUp();
     setup.reads(500);
     list(setup, [setup.nodes[1], setup.nodes[2]]);
@@ -120,7 +120,7 @@ describe('a client that reads from replicas', () => {
     expect(new Set(setup.reads(500))).toEqual(new Set(['r3']));
   });
 
-  test('a replica reader loses a few reads to a paused replica, then stops using it', () => {
+  test("when a replica is paused, a client's reads fail only a few times before it stops using that replica", () => {
     const setup = setUp();
     setup.reads(300);
     setup.nodes[0]?.process.pause();

@@ -143,7 +143,7 @@ describe('a client that queries the sentinels', () => {
     expect(setup.client.isOpen).toBe(true);
   });
 
-  test('a sentinel client stays closed, at whichever step of connecting it was closed', () => {
+  test('a sentinel client that is closed while connecting never opens, and leaves no connection behind', () => {
     for (const delayMicros of [0, 300, 700, 1500, 3000, 400_000]) {
       const setup = setUp('sentinel', delayMicros === 400_000 ? { primary: 'none' } : {});
       setup.act((client) => client.close('first'));
@@ -172,7 +172,7 @@ describe('a client that queries the sentinels', () => {
 });
 
 describe('a sentinel client that subscribes to +switch-master', () => {
-  test('on +switch-master, a subscribed client leaves the old primary and queries the sender', () => {
+  test('on +switch-master, a client leaves the old primary and asks the announcing sentinel for the new one', () => {
     const setup = setUp('listening');
     const teller = setup.sentinels[0];
     expect(teller.subscribers.size).toBe(1);
@@ -298,7 +298,7 @@ describe('a client that queries the sentinels only once', () => {
 describe('locators for finding the primary', () => {
   const service = { name: SERVICE, sentinels: ['s1:1'] };
 
-  test('freshLocator keeps a fixed server, and otherwise queries the sentinels without subscribing', () => {
+  test('freshLocator keeps a fixed server address, and turns any Sentinel mode into a lookup without Pub/Sub', () => {
     expect(freshLocator({ server: 'redis:1', password: 'x' })).toEqual({ server: 'redis:1', password: 'x' });
     for (const choice of [{ sentinelOnce: service }, { sentinel: { ...service, listens: true } }]) {
       expect(freshLocator(choice)).toEqual({ sentinel: { ...service, listens: false } });

@@ -156,7 +156,7 @@ describe('a writer with sentinels', () => {
 });
 
 describe('a reader', () => {
-  test('a reader is not a writer, owns no keys, and gets one locator for each server', () => {
+  test('a read-only client has no keys of its own, and uses its password for each listed server', () => {
     const reader = spec({ name: 'R1', kind: 'reader' });
     expect(isWriter(reader)).toBe(false);
     expect(workloadKeys(reader)).toEqual([]);

@@ -28,13 +28,16 @@ test.each<[Record<string, number>, Record<string, number>, string | undefined]>(
   [{ own: 2 }, { own: 1 }, 'not compared'],
   [{ 'no-crash': 9 }, { 'no-crash': 8 }, undefined],
   [{ [EXCUSE_CHECK]: 1, convergence: 1 }, { [EXCUSE_CHECK]: 1 }, 'new'],
-])('compareWithBase classifies the violations %j correctly when the base run has %j', async (own, base, result) => {
-  const run = runWith(own);
-  const seeds: number[] = [];
-  const { failures, comparison } = await compareWithBase(run, failureClasses(run), async (seed) => {
-    seeds.push(seed);
-    return runWith(base);
-  });
-  expect(comparison?.result).toBe(result);
-  expect([failures.length, seeds]).toEqual(result === undefined ? [0, [7]] : [1, [7, 8, 9, 10, 11, 12]]);
-});
+])(
+  "the invariant violation counts %j are checked for regressions against the base version's %j",
+  async (own, base, result) => {
+    const run = runWith(own);
+    const seeds: number[] = [];
+    const { failures, comparison } = await compareWithBase(run, failureClasses(run), async (seed) => {
+      seeds.push(seed);
+      return runWith(base);
+    });
+    expect(comparison?.result).toBe(result);
+    expect([failures.length, seeds]).toEqual(result === undefined ? [0, [7]] : [1, [7, 8, 9, 10, 11, 12]]);
+  },
+);

@@ -75,7 +75,7 @@ describe('a campaign', () => {
     expect(JSON.stringify(continued.state)).toBe(JSON.stringify(whole.state));
   });
 
-  test('a campaign starts with fresh seeds, then spends half of each round on mutated plans', () => {
+  test('a search first runs only new seeds, then spends half of its runs on mutated fault plans', () => {
     const candidates = play(new Campaign(setupOf()), ROUND_RUNS * 3);
     expect(candidates.slice(0, ROUND_RUNS)).toEqual(
       Array.from({ length: ROUND_RUNS }, (_, index) => ({ seed: 100 + index })),
@@ -89,7 +89,7 @@ describe('a campaign', () => {
     expect(new Set(mutants.map(({ plan }) => JSON.stringify(plan))).size).toBeGreaterThan(ROUND_RUNS / 2);
   });
 
-  test("a campaign's plans depend on its first seed, and without mutation it runs only fresh seeds", () => {
+  test("a search's fault plans depend on its first seed, and with mutation off it only tries new seeds", () => {
     const plans = (firstSeed: number): string =>
       JSON.stringify(play(new Campaign(setupOf({ firstSeed })), 200).map(({ plan }) => plan));
     expect(plans(100)).not.toBe(plans(101));
@@ -98,14 +98,14 @@ describe('a campaign', () => {
     );
   });
 
-  test('each fresh seed of a campaign is run by exactly one shard', () => {
+  test('a search that is split into three parts runs each seed exactly once', () => {
     const seeds = [0, 1, 2].flatMap((shard) =>
       play(new Campaign(setupOf({ shard, shards: 3, mutates: false })), 40).map(({ seed }) => seed),
     );
     expect(seeds.sort((left, right) => left - right)).toEqual(Array.from({ length: 120 }, (_, index) => 100 + index));
   });
 
-  test('merging the states of shards gives the state of an unsharded campaign, except for rare runs', () => {
+  test('merging the parts of a split search gives the state of an unsplit search, minus its list of rare runs', () => {
     const whole = new Campaign(setupOf({ mutates: false }));
     play(whole, 1000);
     const shards = [0, 1, 2, 3, 4, 5, 6].map((shard) => {
@@ -234,7 +234,7 @@ describe('a campaign state file', () => {
     ['saving', '9f0ca8d720156fc4'],
     ['short', '0f68ce0f24f6e9e0'],
     ['slots', '092e67d78626c43c'],
-  ])('the digest of a version 1 state file still matches its search: %s', (name, digest) => {
+  ])('the setup hash in a version 1 state file is still accepted for the same search: %s', (name, digest) => {
     const text = readFileSync(new URL(`../../../compat/v1/scenarios/${name}.json`, import.meta.url), 'utf8');
     const scenario = resolve(validateScenario(JSON.parse(text), name), noOtherFiles);
     const setup: CampaignSetup = { scenario, firstSeed: 1, shard: 0, shards: 1, objective: null, mutates: true };

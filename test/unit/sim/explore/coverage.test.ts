@@ -70,7 +70,7 @@ describe('coverage', () => {
     );
   });
 
-  test("a run's coverage counts its injected faults and invariant comparisons", () => {
+  test("a run's coverage counts the injected faults and how often each invariant was checked", () => {
     const scenario = named('persistence/power-loss-always');
     const report = runScenario(scenario, 1);
     const coverage = addCoverage(NO_COVERAGE, report);

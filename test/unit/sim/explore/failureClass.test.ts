@@ -46,7 +46,7 @@ describe('failureClasses', () => {
     expect(cause('redis-main and nobody differ')).not.toBe('* differ');
   });
 
-  test('failure classes are ordered by first violation, with problems of the plan last', () => {
+  test("a run's failures are listed in the order they occurred, with unexecuted plan steps last", () => {
     const report = reportWith(
       [
         "plan entry 'kill' was not exercised: its time never came",
@@ -59,7 +59,7 @@ describe('failureClasses', () => {
     expect(failureClasses(report).map(({ check }) => check)).toEqual(['early', 'late', 'convergence', 'plan']);
   });
 
-  test('lost writes that the ledger counts as bugs get one failure class per cause', () => {
+  test('unexpected write losses are grouped into one failure per cause', () => {
     const lost = (cause: string, permitted: boolean): LostWrite => ({
       client: 'C1',
       operation: 'x',
@@ -87,7 +87,7 @@ describe('failureClasses', () => {
     expect(bound).toEqual([{ check: 'lost writes', cause: 'more than expected: mostly c, permitted' }]);
   });
 
-  test('the failure class of a missed bound states whether the value was too low or too high', () => {
+  test('a metric outside its expected range is classified as either too low or too high', () => {
     expect(
       failureClasses(reportWith(['unavailable ms: 9, expected 10 to any', 'failovers: 3, expected 0 to 1'])),
     ).toEqual([
@@ -123,13 +123,13 @@ describe('codes of failure classes', () => {
     );
   });
 
-  test('a failure whose message is in no earlier release is matched by its code alone', () => {
+  test('a failure with a newly added message matches a saved failure by message code, ignoring the text', () => {
     const saved = { check: 'some-check', cause: 'an earlier wording', code: 'strike.podsReplaced' };
     expect(sameFailure(classOf(phrase('strike.podsReplaced', { count: 2, seconds: 9 })), saved)).toBe(true);
     expect(sameFailure(classOf(phrase('strike.reset', { count: 2 })), saved)).toBe(false);
   });
 
-  test('a failure class without a code is compared by its cause', () => {
+  test('two failures are compared by invariant and cause text if either has no message code', () => {
     const found = classOf(voted('n1', 'cart'));
     expect(sameFailure(found, { check: found.check, cause: found.cause })).toBe(true);
     expect(sameFailure({ check: found.check, cause: 'another' }, found)).toBe(false);

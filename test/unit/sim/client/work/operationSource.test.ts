@@ -109,7 +109,7 @@ describe('a compare-and-set', () => {
   });
 });
 
-test('an unacknowledged write is failed if its error proves it was not executed, otherwise unknown', () => {
+test('an unacknowledged write is recorded as "failed" if it certainly did not run, otherwise as "unknown"', () => {
   const written = (reply: Reply | undefined): readonly string[] =>
     outcomesOf(
       run(
@@ -218,7 +218,7 @@ describe('the queue workload', () => {
   });
 });
 
-test('the keys of a multi-key write share a slot, and a partial write reads as a value never written', () => {
+test('the keys of a multi-key write share a hash slot, and a half-applied write is detectable on reading', () => {
   for (const fields of [{}, { hashTag: 't' }]) {
     const [group] = workloadKeys(spec({ kind: 'multiKey', ...fields }));
     expect(
@@ -231,7 +231,7 @@ test('the keys of a multi-key write share a slot, and a partial write reads as a
   expect(oneValue([bytes('a'), null])).toBe('a + nothing');
 });
 
-test('finalReadKeys lists a key that several clients share only once for the final read', () => {
+test('a key that several clients use is read back only once at the end of the run', () => {
   const clients = [
     spec({ kind: 'queue' }),
     spec({ name: 'C2', kind: 'queue', queue: { side: 'consumer', takesBy: 'LMOVE' } }),
