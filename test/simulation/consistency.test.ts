@@ -78,7 +78,7 @@ describe.each([
   'sentinel/counter-goes-back',
   'sentinel/register-not-linearizable',
 ])('the scenario %s', (name) => {
-  test('the consistency scenario meets its expectations, and only violations have evidence', () => {
+  test('a consistency scenario gives its expected verdicts, and attaches evidence only to violated checks', () => {
     const report = runScenario(resolvedScenario(name), 1);
     expect(report.failures, report.replay).toEqual([]);
     for (const { verdict, evidence } of report.verdicts) {

@@ -25,7 +25,7 @@ const run = (seed: number, ...then: readonly PlanEntry[]): RunReport =>
   );
 
 test.each(fewerInCi([1, 2, 3, 4, 5, 6]))(
-  'crossed slot moves leave unowned slots, which are explained and which fix repairs (seed %i)',
+  'simultaneous migrations in opposite directions leave slots unowned until cluster fix runs (seed %i)',
   { tags: 'nightly' },
   (seed) => {
     const left = run(seed);

@@ -48,7 +48,7 @@ const REPEATED: readonly string[] = fewerInCi(
 describe.each(REPEATED)('the scenario %s', (name) => {
   const scenario = resolvedScenario(name);
 
-  test('the same seed gives the same report, with or without a trace or a sink', () => {
+  test("the same seed gives the same report whether or not the run's events are traced", () => {
     const report = runScenario(scenario, SEED);
     expect(report.failures, report.replay).toEqual([]);
     const records: TraceRecord[] = [];

@@ -66,7 +66,7 @@ describe('the finding about slow DNS', () => {
     ['learn the hostname of a replica', official({ ...BY_ADDRESS, replica: '--replica-announce-ip one' })],
     ['monitor a container that restarts', official({}).replace('  main:\n', '  main:\n    restart: always\n')],
     ['set ndots but still have a search domain', official({ keys: 'dns_opt: [ndots:1]' })],
-  ])('the slow DNS finding is demonstrated and fixed for sentinels that %s', (_what, text) => {
+  ])('slow DNS is reported as a failover risk, with a working fix, for sentinels that %s', (_what, text) => {
     const topology = load(text);
     const suspect = must(suspectIn(topology));
     expect(findingOf(suspect, [runFaultCase(suspect.proof.scenario, 1)])).toMatchObject({ isAdvisory: true });
@@ -97,7 +97,7 @@ describe('the finding about slow DNS', () => {
     expect(runFaultCase(must(must(suspectIn(topology)).suspicion.proof(pinned)).scenario, 1).switches).toBe(1);
   });
 
-  test('the slow DNS finding has no fix for a name with a dot, which Docker always forwards', () => {
+  test('no fix for slow DNS is offered if sentinels monitor a host name that contains a dot', () => {
     const text = official({ monitors: 'main.shop', keys: 'dns_opt: [ndots:1]\n    dns_search: .' });
     const suspect = must(suspectIn(load(text)));
     const runs = [runFaultCase(suspect.proof.scenario, 1)];
@@ -108,14 +108,11 @@ describe('the finding about slow DNS', () => {
   test.each([
     [3000, {}],
     [100, null],
-  ])(
-    'a stated DNS delay of %i ms decides whether the slow DNS finding is confirmed or dismissed',
-    (unknownNameMs, expected) => {
-      const suspect = must(suspectIn(load(official({}), { unknownNameMs })));
-      const finding = findingOf(suspect, [runFaultCase(suspect.proof.scenario, 1)]);
-      expect(finding && { isAdvisory: finding.isAdvisory }).toEqual(expected);
-    },
-  );
+  ])('slow DNS is reported only if the configured NXDOMAIN delay is long (delay: %i ms)', (unknownNameMs, expected) => {
+    const suspect = must(suspectIn(load(official({}), { unknownNameMs })));
+    const finding = findingOf(suspect, [runFaultCase(suspect.proof.scenario, 1)]);
+    expect(finding && { isAdvisory: finding.isAdvisory }).toEqual(expected);
+  });
 });
 
 const run = (scenario: object, text: string = ''): RunReport =>

@@ -59,7 +59,7 @@ describe('evicted keys', () => {
     },
   );
 
-  test('evicting a register loses only its last write, and reading the missing key is not a stale read', () => {
+  test('evicting an overwritten key counts as one lost write, and later reads do not count as stale', () => {
     const clients = resolvedScenario('replication/chaos').workload.clients.slice(0, 1);
     const often = {
       ...clients[0],
@@ -142,7 +142,7 @@ describe('a full primary with the noeviction policy', () => {
     );
   });
 
-  test('from Redis 7.4, Sentinel can demote a primary that is over maxmemory', () => {
+  test('from Redis 7.4, Sentinel can demote a primary that exceeds maxmemory', () => {
     const report = full('redis-7.4');
     expect(report.failures).toEqual([]);
     expect(detail(report, 'one-writable-primary')).not.toContain('out of memory');

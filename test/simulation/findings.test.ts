@@ -142,7 +142,7 @@ const load = (files: readonly DeploymentFile[], place: string | null): Topology 
 };
 
 describe('findings', () => {
-  test('every finding rule that has a dedicated run has a fixture deployment', () => {
+  test('the tests have a sample deployment for each faultline check rule that runs its own simulation', () => {
     expect(Object.keys(FIXTURES).sort()).toEqual(
       // Rules that need a data size are tested in sizeFindings.test.ts.
       FINDING_RULES.filter(({ dependsOnSpeeds }) => dependsOnSpeeds !== true)

@@ -47,7 +47,7 @@ const verdict = (report: RunReport, name: string): string | undefined =>
   report.verdicts.find((one) => one.name === name)?.verdict;
 
 describe('a replica whose memory is full', () => {
-  test('writes that a full replica skipped are reported as lost with that cause after its promotion', () => {
+  test('writes that an out-of-memory replica skipped are reported as lost once it is promoted', () => {
     const report = run(['n2', 'n3'], 1_100_000);
     expect(safetyProblems(report)).toEqual([]);
     expect(report.ledger.lost).toBeGreaterThan(0);
@@ -57,14 +57,14 @@ describe('a replica whose memory is full', () => {
     expect(verdict(report, 'convergence')).toBe('holds');
   });
 
-  test('before Redis 7.4 a full replica refuses promotion, and the outage is reported as expected', () => {
+  test('before Redis 7.4 an out-of-memory replica cannot be promoted, and the outage counts as expected', () => {
     const report = run(['n2'], 950_000);
     expect(safetyProblems(report)).toEqual([]);
     expect(verdict(report, 'service-restored')).toBe('violated');
     expect(verdict(report, 'stall-is-excusable')).toBe('holds');
   });
 
-  test('from Redis 7.4 a full replica can be promoted', () => {
+  test('from Redis 7.4 an out-of-memory replica can be promoted', () => {
     const report = run(['n2', 'n3'], 950_000, 'redis-7.4');
     expect(safetyProblems(report)).toEqual([]);
     expect(report.failovers?.[0]?.outcome).toBe('switched');

@@ -22,7 +22,7 @@ const lostWrites = (bugs: string[]) =>
     (seed) => runScenario(readScenario(file, 'file', noOtherFiles), seed, { bugs }).ledger.lostWrites,
   );
 
-test('losing writes that only a hung fsync covered is reported as expected', () => {
+test('writes lost in a power failure while their fsync was hanging count as an expected loss', () => {
   const lost = lostWrites([]);
   expect(lost.length).toBeGreaterThan(0);
   expect(lost.filter(({ permitted }) => !permitted)).toEqual([]);

@@ -23,7 +23,7 @@ describe('aof-data-matches', () => {
     ]);
   });
 
-  test('aof-data-matches compares function libraries', () => {
+  test('the invariant aof-data-matches fails if a function library is missing after the AOF is reloaded', () => {
     const later = ["FUNCTION LOAD #!lua_name=l\nredis.register_function('f',function()end)"];
     expect(runScenario(inspectedScenario({ steps: ['BGREWRITEAOF'], later }), 1, { bugs }).failures).toEqual([
       expect.stringContaining('the function libraries are not the same'),

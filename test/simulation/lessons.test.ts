@@ -52,7 +52,7 @@ describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))('the less
     for (const name of lesson.steps.flatMap(({ about = [] }) => about)) expect(lanes).toContain(name);
   });
 
-  test('the lesson asks for its prediction before the last step, and the report proves the answer', () => {
+  test('a lesson asks its quiz question before the last step, and the run confirms the correct answer', () => {
     const { after, options, answer, proof } = lesson.prediction;
     expect(lesson.steps.findIndex(({ key }) => key === after)).toBeGreaterThanOrEqual(0);
     expect(lesson.steps.at(-1)?.key).not.toBe(after);
@@ -62,7 +62,7 @@ describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))('the less
       expect(claimHolds(a, claim), `${claim.figure} is ${lessonMetricOf(a, claim.figure)}`).toBe(true);
   });
 
-  test('the first downtime row of the comparison table is within the range that the lesson states', () => {
+  test("the downtime of a lesson's original and changed runs is within the ranges that the lesson states", () => {
     const told = lesson.comparisons.find(({ figure }) => figure === 'unavailable');
     const [row] = compareDowntime(a.report, b.report);
     for (const [figure, claim] of [

@@ -187,7 +187,7 @@ describe.each(MODELS.map((model) => [model.name, model] as const))(
       );
     });
 
-    test("the model's reductions keep a linearizable history linearizable", () => {
+    test('a linearizable history stays linearizable when the checker simplifies it by removing calls', () => {
       fc.assert(
         fc.property(draws(SMALL, 20), fc.array(fc.nat({ max: SMALL }), { maxLength: 3 }), (drawn, places) => {
           const calls = callsOf(legal(model, drawn));

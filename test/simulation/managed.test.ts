@@ -17,16 +17,19 @@ import { fewerInCi } from '../support/tiers.ts';
 const withPlan = (plan: readonly PlanEntry[]) => ({ ...resolvedScenario('managed/closes'), plan, durationMs: 50_000 });
 
 describe.each(['closes', 'silent', 'readonly', 'empty'])('managed/%s', (name) => {
-  test.each([2000, 30_000])('a managed service is interrupted for its stated delay of %i ms', (delayMs) => {
-    const scenario = withDelay(resolvedScenario(`managed/${name}`), `${delayMs}ms`);
-    const report = runScenario(scenario, 1);
-    const [{ fromMs = 0, toMs, primary } = {}, ...others] = report.managed?.interruptions ?? [];
-    expect([report.failures, others, falseSteps(scenario, report)]).toEqual([[], [], []]);
-    expect([fromMs, primary]).toEqual([report.strikes[0]?.atMs, name === 'empty' ? 'n1' : 'n2']);
-    expect(toMs).toBeGreaterThanOrEqual(fromMs + delayMs);
-    expect(toMs).toBeLessThan(fromMs + 150 + delayMs);
-    expect(report.outcome?.summary.at(-1)?.text).toMatch(/is assumed, so these figures say nothing about a provider/);
-  });
+  test.each([2000, 30_000])(
+    'a managed Redis service is unavailable for its configured failover delay of %i ms',
+    (delayMs) => {
+      const scenario = withDelay(resolvedScenario(`managed/${name}`), `${delayMs}ms`);
+      const report = runScenario(scenario, 1);
+      const [{ fromMs = 0, toMs, primary } = {}, ...others] = report.managed?.interruptions ?? [];
+      expect([report.failures, others, falseSteps(scenario, report)]).toEqual([[], [], []]);
+      expect([fromMs, primary]).toEqual([report.strikes[0]?.atMs, name === 'empty' ? 'n1' : 'n2']);
+      expect(toMs).toBeGreaterThanOrEqual(fromMs + delayMs);
+      expect(toMs).toBeLessThan(fromMs + 150 + delayMs);
+      expect(report.outcome?.summary.at(-1)?.text).toMatch(/is assumed, so these figures say nothing about a provider/);
+    },
+  );
 });
 
 test("the seed varies the time of a managed service's fault, and keeps its steps simultaneous", () => {
@@ -56,7 +59,7 @@ test.each<[string, readonly PlanEntry[], readonly string[]]>([
   expect(falseSteps(scenario, report)).toEqual([]);
 });
 
-test('writes that the replica had are not called unreplicated when both nodes fail', () => {
+test('when both nodes fail, lost writes are blamed on the servers going down, not on replication lag', () => {
   const { lostWrites } = runScenario(resolvedScenario('managed/empty'), 1).ledger;
   expect(new Set(lostWrites.map(({ cause }) => cause))).toEqual(new Set(['held only by servers that went down']));
 });
@@ -82,7 +85,7 @@ describe('an application on a managed service', () => {
       ['empty', 'retryStrategy: () => 2000'],
     ]),
   )(
-    "the downtime beyond the delay of managed/%s matches the application's measurement, with %s",
+    "on managed/%s with %s, the reported extra downtime is the application's outage minus the failover delay",
     async (name, settings) => {
       const { beyondMs, gapMs } = await run(name, settings);
       expect(Math.abs(gapMs - 5000 - beyondMs)).toBeLessThan(200);
