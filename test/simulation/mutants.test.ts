@@ -91,7 +91,7 @@ const LOSERS: readonly {
 
 describe('writes lost to an injected bug during chaos', () => {
   test.each(LOSERS)(
-    'writes that chaos loses only with the bug $bug are not classed as expected',
+    'the extra writes lost under random faults with the injected bug $bug never count as expected losses',
     ({ bug, seed: first, counts = (): boolean => true }) => {
       const mutant = MUTANTS.find((one) => one.bug === bug);
       if (mutant === undefined) throw new Error(`${bug}: no such mutant`);

@@ -257,15 +257,19 @@ describe('the experiments of --why', () => {
     expect(causes.experiments[0]?.text).toMatch(/^Without `sentinel known-replica/);
   });
 
-  test('--why leaves the cause undecided if an outage is endless with only a few seeds', { tags: 'nightly' }, () => {
-    const text = readFileSync('test/simulation/outages/elected-replica-stopped.json', 'utf8');
-    const scenario = { ...(JSON.parse(text.replaceAll('"no"', '"yes"')) as object), timers: 'aligned' };
-    const { report, causes } = searched(loaded(scenario));
-    expect(causes.harms[0]?.note?.text).toMatch(/it is endless with only 1 of 5 seeds/);
-    expect(causes.undecided.map(({ id }) => id)).toContain('no-step-2');
-    // The elected replica is stopped before any node has received its claim.
-    expect(report.verdicts.find(({ name }) => name === 'newest-claim-stays')?.verdict).toBe('holds');
-  });
+  test(
+    '--why does not blame a fault for a permanent outage that occurs with only one of five seeds',
+    { tags: 'nightly' },
+    () => {
+      const text = readFileSync('test/simulation/outages/elected-replica-stopped.json', 'utf8');
+      const scenario = { ...(JSON.parse(text.replaceAll('"no"', '"yes"')) as object), timers: 'aligned' };
+      const { report, causes } = searched(loaded(scenario));
+      expect(causes.harms[0]?.note?.text).toMatch(/it is endless with only 1 of 5 seeds/);
+      expect(causes.undecided.map(({ id }) => id)).toContain('no-step-2');
+      // The elected replica is stopped before any node has received its claim.
+      expect(report.verdicts.find(({ name }) => name === 'newest-claim-stays')?.verdict).toBe('holds');
+    },
+  );
 
   test.each(fewerInCi(Object.entries(OUTAGES)))('--why names the cause of the outage %s', (name, { cause }) => {
     const { causes } = searched(scenarioOf(name));
@@ -285,7 +289,7 @@ test('writes that only an availability probe lost are not reported as client dat
   );
 });
 
-test('a loss after the clients have stopped is reported', () => {
+test('the summary warns about lost availability probe writes even if no client write was lost', () => {
   const on = (machine: string, more: object) => ({ machine, restart: 'always', ...more });
   const sentinels = ['A', 'A', 'B', 'B'].map((machine, index) =>
     on(machine, { name: `s${index + 1}`, kind: 'sentinel', port: 26_379 + index }),
@@ -361,7 +365,7 @@ test('the explanation shows a paused node resuming at a repair step', () => {
   expect(codes?.join()).toMatch(/resumed.*promoted\.rival/);
 });
 
-test('the final verification read does not count towards clients-served', () => {
+test('clients-served is violated if the only client has a wrong sentinel password', () => {
   const scenario = loaded({
     name: 'locked-out',
     topology: { processes: [{ name: 'n1' }, { name: 's1', kind: 'sentinel', directives: [['requirepass', 'right']] }] },
@@ -408,7 +412,7 @@ describe('a DNS name that is moved to a replica', () => {
   };
 
   test.each([20_000, 60_000])(
-    "the loss after a DNS switch covers the client's writes, but not a recovery phase of %i ms",
+    'writes sent to the old primary after a DNS switch span 30 s, excluding the recovery phase of %i ms',
     (settlingMs) => {
       const text = textOf([{ when: { atMs: 20_000 }, do: 'promote', target: 'n2' }], settlingMs);
       expect(text).toMatch(/lost 300 acknowledged writes.* covers (?:29\.9|30\.\d) s of writes on n1/s);
@@ -416,7 +420,7 @@ describe('a DNS name that is moved to a replica', () => {
     },
   );
 
-  test('pointing the name at a replica is reported as clients finding no primary, not a server outage', () => {
+  test("if the clients' DNS name points to a replica, the report says that clients find no primary", () => {
     const text = textOf([], 20_000);
     expect(text).toContain('convergence is violated. It reports "clients find no primary');
     expect(text).not.toContain('no server serves');
@@ -505,10 +509,14 @@ test('two nodes that replicate from each other are the cause of the downtime', (
   expect(explanation?.accounts?.downtime?.cause?.text).toMatch(/a and b replicate from each other/);
 });
 
-test('thousands of rejected syncs do not hide the failover after them', { tags: 'nightly' }, () => {
-  const { explanation } = runScenario(scenarioOf('long-sync-rejection'), 1);
-  expect(explanation?.steps.filter(({ code }) => code.startsWith('promoted'))).toHaveLength(2);
-});
+test(
+  'the explanation of a run still lists both promotions after thousands of rejected sync attempts',
+  { tags: 'nightly' },
+  () => {
+    const { explanation } = runScenario(scenarioOf('long-sync-rejection'), 1);
+    expect(explanation?.steps.filter(({ code }) => code.startsWith('promoted'))).toHaveLength(2);
+  },
+);
 
 test('CLUSTERDOWN replies from a surviving primary count as rejected writes in the downtime', () => {
   const phases = runScenario(scenarioOf('survivor-rejoins-late'), 1).explanation?.accounts?.downtime?.phases ?? [];
@@ -529,7 +537,7 @@ test('a scenario whose clients use two monitored primaries is rejected', () => {
   );
 });
 
-test('a zone reports its period of discarded writes even if rejected writes follow', () => {
+test("a zone's report includes the time when writes were accepted but lost, even if rejections follow", () => {
   const [zone] = runScenario(scenarioOf('discarded-then-rejected'), 1).zones;
   expect(zone?.discardedMs).toBeGreaterThan(500);
 });
@@ -561,7 +569,7 @@ test('the RPO of a server with snapshots is unbounded while its saves fail', () 
   expect(outcome?.summary.map(({ text }) => text).join()).not.toMatch(/up to/);
 });
 
-test('a snapshot that a restart ignores does not limit the loss', () => {
+test('the whole dataset is reported as lost if a restarted server ignores its RDB snapshot', () => {
   const { outcome } = runScenario(scenarioOf('snapshot-ignored-after-kill'), 1);
   expect(outcome?.data).toMatchObject({ value: { extent: 'dataset' } });
   expect(outcome?.summary.map(({ text }) => text).join()).not.toMatch(/no snapshot yet/);
@@ -575,7 +583,7 @@ test('a healthy cluster without clients violates neither convergence nor stall-i
   expect(verdicts.find(({ name }) => name === 'stall-is-excusable')?.verdict).not.toBe('violated');
 });
 
-test('writes that remain on a second primary are reported as stranded, even if a replica dropped them', () => {
+test('writes that survive only on a second, manually promoted primary are reported as stranded', () => {
   const processes = [
     { name: 'n1', directives: [['save', '']] },
     ...['n2', 'n3'].map((name) => ({ name, follows: 'n1' })),

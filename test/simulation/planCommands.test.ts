@@ -50,7 +50,7 @@ describe('a plan command that removes data', () => {
   test.each([
     ['SREM', ['SREM', SET, 'C1:3', 'C1:4']],
     ['SREM', ['SPOP', SET, '2']],
-  ])('individually removed members are attributed to %s when the plan sends %j', (name, argv) => {
+  ])('lost set members are reported as removed by %s when a plan step sends %j', (name, argv) => {
     const report = pair([command(2000, 'n1', ...argv)]);
     expectRemoved(report, name);
     expect(report.ledger.lost).toBe(2);
@@ -87,7 +87,7 @@ describe('a plan command that removes data', () => {
   test.each([
     [2000, 4],
     [4500, 0],
-  ])('FLUSHALL at %i ms loses only the last value of each register', (atMs, survived) => {
+  ])('FLUSHALL at %i ms counts as one lost write per key, however often the key was overwritten', (atMs, survived) => {
     const report = pair([command(atMs, 'n1', 'FLUSHALL')], {
       durationMs: 5000,
       workload: { clients: [{ name: 'C1', kind: 'register', keys: 4, untilMs: 4000 }] },

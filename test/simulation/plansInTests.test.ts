@@ -87,7 +87,7 @@ test.each<[string, OwnParts]>([
   expect(() => runScenario(short, 1, parts)).toThrow(`${name}: got a promise`),
 );
 
-test('an always assertion throws if it is made after the run has been judged', async () => {
+test('the always() assertion throws if custom code calls it after the run has ended', async () => {
   let late: unknown;
   runScenario(
     short,
@@ -100,7 +100,7 @@ test('an always assertion throws if it is made after the run has been judged', a
 test.each([
   sentinelTopology({ replicas: 1, sentinels: 3, quorum: 2, downAfterMs: 2000, version: 'valkey-9' }),
   clusterTopology({ primaries: 3, replicasEach: 1, nodeTimeoutMs: 2000, version: 'valkey-9' }),
-])("after the event 'failover', 'primary' is the promoted replica: $name", (topology) => {
+])("after a failover, the plan target 'primary' refers to the promoted replica: $name", (topology) => {
   const plan = [
     partition(at(15_000), [['primary'], ['the others']]),
     command({ after: { kind: 'failover' }, delayMs: 500 }, 'primary', 'ROLE'),

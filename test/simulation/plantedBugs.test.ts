@@ -119,7 +119,7 @@ describe('the classification of writes lost to an injected bug', () => {
     }
   });
 
-  test('in a run with both kinds of loss, only executed writes are classed as expected losses', () => {
+  test('a lost write counts as an expected loss if the primary executed it, and as a bug otherwise', () => {
     const { ledger } = runScenario(resolvedScenario('replication/primary-isolated'), 3, {
       bugs: ['acknowledgedWriteDropped'],
     });
@@ -128,7 +128,7 @@ describe('the classification of writes lost to an injected bug', () => {
     for (const write of ledger.lostWrites) expect(write.permitted).toBe(write.position !== null);
   });
 
-  test("an isolated primary's writes that a wrong partial resync keeps are classed as bugs", () => {
+  test('writes lost to the injected bug partialSyncBeyondFork count as bugs, not as expected losses', () => {
     for (const seed of SEEDS) {
       const { ledger } = runScenario(primaryIsolated, seed, { bugs: ['partialSyncBeyondFork'] });
       expect(ledger.bugs).toBeGreaterThan(50);

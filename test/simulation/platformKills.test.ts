@@ -87,7 +87,7 @@ describe('a memory limit', () => {
     expect(failovers[0]?.because.join('\n')).toMatch(/n1 was killed because it exceeded its memory limit/);
   });
 
-  test('the memory limit does not affect how a failure is classified', () => {
+  test('two OOM kills that differ only in the memory limit are grouped as the same failure', () => {
     const classes = [14_000_000, 15_000_000].map((memoryBytesMax) =>
       failureClasses(alone({ memoryBytesMax }, [], { durationMs: 7000, expects: { lost: { max: 0 } } })),
     );

@@ -109,7 +109,7 @@ describe('the chart with sentinels', () => {
   });
 });
 
-test('after scaling up and down, sentinels still count the removed ones and cannot elect a leader', () => {
+test('after scaling up and down, no leader is elected because removed sentinels still count as voters', () => {
   const suspects = (pods: number): readonly string[] =>
     suspectsOf(
       importDeployment(

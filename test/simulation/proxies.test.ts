@@ -60,7 +60,7 @@ describe('runs through HAProxy', () => {
     expect(totalMs(run(scenarioOf(compose(), [replace])))).toBeGreaterThanOrEqual(500);
   });
 
-  test('with two primaries behind a proxy, lost writes match the final read and count as downtime', () => {
+  test('with two primaries behind a proxy, writes missing at the end count as lost and as downtime', () => {
     const { workload } = proxyTwoPrimaries;
     const sets = { ...workload, clients: workload.clients.map((client) => ({ ...client, kind: 'setAdd' as const })) };
     let seen = 0;
@@ -134,7 +134,7 @@ describe('runs through HAProxy', () => {
     expect(report.log.join('\n')).toContain('lb-0 failed its liveness probe');
   });
 
-  test('replicas are interchangeable only if the proxy treats them alike', () => {
+  test('two replicas count as equivalent fault targets unless HAProxy marks one of them as a backup', () => {
     const areTwins = (options: string): boolean => {
       const topology = importFiles({
         'compose.yaml': `${composeWith()}  more: {image: "redis:7.0", command: "redis-server --replicaof main 6379 "}\n`,
@@ -208,7 +208,7 @@ describe('the chart redis-ha', () => {
     expect(report.nodes.find(({ name }) => name === 'r-server-1')).toMatchObject({ role: 'replica' });
   });
 
-  test('without a replica to promote, pod 0 becomes the primary', () => {
+  test('a restarted redis-ha pod 0 becomes the primary again if no replica can be promoted', () => {
     const plan = [power(at(20_000), 'r-server-0', 1000)];
     const report = run(scenarioOf(chart('ro_replicas: "1,2"'), plan, 60_000));
     expect(report.log.join('\n')).toContain('forces a failover');

@@ -28,7 +28,7 @@ test('simulated failovers match quorum arithmetic for up to five sentinels', () 
   expect(quorumReport(rows).document.filter(({ verdict }) => verdict === 'right')).toHaveLength(sentinelsMax);
 });
 
-test('a quorum table case gives the same result for the same seed', () => {
+test('a failover with five sentinels and a quorum of three gives the same result for the same seed', () => {
   const cell = { sentinels: 5, quorum: 3, failed: 1 };
   expect(runCell(cell, 7)).toEqual(runCell(cell, 7));
 });

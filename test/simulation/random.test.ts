@@ -178,7 +178,7 @@ describe('violations of the invariants that random scenarios add', () => {
     expect(verdicts(['syncLost'])).toContain('violated');
   });
 
-  test('members-agree is violated if one node has forgotten another', () => {
+  test('the invariant members-agree is violated after one cluster node runs CLUSTER FORGET on another', () => {
     const verdict = (plan: PlanEntry[]) =>
       verdictAfter({ ...named('cluster/chaos'), plan, durationMs: 12_000, settlingMs: 45_000 }, 'members-agree');
     expect(verdict([])).toMatchObject({ verdict: 'holds' });
@@ -246,7 +246,7 @@ describe('violations of the invariants that random scenarios add', () => {
   });
 });
 
-test('a known Redis bug is tolerated and listed, but fails and shrinks with excuses: false', () => {
+test('a run that hits a known Redis bug passes and lists the bug, but fails with excuses: false', () => {
   const needed = [
     'XGROUP CREATE <stream> g 0 MKSTREAM',
     'XADD <stream> * field <value>',
