@@ -189,21 +189,23 @@ const buffers = (kind: VersionedKind, is6: boolean): void => {
 };
 
 const cluster = (kind: VersionedKind, is6: boolean): void => {
-  simulatedTest("only from 7.0 on, a slot's source replies TRYAGAIN and becomes a replica after its last slot", () =>
-    withNodes([kind, kind], async ([source, target]) => {
-      if (source === undefined || target === undefined) throw new Error('two nodes were started');
-      const slot = source.cli('CLUSTER', 'KEYSLOT', 'a');
-      const others = Array.from({ length: SLOTS }, (_, one) => String(one)).filter((one) => one !== slot);
-      source.cli('CLUSTER', 'ADDSLOTS', slot);
-      target.cli('CLUSTER', 'ADDSLOTS', ...others);
-      source.cli('CLUSTER', 'MEET', '127.0.0.1', String(target.port));
-      await untilServing([source, target], 2);
-      source.cli('SET', '{a}1', 'v');
-      source.cli('CLUSTER', 'SETSLOT', slot, 'MIGRATING', target.name);
-      expect(await run(source, ['MGET {a}1 {a}2', 'DEL {a}1'])).toEqual([is6 ? 'ASK' : 'TRYAGAIN', 'ok']);
-      expect(source.cli('CLUSTER', 'SETSLOT', slot, 'NODE', target.name)).toBe('OK');
-      expect(field(source, 'role')).toBe(is6 ? 'master' : 'slave');
-    }),
+  simulatedTest(
+    'since 7.0, a node migrating its last slot replies TRYAGAIN to a split MGET, then becomes a replica',
+    () =>
+      withNodes([kind, kind], async ([source, target]) => {
+        if (source === undefined || target === undefined) throw new Error('two nodes were started');
+        const slot = source.cli('CLUSTER', 'KEYSLOT', 'a');
+        const others = Array.from({ length: SLOTS }, (_, one) => String(one)).filter((one) => one !== slot);
+        source.cli('CLUSTER', 'ADDSLOTS', slot);
+        target.cli('CLUSTER', 'ADDSLOTS', ...others);
+        source.cli('CLUSTER', 'MEET', '127.0.0.1', String(target.port));
+        await untilServing([source, target], 2);
+        source.cli('SET', '{a}1', 'v');
+        source.cli('CLUSTER', 'SETSLOT', slot, 'MIGRATING', target.name);
+        expect(await run(source, ['MGET {a}1 {a}2', 'DEL {a}1'])).toEqual([is6 ? 'ASK' : 'TRYAGAIN', 'ok']);
+        expect(source.cli('CLUSTER', 'SETSLOT', slot, 'NODE', target.name)).toBe('OK');
+        expect(field(source, 'role')).toBe(is6 ? 'master' : 'slave');
+      }),
   );
 
   if (is6)
@@ -304,7 +306,7 @@ const contents = ({ cli }: ServerProcess): readonly string[] => [
 ];
 
 const files = (): void => {
-  simulatedTest('the engine lists the same commands as Redis 6.2, apart from four known differences', () =>
+  simulatedTest('the simulated server lists the same commands as Redis 6.2, apart from four known differences', () =>
     withServers([startServerProcess(REAL), startServerProcess(OURS)], async (...servers) => {
       const namesOf = async ({ port }: ServerProcess): Promise<readonly string[]> =>
         ((await (await RawClient.open(port)).run('COMMAND')) as readonly (readonly string[])[]).map(

@@ -297,7 +297,7 @@ describe('links between primaries and replicas', () =>
       },
     );
 
-    simulatedTest('the engine trims the backlog in the same blocks as Redis', async () => {
+    simulatedTest('the simulated server trims its replication backlog to the same lengths as Redis', async () => {
       const lengths = (kind: ServerKind, size: string): Promise<readonly number[]> =>
         new Promise((resolve, reject) => {
           void withServers(
@@ -350,7 +350,7 @@ describe('links between primaries and replicas', () =>
     );
 
     simulatedTest.each(KINDS)(
-      "on a %s replica, CLIENT PAUSE delays the primary's stream, and ALL also delays UNPAUSE",
+      'on a %s replica, CLIENT PAUSE WRITE delays replication, and PAUSE ALL delays CLIENT UNPAUSE',
       async (kind) => {
         await withServers([startServerProcess('redis', PRIMARY)], async (primary) => {
           if (primary === undefined) return;

@@ -86,7 +86,7 @@ const shards = (): void => {
   };
   const merge = (...words: string[]) => faultline('merge', ...words, '--out', directory, '--quiet');
 
-  test('merge requires the same binary for all shards and on its own command line', async () => {
+  test('merge rejects partial search reports unless they and the merge command use the same --binary', async () => {
     const [first, second, third] = [await shard('1/2', binary), await shard('2/2', binary), await shard('2/2', other)];
     expect(await merge(first, second, '--binary', binary)).toMatchObject({
       status: 0,
@@ -102,7 +102,7 @@ const shards = (): void => {
     expect((await merge(first, second)).errors).toMatch(/but this command has no --binary/);
   });
 
-  test('merge rejects shards that used the same binary for different servers', async () => {
+  test('merge rejects partial search reports whose --binary flags name different servers', async () => {
     const [first, second] = [
       await shard('1/2', `redis-main=${binary}`),
       await shard('2/2', `redis-replica-1=${binary}`),

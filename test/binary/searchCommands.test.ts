@@ -53,7 +53,7 @@ const derived = (): void => {
     const binary = serverOf(version);
     const commands = () => serverCommandsOf(testedBinaries([binary], []));
 
-    test('every command of ACL CAT write is searched, except those that the guide lists', () => {
+    test('the random search can generate every command in ACL CAT write, apart from listed exceptions', () => {
       const names = replies(binary, [['ACL', 'CAT', 'write']]).flatMap(({ reply }) => reply as string[]);
       const searched = commands().flatMap(({ name, forms }) => (forms.length > 0 ? name : []));
       const others = names
@@ -62,7 +62,7 @@ const derived = (): void => {
       expect(new Set(others)).toEqual(new Set([...LEFT_OUT, ...leftOut]));
     });
 
-    test('the server accepts over 90 percent of the derived forms, and at least one for each command', () => {
+    test('the server accepts over 90% of the command variants generated from its command documentation', () => {
       // Skip FUNCTION LOAD, because a plan step cannot contain the line break that a library needs.
       const forms = commands().flatMap(({ name, forms: all }) =>
         name === 'FUNCTION LOAD' ? [] : all.slice(0, 8).map((form) => ({ name, form })),
@@ -79,7 +79,7 @@ const derived = (): void => {
     });
 
     test(
-      'at least nine in ten derived commands change data within 200 seeds',
+      'at least 90% of the generated write commands change data within 200 random runs',
       { tags: 'nightly', timeout: 3_600_000 },
       async () => {
         const flags = ['--binary', binary, '--seeds', '200', '--no-mutate', '--no-shrink', '--out', scratch()];
@@ -111,7 +111,7 @@ const derived = (): void => {
     expect(runScenario(scenario, 1, { binary: serverOf('valkey-9') }).changedData).toEqual(['INCR', 'SET']);
   });
 
-  test('no commands are derived for Redis 6.2, and an upgrade uses only commands of both versions', () => {
+  test('no commands are generated from Redis 6.2, and with two versions only their common commands are', () => {
     expect(serverCommandsOf(testedBinaries([serverOf('redis-6.2')], []))).toEqual([]);
     const both = serverCommandsOf(testedBinaries([serverOf('redis-7.0'), `redis-8.8=${serverOf('redis-8.8')}`], []));
     const text = both.flatMap(({ forms }) => forms).join('\n');

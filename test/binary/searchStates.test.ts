@@ -44,7 +44,7 @@ const states = (options: { binary?: string }): void => {
       .map(({ resolved, outcome }) => `${resolved} ${outcome}`);
   const like = (...patterns: RegExp[]) => patterns.map((pattern) => expect.stringMatching(pattern));
 
-  test('a replica that restarts passes through the states of a full sync', () =>
+  test("fault plan steps can wait for each stage of a restarted replica's full sync", () =>
     expect(
       answers(
         TRIO,
@@ -69,7 +69,7 @@ const states = (options: { binary?: string }): void => {
       ),
     ));
 
-  test('a sentinel failover passes through the states electing and promoted', () =>
+  test('fault plan steps can wait for the election and the promotion in a Sentinel failover', () =>
     expect(
       answers(
         resolvedScenario('sentinel/chaos'),

@@ -210,21 +210,23 @@ describe('arbitrary messages to a sentinel, compared with redis-sentinel 7.0', (
       }),
     );
 
-    simulatedTest('the engine treats a bad address in a hello as Redis does, but ignores a bad number or run ID', () =>
-      withListeners(async (real, ours) => {
-        let epoch = EPOCH_STEP;
-        let stricter = 0;
-        for (const [hello, field] of fc.sample(spoilt, { numRuns: 120, seed: SEED })) {
-          const [before, realAfter, oursAfter] = await tried(real, ours, textOf(hello), epoch);
-          // Both sentinels accept port 0.
-          const isTaken = field.toLowerCase().endsWith('ip') || hello[field] === '0';
-          expect(oursAfter, `after ${textOf(hello)}`).toEqual(isTaken ? realAfter : before);
-          if (JSON.stringify(oursAfter) !== JSON.stringify(realAfter)) stricter++;
-          epoch += EPOCH_STEP;
-        }
-        // Redis accepts fields that are not valid numbers, so the engine is often stricter.
-        expect(stricter).toBeGreaterThan(20);
-      }),
+    simulatedTest(
+      'a simulated sentinel ignores a hello message with a bad number or run ID, and treats a bad IP as Redis does',
+      () =>
+        withListeners(async (real, ours) => {
+          let epoch = EPOCH_STEP;
+          let stricter = 0;
+          for (const [hello, field] of fc.sample(spoilt, { numRuns: 120, seed: SEED })) {
+            const [before, realAfter, oursAfter] = await tried(real, ours, textOf(hello), epoch);
+            // Both sentinels accept port 0.
+            const isTaken = field.toLowerCase().endsWith('ip') || hello[field] === '0';
+            expect(oursAfter, `after ${textOf(hello)}`).toEqual(isTaken ? realAfter : before);
+            if (JSON.stringify(oursAfter) !== JSON.stringify(realAfter)) stricter++;
+            epoch += EPOCH_STEP;
+          }
+          // Redis accepts fields that are not valid numbers, so the engine is often stricter.
+          expect(stricter).toBeGreaterThan(20);
+        }),
     );
 
     simulatedTest('malformed hello messages are ignored and logged, whether sent directly or through a server', () =>
@@ -302,7 +304,7 @@ describe('arbitrary messages to a sentinel, compared with redis-sentinel 7.0', (
       }),
     );
 
-    simulatedTest('an engine sentinel ignores out-of-range epochs, which a real sentinel adopts permanently', () =>
+    simulatedTest('a simulated sentinel ignores out-of-range epochs, which a real sentinel adopts', () =>
       withListeners(async (real, ours) => {
         await Promise.all([real.renew(EPOCH_STEP), ours.renew(EPOCH_STEP)]);
         const before = await ours.view();
