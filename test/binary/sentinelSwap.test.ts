@@ -25,7 +25,7 @@ requireRedis(() =>
   describe('real and engine sentinels replacing each other', () => {
     for (const kind of ['redis', 'faultline'] as const) {
       simulatedTest(
-        `a ${kind} sentinel keeps its state when restarted as the other implementation and back`,
+        `a ${kind} sentinel keeps its state across restarts that switch between real and simulated Redis`,
         async () => {
           await SentinelDeployment.with(
             { servers: ['redis', 'redis'], sentinels: [kind, kind, kind], quorum: 2 },

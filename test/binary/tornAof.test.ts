@@ -47,7 +47,7 @@ requireVersions(() => {
     expect(ledger.lost).toBeGreaterThan(0);
   });
 
-  test('Redis 6.2 loses no write that it has logged only in a rewritten AOF', () => {
+  test('Redis 6.2 with appendfsync always loses no write when it is killed during or after an AOF rewrite', () => {
     const directives = [
       ['appendonly', 'yes'],
       ['appendfsync', 'always'],
@@ -73,7 +73,7 @@ requireVersions(() => {
   });
 
   test.for([[primary], [primary, replica]])(
-    'the ledger agrees with the final read after a power loss tears the AOF (deployment %#)',
+    'the writes counted as lost match the final data after a power loss truncates the AOF (deployment %#)',
     (processes) => {
       const scenario = readScenario(file(processes), 'file', noOtherFiles);
       const reports = [1, 2, 3, 4, 5, 6, 7, 8].map((seed) =>

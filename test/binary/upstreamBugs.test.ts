@@ -45,7 +45,7 @@ requireVersions(() => {
     ['votes-reused', 2, 'redis-7.2', 'valkey-9', 'valkey#782', /^elected-by-majority: .*took over again/],
     ['replica-missed-epoch', 1, 'redis-7.2', 'valkey-9', 'valkey#2178', /^service-restored: violated/],
   ] as const)(
-    'the bug in %s fails only on affected versions, and is a known defect if excuses are on',
+    'the bug in %s fails only on affected versions, or is reported as a known defect if those are tolerated',
     (name, seed, bad, good, issue, failure) => {
       const unexcused = run(name, seed, serverOf(bad));
       expect(unexcused.failures).toContainEqual(expect.stringMatching(failure));
@@ -55,7 +55,7 @@ requireVersions(() => {
     },
   );
 
-  test('loads-own-files fails for the AOF that Redis damages after a full disk', () => {
+  test('an invariant fails when Redis cannot load its own AOF after a full disk', () => {
     const text = readFileSync('scenarios/examples/aof-hole.json', 'utf8');
     const { verdicts } = runScenario(readScenario(JSON.parse(text), 'aof-hole', noOtherFiles), 1, {
       binary: serverOf('redis-7.2'),
@@ -67,7 +67,7 @@ requireVersions(() => {
   });
 
   test.each(['redis-7.0', 'redis-8.8', 'valkey-9'] as const)(
-    '%s leaves a truncated AOF inside a transaction',
+    '%s loses writes because it leaves an unfinished transaction in a truncated AOF',
     (version) => {
       expect(run('transaction-left-open', 1, serverOf(version)).failures).toContainEqual(
         expect.stringMatching(/^always-no-loss|^ledger-no-bugs/),
@@ -77,7 +77,7 @@ requireVersions(() => {
     },
   );
 
-  test('an unfinished transaction in the AOF fails only aof-data-matches until a restart loses writes', () => {
+  test('an unfinished transaction in the AOF is reported as an AOF data mismatch even before writes are lost', () => {
     const text = readFileSync(new URL('cases/transaction-left-open.json', import.meta.url), 'utf8');
     const file = JSON.parse(text);
     const scenario = readScenario({ ...file, plan: file.plan.slice(0, 1) }, 'one start', noOtherFiles);
@@ -120,7 +120,7 @@ requireVersions(() => {
     expect(runScenario(scenario, seed).failures).toEqual([]);
   });
 
-  test('a random deployment rejects binaries selected by server name', () => {
+  test('--binary NAME=PATH is rejected for a server name if the deployment is randomly generated', () => {
     const binaries = readBinaries([`redis-main=${serverOf('redis-8.8')}`], []);
     expect(() => checkBinaryNames(binaries, findScenario('replication/random') as ResolvedScenario)).toThrow(
       /no server or version named 'redis-main'/,

@@ -169,7 +169,7 @@ describeInChromium('the report of a check', () => {
   );
 
   test(
-    'the web UI checks a deployment with the entered data size and plots its headroom',
+    'the web UI checks a deployment with the entered data size and write rate, and plots it against its limit',
     { tags: 'nightly' },
     async () => {
       const server = await servePage();

@@ -33,7 +33,7 @@ describeInChromium('true or false', () => {
   afterEach(() => expect(errors).toEqual([]));
 
   test.each(fewerInCi(NUMBERS, 3))(
-    'after a guess, claim %i shows the same verdict and evidence as the CLI',
+    'after the user guesses whether claim %i about Redis is true, the page shows the same verdict as the CLI',
     async (n) => {
       await open(`page=claims&claim=${n}`);
       await sees(`#claim-${n}:focus`);
@@ -58,7 +58,7 @@ describeInChromium('true or false', () => {
     },
   );
 
-  test('going back from a run restores the claim and the score, and "Start again" clears them', async () => {
+  test('the browser\'s Back button restores the true-or-false quiz and its score, and "Start again" clears it', async () => {
     await open('');
     await choose(page(), 'claims');
     await guess(7, 'holds');
@@ -75,7 +75,7 @@ describeInChromium('true or false', () => {
     await page().waitForURL(({ search }) => search === '?lang=en');
   });
 
-  test('a link to a run of a claim shows the claim above the story, and the next run does not', async () => {
+  test('a run that tests a claim about Redis displays that claim, which is hidden when another run is opened', async () => {
     await open('scenario=claims/offset-moves&seed=2');
     const { statement, evidence } = await fromCommand(7);
     await sees('#tested-claims:has(+ #story) .pill');
@@ -109,7 +109,7 @@ describeInChromium('true or false', () => {
     expect(new Set(tops).size).toBe(1);
   });
 
-  test('the gallery omits claims, and its search accepts master and slave as synonyms', async () => {
+  test('the scenario search hides claims/ scenarios, and treats master and slave as primary and replica', async () => {
     await open('page=explore');
     await sees('#all-scenarios');
     const found = async (search: string) => {

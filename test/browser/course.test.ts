@@ -190,31 +190,35 @@ describeInChromium('the ways in', () => {
     },
   );
 
-  test("the quorum grid simulates its cells, and the keyboard opens a cell's run", { tags: 'nightly' }, async () => {
-    await page.goto(server.address);
-    await page.click('[data-way=quorum]');
-    await page.selectOption('[name=quorum]', '1');
-    await page.reload();
-    await page.waitForSelector('.quorum-grid');
-    expect(new URL(page.url()).search).toBe('?page=quorum&mode=sentinel&sentinels=3&quorum=1');
-    await page.locator('.quorum-grid .counted').first().waitFor({ state: 'detached' });
-    const row = page.locator('.quorum-grid [aria-current] button');
-    expect(await row.allTextContents()).toEqual([
-      '● failover 3 left, 2 votes needed',
-      '● failover 2 left, 2 votes needed',
-      '▲ no leader 1 left, 2 votes needed',
-      '■ no quorum 0 left, 1 must agree',
-    ]);
-    expect(await accessibilityViolations(page)).toEqual([]);
-    await row.nth(2).press('Enter');
-    await page.waitForSelector('body[data-shown=run]');
-    expect(await page.textContent('#source')).toContain('quorum/3-1-2');
-    await page.click('#tools .back:visible');
-    await page.selectOption('[name=mode]', 'cluster');
-    const first = page.locator('.quorum-grid tbody tr').first();
-    await first.locator('.counted').first().waitFor({ state: 'detached' });
-    expect(await first.locator('button b').allTextContents()).toEqual(['● all slots', '■ down', '■ down']);
-  });
+  test(
+    "the quorum table shows simulated outcomes, and a cell's run can be opened by keyboard",
+    { tags: 'nightly' },
+    async () => {
+      await page.goto(server.address);
+      await page.click('[data-way=quorum]');
+      await page.selectOption('[name=quorum]', '1');
+      await page.reload();
+      await page.waitForSelector('.quorum-grid');
+      expect(new URL(page.url()).search).toBe('?page=quorum&mode=sentinel&sentinels=3&quorum=1');
+      await page.locator('.quorum-grid .counted').first().waitFor({ state: 'detached' });
+      const row = page.locator('.quorum-grid [aria-current] button');
+      expect(await row.allTextContents()).toEqual([
+        '● failover 3 left, 2 votes needed',
+        '● failover 2 left, 2 votes needed',
+        '▲ no leader 1 left, 2 votes needed',
+        '■ no quorum 0 left, 1 must agree',
+      ]);
+      expect(await accessibilityViolations(page)).toEqual([]);
+      await row.nth(2).press('Enter');
+      await page.waitForSelector('body[data-shown=run]');
+      expect(await page.textContent('#source')).toContain('quorum/3-1-2');
+      await page.click('#tools .back:visible');
+      await page.selectOption('[name=mode]', 'cluster');
+      const first = page.locator('.quorum-grid tbody tr').first();
+      await first.locator('.counted').first().waitFor({ state: 'detached' });
+      expect(await first.locator('button b').allTextContents()).toEqual(['● all slots', '■ down', '■ down']);
+    },
+  );
 
   test(
     'the results of a check link their evidence, export corrected files, and survive a change of language',

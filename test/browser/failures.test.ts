@@ -119,7 +119,7 @@ describeInChromium('the first view of a failure', () => {
     await open(new URL('/', served).href);
   });
 
-  test('an old link to seed 101386 of cluster/random shows both votes, and search finds them', async () => {
+  test('an old link to a run with an invalid cluster election still shows the two vote messages involved', async () => {
     await open('?lang=en&scenario=cluster/random&seed=101386');
     const scenario = withRecordedGenerator(resolvedScenario('cluster/random'), 1);
     await expectViolation(runScenario(scenario, 101_386), 'elected-by-majority');
