@@ -121,7 +121,7 @@ describeInChromium('the stage of a lesson', () => {
     expect(await page.isVisible('[data-grade=solved]')).toBe(true);
   });
 
-  test('ASKING applies to the next command, and the result of a task can be watched', async () => {
+  test('in the resharding lesson, ASKING lets the next SET succeed, and "Watch the result" shows the moved slot', async () => {
     await page.goto(`${server.address}?lesson=resharding&step=10`);
     await page.waitForSelector('[data-grade=open]');
     await page.press('#whiteboard [data-name=n4]', 'Enter');

@@ -83,7 +83,7 @@ describeInChromium('lessons in the browser', () => {
   };
 
   test.each(fewerInCi(lessons.map((lesson) => [lesson.name, lesson] as const)))(
-    'lesson %s can be completed, and its comparison shows the claimed metrics',
+    'lesson %s can be completed, and its table comparing two runs shows the values that the lesson states',
     async (name, lesson) => {
       await open(`lesson=${name}&lang=en`);
       expect(await page.evaluate(() => (globalThis as unknown as PageGlobals).faultline.current.report.traceHash)).toBe(
@@ -108,7 +108,7 @@ describeInChromium('lessons in the browser', () => {
     },
   );
 
-  test('a lesson shows the state at the time of its question, and the final states of runs A and B', async () => {
+  test("a lesson's diagram shows the servers at the time of the question, and at the end of both compared runs", async () => {
     await open('lesson=which-replica&lang=en');
     await page.click('.places button:text-is("Question")');
     expect(await page.getAttribute('#whiteboard [data-name=n1]', 'class')).toContain('dead');

@@ -80,7 +80,7 @@ describeInChromium('navigation', () => {
   });
 
   test(
-    'a run opened from a check is as long as its story, and Back returns to the results',
+    'a run opened from check results ends at its last listed event, and Back returns to the results',
     { tags: 'nightly' },
     async () => {
       await open('page=test', '#test');

@@ -117,7 +117,7 @@ describeInChromium('the timeline in the browser', () => {
     expect((JSON.parse(stdout) as RunReport).traceHash).toBe(forkHash);
   });
 
-  test('the original run is kept after a fork, and a click returns to it', async () => {
+  test('after the user branches a run with a new fault, a click returns to the original run', async () => {
     await openPanel(page, 'forks');
     await page.locator('.fork').first().click();
     expect(await another(forkHash)).toBe(hashOnNode(NAME, 5));
@@ -128,7 +128,7 @@ describeInChromium('the timeline in the browser', () => {
   });
 
   test(
-    'a shared link reproduces a fork exactly, or reports a different hash or a corrupt link',
+    'a shared link reproduces a modified run exactly, or reports a hash mismatch or a corrupt link',
     { tags: 'nightly' },
     async () => {
       expect(await open(forkAddress)).toBe(hashOnNode(NAME, 5));
@@ -152,7 +152,7 @@ describeInChromium('the timeline in the browser', () => {
   });
 
   test(
-    'a node inspected after scrubbing has the same state as in a run up to that time',
+    'inspecting a node on the timeline shows the same state as a new simulation up to the selected time',
     { tags: 'nightly' },
     async () => {
       const at = 6_250_000;
@@ -249,7 +249,7 @@ describeInChromium('the timeline in the browser', () => {
   );
 
   test(
-    'the context menus of a message, a lane and a time each fork the run and show the difference',
+    'the context menu of a message, node or time creates a modified run and shows how it differs',
     { tags: 'nightly' },
     async () => {
       const runStore = new RunStore();

@@ -134,7 +134,7 @@ describe('the declared data size and write rate', () => {
     }),
   );
 
-  test('the size is read from faultline.yaml, and --data overrides only its own field', async () => {
+  test('data size and write rate are read from faultline.yaml, and --data overrides only the data size', async () => {
     expect(await sizeOf()).toMatchObject({ data: GIB, writeRate: GIB / 1024 });
     expect(await sizeOf('--data', '2GB')).toMatchObject({ data: 2 * GIB, writeRate: GIB / 1024 });
   });
@@ -147,7 +147,7 @@ describe('the declared data size and write rate', () => {
     expect(await sizeOf('--write-rate', '80Mb/s')).toMatchObject({ writeRate: 10_000_000 });
   });
 
-  test("--info overrides the file's size, and uses network input as the write rate without replicas", async () => {
+  test('--info takes the data size from used_memory, and the write rate from network input if there are no replicas', async () => {
     const info = (seconds: number): string =>
       `redis_version:7.2.0\nrun_id:a\nserver_time_usec:${seconds * 1e6}\nused_memory:${GIB / 2}\nmaster_repl_offset:0\ntotal_net_input_bytes:${seconds * 2e6}\n`;
     write({ 'sized/info.txt': info(10) + info(12.5) });

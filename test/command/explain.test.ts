@@ -125,7 +125,7 @@ test.each(
   expect(JSON.parse(readFileSync(path, 'utf8'))).toMatchObject({ name });
 });
 
-test('--why does not suggest changing a save point that the derived scenario invented', async () => {
+test('explain --why does not suggest changing a save setting that was assumed rather than found in the logs', async () => {
   const log = ['Write error saving DB on disk: No space left on device', 'Background saving error'];
   const path = saved('full.log', log.map((text) => `7:M 03 Mar 2025 02:11:01.000 # ${text}\n`).join(''));
   const { out } = await faultline('explain', path, '--scenario', join(directory, 'full.json'), '--why');
@@ -133,7 +133,7 @@ test('--why does not suggest changing a save point that the derived scenario inv
   expect(out).not.toContain('save 3600');
 });
 
-test('explain --scenario lists the incidents that the scenario omits', async () => {
+test('explain --scenario lists the logged incidents that the generated scenario does not include', async () => {
   const { out } = await faultline('explain', outageFolder('killed'), '--scenario', join(directory, 'killed.json'));
   expect(out.replaceAll(/\s+/g, ' ')).toMatch(/It leaves out 2 incidents: \S+ 10:09:23\.4: replica redis-a, /);
 });
