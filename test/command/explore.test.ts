@@ -47,7 +47,7 @@ const filesIn = (name: string): Readonly<Record<string, string>> =>
   );
 
 test(
-  "--objective outage ranks by the downtime that run prints, and also shows the minority's",
+  'explore --objective outage reports the same downtime as run, for both sides of a partition',
   { tags: 'nightly' },
   async () => {
     const words = 'explore sentinel/minority-primary --objective outage --seeds 2 --no-mutate --workers 1'.split(' ');
@@ -393,7 +393,7 @@ describe('reports for continuous integration', () => {
     ]);
   });
 
-  test('GitHub and JUnit output report a sometimes assertion that was never true', () => {
+  test('GitHub and JUnit output report a condition that was expected in some run but never occurred', () => {
     const untested = { ...report, failed: [], neverTrue: ['a write: lost'] };
     expect(githubLines([untested])).toEqual(['::error title=s/t%3A a write%3A lost::never true in 5 runs']);
     expect(junitText([untested])).toContain('<testsuites tests="1" failures="1"');

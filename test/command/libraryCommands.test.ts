@@ -28,7 +28,7 @@ export const property = async ({ ledger }) => {
 });
 afterAll(() => rmSync(project.directory, { recursive: true }));
 
-test('an async assertion fails a run and a campaign, and is shrunk and replayed', () => {
+test('a failing async --property assertion fails single and multi-seed runs, and can be shrunk and replayed', () => {
   for (const seeds of ['', '--seeds 2 --workers 2']) {
     const { status, out } = faultline(`run short.json --property kept.mjs ${seeds}`);
     expect(status).toBe(1);

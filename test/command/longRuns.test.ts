@@ -20,7 +20,7 @@ test('check reports its fault cases, and --require determines the exit status', 
   expect((await faultline(...words, 'survives=1machine,outage<=60s', '--json', '--workers', '1')).out).toBe(met.out);
 });
 
-test('a campaign does not depend on the number of workers', { tags: 'nightly' }, async () => {
+test('run --seeds gives the same report with any number of workers', { tags: 'nightly' }, async () => {
   const one = await json('run', SCENARIO, '--seeds', '6', '--workers', '1', '--json');
   const three = await json('run', SCENARIO, '--seeds', '6', '--workers', '3', '--json');
   expect({ ...one, wallMs: 0 }).toEqual({ ...three, wallMs: 0 });

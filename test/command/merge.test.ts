@@ -72,7 +72,7 @@ describe('merge', () => {
     takeFiles();
   });
 
-  test('merge gives exactly the same output and files as an unsharded search', async () => {
+  test('merging the reports of a search split into three parts gives the same output and files as one search', async () => {
     const report = JSON.parse(whole.out) as ExploreReport;
     expect(report).toMatchObject({
       runs: 60,
@@ -114,7 +114,7 @@ describe('merge', () => {
   });
 
   test(
-    'merge prints the same text as an unsharded search, even from a UTF-16 report',
+    'merging partial search reports prints the same text as one search, even if a report is UTF-16',
     { tags: 'nightly' },
     async () => {
       const bytes = readFileSync(join(directory, '2.json'), 'utf8');
@@ -134,30 +134,34 @@ describe('merge', () => {
     },
   );
 
-  test('merge adds up the runs of shards that mutated their plans', { tags: 'nightly' }, async () => {
-    const parts = await Promise.all(
-      [1, 2].map(async (shard) => {
-        const { out } = await faultline(
-          'explore',
-          'small.json',
-          '--seeds',
-          '140',
-          '--no-shrink',
-          '--shard',
-          `${shard}/2`,
-          '--json',
-        );
-        writeFileSync(join(directory, `mutated${shard}.json`), out);
-        return JSON.parse(out) as ExploreReport;
-      }),
-    );
-    const merged = JSON.parse(
-      (await faultline('merge', 'mutated1.json', 'mutated2.json', '--json')).out,
-    ) as ExploreReport;
-    expect(merged).toMatchObject({ runs: 140, events: parts.reduce((sum, { events }) => sum + events, 0), ok: true });
-  });
+  test(
+    'merge adds up the run and event counts of partial searches that mutated their fault plans',
+    { tags: 'nightly' },
+    async () => {
+      const parts = await Promise.all(
+        [1, 2].map(async (shard) => {
+          const { out } = await faultline(
+            'explore',
+            'small.json',
+            '--seeds',
+            '140',
+            '--no-shrink',
+            '--shard',
+            `${shard}/2`,
+            '--json',
+          );
+          writeFileSync(join(directory, `mutated${shard}.json`), out);
+          return JSON.parse(out) as ExploreReport;
+        }),
+      );
+      const merged = JSON.parse(
+        (await faultline('merge', 'mutated1.json', 'mutated2.json', '--json')).out,
+      ) as ExploreReport;
+      expect(merged).toMatchObject({ runs: 140, events: parts.reduce((sum, { events }) => sum + events, 0), ok: true });
+    },
+  );
 
-  test('merge combines the shards of run --seeds into one campaign report', { tags: 'nightly' }, async () => {
+  test('merge combines the partial reports of run --seeds --shard into one report', { tags: 'nightly' }, async () => {
     const words = ['run', 'small.json', '--seeds', '11', '--property', 'own.mjs'];
     const untimed = ({ out, ...rest }: CliResult): CliResult => ({
       ...rest,
@@ -186,7 +190,7 @@ describe('merge', () => {
     });
   });
 
-  test('reports that are not the shards of one search are refused in one line', async () => {
+  test('merge prints a one-line error if the reports are not the parts of the same search', async () => {
     const changed = (
       name: string,
       change: (shard: Record<string, unknown>, report: Record<string, unknown>) => void,

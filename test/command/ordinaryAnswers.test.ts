@@ -42,7 +42,7 @@ describe('a deployment that cannot start', () => {
     for (const name of formats) expect(readFileSync(join(directory, name), 'utf8')).toContain(FIX);
   });
 
-  test('a deployment that cannot start fails even against its own baseline', async () => {
+  test('check fails for a deployment that cannot start, even if the --baseline report has the same error', async () => {
     const baseline = join(directory, 'baseline.json');
     writeFileSync(baseline, (await check('cannot-start', '--json')).out);
     expect((await check('cannot-start', '--baseline', baseline)).status).toBe(1);

@@ -63,7 +63,7 @@ describe('Helm charts', () => {
     );
   });
 
-  test('--chart applies to the file that a scenario names', async () => {
+  test('--chart selects the Helm chart for the values file that a scenario refers to', async () => {
     const scenario = (topology: object): string =>
       JSON.stringify({ name: 's', topology, plan: [], durationMs: 15_000 });
     const files = {
@@ -96,7 +96,7 @@ describe('Helm charts', () => {
   );
 
   test(
-    "the Valkey project's chart keeps a restarted primary waiting, and hands over before a drain",
+    'the Valkey Helm chart fails over when its primary is killed, and within 3 s when it is drained',
     { tags: 'nightly' },
     async () => {
       const values =

@@ -77,7 +77,7 @@ describe('faultline', () => {
     expect((await faultline('--version')).out).toMatch(/^\d+\.\d+\.\d+\n$/);
   });
 
-  test('run gives the same trace hash for the same seed, and its ledger counts add up', async () => {
+  test('run gives the same trace hash for the same seed, and accounts for every acknowledged write', async () => {
     const first = await json('run', SCENARIO, '--seed', '7', '--json');
     const second = await json('run', SCENARIO, '--seed', '7', '--json');
     expect(first['traceHash']).toBe(second['traceHash']);

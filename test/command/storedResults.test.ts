@@ -145,7 +145,7 @@ test.each([
 });
 
 test.each(fewerInCi([CHECK, WHY, WITH_FINDINGS], 2))(
-  '%s simulates nothing after edits that do not concern the servers',
+  '%s reuses all cached results after edits to other services, comments or passwords',
   async (line) => {
     await typed(line);
     for (const [from, to] of [
@@ -171,7 +171,7 @@ test('other reports and follow-up commands reuse the runs of a check', { tags: '
   expect((await typed(`${WITH_FINDINGS} --budget 1ms`)).out).toBe((await typed(WITH_FINDINGS)).out);
 });
 
-test('quorum computes only the seeds that are new', { tags: 'nightly' }, async () => {
+test('the quorum command simulates only the seeds that have no cached result', { tags: 'nightly' }, async () => {
   await typed(QUORUM);
   expect(await computedShare(`${QUORUM} --seeds 2 --json`)).toBe(0.5);
 });
@@ -196,7 +196,7 @@ test('no secret of a deployment, a scenario or the environment is stored', async
   expect(leakIn(text)).toBeNull();
 });
 
-test("--fresh, --verify, replay, the user's code and the library bypass the store", async () => {
+test('no results are cached by --fresh, --verify, replay, --property or library calls', async () => {
   write('own.mjs', 'export const property = () => true;\n');
   for (const line of [
     `${CHECK} --fresh`,
