@@ -45,7 +45,7 @@ describe('versions of the random generator', () => {
   });
 
   test.for([1, 2])(
-    'a report and a trace of generator version %i load with the deployment that was generated',
+    'a saved report or trace restores the random deployment that generator version %i created',
     (version) => {
       const scenario = scenarioOf('persistence', version);
       let trace = '';
@@ -63,7 +63,7 @@ test('no two seeds or random scenarios generate the same run', () => {
 });
 
 test.for(['replication', 'sentinel', 'cluster'] as const)(
-  '%s/random generates exactly the pairs of node state and step that its coverage report lists',
+  '%s/random generates every combination of node state and fault that its coverage report lists',
   (family) => {
     const pairs = drawn(family, GENERATOR_VERSION, 1500).flatMap(({ plan }) =>
       plan.flatMap((step) => statePairOf(step) ?? []),
@@ -72,7 +72,7 @@ test.for(['replication', 'sentinel', 'cluster'] as const)(
   },
 );
 
-test('generator version 2 has more short plans in which a primary changes and stops during a partition', () => {
+test('version 2 of the generator more often reconfigures and then stops a node during a partition', () => {
   const isEpisode = ({ plan }: ExpandedScenario) =>
     plan.some(({ do: kind, when, forMs = 0 }, index) => {
       if (kind !== 'partition' || !('atMs' in when)) return false;

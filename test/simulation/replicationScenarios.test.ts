@@ -92,19 +92,22 @@ describe('slow-replica', () => {
   test.each([
     ['dropped', 1, 0],
     ['resumes', 0, 1],
-  ])('slow-replica-%s needs %i extra full syncs and %i partial resyncs', (name, full, partial) => {
-    let dropped = 0;
-    const sink = {
-      record: ({ detail }: TraceRecord): void => {
-        const note = detail?.['note'] as { kind?: string; event?: string } | undefined;
-        if (note?.kind === 'replica' && note.event === 'dropped') dropped++;
-      },
-    };
-    const report = runScenario(resolvedScenario(`replication/slow-replica-${name}`), 1, { sink });
-    expect(outcomeOf(report, 'command')).toEqual(['OK', 'OK']);
-    expect(report.syncs).toEqual({ full: 2 + full, partialOk: partial, partialRefused: full });
-    expect(dropped).toBe(1);
-  });
+  ])(
+    'in slow-replica-%s, the disconnected replica needs %i full syncs and %i partial resyncs',
+    (name, full, partial) => {
+      let dropped = 0;
+      const sink = {
+        record: ({ detail }: TraceRecord): void => {
+          const note = detail?.['note'] as { kind?: string; event?: string } | undefined;
+          if (note?.kind === 'replica' && note.event === 'dropped') dropped++;
+        },
+      };
+      const report = runScenario(resolvedScenario(`replication/slow-replica-${name}`), 1, { sink });
+      expect(outcomeOf(report, 'command')).toEqual(['OK', 'OK']);
+      expect(report.syncs).toEqual({ full: 2 + full, partialOk: partial, partialRefused: full });
+      expect(dropped).toBe(1);
+    },
+  );
 
   test('a paused replica stays connected if its output buffer limit is large enough', () => {
     const { plan, ...rest } = listedScenario('replication/slow-replica-dropped');

@@ -28,7 +28,7 @@ test.each(['cluster/resharding', 'cluster/adding-a-node', 'cluster/removing-a-no
 );
 
 describe('the behaviour that the resharding scenarios describe', () => {
-  test('keys migrated before the source dies are reported as lost on the importing node', () => {
+  test("if a migration's source dies, keys already moved to the importing node are reported as lost", () => {
     const report = run('cluster/resharding-crash-source-keys', FIRST);
     expect(outcomesOf(report).at(-1)).toMatch(/the keys exist on both nodes/);
     expect(new Set(report.ledger.lostWrites.map(({ cause }) => cause))).toContain(
@@ -59,7 +59,7 @@ const alone = clusterTopology({
   directives: [['cluster-require-full-coverage', 'no']],
 });
 
-test('keys migrated to a target that dies without a replica are lost, and the cause names both events', () => {
+test('keys are reported as lost if they migrate to a node that has no replica and is then killed', () => {
   const scenario: ResolvedScenario = {
     name: 'gone',
     teaches: 'gone',

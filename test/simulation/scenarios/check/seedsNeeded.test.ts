@@ -69,15 +69,18 @@ describe('the number of seeds for a fault case', () => {
     ['does not explain the differences in downtime', [16_000, 24_000, 20_000], null, 12],
     ['could make the outage a long one', [24_000, 28_000, 25_000], null, 12],
     ['affects a downtime requirement', [19_000, 24_000, 20_000], 'rto<=60s', 12],
-  ])('seedsNeeded allows for ping timing when that timing %s', (_what, times, require, seeds) => {
-    const requirements = require === null ? null : parseRequirements(require);
-    expect(
-      seedsNeeded(
-        times.map((ms) => run(ms)),
-        { max: 12, phaseMs: 7500, requirements },
-      ),
-    ).toBe(seeds);
-  });
+  ])(
+    'the number of seeds for a fault depends on whether the phase of the ping timer %s',
+    (_what, times, require, seeds) => {
+      const requirements = require === null ? null : parseRequirements(require);
+      expect(
+        seedsNeeded(
+          times.map((ms) => run(ms)),
+          { max: 12, phaseMs: 7500, requirements },
+        ),
+      ).toBe(seeds);
+    },
+  );
 
   test('a fault of a primary gets three seeds even if the first run shows no effect', () => {
     expect(seedsNeeded([run(0)], { max: 12, disturbs: true })).toBe(3);

@@ -32,7 +32,7 @@ const check = (isSpoiled: (job: CheckJob) => boolean) =>
   });
 
 describe('a run that fails an invariant', () => {
-  test('a run that fails an invariant is not measured, meets no requirement and proves no finding', async () => {
+  test("check draws no conclusion from a run that violates one of the simulator's own invariants", async () => {
     const result = await check(({ scenario }) => scenario.name.endsWith('db/kill'));
     const { report, findings, required, ok } = result;
     expect(report.faults.map(shownVerdict)).toEqual(['not measured']);

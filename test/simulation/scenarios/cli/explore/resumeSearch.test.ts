@@ -112,7 +112,7 @@ describe('resuming with the same importer', () => {
     expect(await start()).toMatchObject({ errors: '', saved: { digest: saved.digest } });
   });
 
-  test("the hashes of a search's sources do not depend on a short password in a file or variable", () => {
+  test('the file hashes in a saved search do not change when only a short password changes', () => {
     const hashes = (text: string, variables: Record<string, string>): unknown => {
       write('compose.yaml', text);
       for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
@@ -157,7 +157,7 @@ describe.each([
 });
 
 describe('resuming with another importer', () => {
-  test('after an importer change, a resumed search and its replay commands use the stored scenario', async () => {
+  test('a resumed search keeps its saved scenario if this release imports the same files differently', async () => {
     save(ofOtherImporter((await startShort()).saved));
     const { report, errors } = await explore({ seeds: '1' });
     expect(errors).toMatch(/^faultline: --resume: this build reads .*short\.json differently; continuing with /);
@@ -172,7 +172,7 @@ describe('resuming with another importer', () => {
     expect([...realPasswords(again.setup.scenario.topology).values()]).toEqual([PASSWORD]);
   });
 
-  test('a search resumes although the importer reads other files and unrelated variables are set', async () => {
+  test('a search still resumes if this release reads other input files, or an unrelated variable is set', async () => {
     const { sources, ...saved } = ofOtherImporter((await start()).saved);
     const files = [...(sources?.files ?? []).filter(({ file }) => file !== 'redis.conf'), { file: 'gone', hash: 'a' }];
     save({ ...saved, sources: { ...sources, files } });
@@ -180,7 +180,7 @@ describe('resuming with another importer', () => {
     expect((await start()).input.isStored).toBe(true);
   });
 
-  test('shards resumed from a stored scenario merge with each other, but not with a newly imported one', async () => {
+  test('the reports of a search split with --shard merge only if all parts used the same scenario', async () => {
     const shard = async (index: number, alter: (saved: SavedCampaign) => SavedCampaign): Promise<string> => {
       rmSync(at('state.json'), { force: true });
       const flags = { shard: `${index}/2`, seeds: '2', mutate: false };
@@ -249,12 +249,12 @@ describe('a version 1 state file', () => {
     cleanUp();
   });
 
-  test('a version 1 state with a matching digest resumes without a warning', async () => {
+  test('a search resumes silently from a version 1 state file if its scenario is unchanged', async () => {
     save(saved, 1);
     expect(await startShort(flags)).toMatchObject({ errors: '', saved });
   });
 
-  test('a version 1 state with another digest is converted, and its runs are marked unverified', async () => {
+  test('a version 1 state file whose scenario hash differs is upgraded, with its runs marked unverified', async () => {
     save({ ...saved, digest: '0'.repeat(16) }, 1);
     const { report, errors } = await explore({ ...flags, seeds: '3' });
     expect(errors).toMatch(/^faultline: --resume: an earlier release made 3 runs in .*state\.json, .*\n$/);

@@ -248,7 +248,7 @@ const readOf = (members: readonly string[], value: string | null) => ({
 });
 
 describe('the ledger of the final read', () => {
-  test("missing members and writes after a register's final value are lost; earlier ones are superseded", () => {
+  test('an acknowledged write is lost if the final read lacks it, unless a later write replaced it', () => {
     const ledger = observedLedger(played(), readOf(['s1', 's3'], 'r3'));
     expect(ledger).toMatchObject({
       acknowledged: 6,
@@ -264,7 +264,7 @@ describe('the ledger of the final read', () => {
     expect(ledger.lostWrites.map(({ operation }) => operation)).toEqual(['setAdd set s2', 'register reg r4']);
   });
 
-  test('register writes are not lost if the final value is an unacknowledged write, whose time is unknown', () => {
+  test("no write to a key counts as lost if the key's final value comes from an unacknowledged write", () => {
     const history = played();
     const late = history.invoke('C1', 'register', bytes('reg'), bytes('r0'), micros(5), NO_CAUSE);
     history.complete(late, 'unknown', micros(8), NO_CAUSE);
@@ -272,7 +272,7 @@ describe('the ledger of the final read', () => {
     expect(ledger).toMatchObject({ acknowledged: 6, survived: 2, superseded: 4, lost: 0, unacknowledgedEffective: 2 });
   });
 
-  test('an empty key loses all its writes, and without a read from a primary their outcome is unknown', () => {
+  test('all writes count as lost if the primary ends up empty, and as unknown if no primary can be read', () => {
     expect(observedLedger(played(), readOf([], null))).toMatchObject({ lost: 6, survived: 0, superseded: 0 });
     expect(observedLedger(played(), { ...readOf([], null), isPrimary: false })).toMatchObject({ unknown: 6, lost: 0 });
   });
@@ -383,7 +383,7 @@ describe('verdicts on real processes', () => {
     expect(verdictOf(end({ isCluster: true, slotMaps }), 'slot-maps-agree')).toBe('violated');
   });
 
-  test('ledger-no-bugs is not observable when a real run loses writes', () => {
+  test('the invariant ledger-no-bugs is reported as not observable if real servers lose writes', () => {
     const history = played();
     expect(verdictOf(end({ ledger: observedLedger(history, readOf([], null)) }), 'ledger-no-bugs')).toBe(
       'not observable',
