@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { featuresOf, signatureOf } from '../../../../sim/explore/signature.ts';
 import { reportWith } from './reports.ts';
 
-test("a run's signature depends on the magnitude of counts and on final node states, in any order", () => {
+test('two runs get the same fingerprint if their event counts are similar and their nodes end in the same states', () => {
   const base = { marks: { tiltEntered: 5 }, fired: { kill: 2 }, unavailableMs: 4100 };
   const same = { marks: { tiltEntered: 7 }, fired: { kill: 3 }, unavailableMs: 5900 };
   const other = { marks: { tiltEntered: 8 }, fired: { kill: 2 }, unavailableMs: 4100 };
@@ -15,7 +15,7 @@ test("a run's signature depends on the magnitude of counts and on final node sta
   expect(signature({ ...base, nodes: turned.slice(1) })).not.toBe(signature(base));
 });
 
-test('the features of a run are sorted and unique', () => {
+test("the labels that summarise a run's behaviour are sorted and have no duplicates", () => {
   const features = featuresOf(reportWith([], { marks: { a: 1, b: 40 }, fired: { kill: 1 } }));
   expect(features).toEqual([...new Set(features)].sort());
   expect(features).toEqual(

@@ -113,7 +113,7 @@ describe('targets by slot or key', () => {
     expect(made.names('the primaries')).toEqual(['n2', 'n3']);
   });
 
-  test('slot targets skip dead nodes, but still match the live replicas of a dead primary', () => {
+  test('once a primary is dead, "the primary of slot 0" matches nothing, but its replicas can still be targeted', () => {
     const made = five();
     made.set('n1', 'dead');
     expect(made.names('the primary of slot 0')).toEqual([]);
@@ -131,7 +131,7 @@ describe('targets by slot or key', () => {
 });
 
 describe('targets for groups of primaries', () => {
-  test('the minority and majority of primaries are disjoint, and are chosen before dropping dead nodes', () => {
+  test('dead nodes drop out of the targets "a minority/majority of the primaries" without being replaced', () => {
     const made = new Clustered(['n1', 'n2', 'n3', 'n4', 'n5']);
     for (const [index, { name }] of made.views.entries()) made.hear(name, [index], name, index + 1);
     expect(made.names('a minority of the primaries')).toEqual(['n1', 'n2']);

@@ -26,7 +26,7 @@ const during = (entry: Omit<PlanEntry, 'when'>): FaultRun => runFault([{ when: {
 test('without a DNS fault, a replica reconnects within 1.5 s of a reset', () =>
   expect(reconnected(runFault([RESET]))).toBeLessThan(1500));
 
-test('silentNames prevents a replica from reconnecting until the fault ends', () => {
+test('a DNS outage prevents a replica from reconnecting until it ends', () => {
   expect(reconnected(during({ do: 'silentNames', forMs: 6000 }))).toBeGreaterThan(5800);
   expect(reconnected(during({ do: 'silentNames' }))).toBeGreaterThan(END_MS - RESET_AT_MS - 1);
 });
@@ -38,14 +38,14 @@ test("slowNames delays a replica's reconnection by the added DNS latency", () =>
 });
 
 describe('wrongName', () => {
-  test('wrongName without a destination makes the name unresolvable until the fault ends', () => {
+  test("a replica cannot reconnect while a DNS fault makes its primary's name unresolvable", () => {
     const run = during({ do: 'wrongName', forMs: 4000, with: { name: 'redis-main' } });
     expect(run.strike.outcome).toBe('redis-main does not resolve');
     expect(reconnected(run)).toBeGreaterThan(3800);
     expect(run.report.failures).toEqual([]);
   });
 
-  test('wrongName with a destination makes a replica connect to that machine instead of its primary', () => {
+  test('a wrong DNS record for the primary makes a replica connect to another machine', () => {
     const run = during({ do: 'wrongName', forMs: 4000, with: { name: 'redis-main', to: 'redis-replica-2' } });
     expect(run.strike.outcome).toBe('redis-main resolves to redis-replica-2 (10.0.0.12)');
     const asked = run

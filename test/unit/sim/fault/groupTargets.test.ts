@@ -157,7 +157,7 @@ describe('the partition group "the others"', () => {
     expect(run.report.syncs).toMatchObject({ full: 2, partialOk: 0 });
   });
 
-  test('"the others" excludes the members of later groups, even when it is listed first', () => {
+  test('the partition group "the others" excludes nodes named in another group, even if it is listed first', () => {
     const run = groups(['the others'], ['redis-replica-2']);
     expect(run.strike.resolved?.endsWith(' | redis-replica-2')).toBe(true);
     expect(run.strike.resolved).not.toMatch(/redis-replica-2.* \|/);

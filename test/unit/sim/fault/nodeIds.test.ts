@@ -38,19 +38,22 @@ const refusal = (topology: ScenarioFile['topology'], word: unknown): string => {
   }
 };
 
-test.each(['n2', 'the primary of slot 16383'])('CLUSTER REPLICATE with idOf moves a replica to %s', (idOf) => {
-  const report = runScenario(read(cluster, { idOf }), 1);
-  expect(report.strikes[0]).toMatchObject({
-    outcome: 'OK',
-    entry: { with: { argv: ['CLUSTER', 'REPLICATE', { idOf }] } },
-  });
-  const moved = report.nodes.find(({ name }) => name === report.strikes[0]?.resolved);
-  const primary = report.nodes.find(({ name }) => name === (idOf === 'n2' ? 'n2' : 'n3'));
-  expect(primary?.role).toBe('primary');
-  expect(
-    report.nodes.filter(({ role, primary: followed }) => role === 'replica' && followed === moved?.primary),
-  ).toHaveLength(2);
-});
+test.each(['n2', 'the primary of slot 16383'])(
+  'a planned CLUSTER REPLICATE gets the node ID of %s, and the replica switches to that node',
+  (idOf) => {
+    const report = runScenario(read(cluster, { idOf }), 1);
+    expect(report.strikes[0]).toMatchObject({
+      outcome: 'OK',
+      entry: { with: { argv: ['CLUSTER', 'REPLICATE', { idOf }] } },
+    });
+    const moved = report.nodes.find(({ name }) => name === report.strikes[0]?.resolved);
+    const primary = report.nodes.find(({ name }) => name === (idOf === 'n2' ? 'n2' : 'n3'));
+    expect(primary?.role).toBe('primary');
+    expect(
+      report.nodes.filter(({ role, primary: followed }) => role === 'replica' && followed === moved?.primary),
+    ).toHaveLength(2);
+  },
+);
 
 describe('validation of idOf', () => {
   test.each<readonly [string, ScenarioFile['topology'], unknown, RegExp]>([

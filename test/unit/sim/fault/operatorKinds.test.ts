@@ -16,7 +16,7 @@ describe('an operator', () => {
     );
   });
 
-  test('a follow step that would make a primary replicate itself is skipped only if mayMiss is set', () => {
+  test('a plan step that would make the primary its own replica is skipped only if marked optional (mayMiss)', () => {
     const entry = { do: 'follow', target: 'redis-main', with: { primary: 'the primary' } };
     expect(runFault({ ...entry, mayMiss: true }).strike.resolved).toBeNull();
     expect(runFault(entry).strike.outcome).toBe('OK');

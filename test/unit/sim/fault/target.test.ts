@@ -76,7 +76,7 @@ describe('targets', () => {
     expect(resolveProcess(dead, 'a')?.name).toBe('a');
   });
 
-  test('a paused process keeps its role, and "the primary" is the first by name if there are two', () => {
+  test('with two primaries, the target "the primary" picks the first by name, even if it is paused', () => {
     expect(
       resolveProcess(
         parts([
@@ -147,7 +147,7 @@ describe('sentinels as targets', () => {
     expect(names(watched(all(count)), 'the sentinels')).toHaveLength(count);
   });
 
-  test('a dead sentinel is dropped from its minority or majority, and no other takes its place', () => {
+  test('the targets "a minority/majority of the sentinels" omit dead sentinels without replacing them', () => {
     const world = watched(['dead', 'running', 'running', 'paused', 'dead']);
     expect(names(world, 'a minority of the sentinels')).toEqual(['s2']);
     expect(names(world, 'a majority of the sentinels')).toEqual(['s3', 's4']);

@@ -44,7 +44,7 @@ test.each([
   service('image: redis, command: sh -c "render-it; exec redis-server /etc/redis.conf"'),
   { 'redis.conf': 'maxmemory {{ memory }}\n' },
   { 'nginx.conf': 'events {\n}\n' },
-])('%j is reported as impossible to import, not as unable to start', (given) => {
+])('the incomplete or unsupported input %j gives an import error, not a claim that Redis cannot start', (given) => {
   const error = errorOf(given);
   expect(error).toBeInstanceOf(ScenarioError);
   expect(error).not.toBeInstanceOf(CannotStartError);

@@ -38,7 +38,7 @@ const SAVED = [
 const AOF = ['appendonly', 'yes'];
 
 describe('the Compose importer', () => {
-  test('the replication example imports as a primary and two replicas, warning of the inferred host', () => {
+  test('the replication example imports as a primary and two replicas, warning that REDIS_MASTER_HOST is unset', () => {
     const topology = importDeployment(
       [{ file: 'replication.compose.yaml', text: seed('replication.compose.yaml') }],
       noOtherFiles,

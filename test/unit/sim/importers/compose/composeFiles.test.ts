@@ -371,7 +371,7 @@ services:
     ['an unrelated application', 'app: { build: . }', {}, null],
     ['a dashboard with sentinel in its name', 'sentinel-dashboard: { build: . }', {}, null],
   ])(
-    'an ignored built service is flagged only if it may be a Redis server or sentinel: %s',
+    'a skipped service with a build section is reported as missing only if it may run Redis or Sentinel: %s',
     (_what, service, files, kind) => {
       const topology = load(
         `services:\n  main: { image: redis:7.0 }\n  replica: { image: redis:7.0, command: redis-server --replicaof main 6379 }\n  ${service}\n`,
@@ -583,7 +583,7 @@ services:
     expect(topology.processes.map(({ machine }) => machine)).toEqual(['main', 'main']);
   });
 
-  test('without placement, each container gets its own machine, and a note states that assumption', () => {
+  test('without host labels, each container is assumed to have its own machine, and the import reports this', () => {
     const topology = load(file('restart: always', 'restart: always'), conf);
     expect(topology.machines.map(({ name }) => name)).toEqual(['main', 'sentinel']);
     expect(topology.notes).toContainEqual(
