@@ -127,7 +127,7 @@ describe('minority-primary', () => {
     }
   });
 
-  test("min-replicas-to-write 2 limits a minority's loss, 1 does not, and 3 also blocks the majority", () => {
+  test('an isolated primary loses far fewer writes with min-replicas-to-write 2, but 3 also blocks the majority', () => {
     const unbounded = reports('sentinel/minority-primary').map(({ ledger }) => ledger.lost);
     for (const [index, report] of reports('sentinel/minority-primary-min-replicas').entries()) {
       expect(report.ledger.lost * 6).toBeLessThan(unbounded[index] ?? 0);
@@ -265,7 +265,7 @@ describe('failures that sentinels miss or handle late', () => {
     for (const report of changed('sentinel/flapping-primary', onePiece)) expect(switched(report).length).toBe(1);
   });
 
-  test('a clock jump delays the failover if it puts a majority in TILT, but not a minority', () => {
+  test('clock jumps delay a failover only if they put a majority of the sentinels into TILT mode', () => {
     for (const report of reports('sentinel/clock-jump')) {
       expect(switched(report)[0]?.atMs).toBeGreaterThan(50_000);
       expect(report.sentinels?.some(({ isTilted }) => isTilted)).toBe(false);

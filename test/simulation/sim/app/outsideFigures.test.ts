@@ -85,7 +85,7 @@ describe('the detection of list-based job queues', () => {
     expect([app.jobs, app.unmeasuredQueues]).toEqual([undefined, ['l']]);
   });
 
-  test('a queue of unique elements is not measured if a received element is pushed again', () => {
+  test("a list's jobs are not counted if the client pushes back a unique element that it has popped", () => {
     expect(appAfter('RPUSH l a b c', 'BLPOP l 1', 'RPUSH l a').unmeasuredQueues).toEqual(['l']);
     expect(appAfter('RPUSH l a a', 'BLPOP l 1', 'RPUSH l a').jobs).toMatchObject({ added: 3, run: 1 });
   });
@@ -104,7 +104,7 @@ describe('the detection of list-based job queues', () => {
     ["redis.call('DEL', 'l') redis.call('LPUSH', 'l', 'free')", undefined],
     ["redis.call('LPUSH', 'l', ARGV[1])", undefined],
     ["redis.call('LPUSH', 'l', 'job of ' .. ARGV[1])", 2],
-  ])('a list filled by a lock release counts as a queue only if its elements carry a payload: %s', (push, added) => {
+  ])("a list that a lock's release script pushes to is a job queue only if it carries job data: %s", (push, added) => {
     const release = `${push} redis.call('DEL', 'lock')`;
     const turn = (token: string) => [`SET lock ${token} NX`, 'BLPOP l 1', ['EVAL', release, '0', token]];
     const app = appAfter(...turn('first'), ...turn('second'));
@@ -162,7 +162,7 @@ describe('the release of a lock', () => {
   const source = "if redis.call('GET', KEYS[1]) == ARGV[1] then redis.call('DEL', KEYS[1]) end";
   const release = ['EVALSHA', createHash('sha1').update(source).digest('hex'), '1', 'lock', 'a'];
 
-  test('a lock release counts from its first EVALSHA, even if that gets NOSCRIPT', () => {
+  test('a lock counts as released when its release script is first sent, even if the reply is NOSCRIPT', () => {
     const [load, other] = [['SCRIPT', 'LOAD', source], 'SET lock b NX PX 1'];
     const { send, pass, finish } = session();
     send('SET lock a NX PX 100', release);
@@ -171,7 +171,7 @@ describe('the release of a lock', () => {
     expect(finish().app.locks).toEqual({ acquired: 2, conflicts: 0, conflictMs: 0 });
   });
 
-  test('a lock release counts from the SCRIPT LOAD that it has to wait for', () => {
+  test('a lock counts as released as soon as its holder sends SCRIPT LOAD for the release script', () => {
     const { run, send, connect, pass, finish } = session();
     const [holder, other] = [connect('n1'), connect('n1')];
     send('SET lock a NX PX 100');
@@ -186,20 +186,23 @@ describe('the release of a lock', () => {
   test.each([
     [0, null],
     [1500, 1],
-  ])('a lock conflict is uncertain only if the release closely follows a reconnection (%i ms)', (ms, conflicts) => {
-    const { run, send, connect, pass, finish } = session();
-    connect('n1')('SET', 'lock', 'a', 'NX', 'PX', '9000');
-    run.inject({ do: 'kill', target: 'n1', forMs: 500 });
-    pass(1000);
-    send('SET lock b NX PX 9000');
-    const holder = connect('n1');
-    pass(ms);
-    holder('EVAL', source, '1', 'lock', 'a');
-    expect(harmsOf([finish().app])['lock-conflicts']).toBe(conflicts);
-  });
+  ])(
+    'lock conflicts are left uncounted only if the holder releases just after reconnecting (%i ms later)',
+    (ms, conflicts) => {
+      const { run, send, connect, pass, finish } = session();
+      connect('n1')('SET', 'lock', 'a', 'NX', 'PX', '9000');
+      run.inject({ do: 'kill', target: 'n1', forMs: 500 });
+      pass(1000);
+      send('SET lock b NX PX 9000');
+      const holder = connect('n1');
+      pass(ms);
+      holder('EVAL', source, '1', 'lock', 'a');
+      expect(harmsOf([finish().app])['lock-conflicts']).toBe(conflicts);
+    },
+  );
 });
 
-test('EVALSHA is recognised as a lock even if another application loaded the script', () => {
+test('a lock acquired with EVALSHA is counted even if another application loaded the script', () => {
   const { send, sendAs, finish } = session('standalone', ['outside', 'other']);
   const source = "return redis.call('SET', 'lock', ARGV[1], 'NX', 'PX', 9000)";
   sendAs('other', 'n1', ['SCRIPT', 'LOAD', source]);
@@ -340,18 +343,21 @@ describe('the downtime of an external client', () => {
   test.each([
     [4, { value: { recovery: 'recovered' } }],
     [30, { reason: { phrase: { code: 'unmeasured.shardQuiet' } } }],
-  ])("a shard's downtime is measured only if the client returns to it soon (after %i s)", (seconds, expected) => {
-    const { run, sendTo, pass, finish } = session('cluster');
-    // Key b is on n1, and key c on n2.
-    sendTo('n1', 'SET b 1');
-    run.inject({ do: 'kill', target: 'n1', forMs: 500 });
-    for (let second = 0; second < seconds; second++) {
-      pass(1000);
-      sendTo('n2', 'SET c 1');
-    }
-    sendTo('n1', 'SET b 2');
-    expect(finish().downtime).toMatchObject(expected);
-  });
+  ])(
+    "a cluster shard's downtime is measured only if the client writes to it again soon (after %i s)",
+    (seconds, expected) => {
+      const { run, sendTo, pass, finish } = session('cluster');
+      // Key b is on n1, and key c on n2.
+      sendTo('n1', 'SET b 1');
+      run.inject({ do: 'kill', target: 'n1', forMs: 500 });
+      for (let second = 0; second < seconds; second++) {
+        pass(1000);
+        sendTo('n2', 'SET c 1');
+      }
+      sendTo('n1', 'SET b 2');
+      expect(finish().downtime).toMatchObject(expected);
+    },
+  );
 
   test('downtime is not measured if the client may have been idle', () => {
     const { send, pass, finish } = restarted();
@@ -502,7 +508,7 @@ test('a successful script does not end the outage of another script that gets NO
   expect(finish().downtime).toMatchObject(NEVER);
 });
 
-test('extending a lock for a later holder does not count as extending an expired one', () => {
+test("extending a lock's TTL is not a conflict with an earlier holder whose lock has expired", () => {
   const { send, pass, finish } = session();
   send('SET lock forgotten NX PX 100');
   pass(200);
@@ -512,7 +518,7 @@ test('extending a lock for a later holder does not count as extending an expired
   expect(finish().app.locks).toMatchObject({ acquired: 3, conflicts: 0 });
 });
 
-test('messages published before a resubscription count as missed, even if it ends immediately', () => {
+test('messages published while a subscriber is disconnected count as missed, even if it soon unsubscribes', () => {
   const { run, send, connect, pass, finish } = session();
   connect('n1')('SUBSCRIBE', 'news');
   run.inject({ do: 'kill', target: 'n1', forMs: 200 });
@@ -554,7 +560,7 @@ describe('stream entries that a script reads with XREADGROUP', () => {
     (script) => expect(harmsOf([after(script)])).toMatchObject({ 'unprocessed-jobs': null }),
   );
 
-  test('stream entries are still measured if a script only renews a claim', () =>
+  test('XAUTOCLAIM JUSTID in a script does not make a stream entry count as processed twice', () =>
     expect(after("return redis.call('XAUTOCLAIM', 's', 'g', 'c', 0, 0, 'JUSTID')").jobs).toMatchObject({
       run: 1,
       runTwice: 0,
@@ -690,7 +696,7 @@ test('downtime is not measured if a subscriber disconnects from a dead server an
   expect(finish().downtime).toMatchObject(unmeasured('waited for news until'));
 });
 
-test('a retried SADD acknowledges its first attempt, and the downtime is blamed on the pause', () => {
+test('an SADD retried during a server pause counts as one write, and the pause explains the downtime', () => {
   const { run, pass, send } = session('replication');
   send('SADD s a');
   run.inject({ do: 'partition', with: { groups: [['n2', 'n3']] } });
@@ -754,11 +760,11 @@ describe('regular writes that stop after their first success following an outage
     return finish().downtime;
   };
 
-  test("downtime is not measured if a client idles after one success, which may be a library's retry", () =>
+  test('downtime is not measured if a client writes just once after an outage and then stays idle', () =>
     expect(downtimeOf('stays')).toMatchObject(unmeasured('sent SET order:* regularly')));
 
   test.each(['leaves', 'reads', 'ends'] as const)(
-    'downtime is measured if, after its first success, the client %s',
+    'downtime is measured if a client writes once after an outage and then %s',
     (then) =>
       expect(downtimeOf(then)).toMatchObject({ value: { recovery: 'recovered', totalMs: expect.closeTo(2700, -2) } }),
   );

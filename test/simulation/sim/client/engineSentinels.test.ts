@@ -154,7 +154,7 @@ describe('a scenario with sentinels', () => {
   };
 
   test.each([false, true])(
-    'clients, probe and final read deterministically find the promoted primary (listens: %s)',
+    'simulated clients find the new primary through Sentinel (subscribed to its events: %s)',
     (listens) => {
       const report = runScenario(scenario(listens), 1);
       const verdict = (name: string): string | undefined => report.verdicts.find((one) => one.name === name)?.verdict;

@@ -64,20 +64,24 @@ const figuresOf = (
 };
 
 describe.each(CLIENT_LIBRARIES)('a built-in client that imitates %s', (like) => {
-  test.each(FAILURES)('the imitating client has the library\'s downtime and loss for the fault "%s"', (failure) => {
-    const {
-      runs: [first],
-    } =
-      RECORD.find(
-        (cell) => cell.world === 'virtual' && cell.library === like && cell.settings === '' && cell.failure === failure,
-      ) ?? expect.fail('not measured');
-    const { outageMs, lostPercent } = figuresOf(like, failure);
-    // Compare with the library's run of the same seed, because the seed decides how long the failover takes.
-    const itself =
-      first === undefined
-        ? expect.fail('not measured')
-        : { outageMs: first.outageMs, lostPercent: (first.lost * 100) / first.asked };
-    const isAlike = isWithin(itself.outageMs, outageMs, 'ms') && isWithin(itself.lostPercent, lostPercent, '%');
-    expect(isAlike, `${JSON.stringify(itself)}, and ${JSON.stringify({ outageMs, lostPercent })}`).toBe(true);
-  });
+  test.each(FAILURES)(
+    'a simulated client has about the downtime and loss of the library that it models (fault: %s)',
+    (failure) => {
+      const {
+        runs: [first],
+      } =
+        RECORD.find(
+          (cell) =>
+            cell.world === 'virtual' && cell.library === like && cell.settings === '' && cell.failure === failure,
+        ) ?? expect.fail('not measured');
+      const { outageMs, lostPercent } = figuresOf(like, failure);
+      // Compare with the library's run of the same seed, because the seed decides how long the failover takes.
+      const itself =
+        first === undefined
+          ? expect.fail('not measured')
+          : { outageMs: first.outageMs, lostPercent: (first.lost * 100) / first.asked };
+      const isAlike = isWithin(itself.outageMs, outageMs, 'ms') && isWithin(itself.lostPercent, lostPercent, '%');
+      expect(isAlike, `${JSON.stringify(itself)}, and ${JSON.stringify({ outageMs, lostPercent })}`).toBe(true);
+    },
+  );
 });

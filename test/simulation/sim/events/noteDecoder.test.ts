@@ -53,7 +53,7 @@ describe('domain events compared with server logs', () => {
   test.each([
     ['sentinel/primary-isolated', OF_SENTINEL],
     ['cluster/minority-partition', OF_CLUSTER],
-  ])('in %s, each domain event has a matching log line on the same server', (name, rows) => {
+  ])("in %s, each decoded failover or replication event matches a line in the same server's log", (name, rows) => {
     const { lines, events } = observe(name);
     for (const [line, isEvent] of [...rows, ...OF_REPLICATION]) {
       const logged = lines.filter(({ message }) => line.test(message)).map(({ node }) => node);
@@ -66,7 +66,7 @@ describe('domain events compared with server logs', () => {
   });
 });
 
-test('a replication link that ends during the transfer is syncFailed, and after it linkLost', () => {
+test('a broken replication link is decoded as syncFailed during a full sync, and as linkLost afterwards', () => {
   const decoder = new NoteDecoder(() => null);
   const kinds: string[] = [];
   decoder.subscribe(({ kind }) => kinds.push(kind));

@@ -56,7 +56,7 @@ describe('terminate', () => {
     ]);
   });
 
-  test('terminate ends a process without a handler immediately, and does nothing to a stopped one', () => {
+  test('SIGTERM immediately ends a process with no signal handler, and does not affect a stopped process', () => {
     expect(runFault({ do: 'terminate', target: 'C1' }).strike.outcome).toBe(
       'exited with status 143, 0 ms after SIGTERM',
     );

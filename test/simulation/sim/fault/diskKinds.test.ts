@@ -191,7 +191,7 @@ describe('undoneRename', () => {
   };
   const seeds = [1, 2, 3, 4, 5, 6];
 
-  test('undoneRename always restores the old snapshot at a power loss, which is otherwise random', () => {
+  test('with the undoneRename fault, a power loss just after BGSAVE always brings back the previous snapshot', () => {
     const undone = seeds.map((seed) =>
       lostFromMs(seed, [{ when: at(4500), do: 'undoneRename', target: 'redis-main' }]),
     );

@@ -46,7 +46,7 @@ describe('partition', () => {
   });
 });
 
-test("clog adds its delay in both directions, only on the target's links", () => {
+test("the clog fault adds latency in both directions, and only to the target machine's connections", () => {
   const run = runFault({ do: 'clog', target: 'C1', forMs: FOR_MS, with: { delayMs: 200 } });
   const latencies = run
     .between(...DURING, 'complete')

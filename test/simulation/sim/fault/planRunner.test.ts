@@ -254,7 +254,7 @@ describe('invalid plans', () => {
     expect(() => run(entry)).toThrow(message);
   });
 
-  test('forMs has no effect on a generated kill step, which has mayMiss set', () => {
+  test('a kill step marked with mayMiss ignores its duration forMs', () => {
     const drawn: PlanEntry = { when: { atMs: 2000 }, do: 'kill', target: 'redis-replica-1', forMs: 500, mayMiss: true };
     const { forMs: _, ...plain } = drawn;
     expect(run(drawn).report.traceHash).toBe(run(plain).report.traceHash);
