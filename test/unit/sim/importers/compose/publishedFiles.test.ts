@@ -64,7 +64,7 @@ describe('services that do not run Redis', () => {
     ]);
   });
 
-  test('a Redis-like service is listed as ignored if it has no image, and rejected for an unknown image', () => {
+  test('a redis-server service without an image is skipped, and a KeyDB image is rejected', () => {
     expect(load(`redis-2: { command: redis-server }\n${REDIS}`).leftOut).toEqual([
       { name: 'services.redis-2', kind: 'redis' },
     ]);
@@ -175,7 +175,7 @@ describe('several Compose files', () => {
     ]);
   });
 
-  test('with one Compose file per machine, servers are linked by the addresses that they refer to', () => {
+  test('two Compose files for different hosts are imported as one deployment with two machines', () => {
     const onHost = (lines: string): string => `services:\n${lines.replace(/^/gm, '  ')}\n`;
     const redis = (more: string): string =>
       `redis: { image: "redis:7.0", network_mode: host, restart: always, command: redis-server --protected-mode no${more} }`;

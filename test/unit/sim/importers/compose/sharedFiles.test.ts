@@ -8,7 +8,7 @@ test.each([
   ['./a:/data', './b:/data', '', []],
   ['/data', '/data', '', []],
 ])(
-  'for servers that mount %s and %s, with the options "%s", the unmodelled features are %j',
+  'a shared RDB file is reported as not modelled: the mounts %s and %s with the options "%s" give %j',
   (first, second, more, omitted) => {
     const text = `services:
   main: { image: 'redis:7.2', volumes: ['${first}'] }

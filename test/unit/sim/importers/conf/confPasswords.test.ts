@@ -19,7 +19,7 @@ const loadOne = (text: string): Topology => load({ 'redis.conf': text });
 const HASH = 'addb0f5e7826c857d7376d1bd9bc33c0c544790a2eac96144a8af22b1298c940';
 
 describe('the default user', () => {
-  test("clients use the default user's password, and no empty-password finding is suspected", () => {
+  test('a password set by "user default" is used by clients, and raises no empty-password finding', () => {
     const topology = loadOne('appendonly yes\nuser default on >secret ~* &* +@all\n');
     expect(topology.processes.map(passwordOf)).toEqual(['secret']);
     expect(suspectsOf(topology).map(({ id }) => id)).not.toContain('empty-password');

@@ -76,7 +76,7 @@ describe('configuration files that belong together', () => {
     );
   });
 
-  test('an address that no file declares is assumed to belong to the only possible server', () => {
+  test('a replicaof address that no file declares is assumed to belong to the only server that could have it', () => {
     const topology = load({
       'redis.conf': 'protected-mode no\n',
       'replica.conf': 'replicaof 10.1.2.3 6379\nprotected-mode no\n',
@@ -109,7 +109,7 @@ describe('configuration files that belong together', () => {
     expect(topology.processes[0]?.port).toBe(6380);
   });
 
-  test('the users of an aclfile are inserted at its directive, and a missing file gives a warning', () => {
+  test("an aclfile's users are imported in place of the aclfile directive, and a missing file gives a warning", () => {
     const topology = load(
       { 'redis.conf': 'aclfile users.acl\nport 6379\n' },
       { 'users.acl': 'user default on >x ~* &* +@all\nuser bob on +get\n' },

@@ -37,7 +37,7 @@ test.each([
   ['redis:6.0', 'shutdown-timeout', '20', ['setting']],
   ['redis:8.12', 'setting-of-the-future', 'yes', ['setting']],
 ])(
-  'importing %s, which may differ from the simulated version, drops %s with one warning',
+  'for the image %s, the setting %s is dropped with a warning because the simulated version lacks it',
   (image, name, value, omissions) => {
     const topology = imported(image, `--${name} ${value}`);
     expect(linesOf(topology).join()).not.toContain(name);
@@ -46,7 +46,7 @@ test.each([
   },
 );
 
-test('a value that no version accepts is rejected with the error of a version that has the setting', () => {
+test('the invalid setting "import-mode maybe" is rejected with Valkey\'s own error message', () => {
   expect(() => imported('valkey/valkey:9', '--import-mode maybe')).toThrow(/c\.yaml:2.*must be 'yes' or 'no'/);
 });
 

@@ -74,7 +74,7 @@ describe('dataset size from INFO output', () => {
     });
   });
 
-  test('two INFO outputs, in one file or two, give the write rate from the growth of the offset', () => {
+  test('the write rate is derived from the growth of master_repl_offset between two INFO outputs', () => {
     const both = [info(PRIMARY), info({ ...PRIMARY, uptime_in_seconds: 160, master_repl_offset: 1000 + 420 * MB })];
     for (const files of [both, [{ file: 'both.txt', text: both.map(({ text }) => text).join('') }]])
       expect(applySize(plain(), { info: files }).size?.writeRate).toBe(7 * MB);

@@ -134,7 +134,7 @@ describe('Compose projects', () => {
     );
   });
 
-  test('Compose projects with the same services are separate hosts, even with the same network name', () => {
+  test('two Compose projects that define the same service are placed on separate hosts', () => {
     const text = `${MAIN}networks: { shop: { name: shop } }\n`;
     expect(loadTexts({ 'a.yaml': text, 'b.yaml': text }).machines.map(({ name }) => name)).toEqual(['a', 'b']);
   });

@@ -102,7 +102,7 @@ describe.each([
     expect(withoutOrigins(loadTexts({ pasted: pasted(text) }))).toEqual(withoutOrigins(loadTexts({ pasted: text })));
   });
 
-  test('a skipped prompt counts for line numbers, is kept by a fix, and does not affect --info', () => {
+  test('a pasted shell prompt does not shift error line numbers, disturb fixes or break INFO parsing', () => {
     expect(refusal('a.conf', pasted('prot 1\n'))).toMatch(/^a\.conf:3: /);
     expect(editFiles([{ file: 'c.yaml', text: pasted(COMPOSE) }], { kind: 'restart' })?.[0]?.text).toBe(
       pasted(`${COMPOSE}    restart: unless-stopped\n`),

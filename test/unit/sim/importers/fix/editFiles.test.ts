@@ -241,6 +241,6 @@ describe('fixes in configuration files', () => {
   });
 });
 
-test('a placement fix is rendered as a separate placement file', () => {
+test("a fix that moves processes between machines is written as YAML that lists each machine's processes", () => {
   expect(placementText({ kind: 'place', machines: { m1: ['a', 'b'] }, zones: {} })).toBe('machines:\n  m1: [a, b]\n');
 });

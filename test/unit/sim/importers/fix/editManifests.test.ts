@@ -111,7 +111,7 @@ spec:
     );
   });
 
-  test('a budget fix edits the PodDisruptionBudget, or adds one', () => {
+  test('a fix that limits unavailable pods edits the PodDisruptionBudget, or creates it if missing', () => {
     expect(edited(SET, { kind: 'budget', away: 1 })).toBe(`${SET}---\n${BUDGET}`);
     const wide = `${BUDGET.replace('maxUnavailable: 1', 'minAvailable: 1')}---\n${SET}`;
     expect(podOf(wide)?.awayMax).toBe(2);

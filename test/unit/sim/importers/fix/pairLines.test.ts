@@ -9,7 +9,7 @@ describe('pairLines', () => {
     expect(pairLines(['a', 'b', 'c'], ['c'])).toEqual([2]);
   });
 
-  test('pairLines still pairs the common start and end when thousands of lines differ', () => {
+  test('the line diff still matches the unchanged first and last lines when thousands of lines between differ', () => {
     const many = (word: string) => Array.from({ length: 3000 }, (_, index) => `${word} ${index}`);
     expect(pairLines(['a', ...many('old'), 'z'], ['a', 'b', ...many('new'), 'z'])).toEqual([
       0,
@@ -19,7 +19,7 @@ describe('pairLines', () => {
     ]);
   });
 
-  test('pairLines pairs equal lines in order, and pairs all old lines if lines were only appended', () => {
+  test('the line diff matches only identical lines, keeps their order, and reports appended lines as new', () => {
     const lines = fc.array(fc.constantFrom('a', 'b', 'c', ''), { maxLength: 12 });
     fc.assert(
       fc.property(lines, lines, lines, (before, after, added) => {

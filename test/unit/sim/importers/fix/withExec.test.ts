@@ -12,4 +12,6 @@ test.each([
   ['redis-server | tee log', null],
   ['while true; do redis-server; done', null],
   ['redis-server "', null],
-])('withExec of the start script %j returns %j', (script, edited) => expect(withExec(script)).toBe(edited));
+])('adding exec before the server command of the script %j gives %j', (script, edited) =>
+  expect(withExec(script)).toBe(edited),
+);

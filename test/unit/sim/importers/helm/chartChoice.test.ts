@@ -38,7 +38,7 @@ test.each([
   [release('redis', '0.20.1', 'oci://ghcr.io/cloudpirates-io/helm-charts'), 'cloudpirates/redis 0.20.1 undefined'],
   [release('valkey', '1.0.2', 'https://valkey.io/valkey-helm'), 'valkey/valkey 1.0.2 undefined'],
   [release('redis', '20.1.0', 'https://mirror.example'), 'bitnami/redis 20.1.0 chart'],
-])('importing %j gives this chart, version and assumed part: %s', (text, expected) =>
+])('the Helm chart and version of the input %j are detected or assumed as: %s', (text, expected) =>
   expect(named(load(text))).toBe(expected),
 );
 
@@ -68,7 +68,7 @@ test("Bitnami's valkey chart names the monitored primary myprimary", () => {
 });
 
 describe('--chart', () => {
-  test('--chart is suggested for ambiguous values, and selects the other chart', () => {
+  test('for values that fit two Helm charts, a note suggests --chart, which overrides the guessed chart', () => {
     expect(load(AMBIGUOUS).notes?.at(-1)).toMatch(/ignores persistence, .* pass --chart cloudpirates\/redis$/);
     const topology = load(AMBIGUOUS, 'cloudpirates/redis');
     expect(named(topology)).toBe('cloudpirates/redis 0.34.18 version');
