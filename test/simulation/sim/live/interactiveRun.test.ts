@@ -147,7 +147,7 @@ describe('an interactive run', () => {
     },
   );
 
-  test('a replay stops a recorded client that receives different replies, unless it is scripted', () => {
+  test('a replayed client stops when a reply differs from its recording, unless isScripted is set', () => {
     const [reactive, scripted] = [false, true].map((isScripted) => {
       const run = started('standalone', { isScripted });
       const send = dial(run, 'n1');
@@ -232,7 +232,7 @@ describe('an interactive run', () => {
     expect(run.finish().outcome?.availability.downtime).toMatchObject({ value: { totalMs: 0 } });
   });
 
-  test('the final read uses a replica that was promoted manually', () => {
+  test('after a manual promotion, acknowledged writes are verified against the promoted replica', () => {
     const run = started('replication');
     dial(run, 'n1')('SET', 'a', '1');
     run.inject({ do: 'kill', target: 'primary' });

@@ -29,7 +29,7 @@ describe('the operator of a RedisFailover', () => {
     expect(report.ledger.lostWrites.filter(({ acknowledgedMs }) => acknowledgedMs < deletedMs)).toEqual([]);
   });
 
-  test("the step's startMs applies to each pod that the operator replaces", () => {
+  test("in an operator's rolling update, each replaced pod takes the configured startMs to start", () => {
     const report = run(SHOP, [step(20, 'rollingUpdate', 'rfr-a-0', { with: { startMs: 100_000 } })], 400);
     expect(Number(/^2 pods replaced after ([\d.]+) s/.exec(report.strikes[0]?.outcome ?? '')?.[1])).toBeGreaterThan(
       200,
@@ -45,7 +45,7 @@ describe('the operator of a RedisFailover', () => {
     expect(report.unavailableMs).toBeLessThan(10_000);
   });
 
-  test('a new pod is attached only after the operator has restarted and acquired its lease', () => {
+  test('a new pod becomes a replica only after the killed operator has restarted and acquired its lease', () => {
     const plan = [step(20, 'kill', 'redis-operator', { forMs: 60_000 }), step(21, 'deletePod', 'rfr-a-1')];
     expect(roles(run(SHOP, plan, 79))['rfr-a-1']).toBe('127.0.0.1:6379');
     const report = run(SHOP, plan, 110);
@@ -53,7 +53,7 @@ describe('the operator of a RedisFailover', () => {
     expect(Math.floor((report.operator?.actions[0]?.atMs ?? 0) / 1000)).toBe(95);
   });
 
-  test("the operator promotes the oldest pod after all have restarted, and is named as the loss's cause", () => {
+  test('after all pods restart, the operator promotes the oldest pod and is blamed for the data loss', () => {
     const plan = [step(20, 'deletePod', 'rfr-a-1'), step(22, 'kill', 'rfr-a-0')];
     const report = run(SHOP, [step(16, 'pause', 'redis-operator', { forMs: 14_000 }), ...plan], 70);
     expect(operatorActions(report, 'promote')).toEqual([

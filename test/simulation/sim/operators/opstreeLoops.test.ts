@@ -5,7 +5,7 @@ import { operatorActions, opstree, roles, run, step } from '../../../unit/sim/op
 const replication = (spec: string): string => opstree('RedisReplication', 'a', `clusterSize: 2, ${spec}`);
 
 describe('a RedisReplication', () => {
-  test("the operator keeps its recorded primary even when empty, and is named as the loss's cause", () => {
+  test('all data is lost when the operator makes a promoted replica sync from the old, now empty primary', () => {
     const down = step(20, 'kill', 'redis-operator', { forMs: 15_000 });
     const promotion = step(21, 'promote', 'a-1');
     const report = run(replication(''), [down, promotion, step(22, 'deletePod', 'a-0')], 80);
@@ -54,7 +54,7 @@ test('a RedisSentinel finds the primary after a rolling update has changed all a
   expect(operatorActions(report, 'monitor')).toContain('pointed w-sentinel-2 at a-0');
 });
 
-test('a RedisSentinel is reset when one of its pods changes, and not before', () => {
+test('the operator resets all sentinels only after a sentinel pod is replaced', () => {
   const report = run(WATCHED, [step(60, 'deletePod', 'w-sentinel-2')], 100);
   expect(report.operator?.actions[0]?.atMs).toBeGreaterThan(60_000);
   expect(operatorActions(report, 'monitor')).toEqual(['pointed w-sentinel-2 at a-0']);

@@ -13,7 +13,7 @@ const FIRST = ['sentinel/minority-primary', 'replication/wait-and-still-lost', '
 const TOLERANCE_MS = 200;
 
 test.each(fewerInCi([...new Set([...FIRST, ...FIDELITY_SCENARIOS])], FIRST.length))(
-  'the observed downtime of %s matches its exact simulated downtime',
+  "in %s, downtime estimated as for real servers matches the simulator's exact downtime",
   (name) => {
     const scenario = resolvedScenario(name);
     const known = downtimeLengths(runScenario(scenario, 1).outcome?.availability ?? expect.fail('no outcome'));

@@ -70,7 +70,7 @@ describe('data loss', () => {
     expect(data).toMatchObject({ value: { extent: 'dataset' } });
   });
 
-  test('data loss is not measured for a workload that the ledger does not track', () => {
+  test('data loss is reported as not measured if the only client increments a counter', () => {
     expect(
       outcomeOf({ topology: alone(), workload: { clients: [{ name: 'C1', kind: 'counter' }] } }).data,
     ).toMatchObject({ measured: false });

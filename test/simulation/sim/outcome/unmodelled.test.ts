@@ -9,7 +9,7 @@ import { resolvedScenario } from '../../resolvedScenario.ts';
 
 const run = (name: string, version: VersionName) => runScenario(runAs(resolvedScenario(name), version), 1);
 
-test('unmodelled behaviour is listed only if both the server version and the situation match', () => {
+test("a report lists an unmodelled server feature only if the run's version and faults would involve it", () => {
   const added = run('cluster/adding-a-node', 'valkey-8');
   expect(added.outcome?.scope.unmodelled).toContain('meet-retry');
   expect(added.outcome?.summary.at(-1)?.text).toMatch(/^Server behaviour not modelled .*meet-retry/);

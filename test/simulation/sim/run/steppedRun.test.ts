@@ -7,7 +7,7 @@ import { resolvedScenario } from '../../resolvedScenario.ts';
 describe('inspecting a run at a chosen time with Visit', () => {
   const scenario = resolvedScenario('sentinel/primary-killed');
 
-  test('a Visit has the same trace as the full run up to its time, also in the recovery phase', () => {
+  test('a run advanced step by step has the same trace as an uninterrupted run', () => {
     for (const atMs of [30_000, scenario.durationMs + 5_000]) {
       const wanted: string[] = [];
       const seen: string[] = [];
@@ -37,7 +37,7 @@ describe('inspecting a run at a chosen time with Visit', () => {
     return visit.world;
   };
 
-  test('queryServer sends commands to a node at the visited time and returns its replies', () => {
+  test('queryServer sends commands to a node in a partly completed run and returns the replies', () => {
     const before = queryServer(worldAt(15_000_000), 'redis-main', [['ROLE'], ['DBSIZE']]);
     expect(before.failure).toBeNull();
     expect(before.replies[0]).toMatchObject(['master', expect.any(Number), expect.any(Array)]);

@@ -45,7 +45,7 @@ test('a lost election is explained with its vote counts, and mentions no new pri
   expect(texts).not.toMatch(/new primary|promoted/);
 });
 
-test('a forced failover is not explained by votes', () => {
+test('the explanation of a manual SENTINEL FAILOVER mentions no election votes', () => {
   expect(textsOf(run('sentinel/manual-failover-under-load', 1))).not.toMatch(/of 3 votes/);
 });
 
@@ -82,7 +82,7 @@ describe('the fact check of explanations, falseSteps', () => {
     ).toHaveLength(1);
   });
 
-  test("falseSteps rejects a node name that none of the step's facts contains", () => {
+  test('the fact check rejects an explanation step that names a node missing from its evidence', () => {
     expect(altered('agreed', ({ values }) => ({ values: { ...values, other: 'n9' } }))).toEqual([
       expect.stringContaining('No fact has n9'),
     ]);
@@ -131,12 +131,15 @@ describe('the end of plan steps in explanations', () => {
   test.each([
     ['n2', 20_000],
     [undefined, 12_000],
-  ])('after a repair with the target %s, the explanation has the partition healing at %i ms', (target, atMs) => {
-    const scenario = withPlan('lessons/split-brain', [cut, repair(12_000, target)], 20_000, 20_000);
-    const report = runScenario(scenario, 1);
-    expect(report.explanation?.steps.find(({ code }) => code === 'healed')?.atMs).toBe(atMs);
-    expect(falseSteps(scenario, report)).toEqual([]);
-  });
+  ])(
+    "with a repair step targeting %s, the run's explanation says that the partition heals at %i ms",
+    (target, atMs) => {
+      const scenario = withPlan('lessons/split-brain', [cut, repair(12_000, target)], 20_000, 20_000);
+      const report = runScenario(scenario, 1);
+      expect(report.explanation?.steps.find(({ code }) => code === 'healed')?.atMs).toBe(atMs);
+      expect(falseSteps(scenario, report)).toEqual([]);
+    },
+  );
 
   test('a finished slot migration is not listed as a cause of a later outage', () => {
     const move = { when: at(10_000), do: 'moveSlots', target: 'n1', with: { to: 'n2', slots: 5 } } as const;

@@ -54,7 +54,7 @@ const OTHERS: readonly Fix[] = [
 describe.each(Object.entries(DEPLOYMENTS))('fixes to the deployment: %s', (_name, sample) => {
   const before = load(sample);
 
-  test('a directive fix takes effect, and a second value replaces the first', () => {
+  test('an automatic fix sets a Redis directive, and fixing it again replaces the value without adding lines', () => {
     let files = filesOf(sample);
     for (const [name, first, second] of [
       ['min-replicas-max-lag', '1', '3'],
@@ -84,7 +84,7 @@ describe.each(Object.entries(DEPLOYMENTS))('fixes to the deployment: %s', (_name
     expect(nodes.map((node) => directiveOf(node, 'appendonly'))).toEqual(nodes.map(() => ['yes']));
   });
 
-  test('fixes to container and pod settings give importable files with unchanged directives', () => {
+  test('automatic fixes to container or pod settings leave the Redis configuration unchanged', () => {
     const loaded = OTHERS.map((fix) => load(sample, fixed(sample, fix)));
     const kept = ({ processes }: Topology): readonly string[] =>
       processes.flatMap(({ name, directives }) => directives.map((words) => `${name} ${words.join(' ')}`));
@@ -210,7 +210,7 @@ test('the volume fix gives separate volumes to services that share their mounts 
   );
 });
 
-test('takesEffect rejects a fix that overrides the flags from an env_file', () => {
+test('a fix counts as ineffective if it would override the Redis flags set in an env_file', () => {
   const sample = {
     files: { 'c.yaml': 'services:\n  a: { image: bitnami/redis, env_file: a.env }\n' },
     beside: { 'a.env': 'ALLOW_EMPTY_PASSWORD=yes\nREDIS_EXTRA_FLAGS=--maxmemory 1gb\n' },

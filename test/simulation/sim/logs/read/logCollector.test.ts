@@ -64,7 +64,7 @@ test.each([
   [{}, 2 * ENTRIES_MAX - 1],
   [{ until: parseWindowBound('2026-12-23T00:10') ?? expect.fail('a time') }, 599],
 ])(
-  'with too many log events, those near the window %j are kept and the report warns',
+  'if logs have too many events, the report warns and keeps the events nearest the time range %j',
   { tags: 'nightly' },
   (window, second) => {
     const collector = new LogCollector(window);
