@@ -389,7 +389,7 @@ describe('importDeployment', () => {
     expect(() => importOne('some: thing\n', 'd.yaml')).toThrow(/^d\.yaml:1: file: is not in a supported format/);
   });
 
-  test('a subchart with enabled: false is imported with a warning, and absent keys give no warnings', () => {
+  test('a Redis subchart with enabled: false is imported anyway, with a warning', () => {
     const { warnings } = load(
       `cache:\n  enabled: false\n  sentinel: { enabled: true }\n  replica: { persistence: { enabled: false } }\n`,
     );

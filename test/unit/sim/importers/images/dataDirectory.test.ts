@@ -74,9 +74,12 @@ test.each([
   ['FROM redis:7.4\nWORKDIR /app', false],
   ['FROM redis:8\nWORKDIR /app\nVOLUME /app', true],
   ['FROM bitnami/redis:7.2\nENV ALLOW_EMPTY_PASSWORD=yes\nVOLUME /bitnami/redis/data', true],
-])('for a service built from the Dockerfile %j, persistentData is %s', (dockerfile, expected) => {
-  expect(keeps('build: .', dockerfile)).toBe(expected);
-});
+])(
+  'a service built from the Dockerfile %j keeps its data when its container is replaced: %s',
+  (dockerfile, expected) => {
+    expect(keeps('build: .', dockerfile)).toBe(expected);
+  },
+);
 
 const STACK = 'image: redis/redis-stack-server, volumes: ["data:/data"]';
 const SWARM = 'image: "redis:7.4", deploy: { update_config: { order: stop-first } }';
@@ -92,6 +95,6 @@ test.each([
   [SWARM, false],
   [`${SWARM}, volumes: [/data]`, false],
   [`${SWARM}, volumes: ["data:/data"]`, true],
-])('for a service with %s, persistentData is %s', (service, expected) => {
+])('a Compose service with %s keeps its data when its container is replaced: %s', (service, expected) => {
   expect(keeps(service)).toBe(expected);
 });

@@ -88,7 +88,7 @@ test('the hint for a kustomization with a Redis chart includes --enable-helm', (
   expect(refusalOf(() => both('helmCharts: [{ name: redis }]'))).toContain('kubectl kustomize --enable-helm prod |');
 });
 
-test('a patch of an unknown object is flagged as unmodelled, but a patch of a non-Redis workload is not', () => {
+test('a Kustomize patch of an unknown object is reported as not modelled; a patch of a web app only warns', () => {
   const other = both('patches: [{ target: { name: web }, patch: "[]" }]');
   expect([other.warnings[0], other.omissions]).toEqual([
     'prod/kustomization.yaml:3: patches: is not applied; it affects only Deployment web',

@@ -110,7 +110,7 @@ describe("OT-CONTAINER-KIT's operator", () => {
     expect(of(topology, 'jobs-0').preStop).toBeUndefined();
   });
 
-  test("a probe without a handler only sets the timing of the operator's PING probe", () => {
+  test("a livenessProbe with only timing fields adjusts the operator's default PING probe", () => {
     const topology = load(opstree('Redis', 'one', 'livenessProbe: { failureThreshold: 9, timeoutSeconds: 0 }\n'));
     expect(topology.operator).toBeUndefined();
     expect(of(topology, 'one-0').probes).toMatchObject({
@@ -137,7 +137,7 @@ describe("OT-CONTAINER-KIT's operator", () => {
     expect([own.processes.length, watchOf(of(own, 'jobs-s-0'))[0]]).toEqual([7, '10.0.0.1 6379 3']);
   });
 
-  test('a RedisCluster distributes its followers evenly among its leaders', () => {
+  test('a RedisCluster resource distributes its replicas evenly among its primaries', () => {
     const topology = load(
       opstree(
         'RedisCluster',
@@ -202,7 +202,10 @@ test('a RedisCluster without a volume for nodes.conf loses that file at each res
 test.each([
   ['redis:7.2.4', ['setting']],
   ['quay.io/opstree/redis:v7.2.3', []],
-])("under OT-CONTAINER-KIT's operator, the unmodelled features of the image %s are %j", (image, names) => {
-  const { omissions = [] } = load(opstree('RedisReplication', 'jobs', `kubernetesConfig: { image: '${image}' }\n`));
-  expect(omissions.map(({ name }) => name)).toEqual(names);
-});
+])(
+  'the OT-CONTAINER-KIT operator is fully modelled only with its own image: %s reports the gaps %j',
+  (image, names) => {
+    const { omissions = [] } = load(opstree('RedisReplication', 'jobs', `kubernetesConfig: { image: '${image}' }\n`));
+    expect(omissions.map(({ name }) => name)).toEqual(names);
+  },
+);

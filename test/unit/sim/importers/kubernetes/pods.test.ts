@@ -145,7 +145,7 @@ volumes: [{ name: etc, emptyDir: {} }, { name: config, configMap: { name: script
     ),
   );
 
-  test('init containers write the configuration that they would write in a new deployment', () => {
+  test("the importer evaluates init container scripts to get each pod's initial Redis or Sentinel configuration", () => {
     expect(namesOf(topology)).toEqual(['cache-0', 'cache-1', 'watch-0', 'watch-1', 'watch-2']);
     expect(directiveOf(of(topology, 'cache-0'), 'replicaof')).toBeNull();
     expect(directiveOf(of(topology, 'cache-1'), 'replicaof')).toEqual([

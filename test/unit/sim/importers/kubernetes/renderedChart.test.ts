@@ -98,7 +98,7 @@ ${sentinel}`,
     },
   );
 
-  test("rendered manifests of Bitnami's redis without sentinels or a password import like the values", () => {
+  test("Bitnami's redis without sentinels or a password imports the same from manifests as from Helm values", () => {
     const open = '{ name: ALLOW_EMPTY_PASSWORD, value: "yes" }';
     const manifests = [
       set('shop-master', CHART, 1, IMAGE, open),
@@ -115,7 +115,7 @@ ${sentinel}`,
     );
   });
 
-  test('the probes, budget and zone in rendered Bitnami manifests import like the equivalent values', () => {
+  test('probes, disruption budget and zone import the same from rendered Bitnami manifests as from Helm values', () => {
     const probe = (timeout: number, command: string): string =>
       `{ periodSeconds: 3, timeoutSeconds: ${timeout}, failureThreshold: 2, exec: { command: [bash, -ec, "/health/${command}"] } }`;
     const text = set('shop-master', CHART, 1, IMAGE, '{ name: ALLOW_EMPTY_PASSWORD, value: "yes" }')
@@ -147,7 +147,7 @@ master:
     );
   });
 
-  test('an error in a rendered Bitnami configuration gives its line, and the TLS variable is read', () => {
+  test('in rendered Bitnami manifests, a bad directive is reported by line, and REDIS_TLS_ENABLED enables TLS', () => {
     const text = configuration('').replace('maxmemory 100mb', 'maxmemory lots');
     expect(refusalOf(() => load(set('shop-master', CHART, 1, IMAGE, ''), text))).toMatch(
       /^b\.yaml:8: commonConfiguration: /,
