@@ -128,7 +128,7 @@ test.each([
   expect(report.outcome?.availability.downtime).toMatchObject({ value: { totalMs: near(10.5) } });
 });
 
-test('a final save that outlasts the grace period leaves the older snapshot', () => {
+test('if the save at shutdown exceeds the grace period, all writes since the previous snapshot are lost', () => {
   const stopped = (graceMs: number) =>
     sizeOf({
       ...planned(deployment({ replicas: 0 }), terminate(at(20_000), 'n1', { forMs: 500, graceMs })),
@@ -159,12 +159,12 @@ test('the declared dataset size is divided among the shards of a cluster', () =>
   expect(resynced({ ...cluster, size })).toMatchObject({ loops: [], longestSyncMs: near(32) });
 });
 
-test('a plan that begins before the dataset is stored fails the run', () => {
+test('a run fails if a fault is injected before the declared dataset has been written', () => {
   const { unfilled, report } = sizeOf(planned(deployment(), kill(at(0), 'n2')));
   expect([report.ok, report.failures]).toEqual([false, expect.arrayContaining([unfilled?.text])]);
 });
 
-test('a step-by-step Visit is extended for a large dataset just as a normal run is', () => {
+test('a large dataset lengthens a step-by-step run as much as it lengthens a normal run', () => {
   const scenario = planned(deployment({ replicas: 0 }), kill(at(20_000), 'n1'));
   const visit = new SteppedRun(scenario, 1);
   visit.advance(Infinity);

@@ -117,7 +117,7 @@ test.each<[string, string, Partial<WrittenSize>, RegExp]>(
 });
 
 test(
-  'a resync-loop finding near the buffer limit is marginal, and is fixed with CONFIG SET',
+  'check marks a full sync loop as marginal near the output buffer limit, and fixes it with CONFIG SET',
   { tags: 'nightly' },
   async () => {
     // A sync takes 10.5 s, in which 105 MB are written.

@@ -229,13 +229,21 @@ describe('a mounted entrypoint', () => {
   test.each([
     ['/tmp/seen', [0, 4, 7]],
     ['/data/seen', [0, 4, 9]],
-  ])('an entrypoint sees %s for as long as Docker keeps it, and can source a script on restart', (path, starts) => {
-    const topology = composed(
-      `redis-cli -h main ping\n[ ! -f ${path} ] || . /more/later.sh\ntouch ${path}\nexec redis-server --replicaof main 6379`,
-    );
-    const { when, scripts } = run(topology, 11, step(2, 'kill', 'copy'), step(6, 'recreate', 'copy', { forMs: 1000 }));
-    expect([when('copy', READY), scripts]).toEqual([starts, []]);
-  });
+  ])(
+    "an entrypoint's file %s survives a restart, but survives container replacement only on a volume",
+    (path, starts) => {
+      const topology = composed(
+        `redis-cli -h main ping\n[ ! -f ${path} ] || . /more/later.sh\ntouch ${path}\nexec redis-server --replicaof main 6379`,
+      );
+      const { when, scripts } = run(
+        topology,
+        11,
+        step(2, 'kill', 'copy'),
+        step(6, 'recreate', 'copy', { forMs: 1000 }),
+      );
+      expect([when('copy', READY), scripts]).toEqual([starts, []]);
+    },
+  );
 
   test("an entrypoint sees the server's data files, and can remove them", () => {
     const topology = composed(
@@ -251,7 +259,7 @@ describe('a mounted entrypoint', () => {
     ['OLD=/data/dump.rdb\nrm -f "$OLD"', 'no', true],
     ['rm -f /data/dump.rdb', 'yes', false],
     ['rm -f /tmp/dump.pid', 'no', false],
-  ])('an entrypoint without queries reruns %s on restart (appendonly %s, data lost: %s)', (line, aof, isLost) => {
+  ])('an entrypoint runs its cleanup command %s at every start (appendonly %s, data lost: %s)', (line, aof, isLost) => {
     const topology = load(
       'services: { main: { image: "redis:7.0", entrypoint: /start.sh, volumes: ["./start.sh:/start.sh"] } }',
       { 'start.sh': `${line}\nexec redis-server --appendonly ${aof}` },

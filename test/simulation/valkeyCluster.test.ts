@@ -28,7 +28,7 @@ const withPlan = (topology: Topology, ...plan: readonly PlanEntry[]): ResolvedSc
 const primariesOf = ({ nodes }: RunReport): readonly string[] =>
   nodes.filter(({ role }) => role === 'primary').map(({ name }) => name);
 
-test('a second failover waits for the timer of the first election only in Redis', () => {
+test('a second cluster failover soon after the first causes less downtime in Valkey than in Redis', () => {
   const scenario = resolvedScenario('cluster/second-failover');
   expect(runOn(scenario, 'redis-8.8').unavailableMs).toBeGreaterThan(20_000);
   for (const version of ['valkey-8', 'valkey-9'] as const)
@@ -40,7 +40,7 @@ test('Valkey 8.1 staggers the elections when three primaries fail simultaneously
   for (const seed of [1, 2, 3]) expect(runOn(scenario, 'valkey-8.1', seed).unavailableMs).toBeLessThan(10_000);
 });
 
-test('the third CLUSTER FAILOVER succeeds from Valkey 8.1 on', () => {
+test('three CLUSTER FAILOVER commands in a row succeed on Valkey 8.1 with almost no downtime', () => {
   const scenario = resolvedScenario('cluster/repeated-manual-failover');
   const report = runOn(scenario, 'valkey-8.1');
   expect(primariesOf(report)).toEqual(['n2', 'n3', 'n5']);

@@ -59,7 +59,7 @@ test('shortNames removes a common prefix or suffix if the rest of each name star
   expect([...shortNames(['n1', 'n2']).values()]).toEqual(['n1', 'n2']);
 });
 
-test('the board frames each of three shards before and after a manual failover', () => {
+test('the cluster diagram groups each primary with its replica, before and after a manual failover', () => {
   const store = new RunStore();
   const calm = finished(store.open({ ...scenarioWithFile('lessons/cluster-failover'), plan: [] }, 1));
   const run = finished(store.fork(calm.id, { kind: 'console', node: 'n6', at: 8e6, argv: ['CLUSTER', 'FAILOVER'] }));

@@ -123,21 +123,24 @@ test.each(
   expect(Math.max(...fewerInCi(times, 4).map((at) => compare(store, run, at, `${at} µs`)))).toBeGreaterThan(0);
 });
 
-test.each(['one-write', 'one-replica'])('in %s, a value and an OK appear when their messages arrive', (name) => {
-  const lesson = lessons.find((one) => one.name === name) as Lesson;
-  const run = finished(new RunStore().open(stagedScenario(lesson) as ResolvedScenario, lesson.seed));
-  const board = new Board(run);
-  const flights = run.board.flights.filter(({ text }) => /^(?:OK|SET x \d)$/.test(text));
-  expect(flights.length).toBeGreaterThan(1);
-  for (const { at, to, text } of flights) {
-    const hasEffect = (time: number): boolean => {
-      const { servers, clients } = board.stateAt(time, true);
-      if (text === 'OK') return clients[0]?.told === 'acknowledged';
-      return JSON.stringify(servers.find((one) => one.name === to)?.card?.data).includes(`["${text.at(-1)}"]`);
-    };
-    expect([hasEffect(at - 1), hasEffect(at + 50)], `${text} to ${to}`).toEqual([false, true]);
-  }
-});
+test.each(['one-write', 'one-replica'])(
+  'in the lesson %s, the diagram shows a written value or an OK only once its message has arrived',
+  (name) => {
+    const lesson = lessons.find((one) => one.name === name) as Lesson;
+    const run = finished(new RunStore().open(stagedScenario(lesson) as ResolvedScenario, lesson.seed));
+    const board = new Board(run);
+    const flights = run.board.flights.filter(({ text }) => /^(?:OK|SET x \d)$/.test(text));
+    expect(flights.length).toBeGreaterThan(1);
+    for (const { at, to, text } of flights) {
+      const hasEffect = (time: number): boolean => {
+        const { servers, clients } = board.stateAt(time, true);
+        if (text === 'OK') return clients[0]?.told === 'acknowledged';
+        return JSON.stringify(servers.find((one) => one.name === to)?.card?.data).includes(`["${text.at(-1)}"]`);
+      };
+      expect([hasEffect(at - 1), hasEffect(at + 50)], `${text} to ${to}`).toEqual([false, true]);
+    }
+  },
+);
 
 test('the board counts a vote only once it has reached the candidate', () => {
   const { scenario } = lessons.find(({ name }) => name === 'one-failover') as Lesson;

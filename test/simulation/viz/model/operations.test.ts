@@ -57,7 +57,7 @@ const columnsOf = (fates: readonly number[]): OperationColumns => {
   };
 };
 
-test('the block index finds the same worst outcome in a range of operations as a linear scan', () => {
+test('worstOperation finds the same worst client operation in a range as a linear scan does', () => {
   const fates = fc.array(fc.constantFrom<number>(0, 0, 0, 0, 0, 1, 2, 3), {
     minLength: 1,
     maxLength: 2600,

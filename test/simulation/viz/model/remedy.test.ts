@@ -9,24 +9,28 @@ import { cachedRun } from '../../../unit/viz/model/cachedRun.ts';
 
 const adviceFor = (name: string): Advice => finished(advise(cachedRun(name).scenario, cachedRun(name).report));
 
-test('the advice for an isolated primary is to require more replicas than it could reach', { tags: 'nightly' }, () => {
-  const runStore = new RunStore();
-  const run = finished(runStore.open(resolvedScenario('sentinel/minority-primary'), 1));
-  let advice = runStore.advice(run.id);
-  while (advice === null) advice = runStore.advice(run.id);
-  const { remedy } = advice;
-  expect(remedy).toMatchObject({
-    directive: 'min-replicas-to-write',
-    value: '2',
-    helps: 'loss',
-    before: { lost: 1405 },
-  });
-  if (remedy === null) return;
-  expect(remedy.after.lost).toBeLessThan(300);
-  expect(observe(finished(runStore.fork(run.id, remedy.change)).report)).toEqual(remedy.after);
-});
+test(
+  'the advice for writes lost on an isolated primary is to set min-replicas-to-write to 2',
+  { tags: 'nightly' },
+  () => {
+    const runStore = new RunStore();
+    const run = finished(runStore.open(resolvedScenario('sentinel/minority-primary'), 1));
+    let advice = runStore.advice(run.id);
+    while (advice === null) advice = runStore.advice(run.id);
+    const { remedy } = advice;
+    expect(remedy).toMatchObject({
+      directive: 'min-replicas-to-write',
+      value: '2',
+      helps: 'loss',
+      before: { lost: 1405 },
+    });
+    if (remedy === null) return;
+    expect(remedy.after.lost).toBeLessThan(300);
+    expect(observe(finished(runStore.fork(run.id, remedy.change)).report)).toEqual(remedy.after);
+  },
+);
 
-test('the advice skips a setting that saves no writes, and offers one that does', () => {
+test('the advice for a cluster partition is cluster-node-timeout, as min-replicas-to-write does not help', () => {
   const { remedy, tried } = adviceFor('cluster/minority-partition');
   expect(tried.map(({ directive }) => directive)).toEqual(['min-replicas-to-write']);
   expect(remedy?.directive).toBe('cluster-node-timeout');
@@ -44,7 +48,7 @@ test.each(['sentinel/certificate-expires', 'incidents/redis-7753'])(
   },
 );
 
-test("no setting is advised for a lock held twice if it merely shifts the clients' timing", () => {
+test('no configuration change is advised for the scenario in which two clients hold the same lock', () => {
   expect(adviceFor('sentinel/lock-held-twice').remedy).toBeNull();
 });
 
@@ -52,6 +56,6 @@ test('no setting is tried for a run without data loss or downtime', () => {
   expect(adviceFor('cluster/resharding')).toEqual({ remedy: null, tried: [] });
 });
 
-test('a faster failover is not offered while a replica never gets in sync', () => {
+test('no configuration change is advised for a failover that happens too early in an upgrade', () => {
   expect(adviceFor('upgrade/failover-too-early').remedy).toBeNull();
 });

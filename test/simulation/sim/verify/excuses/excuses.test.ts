@@ -32,7 +32,7 @@ const stall = (report: RunReport): VerdictReport | undefined => verdictOf(report
 const stop = (target: string, atMs = 8000): PlanEntry => ({ when: { atMs }, do: 'stop', target });
 
 describe('expected unavailability without sentinels', () => {
-  test('stall-is-excusable holds when a run ends without unavailability', () =>
+  test('the check for unexplained outages (stall-is-excusable) passes in a run without faults', () =>
     expect(stall(run(replicationChaos, []))).toMatchObject({
       verdict: 'holds',
       detail: 'no unavailability at the end',
@@ -72,7 +72,7 @@ describe('expected unavailability without sentinels', () => {
     );
   });
 
-  test('an outage violates service-restored if the scenario does not list stall-is-excusable', () => {
+  test('an outage violates service-restored unless the scenario allows outages that have a known cause', () => {
     const { verdicts, failures } = run({ ...replicationChaos, expects: { verdicts: { 'service-restored': 'any' } } }, [
       stop('redis-main'),
     ]);
@@ -112,7 +112,7 @@ describe('expected unavailability with sentinels', () => {
       ),
     });
 
-  test('a replica of the wrong node is tolerated while the sentinels wait for failover-timeout', () => {
+  test("a replica may replicate from the wrong node until the sentinels' failover-timeout has passed", () => {
     const chained: PlanEntry = {
       when: { atMs: 8000 },
       do: 'command',
@@ -251,7 +251,7 @@ describe('sentinels that disagree', () => {
     ).toMatch(/cannot resolve the tie$/);
   });
 
-  test('sentinels must agree unless running ones are tied in the highest config epoch', () => {
+  test('sentinels may disagree on the primary only if two running sentinels share the highest config epoch', () => {
     expect(
       divided([
         ['a:1', 3],

@@ -61,7 +61,7 @@ test.each(fewerInCi(CATALOGUE, { every: 48 }))('in %s, the write counts on the b
   expectAgreement(open(name));
 });
 
-test("during a split brain, the old primary's diverged count equals its writes so far that get lost", () => {
+test("during a split brain, the diagram counts the old primary's writes that will later be lost", () => {
   const run = open('sentinel/minority-primary');
   const { lostWrites } = run.report.ledger;
   for (const ms of [19_203, 40_003, 85_003])

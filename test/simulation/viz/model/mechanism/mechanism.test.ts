@@ -47,7 +47,7 @@ describe('the write counts of a node on the board', () => {
       ['lessons/which-replica', [13.003, 24.003, 35.003]],
       ['lessons/unpersisted-primary', [9.003, 25.003]],
     ]),
-  )("in %s, the board counts each node's writes, and those that the newest primary lacks", (name, times) => {
+  )('in %s, the diagram shows how many writes each node has, and how many the newest primary lacks', (name, times) => {
     const run = open(name, setsOnly);
     let compared = 0;
     for (const seconds of times) {
@@ -86,7 +86,7 @@ describe('the write counts of a node on the board', () => {
     expect(replica?.diverged).toBe(replica?.count);
   });
 
-  test('primaries of different shards have not diverged, even if one was a replica of the other', () => {
+  test('the diagram shows no diverged writes between primaries of different cluster shards', () => {
     const run = open('cluster/moved-replica-elected');
     const primaries = serversAt(run, run.endAt / 1e6 - 0.001).filter(({ state }) => state === 'primary');
     expect(primaries.map(({ holding }) => holding?.diverged)).toEqual([0, 0, 0]);
@@ -161,7 +161,7 @@ describe('node conditions on the board', () => {
   });
 
   test(
-    'a rolling update takes each pod through its phases, and sampling them leaves the trace hash unchanged',
+    'the diagram shows each pod as pending, not ready and then ready during a rolling update',
     { tags: 'nightly' },
     () => {
       const run = open('sentinel/helm-rolling-update');
@@ -175,7 +175,7 @@ describe('node conditions on the board', () => {
   );
 });
 
-test('a value that was only out of date is not shown as erased by a restart or a full sync', () => {
+test("the diagram does not mark a node's outdated value as erased after a restart or a full sync", () => {
   const run = open('lessons/cluster-failover');
   const states = [9, 16.5, 18].flatMap((seconds) => serverAt(run, seconds, 'n1')?.card?.data.map(({ state }) => state));
   expect(states).toEqual(['held', 'held', 'held']);
