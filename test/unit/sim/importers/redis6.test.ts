@@ -26,7 +26,7 @@ test.each([
   expect(notes.map((note) => note.split(' is simulated as ')[0])).toEqual(named === undefined ? [] : [named]);
 });
 
-test('the image-to-version mapping of earlier releases is available, to resume their searches', () => {
+test('excluding Redis 6.2 and Valkey 8.1 from the simulated versions maps their images to Redis 7.0 and Valkey 8', () => {
   const choice = { without: ['redis-6.2', 'valkey-8.1'] } as const;
   const { processes, notes } = imported(pair('6.2'), choice);
   expect(processes.map(({ version }) => version)).toEqual([undefined, undefined]);

@@ -78,7 +78,7 @@ test.each<[string, number, RegExp, RegExp]>([
   ],
   ['fork-failure-scenario', 1, /fork: Cannot allocate memory.*vm\.overcommit_memory/, /disk space/],
 ])(
-  'the report for the logs %s draws the right conclusion and omits the misleading one',
+  'the report on the sample logs %s states the correct diagnosis, and not a known wrong diagnosis',
   (name, count, right, wrong) => {
     expect(printed(caseFiles(name))).toMatch(right);
     expect(printed(caseFiles(name))).not.toMatch(wrong);
@@ -132,7 +132,7 @@ test.each([
   expect(printed(files)).toMatch(/^\d lines? (?:is|are) not explained/);
 });
 
-test('the report explains an exceeded replica output buffer before a lack of backlog', () =>
+test('the report lists an exceeded replica output buffer limit first among the messages that it explains', () =>
   expect(shownMessages(analysed(caseFiles('bold-line')).report, false)[0]?.id).toBe('replica-buffer-limit'));
 
 test('a clock that is set back does not reorder a log', () => {
@@ -152,7 +152,7 @@ const restartAt = (second: string, ...loading: readonly string[]): readonly stri
     '* Ready to accept connections',
   ].map((message, index) => `9:${index === 0 ? 'C' : 'M'} ${second} ${message}`);
 
-test("a replica's lost link gives the time of a kill, even if the primary is back within seconds", () => {
+test('the time of a primary\'s crash is taken from its replica\'s "Connection with master lost" line', () => {
   const text = printed({
     'a.log': logOf('7:M 01.000 * Synchronization with replica 10.0.0.2:6379 succeeded', ...restartAt('21.100')),
     'b.log': logOf(

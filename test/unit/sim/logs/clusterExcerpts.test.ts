@@ -7,7 +7,7 @@ import { A, B, C, reportOf } from './excerpt.ts';
 const log = (...lines: readonly string[]): string =>
   lines.map((line) => line.replace(/^(\S+) (\w) /, '7:$2 03 Mar 2025 02:11:$1.000 * ')).join('\n');
 
-test('of two failed nodes, a replica is taken to replace the one whose FAIL started its election', () => {
+test('when two nodes fail, a promotion is attributed to the failure that triggered the election', () => {
   const { incidents, text } = reportOf(
     `1 S FAIL message received from ${C} about ${A}`,
     '1 S Cluster state changed: fail',
@@ -41,7 +41,7 @@ test("a primary that exits just as a replica loses its link is identified as tha
   expect(report.incidents).toMatchObject([{ node: 'a', successor: 'b' }]);
 });
 
-test('a scenario from logs repeats a takeover, with a node timeout that fits the detection time', () => {
+test('a scenario generated from logs replays CLUSTER FAILOVER TAKEOVER, and infers cluster-node-timeout', () => {
   const analysis = analysed({
     'b.log': log(
       ...REFUSED,
@@ -82,7 +82,7 @@ test('a server that refuses connections after being marked FAIL is reported as h
   expect(text).toContain('had ended: its port refused connections');
 });
 
-test('nodes that a scenario from logs adds do not reuse the name of a logged node', () => {
+test('a scenario generated from logs gives its extra nodes names that no logged node has', () => {
   const analysis = analysed({
     'node-3.log': log('10 M User requested shutdown...', '10 M Redis is now ready to exit, bye bye...'),
     'node-2.log': log(...REFUSED, '20 S Failover election won'),

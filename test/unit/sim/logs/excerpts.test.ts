@@ -6,7 +6,7 @@ import { reproduce } from '../../../../sim/logs/scenario/reproduction.ts';
 import { analysed } from '../../../gate/logs/collectors.ts';
 import { A, B, C, PRIMARY, reportOf } from './excerpt.ts';
 
-test('an ODOWN long after the SDOWN still counts as a quorum, whatever the spacing in the line', () => {
+test('a +odown line logged 40 s after +sdown is still reported as the sentinels reaching a quorum', () => {
   const { incidents, text } = reportOf('1 X +sdown master shop 10.0.0.1  6379', `41 X +odown ${PRIMARY} #quorum 2/2`);
   expect(incidents).toMatchObject([{ node: '10.0.0.1:6379' }]);
   expect(text).toContain('had a quorum');
@@ -25,7 +25,7 @@ test('an aborted failover at the end of a log is reported with its reason and no
   expect(rows).toContain('candidate');
 });
 
-test("in a voter's log, the time of a failover is that of the vote, not of the later announcement", () => {
+test('a cluster failover is dated by "Failover auth granted", not by the later "A failover occurred" line', () => {
   const { incidents } = reportOf(
     `1 M Marking node ${A} as failing (quorum reached).`,
     '1 M Cluster state changed: fail',
@@ -45,7 +45,7 @@ test("in a voter's log, the time of a failover is that of the vote, not of the l
   expect(incidents[1]?.outage?.ended).not.toBeNull();
 });
 
-test('a cluster outage may outlast a resync, because a primary serves replicas before clients', () => {
+test("a replica's full resync does not prove that its cluster primary is serving clients again", () => {
   const { incidents } = reportOf(
     '0 S Cluster state changed: ok',
     '1 S Connecting to MASTER 10.0.0.1:6379',
@@ -55,12 +55,12 @@ test('a cluster outage may outlast a resync, because a primary serves replicas b
   expect(incidents[0]?.outage?.ended?.latestMs).toBeGreaterThan(Date.parse('2025-03-03T02:11:11Z'));
 });
 
-test('a replica that is being repointed is not taken for a primary, although it logs with role M', () =>
+test('"Connection with master lost" is read as a replica\'s event, even if the line has the role letter M', () =>
   expect(reportOf('1 M Connection with master lost.', '1 M Caching the disconnected master state.').rows).toEqual([
     'loses its primary',
   ]));
 
-test('a promotion by a sentinel whose client name is redacted is not attributed to another client', () => {
+test("a promotion from a client with a redacted name may be a sentinel's only if it was sent inside MULTI", () => {
   const promoted = (multi: number) =>
     reportOf(
       `1 M PRIMARY MODE enabled (user request from 'id=6 addr=10.0.0.2:3 name=*redacted* age=44 flags=x multi=${multi} watch=0')`,
@@ -98,7 +98,7 @@ test('a primary without replicas is reported to reject writes only if min-replic
   expect(told('min-replicas-to-write 0').join()).not.toContain('NOREPLICAS');
 });
 
-test('under min-replicas-to-write, an outage ends when the restarted primary has its replicas', () => {
+test('with min-replicas-to-write, an outage lasts until enough replicas have synced with the restarted primary', () => {
   const log = [
     '01.000 * Received SIGTERM scheduling shutdown...',
     '01.100 # Redis is now ready to exit, bye bye...',
@@ -115,7 +115,7 @@ test('under min-replicas-to-write, an outage ends when the restarted primary has
   expect(endOf(2)?.latestMs).toBeNull();
 });
 
-test('a pasted log block that starts with "Ready" is read as another server than the previous block', () => {
+test('a second pasted log block that starts with "Ready to accept connections" is read as another server', () => {
   const lines = [
     'redis-0:',
     '1:S 18 Jun 2024 15:23:36.849 * Connecting to MASTER 10.0.0.2:6379',
@@ -199,18 +199,21 @@ test('an election is not an outage if a voter denies it because the primary is u
 test.each([
   ['35', null],
   ['01', expect.any(Number)],
-])('a FAIL logged by a node that started at second %s gives the outage the earliest start %s', (second, earliestMs) => {
-  const { incidents } = analysed({
-    'redis.conf': 'cluster-enabled yes\ncluster-node-timeout 5000\n',
-    'n1.log': stamped(
-      `${second} C oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo`,
-      `${second} M Cluster state changed: ok`,
-      `41 M Marking node ${A} as failing (quorum reached).`,
-      '41 M Cluster state changed: fail',
-    ),
-  }).report;
-  expect(incidents[0]?.outage?.began).toMatchObject({ earliestMs });
-});
+])(
+  "an outage's start is bounded only if the logging node ran long before FAIL (started at second %s: %s)",
+  (second, earliestMs) => {
+    const { incidents } = analysed({
+      'redis.conf': 'cluster-enabled yes\ncluster-node-timeout 5000\n',
+      'n1.log': stamped(
+        `${second} C oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo`,
+        `${second} M Cluster state changed: ok`,
+        `41 M Marking node ${A} as failing (quorum reached).`,
+        '41 M Cluster state changed: fail',
+      ),
+    }).report;
+    expect(incidents[0]?.outage?.began).toMatchObject({ earliestMs });
+  },
+);
 
 test('a requested failover that times out after three minutes is one incident', () => {
   const line = (time: string, text: string) => `7:X 03 Mar 2025 02:${time}.000 # ${text}`;
@@ -260,7 +263,7 @@ test('a failed node that returns as a replica after a failover is identified as 
   expect(text).not.toContain('no failure');
 });
 
-test("promotion during a replica's first sync is reported as total loss after its primary exited", () => {
+test('promoting a replica whose first sync never finished is reported as the loss of all data', () => {
   const { incidents, text } = reportOf(
     '1 C oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo',
     '1 S Ready to accept connections tcp',
@@ -282,7 +285,7 @@ test("a manual failover that timed out is reported from the primary's log alone"
   expect(text).not.toMatch(/crash|before its result/);
 });
 
-test('a slow script logged after a failover is reported as having blocked the primary before it', () => {
+test('a slow script is reported as part of a failover incident, even if it was logged after +switch-master', () => {
   const at = (second: number, role: string, text: string) => `7:${role} 03 Mar 2025 02:11:${second}.000 * ${text}`;
   const { incidents } = analysed({
     'a.log': [
@@ -294,7 +297,7 @@ test('a slow script logged after a failover is reported as having blocked the pr
   expect(incidents[0]?.statements.map(({ kind }) => kind)).toContain('slowScript');
 });
 
-test('a logged takeover gives the failover stages that the generated scenario is compared with', () => {
+test('the stages of a logged cluster takeover are extracted for comparison with a simulated run', () => {
   const line = (second: number, role: string, text: string) => `7:${role} 03 Mar 2025 02:11:${second}.000 * ${text}`;
   const analysis = analysed({
     'x.log': [
@@ -321,19 +324,22 @@ const processesFrom = (files: Record<string, string>) => {
 test.each([
   ['c.conf', ['c']],
   ['redis.conf', ['a', 'c']],
-])('a scenario from logs does not give replica-priority 0 from %s to the promoted replica', (file, names) => {
-  const following = ['01 S Connecting to MASTER a:6379', '02 S MASTER <-> REPLICA sync: Finished with success'];
-  const refused = '20 S Error condition on socket for SYNC: Connection refused';
-  const processes = processesFrom({
-    'b.log': stamped(...following, refused, '25 M MASTER MODE enabled (user request from id=5)'),
-    'c.log': stamped(...following, refused),
-    [file]: 'replica-priority 0\n',
-  });
-  const ruledOut = processes.filter(({ directives }) => directives?.some(([name]) => name === 'replica-priority'));
-  expect(ruledOut.map(({ name }) => name[0])).toEqual(names);
-});
+])(
+  'in a scenario generated from logs, replica-priority 0 from %s is not applied to the promoted replica',
+  (file, names) => {
+    const following = ['01 S Connecting to MASTER a:6379', '02 S MASTER <-> REPLICA sync: Finished with success'];
+    const refused = '20 S Error condition on socket for SYNC: Connection refused';
+    const processes = processesFrom({
+      'b.log': stamped(...following, refused, '25 M MASTER MODE enabled (user request from id=5)'),
+      'c.log': stamped(...following, refused),
+      [file]: 'replica-priority 0\n',
+    });
+    const ruledOut = processes.filter(({ directives }) => directives?.some(([name]) => name === 'replica-priority'));
+    expect(ruledOut.map(({ name }) => name[0])).toEqual(names);
+  },
+);
 
-test('a scenario from logs includes a sentinel that appears only as a voter', () => {
+test('a scenario generated from logs includes a sentinel that appears only in a "voted for" line', () => {
   const processes = processesFrom({
     's.log': stamped(
       ...[2, 3, 4].map(
@@ -367,7 +373,7 @@ test('a -sdown without a preceding +sdown does not end a coordinated failover', 
 test.each([
   [PRIMARY, true],
   ['master shop 10.0.0.9 6379', false],
-])('+reset-master explains a missing failover only for the same primary (%s: %s)', (reset, isTold) => {
+])('resets of %s are given as the reason that the failed primary had no failover: %s', (reset, isTold) => {
   const { incidents } = reportOf(`1 X +sdown ${PRIMARY}`, `10 X +reset-master ${reset}`, `20 X +reset-master ${reset}`);
   expect(incidents[0]?.statements.some(({ kind, event }) => kind === 'resets' && event?.count === 2)).toBe(isTold);
 });
@@ -467,7 +473,7 @@ test("a promotion ends an outage, even if the node's log ends before the cluster
   expect(incidents[0]?.outage?.ended).toMatchObject({ earliestMs: expect.any(Number), latestMs: null });
 });
 
-test('a refused partial resync with a unique replication ID aligns the clocks of two logs', () => {
+test('the clock offset between two logs is derived from a partial resync attempt that both recorded', () => {
   const { report } = analysed({
     'a.log': `7:S 03 Mar 2025 14:11:01.000 * Trying a partial resynchronization (request ${A}:1).`,
     'b.log': `8:M 03 Mar 2025 02:11:01.004 * Partial resynchronization not accepted: Replication ID mismatch (Replica asked for '${A}')`,
@@ -503,7 +509,7 @@ test('a cluster node is identified by the IP address that it logs', () => {
   expect(report.nodes).toMatchObject([{ addresses: ['10.0.0.1:6379'] }]);
 });
 
-test('a sentinel that marked a replica down much earlier is known to have reached its primary', () => {
+test("a sentinel's earlier +sdown of a replica counts as proof that it had once reached the primary", () => {
   const lines = [`1 X +monitor ${PRIMARY} quorum 2`, `17 X +sdown ${PRIMARY}`, `17 X +odown ${PRIMARY} #quorum 3/2`];
   const replicaDown = '6 X +sdown slave 10.0.0.2:6379 10.0.0.2 6379 @ shop 10.0.0.1 6379';
   const { text } = reportOf(...lines.toSpliced(1, 0, replicaDown));
@@ -522,7 +528,7 @@ test("an incident's summary gives how long the primary was unreachable according
   expect(incidents[0]?.summary.text).toContain('x missed 10.0.0.1:6379 for at least 57.0 s');
 });
 
-test('a failed save in the first log line gives only the latest possible start of the outage', () => {
+test('if a log begins with a failed save, the report says only that writes had stopped by then', () => {
   expect(reportOf('1 M Background saving error').text).toContain('Writes stopped by');
 });
 

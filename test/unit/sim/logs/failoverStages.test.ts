@@ -18,7 +18,7 @@ test('a second failure of a primary is a new incident, even if the switch back t
   expect(incidents.map(({ successor }) => successor)).toEqual(['10.0.0.2:6379', undefined]);
 });
 
-test('an SDOWN logged by a leader that is already reconfiguring replicas is not an outage', () => {
+test('a +sdown of the old primary while Sentinel is reconfiguring replicas is not reported as an outage', () => {
   const { incidents, text } = reportOf(
     `1 X +slave-reconf-inprog ${replica(3)}`,
     `30 X +sdown ${PRIMARY}`,
@@ -57,7 +57,7 @@ test.each([[[]], [[`12 X -failover-abort-not-elected ${PRIMARY}`]]])(
   },
 );
 
-test('a late election is explained by the replica being ineligible at first', () => {
+test('the report explains that an election was late because the replica had been disconnected too long', () => {
   const { text } = reportOf(
     '1 S Connecting to MASTER 10.0.0.1:6379',
     '1 S Error condition on socket for SYNC: Connection refused',
@@ -128,7 +128,7 @@ test('a lost election is reported even if it is the last line of the log', () =>
   expect(text).not.toContain('before its result');
 });
 
-test('a manual failover is one incident in logs that begin with it', () => {
+test("a manual failover at the very start of several nodes' logs is reported as one incident", () => {
   const at = (role: string, ms: number, text: string) => `7:${role} 03 Mar 2025 02:11:01.${ms} * ${text}`;
   const { incidents } = analysed({
     'old.log': [
@@ -221,7 +221,7 @@ test('if a log starts while the cluster is down, the outage ends when its state 
   expect(new Date(incidents[0]?.outage?.ended?.earliestMs ?? 0).getUTCSeconds()).toBe(9);
 });
 
-test("a failover announcement is matched to the logging node's own election by its epoch", () => {
+test('"A failover occurred" and "Failover election won" with the same epoch are reported as one incident', () => {
   const { incidents } = reportOf(
     '1 S Starting a failover election for epoch 4.',
     '1 S Failover election won',
@@ -241,7 +241,7 @@ test('a restart that only a sentinel logs is still reported, with unknown data l
   expect(incidents).toMatchObject([{ node: 'main', loss: { extent: 'unknown' } }]);
 });
 
-test('an ellipsis at the promotion in a pasted log does not split the server into two', () => {
+test('a "..." line between a server\'s replica and primary log lines does not make it count as two servers', () => {
   const lines = [
     '1:S 03 Mar 2025 02:11:01.000 * Failover election won',
     '...',
@@ -262,7 +262,7 @@ test("a scenario from logs repeats a replica's outage, and takes appendonly from
 });
 
 test.each(['Failover election won', 'configEpoch set to 7 after successful failover'])(
-  'a filtered log that lacks a demotion still shows a promotion: %s',
+  'a promotion is recognised from the line "%s", even if the node\'s earlier demotion is not logged',
   (line) => {
     const { incidents } = reportOf(
       '1 M Cluster state changed: ok',
@@ -273,7 +273,7 @@ test.each(['Failover election won', 'configEpoch set to 7 after successful failo
   },
 );
 
-test('a primary that receives FAILOVER is reported as its recipient, not as a candidate', () => {
+test('the log line "FAILOVER requested to any replica" is reported as the primary receiving FAILOVER', () => {
   expect(reportOf('1 M FAILOVER requested to any replica.').text).toContain('x received FAILOVER');
 });
 
@@ -290,7 +290,7 @@ test('a missing failover is explained by the retry delay of an earlier attempt',
   expect(incidents[1]?.statements.map(({ text }) => text).join(' ')).toContain('would not try before 02:17:01');
 });
 
-test('a scenario from logs has the logged quorum, each sentinel once, and replicas listed later', () => {
+test('a scenario generated from sentinel logs has the logged quorum, all replicas and no duplicate sentinels', () => {
   const log = (...events: readonly string[]) =>
     events.map((event) => `7:X 03 Mar 2025 02:11:10.000 * ${event}`).join('\n');
   const listed = '+slave slave 10.0.0.3:6379 10.0.0.3 6379 @ shop 10.0.0.2 6379';
@@ -305,7 +305,7 @@ test('a scenario from logs has the logged quorum, each sentinel once, and replic
   expect(file).toHaveProperty('topology.watch.quorum', 2);
 });
 
-test('a lone sentinel that sees only SDOWN after its start may never have reached the primary', () => {
+test('if a sentinel logs only +sdown after +monitor, the report warns that it may never have reached the primary', () => {
   const { incidents, text } = reportOf(
     `1 X +monitor ${PRIMARY} quorum 1`,
     `31 X +sdown ${PRIMARY}`,

@@ -48,24 +48,32 @@ test.each([
 test.each([
   [FIRST, 'a'],
   [SECOND, null],
-])("a primary is never given its replica's address: the sync source %s is matched to %s", (address, owner) =>
-  expect(ownerOf(address, { 'a.log': log(asks(10, SECOND), CREATED), 'c.log': log(...firstSync(address)) })).toBe(
-    owner,
-  ),
+])(
+  "a sync source address is assigned to the primary unless it is a known replica's (%s belongs to %s)",
+  (address, owner) =>
+    expect(ownerOf(address, { 'a.log': log(asks(10, SECOND), CREATED), 'c.log': log(...firstSync(address)) })).toBe(
+      owner,
+    ),
 );
 
 test.each([
   [FIRST, 'a'],
   [SECOND, null],
-])('the only primary is not mistaken for its replica: the refusing address %s is matched to %s', (address, owner) => {
-  const files = {
-    'a.log': log(`10 M Synchronization with replica ${SECOND} succeeded`),
-    'c.log': log(`20 S Connecting to MASTER ${address}`, '20 S Error condition on socket for SYNC: Connection refused'),
-  };
-  expect(ownerOf(address, files)).toBe(owner);
-});
+])(
+  "an address that refuses SYNC is assigned to the only primary unless it is a replica's (%s belongs to %s)",
+  (address, owner) => {
+    const files = {
+      'a.log': log(`10 M Synchronization with replica ${SECOND} succeeded`),
+      'c.log': log(
+        `20 S Connecting to MASTER ${address}`,
+        '20 S Error condition on socket for SYNC: Connection refused',
+      ),
+    };
+    expect(ownerOf(address, files)).toBe(owner);
+  },
+);
 
-test('one of several replicas is matched to its address by a restart, but not by its first sync', () => {
+test("with several replicas, a resync after a restart reveals a replica's address, but a first sync does not", () => {
   const files = {
     'a.log': log(asks(10, THIRD), CREATED, asks(30, SECOND)),
     'b.log': log(
@@ -78,7 +86,7 @@ test('one of several replicas is matched to its address by a restart, but not by
   expect([ownerOf(SECOND, files), ownerOf(THIRD, files)]).toEqual(['b', null]);
 });
 
-test('a demoted cluster node is not matched to an ID if its successor replaced two nodes', () => {
+test("a demoted cluster node's ID stays unknown if the logs show its successor replacing two different nodes", () => {
   const failover = (former = '') =>
     `11 M A failover occurred in shard ${A}; node ${former} () failed over to node ${B} () with a config epoch of 4`;
   const demoted = { 'a.log': log(`10 M Configuration change detected. Reconfiguring myself as a replica of ${B} ()`) };

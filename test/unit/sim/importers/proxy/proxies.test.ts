@@ -75,7 +75,7 @@ describe('HAProxy in a Compose file', () => {
   });
 
   test.each([String.raw`"AUTH $PW"\r\n`, String.raw`AUTH\ hunter22\r\n`, 'AUTH\\ \n  tcp-check send hunter22\\r\\n'])(
-    "the password in the HAProxy check %s is redacted to the same placeholder as the servers'",
+    'the password in the HAProxy health check %s gets the same placeholder as the Redis password',
     (sent) => {
       const topology = importFiles({
         'compose.yaml': composeWith(
@@ -122,7 +122,7 @@ spec: {chart: {spec: {chart: redis, sourceRef: {name: bitnami}}}, values: {fulln
 describe('HAProxy with redis.conf files', () => {
   const servers = { 'one.conf': 'protected-mode no\n', 'two.conf': 'protected-mode no\nreplicaof 192.0.2.1 6379\n' };
 
-  test('an HAProxy backend address that no file declares is assumed to be the remaining server', () => {
+  test('an undeclared HAProxy backend address is assigned to the only Redis server without a known address', () => {
     const topology = importFiles({ ...servers, 'haproxy.cfg': haproxyCfg(['192.0.2.1:6379', '192.0.2.2:6379']) }, 3);
     expect([routes(topology), omissions(topology)]).toEqual([['haproxy:6379 one,two'], []]);
     expect(topology.warnings.at(-1)).toMatch(/^haproxy.cfg:10: server: assuming that 192.0.2.2:6379 is two/);

@@ -175,7 +175,7 @@ test('the redacted scenario is the same for any password, even one equal to the 
   expect(new Set(saved).size).toBe(1);
 });
 
-test('redaction keeps equal passwords equal and different ones distinct, also in plans and hashes', () => {
+test('redaction gives equal passwords the same placeholder, including in planned commands and ACL hashes', () => {
   const hash = (text: string): string => `#${createHash('sha256').update(text).digest('hex')}`;
   const scenario = redactSecrets(
     readScenario(
