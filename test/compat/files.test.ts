@@ -88,7 +88,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
   );
 
   if (has('explained/why.json'))
-    test('the commands of --why still repeat their experiments', async () => {
+    test('the --change commands that an older release printed for --why still prevent the data loss', async () => {
       const changes = new Set(textOf('explained/why.json').match(/(?<=--change '?)[\w=,-]+/g));
       expect([...changes]).toContain('appendonly=yes');
       for (const change of changes) {
@@ -120,7 +120,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
 
   // These tests only read the baselines. lines.test.ts runs checks against them.
   for (const file of filesIn('baselines')) {
-    test(`${file} opens as a baseline`, () => {
+    test(`the older check report ${file} is still accepted by --baseline`, () => {
       const { faults, findings, inputs } = read<{ faults: CheckRow[]; findings: Finding[]; inputs: object }>(file);
       expect(readBaseline(join(directory, file), topologyOf('any', [{ name: 'n1' }]))).toMatchObject({
         isOlder: false,
@@ -145,7 +145,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
         { line, digest: 'its own' },
         { line, digest: 'another' },
       ]),
-  )('the saved state of $line is fully restored with $digest digest', async ({ line, digest }) => {
+  )("$line resumes from an older release's state file that has $digest scenario hash", async ({ line, digest }) => {
     const scratch = mkdtempSync(join(tmpdir(), 'faultline-compat-'));
     onTestFinished(() => rmSync(scratch, { recursive: true }));
     const words = line.split(' ').map((word) => (has(word) ? join(directory, word) : word));

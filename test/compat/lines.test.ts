@@ -58,7 +58,7 @@ describe.each(GENERATIONS)('command lines of %s', (generation) => {
 
   // `merge` rejects shards of another build, whose seeds may give other runs, so relabel them with this build's ID.
   for (const command of existsSync(join(folder, 'shards')) ? ['run', 'explore'] : []) {
-    test(`shards of ${command} merge to the same report`, async () => {
+    test(`partial reports of ${command} from an older release still merge into the same report`, async () => {
       const read = (name: string): Sharded =>
         JSON.parse(readFileSync(join(folder, `shards/${command}-${name}.json`), 'utf8')) as Sharded;
       const { build } = (

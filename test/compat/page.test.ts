@@ -79,15 +79,18 @@ describe('links and lessons from earlier builds of the web UI', () => {
     },
   );
 
-  test.each(Object.entries(sessions))('the sandbox plays the links of %s', async (_file, kept) => {
-    for (const { address, challenge, script, replies } of kept) {
-      const link = await sandboxLinkIn(address);
-      expect(link.challenge?.name ?? null).toBe(challenge);
-      const sandbox = new Sandbox(readScript(link.script));
-      expect(sandbox.script).toMatchObject(script);
-      expect(sandbox.frames.scene().exchanges.map(({ reply }) => reply)).toEqual(replies);
-    }
-  });
+  test.each(Object.entries(sessions))(
+    'the older sandbox links in %s still replay the same commands and replies',
+    async (_file, kept) => {
+      for (const { address, challenge, script, replies } of kept) {
+        const link = await sandboxLinkIn(address);
+        expect(link.challenge?.name ?? null).toBe(challenge);
+        const sandbox = new Sandbox(readScript(link.script));
+        expect(sandbox.script).toMatchObject(script);
+        expect(sandbox.frames.scene().exchanges.map(({ reply }) => reply)).toEqual(replies);
+      }
+    },
+  );
 
   test('lesson progress stored by an earlier build is still read', () => {
     vi.stubGlobal('localStorage', {

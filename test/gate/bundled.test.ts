@@ -15,5 +15,9 @@ const expectConfirmed = async (name: string): Promise<void> => {
   expect(checkDisagreements(observed)).toEqual([]);
 };
 
-test.each(others)('the oracle confirms each row and the summary of %s', expectConfirmed);
-test.each(LARGEST)('the oracle confirms each row and the summary of %s', { tags: 'nightly' }, expectConfirmed);
+test.each(others)("check's results for %s agree with independently measured loss and downtime", expectConfirmed);
+test.each(LARGEST)(
+  "check's results for %s agree with independently measured loss and downtime",
+  { tags: 'nightly' },
+  expectConfirmed,
+);

@@ -119,7 +119,7 @@ test(
   },
 );
 
-test('an unfinished check ranks no untested fix first, and a suggestion names the replica it needs', async () => {
+test('an unfinished check does not mark an untested fix as the first change to make', async () => {
   const { topology, report } = await checkDeployment([composeFile(SOUND)], {
     only: 'with-clients',
     seeds: 1,

@@ -101,7 +101,7 @@ test('min-replicas-to-write is recommended with a second replica, and --fix does
   expect(text).not.toMatch(/no fix was found|no safe rollout/);
 });
 
-test('a check that runs out of time tries lossy faults first, and does not claim that no data is lost', async () => {
+test('a check that runs out of time tests data-loss faults first, and never claims that no data is lost', async () => {
   const values = readFileSync(new URL('deployments/unfinished-run-says-no-loss/values.yaml', import.meta.url), 'utf8');
   const result = await new SharedRuns().check({ file: 'values.yaml', text: values }, {}, 6);
   const text = openingOf(result)
@@ -135,7 +135,7 @@ test('COMPOSE_FILE and COMPOSE_PROFILES in .env choose what is checked', async (
   );
 });
 
-test('the printed docker stack deploy command requires the variables of .env, which it does not read', async () => {
+test('the suggested docker stack deploy command requires .env variables to be set in the shell', async () => {
   const stack = server('    deploy: { mode: replicated }\n    command: redis-server --requirepass "${PW}"\n');
   const { text } = await checkFiles(
     { '.env': 'PW=hunter2hunter2\n', 'stack.yaml': stack },

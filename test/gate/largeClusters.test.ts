@@ -15,20 +15,23 @@ const clusterOf = (nodes: number) => {
   return loadDeployment({ files: [{ file: 'compose.yaml', text }], place: null, variables: {} }, {});
 };
 
-test.each(['node-0', 'node-8'])('a cluster of 30 nodes fails over from %s, and loses its last writes', (primary) => {
-  const topology = clusterOf(30);
-  const faultCase = faultCaseNamed(topology, `${primary}/lag-then-crash`);
-  const { availability, lost, switches } = runFaultCase(
-    caseScenario(topology, faultCase, recoveryWindowMs(topology)),
-    1,
-    {},
-    true,
-  );
-  expect({ availability, switches }).toEqual({ availability: 'recovers', switches: 1 });
-  expect(lost).toBeGreaterThan(0);
-});
+test.each(['node-0', 'node-8'])(
+  'a 30-node cluster fails over and loses recent writes when %s crashes while replication lags',
+  (primary) => {
+    const topology = clusterOf(30);
+    const faultCase = faultCaseNamed(topology, `${primary}/lag-then-crash`);
+    const { availability, lost, switches } = runFaultCase(
+      caseScenario(topology, faultCase, recoveryWindowMs(topology)),
+      1,
+      {},
+      true,
+    );
+    expect({ availability, switches }).toEqual({ availability: 'recovers', switches: 1 });
+    expect(lost).toBeGreaterThan(0);
+  },
+);
 
-test('a cluster of 30 nodes has no more distinct faults than one of 6', () => {
+test('check simulates no more distinct faults for a 30-node cluster than for a 6-node cluster', () => {
   const [small = 0, large = 0] = [6, 30].map(clusterOf).map((topology) => {
     const faultCases = singleFailures(topology);
     return faultCases.length - twinsOf(topology, faultCases).size;

@@ -55,7 +55,7 @@ test('--vary shows "never recovered" and evaluates --require for each value', as
   expect(status).toBe(1);
 });
 
-test('the downtime of a warm cache is measured only once --progress names its reads', async () => {
+test("a caching application's downtime is measured only if --progress specifies its GET commands", async () => {
   expect((await run('failover', 'warm-cache')).text).toMatch(/was not measured: .* --progress 'GET product:\*'/);
   const { text } = await run('failover', 'warm-cache', '--progress', 'GET product:*');
   expect(text).toContain('GET product:* of warm-cache made no progress for 5.3 s after n1 was killed.');
@@ -106,7 +106,7 @@ test('check reads the progress pattern from faultline.yaml', { tags: 'nightly' }
   expect(await check('a b c')).toMatchObject({ status: 2, text: expect.stringContaining('faultline.yaml:1') });
 });
 
-test('toRecoverWithin measures the commands that match the progress pattern', async () => {
+test('toRecoverWithin passes or fails depending on which commands the progress option selects', async () => {
   const scenario = JSON.parse(readFileSync(join(cwd, 'heartbeat.json'), 'utf8'));
   const passes = async (progress: string) => {
     const report = await runScenario(scenario, 1, { workloads: [app(join(cwd, 'heartbeat.cjs'), { progress })] });
@@ -115,13 +115,13 @@ test('toRecoverWithin measures the commands that match the progress pattern', as
   expect([await passes('SET order:*'), await passes('SET heartbeat')]).toEqual([false, true]);
 });
 
-test('under up, downtime is not measured if the client sends nothing to one shard', async () => {
+test('faultline up cannot confirm an RTO if the application sends no commands to one cluster shard', async () => {
   const { status, text } = await command('up', 'cluster', '--require', 'rto<=10s', '--', 'node', 'unreached-shard.cjs');
   expect(text).toMatch(/ok 0, failed 15.*not met: rto<=10s.*no command on the slots of n2/);
   expect(status).toBe(1);
 });
 
-test('work counts as recovered when another instance takes it over', async () => {
+test('an application counts as recovered when another of its instances resumes the writes', async () => {
   const { text } = await run('restart', 'leader', ...ORDERS, '--instances', '2');
   expect(text).toMatch(/downtime (?:none [1-4]\.\d s|[1-4]\.\d s none) SET order/);
 });

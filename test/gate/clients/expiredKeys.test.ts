@@ -66,7 +66,7 @@ const registers = (ttlMs: number, plan: readonly PlanEntry[]): RunReport => {
 test.each([
   ['a crash', [step(13, 'kill', 'a', { forMs: 100 })]],
   ['a primary crash after a replica crash', [step(9, 'kill', 'b'), step(13, 'kill', 'a', { forMs: 100 })]],
-])('%s loses only the unexpired keys, and is reported as losing the whole dataset', (_, plan) => {
+])('%s is reported as losing the whole dataset, but expired keys are not counted as lost writes', (_, plan) => {
   fc.assert(
     fc.property(fc.integer({ min: 100, max: 12_000 }), (ttlMs) => {
       const { ledger, outcome } = registers(ttlMs, plan);

@@ -97,12 +97,15 @@ test.each([
 test.each([
   ['ReadWriteOnce', 'when repaired'],
   ['ReadWriteMany', 'recovers'],
-])('after its node fails, a Deployment with a %s claim has the availability "%s"', async (mode, availability) => {
-  const claim = {
-    file: 'claim.yaml',
-    text: `apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: { name: data }\nspec: { accessModes: [${mode}] }\n`,
-  };
-  const options = { only: 'power', seeds: 1, findings: false, withinMs: 400_000 };
-  const { report } = await checkDeployment([...deploymentWithDefects('deployment', []).files, claim], options);
-  expect(report.faults).toMatchObject([{ availability }]);
-});
+])(
+  'after a node failure, a Deployment with a %s volume claim is reported with availability "%s"',
+  async (mode, availability) => {
+    const claim = {
+      file: 'claim.yaml',
+      text: `apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: { name: data }\nspec: { accessModes: [${mode}] }\n`,
+    };
+    const options = { only: 'power', seeds: 1, findings: false, withinMs: 400_000 };
+    const { report } = await checkDeployment([...deploymentWithDefects('deployment', []).files, claim], options);
+    expect(report.faults).toMatchObject([{ availability }]);
+  },
+);

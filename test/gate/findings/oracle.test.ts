@@ -90,7 +90,7 @@ describe.each(CASES)('a %s deployment with the defects %j', { timeout: 1_800_000
     expect(gravityOf(after.findings)).toBeGreaterThanOrEqual(isWorse ? gravityOf(before.findings) : 0);
   });
 
-  test('each harmful fault has a finding or is unavoidable, and no injected defect is unexplained', async () => {
+  test('every fault that causes loss or downtime is explained by a finding or listed as unavoidable', async () => {
     const { report, findings } = await check(kind, defects);
     expect(report.faults.length).toBeGreaterThan(4);
     for (const row of report.faults) {
@@ -104,7 +104,7 @@ describe.each(CASES)('a %s deployment with the defects %j', { timeout: 1_800_000
     expect(findings.filter(({ id }) => id.startsWith('unexplained')).map(({ says }) => says)).toEqual([]);
   });
 
-  test('the first recommended fix improves the worst fault case if removing all defects would', async () => {
+  test("if the worst fault's damage is avoidable, the first recommended fix reduces it", async () => {
     const { report, findings } = await check(kind, defects);
     const lead = rankedRows(report)[0] ?? expect.fail('no fault does harm');
     const [lostMs, downMs] = amountsOf(lead);
@@ -118,7 +118,7 @@ describe.each(CASES)('a %s deployment with the defects %j', { timeout: 1_800_000
     expect(!canHelp || (await helps(left)), `${lead.cell}: ${change}`).toBe(true);
   });
 
-  test('ending runs early hides no data loss or downtime of a replace fault', async () => {
+  test('shortened runs report as much loss and downtime as full runs when a server is replaced', async () => {
     const whole = await check(kind, defects, { only: 'replace', seeds: 1, findings: false });
     expect(exceeds(whole.report.faults, (await check(kind, defects)).report.faults)).toBe(false);
   });
