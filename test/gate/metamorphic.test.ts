@@ -27,7 +27,7 @@ const REQUIREMENTS = [
   'survives=1failure,rpo<=1s',
 ];
 
-test('on a single server, removing persistence never turns a failed loss requirement into a met one', async () => {
+test('a single server that fails a data-loss requirement still fails it without persistence', async () => {
   const made = new SharedRuns();
   const persistent = anySettings('standalone').filter(({ persistence }) => persistence !== 'none');
   // The first example makes sure that some requirement fails with persistence.
@@ -57,7 +57,7 @@ test('on a single server, removing persistence never turns a failed loss require
 });
 
 describe.each(['standalone', 'replication'] as const)('the budget of a check of a %s deployment', (kind) => {
-  test('a smaller budget never turns a failure into a pass', async () => {
+  test('a check that fails with all its runs also fails when it is allowed fewer runs', async () => {
     await fc.assert(
       fc.asyncProperty(anySettings(kind), async (settings) => {
         const made = new SharedRuns();
@@ -93,7 +93,7 @@ const misleading = (name: string): string =>
     .replace(/node(\d)/, (_, digit: string) => `n${9 - Number(digit)}`);
 
 describe.each(['replication', 'sentinel', 'cluster'] as const)('service names in a %s deployment', (kind) => {
-  test('renaming and reordering the services changes no verdict on which all seeds agree', async () => {
+  test('renaming and reordering Compose services does not change which requirements are met', async () => {
     const faults = fc.constantFrom('kill', 'pause', 'restart', 'replace', 'power', 'partition-with-clients');
     const order = fc.shuffledSubarray([0, 1, 2, 3, 4, 5, 6], { minLength: 7 });
     let compared = 0;

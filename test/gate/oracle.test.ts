@@ -61,7 +61,7 @@ const anyCase = (kind: Settings['kind']): fc.Arbitrary<Case> =>
   });
 
 describe.each(KINDS)('a generated %s deployment', (kind) => {
-  test('the outcome and the summary of a run match what the oracle observes in it', () => {
+  test('the loss and downtime that a run reports match what independent observer clients measured', () => {
     fc.assert(
       fc.property(anyCase(kind), ({ topology, cell, seed }) => {
         const { scenario, writers } = withWriters(caseScenario(topology, cell, WITHIN_MS));
@@ -76,7 +76,7 @@ describe.each(KINDS)('a generated %s deployment', (kind) => {
 });
 
 describe.each(KINDS)('check of a generated %s deployment', (kind) => {
-  test('check exits with status 0 exactly when the oracle finds the requirement met', async () => {
+  test('check exits with status 0 exactly when independent measurements show that --require is met', async () => {
     await fc.assert(
       fc.asyncProperty(
         anyCase(kind),
@@ -149,7 +149,7 @@ describe('the report of a run', () => {
   const { when } = stepsOf(scenario).find((step) => step.do === 'power') ?? {};
   const faultMs = when !== undefined && 'atMs' in when ? when.atMs : NaN;
 
-  test("the summary that run prints matches the oracle's observations", async () => {
+  test('the loss and downtime that run prints match what independent observer clients measured', async () => {
     const { status, out, truth } = await observedCommand(scratch, words, scenario, faultMs);
     const plain = await faultline(...words);
     expect(runTextDisagreements(plain.out, truth)).toEqual([]);
@@ -162,7 +162,7 @@ describe('the report of a run', () => {
     expect([plain.status, status]).toEqual([0, 0]);
   });
 
-  test("the outcome in run --json matches the oracle's observations", async () => {
+  test('the outcome in run --json matches what independent observer clients measured', async () => {
     const { out, truth } = await observedCommand(scratch, [...words, '--json'], scenario, faultMs);
     expect(runDisagreements((JSON.parse(out) as RunReport).outcome as RunOutcome, truth)).toEqual([]);
   });

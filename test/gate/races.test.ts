@@ -15,7 +15,7 @@ import { fewerInCi } from '../support/tiers.ts';
 const ORDINAL = readFileSync(new URL('cases/ordinal-primary.yaml', import.meta.url), 'utf8');
 
 describe('a primary that returns empty at about the time of its failover', () => {
-  test('a race fails a requirement even though the first three seeds meet it', async () => {
+  test('check finds data loss in a rolling update even though the first three seeds lose nothing', async () => {
     const options = { only: 'rolling', findings: false, require: 'rpo<=2s' };
     const { topology, report, required } = await checkDeployment([{ file: 'pods.yaml', text: ORDINAL }], options);
     const scenario = scenarioByFaultName(topology, 'mem/rolling-update', report.withinMs);
@@ -35,7 +35,7 @@ describe('a primary that returns empty at about the time of its failover', () =>
     expect(runFaultCase(again, row.seed, {}, true).outcome.data).toEqual(row.outcome.data);
   });
 
-  test('no race is reported if the data is on a volume, and the requirement states its run count', async () => {
+  test('no restart race is reported for a primary whose data is on a volume', async () => {
     const file = composeFile({ kind: 'sentinel', persistence: 'always', hasVolumes: true, restart: 'always' });
     const { report, required } = await checkDeployment([file], {
       only: 'main/replace',
@@ -64,7 +64,7 @@ test.each(
     [3, 'main/restart'],
     [0, 'mem/rolling-update'],
   ] as const),
-)('for deployment %i and %s, the default check agrees with --seeds 30 and 30 plain runs', async (number, fault) => {
+)('for deployment %i and fault %s, the default check finds the data loss that 30 seeds find', async (number, fault) => {
   const { file, faults } = deploymentNumber(number);
   expect(faults).toContain(fault);
   const { byDefault, bySeeds, plain } = await checkResultsFor(file, fault);

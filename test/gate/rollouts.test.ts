@@ -22,7 +22,7 @@ const single = (command: string, more = ''): string =>
   `services:\n  db:\n    image: redis:7.2\n    restart: always\n    command: redis-server ${command}\n${more}    volumes: ["d:/data"]\nvolumes: {d: {}}\n`;
 
 describe('rollouts', () => {
-  test('a patch with a migration keeps the rollout warnings of its other fixes', async () => {
+  test('a patch that includes a migration says to deploy the persistence fix separately first', async () => {
     const { fixed } = await check('compose.yaml', single('--save 900 1'), { fix: true, migrate: true });
     expect(fixed?.included).toEqual(['restarts-empty', 'empty-password']);
     expect(fixed?.rollout.steps[0]).toMatch(/^First deploy the fixes for restarts-empty alone/);
@@ -76,7 +76,7 @@ describe('rollouts', () => {
     expect(fixed?.included).toEqual(['restarts-empty']);
   });
 
-  test('a password fix lists the clients that it locks out, and is written only as a migration', async () => {
+  test('the fix that adds a password lists the clients it would lock out, and is written only with --migrate', async () => {
     const text = caseText('fix-password.compose.yaml');
     const { fixOf, fixed } = await check('compose.yaml', text, { fix: true });
     expect(fixOf('empty-password').rollout).toMatchObject({
@@ -90,7 +90,7 @@ describe('rollouts', () => {
     expect(asked.fixed?.rollout.safety).toBe('migration');
   });
 
-  test('adding sentinels to a chart is a migration that also fixes the findings it would introduce', async () => {
+  test('the fix that adds sentinels to a Helm chart is a migration, and also shortens their down-after time', async () => {
     const { findings, fixOf } = await check('values.yaml', caseText('fix-sentinels.values.yaml'));
     expect(findings.map(({ id }) => id)).toEqual(['no-sentinels']);
     const { rollout, folded = [], diff } = fixOf('no-sentinels');
@@ -121,7 +121,7 @@ describe('rollouts', () => {
     expect(plain.fixed).toBeNull();
   });
 
-  test('a cluster that restarts empty is a finding, fixed once in the command that its nodes share', async () => {
+  test('the fix for a cluster that restarts empty adds appendonly once, to the command that all nodes share', async () => {
     const { fixOf } = await check('compose.yaml', caseText('cluster-in-memory.compose.yaml'), { only: 'n1/kill' });
     expect(fixOf('restarts-empty').rollout?.safety).toBe('steps');
     expect(fixOf('restarts-empty').diff?.match(/appendonly/g)).toHaveLength(1);

@@ -212,7 +212,7 @@ describe('findings and rollouts', () => {
     },
   );
 
-  test('no-volume names the deletion of all pods as its evidence if replacing one pod loses nothing', async () => {
+  test('the missing-volume finding cites the deletion of all pods if replacing a single pod loses nothing', async () => {
     const options = { only: '0/replace', seeds: 1, findings: false };
     const { topology, report } = await check(caseFile('no-volume.values.yaml'), options);
     expect(report.faults).toMatchObject([{ verdict: 'recovers' }]);

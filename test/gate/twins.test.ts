@@ -280,9 +280,9 @@ const run = async (words: readonly string[]): Promise<{ readonly status: number 
 };
 
 describe.each(TWINS)('$name', ({ bad, reason, repaired, status = 1 }) => {
-  test('the faulty version fails with the expected reason and exit status', async () =>
+  test('a deliberately faulty deployment or application fails with the expected reason and exit status', async () =>
     expect(await run(bad)).toEqual({ status, text: expect.stringMatching(reason) as string }));
-  test('the fixed version passes and no longer reports that reason', async () =>
+  test('a faulty deployment or application passes once its defect is fixed', async () =>
     expect(await run(repaired)).toEqual({ status: 0, text: expect.not.stringMatching(reason) as string }));
 });
 

@@ -67,7 +67,7 @@ const oracle = (): void => {
       ([name, seed]) => expectTrue(randomRun(seed), name, seed, tally),
     );
 
-    test('outages and total losses are reported, and few conclusions rest on a wrong assumption', () => {
+    test('log analysis finds most outages and total data losses, and few of its inferences are unsound', () => {
       const { verdicts, outages, losses } = tally;
       const totals = { outages: counted(outages), losses: counted(losses), verdicts };
       if (HAS_FIXED_CASES)

@@ -81,7 +81,7 @@ const expectNothingMissed = async (file: DeploymentFile, only: string) => {
 };
 
 describe('the default check compared with a check that skips nothing', { timeout: LONG_MS }, () => {
-  test('skipped requests and shared runs do not change the results for a Sentinel deployment', async () => {
+  test('check gives the same results for a Sentinel deployment with and without its speed optimisations', async () => {
     const file = { file: 'compose.yaml', text: readSeed('sentinel.compose.yaml') };
     expect(await expectNothingMissed(file, IS_NIGHTLY ? '' : 'redis-main/')).toBeGreaterThan(5);
   });
@@ -90,14 +90,14 @@ describe('the default check compared with a check that skips nothing', { timeout
     'generated %s deployments',
     (kind) => {
       test.each(fc.sample(anySettings(kind), sampled(`left out ${kind}`, 2, 1)))(
-        'skipped requests and shared runs do not change the results for deployment %#: %j',
+        'check gives the same results with and without its speed optimisations for deployment %#: %j',
         async (settings) => void (await expectNothingMissed(composeFile(settings), '')),
       );
     },
   );
 
   test.each(fc.sample(fc.nat(500), sampled('left out pods', 2, 1)))(
-    'skipped requests and shared runs do not change the results for Kubernetes deployment %i',
+    'check gives the same results with and without its speed optimisations for Kubernetes deployment %i',
     { tags: 'nightly' },
     async (number) => void (await expectNothingMissed(deploymentNumber(2 * number).file, '')),
   );
@@ -116,7 +116,7 @@ describe('a primary whose shutdown waits a second for its replica with some seed
     expect(times(true)).toEqual(times(false));
   });
 
-  test('a requirement is evaluated on runs with all requests, and on more than three seeds', async () => {
+  test('with --require, check simulates every client request and tries more than three seeds', async () => {
     const runner = runnerOf(({ scenario, seed, sendsAll }) => {
       expect(sendsAll).toBe(true);
       return { ...runFaultCase(scenario, seed <= 3 ? 1 : seed, {}, true, false), seed };
@@ -151,19 +151,19 @@ describe('the fraction of writes that a shortened run skips', () => {
     '--auto-aof-rewrite-min-size 20kb',
     '--maxmemory 2mb',
     '--appendfsync always',
-  ])('no writes are skipped with %s, whose effect depends on the number of writes', (flags) =>
+  ])('the simulation sends every client write with %s, whose effect depends on the number of writes', (flags) =>
     expect(leftOut('copy1/pause', flags)).toBe(0),
   );
 
-  test('no writes are skipped if writes begin to fail unexpectedly', () => {
+  test('the simulation does not skip client writes for speed if writes begin to fail unexpectedly', () => {
     const argv = ['CONFIG', 'SET', 'min-replicas-to-write', '1'];
     const steps = [{ when: { atMs: 10_000 }, do: 'command', target: 'main', with: { argv } }];
     expect(leftOut('copy1/pause', '', {}, steps)).toBe(0);
   });
 
-  test('no writes are skipped if writes from a quiet period are lost', () =>
+  test('the simulation does not skip client writes for speed if a crash loses writes made before the fault', () =>
     expect(leftOut('main/kill', '', { persistence: 'rdb' })).toBe(0));
 
-  test('no writes are skipped if the data is loaded from a disk that lost power', () =>
+  test('the simulation does not skip client writes for speed if data is reloaded after a power loss', () =>
     expect(leftOut('main/power')).toBe(0));
 });

@@ -56,7 +56,7 @@ test('the volume fix leaves other mounts of the same emptyDir temporary', () => 
   expect(after).toMatch(/name: data\s+mountPath: \/tmp[^]*name: data\s+emptyDir/);
 });
 
-test('the volume fix adds no claim if pods already have one or would have to share it', () => {
+test('the volume fix adds no PersistentVolumeClaim if the pods already have a claim or would share it', () => {
   expect(fixed(manifestsOf({ places: { '/data': 'claim' } }))).toBeUndefined();
   expect(fixed(manifestsOf({ kind: 'Deployment', replicas: 3, options: '--cluster-enabled yes' }))).toBeUndefined();
 });

@@ -61,7 +61,7 @@ test('a single fault that causes loss or downtime is named in at least 95 % of t
   expect(missed.length, missed.map(shown).join('\n')).toBeLessThanOrEqual(single.length * MISSED_MAX);
 });
 
-test('among several faults, each one needed for the damage is named in at least 95 % of the cases', TIMEOUT, () => {
+test('the report names at least 95% of the faults without which a run would have no loss or downtime', TIMEOUT, () => {
   const several = generated.filter((scenario) => scenario.plan.length > 1 && isHarmed(reportOf(scenario)));
   const needed = several.flatMap((scenario) =>
     [...scenario.plan.keys()]
@@ -122,7 +122,7 @@ describe('the explanation of a run', () => {
     expect(summaryOf(runOf('dup'))).toContain('back within down-after-milliseconds (2000)');
   });
 
-  test('a kill is given as the cause only of the writes that it lost', () => {
+  test("writes lost for two reasons are split between the primary's kill and the replica's flush", () => {
     const shares = runOf('upgrade-reason').explanation?.accounts?.loss?.shares ?? [];
     expect(shares.map(({ writes, cause }) => [writes, cause.text])).toEqual([
       [600, 'replicated, then flushed by a replica for a snapshot that it never loaded'],
