@@ -42,7 +42,7 @@ test('docs/reference/versions.md lists every modelled difference between version
   expectTable('changes', table);
 });
 
-test('docs/reference/versions.md has every difference that is not modelled', () => {
+test('docs/reference/versions.md lists every difference between server versions that is not simulated', () => {
   const rows = Object.entries(UNMODELLED).map(
     ([name, { versions, noticed, when, source }]) =>
       `| \`${name}\` | ${versions.join(', ')} | ${noticed} | ${when?.join(' + ') ?? 'never: it is rejected'} | ${source} |`,

@@ -209,7 +209,7 @@ describe('the installed library', () => {
     expect(replayed.status).toBe(1);
   });
 
-  test('explore runs inline checks on one thread with a notice, and rejects invalid options', () => {
+  test('explore uses one thread for custom checks passed as functions, and rejects invalid options', () => {
     const text = run(
       'closures.js',
       [

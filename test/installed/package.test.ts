@@ -110,7 +110,7 @@ describe('the installed package', () => {
     expect(stderr).toMatch(/^faultline: .*--ignore-scripts=false\n$/);
   });
 
-  test('the package has redis-server and redis-sentinel launchers, but installs only faultline', () => {
+  test('the package ships redis-server and redis-sentinel scripts, but registers only the faultline command', () => {
     for (const name of ['redis-server', 'redis-sentinel']) {
       expect(execFileSync(join(FROM_TARBALL, 'bin', name), ['--version'], { encoding: 'utf8' })).toMatch(
         /^Redis server v=7\.0\.15 /,

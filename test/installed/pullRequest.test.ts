@@ -27,7 +27,7 @@ const type = (line: string) => {
 
 const read = (file: string): string => readFileSync(join(FOLDER, file), 'utf8');
 
-test('after init, check fails, passes with its patch, and detects a regression against the baseline', () => {
+test('in a new project, check fails, passes after its suggested patch, and catches a later regression', () => {
   mkdirSync(FOLDER);
   writeFileSync(join(FOLDER, 'compose.yaml'), COMPOSE);
   expect(type('git init --quiet && npx faultline init').status).toBe(0);

@@ -66,20 +66,25 @@ test('mistakes', () => simulate({ deployment: { processes: [{ name: 'n1' }] } },
   await sim.wait('failovr');
 }));`;
 
-test.each(['mts', 'cts'])("the manual's examples type-check strictly as .%s, and mistakes do not", (extension) => {
-  const pages = ['README.md', ...guides(), 'docs/reference/library.md', 'docs/reference/app-runtime.md'];
-  const texts = [
-    ...pages.flatMap(blocksOf).flatMap(({ language, text }) => (language === 'ts' ? [text] : [])),
-    ...readdirSync(EXAMPLES).map((name) => readFileSync(join(EXAMPLES, name), 'utf8')),
-    MISTAKES,
-  ];
-  expect(texts.length).toBeGreaterThan(15);
-  const files = texts.map((text, index) => {
-    writeFileSync(join(PROJECT, `manual-${index}.${extension}`), text);
-    return `manual-${index}.${extension}`;
-  });
-  const flags = '--noEmit --ignoreConfig --strict --skipLibCheck --module nodenext --target es2023 --types node'.split(
-    ' ',
-  );
-  expect(runNode(PROJECT, ['node_modules/typescript/bin/tsc', ...flags, ...files])).toEqual({ status: 0, output: '' });
-});
+test.each(['mts', 'cts'])(
+  "the manual's examples type-check as .%s files, and misspelt API calls are type errors",
+  (extension) => {
+    const pages = ['README.md', ...guides(), 'docs/reference/library.md', 'docs/reference/app-runtime.md'];
+    const texts = [
+      ...pages.flatMap(blocksOf).flatMap(({ language, text }) => (language === 'ts' ? [text] : [])),
+      ...readdirSync(EXAMPLES).map((name) => readFileSync(join(EXAMPLES, name), 'utf8')),
+      MISTAKES,
+    ];
+    expect(texts.length).toBeGreaterThan(15);
+    const files = texts.map((text, index) => {
+      writeFileSync(join(PROJECT, `manual-${index}.${extension}`), text);
+      return `manual-${index}.${extension}`;
+    });
+    const flags =
+      '--noEmit --ignoreConfig --strict --skipLibCheck --module nodenext --target es2023 --types node'.split(' ');
+    expect(runNode(PROJECT, ['node_modules/typescript/bin/tsc', ...flags, ...files])).toEqual({
+      status: 0,
+      output: '',
+    });
+  },
+);

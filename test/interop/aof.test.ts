@@ -181,7 +181,7 @@ describe('the append-only file', () =>
       }),
     );
 
-    it('engine and Redis replicas of the same primary write the same AOF bytes', async () =>
+    it('a simulated replica and a real Redis replica of the same primary write identical AOF bytes', async () =>
       withDirectory(async (root) => {
         await withServers([startServerProcess('redis', ['--repl-diskless-sync-delay', '0'])], async (primary) => {
           if (primary === undefined) return;
@@ -216,20 +216,23 @@ describe('the append-only file', () =>
         });
       }));
 
-    it('Redis and the engine can alternate on the same AOF without losing data', { tags: 'nightly' }, () =>
-      withDirectory(async (directory) => {
-        let expected = '';
-        for (const [turn, kind] of (['redis', 'faultline', 'redis', 'faultline'] as const).entries()) {
-          await withServers([start(kind, directory)], async (server) => {
-            if (server === undefined) return;
-            if (turn > 0) expect(contents(server)).toBe(expected);
-            await run(server, commandsOf(turn + 20, 120));
-            if (turn === 1) await rewritten(server);
-            expected = contents(server);
-            await server.stop(turn % 2 === 0 ? 'SIGKILL' : 'SIGTERM');
-          });
-        }
-      }),
+    it(
+      'real and simulated Redis can take turns loading and appending to the same AOF without losing data',
+      { tags: 'nightly' },
+      () =>
+        withDirectory(async (directory) => {
+          let expected = '';
+          for (const [turn, kind] of (['redis', 'faultline', 'redis', 'faultline'] as const).entries()) {
+            await withServers([start(kind, directory)], async (server) => {
+              if (server === undefined) return;
+              if (turn > 0) expect(contents(server)).toBe(expected);
+              await run(server, commandsOf(turn + 20, 120));
+              if (turn === 1) await rewritten(server);
+              expected = contents(server);
+              await server.stop(turn % 2 === 0 ? 'SIGKILL' : 'SIGTERM');
+            });
+          }
+        }),
     );
 
     it('a single-file AOF is upgraded to a multi-part AOF as in Redis', () =>

@@ -75,7 +75,7 @@ describe('a truncated AOF file that is not the last in the manifest', () =>
     const queued = MIDDLE.indexOf(command('INCR', 'third'));
     const cuts = [1, 30, MIDDLE.indexOf(command('MULTI')), queued, queued + 5, MIDDLE.length - 1];
     it.each(fewerInCi(cuts, 2))(
-      'three starts on a middle AOF file truncated at byte %i behave as in Redis',
+      'the server starts or exits as Redis does when a non-final AOF file is truncated at byte %i',
       async (cut) => {
         const files = {
           'a.base': BASE,

@@ -54,18 +54,21 @@ const errorOf = (shell: ShellName, script: string): unknown => {
 };
 
 requireTool('busybox', () =>
-  test.each(['dash', 'bash', 'ash'] as const)('a broken script fails as it does in %s', (shell) => {
-    const shells = new RealShells();
-    onTestFinished(() => shells.remove());
-    const different = [...new Set(fc.sample(scripts, fewerInCi(600, 40)))].flatMap((script) => {
-      const { server } = shells.run(shell, script);
-      const error = errorOf(shell, script);
-      const isSame =
-        error instanceof CannotStartError
-          ? server === null && shells.errors.includes(String(error.failure.output ?? ''))
-          : server !== null;
-      return isSame ? [] : [JSON.stringify([script, shells.errors, String(error).replace(/.*command: /, '')])];
-    });
-    expect(different).toEqual([]);
-  }),
+  test.each(['dash', 'bash', 'ash'] as const)(
+    'a broken start script is reported as "cannot start" exactly when %s starts no server from it',
+    (shell) => {
+      const shells = new RealShells();
+      onTestFinished(() => shells.remove());
+      const different = [...new Set(fc.sample(scripts, fewerInCi(600, 40)))].flatMap((script) => {
+        const { server } = shells.run(shell, script);
+        const error = errorOf(shell, script);
+        const isSame =
+          error instanceof CannotStartError
+            ? server === null && shells.errors.includes(String(error.failure.output ?? ''))
+            : server !== null;
+        return isSame ? [] : [JSON.stringify([script, shells.errors, String(error).replace(/.*command: /, '')])];
+      });
+      expect(different).toEqual([]);
+    },
+  ),
 );

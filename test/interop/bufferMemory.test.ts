@@ -67,7 +67,7 @@ describe('memory of buffers, compared with redis-server 7.0', () =>
       }),
     );
 
-    test.each(KINDS)('%s: clients are evicted instead of keys', (kind) =>
+    test.each(KINDS)('%s evicts clients with unread replies instead of keys when maxmemory-clients is set', (kind) =>
       ObservedServer.during(
         kind,
         '--maxmemory 11mb --maxmemory-policy allkeys-lru --maxmemory-clients 3mb',
