@@ -53,7 +53,7 @@ describe.each(GENERATIONS.filter((generation) => existsSync(join(CORPUS, generat
         ['append-only', 'yes', rewriteAof],
         ['append-only-text', 'yes', async () => {}],
       ])(
-        'the engine and then redis-server load every key from the older %s directory',
+        "the simulated server and real Redis both load every key from an older release's %s files",
         async (name, appendonly, rewrite) => {
           const directory = copyOf(join(data, name));
           for (const kind of ['faultline', 'redis'] satisfies ServerKind[]) {

@@ -17,7 +17,7 @@ const TOLERANCE = 2;
 
 describe('memory use during a background save', () =>
   requireRedis(() => {
-    test('used_memory is close to resident memory, and copy-on-write is within twice the estimate', async () => {
+    test("real Redis's copy-on-write memory during BGSAVE is within a factor of two of the simulator's estimate", async () => {
       const directory = mkdtempSync(join(tmpdir(), 'faultline-copied-'));
       const port = await freePort();
       const server = spawn(

@@ -44,7 +44,7 @@ const refusal = (text: string): string => refusalOf(() => loadTexts({ output: te
 describe('real servers', () =>
   requireVersions(() => {
     test.each(fewerInCi(REAL_VERSIONS, { every: 3 }))(
-      '%s accepts the command lines that fixes write, and its log and INFO are recognised',
+      '%s starts with the command lines that --fix generates',
       (version) =>
         withServers([startServerProcess(`real ${version}`, commandOf('main').slice(1))], async (main) => {
           expect(main.cli('CONFIG', 'GET', 'appendfsync')).toContain('always');

@@ -58,7 +58,7 @@ const runScript = async (script: string, server: string): Promise<string> => {
   return stdout;
 };
 
-test('each script in found-bugs.md has a symptom, and a result for each release', () => {
+test('each bug in found-bugs.md documents its symptom and which releases it affects', () => {
   expect(PAGE.match(/^```bash$/gm)).toHaveLength(BUGS.length);
   for (const { title, cells, script, symptom } of BUGS) {
     expect(cells, title).toEqual(RELEASES.map(() => expect.stringMatching(/^(?:yes|no|–)$/)));

@@ -69,7 +69,7 @@ describe('help texts compared with redis-server 7.0', () =>
       },
     );
 
-    test('LATENCY DOCTOR reports a spike, and where to look for it', () => {
+    test('LATENCY DOCTOR reports a command latency spike and suggests SLOWLOG GET', () => {
       expect(ask('LATENCY', 'DOCTOR')[1]).toContain('set latency-monitor-threshold');
       ask('CONFIG', 'SET', 'latency-monitor-threshold', '100');
       ask('DEBUG', 'SLEEP', '0.12');

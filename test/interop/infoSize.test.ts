@@ -19,7 +19,7 @@ describe('INFO of redis-server', () =>
   }));
 
 requireVersions(() => {
-  test('the write rate of a single server with an AOF is in bytes, although its offset counts commands', () =>
+  test('the write rate estimated from INFO is in bytes per second for a server with an AOF and no replicas', () =>
     withServers([startServerProcess('real redis-7.4', ['--appendonly', 'yes'])], (server) => {
       const before = server.cli('INFO');
       server.cli('-r', '200', 'SET', 'key', 'x'.repeat(10_000));
