@@ -262,7 +262,7 @@ describe('conventions', () => {
     expect(complaintsOf(checkCallbacks)).toEqual([]));
   test('simulation code has no mutable module-level state', () => expect(complaintsOf(checkModuleState)).toEqual([]));
   test('every source file starts with a header comment', () => expect(complaintsOf(checkHeader)).toEqual([]));
-  test('the code in sim/story never branches on the code or text of a message', () =>
+  test('the code that explains a run never inspects the wording or ID of a message', () =>
     expect(complaintsOf(checkStory)).toEqual([]));
   test('source files have no default exports', () => expect(complaintsOf(checkExports)).toEqual([]));
   test('every declared coverage point is emitted somewhere in the sources', () => {

@@ -44,7 +44,7 @@ describe('RunStore', () => {
     expect(runStore.ask(run.id, 21_000_000, 'redis-main', [['ROLE']])[0]).toContain('no reply');
   });
 
-  test('after a query, RunStore prepares for the next query of the most recently queried run', () => {
+  test('RunStore does background work after a node is queried, and repeating the query gives the same reply', () => {
     const other = new RunStore();
     const tiny = { ...cut, plan: [], durationMs: 1500, settlingMs: 0 };
     const [one, two] = [finished(other.open(tiny, 1)), finished(other.open(tiny, 2))];
@@ -95,7 +95,7 @@ describe('RunStore', () => {
     [{ kind: 'plan', entries: Array.from({ length: 1000 }, () => cut.plan[0]) }, 'fork: plan'],
     [{ kind: 'plan', entries: [{ when: { atMicros: 1 }, do: 'nonsense' }] }, "no fault or action named 'nonsense'"],
     [{ kind: 'setting', process: 'data', directive: 'maxmemory', value: 'x'.repeat(500) }, 'fork: topology'],
-  ] as const)('a fork from a link is validated with the same limits as a scenario: %#', (change, message) => {
+  ] as const)("an invalid or oversized change to a run's plan or settings is rejected (case %#)", (change, message) => {
     expect(() => finished(runStore.fork(run.id, change as unknown as ForkChange))).toThrow(message);
   });
 

@@ -20,7 +20,7 @@ describe('presetsFor', () => {
     expect(cluster.some(({ process }) => process === 'sentinels')).toBe(false);
   });
 
-  test('setting any preset to its current value leaves the number of acknowledged writes unchanged', () => {
+  test('rerunning with a setting assigned its current value gives the same number of acknowledged writes', () => {
     const source = { ...sentinel, durationMs: 700, settlingMs: 0, expects: { verdicts: {} }, plan: [] };
     const runStore = new RunStore();
     const root = finished(runStore.open(source, 1));

@@ -25,17 +25,20 @@ test.each<readonly [GridCell, GridResult, number]>([
   [{ ...cluster, failed: 2 }, 'nothing', 0],
   [{ ...cluster, replicas: 0, fullCoverage: false }, 'part', 0],
   [{ ...cluster, primaries: 1 }, 'nothing', 0],
-])('the quorum grid cell %j is both calculated and simulated as %s', (cell, result, failovers) => {
-  expect([countedResult(cell), simulatedResult(cell)]).toEqual([result, result]);
-  const counted = arithmeticOf(cell);
-  expect(counted.kind !== 'unowned' && counted.left >= counted.needed).toBe(failovers === 1);
-  const { scenario } = openedSource(JSON.stringify(watchedScenario(cell)), 'cell.json', GRID_SEED);
-  if (scenario === null) throw new Error('the cell has no scenario');
-  const report = runScenario(scenario, GRID_SEED);
-  expect(report.failures).toEqual([]);
-  expect(report.ledger).toMatchObject({ lost: 0, unknown: 0 });
-  expect(report.ledger.acknowledged).toBeGreaterThan(100);
-  expect((report.failovers ?? []).filter(({ outcome }) => ['switched', 'serves'].includes(outcome))).toHaveLength(
-    failovers,
-  );
-});
+])(
+  'vote arithmetic and a simulated run agree that the configuration %j has the result %s',
+  (cell, result, failovers) => {
+    expect([countedResult(cell), simulatedResult(cell)]).toEqual([result, result]);
+    const counted = arithmeticOf(cell);
+    expect(counted.kind !== 'unowned' && counted.left >= counted.needed).toBe(failovers === 1);
+    const { scenario } = openedSource(JSON.stringify(watchedScenario(cell)), 'cell.json', GRID_SEED);
+    if (scenario === null) throw new Error('the cell has no scenario');
+    const report = runScenario(scenario, GRID_SEED);
+    expect(report.failures).toEqual([]);
+    expect(report.ledger).toMatchObject({ lost: 0, unknown: 0 });
+    expect(report.ledger.acknowledged).toBeGreaterThan(100);
+    expect((report.failovers ?? []).filter(({ outcome }) => ['switched', 'serves'].includes(outcome))).toHaveLength(
+      failovers,
+    );
+  },
+);

@@ -140,7 +140,7 @@ describe('causal chains', () => {
   });
 });
 
-test("a fork's story has every user action, even without effect, and its title names the last", () => {
+test("the story of a modified run lists every user action, and the run's title names the latest action", () => {
   const forks = new RunStore();
   const { id } = finished(forks.open(scenarioWithFile('lessons/split-brain'), 1));
   const first = finished(forks.fork(id, { kind: 'plan', entries: [command(at(20_000), 'n1', 'GET', 'mine')] }));

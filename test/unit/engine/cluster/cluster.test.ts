@@ -114,7 +114,7 @@ describe('the durability of nodes.conf', () => {
     expect(turn()).toEqual(DURABLE);
   });
 
-  test('a change that needs fsync gets it even if a change that does not is saved with it', () => {
+  test('nodes.conf is saved with fsync when an epoch bump and ADDSLOTS happen in the same event loop turn', () => {
     const { state, turn } = setUp();
     bumpEpoch(state);
     assignSlots(state, words('CLUSTER', 'ADDSLOTS', '1', '2'), 1, false);

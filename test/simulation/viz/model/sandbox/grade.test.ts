@@ -84,7 +84,7 @@ const BUILDS: readonly (readonly [Challenge['name'], Partial<Setup>, readonly st
 
 describe('the grading of sandbox challenges', () => {
   test.each(fewerInCi(PLAYS, { every: 5 }))(
-    'the challenge %s reports the right unmet conditions for %s',
+    'grading the sandbox challenge %s lists the goals that are still unmet after %s',
     (name, _what, lines, missed) => {
       expect(unmet(name, runSandboxScript(named(name).setup, ...lines).script)).toEqual(missed);
     },
@@ -110,7 +110,7 @@ describe('the grading of sandbox challenges', () => {
     );
   });
 
-  test('a failed trial of a challenge can be opened in the sandbox, and shows the lost write', () => {
+  test('a failed grading run of a challenge can be opened in the sandbox, and shows the lost write', () => {
     const failed = grade(named('survive'), newScript({ ...SETUP_PRESETS.sentinel })).find(({ isMet }) => !isMet);
     const { exchanges } = new Sandbox(readScript(failed?.trial)).frames.scene();
     expect(exchanges[0]?.copies).toMatchObject({ holders: [], unknown: [] });

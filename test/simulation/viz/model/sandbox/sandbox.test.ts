@@ -72,7 +72,7 @@ describe('a sandbox setup', () => {
     }
   });
 
-  test('changing the setup of a sandbox session drops only the moves on removed servers', () => {
+  test("removing servers from a sandbox session drops only the user's actions on those servers", () => {
     const { script } = runSandboxScript(
       SETUP_PRESETS.sentinel,
       'n3 PING',
@@ -231,7 +231,7 @@ describe('a sandbox session', () => {
     }
   });
 
-  test('after a rewind, a valid move replaces the later moves, and an invalid move does not', () => {
+  test('after a sandbox session is rewound, a new action discards the later actions unless it is invalid', () => {
     const sandbox = runSandboxScript(SETUP_PRESETS.replication, 1, kill('n2'), 1);
     sandbox.goTo(15.5e6);
     expect(() => sandbox.act({ step: kill('n9') })).toThrow(/n9/);

@@ -155,7 +155,7 @@ describe('voters', () => {
   });
 });
 
-test('a forecast event happens at the announced time, and a discarded write is shown as erased', () => {
+test('the sandbox predicts exactly when an old primary is demoted, then shows its lost write as erased', () => {
   const sandbox = runSandboxScript(SETUP_PRESETS.sentinel, isolate('n1', 'cli1'), 6, 'n1 SET mine hello', HEAL, 0.5);
   const { steps } = forecast(sandbox.script);
   const pending = pendingOf(steps, sandbox.run.nowMicros);
@@ -172,8 +172,11 @@ test('a forecast event happens at the announced time, and a discarded write is s
   ]);
 });
 
-test.each([0.1, 2.9, 3.8])('the sync after a promotion does not displace its caption (fault after %d s)', (seconds) => {
-  const { steps } = forecast(runSandboxScript(SETUP_PRESETS.sentinel, seconds, isolate('n1', 'cli1')).script);
-  const synced = steps.find(({ code }) => code === 'partialSync');
-  expect(latestOf(steps, synced?.at ?? 0)?.code).toBe('promoted.rival.two');
-});
+test.each([0.1, 2.9, 3.8])(
+  'the caption about a promotion stays visible during the following resync (fault after %d s)',
+  (seconds) => {
+    const { steps } = forecast(runSandboxScript(SETUP_PRESETS.sentinel, seconds, isolate('n1', 'cli1')).script);
+    const synced = steps.find(({ code }) => code === 'partialSync');
+    expect(latestOf(steps, synced?.at ?? 0)?.code).toBe('promoted.rival.two');
+  },
+);

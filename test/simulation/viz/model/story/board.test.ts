@@ -70,7 +70,7 @@ describe("the board's state at a given time", () => {
 });
 
 describe("the clients' availability bands", () => {
-  test('clients with the same results share one availability band, which shows their lost writes', () => {
+  test('clients with the same write results share one timeline row, which shows their lost writes', () => {
     const bands = buildBands(split);
     expect(bands.map(({ names }) => names.length)).toEqual([2, 3]);
     const [cut] = bands;
@@ -108,7 +108,7 @@ describe("the clients' availability bands", () => {
     ]);
   });
 
-  test("an application's band is silent from the time that it can no longer react", () => {
+  test("an application's timeline row shows no activity after its recording stops being replayed", () => {
     const bands = buildBands({
       ...split,
       report: {},
@@ -130,7 +130,7 @@ describe("the clients' availability bands", () => {
   });
 });
 
-test("the board's downtime does not count clients whose writes are later lost as served", () => {
+test('the diagram reports downtime in a split brain, although the old primary still acknowledges writes', () => {
   expect(split.report.unavailableMs).toBe(0);
   expect(split.board.outageMs).toBeGreaterThan(3000);
   expect(cluster.report.outcome?.availability.downtime).toEqual({
