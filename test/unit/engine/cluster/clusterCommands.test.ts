@@ -81,7 +81,7 @@ describe('ADDSLOTS and DELSLOTS', () => {
 });
 
 describe('SETSLOT', () => {
-  test("SETSLOT MIGRATING needs the slot's owner and a primary target, and IMPORTING a non-owner", () => {
+  test("only a slot's owner accepts SETSLOT MIGRATING, and only other nodes accept SETSLOT IMPORTING", () => {
     const cluster = fakeCluster('a', 'b');
     const { state } = cluster;
     own(state, 'm', 1);
@@ -143,7 +143,7 @@ describe('SETSLOT', () => {
     [true, 'replica', ['lost 1', 'follow 10.0.0.1:7000']],
     [false, 'primary', ['lost 1']],
   ] as const)(
-    'a primary that gives away its last slot becomes a replica only if migration is allowed (%s)',
+    'a primary that loses its last slot becomes a replica only with cluster-allow-replica-migration (%s)',
     (mayMigrate, role, asked) => {
       const cluster = fakeCluster('a');
       const { state, services } = cluster;

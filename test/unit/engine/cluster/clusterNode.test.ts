@@ -73,7 +73,7 @@ test('a node keeps its timestamps when other nodes are removed or renamed', () =
   ]).toEqual([7, 8, 0]);
 });
 
-test('nodeNamed finds an ID at an offset, even with a shared prefix, and follows removal and renaming', () => {
+test('nodeNamed finds a cluster node by an ID inside a message, also after nodes are removed or renamed', () => {
   const { state } = fakeCluster('a');
   const names = ['1', '2'].map((digit) => bytes(`${'e'.repeat(39)}${digit}`));
   const [first, second] = names.map((name) => {

@@ -16,7 +16,7 @@ const setUp = (): ReturnType<typeof fakeCluster> => {
   return made;
 };
 
-test("a node with loaded keys claims their unassigned slots, and marks other nodes' slots as importing", () => {
+test('at startup, a node claims unowned slots that it has keys for, and marks foreign slots as importing', () => {
   const { state } = setUp();
   adoptLoadedSlots(state);
   expect(state.owners[keySlot(NOBODYS)]).toBe(state.myself);

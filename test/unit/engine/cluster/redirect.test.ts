@@ -89,7 +89,7 @@ describe('redirection', () => {
     expect(redirection(state, request([NOBODYS, OURS]), none)).toBe(SLOT_NOT_SERVED);
   });
 
-  it('the fast path skips the redirection check only for requests that the check would allow', () => {
+  it("isServedLocally is true only for the node's own slots in a healthy cluster with no migration", () => {
     for (const isOk of [true, false]) {
       for (const moving of ['none', 'out', 'in'] as const) {
         const { state, other } = bench();

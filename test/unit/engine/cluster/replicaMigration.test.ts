@@ -56,7 +56,7 @@ test('a replica in PFAIL state does not count towards cluster-migration-barrier'
   expect([made.try(0), made.try(DELAY_MS + 1)]).toEqual([false, false]);
 });
 
-test('no replica migrates while the one with the smallest ID has failed, as in redis-server', () => {
+test('no replica moves to an orphaned primary if the replica with the smallest node ID has failed', () => {
   const made = setUp('b');
   const { state } = made;
   nodeOf(state, 'b').isFail = true;

@@ -17,7 +17,7 @@ const parts = fc.array(
   ),
 );
 
-test('a ballast placeholder encodes its kind, and its size to within 0.2 %', () => {
+test("a short placeholder for large simulated data records the data's kind, and its size within 0.2 %", () => {
   fc.assert(
     fc.property(kinds, sizes, (kind, size) => {
       const grain = grainOf(kind, size);
@@ -27,7 +27,7 @@ test('a ballast placeholder encodes its kind, and its size to within 0.2 %', () 
   );
 });
 
-test('a ChunkList with ballast returns each part at the offset that the represented sizes give', () => {
+test('ChunkList offsets count a placeholder for large data at the size that it represents', () => {
   fc.assert(
     fc.property(parts, (all) => {
       const list = new ChunkList();
@@ -39,7 +39,7 @@ test('a ChunkList with ballast returns each part at the offset that the represen
   );
 });
 
-test('upToOneGrain cuts a text before its second ballast placeholder', () => {
+test('upToOneGrain truncates a string before its second placeholder for large simulated data', () => {
   const grain = grainOf('stored', 1024);
   expect([`a${grain}b${grain}c`, `a${grain}`, 'a'].map((text) => upToOneGrain(bytes(text)))).toEqual([
     `a${grain}b`,

@@ -7,7 +7,7 @@ import { renderMessage } from '../../../../sim/text/phrase.ts';
 const sentence = said`${'plan.json'}: ${said`'${'x{0}'}' is given ${2} times`}`;
 const korean = { "'{0}' is given {1} times": "'{0}'{:이} {1}번 지정되었습니다" };
 
-test('an inline message uses its English template as its code, and converts to English text', () => {
+test('a translatable message uses its English template as its ID, and converts to an English string', () => {
   expect(said`is given twice`).toMatchObject({ code: 'is given twice', values: {} });
   expect(sentence.code).toBe('{0}: {1}');
   expect(String(sentence)).toBe("plan.json: 'x{0}' is given 2 times");
