@@ -11,7 +11,7 @@ const step = fc.record({
   score: fc.oneof(fc.integer({ min: -3, max: 3 }), fc.double({ noNaN: true })),
 });
 
-test('a sorted set behaves like a sorted array in both encodings, and its digest does not drift', () => {
+test('a sorted set behaves like a sorted array, and its incremental digest equals a recomputed digest', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
       let set = new SortedSetValue();

@@ -70,7 +70,7 @@ const apply = (stream: StreamValue, rows: readonly Row[], one: Step): readonly R
 };
 
 describe('a stream', () => {
-  test('a stream holds the same entries as a plain list, in blocks sized like their listpacks', () => {
+  test("a stream has the same entries as an array, and each block's byte count equals its listpack's size", () => {
     fc.assert(
       fc.property(
         fc.array(step, { maxLength: 60, size: 'max' }),

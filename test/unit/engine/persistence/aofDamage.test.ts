@@ -119,7 +119,7 @@ describe('an append-only file', () => {
   const lengthOf = (outcome: Outcome): number | undefined =>
     outcome.directory.find(bytes('appendonlydir/incr.aof'))?.size;
 
-  test('a truncated AOF that is not the last file fails the start, but is trimmed for a later one', () => {
+  test("a truncated AOF file that is not the last stops the server's startup, but is trimmed on disk", () => {
     const first = (UNITS[0] as string).length;
     const multi = UNITS.slice(0, 2).join('').length;
     const queued = multi + words('MULTI').length + words('INCR', 'a').length;

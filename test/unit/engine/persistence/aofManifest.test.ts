@@ -23,7 +23,7 @@ describe('the AOF manifest', () => {
     expect(parseManifest(formatManifest(fresh))).toEqual(fresh);
   });
 
-  test('a rewrite marks the old base and incremental files as history, and keeps the newest one', () => {
+  test('an AOF rewrite marks the old files as history, and keeps the newest incremental file active', () => {
     const during = withNewIncrement(fresh, NAME);
     const after = withRewrittenIncrements(withNewBase(during, NAME, false), 1);
     expect(formatManifest(after)).toBe(

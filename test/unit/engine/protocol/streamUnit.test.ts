@@ -8,7 +8,7 @@ const wire = (...lines: string[]): string =>
   lines.map((line) => encodeCommand(line.split(' ').map((word) => bytes(word)))).join('');
 const argv = (line: string): readonly Bytes[] => line.split(' ').map((word) => bytes(word));
 
-test('only several commands are wrapped in MULTI and EXEC, and SELECT precedes MULTI', () => {
+test('propagated commands get MULTI and EXEC only if there is more than one, and SELECT comes first', () => {
   const one = new StreamUnit([{ database: 0, argv: argv('SET a 1') }], true);
   expect(one.encode(0)).toEqual({ text: wire('SET a 1'), database: 0 });
   const two = new StreamUnit(
@@ -42,7 +42,7 @@ test('a command that is only for replicas is not written to the AOF', () => {
   expect(new StreamUnit([publish], true).forFile()).toBeNull();
 });
 
-test('replica-only commands still cause MULTI and EXEC in the AOF, as in redis-server', () => {
+test('a transaction keeps its MULTI and EXEC in the AOF even when its PUBLISH commands are omitted', () => {
   const set = { database: 5, argv: argv('SET a 1') };
   const publish = { database: 4, argv: argv('PUBLISH c m'), target: 'replicas' as const };
   const text = (...commands: (typeof set)[]): string | undefined =>
@@ -53,7 +53,7 @@ test('replica-only commands still cause MULTI and EXEC in the AOF, as in redis-s
   expect(text(publish, publish)).toBe(wire('SELECT 4', 'MULTI', 'EXEC'));
 });
 
-test('a StreamUnit adds SELECT only for a stream in another database, and caches its encoding', () => {
+test('a propagated command is preceded by SELECT only if a different database is currently selected', () => {
   const unit = new StreamUnit([{ database: 1, argv: argv('SET a 1') }], true);
   expect(unit.encode(1).text).toBe(wire('SET a 1'));
   expect(unit.encode(0).text).toBe(wire('SELECT 1', 'SET a 1'));
