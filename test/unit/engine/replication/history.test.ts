@@ -15,7 +15,7 @@ beforeEach(() => {
 const append = (text: string): boolean => history.append(bytes(text), BACKLOG);
 
 describe('offsets', () => {
-  test('without a backlog, writes advance the instrumentation position but not the offset', () => {
+  test('writes do not advance the replication offset until a backlog exists', () => {
     append('abc');
     expect(history).toMatchObject({ offset: 0, position: 3, backlog: null });
     history.createBacklog();
@@ -42,7 +42,7 @@ describe('offsets', () => {
 });
 
 describe('partial resync', () => {
-  test('the current ID allows a partial resync from the first backlog byte to one past the last', () => {
+  test('PSYNC with the current replication ID succeeds for any offset in the backlog or just past its end', () => {
     history.adopt(bytes('x'.repeat(40)), replOffset(500));
     history.createBacklog();
     append('abcdef');
@@ -94,7 +94,7 @@ describe('changes of replication ID', () => {
     expect(history).toMatchObject({ id: 'z'.repeat(40), secondId: before, secondOffset: 4, offset: 3 });
   });
 
-  test('newId clears the secondary ID, and adopt also replaces the offset and drops the backlog', () => {
+  test("a fresh replication ID clears the secondary ID, and adopting a primary's ID drops the backlog", () => {
     history.createBacklog();
     append('abc');
     history.shiftId();
@@ -104,7 +104,7 @@ describe('changes of replication ID', () => {
     expect(history).toMatchObject({ id: 'w'.repeat(40), offset: 70, backlog: null, secondId: NO_ID, position: 70 });
   });
 
-  test('writes made without a backlog do not count towards the position under a new replication ID', () => {
+  test('a new replication ID resets the count of bytes that were written without a backlog', () => {
     append('abc');
     history.newId();
     expect(history.position).toBe(0);

@@ -49,7 +49,7 @@ const cut = (...nodes: readonly Node[]): { heal(): void } =>
   deployment.world.network.cut(nodes.map((node) => [node.machine.stack]));
 
 describe('a replica that is paused', () => {
-  test('after CLIENT PAUSE, a replica counts each delayed command, and resyncs from the right offset', () => {
+  test("a replica's offset catches up after CLIENT PAUSE ends, and a later partial resync repeats no write", () => {
     const { replica, one, two } = pair();
     one.ask('SET', 'first', '1');
     run(0.1);

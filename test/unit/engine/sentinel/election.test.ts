@@ -120,7 +120,7 @@ describe('vote counting', () => {
     expect(leaderOf(bench.sentinel, bench.primary, 7)).toMatchObject({ leader: OWN_ID, votes: 3, known: 5 });
   });
 
-  test('a sentinel that has voted for another candidate cannot count its own vote for itself', () => {
+  test('a sentinel that voted for another candidate does not count itself among its own voters', () => {
     const bench = new SentinelBench({ quorum: 1 });
     bench.peer('1');
     bench.peer('2');

@@ -117,19 +117,22 @@ describe('received hello messages', () => {
       state: 'reconf-replicas',
       what: 'but not for a configuration that is older than it',
     },
-  ])('a hello naming the old primary arrives during a failover: $what', ({ lines, heard, state }) => {
-    const bench = new SentinelBench({ lines: [...lines, 'known-replica one 10.0.1.2 6379', 'config-epoch one 4'] });
-    const { primary } = bench;
-    primary.promoted = bench.replica('10.0.1.2:6379');
-    Object.assign(primary, { failoverState: 'reconf-replicas', failoverEpoch: 6 });
-    hear(bench, hello({ epoch: String(heard), configEpoch: String(heard) }));
-    expect({
-      state: primary.failoverState,
-      at: primary.address.ip,
-      epoch: primary.configEpoch,
-      replicas: [...primary.replicas.keys()],
-    }).toEqual({ state, at: '10.0.1.1', epoch: heard, replicas: ['10.0.1.2:6379'] });
-  });
+  ])(
+    'during a failover, a sentinel adopts the config epoch of a hello that names the old primary: $what',
+    ({ lines, heard, state }) => {
+      const bench = new SentinelBench({ lines: [...lines, 'known-replica one 10.0.1.2 6379', 'config-epoch one 4'] });
+      const { primary } = bench;
+      primary.promoted = bench.replica('10.0.1.2:6379');
+      Object.assign(primary, { failoverState: 'reconf-replicas', failoverEpoch: 6 });
+      hear(bench, hello({ epoch: String(heard), configEpoch: String(heard) }));
+      expect({
+        state: primary.failoverState,
+        at: primary.address.ip,
+        epoch: primary.configEpoch,
+        replicas: [...primary.replicas.keys()],
+      }).toEqual({ state, at: '10.0.1.1', epoch: heard, replicas: ['10.0.1.2:6379'] });
+    },
+  );
 
   test('a hello with an equal or lower config epoch does not switch the primary', () => {
     const bench = new SentinelBench({ lines: ['config-epoch one 6'] });

@@ -39,7 +39,7 @@ describe('scripts', () => {
     expect(waiting.at(-1)).toBe('last');
   });
 
-  test('after status 1 or a signal, a script is retried with a doubling delay, for ten attempts', () => {
+  test('a sentinel script that exits with status 1 or is killed is tried ten times, with doubling delays', () => {
     const { host, queue, events, tick } = newQueue();
     queue.add(PATH, []);
     const startsMs: number[] = [];
