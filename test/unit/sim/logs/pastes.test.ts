@@ -29,14 +29,17 @@ test.each<[string, RegExp, RegExp]>([
   ['healthy-valkey', /^No incident found.*This is not an error/, /ruled out/],
   ['harmless-line-withdraws', /The log of 10\.7\.0\.11:6379 would narrow.*logs of the replicas/, /not explained/i],
   ['subscriber-dropped', /dropped the subscriber .* 105 MB.*client-output-buffer-limit pubsub/, /not know|incident/],
-])('the report for the pasted log %s draws the right conclusion and omits the misleading one', (name, right, wrong) => {
-  const text = textOf(pasteOf(name));
-  expect(text).toMatch(right);
-  expect(text).not.toMatch(wrong);
-  expect(text).not.toMatch(/No line tells|not determined/);
-});
+])(
+  'the report on the pasted log %s states the correct diagnosis, and not a known wrong diagnosis',
+  (name, right, wrong) => {
+    const text = textOf(pasteOf(name));
+    expect(text).toMatch(right);
+    expect(text).not.toMatch(wrong);
+    expect(text).not.toMatch(/No line tells|not determined/);
+  },
+);
 
-test('a scenario is suggested only if the logs show enough, and not for a crashed child process', () => {
+test('reproducing an incident in the simulator is suggested for full outage logs, but not for short excerpts', () => {
   const isSuggested = (files: CollectedFiles) => {
     const { primaries, report } = analysed(files);
     return primaries.some((one) => isWorthTrying(one, report.nodes.length));
@@ -47,7 +50,7 @@ test('a scenario is suggested only if the logs show enough, and not for a crashe
   expect(analysed(pasteOf('child-signal')).primaries.map(unsupportedFault)).toEqual([expect.anything()]);
 });
 
-test('a primary that becomes its own replica soon after its first start has an outage', () => {
+test('a newly started primary that is told to replicate from itself is reported as a write outage', () => {
   const own = [
     '7:M 12 Mar 2026 09:59:58.000 * Running mode=standalone, port=6379.',
     '7:M 12 Mar 2026 09:59:58.000 * Ready to accept connections',
@@ -61,7 +64,7 @@ test('a primary that becomes its own replica soon after its first start has an o
     );
 });
 
-test('a minor problem in long logs gets a next step only if it is still unresolved', () => {
+test("alongside a primary outage, a replica's AUTH failure gets advice only if the replica never synced", () => {
   const log = [
     '9:S 23 Dec 2026 10:09:30.000 * Connecting to MASTER 10.9.9.9:6379',
     '9:S 23 Dec 2026 10:09:30.010 # Unable to AUTH to MASTER: -WRONGPASS invalid username-password pair',
@@ -84,7 +87,7 @@ test('an RDB file that arrived but could not be loaded is not reported as a brok
   expect(textOf({ 'a.log': log ?? '' })).toMatch(/^(?!.*of transfer).*Upgrade that replica/);
 });
 
-test('a sync handshake that breaks as the primary goes down is not a cause and gets no advice', () => {
+test("a replica's handshake error during its primary's shutdown is reported as an event, not as a cause", () => {
   const files = pasteOf('proven-yet-unknown');
   const reset = '72:S 12 Mar 2026 10:00:00.215 # Failed to read response from the server: Connection reset by peer\n';
   const log = files['cache-2.log']?.replace(/.*refused/, `${reset}$&`) ?? '';

@@ -22,7 +22,7 @@ const leftBehind = (text: string): SimDirectory => {
 
 describe('the configuration file at the first start', () => {
   test.each(['rewritten', 'set', 'kept'] as const)(
-    'the first start writes the directives durably in the mode %s',
+    'with configFile "%s", the configuration written at the first start survives a power loss',
     (keeping) => {
       const directory = new SimDirectory('data');
       expect(prepareConfigFile(directory, keeping, DIRECTIVES)).toBe(FIRST);
@@ -35,16 +35,16 @@ describe('the configuration file at the first start', () => {
 describe('the configuration file at a restart', () => {
   const rewritten = '# mine\nmaxclients 600\n\nReplicaof other 1\nreplicaof other 2\nhz 20\n';
 
-  test('in the mode rewritten, a restart discards all changes to the configuration file', () => {
+  test('with configFile "rewritten", a restart discards all changes to the configuration file', () => {
     const directory = leftBehind(rewritten);
     expect(prepareConfigFile(directory, 'rewritten', DIRECTIVES)).toBe(FIRST);
     expect(directory.find(CONFIG_FILE)?.content.read()).toBe(FIRST);
   });
 
-  test('in the mode kept, a restart leaves the configuration file unchanged', () =>
+  test('with configFile "kept", a restart leaves the configuration file unchanged', () =>
     expect(prepareConfigFile(leftBehind(rewritten), 'kept', DIRECTIVES)).toBe(rewritten));
 
-  test('in the mode set, a restart resets existing directives, drops duplicates and adds nothing', () => {
+  test('with configFile "set", a restart restores the original values of directives still in the file', () => {
     expect(prepareConfigFile(leftBehind(rewritten), 'set', DIRECTIVES)).toBe(
       '# mine\nmaxclients 500\n\nreplicaof main 6379\nhz 20\n',
     );

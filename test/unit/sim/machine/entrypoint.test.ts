@@ -128,7 +128,7 @@ const run = (
 const EXIT: ProcessEnd = { kind: 'exit', status: 1 };
 
 describe('runEntrypoint', () => {
-  test('a server starts immediately if it has no entrypoint, or at its first start', () => {
+  test('a server starts without querying sentinels on its first start, or if it has no start-up script', () => {
     const asking = { ...node, entrypoint: { ask, waitForPrimaryMs: 30_000 } };
     for (const [spec, startsBefore] of [
       [node, 1],
@@ -143,7 +143,7 @@ describe('runEntrypoint', () => {
   test.each<[string | null, Directives]>([
     ['127.0.0.1:6379', [['replicaof', '127.0.0.1', '6379']]],
     [null, []],
-  ])('on a restart, an entrypoint with follows set to %s replaces the initial replicaof directive', (follows, last) => {
+  ])('a server whose entrypoint fixes its primary as %s drops its initial replicaof on a restart', (follows, last) => {
     const ordered = { ...node, entrypoint: { ask: null, waitForPrimaryMs: 0, follows } };
     expect(run(ordered, {}, 5, 0).started[0]?.directives).toEqual(node.directives);
     expect(run(ordered, {}, 5).started[0]?.directives).toEqual([['appendonly', 'yes'], ...last]);
@@ -206,7 +206,7 @@ describe('runEntrypoint', () => {
     expect(run(thrice, { s1: sentinelThatSays(null) }, 15).ends).toEqual([EXIT]);
   });
 
-  test('with the fallback "primary", a node starts as a primary if no sentinel knows one', () => {
+  test('with the fallback "primary", a restarted node becomes a primary if no sentinel is reachable', () => {
     const { started, ends } = run(
       { ...node, entrypoint: { ask: { ...ask, otherwise: 'primary' }, waitForPrimaryMs: 0 } },
       {},
@@ -225,7 +225,7 @@ describe('runEntrypoint', () => {
     expect(started.map(({ directives }) => directives)).toEqual([node.directives]);
   });
 
-  test('with mustAnswer, the entrypoint retries while the reported primary is down, and finally exits', () => {
+  test('an entrypoint that requires a reachable primary retries while it is down, and exits after the last try', () => {
     const insisting = { ...node, entrypoint: { ask: { ...ask, tries: 3, mustAnswer: true }, waitForPrimaryMs: 0 } };
     const { started } = run(insisting, { p: openPort(6379, 7000), s1: sentinelThatSays(['machine-p', 6379]) }, 20);
     expect(started.map(({ directives, atMs }) => [directives.at(-1), Math.round(atMs / 1000)])).toEqual([

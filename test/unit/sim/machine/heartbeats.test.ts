@@ -30,7 +30,7 @@ const downSeconds = ({ unavailableMs }: RunReport): number => Math.round(unavail
 
 describe('a Deployment', () => {
   test.each([step(10, 'power', 'a'), partition('a', 370_000)])(
-    'a Deployment replaces its pod with an empty one 352 s after the fault $do',
+    'a Deployment starts a replacement pod without data 352 s after the fault $do',
     (fault) => {
       const report = run(manifests('Deployment'), [fault], 390, 5000);
       expect(downSeconds(report)).toBeGreaterThanOrEqual(352);

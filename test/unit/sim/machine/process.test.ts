@@ -347,7 +347,7 @@ describe('child processes', () => {
     return { closed, files: server.directory.list(bytes('')) };
   };
 
-  it('an orphaned child keeps inherited connections open until its next report to the parent', () => {
+  it('a forked child of a killed server keeps inherited connections open for about another second', () => {
     const long = outlived(20_000, 'file', 500);
     expect(long.closed.map(([name]) => name)).toEqual(['after', 'before']);
     expect(must(long.closed[0])[1]).toBeLessThan(5);
@@ -356,7 +356,7 @@ describe('child processes', () => {
     expect(long.files).toEqual(['temp.rdb']);
   });
 
-  it('an orphaned child finishes its file if no report to the parent is due before then', () => {
+  it('a forked child of a killed server still completes a small RDB file', () => {
     const short = outlived(200, 'file', 2000);
     expect(short.closed.map(([name]) => name)).toEqual(['after', 'before']);
     expect(must(short.closed[1])[1]).toBeGreaterThan(200);

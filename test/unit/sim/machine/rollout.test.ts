@@ -96,7 +96,7 @@ describe('a Deployment', () => {
     expect(nodes.map(({ name, state }) => `${name} ${state}`)).toEqual(['redis-main dead', 'redis-main-new running']);
   });
 
-  test("a surge update on a shared volume loses the old pod's writes after the new pod has loaded", () => {
+  test('when old and new pods overlap on one volume, writes to the old pod after the new pod starts are lost', () => {
     const { ledger, failures } = runFault(UPDATE, set(1, SURGE, { persistentData: true })).report;
     expect(failures).toEqual([]);
     const times = ledger.lostWrites.map(({ acknowledgedMs }) => acknowledgedMs - FAULT_MS);
@@ -133,7 +133,7 @@ describe('a Deployment', () => {
     expect(run.report.ledger.lost).toBe(0);
   });
 
-  test('a Deployment can be updated twice, and adding its replacement pods is valid and idempotent', () => {
+  test('a Deployment with maxSurge replaces its pod correctly in two consecutive rolling updates', () => {
     const topology = set(1, SURGE, { persistentData: true });
     const twice = [0, 4000].map((afterMs): PlanEntry => ({ when: { atMs: FAULT_MS + afterMs }, ...UPDATE }));
     const run = runFault(twice, topology);

@@ -160,7 +160,7 @@ describe('a TCP stream', () => {
     expect(must(world.kernel.eventCounts().segment) - must(segments)).toBe(50);
   });
 
-  it('data sent during a partition arrives merged with the first retransmission after it heals', () => {
+  it('data sent during a partition arrives as one chunk at the first retransmission after the partition heals', () => {
     const { world, server, client, atServer, atClient } = makePair();
     world.run(0.1);
     const partition = world.network.cut([[server.machine.stack], [client.machine.stack]]);

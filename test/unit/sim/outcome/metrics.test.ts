@@ -46,7 +46,7 @@ test('a scenario can set bounds on metrics, and each metric outside its bounds i
   ]);
 });
 
-test('a metric with no occurrences in the run counts as 0 for its bound', () => {
+test('staleMs and failoverMs are checked as 0 if the run had no stale read or failover', () => {
   expect(
     boundsOf(measured, { verdicts: {}, staleMs: { max: 5 }, failoverMs: { max: 5 } }).map(({ value }) => value),
   ).toEqual([0, 0]);

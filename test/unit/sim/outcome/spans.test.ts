@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { discardedOutages, discardedSpans, lengthWithin, outagesOf, unionOf } from '../../../../sim/outcome/spans.ts';
 
-test('an outage lasts from the first write that is not served to the next that is', () => {
+test('an outage lasts from the first failed write until the reply to the next successful write', () => {
   const attempts = [
     { sentMs: 0, servedMs: 1 },
     { sentMs: 100, servedMs: null },
@@ -24,7 +24,7 @@ test('waiting more than a second for a reply counts as downtime', () => {
   ).toEqual([{ fromMs: 2000, toMs: 9000 }]);
 });
 
-test('a span of discarded writes ends with the last discarded write', () => {
+test('a period in which acknowledged writes are discarded ends with the last such write', () => {
   const attempts = [
     { sentMs: 0, servedMs: null, discardedMs: 1 },
     { sentMs: 100, servedMs: null, discardedMs: 101 },
@@ -33,7 +33,7 @@ test('a span of discarded writes ends with the last discarded write', () => {
   expect(discardedSpans(attempts)).toEqual([{ fromMs: 0, toMs: 101 }]);
 });
 
-test("a slow writer's discarded writes are one outage until its next success, excluding idle time", () => {
+test('regularly spaced lost writes count as one outage, but a long idle gap splits the outage in two', () => {
   const discarded = (...times: number[]) =>
     times.map((sentMs) => ({ sentMs, servedMs: null, discardedMs: sentMs + 1 }));
   const served = (sentMs: number) => ({ sentMs, servedMs: sentMs + 1 });

@@ -18,7 +18,7 @@ test.each([
   expect(wordsOf(line)[0]?.map(unescaped)).toEqual(words),
 );
 
-test('an HAProxy section inherits from the latest defaults section, or from the one that it names', () => {
+test('an HAProxy backend inherits from the latest defaults section, unless "from" names another section', () => {
   const { backends } = read(`defaults one
     timeout check 2s
     default-server check inter 1s

@@ -13,7 +13,7 @@ const reasonOf = (code: string, values: ExplanationStep['values']): string =>
 
 const placesOf = (template: string): readonly string[] => template.match(/(?<=\{)\w+/g) ?? [];
 
-test('a plain-language sentence uses only the values of the message that it restates', () => {
+test('the plain-language version of a message uses only placeholders that the original message provides', () => {
   const templates: PhraseTable = ENGLISH;
   for (const [code, sentence] of Object.entries(PLAIN).filter(([key]) => key.split('.').length > 2)) {
     const restated = templates[code.replace('plain.', '')];

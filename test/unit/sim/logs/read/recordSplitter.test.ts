@@ -91,7 +91,7 @@ test.each(Object.entries({ ...EXPORTS, ...PASTED }))(
     ),
 );
 
-test('an exported log entry is cited by its first line, or else by its entry number', () => {
+test('evidence from a JSON log export is cited by line number, or by entry number if lines cannot be used', () => {
   const citedIn = (text = '') => {
     const { incidents, notes } = analysed({ export: text }).report;
     return { line: incidents[0]?.statements.find(({ kind }) => kind === 'promoted')?.lines[0]?.line ?? 0, notes };
