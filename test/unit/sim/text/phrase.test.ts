@@ -27,7 +27,7 @@ test('joinMessages joins several phrases in order, without duplicates', () => {
   expect(joinMessages([])).toBe('');
 });
 
-test('phraseOf adds a phrase field for a phrase, but not for plain text', () => {
+test('phraseOf wraps a translatable message in { phrase }, and returns {} for a plain string', () => {
   expect(phraseOf(votes)).toEqual({ phrase: votes });
   expect(phraseOf('OK')).toEqual({});
 });

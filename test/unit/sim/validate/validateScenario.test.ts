@@ -49,7 +49,7 @@ describe('validateScenario', () => {
     expect(validateScenario(changed(['plan'], plan), 'x').plan).toEqual(plan);
   });
 
-  test('clients that share keys accept only the fields of their own kind', () => {
+  test('a queue, lock or other shared-key client rejects options that belong to another client kind', () => {
     const base = { name: 'C1', zone: 'a', operationsPerSecond: 10, server: 'a:1', timeoutMs: 1000 };
     const read = (fields: Json): unknown =>
       validateScenario(changed(['workload', 'clients'], [{ ...base, ...fields }]), 'x').workload.clients[0];

@@ -61,7 +61,7 @@ test.each([
   },
 );
 
-test('an action that another step interrupts fails with a hint to set mayMiss, which allows it', () => {
+test('a planned command that is interrupted by a kill fails the run, unless its step sets mayMiss', () => {
   const server = [{ name: 'a', restart: 'always' }];
   const action = { when: { atMs: 2000 }, do: 'command', target: 'a', with: { argv: ['BLPOP', 'x', '3'] } };
   const kill = { when: { atMs: 3000 }, do: 'kill', target: 'a' };

@@ -95,7 +95,7 @@ describe('one-owner-per-slot-and-epoch', () => {
       'violated',
     );
   });
-  test('an owner that adopts the epoch of another owner of its slot violates the one-owner invariant', () => {
+  test("a violation is reported if a slot's owner takes on an epoch in which another node owned that slot", () => {
     const taken: Note = { kind: 'epoch', name: B, current: 4, config: 4 };
     expect(claims([a, slots(A, 4)], [b, slots(B, 2)], [b, taken])).toMatchObject({
       verdict: 'violated',
@@ -110,7 +110,7 @@ describe('slot-epochs-never-go-back', () => {
     expect(tell(new SlotEpochsNeverGoBack(), a, slots(B, 9), slots(A, 1, [2], true)).verdict).toBe('holds');
     expect(tell(new SlotEpochsNeverGoBack(), a, slots(B, 9), slots(B, 9, [3])).verdict).toBe('not exercised');
   });
-  test("a slot's epoch is not compared after the slot was unowned or the node restarted", () => {
+  test('a lower epoch for a slot is not a violation after the slot was unassigned or the node restarted', () => {
     expect(tell(new SlotEpochsNeverGoBack(), a, slots(B, 9), slots(null, 0), slots(A, 1)).verdict).toBe(
       'not exercised',
     );
@@ -154,7 +154,7 @@ describe('votes and elections', () => {
 });
 
 describe('newest-claim-stays', () => {
-  test('newest-claim-stays allows a takeover with a higher epoch, but not with a lower one', () => {
+  test('a slot may pass to an owner with a higher epoch, but reverting to an older owner is a violation', () => {
     const [first, second, other] = three();
     const check = new NewestClaimStays([first, second, other]);
     const told = (which: ClusterView, ...notes: readonly Note[]): CheckResult => {
@@ -267,7 +267,7 @@ describe('minority-stops-writes', () => {
     });
   });
 
-  test("a minority primary's deadline to stop writes restarts when a node on its side starts", () => {
+  test('a primary in a minority partition gets more time to stop writes if a node on its side restarts', () => {
     const { views, at, write } = setUp((peer) => peer.name === 'replica');
     const replica = { ...views[1], node: { name: 'replica', process: { state: 'running', startedAt: 11_000_000 } } };
     views.push(replica as never);
@@ -287,7 +287,7 @@ describe('minority-stops-writes', () => {
     expect(write('FUNCTION').verdict).toBe('holds');
   });
 
-  test("restarted peers restore a primary's majority, even though no fault has ended", () => {
+  test('a primary regains its majority, and may accept writes again, when the dead primaries restart', () => {
     const { check, views, at, write } = setUp();
     const peers = views.slice(1).map(({ node: { process } }) => process as { state: SimProcess['state'] });
     const all = (state: SimProcess['state']): void => {

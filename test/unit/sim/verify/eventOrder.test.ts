@@ -32,7 +32,7 @@ describe('a run with an expected order of events', () => {
     expect(failures([FOLLOWS, ODOWN, { kind: 'note.leader', node: 's1' }, PROMOTED])).toEqual([]);
   });
 
-  test('an order failure names the early or missing event, and when the preceding event occurred', () => {
+  test('if events do not occur in the expected order, the failure names the early or missing event', () => {
     expect(failures([ODOWN, FOLLOWS])[0]).toMatch(
       /^expected order: note\.role of n2 \(role replica\) occurred too early, at [\d,]+ ms; note\.odown occurred at 1[2-4],\d{3} ms$/,
     );
@@ -43,7 +43,7 @@ describe('a run with an expected order of events', () => {
   });
 });
 
-test('each event matches one position in the expected order, and an early event may occur again', () => {
+test('an event that is expected twice must occur twice, and extra events do not break the expected order', () => {
   const heard = (events: string): string | null => {
     const order = new EventOrder(['a', 'b', 'b'].map((kind): EventPattern => ({ kind })));
     [...events].forEach((event, index) => order.happened(index, ({ kind }) => kind === event));

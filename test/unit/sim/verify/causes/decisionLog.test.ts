@@ -94,18 +94,18 @@ const CHAIN = [
 ];
 
 describe('explain', () => {
-  test('explain traces a failover back to its fault, from the chronicle and from a trace alike', () => {
+  test('a failover is traced back to the same fault from the in-memory decision log and from a saved trace', () => {
     const told = failover();
     expect(explain(told.chronicle, 232)).toEqual(CHAIN);
     expect(explain(recordsOfTrace(told.trace), 232)).toEqual(CHAIN);
   });
 
-  test('trace records list the causes that the chronicle inferred', () => {
+  test('the trace records of SDOWN and ODOWN list the IDs of the events that caused them', () => {
     const because = (id: number): unknown => failover().trace.find((record) => record.id === id)?.detail?.['because'];
     expect([because(211), because(231), because(232)]).toEqual([[99, 100], [210, 220, 201], undefined]);
   });
 
-  test("a sentinel's SDOWN is not a cause of an ODOWN if it came after the last reply counted", () => {
+  test("another sentinel's SDOWN counts as a cause of ODOWN only if it preceded the replies that formed the quorum", () => {
     const told = failover();
     told.note(301, told.s2, 300, say.event(SENTINEL_EVENT.noSdown, R0, [299]));
     told.note(311, told.s2, 310, say.event(SENTINEL_EVENT.sdown, R0, [299]));
@@ -131,7 +131,7 @@ describe('explain', () => {
     ]);
   });
 
-  test('explain describes votes and elections, but not events that are not decisions', () => {
+  test('explain describes votes and elections, but returns nothing for a routine status event', () => {
     const told = failover();
     told.note(601, told.s1, 600, say.vote(1, A));
     told.note(602, told.s1, 600, say.leader(1, A, 2));

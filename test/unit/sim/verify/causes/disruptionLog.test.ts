@@ -45,7 +45,7 @@ describe('the reach of a fault', () => {
     ],
     ['a fault that affects nothing', {}, false],
   ] as readonly (readonly [string, FaultScope, boolean])[])(
-    'whySilent blames a fault only if it affects either peer or their link: %s',
+    'a fault explains missing messages only if it affects the sender, the receiver or their link: %s',
     (_, reach, expected) => expect(silenced(reach, 5)).toBe(expected),
   );
 });

@@ -74,7 +74,7 @@ describe('judgeReads', () => {
     expect(staleMs(history)).toEqual([0, 0]);
   });
 
-  test('staleness uses out-of-order acknowledgements, and ignores unanswered reads and foreign values', () => {
+  test('staleness is correct for writes acknowledged out of order, and skips failed reads and unknown values', () => {
     const history = historyOf([
       { invoked: 10, acknowledged: 90 },
       { invoked: 20, acknowledged: 50 },
@@ -117,7 +117,7 @@ describe('judgeReads', () => {
 });
 
 describe('fresh-reads', () => {
-  test('fresh-reads needs at least one read, holds if all are fresh, and otherwise names the stalest', () => {
+  test('fresh-reads holds if no read is stale, and otherwise reports the stalest read', () => {
     const history = historyOf(WRITES);
     const check = new FreshReads(history);
     expect(check.isSafety).toBe(false);
