@@ -92,7 +92,7 @@ describe('history-prefix', () => {
     ).toMatchObject({ verdict: 'holds' });
   });
 
-  test('history-prefix allows a partial resync from a shared offset, but not from beyond the fork', () => {
+  test("a partial resync is a violation if the replica's offset is past the point where the new primary was promoted", () => {
     const fork = [
       start,
       [primary, stream('primary', A, 8, 'abcdefgh')],
@@ -150,7 +150,7 @@ describe('equal-offset-equal-data', () => {
     expect(data(made, [replica, history('full-sync', A, 4, null, 4, 12)])).toMatchObject({ verdict: 'violated' });
   });
 
-  test('data loaded under an existing replication ID is compared, and does not replace the reference', () => {
+  test("data that a replica loads from disk must match the primary's data at the same replication ID and offset", () => {
     expect(data(made, [replica, history('load', A, 4, A, 4, 12)])).toMatchObject({ verdict: 'violated', event: 2 });
     expect(
       data(made, [replica, history('load', A, 4, A, 4, 11)], [replica, stream('replica', A, 4, '', 11)]),
@@ -165,7 +165,7 @@ describe('equal-offset-equal-data', () => {
     });
   });
 
-  test("a replica is compared with the primary's latest digest at an offset", () => {
+  test('if a primary reports two data digests at one offset, a replica must match the later digest', () => {
     expect(
       data([primary, history('newBacklog', A, 4, null, 4, 10)], made, [replica, stream('replica', A, 4, 'abcd', 11)]),
     ).toMatchObject({ verdict: 'holds' });

@@ -175,7 +175,7 @@ describe('epochs-never-go-back', () => {
     expect(check.finish()).toMatchObject({ verdict: 'violated', detail, event: 2 });
   });
 
-  test('the epoch of a started failover must survive a restart only once a vote was cast in it', () => {
+  test('a restarted sentinel may forget the epoch of its failover attempt, unless it had voted in that epoch', () => {
     const begun = (...more: readonly Note[]): string => {
       const check = new EpochsNeverGoBack();
       const first = sentinel('s1');
@@ -191,7 +191,7 @@ describe('epochs-never-go-back', () => {
     expect(begun(say.epoch(1, 0))).toBe('violated');
   });
 
-  test('a newer config epoch for the same primary must survive a restart only after a later save', () => {
+  test('a restarted sentinel may forget a newer config epoch, unless a later vote had saved its configuration', () => {
     const heard = (...more: readonly Note[]): string => {
       const check = new EpochsNeverGoBack();
       const first = sentinel('s1');
@@ -360,7 +360,7 @@ describe('only-listed-replicas-promoted', () => {
     ]);
   });
 
-  test('a replica does not count as listed by its primary if its only PSYNC was refused', () => {
+  test('a replica whose only PSYNC was refused does not count as discoverable by sentinels', () => {
     const named = new MonitoredNodes(find);
     const asked = nodes['3'];
     asked.primary = bytes('10.0.0.1:6379');
@@ -380,7 +380,7 @@ describe('only-listed-replicas-promoted', () => {
     expect(named.has(bytes('mymain'), asked)).toBe(true);
   });
 
-  test('a replica that once waited for a snapshot counts as listed, even if it is refused later', () => {
+  test('a replica whose PSYNC was once not refused stays discoverable by sentinels after a later refusal', () => {
     const named = new MonitoredNodes(find);
     const asked = nodes['3'];
     asked.primary = bytes('10.0.0.1:6379');

@@ -29,7 +29,7 @@ const state = (over: Partial<FinalState>): FinalState => ({
 });
 
 describe('views of sentinels', () => {
-  test("the sentinels' primary is the one with the highest config epoch, then with most sentinels", () => {
+  test('when sentinels disagree on the primary, the highest config epoch wins, and then the majority', () => {
     const all = [sentinel('s1'), sentinel('s2'), sentinel('s3'), sentinel('s4', 'dead')];
     for (const one of all) one.note(say.belief(R0));
     expect(primaryReportedBy(all, NAME)).toBe(R0);
@@ -111,7 +111,7 @@ describe('sentinels-agree', () => {
     ).toEqual(['violated', `s2 reports ${R0} (epoch 0) as the primary of mymain, expected ${R1}`]);
   });
 
-  test('a sentinel that had no time to catch up is not judged, but its configuration counts if newest', () => {
+  test('a sentinel with an outdated primary does not violate sentinels-agree if it had no time to catch up', () => {
     const late = 100_000 - PROPAGATION_MS_MAX + 1;
     expect(
       verdict(

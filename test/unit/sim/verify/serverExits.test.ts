@@ -75,12 +75,15 @@ test.each([
     [">>> 'user a'", 'Syntax error'],
     2,
   ],
-])('server exits get one failure class and one description per distinct bug: %s', (_, first, second, count) => {
-  const { start, results } = server();
-  for (const lines of [[READY], first, second, first]) start(lines);
-  const sentences = sentencesOf(reportOf(results()));
-  expect([sentences.length, new Set(sentences).size]).toEqual([count, count]);
-});
+])(
+  'repeated server exits are grouped into one reported failure for each distinct cause: %s',
+  (_, first, second, count) => {
+    const { start, results } = server();
+    for (const lines of [[READY], first, second, first]) start(lines);
+    const sentences = sentencesOf(reportOf(results()));
+    expect([sentences.length, new Set(sentences).size]).toEqual([count, count]);
+  },
+);
 
 test('a crash of a child process and a crash of its server are reported separately', () => {
   const { start, results } = server();
@@ -104,7 +107,7 @@ test.each([
   expect(results()[1]?.verdict).toBe(verdict);
 });
 
-test('a rejected file does not explain a later start that hangs', () => {
+test('a server that hangs at start-up is not blamed on the corrupt file that failed its previous start', () => {
   const { state, start, results } = server();
   start([READY]);
   start([CORRUPT]);
@@ -136,7 +139,7 @@ test('replica data differences are classified by their kind and key type, not by
   expect(failureClasses(report).map((one) => sameFailure(one, released))).toEqual([true, false, false]);
 });
 
-test('findings without a key are classified by the message codes of their first statement', () => {
+test('violations that differ only in node names are grouped into one reported failure', () => {
   const lists = (node: string, listed: Phrase) =>
     joinMessages([phrase('list.otherRole', { node, other: 'n3', listed, role: 'down' }), node]);
   const [primary, replica] = [phrase('stall.aPrimary'), phrase('stall.replicaOf', { primary: 'n1' })];

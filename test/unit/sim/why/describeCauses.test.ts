@@ -6,7 +6,7 @@ import type { RunObservation } from '../../../../sim/results/experiments.ts';
 const run = (lost: number, unverified: number) =>
   ({ lost, unverified, violated: [], missingReplicas: 0 }) as unknown as RunObservation;
 
-test('a change is not blamed for lost writes that the original run could not verify', () => {
+test("a comparison of two runs' lost writes also gives their unverified writes, if there are any", () => {
   expect(renderMessage(describeCost([], run(2, 756), run(14, 0), [{ kind: 'loss' }]) ?? '')).toContain(
     '14 writes are known to be lost instead of 2, with 0 unverified instead of 756',
   );

@@ -64,17 +64,20 @@ describe('causes', () => {
     [16, 39, ['s0', 's15']],
     [60, 119, ['s3', 's41']],
     [60, 119, ['s11', 's12', 's59']],
-  ])('among %i settings and within %i runs, the search finds that %j help only together', (count, runsMax, needed) => {
-    const { found, runs } = search(
-      settings(count),
-      (ids) => (needed.every((id) => ids.includes(id)) ? WELL : LOSS),
-      runsMax,
-    );
-    expect(found).toEqual([needed.join('+')]);
-    expect(runs).toBeLessThanOrEqual(runsMax);
-  });
+  ])(
+    'among %i settings and within %i runs, --why finds that only changing all of %j prevents the loss',
+    (count, runsMax, needed) => {
+      const { found, runs } = search(
+        settings(count),
+        (ids) => (needed.every((id) => ids.includes(id)) ? WELL : LOSS),
+        runsMax,
+      );
+      expect(found).toEqual([needed.join('+')]);
+      expect(runs).toBeLessThanOrEqual(runsMax);
+    },
+  );
 
-  test('a group of changes that could not be minimised within the budget is not reported', () => {
+  test('--why reports no cause if it runs out of runs before narrowing down the settings', () => {
     expect(search(settings(16), (ids) => (ids.includes('s0') && ids.includes('s15') ? WELL : LOSS), 30).found).toEqual(
       [],
     );
@@ -82,7 +85,7 @@ describe('causes', () => {
 });
 
 describe('results that depend on the seed', () => {
-  test('a change that helps with only one seed is not a cause', () => {
+  test('--why does not blame a setting if changing it prevents the loss with only one seed', () => {
     expect(search(settings(3), (ids, seed) => (ids.includes('s1') && seed === 1 ? WELL : LOSS)).found).toEqual([]);
   });
 

@@ -43,23 +43,23 @@ const violated = (name: string, event: number): Parameters<typeof disprovedAssum
 const permitted = (name: string, event: number, given: LossExplanation, of: WriteRecord = write()): boolean =>
   unlessDisproved(given, of, disprovedAssumptionsOf(violated(name, event))).permitted;
 
-test('only the second step of the example loss counts as the replacement of a primary', () => {
+test('isReplacement is true for a write lost by failover, and false for a write lost by a process kill', () => {
   expect(replaced.chain.map(isReplacement)).toEqual([false, true]);
 });
 
 describe('violated invariants about replication positions', () => {
-  test('a loss is not permitted if any of its steps is at or after a history-prefix violation', () => {
+  test('a write lost at or after a violation of the history-prefix invariant counts as a bug', () => {
     expect(permitted('history-prefix', 55, replaced)).toBe(false);
     expect(permitted('history-prefix', 50, died)).toBe(false);
   });
-  test('a loss stays permitted if all its steps precede a history-prefix violation', () =>
+  test('an expected write loss is not turned into a bug by a later history-prefix violation', () =>
     expect(permitted('history-prefix', 61, replaced)).toBe(true));
-  test('a loss step at the end of the run counts as later than any violation', () =>
+  test('a write found lost only at the end of the run counts as a bug after a history-prefix violation', () =>
     expect(permitted('history-prefix', 61, explanation(step(0, DIED)))).toBe(false));
 });
 
 describe('violated invariants about promotions', () => {
-  test('a loss by failover is not permitted after a one-vote-per-epoch violation', () =>
+  test('a write lost in a failover counts as a bug if a sentinel had voted twice in one epoch', () =>
     expect(permitted('one-vote-per-epoch', 60, replaced)).toBe(false));
   test('a one-vote-per-epoch violation does not affect earlier losses, or losses by a kill alone', () => {
     expect(permitted('one-vote-per-epoch', 61, replaced)).toBe(true);
@@ -68,17 +68,17 @@ describe('violated invariants about promotions', () => {
 });
 
 describe('violated invariants about writes that should be refused', () => {
-  test('the loss of a write that should have been refused is never permitted', () => {
+  test('losing a write that the primary should have refused always counts as a bug', () => {
     expect(permitted('minority-stops-writes', 30, replaced)).toBe(false);
     expect(permitted('min-replicas-stop-writes', 30, died)).toBe(false);
   });
-  test('a wrongly accepted write does not affect the losses of earlier or later writes', () => {
+  test('one wrongly accepted write does not make the loss of other writes count as a bug', () => {
     for (const event of [1, 29, 31]) expect(permitted('minority-stops-writes', event, replaced)).toBe(true);
   });
 });
 
 describe('violated invariants about WAIT', () => {
-  test('the loss of a write confirmed by WAIT is not permitted after a wait-counts-replicas violation', () =>
+  test('losing a write that WAIT confirmed counts as a bug if WAIT had miscounted replicas', () =>
     expect(permitted('wait-counts-replicas', 50, died, write(2))).toBe(false));
   test('a wait-counts-replicas violation does not affect writes without WAIT, or earlier losses', () => {
     expect(permitted('wait-counts-replicas', 50, died)).toBe(true);
@@ -86,7 +86,7 @@ describe('violated invariants about WAIT', () => {
   });
 });
 
-test('every built-in safety invariant invalidates some explanations of loss when it is violated', () => {
+test('violating any built-in safety invariant can turn an otherwise expected write loss into a bug', () => {
   const folder = new URL('../../../../../sim/verify/', import.meta.url);
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts'))
@@ -99,7 +99,7 @@ test('every built-in safety invariant invalidates some explanations of loss when
 });
 
 describe('verdicts that affect no explanation', () => {
-  test('a loss is unaffected by custom or holding invariants, or if it already counts as a bug', () => {
+  test("a lost write's classification is not changed by custom invariants or by invariants that hold", () => {
     expect(permitted('our-own-rule', 1, replaced)).toBe(true);
     expect(disprovedAssumptionsOf([{ name: 'history-prefix', verdict: 'holds', detail: 'x' }])).toEqual([]);
     const bug = { ...died, permitted: false };

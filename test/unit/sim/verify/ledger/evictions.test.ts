@@ -60,7 +60,7 @@ describe('the first eviction after a write', () => {
     );
   });
 
-  test('Evictions.first ignores evictions caused by the final read', () => {
+  test('evictions caused by reading the keys back at the end of a run are tracked separately', () => {
     const evictions = evictedAt();
     evictions.lastReadBegins();
     evictions.note(

@@ -124,7 +124,7 @@ describe('modelAgrees', () => {
   const verdict = (surviving: readonly WriteRecord[], found: FinalReadResult): string =>
     modelAgrees(surviving, history, found).verdict;
 
-  test('modelAgrees holds if the final read matches the surviving writes', () =>
+  test('modelAgrees holds if the keys read at the end of a run contain exactly the writes expected to survive', () =>
     expect(verdict(writes, read(['b', 'a'], 'w'))).toBe('holds'));
 
   test.each([

@@ -219,7 +219,7 @@ describe('writes that survive a migration', () => {
     expect([story.surviving('source'), story.surviving('target')]).toEqual([['C1:0'], ['C1:0']]);
   });
 
-  test('a repeated RESTORE restores the value that its own MIGRATE read', () => {
+  test('when MIGRATE is retried, each RESTORE writes the value that was read by its own attempt', () => {
     const story = written();
     story.sent('source', A, 100, 'earlier.');
     story.restored('target', B, 50, 'earlier.');
@@ -332,7 +332,7 @@ describe('causes of loss in a migration', () => {
     ]);
   });
 
-  test("deleting a lost slot's keys also explains the loss of a write at the same offset", () => {
+  test('a write made just before its node deletes the keys of a lost slot counts as an expected loss', () => {
     const story = written();
     story.dropped('source', A, 100);
     expect(causes(story.report('target'))).toEqual([

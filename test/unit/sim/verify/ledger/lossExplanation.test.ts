@@ -143,7 +143,7 @@ describe('permitted losses', () => {
     });
   });
 
-  test('a loss is permitted if a later snapshot without the write replaced the one that had it', () => {
+  test('losing a write is expected if the only snapshot that contained it was overwritten', () => {
     const story = written(true);
     story.note('first', { kind: 'saved', id: A, offset: replOffset(100) });
     story.note('first', { kind: 'saved', id: A, offset: replOffset(60) });

@@ -32,7 +32,7 @@ test("each position change records the node's previous replication ID and latest
   ]);
 });
 
-test('saved positions are kept per node, and a node without events has none', () => {
+test('the replication offsets of RDB saves are recorded separately for each node', () => {
   const log = new PositionLog();
   const node = view('node');
   log.note(node, { kind: 'saved', id: A, offset: replOffset(9) }, causeId(4), micros(1));

@@ -39,7 +39,7 @@ const executed = (node: 0 | 1, id: Bytes, offset: number, token: Bytes): void =>
   );
 };
 
-test("a repeated write counts at each position in the serving node's history, in execution order", () => {
+test('a retried write that executes twice is listed twice among the surviving writes, in execution order', () => {
   for (const [node, id] of [
     [0, A],
     [1, B],

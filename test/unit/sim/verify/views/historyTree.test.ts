@@ -34,7 +34,7 @@ describe('HistoryTree', () => {
     expect(tree.path(C)).toEqual([A, B, C]);
   });
 
-  test('a replica that has the new ID but has not reached the fork includes only its own offset', () => {
+  test('a replica that adopts a new replication ID while lagging has only the writes up to its own offset', () => {
     const tree = new HistoryTree();
     tree.add(history('start', A, 0));
     tree.add(history('promotion', B, 100, A));
@@ -43,7 +43,7 @@ describe('HistoryTree', () => {
     expect(tree.contains(B, 90, A, 100)).toBe(false);
   });
 
-  test("a new history can start at a lower offset than its parent's end, and still include the parent", () => {
+  test('a replication history that restarts at offset 0 still includes the writes of its parent history', () => {
     const tree = new HistoryTree();
     tree.add(history('start', A, 0));
     tree.add(history('newBacklog', B, 0, A, 500));
@@ -59,7 +59,7 @@ describe('HistoryTree', () => {
     expect(tree.branch(A)).toBeUndefined();
   });
 
-  test('the first event for a replication ID defines it, and loading under the same ID makes no cycle', () => {
+  test('a replication ID loaded from disk is not its own parent, and later events do not redefine it', () => {
     const tree = new HistoryTree();
     tree.add(history('load', A, 100, A));
     expect(tree.branch(A)).toEqual({ parent: null, parentOffset: 100, start: 100 });
