@@ -73,7 +73,7 @@ describe('the state file of a fidelity campaign', () => {
     expect(readFileSync(file, 'utf8')).toBe('nothing\n');
   });
 
-  test('disturbed and failed runs are counted separately, and runs of a changed scenario are ignored', () => {
+  test('runs that stalled or failed are kept apart from valid runs, and runs of an edited scenario are ignored', () => {
     expect(
       [finished(), finished({ stallMs: STALL_MS_MAX + 1 }), finished({ run: null, stallMs: 0 })].map(kindOf),
     ).toEqual(['counted', 'disturbed', 'failed']);
@@ -118,7 +118,7 @@ describe('docs/reference/fidelity-real-time.md', () => {
     expect(fidelityPage([compare([4000], [4100])], [], runs, '0.1.0')).toContain('No row differs.');
   });
 
-  test('at least 20 built-in fidelity scenarios cover all four areas and can run on real Redis', () => {
+  test('at least 20 scenarios for replication, persistence, Sentinel and Cluster can also run on real Redis', () => {
     expect(FIDELITY_SCENARIOS.length).toBeGreaterThanOrEqual(20);
     expect(FIDELITY_SCENARIOS.map((name) => name.split('/')[0])).toEqual(
       expect.arrayContaining(['replication', 'persistence', 'sentinel', 'cluster']),

@@ -23,12 +23,12 @@ test.each([
   expect(thrice(binary)).toEqual({ kind: 'compared', seeds: 3, differences });
 });
 
-test('a sweep ignores a difference in one of three seeds, and needs three seeds for a result', () => {
+test('comparing the simulator with a real binary needs three seeds, and tolerates one seed that differs', () => {
   expect(against({}, {}, { downtimeMs: 9000, promoted: ['n3'] })).toMatchObject({ differences: [] });
   expect(against({}, {})).toEqual({ kind: 'open' });
 });
 
-test('the sweep page counts only compared rows, and lists the others', () => {
+test('the simulator-versus-binary report excludes unsupported and pending scenarios from its match rate', () => {
   const results = [thrice({}), thrice({ lostPercent: 9 }), against({ refused: 'needs TLS' }), against()];
   const rows = results.map((result, index) => ({ scenario: `s${index}`, version: 'v', result }));
   const page = sweepPage(rows, ['Redis 7.0.15']);

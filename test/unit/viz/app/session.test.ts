@@ -41,7 +41,7 @@ const opened = async (): Promise<Session> => {
 };
 
 describe('Session', () => {
-  test('a session keeps a tree of forks, and switches branch only when a view is recorded', async () => {
+  test('forking a run adds a child branch, which becomes the current branch only when it is selected', async () => {
     const session = await opened();
     const [root] = session.branches;
     const first = await session.fork(killAt(10_001));
@@ -53,7 +53,7 @@ describe('Session', () => {
     expect(session.source).toMatchObject({ kind: 'text', seed: 3 });
   });
 
-  test('a run that the worker has evicted is rebuilt with its parents, with the same trace hash', async () => {
+  test("a forked run that was dropped from the worker's cache is recomputed with the same trace hash", async () => {
     const session = await opened();
     const root = session.branches[0] as RunBranch;
     const first = await session.fork(killAt(10_001));

@@ -22,7 +22,7 @@ test('a Compose file takes precedence over other files, preferring the one in th
   expect(namesOf(compose('stack.yml'), file('redis.conf'))).toEqual(['stack.yml']);
 });
 
-test('without a Compose file, Helm values are preferred to configuration files, and notes are ignored', () => {
+test('without a Compose file, values.yaml is preferred to redis.conf, and unrelated text files are ignored', () => {
   expect(namesOf(file('values.yaml', 'replica:\n  replicaCount: 2\n'), file('redis.conf'))).toEqual(['values.yaml']);
   expect(namesOf(file('redis.conf'), file('sentinel.conf'), file('notes.txt'))).toEqual([
     'redis.conf',
@@ -50,7 +50,7 @@ test("manifests are selected together, and a chart's values are selected rather 
   ).toEqual(['values.yaml']);
 });
 
-test('a referenced file is found by its path, or else by a unique suffix, which is reported', () => {
+test('a referenced file is found by its exact path, or else by a unique partial match, with a notice', () => {
   const assumed: string[] = [];
   const read = createFileReader(
     [

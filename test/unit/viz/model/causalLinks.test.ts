@@ -20,7 +20,7 @@ describe('CausalLinks', () => {
     expect(links.because(rowOf('note', 'odown'))).not.toHaveLength(0);
   });
 
-  test('the effects of an event are the inverse of the cause links', () => {
+  test('an event is listed among the effects of each of its causes', () => {
     const kill = rowOf('kill');
     const plan = links.parent(kill);
     expect(recording.kindName(plan)).toBe('plan');

@@ -4,7 +4,7 @@ import { play } from '../../../../viz/model/play.ts';
 import { cachedRun } from './cachedRun.ts';
 import { finished } from '../../../support/finished.ts';
 
-test("a run does not differ from itself, and first differs from a fork at the fork's new step", () => {
+test('a forked run first differs from the original run at the time of the added fault', () => {
   const { recording, scenario } = cachedRun('sentinel/primary-killed');
   expect(firstDifference(recording, recording)).toBeNull();
   const atMicros = 15_000_001;

@@ -27,7 +27,7 @@ describe('lesson metrics of a run', () => {
   });
 });
 
-test('a claim about a metric holds only within its bounds, or for the exact name that it gives', () => {
+test("a lesson's statement about a metric is true only if the value is in range or equals the expected name", () => {
   expect(claimHolds(view, { figure: 'failovers', min: 1, max: 1 })).toBe(true);
   expect(claimHolds(view, { figure: 'failovers', min: 2 })).toBe(false);
   expect(claimHolds(view, { figure: 'failovers', max: 0 })).toBe(false);

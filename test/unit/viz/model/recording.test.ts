@@ -28,7 +28,7 @@ describe('Recording', () => {
       expect(words).toContain(word);
   });
 
-  test('a recording keeps details only for rare kinds of record', () => {
+  test('a recording keeps the details of rare events such as faults, but not of network segments', () => {
     const kept = [...recording.detailed()];
     expect(kept.length).toBeLessThan(recording.count / 5);
     expect(kept.some(([row]) => recording.kindName(row) === 'fault')).toBe(true);

@@ -34,13 +34,13 @@ describe('paused simulations cached along a run', () => {
     queryServer(world, 'redis-replica-1', [['INFO'], ['DBSIZE']]),
   ];
 
-  test('no simulation is prepared in advance before the first inspection', () => {
+  test('no replay checkpoint is created until a point in the run is first inspected', () => {
     const parking = new ReplayCheckpoints(scenario, 4, recording);
     expect(parking.tend()).toBe(false);
     expect(parking.places).toEqual([]);
   });
 
-  test('a resumed cached simulation equals a fresh run to the same time, even in the recovery phase', () => {
+  test('resuming from a replay checkpoint gives the same state as running from the start', () => {
     const parking = new ReplayCheckpoints(scenario, 4, recording);
     for (const at of [3_700_000, 3_699_000, 5_300_000, 4_999_999]) {
       const fresh = new SteppedRun(scenario, 4);
@@ -51,7 +51,7 @@ describe('paused simulations cached along a run', () => {
     }
   });
 
-  test('after an inspection, a paused simulation is cached shortly before that time', () => {
+  test('inspecting a point in a run creates a replay checkpoint shortly before that point', () => {
     const parking = new ReplayCheckpoints(scenario, 4, recording);
     parking.take(3_700_000);
     tendAll(parking);

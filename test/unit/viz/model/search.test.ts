@@ -26,7 +26,7 @@ describe('event search', () => {
     for (const row of rows) expect(describeRow(recording, row)).toMatch(/C1.*failed/);
   });
 
-  test('a "not followed by" query respects its time limit and node, and is undecided past the run\'s end', () => {
+  test('the query "A not followed by B" honours its time limit, and is undecided if the run ends first', () => {
     expect(find(recording, 'kind:kill not followed by word:leader within 3000 ms')).toHaveLength(1);
     expect(find(recording, 'kind:kill not followed by word:leader within 30 s')).toEqual([]);
     expect(find(recording, 'kind:kill not followed by word:leader within 30 s on the same node')).toHaveLength(1);

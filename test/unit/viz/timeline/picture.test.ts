@@ -54,7 +54,7 @@ test('each visible reply has a click target that leads to its trace record', () 
   expect(rows).toEqual(expect.arrayContaining(seen));
 });
 
-test("the covered part of a timeline hides the failover, the loss and nodes' outdated views", () => {
+test('the timeline shows no failover or data loss labels in the part that is not yet revealed', () => {
   expect(wordsOf(sceneOf(run, 0, 65))).toContain('sees n1');
   expect(wordsOf(sceneOf(run, 0, 65, votedAt * 1e6 - 1e6))).not.toMatch(/lost|sees|\d s/);
 });

@@ -31,7 +31,7 @@ const momentOf = (kind: MomentKind, at: number, row = 7): Moment => ({
 const lane = layout.nodeRows.get('redis-main');
 const middle = (lane?.top ?? 0) + (lane?.height ?? 0) / 2;
 
-test('legend symbols have unique names within a group, and markers and board parts have unique looks', () => {
+test('no two legend symbols in a group share a label, and no two markers look the same', () => {
   for (const group of new Set(SYMBOLS.map((sign) => sign.group))) {
     const signs = SYMBOLS.filter((sign) => sign.group === group);
     for (const table of Object.values(TABLES))

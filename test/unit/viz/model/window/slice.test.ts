@@ -88,7 +88,7 @@ describe('operations in a time window', () => {
     [0, 61_000_000],
     [19_000_000, 26_000_000],
     [20_000_000, 20_400_000],
-  ])('the window from %i to %i has the worst operation outcome of each lane and column', (from, to) => {
+  ])("between %i and %i microseconds, each timeline column shows each client's worst operation result", (from, to) => {
     const request = window(from, to);
     const { starts, column, at, fate, row } = sliceOperations(recording, columns, request);
     const wanted = new Map<string, number>();
@@ -122,7 +122,7 @@ describe('operations in a time window', () => {
     expect(few.texts[0]).not.toBe('');
   });
 
-  test('buffersOf lists all five transferable buffers of a slice', () => {
+  test("buffersOf returns the five buffers that transfer a timeline window's data between threads", () => {
     const request = window(0, recording.endAt);
     const messages = sliceMessages(recording, new MessageIndex(recording, request.words, request.laneOf), request);
     const operations = sliceOperations(recording, columns, request);
