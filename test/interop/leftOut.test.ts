@@ -75,7 +75,7 @@ describe("the manual's list of unsupported Redis features", () =>
       expect(missing(names.toReversed())).toEqual([]);
     });
 
-    test("the engine's sentinel has every command of a real sentinel", async () => {
+    test('a simulated sentinel supports every command that a real sentinel does', async () => {
       const names = (
         await ask(
           sentinels.map(({ port }) => port),

@@ -56,7 +56,7 @@ const errorsOf = async ({ port, directory }: ServerProcess, primary: ServerProce
 
 requireVersions(() =>
   test.each(['valkey-8', 'valkey-9'] as const)(
-    'the engine names Valkey in the same errors as a real %s',
+    'error replies contain the name Valkey in the same cases as on a real %s',
     async (version) => {
       const kinds = [
         startServerProcess('redis', ['--repl-diskless-sync', 'no', '--enable-debug-command', 'yes']),

@@ -66,7 +66,7 @@ requireVersions(() =>
     );
 
     test.each(fewerInCi(REAL_VERSIONS, { every: 3 }))(
-      'MIGRATE to the engine gives the same results as to a real %s',
+      'MIGRATE from other versions gives the same results for a simulated and a real %s target',
       async (version: VersionName) => {
         // A server cannot migrate a key to itself.
         const others = KINDS.filter((kind) => !kind.endsWith(version));

@@ -118,7 +118,7 @@ const compare = (): void => {
     (await Promise.all([containers.run(start, 'onStop'), containers.run(start, 'onServerExit')])).join(' ');
   const cases = [...FOUND, ...fc.sample(starts, fewerInCi(1200, 100))];
 
-  test('the imported model predicts what PID 1 does on SIGTERM and after a server crash', async () => {
+  test("the importer predicts how a container's start script reacts to SIGTERM and to a server crash", async () => {
     const decided = cases.map((start) => ({ ...start, ours: modelled(start) })).filter(({ ours }) => ours !== null);
     const different: string[] = [];
     for (const one of decided) {
@@ -130,7 +130,7 @@ const compare = (): void => {
     expect(decided.length / cases.length).toBeGreaterThan(0.85);
   });
 
-  test('after withExec, the server gets the signal and its container exits with it', async () => {
+  test('adding exec to a start script lets the server receive SIGTERM, and the container exit with the server', async () => {
     const wrapped = cases.filter((start) => start.form !== 'called' && modelled(start) !== LIKE_SERVER);
     const fixed = wrapped
       .map((start) => ({ ...start, script: withExec(start.script) ?? '' }))

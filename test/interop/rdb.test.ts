@@ -135,7 +135,7 @@ describe('RDB compatibility with redis-server 7.0', () =>
       );
     });
 
-    test('RESTORE refuses what redis-server refuses', async () => {
+    test('RESTORE rejects the same corrupt payloads and invalid options as redis-server', async () => {
       const damage = fc.tuple(fc.nat(), fc.integer({ min: 1, max: 255 }));
       const options = fc.array(fc.constantFrom('REPLACE', 'absttl', 'IDLETIME', 'FREQ', '5', '-1', '300', 'x'), {
         maxLength: 4,

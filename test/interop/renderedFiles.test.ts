@@ -129,7 +129,7 @@ const FIXES: readonly Fix[] = [
 describe('docker-compose config', () =>
   requireProgram('docker-compose', (run) => {
     test.each(Object.entries(PROJECTS))(
-      'a Compose project imports like its docker-compose config output: %s',
+      'a Compose project and its docker-compose config output import as the same deployment: %s',
       (_name, files) => {
         const folder = folderWith(files);
         const given = Object.keys(files).filter((name) => name.startsWith('compose.'));
@@ -139,7 +139,7 @@ describe('docker-compose config', () =>
     );
 
     test.each(Object.entries(PROJECTS))(
-      'a Compose project with fixes applied imports like its docker-compose config output: %s',
+      'a fixed Compose project and its docker-compose config output import as the same deployment: %s',
       (_name, files) => {
         const given = Object.keys(files).filter((name) => name.startsWith('compose.'));
         const fixed = FIXES.reduce<readonly DeploymentFile[]>(
@@ -208,14 +208,14 @@ describe('kubectl kustomize', () =>
       'configMapGenerator: [{ name: config, behavior: replace, files: [redis.conf=own.conf] }]',
       'secretGenerator: [{ name: word, behavior: merge, envs: [word.env] }]',
       'patches: [{ target: { name: web }, patch: "- { op: add, path: /spec/replicas, value: 2 }" }]',
-    ])('a Kustomize overlay with %j imports like its kubectl kustomize output', (change) => {
+    ])('a Kustomize overlay with %j and its kubectl kustomize output import as the same deployment', (change) => {
       const folder = overlay(change);
       expect(withoutOrigins(loadOutput(folder, run(folder, ['kustomize', 'live'])))).toEqual(
         withoutOrigins(load(folder, 'live/kustomization.yaml')),
       );
     });
 
-    test('the kubectl command suggested for an unsupported patch produces the patched deployment', () => {
+    test('the error for an unsupported Kustomize patch suggests a kubectl command whose output can be imported', () => {
       const folder = overlay(
         'patches: [{ target: { kind: StatefulSet }, patch: "- { op: add, path: /spec/replicas, value: 2 }" }]',
       );
