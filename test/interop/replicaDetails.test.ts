@@ -125,7 +125,7 @@ describe('a primary and its replica compared with redis-server 7.0', () =>
       servers = [];
     });
 
-    test('with replica-ignore-maxmemory no, a full replica refuses writes but advances its offset', async () => {
+    test('with replica-ignore-maxmemory no, a replica over maxmemory drops writes but advances its offset', async () => {
       const said = await same(async (pair) => {
         const { primary, replica } = pair;
         const before = Number(await info(replica, 'unexpected_error_replies'));
@@ -211,7 +211,7 @@ describe('a primary and its replica compared with redis-server 7.0', () =>
         return said;
       }));
 
-    test('a writable replica deletes expired keys on writes, and expires keys whose TTL its clients set', () =>
+    test('a writable replica expires keys as Redis does, including keys whose TTL was set on the replica', () =>
       same(async (pair) => {
         const { primary, replica, replicaServer } = pair;
         await primary.run('DEBUG', 'SET-ACTIVE-EXPIRE', '0');

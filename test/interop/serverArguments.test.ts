@@ -106,7 +106,7 @@ const DEFECTS: Readonly<Record<string, RegExp>> = { 'redis:7.0.0': /--save/, 'va
 
 requireVersions(() =>
   test.each(IMAGES)(
-    'the importer parses the arguments of the image %s like its real server',
+    'the importer derives the same settings from command-line arguments as the real %s server',
     async (image, program) => {
       const different: string[] = [];
       for (const args of fc.sample(argumentLists, fewerInCi(120, 10))) {

@@ -100,7 +100,7 @@ const compare = (version: VersionName): void => {
     expect(await valuesOf(ours, NAMES)).toEqual(defaults);
   });
 
-  test('CONFIG SET validates values like the real server, and a file accepts every enum value', async () => {
+  test('CONFIG SET validates values like the real server, and each allowed value also works in a config file', async () => {
     const differences: string[] = [];
     const choices: string[] = [];
     const config = configOf(version);
@@ -139,7 +139,7 @@ const compare = (version: VersionName): void => {
     }
   });
 
-  test('directives unknown to CONFIG are ignored or rejected at startup as by the real server', () => {
+  test('directives that CONFIG GET does not list are accepted or rejected at start-up as by the real server', () => {
     const config = configOf(version);
     const unknown = NAMES.filter((name) => defaults[name] === undefined && !PLACES.includes(name));
     const accepted = unknown.filter((name) => directiveProblem(config, [name, '1']) === null);
@@ -150,7 +150,7 @@ const compare = (version: VersionName): void => {
     ).toEqual(accepted);
   });
 
-  test('a sentinel accepts the same spellings of master-reboot-down-after-period as the real one', () => {
+  test('a sentinel accepts master- and primary-reboot-down-after-period exactly when a real sentinel does', () => {
     for (const name of ['master', 'primary'].map((role) => `${role}-reboot-down-after-period`)) {
       const file = join(folder, 'sentinel.conf');
       // The last line is invalid, so the sentinel exits, and names the first line that it rejects.
@@ -166,7 +166,7 @@ const compare = (version: VersionName): void => {
     }
   });
 
-  test('the engine starts with every setting specified, and the real server loads its rewritten file', async () => {
+  test('a real server loads the file that CONFIG REWRITE writes on a simulated server with all settings given', async () => {
     // Redis 6.2 accepts `watchdog-period` only through CONFIG, not at startup.
     const given = Object.entries(defaults).filter(([name, value]) => value !== '' && name !== 'watchdog-period');
     const file = join(folder, 'server.conf');

@@ -46,15 +46,18 @@ const compare = (shell: ShellName): void => {
   test('common shell idioms give the same results in the interpreter as in the real shell', () =>
     expectSame('idioms', [...PORTABLE_IDIOMS, ...(shell === 'bash' ? BASH_IDIOMS : [])], 1));
 
-  test('script snippets match the real shell or are reported as unsupported', () =>
+  test('the shell interpreter runs each sample script as the real shell does, or reports it as unsupported', () =>
     expectSame('snippets', SNIPPETS, shell === 'bash' ? 0.7 : 0.55));
 
-  test('generated scripts match the real shell or are reported as unsupported', { tags: 'nightly' }, () =>
-    expectSame(
-      'generated',
-      fc.sample(generatedScripts(shell === 'bash'), fewerInCi(3000, 200)),
-      shell === 'ash' ? 0.75 : 0.85,
-    ),
+  test(
+    'the shell interpreter runs random scripts as the real shell does, or reports them as unsupported',
+    { tags: 'nightly' },
+    () =>
+      expectSame(
+        'generated',
+        fc.sample(generatedScripts(shell === 'bash'), fewerInCi(3000, 200)),
+        shell === 'ash' ? 0.75 : 0.85,
+      ),
   );
 
   if (shell !== 'bash')
