@@ -41,7 +41,7 @@ describe('the manual', () => {
     expect(DOCS.filter((page) => page !== 'docs/README.md' && !listed.includes(page))).toEqual([]);
   });
 
-  test('the manual quotes every --require value with <, which a shell would read as a redirection', () => {
+  test('the manual puts --require values that contain < in quotes, so that a shell does not redirect input', () => {
     expect(PAGES.flatMap((page) => readPage(page).match(/--require (?!<what>)[^\s'"`]*<.*/g) ?? [])).toEqual([]);
   });
 

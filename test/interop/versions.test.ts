@@ -41,7 +41,7 @@ requireVersions(() =>
     afterAll(() => Promise.all([...servers.values()].map((server) => server.stop())));
 
     test.each(REAL_VERSIONS)(
-      'the version table has the real version number, defaults and RDB signature of %s',
+      'the simulator has the same version number, default settings and RDB signature as a real %s',
       (name) => {
         const { number, compatible, defaults, snapshots } = versionOf(name);
         const { cli, directory } = of(`real ${name}`);

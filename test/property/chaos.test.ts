@@ -37,7 +37,7 @@ describe.each(NAMES)('generated plans of %s', (name) => {
     expect(new Set(drawn.map(({ plan }) => JSON.stringify(plan))).size).toBeGreaterThan(SEEDS * 0.98);
   });
 
-  test('generated plans stay within the limits of CHAOS_BOUNDS', () => {
+  test('random fault plans respect the limits on step count, fault timing and damaged disks', () => {
     for (const { plan } of drawn) {
       expect([plan.length > 0, plan.length <= CHAOS_BOUNDS.entriesMaxDefault]).toEqual([true, true]);
       const damaged = new Set(
@@ -58,7 +58,7 @@ describe.each(NAMES)('generated plans of %s', (name) => {
     }
   });
 
-  test('every chaos kind appears in generated plans, and can be requested on its own', () => {
+  test('random fault plans cover every supported kind of fault, and can be limited to a single kind', () => {
     for (const kind of chaosKinds(scenario.topology)) {
       const alone = { ...scenario, plan: { generate: 'chaos', kinds: [kind], entriesMax: 6 } } as const;
       const plans = Array.from({ length: 5 }, (_, seed) => expandScenario(alone, seed).plan);
@@ -92,7 +92,7 @@ const isPlain = (kind: string): boolean =>
     'faultInHealing',
   ].includes(kind);
 
-test('excluding one chaos kind does not change the steps generated for the others', () => {
+test('excluding one kind of fault from a random plan does not change the faults of another kind', () => {
   const scenario = resolvedScenario('sentinel/chaos');
   const all = chaosKinds(scenario.topology).filter((kind) => ['pause', 'clog', 'reset', 'kill'].includes(kind));
   const planOf = (kinds: readonly string[], seed: number): readonly PlanEntry[] =>
@@ -113,7 +113,7 @@ test('excluding one chaos kind does not change the steps generated for the other
   expect(compared).toBeGreaterThan(5);
 });
 
-test('a chaos kind that the deployment does not support is rejected with its name', () => {
+test('requesting a kind of fault that the deployment does not support throws an error that names it', () => {
   const scenario = resolvedScenario('replication/chaos');
   expect(() => expandScenario({ ...scenario, plan: { generate: 'chaos', kinds: ['pauseLeader'] } }, 1)).toThrow(
     ScenarioError,
@@ -148,7 +148,7 @@ describe('chaos plans for the bundled example deployments', () => {
     'sentinel.compose.yaml',
     'cluster.compose.yaml',
     'standalone.compose.yaml',
-  ])('every target in a generated plan exists in %s', (file) => {
+  ])('random fault plans for %s target only parts that exist in that deployment', (file) => {
     const scenario = chaosOn(importDeployment([{ file, text: read(file) }], noOtherFiles));
     for (let seed = 0; seed < SEEDS / 5; seed++) checkScenario(expandScenario(scenario, seed));
   });
@@ -158,7 +158,7 @@ describe('chaos plans for the bundled example deployments', () => {
 const FORGETFUL = ['lyingFsync', 'tornWrites', 'bitRot', 'ioError', 'undoneRename', 'fullDisk'];
 const LASTING = ['lyingFsync', 'tornWrites', 'bitRot'];
 
-test("mutated plans spare the sentinels' disks, and permanently damage at most one machine's disk", () => {
+test("mutated fault plans never damage a sentinel's disk, and permanently damage at most one server's disk", () => {
   const scenario = resolvedScenario('sentinel/chaos');
   const stream = new RandomStream('mutants');
   let plans = Array.from({ length: 300 }, (_, seed) => expandScenario(scenario, seed).plan);

@@ -188,7 +188,7 @@ test("applying the replication stream of random commands gives a replica the pri
   );
 });
 
-test('incremental digests and expiry counts match recomputed ones, and no empty collection remains', () => {
+test("after random commands, the keyspace's running digest and TTL count equal freshly computed values", () => {
   fc.assert(
     fc.property(history, (steps) => {
       const direct = new DirectCall();

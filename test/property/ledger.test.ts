@@ -130,7 +130,7 @@ const attempt = (seed: number, plan: readonly PlanEntry[]): RunReport =>
 
 describe('the ledger under random plans', () => {
   test(
-    'under random faults the ledger adds up, every loss is explained and safety invariants hold',
+    'under random faults, every write is accounted for, every loss is explained and safety invariants hold',
     () => {
       let acknowledged = 0;
       let lost = 0;

@@ -122,7 +122,7 @@ const withoutPassword = fc
     ),
   );
 
-test('the importer assumes a password that is missing from the repository, and warns about it', () => {
+test("if a password's variable or file is missing, the importer uses a placeholder and warns about it", () => {
   const secrets = fc.constantFrom<object>({ file: './absent.txt' }, { external: true }, { environment: 'UNSET' });
   fc.assert(
     fc.property(withoutPassword, secrets, (service, store) => {
