@@ -205,7 +205,7 @@ const inRehearsal = (
   container: ShellContainer,
   source: ScriptSource,
   neighbours: Neighbours,
-): ShellContainer & { readonly surroundings: Rehearsal } => {
+): ShellContainer & { readonly environment: Rehearsal } => {
   const written = new Map<string, string | null>();
   const textAt = (path: string): string | null => written.get(path) ?? container.find(path)?.text ?? null;
   return {
