@@ -17,12 +17,12 @@ const ON_DEMAND: readonly (readonly [string, string])[] = [
   ['exports', 'displayTimeUnit'],
   ['exportSvg', 'http://www.w3.org/2000/svg"'],
   ['sandbox', 'Lose a write without killing anything'],
-  ['lessonPanel', 'The upper card is a Redis server'],
+  ['remote', 'The upper card is a Redis server'],
   ['claimsPage', 'claims-score'],
   ['measureClaim', 'One node: no redundancy'],
   ['exportPng', 'image/png'],
-  ['checking', 'MULTILINE_IMPLICIT_KEY'],
-  ['exportFilm', 'NETSCAPE2.0'],
+  ['browserCheck', 'MULTILINE_IMPLICIT_KEY'],
+  ['exportGif', 'NETSCAPE2.0'],
 ];
 
 describe('the bundle', () => {
