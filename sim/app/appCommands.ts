@@ -18,7 +18,10 @@ const HOUSEKEEPING_COMMANDS: ReadonlySet<string> = new Set([
   'select',
   'sentinel',
 ]);
-/** Blocking commands. They wait for other clients or nodes, so a missing reply is not an outage. */
+/**
+ * Blocking commands. They wait for other clients, so a missing reply is not an outage. WAIT and WAITAOF are not listed,
+ * because they hold up the application's own write.
+ */
 const BLOCKING_COMMANDS: ReadonlySet<string> = new Set([
   'blmove',
   'blmpop',
@@ -28,7 +31,6 @@ const BLOCKING_COMMANDS: ReadonlySet<string> = new Set([
   'bzmpop',
   'bzpopmax',
   'bzpopmin',
-  'wait',
   'xread',
   'xreadgroup',
 ]);
@@ -45,7 +47,7 @@ export const isBlocking = (name: string, argv: readonly string[]): boolean =>
 /** The keys on which a blocking command waits. */
 export const blockedKeys = (name: string, argv: readonly string[]): readonly string[] => {
   if (name.endsWith('mpop')) return argv.slice(3, 3 + Number(argv[2]));
-  if (!name.startsWith('xread')) return name === 'wait' ? [] : argv.slice(1, /move|push/.test(name) ? 2 : -1);
+  if (!name.startsWith('xread')) return argv.slice(1, /move|push/.test(name) ? 2 : -1);
   const streams = argv.slice(argv.findIndex((word) => word.toLowerCase() === 'streams') + 1);
   return streams.slice(0, streams.length / 2);
 };
@@ -59,12 +61,8 @@ export const isExpiry = (effect: string, commands: readonly { readonly name: str
 
 /** Returns a blocking command's timeout in microseconds, or `Infinity` if it has none. */
 export const blockMicrosOf = (name: string, argv: readonly string[]): number => {
-  const isInMs = name === 'wait' || name.startsWith('xread');
-  const at = name.startsWith('xread')
-    ? argv.findIndex((word) => word.toLowerCase() === 'block') + 1
-    : name.endsWith('mpop')
-      ? 1
-      : -1;
+  const isInMs = name.startsWith('xread');
+  const at = isInMs ? argv.findIndex((word) => word.toLowerCase() === 'block') + 1 : name.endsWith('mpop') ? 1 : -1;
   return Number(argv.at(at)) * MICROS_PER_MS * (isInMs ? 1 : MS_PER_SECOND) || Infinity;
 };
 

@@ -54,10 +54,7 @@ const forAll = (check: (setup: Setup) => Promise<void>): Promise<void> =>
     { numRuns: fewerInCi(25, 3), endOnFailure: true },
   );
 
-test('an application with WAIT has no outage without a fault', () =>
-  forAll(async (setup) => expect(await outagesOf('an application', setup, [])).toEqual([])));
-
-describe.each(['a client', 'an application with WAITAOF'])('the downtime of %s', (who) => {
+describe.each(['a client', 'an application with WAIT', 'an application with WAITAOF'])('the downtime of %s', (who) => {
   test('waiting for the initial sync is not counted as an outage', () =>
     forAll(async (setup) => expect(await outagesOf(who, setup, [])).toEqual([])));
 

@@ -77,6 +77,7 @@ const COMMANDS = {
   get: (client, key) => client.send(['GET', key]),
   transaction: (client, key) => client.transaction(['SET', key, 'paid']),
   script: (client, key) => client.send(['EVAL', "return redis.call('INCR', KEYS[1])", '1', key]),
+  confirmed: (client, key) => client.send(['SET', key, 'paid']).then(() => client.send(work.confirm)),
 };
 
 const doWork = async () => {
