@@ -25,7 +25,10 @@ export interface LibraryCall {
   isInternal: boolean;
 }
 
-/** A retry that a client library has announced. The command's earlier attempt was sent no earlier than `sinceAt`. */
+/**
+ * A client library's notice that it is about to send a command again. `sinceAt` is when the application made the call,
+ * in microseconds, so the earlier attempt was not sent before then.
+ */
 export interface Retry {
   readonly name: string;
   readonly sinceAt: number;
@@ -54,7 +57,10 @@ export class AppCalls {
   /** The calls that the client library reported writing to a socket at time `writingAt`, by command name. */
   private readonly writing = new Map<string, LibraryCall[]>();
   private writingAt = 0;
-  /** The names of the commands observed as library calls. '' matches any command. */
+  /**
+   * The names of the commands observed as library calls. '' stands for a call whose command was not known when it was
+   * made, and matches any command.
+   */
   private readonly seen = new Set<string>();
   private announcesRetries = false;
   private hasUnseen = false;
@@ -124,8 +130,8 @@ export class AppCalls {
 
   /**
    * Finds the client library call that produced a newly sent command, and returns when the call was made, or null. Uses
-   * `known` if given, or else the oldest unsent call. Prefers calls made since `usedAt`, when this connection last
-   * carried a command, because older calls are assumed to be waiting for another connection.
+   * the call `known` if given, or else the oldest unsent call. Prefers calls made since `usedAt`, when the command's
+   * connection previously carried a command, because older calls are assumed to be waiting for another connection.
    */
   claim(name: string, isBlocking: boolean, known: LibraryCall | null = null, usedAt = 0): number | null {
     if (!this.seen.has(name) && !this.seen.has('')) this.hasUnseen = true;

@@ -19,8 +19,8 @@ const HOUSEKEEPING_COMMANDS: ReadonlySet<string> = new Set([
   'sentinel',
 ]);
 /**
- * Blocking commands. They wait for other clients, so a missing reply is not an outage. WAIT and WAITAOF are not listed,
- * because they hold up the application's own write.
+ * Blocking commands. They wait for other clients to supply data, so a missing reply is not an outage. WAIT and WAITAOF
+ * are not listed, because they delay the application's own write, and that delay does count.
  */
 const BLOCKING_COMMANDS: ReadonlySet<string> = new Set([
   'blmove',
@@ -52,10 +52,16 @@ export const blockedKeys = (name: string, argv: readonly string[]): readonly str
   return streams.slice(0, streams.length / 2);
 };
 
-/** Matches commands that can be replicated as DEL or HDEL. With any other command, a deletion means an expiry. */
+/**
+ * Matches commands that can be replicated as DEL or HDEL. If any other command causes a replicated deletion, the server
+ * has removed an expired key or field.
+ */
 const DELETING = /^(?:del|unlink|getdel|getex|h?p?expire|h[gs]etex|hgetdel|hdel|m?set|restore|spop|increx|eval|fcall)/;
 
-/** Whether an effect in the replication stream is the server's own removal of an expired key or field. */
+/**
+ * Returns whether the replicated command named `effect` is the server's own removal of an expired key or field, rather
+ * than a deletion requested by `commands`, which the application sent.
+ */
 export const isExpiry = (effect: string, commands: readonly { readonly name: string }[]): boolean =>
   /^(?:h?del|unlink)$/.test(effect) && !commands.some(({ name }) => DELETING.test(name) && !name.endsWith('time'));
 

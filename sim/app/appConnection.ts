@@ -28,7 +28,10 @@ export class AppConnectionTraffic {
   /** Whether the application can still be waiting for replies. False once its process has exited. */
   isAwaited = true;
   lostAt: number | null = null;
-  /** When the connection broke, or when its first unanswered command was due to run. */
+  /**
+   * When the connection stopped working: the time from which the server could have run its first command that got no
+   * reply, or else the time at which it broke. Null if it has not failed.
+   */
   failedAt: number | null = null;
   /** The last two distinct times at which the connection carried a new command of the application. */
   usedAt: readonly [last: number, before: number] = [0, 0];
@@ -51,7 +54,10 @@ export class AppConnectionTraffic {
   /** The number of (un)subscribe confirmations that the oldest command still expects, or 0 before the first arrives. */
   private confirmationsDue = 0;
   private isLeft = false;
-  /** Whether replies can still be paired with commands. False once the connection ends or carries other traffic. */
+  /**
+   * Whether replies can still be paired with commands. False once the connection ends, or carries MONITOR output, a
+   * subscription to a sentinel, or data that is not RESP.
+   */
   private isPaired = true;
 
   constructor(traffic: AppTraffic, isData: boolean) {
@@ -131,7 +137,10 @@ export class AppConnectionTraffic {
     this.isPaired = false;
   }
 
-  /** Called after a blocking command's reply. Marks the commands behind it as runnable, up to the next blocking one. */
+  /**
+   * Called after a blocking command's reply. Records that the server can now start on the commands pipelined behind it,
+   * up to and including the next blocking one.
+   */
   private unblock(): void {
     for (const sent of this.unanswered.values()) {
       this.traffic.unblocked(sent);

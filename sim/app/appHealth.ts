@@ -23,7 +23,10 @@ const UNAVAILABLE = /^(?:BUSY|CLUSTERDOWN|LOADING|MASTERDOWN|MISCONF|NOREPLICAS|
 /** A command that the application abandons within this time, as on exit, was merely in flight and has not failed. */
 const IN_FLIGHT_GRACE_MICROS = 20_000;
 
-/** Matches commands that consume from a list, sorted set or stream, and so can replace a blocking command. */
+/**
+ * Matches commands that consume from a list, sorted set or stream, which an application may use in place of a blocking
+ * command.
+ */
 const CONSUMING_COMMAND = /pop|lmove|^xread/;
 
 /** The record of when an application was served. Times are in simulated ms, and null means never. */
@@ -42,7 +45,8 @@ export interface AppActivity {
   readonly commands: readonly WorkRecord[];
   readonly connects: Pick<ConnectAttempts, 'work' | 'unreached'>;
   /**
-   * Returns whether the client library shows that the application still wants this subscription or blocking command.
+   * Returns whether the application still wants this subscription or blocking command, judging by its client library:
+   * the library still lists the channel, or has a blocking call that it has not sent yet.
    */
   readonly isWanted: (wait: AppWait) => boolean;
   readonly waits: readonly AppWait[];
@@ -92,7 +96,10 @@ export class AppHealth {
   /** The number of the application's clients that want each channel, as far as the client library reports it. */
   private readonly channels = new Map<string, number>();
   private readonly late: [from: number, to: number][] = [];
-  /** Whether a connection has broken or failed to open without a replacement yet, even if no command has failed. */
+  /**
+   * Whether a connection has broken or failed to open, or the process has crashed, and the application has not reached
+   * a data node since. This can be true even if no command has failed.
+   */
   private isBroken = false;
   private isOfCluster = false;
   /** The server or proxy of the last successful command, or null if it has since become unreachable. */
@@ -177,14 +184,16 @@ export class AppHealth {
     const hasFailed = isRefused || this.context.now() - sinceMicros > LATE_MICROS;
     if (hasFailed && !connection.isData) this.unheard(sinceMicros);
     const isNeeded = this.connects.ended(connection, hasFailed ? 'failed' : 'cancelled');
-    // Ignore an attempt on a non-primary if library calls are observed: any effect shows up as a failed call.
+    // A failed attempt to reach a node other than a primary starts no outage if the application's library calls are
+    // observed: if the application needed that node, one of those calls fails instead.
     if (!isNeeded && !(hasFailed && connection.isData && !this.context.calls.areSeen)) return;
     this.isBroken = true;
     this.recordFailure(sinceMicros, null, connection.server);
   }
 
   /**
-   * Records a library call that subscribes or unsubscribes. Without a connection, it would not be visible on the wire.
+   * Records a library call that subscribes or unsubscribes. Watching the traffic is not enough, because a disconnected
+   * client sends nothing for such a call.
    */
   wants(channel: Bytes, isWanted: boolean): void {
     const { name, uses, now } = this.context;
@@ -283,8 +292,8 @@ export class AppHealth {
   }
 
   /**
-   * Starts an outage if a server that the client uses has become unreachable, even while it has no connection. This is
-   * for external clients, whose refused connection attempts cannot be observed.
+   * Starts an outage if a server that the client uses has become unreachable, even while the client is not connected to
+   * it. This is for clients outside the simulation, whose refused connection attempts cannot be observed.
    */
   lookAtServers(isReachable: (server: string) => boolean): void {
     const { gaps, now } = this.context;
@@ -294,7 +303,10 @@ export class AppHealth {
     this.lastServer = null;
   }
 
-  /** Returns whether an error reply counts as downtime. `server` is null if a proxy, not the application, chose it. */
+  /**
+   * Returns whether an error reply counts as downtime. `server` is the node that replied, or null if a proxy rather
+   * than the application chose that node.
+   */
   private isFailure(error: string, server: string | null): boolean {
     if (this.context.gaps === null) return !ORDINARY_ERROR.test(error);
     // READONLY from a server that the client never wrote to is not downtime: the client chose to write to a replica.

@@ -1,6 +1,6 @@
 /**
- * The subset of the Host that an application may use. It is the application's only access to the simulation, so
- * everything it does can be observed, recorded and replayed without it.
+ * The subset of `Host` (clocks, timers, network and so on) that an application may use. It is the application's only
+ * access to the simulation, so everything it does can be observed, recorded and replayed without it.
  */
 import type { Bytes, Connection, ConnectionHandlers, Host, Ms, NetError } from '../../engine/index.ts';
 import type { EventGuard } from '../time/kernel.ts';
@@ -22,7 +22,8 @@ export interface AppWorkload {
   /** Starts the application on its own machine. Called again after each restart. */
   readonly start: (host: AppHost) => void;
   /**
-   * Returns the watchdog that supervises the run's events. `other` is the watchdog of an earlier application, if any.
+   * Returns the watchdog, which supervises the run's events and stops an application that hangs. A run has only one:
+   * `other` is the watchdog that an earlier application returned, if any, and can be reused.
    */
   readonly guard?: (other: EventGuard | null) => EventGuard;
 }
@@ -36,9 +37,9 @@ export type CallRole = 'whole' | 'part';
 /** The handle of an observed client library call. Invoke it with `null` on a reply, or with the error message. */
 export interface WatchedCall {
   (error: string | null): void;
-  /** Announces that the library is about to send this command of the call again. */
+  /** Announces that the library is about to send `command` again for this call. */
   retried(command: string): void;
-  /** Announces that the library writes the command of the call now. It may do so after the call has timed out. */
+  /** Announces that the library is writing this call's command to a socket, which it may do even after a timeout. */
   written(): void;
   /** Announces that the application has closed the client, and so waits for the call no longer. */
   dropped(): void;
@@ -57,7 +58,10 @@ export interface AppHost extends Pick<
    * if every retry by the library will be reported through `WatchedCall.retried`.
    */
   call(command: string, role?: CallRole): WatchedCall;
-  /** Records that a client of the application begins or ceases to want a channel or pattern, whether or not it is connected. */
+  /**
+   * Records that one of the application's Redis clients has been asked to subscribe to a channel or pattern
+   * (`isWanted`), or to unsubscribe from it, whether or not that client is connected.
+   */
   subscribes(channel: Bytes, isWanted: boolean): void;
   /** Opens a connection. `keepAliveMs` is the idle time before TCP keepalive probes are sent; 0 disables them. */
   connect(

@@ -23,8 +23,9 @@ const CALLBACK_KINDS: readonly AppCallbackKind[] = [
   'terminate',
 ];
 /**
- * The multiplier for timer, lookup and connection numbers in the input hash. Saved recordings depend on it, so only
- * callback kinds without a number may follow the first seven in `CALLBACK_KINDS`.
+ * The multiplier for timer, lookup and connection numbers in the input hash. Changing it would invalidate saved
+ * recordings. Only callback kinds that have no such number may therefore follow the first seven in `CALLBACK_KINDS`;
+ * otherwise two different callbacks could get the same hash.
  */
 const NUMBERED_CALLBACK_KINDS = 7;
 

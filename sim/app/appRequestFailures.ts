@@ -1,5 +1,6 @@
 /**
- * Records the failure that began each outage of an application, and the periods in which it did not reconnect or send.
+ * Records an application's failed commands and lost servers, at most one per second, to show how each outage began.
+ * Also records the periods after such a loss in which the application neither reconnected nor sent anything.
  */
 import { LATE_MICROS } from './appCommands.ts';
 import type { ObservedCommand } from './observedCommand.ts';
@@ -45,7 +46,10 @@ export class AppRequestFailures {
     });
   }
 
-  /** Called when the application connects or sends anything, which ends a period without attempts. */
+  /**
+   * Called when the application connects or sends anything, which ends its silence since it lost a server while idle. A
+   * silence of over a second is added to `silences`.
+   */
   attempted(nowMicros: number): void {
     if (this.silentSince !== null && nowMicros - this.silentSince > LATE_MICROS)
       this.silences.push([this.silentSince, nowMicros]);

@@ -63,7 +63,8 @@ const SIGNALLED = 128;
 
 export class AppRun {
   /**
-   * Whether this is a client outside the simulation, whose refused connections and library calls cannot be observed.
+   * Whether this is a client outside the simulation. Its library calls cannot be observed, and neither can its refused
+   * connections unless it is a scripted client, which only sends fixed commands at fixed times.
    */
   readonly isOutside: boolean;
   readonly crashes: Crashes = new Crashes();
@@ -157,7 +158,10 @@ export class AppRun {
     return this.traffic.commandNames;
   }
 
-  /** Whether the application has sent a command other than library housekeeping, subscribed, or reported work. */
+  /**
+   * Whether the application has subscribed, sent a command other than its client library's handshake and discovery
+   * commands, or reported the result of an operation to the run.
+   */
   get hasAsked(): boolean {
     return (
       this.traffic.commands > 0 || this.traffic.health.hasSubscribed || this.declared.some(({ isMatched }) => isMatched)
@@ -165,15 +169,16 @@ export class AppRun {
   }
 
   /**
-   * Whether this is a client on real sockets or a console that has connected. A console connects only to send a
-   * command.
+   * Whether this is an external client (a program on real sockets, or an interactive console) that has tried to connect
+   * at least once. A console connects only when it has a command to send.
    */
   get hasConnected(): boolean {
     return this.hasHiddenAttempts && (this.app as OutsideClient).connections > 0;
   }
 
   /**
-   * The operations that measure the application's progress: `--progress` patterns, and those that the client reports.
+   * The operations that measure the application's progress: one for each `--progress` pattern, and one for each named
+   * operation whose results an external client reports to the run.
    */
   get declared(): readonly DeclaredWork[] {
     return [

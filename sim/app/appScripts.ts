@@ -1,4 +1,7 @@
-/** Tracks one application's Lua scripts: their hashes, and those that got NOSCRIPT and were not sent again. */
+/**
+ * Tracks one application's Lua scripts: their hashes, and the scripts whose source the application did not send after a
+ * NOSCRIPT error.
+ */
 import { toHex } from '../../engine/core/bytes.ts';
 import { sha1 } from '../../engine/core/sha1.ts';
 import type { Bytes } from '../../engine/index.ts';
@@ -26,7 +29,8 @@ export class AppScripts {
   }
 
   /**
-   * Returns the hash of the script that a command runs, or null if it runs none. Also records any source it contains.
+   * Returns the hash of the script that a command runs, or null if it runs none. Also remembers the script's source if
+   * the command contains it, as EVAL and SCRIPT LOAD do.
    */
   hashOf(name: string, argv: readonly Bytes[]): string | null {
     if (name.startsWith('evalsha')) return (argv[1] ?? '').toLowerCase();

@@ -2,8 +2,9 @@
  * Observes one application's Redis traffic: the replies to its commands, the commands left without a reply when a
  * connection ended, and the retries of commands that may already have been executed.
  *
- * Each command that a node executes as a write becomes an operation in the history, so the write ledger tracks it
- * whatever it writes. The node's instrumentation event identifies the connection and the request number.
+ * Each command that a node executes as a write becomes an operation in the run's history of client operations, so the
+ * write ledger tracks it whatever it writes. The node's instrumentation event for the write identifies the command by
+ * its connection and its position among that connection's requests.
  *
  * Invariant: a client library's handshake and discovery commands are not counted.
  */
@@ -61,7 +62,9 @@ export interface SentCommand extends ObservedCommand {
    * When the server could start on the command. `Infinity` while a blocking command is ahead of it on the connection.
    */
   turnAt: number;
-  /** The command's operation in the history, or null until a node has executed it as a write. */
+  /**
+   * The command's record in the run's history of client operations, or null until a node has executed it as a write.
+   */
   operation: Operation | null;
   /** Whether the command has a reply, or its connection has ended. */
   isOver: boolean;
@@ -89,7 +92,10 @@ export class AppTraffic implements AppRequestIndex {
   readonly commandNames: Set<string> = new Set();
   readonly scripts: AppScripts;
   readonly health: AppHealth;
-  /** The server that executed each idempotent write, so that a retry on the same server can confirm the write. */
+  /**
+   * The server that executed each idempotent write, such as SADD. If the reply was lost, a retry that succeeds on the
+   * same server without changing anything shows that the first attempt took effect.
+   */
   private readonly executedOn: WeakMap<Operation, string | null> = new WeakMap();
   private readonly context: AppTrafficContext;
   private readonly errors = new ErrorCounts();
@@ -315,7 +321,10 @@ export class AppTraffic implements AppRequestIndex {
     subscription.isConnected = isAsked;
   }
 
-  /** Called when a subscription's connection ends, which a library may also cause in order to subscribe elsewhere. */
+  /**
+   * Called when a subscription's connection ends. `isBroken` is false if the application ended it, which its client
+   * library may also do in order to subscribe on another node.
+   */
   disconnected(subscription: Subscription, isBroken: boolean): void {
     subscription.isConnected = false;
     if (!isBroken) subscription.untilAt = this.context.now();
@@ -343,7 +352,7 @@ export class AppTraffic implements AppRequestIndex {
 
 /**
  * Returns the command that caused a replicated write. For EXEC, this is the first queued command that names the key, or
- * else the first script, with the EXEC's `intent`.
+ * else the first script. The result carries the EXEC's `intent`, the record that links a request's retries.
  */
 const sourceOf = (sent: SentCommand, effect: readonly Bytes[]): ObservedCommand => {
   if (sent.transaction === 'queued' || sent.transaction.length === 0) return sent;

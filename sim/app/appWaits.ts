@@ -5,7 +5,7 @@
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { append } from './observedCommand.ts';
 
-/** Where a connection leads. Behind a proxy, that is known only some time after it has opened. */
+/** Where a connection leads. Through a proxy, the data node is known only some time after the connection opens. */
 export interface Route {
   /** The name of the data node, or null if it is unknown. */
   readonly server: string | null;
@@ -107,7 +107,10 @@ export class AppWaits {
     else this.closed.push(wait);
   }
 
-  /** Records that a non-blocking command has consumed from the keys among these arguments. */
+  /**
+   * Records that a non-blocking command with the arguments `words`, such as LPOP, has consumed data. Any of these keys
+   * that the application blocked on earlier counts as still in use.
+   */
   took(words: readonly string[]): void {
     for (const key of words.map((word) => this.keys.get(word)))
       if (key !== undefined) key.lastMs = this.now() / MICROS_PER_MS;
@@ -135,7 +138,8 @@ export class AppWaits {
 
   /**
    * Returns whether a blocking command ended without a reply and the application never consumed from its keys again.
-   * For keys used only once, such as RPC reply keys, sending the same command on any key counts as continuing.
+   * For keys used only once, such as RPC reply keys, a later command of the same name on any key counts as consuming
+   * again.
    */
   private isAbandoned({ command, resumedMs, toMs }: AppWait): boolean {
     if (command === null || command.keys.length === 0 || resumedMs !== null || toMs === null) return false;

@@ -8,9 +8,9 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 export const APPS_CHECK = 'applications-served';
 export const ASSERTIONS_CHECK = 'application-assertions';
 
-/** An application counts as active at a failure if it completed a command within this time before it. */
+/** An application counts as active when an outage began if it completed a command within this time before then. */
 const ACTIVE_MS = 1000;
-/** An application counts as stopped if it sends no command for this long although it could. */
+/** An application counts as stopped if it sends no command for this long after it has reconnected. */
 const SILENT_MS = 10_000;
 
 export const appsServed = (apps: readonly AppRun[], nowMs: number): CheckResult => {

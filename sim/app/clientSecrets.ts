@@ -28,7 +28,7 @@ export class ClientSecrets {
   readonly redactor: Redactor;
   private readonly topology: Topology;
   private readonly placeholders: Placeholders;
-  /** Secrets that were written as data, by the numbers of their placeholders. */
+  /** The secrets that applications wrote in keys or values. `[redacted-N]` stands for the one at index N - 1. */
   private readonly stored: string[] = [];
 
   constructor(scenario: ResolvedScenario) {
@@ -74,8 +74,8 @@ export class ClientSecrets {
     const found = placeholders.find(password);
     if (found !== password && placeholders.real.size < SEARCHED_MAX) this.redactor.add(password);
     if (found !== null) return found;
-    // Do not map a placeholder to the server's password: generated tests send an unknown placeholder as a wrong
-    // password.
+    // If the client sent a placeholder, do not assume that it is the server's password. Regression tests generated from
+    // a run send an unknown placeholder to reproduce a wrong password.
     const wanted = user === undefined || isPlaceholder(password) ? null : this.expectedPassword(peer, user);
     return wanted !== null && isPlaceholder(wanted) && !placeholders.real.has(wanted)
       ? placeholders.bind(wanted, password)

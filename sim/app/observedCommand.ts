@@ -50,7 +50,8 @@ export interface UsageTracker {
   /** Called when a node writes `effect` to its replication stream. A script or EXEC can have any number of effects. */
   executed?(command: ObservedCommand, effect: readonly Bytes[], operation: Operation): void;
   /**
-   * Called on a non-error reply. Each command of a transaction gets its own part of the reply, and EXEC's operation.
+   * Called on a non-error reply. For a transaction, it is called once per queued command, with that command's element
+   * of the EXEC reply and with the `operation` of the EXEC.
    */
   answered?(command: ObservedCommand, reply: Reply, operation: Operation | null, now: number): void;
 }

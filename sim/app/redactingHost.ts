@@ -46,7 +46,8 @@ export const redactingHost = (host: AppHost, secrets: ClientSecrets): AppHost =>
 
 /**
  * Redacts secrets in a line of output. If ANSI colour codes hide a secret from the search, they are removed first. The
- * line is then padded or cut to its previous length, because the length affects the trace hash.
+ * line is then padded or cut to the length that it had with the codes, because a different length would change the hash
+ * of the run's trace.
  */
 const redactedLine = (line: string, { redactor }: ClientSecrets): string => {
   const text = redactor.text(line);
@@ -65,8 +66,8 @@ export const translatingHost = (host: Host, secrets: ClientSecrets): Host => {
 };
 
 /**
- * Wraps a connection to redact passwords in requests. With `inData`, also redacts distinctive secrets in keys and
- * values.
+ * Wraps a connection to redact passwords in requests. With `inData`, also redacts secrets in keys and values, if they
+ * are too long or unusual to be ordinary words.
  */
 export const redactingConnection = (connection: Connection, secrets: ClientSecrets, inData: boolean): Connection => {
   const chunksFor = requestRewriter(

@@ -3,7 +3,7 @@ import { type Bytes, ProtocolError, RequestDecoder, bytes, encodeCommand } from 
 
 /**
  * Returns a function that takes each chunk and returns the chunks to send. `rewrite` gets each complete request once.
- * `rewriteOther` gets everything from the first protocol error on.
+ * Once the stream turns out not to be valid RESP, `rewriteOther` gets all remaining bytes instead.
  */
 export const requestRewriter = (
   rewrite: (argv: readonly Bytes[]) => readonly Bytes[],

@@ -26,9 +26,15 @@ export class Retries {
   private readonly calls: AppCalls;
   /** The attempts that got no reply, by command text, oldest first. */
   private readonly orphans: Map<string, UnansweredAttempt[]> = new Map();
-  /** For each command text from an unknown client library, whether the application itself repeats it. */
+  /**
+   * For each command text from a client library that does not announce its retries, whether the application also sends
+   * that text repeatedly in normal use.
+   */
   private readonly isRepeated: Map<string, boolean> = new Map();
-  /** The requests that were or may have been retried. The value is the command text, or null for an announced retry. */
+  /**
+   * The requests that were or may have been retried. The value is the command text if the retry was inferred from it,
+   * or null if the client library announced the retry.
+   */
   private readonly retried: Map<LogicalRequest, string | null> = new Map();
 
   constructor(calls: AppCalls) {
@@ -73,8 +79,8 @@ export class Retries {
   private announced(name: string, orphans: readonly UnansweredAttempt[]): number {
     for (const retry of this.calls.retries) {
       if (retry.name !== name) continue;
-      // Match the retry to the earliest unanswered command sent since its call began. Later calls can match only later
-      // commands.
+      // Match the retry to the earliest unanswered command sent since the retried call began. This leaves the later
+      // commands for later calls, which cannot match a command sent before they began.
       const index = orphans.reduce(
         (best, { sentAt }, at) => (sentAt >= retry.sinceAt && sentAt < (orphans[best]?.sentAt ?? Infinity) ? at : best),
         -1,

@@ -17,7 +17,7 @@ export interface FailureStreak {
   readonly count: number;
   /** The longest interval between two failed attempts. */
   readonly stepMs: number;
-  /** The total number of successes before the streak's last failure. */
+  /** How many times the operation had succeeded in the whole run by the time of the streak's last failure. */
   readonly successes: number;
   /** Whether other attempts, such as from a second client or for another shard, succeeded between the failures. */
   readonly isMixed: boolean;

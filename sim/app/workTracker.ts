@@ -1,6 +1,7 @@
 /**
- * Groups one application's commands into pieces of work, so that successes in one group do not hide failures in
- * another. It groups by command name, by key pattern, and by the user's `--progress` patterns.
+ * Counts one application's successes and failures separately for each group of similar commands (a `WorkRecord`), so
+ * that successes in one group do not hide failures in another. It groups by command name, by key pattern, and by the
+ * user's `--progress` patterns.
  */
 import { type Bytes, ErrorReply, type KeySpec, type Reply, factOf, keySlot, placesOf } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -17,13 +18,21 @@ import { WorkRecord, getOrCreateWork } from './workRecord.ts';
 const SHAPES_MAX = 1000;
 const KEYS_MAX = 32;
 
-/** The results of the commands that match one `--progress` pattern, or of an operation that a client reports itself. */
+/**
+ * The successes and failures of an operation that the user has declared as the application's progress: either the
+ * commands that match one `--progress` pattern, or a named operation whose results an external client reports.
+ */
 export class DeclaredWork extends WorkRecord {
   /**
-   * Whether the application has sent a command that matches the `--progress` pattern, or has reported a result itself.
+   * Whether the operation has occurred at all: the application has sent a command that matches the `--progress`
+   * pattern, or has reported a success, failure or end of the operation to the run.
    */
   isMatched = false;
-  /** Whether the application reports the results itself. `finishedMs` is when it reported the work as finished. */
+  /**
+   * True if an external client reports each success and failure of this operation to the run. False if they are
+   * inferred from the replies to commands that match a `--progress` pattern. `finishedMs` is when the client reported
+   * that it will make no further attempts, or null if it has not, or has resumed since.
+   */
   isReported = false;
   finishedMs: number | null = null;
   /** The connection and hash slot of each successful command. */
@@ -101,7 +110,10 @@ export class WorkTracker {
     if (reply !== null) this.succeeded(argv, connection, operation, null);
   }
 
-  /** Records a command, due since `sinceMicros`, that was rejected, got no reply, or got a late reply. */
+  /**
+   * Records a failure, lasting from `sinceMicros` until now, for a command that was rejected, got no reply, or got a
+   * late reply.
+   */
   failed(sent: SentCommand, sinceMicros: number, error: string | null): void {
     const [fromMs, nowMs] = [sinceMicros / MICROS_PER_MS, this.now() / MICROS_PER_MS];
     this.named(sent).failed(fromMs, nowMs);
@@ -150,7 +162,10 @@ export class WorkTracker {
     }
   }
 
-  /** Returns the `WorkRecord` for a command's name. Queued commands count as EXEC, because rejecting one causes EXECABORT. */
+  /**
+   * Returns the `WorkRecord` for a command's name. Commands queued in a transaction count as EXEC, because if the
+   * server rejects one, the EXEC fails with EXECABORT.
+   */
   named({ name, transaction }: SentCommand): WorkRecord {
     return getOrCreateWork(this.byName, (transaction === 'queued' ? 'exec' : unifiedName(name)).toUpperCase());
   }
@@ -177,7 +192,10 @@ export class WorkTracker {
   }
 }
 
-/** Returns whether the work is a subscription or blocking command, whose success rate depends on other clients. */
+/**
+ * Returns whether the record is for a subscription or a blocking command. These succeed only when other clients publish
+ * or push something.
+ */
 export const isPassive = ({ title }: WorkRecord): boolean => {
   const { name } = patternOf(title);
   return name === 'subscribe' || mayBlock(name);

@@ -2,8 +2,8 @@
  * The simulated process that represents an external client in a run. It performs each of the client's socket operations
  * (arrivals) on a simulated connection, and passes the replies to listeners.
  *
- * Invariant: an arrival happens after the plan's steps and before all other events of its microsecond, whether it
- * came during the run or from a recording. Listeners cannot affect the run.
+ * Invariant: within one simulated microsecond, an arrival happens after the plan's steps and before all other events,
+ * whether it comes from a live client or from a recording. Listeners cannot affect the run.
  */
 import {
   type Bytes,
@@ -36,8 +36,8 @@ export interface OutsideListener extends ConnectionHandlers {
 }
 
 /**
- * Two periods of fast-forwarded simulated time are merged if they are closer than this. The gap arises because the run
- * advances at real speed between them.
+ * Two periods of fast-forwarded simulated time are merged if they are closer than this. Even consecutive fast-forwards
+ * leave such a gap, because the run advances at real speed between them.
  */
 const SKIP_GAP_MICROS = 100_000;
 
@@ -89,7 +89,10 @@ export class OutsideClient {
     for (const arrival of this.spec.arrivals) this.arrive(arrival);
   }
 
-  /** The entry point of the client's process. `onDiverged` is called if the replies differ from those in its recording. */
+  /**
+   * The entry point of the client's process. During a replay, `onDiverged` is called if the servers' replies differ
+   * from those that the client received when it was recorded.
+   */
   start(host: AppHost, onDiverged: () => void): void {
     this.host = host;
     this.onDiverged = onDiverged;

@@ -4,7 +4,7 @@
  * the outage.
  *
  * A gap lasts from the loss of a primary to the client's next successful command on that primary's slots. This includes
- * primaries that the client has not used yet, because it may be trying to.
+ * primaries that the client has not used yet, because it may be trying to connect to them.
  */
 
 /** The current assignment of hash slots to nodes. */

@@ -36,7 +36,10 @@ interface LockHold {
   releasedSinceAt?: number;
 }
 
-/** A write that may grant or extend a lock. It takes effect when the application gets the reply. */
+/**
+ * A write that may grant or extend a lock. The lock counts as granted or extended only when the application gets the
+ * reply.
+ */
 interface Grant {
   readonly key: Bytes;
   /** The value written to the lock key, or null if the write only sets the expiry. */
@@ -80,8 +83,8 @@ export class Locks implements UsageTracker {
   executed(command: ObservedCommand, effect: readonly Bytes[], operation: Operation): void {
     const { name, argv, script, connection } = command;
     const [written, key, value] = [nameOf(effect), effect[1] as Bytes, effect[2] ?? null];
-    // Treat a replicated DEL as a lock release, since functions and scripts that also write show it in no other way.
-    // Ignore a DEL caused by SET, which only removes an expired key.
+    // Treat a replicated DEL as a lock release: a release by a function, or by a script that also sets keys, cannot be
+    // recognised from the request. Ignore a DEL caused by SET, which only removes an expired key.
     if ((written === 'del' || written === 'unlink') && name !== 'set')
       for (const deleted of effect.slice(1)) {
         const last = this.holds.get(deleted)?.at(-1);
@@ -156,7 +159,8 @@ export class Locks implements UsageTracker {
     if (acquired === 0) return null;
     const areLeases = !locks.flat().some(isReleased);
     const latestEnd = ({ releasedAt, expiresAt }: LockHold): number => Math.min(endAt, releasedAt ?? expiresAt);
-    // If the reply that granted a lease was slow, the application may have timed out and never used the lock.
+    // A lease is a lock that is left to expire. If the reply that granted it was slow, the application may have timed
+    // out and never used the lock.
     const isCertain = (hold: LockHold): boolean =>
       isReleased(hold) || (areLeases && hold.grantedAt - hold.command.askedAt <= LATE_MICROS);
     const most = overlapsOf(locks, by, latestEnd);
@@ -168,8 +172,9 @@ export class Locks implements UsageTracker {
   }
 
   /**
-   * Records an application's release of a lock. If it acquired the key several times, prefers its latest acquisition on
-   * this connection, then its latest before the release was requested.
+   * Records an application's release of a lock. If the application has several unreleased acquisitions of the key, this
+   * ends the latest one made on the same connection, or else the latest one granted before the release was requested,
+   * or else the latest of all.
    */
   private release(
     { by, argv, connection, askedAt, isAskSeen }: ObservedCommand,

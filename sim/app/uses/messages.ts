@@ -124,7 +124,8 @@ export class Messages implements UsageTracker {
     const own = this.subscriptions.filter((subscription) => subscription.by === by);
     const published = all.filter((one) => one.by === by).length;
     if (published + own.length === 0 && !this.scriptUsers.has(by)) return null;
-    // Messages that a server or a script publishes are seen only if they arrive.
+    // A message published by a server (such as a keyspace notification) or by a script is observed only if a subscriber
+    // receives it, so missed messages cannot be counted on such channels.
     const isUnseen = ({ kind, channel, received }: Subscription): boolean =>
       channel.startsWith('__key') ||
       [...this.scripted].some((one) => one === null || (kind === 'p' ? globMatch(channel, one) : one === channel)) ||

@@ -2,7 +2,7 @@
  * Tracks the entries of streams that applications read in consumer groups. Each entry should be delivered once in every
  * group that an application reads, unless the group starts after the entry.
  *
- * Invariant: an entry that a client library added again, under another ID, is the same entry.
+ * Invariant: if a client library retries an XADD and so adds an entry again under another ID, both count as one entry.
  */
 import type { Bytes, Reply } from '../../../engine/index.ts';
 import type { Operation } from '../../client/history.ts';
@@ -63,7 +63,7 @@ export class StreamTracker implements UsageTracker {
   private readonly byId: Map<string, Entry> = new Map();
   /** The consumer groups that applications read, by stream. */
   private readonly groups: Map<Bytes, Set<Bytes>> = new Map();
-  /** The ordinal of the first entry that each consumer group should receive, by stream and group. */
+  /** The `Entry.ordinal` from which each consumer group should receive entries, by stream and group. */
   private readonly starts: Map<string, number> = new Map();
   /** The claims and acknowledgements of each delivered entry, by stream, group and ID. */
   private readonly claimed: Map<string, Claimed> = new Map();
@@ -155,8 +155,8 @@ export class StreamTracker implements UsageTracker {
   }
 
   /**
-   * Counts the entries that a script claimed and returned. Claiming an already received entry without returning it is
-   * ignored, because that may only reset its idle time.
+   * Counts the entries that a script claimed and returned. If the script claims an entry that the group has already
+   * received and does not return it, the claim is ignored: its purpose may be only to reset the entry's idle time.
    */
   private scriptAnswered(by: string, reply: Reply, operation: Operation): void {
     const taken = this.taken.get(operation) ?? [];

@@ -36,7 +36,7 @@ export class BullQueues implements UsageTracker, QueueRecords {
   /** The jobs whose hash a script has deleted. If no application had received the job, it was cancelled. */
   readonly removed: Set<Job> = new Set();
   private readonly latest: Map<string, Job> = new Map();
-  /** The operations that have released the lock of a job. */
+  /** For each job, the write operations that deleted its `:lock` key, which a worker holds while it runs the job. */
   private readonly releases: Map<Job, { readonly id: string; readonly operation: Operation }[]> = new Map();
   /**
    * For each write operation, the arguments (including job IDs) that it added to Bull's waiting lists. Null if it also

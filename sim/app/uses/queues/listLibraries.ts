@@ -4,7 +4,7 @@
 export type QueueMessage =
   /** A task. Elements with the same ID are one job. `isRestored` is set if a worker put it back, started or not. */
   | { readonly is: 'task'; readonly id: string; readonly isRetry: boolean; readonly isRestored: boolean }
-  /** The ID of a job, which is queued again when the job is retried. */
+  /** An element that holds only a job's ID. The library pushes the same ID again when it retries the job. */
   | { readonly is: 'reference' }
   /** Traffic between the library's own processes. */
   | { readonly is: 'internal' };
@@ -27,8 +27,8 @@ const envelopeOf = (element: string): Envelope | null => {
 };
 
 /**
- * Recognises Celery messages. Each publication has a new envelope, so only the task ID header identifies a task. Plain
- * Kombu messages lack that header, and are identified by their delivery tag.
+ * Recognises Celery messages. Each time Celery publishes a task it wraps it in new JSON metadata, so only the task ID
+ * header identifies a task. Plain Kombu messages lack that header, and are identified by their delivery tag.
  */
 const celery: ListLibrary = (list, element) => {
   const envelope = envelopeOf(element);

@@ -4,8 +4,9 @@
  *
  * Invariant: a list is a queue only if a known library fills it, a blocking command waits on it, or it is popped at the
  * end opposite its pushes. A job that a library requeues is the same job. Equal elements that the application enqueued
- * separately are different jobs, unless one may be the other requeued. A list that only signals the release of a lock
- * is not a queue. The jobs of a plain list are counted only if nothing but pushes and pops change it.
+ * separately are different jobs, but if one of them could be a requeued copy of the other, the list's jobs are not
+ * counted. A list that only signals the release of a lock is not a queue. The jobs of a plain list are counted only if
+ * nothing but pushes and pops change it.
  */
 import type { Bytes, Reply } from '../../../../engine/index.ts';
 import type { Operation } from '../../../client/history.ts';
@@ -57,7 +58,7 @@ interface Pop {
   /** Whether the command moved the elements to another list. */
   readonly isMove: boolean;
   readonly isScripted: boolean;
-  /** The tracked elements in the command's reply, or null if no reply arrived. */
+  /** The elements in the command's reply that an application is known to have pushed, or null if no reply arrived. */
   elements: Bytes[] | null;
 }
 
@@ -78,7 +79,8 @@ const EXPIRIES = /^(?:p?expire(?:at)?|persist)$/;
 const BLOCKING = /^b(?:[lr]pop|lmove|lmpop|rpoplpush)$/;
 
 /**
- * Matches a Unix time in seconds or ms. A list with one in its name holds scheduled jobs, which move to another list.
+ * Matches a Unix time in seconds or ms. A list with such a time in its name is assumed to hold scheduled jobs that
+ * later move to another list, so its jobs are not counted.
  */
 const DUE_TIME = /\b1\d{9}(?:\d{3})?\b/;
 
@@ -103,7 +105,7 @@ export class ListQueues implements UsageTracker {
   /** The elements that an application has received, by list and element. */
   private readonly received: Set<string> = new Set();
 
-  /** `isForeign` returns whether a key belongs to another kind of queue. */
+  /** `isForeign` returns whether a key belongs to a queue that is tracked elsewhere, such as a Bull queue. */
   constructor(isForeign: (key: string) => boolean, tokenFreedBy: (operation: Operation) => Bytes | null) {
     this.tokenFreedBy = tokenFreedBy;
     this.isForeign = isForeign;
@@ -243,8 +245,8 @@ export class ListQueues implements UsageTracker {
 
   /**
    * Determines which job each popped list element was. If several jobs have the same element, picks the oldest that was
-   * on the popping node, or else the job delivered last. `doubtful` holds the lists that delivered a job that a worker
-   * had put back, since that job may or may not have run before.
+   * still in the list on the node that executed the pop, or else the job delivered last. `doubtful` holds the lists
+   * that delivered a job that a worker had put back, since that job may or may not have run before.
    */
   private deliveriesOf(
     pops: readonly Pop[],
