@@ -89,7 +89,8 @@ export const comparedSummary = async (
 /**
  * Returns the function that tries smaller scenarios while `failure` is shrunk. Each is also compared with the
  * `--against` binary, so that a new failure never shrinks into one that both binaries have. A run counts as failing
- * only if that comparison finishes in time and still gives `result`.
+ * only if that comparison finishes before `isOver` returns true, and gives the same `result` ('new' or 'not compared')
+ * as it did for the original failure.
  */
 export const shrinkRunAgainstBase = (
   runner: Runner,

@@ -1,4 +1,7 @@
-/** One run of a campaign, reduced to its metrics and failures. An internal error is a failed run. */
+/**
+ * One run of a campaign (a scenario run with many seeds), reduced to its metrics and failures. A run that throws counts
+ * as failed, except that an `ApplicationError` is rethrown.
+ */
 import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
 import { sometimesOf } from '../../../sim/explore/coverage.ts';
 import { type Excuse, excusesOf } from '../../../sim/explore/runSummary.ts';
@@ -22,8 +25,8 @@ export interface CampaignRun {
   /** Names of the checks that were violated, whether that was expected or not. */
   readonly violated: readonly string[];
   /**
-   * Problems of the run that its metrics do not show, such as a failed recovery. Absent in shard reports from earlier
-   * versions.
+   * Problems of the run that its metrics do not show, such as a failed recovery. Absent if the run ended in an error,
+   * or was read from a `--shard` report that an earlier version of Faultline wrote.
    */
   readonly caveats?: readonly Caveat[];
   readonly traceHash: string;

@@ -5,7 +5,7 @@ import { type CustomModules, NO_CUSTOM_MODULES } from './customModules.ts';
 import { type ScenarioPool, scenarioPool } from './scenarioPool.ts';
 
 export interface RunsProgress {
-  /** Called before the first run, and after each. `planned` grows from round to round. */
+  /** Called before the first run, and after each. `planned` counts the runs known so far, and grows with each batch. */
   update(done: number, planned: number): void;
   stop(): void;
 }

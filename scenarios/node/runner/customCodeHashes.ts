@@ -1,6 +1,7 @@
 /**
  * Hashes the user's custom code. Machines that share a search compare these hashes and never send the code itself. A
- * file's hash covers its relative imports; packages are left to the lockfile.
+ * file's hash covers its relative imports; imported packages are not hashed, because the user's lockfile is assumed to
+ * pin them.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
@@ -42,7 +43,10 @@ export const customCodeHashes = ({
   ...baseHashes(base),
 ];
 
-/** Returns the `--against` flags and their hashes, which differ from the hashes of the same files as `--binary`. */
+/**
+ * Returns the command-line flag and hash of each baseline binary of `--against`. Each hash gets the suffix ` base`, so
+ * that a file used as the baseline never matches the same file given with `--binary`.
+ */
 export const baseHashes = (base: Binaries | undefined): readonly CustomCodeHash[] =>
   (base === undefined ? [] : binaryCode(base)).map(({ flag, hash }) => ({
     flag: flag.replace('--binary', '--against'),
@@ -50,8 +54,9 @@ export const baseHashes = (base: Binaries | undefined): readonly CustomCodeHash[
   }));
 
 /**
- * Returns the flags and hashes of binaries, whose paths may differ between machines. A server's hash ends with the name
- * of the process or version that it runs.
+ * Returns the command-line flag (`--binary PATH` or `--binary-module PATH`) and hash of each server binary and Redis
+ * module. The same file may have another path on another machine, so compare the hashes, not the flags. For
+ * `--binary NAME=PATH`, the hash ends with NAME (a process or version), so the same file under another name differs.
  */
 const binaryCode = ({ servers, modules }: Binaries): readonly CustomCodeHash[] =>
   binaryFlags({
@@ -62,8 +67,8 @@ const binaryCode = ({ servers, modules }: Binaries): readonly CustomCodeHash[] =
   });
 
 /**
- * Returns null if both lists have the same binaries and modules. Otherwise returns each list's flags with SHA-256
- * prefixes.
+ * Returns null if both lists have the same binaries and modules. Otherwise returns a description of each list for an
+ * error message: its command-line flags, each with the first digits of the file's SHA-256.
  */
 export const differentBinaries = (
   one: readonly CustomCodeHash[],
@@ -87,7 +92,10 @@ const codeOf = (flag: string, file: string): CustomCodeHash => ({
   hash: hashOf(textsFrom(file)),
 });
 
-/** Returns an application's flag and hash. It hashes the sources, because Vite's output may contain the directory. */
+/**
+ * Returns an application's `--app` flag and the hash of its source files. The bundle that Vite builds is not hashed,
+ * because it may contain the path of the application's directory, which differs between machines.
+ */
 export const appCodeHash = ({ file, standIns, service }: AppSpec): CustomCodeHash => ({
   flag: `--app ${service === undefined ? '' : `${service.name}=`}${quoteArgument(shownPath(file))}`,
   hash: hashOf([...textsFrom(file), ...(standIns === undefined ? [] : textsFrom(standIns.file))]),
@@ -104,7 +112,7 @@ export const appSettings = (app: AppSpec, scenarios: readonly ResolvedScenario[]
   return { name, instances, zone, env: redactedEnv(app, scenarios), restart, ...inFile, ...(progress && { progress }) };
 };
 
-/** Returns a hash of the applications' settings, with the flags that set them. */
+/** Returns a hash of the applications' settings, with the command-line flags that set them, such as `--instances`. */
 export const appSettingsHashes = ({ apps = [] }: CustomModules): readonly CustomCodeHash[] =>
   apps.length === 0
     ? []

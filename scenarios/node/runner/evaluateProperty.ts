@@ -1,4 +1,7 @@
-/** Evaluates a user's property, synchronous or asynchronous, in the same way on every thread. */
+/**
+ * Evaluates a user's property, a function that passes or fails a run from its report. It may be synchronous or
+ * asynchronous, and is treated the same way on every thread.
+ */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
@@ -35,7 +38,8 @@ export const evaluateProperty = async (
   describe: (error: unknown) => string = errorWithLocation,
 ): Promise<RunReport> => {
   if (property === null) return report;
-  // The caller reports the replay command, so a matcher inside the property must not.
+  // The caller prints the command that replays a failed run. Attach empty replay instructions to the report, so that a
+  // test matcher that fails inside the property does not print them as well.
   const result = withProperty(property, withOrigin({ ...report }, { reproduce: () => [] }), describe);
   if (!isThenable(result)) return result;
   let timer: NodeJS.Timeout | undefined;

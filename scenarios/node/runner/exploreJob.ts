@@ -1,4 +1,4 @@
-/** The jobs of `faultline explore`: run a candidate and return its summary, or shrink a failure. */
+/** The jobs of `faultline explore`: run a candidate (a seed and a plan) and return its summary, or shrink a failure. */
 import { said } from '../../../engine/core/said.ts';
 import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
 import { type BaseComparison, comparisonOf } from '../../../sim/explore/baseComparison.ts';
@@ -40,8 +40,9 @@ export type ExploreResult =
 
 /**
  * Saves time by stopping a search's run as soon as the deployment has recovered, and returns its summary. Returns null
- * if the full run is needed. Hand-written plans and metric bounds may depend on the end of the run. Failures need the
- * full trace hash for `replay`, and the full run for `--against`.
+ * if the full run is needed. That is so for hand-written plans and for expected bounds on metrics, which may depend on
+ * the end of the run. It is also so for a run that fails: `replay` needs the hash of the full trace, and `--against`
+ * compares full runs.
  */
 const earlySummary = (
   { runEarly, base }: Runner,

@@ -128,8 +128,9 @@ export const makeDirectory = (directory: string): void => {
 };
 
 /**
- * Saves a test's run in `directory`, which it creates, and returns the file's path. If another run has the usual name,
- * the name gets a hash of the contents, so that tests never overwrite each other's failures.
+ * Saves a test's run in `directory`, which it creates, and returns the file's path. The file is named
+ * `<scenario>-seed-<seed>.json`. If a different run is already saved under that name, the name also gets a hash of the
+ * contents, so that tests never overwrite each other's failures.
  */
 export const saveUnderFreeName = (directory: string, saved: SavedRun): string => {
   const text = savedRunText(saved);

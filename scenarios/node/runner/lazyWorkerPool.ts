@@ -8,8 +8,8 @@ import { setImmediate } from 'node:timers/promises';
 import type { JobPool } from '../io/workerPool.ts';
 
 /**
- * Returns a pool that executes jobs on this thread with `run`, until a round has a time limit or more than `jobsMax`
- * jobs.
+ * Returns a pool that executes jobs on this thread with `run`, until a batch has a time limit or more than `jobsMax`
+ * jobs. That batch and all later ones go to `workers`.
  */
 export const lazyWorkerPool = <Job, Result>(
   workers: JobPool<Job, Result>,
@@ -23,7 +23,7 @@ export const lazyWorkerPool = <Job, Result>(
       if (usesWorkers) return workers.runSome(jobs, stop);
       const results: Result[] = [];
       for (const [index, job] of jobs.entries()) {
-        // Output and signals are handled between runs.
+        // Yield to the event loop, so that output is written and signals are handled between runs.
         await setImmediate();
         const result = await run(job);
         results.push(result);

@@ -40,7 +40,8 @@ export const recordLoadedApps = (
     runScenario(scenario, seed, { ...parts, bugs, tapes });
   } catch (error) {
     rethrowApplicationError(error);
-    // The failure being saved may be this error. The recordings hold the events that led to it.
+    // Ignore any other error: it may be the very failure that is being saved, and the recordings made so far hold the
+    // events that led to it.
   }
   return withRecordings(scenario, tapes);
 };

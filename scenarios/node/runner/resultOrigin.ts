@@ -13,7 +13,7 @@ export interface ResultOrigin {
    * other results.
    */
   seedOf?(measurement: Measurement<unknown>): number | undefined;
-  /** The `accept` option of a deployment check. */
+  /** The unmodelled parts of the deployment that the user accepted with the `accept` option of a deployment check. */
   readonly accepted?: readonly OmissionName[];
 }
 
@@ -23,8 +23,8 @@ export const withOrigin = <Result extends object>(result: Result, origin: Result
   Object.defineProperty(result, ORIGIN, { value: origin, configurable: true });
 
 /**
- * Returns the information on how to reproduce `result`, or undefined if the result is a copy or did not come from the
- * library.
+ * Returns the information on how to reproduce `result`, or undefined if the result is a copy or was not returned by
+ * Faultline's API.
  */
 export const originOf = (result: object): ResultOrigin | undefined =>
   (result as { readonly [ORIGIN]?: ResultOrigin })[ORIGIN];

@@ -122,7 +122,10 @@ export const modulesForSavedRun = (path: string, names: OwnNames, given: CustomM
 
 const hasBaseName = (address: string, name: string): boolean => basename(fileURLToPath(address)) === basename(name);
 
-/** Returns a warning if the saved run was checked by inline functions that no given module replaces, otherwise null. */
+/**
+ * Returns a warning if a test passed the saved run's invariant or property as a function rather than a file, and
+ * `given` has no module to take its place. Otherwise returns null.
+ */
 export const notEvaluatedWarning = (
   { checks = [], property }: OwnNames,
   given: CustomModules,

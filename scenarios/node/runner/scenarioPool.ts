@@ -1,5 +1,6 @@
 /**
- * The pool of `check` and `--why`, whose jobs each have their own scenario. It decides which runs use the result store.
+ * The worker pool of `check` and `--why`, whose jobs each have their own scenario. It decides which runs use the result
+ * store, the on-disk cache of finished runs.
  *
  * Invariant: a scenario field that is left out of a result's cache key is also removed before the run, so it cannot
  * affect the cached result.
@@ -19,10 +20,16 @@ export interface ScenarioPoolOptions extends RunnerSetup {
   readonly usesStore?: boolean;
 }
 
-/** Returns whether a run uses custom code or binaries, which the keys of the result store do not cover. */
+/**
+ * Returns whether a run uses custom code or binaries, which cache keys do not cover, so that its result must not be
+ * cached.
+ */
 const hasCustomCode = (own: CustomModules): boolean => Object.values(own).flat().some(Boolean);
 
-/** Returns whether the scenario has recordings of applications, which still contain the original passwords. */
+/**
+ * Returns whether the scenario has recordings of applications or external clients. Such runs bypass the on-disk cache,
+ * because a recording may still contain the original passwords.
+ */
 const hasRecordings = ({ workload }: ResolvedScenario): boolean =>
   workload.apps !== undefined || workload.outside !== undefined;
 
@@ -42,7 +49,10 @@ const essential = (scenario: ResolvedScenario): ResolvedScenario => {
   return { ...scenario, topology: { ...topology, warnings: [] } };
 };
 
-/** Creates the pool. `wrap` may run jobs without the workers; it is not used with custom code or binaries. */
+/**
+ * Creates the pool. `wrap` receives the pool of worker threads and may return another, such as one that runs small
+ * batches on this thread. `wrap` is not called if the runs use custom code or binaries.
+ */
 export const scenarioPool = <Task extends 'check' | 'trial'>(
   { planted, own, workers, usesStore = false }: ScenarioPoolOptions,
   wrap: (threads: ScenarioPool<Task>) => ScenarioPool<Task> = (threads) => threads,

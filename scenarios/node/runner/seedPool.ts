@@ -1,4 +1,6 @@
-/** Worker threads for everything that runs many seeds: `run --seeds`, `--why`, `explore`, `check` and the library. */
+/**
+ * Worker threads for everything that runs many seeds: `run --seeds`, `--why`, `explore`, `check` and Faultline's API.
+ */
 import type { RunGate } from '../../check/runRequirements.ts';
 import { builtProgram } from '../../../engine/node/packageRoot.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';

@@ -15,7 +15,10 @@ interface TrialOptions extends ScenarioPoolOptions {
   readonly runsHereMax?: number;
 }
 
-/** Runs a trial and returns its observation, or null if the modified scenario cannot be set up. */
+/**
+ * Runs one experiment of `--why`, a modified copy of the scenario, and returns what was observed in the run. Returns
+ * null if the modified scenario cannot be set up.
+ */
 export const observeTrial = async (
   run: AsyncRun,
   { scenario, seed }: ExperimentRun,
@@ -35,8 +38,8 @@ const trialPool = (options: TrialOptions): ScenarioPool<'trial'> =>
   );
 
 /**
- * Runs the trials on worker threads, or on this thread if `run` is given. `onRun` receives the number of completed
- * runs.
+ * Runs each batch of `--why` experiments that `trials` yields, and returns the generator's result. Uses a worker pool,
+ * or this thread if `where` has a `run` function. `onRun` receives the number of completed runs.
  */
 export const runTrials = async <Result>(
   trials: Trials<Result>,
