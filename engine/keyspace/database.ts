@@ -2,9 +2,9 @@
  * One numbered database: keys, values, expiry.
  *
  * Invariant: `preserve` is called before every change of an entry, so that an open snapshot keeps the old value, and
- * `changed` after it, for the digest and WATCH. `lookupWrite`, `put`, `remove` and `setExpiry` call `preserve`;
- * handlers that change a collection in place call `changed`. The hooks for notifications, client-side caching and
- * `maxmemory` are set only while those features are in use, so they cost nothing otherwise.
+ * `changed` after it, for WATCH and the digest (a running hash of the data). `lookupWrite`, `put`, `remove` and
+ * `setExpiry` call `preserve`; handlers that change a collection in place call `changed`. The hooks for notifications,
+ * client-side caching and `maxmemory` are set only while those features are in use, so they cost nothing otherwise.
  * Source: lookupKey, dbAdd, dbAddRDBLoad, dbOverwrite, setExpire and expireIfNeeded in db.c of Redis 7.0.
  */
 import { type Bytes, detach } from '../core/bytes.ts';
@@ -22,7 +22,10 @@ import { type Value, valueDigestHi, valueDigestLo } from './value.ts';
 export class Database {
   /** The database number. SWAPDB changes it. */
   id: number;
-  /** The digest summed over all entries, in two lanes. 0 if the keyspace keeps no digests. */
+  /**
+   * A hash of this database's contents, as two 32-bit halves: the sum of the entries' hashes. It stays 0 unless
+   * `Keyspace.keepsDigest` is set.
+   */
   digestLo = 0;
   digestHi = 0;
   private keyspace: Keyspace;
@@ -48,13 +51,13 @@ export class Database {
     return this.index.items.length;
   }
 
-  /** The number of keys, excluding the keys of a running atomic slot import. */
+  /** The number of keys, excluding those in slots that an atomic slot migration is still importing. */
   get visibleSize(): number {
     const { importedSlots } = this.keyspace;
     return this.size - (importedSlots === null ? 0 : (this.slots?.countIn(importedSlots) ?? 0));
   }
 
-  /** Whether the key belongs to a running atomic slot import. */
+  /** Whether the key is in a slot that an atomic slot migration is still importing. */
   isImported(key: Bytes): boolean {
     const { importedSlots, slotOf } = this.keyspace;
     return importedSlots !== null && slotOf !== null && importedSlots.has(slotOf(key));
@@ -123,8 +126,9 @@ export class Database {
   }
 
   /**
-   * Sets a key, overwriting any value, and clears its expiry unless `keepExpiry` is set. This method detaches the key;
-   * the caller must detach the value. `known` is the key's entry, if the caller has already looked it up.
+   * Sets a key, overwriting any value, and clears its expiry unless `keepExpiry` is set. This method copies the key
+   * with `detach`, so that it does not keep a larger input string in memory; the caller must do the same for the value.
+   * `known` is the key's entry, if the caller has already looked it up.
    */
   put(key: Bytes, value: Value, keepExpiry = false, known: Entry | undefined = this.index.find(key)): Entry {
     if (known !== undefined) {
@@ -161,14 +165,15 @@ export class Database {
     return entry;
   }
 
-  /** Registers a hash whose fields may expire. */
+  /** Adds the key to `fieldExpiring` if its value is a hash with expiring fields, so that active expiry visits it. */
   watchFields(key: Bytes, value: Value | Packed): void {
     if (value instanceof HashValue && value.earliestMs !== Infinity) this.fieldExpiring.add(key);
   }
 
   /**
    * Removes a key, whether or not it has expired. Returns `false` if it does not exist. With `isLazy`, its memory may
-   * be freed in the background. With `isReplaced`, a new value follows immediately, and only that counts as a change.
+   * be freed in the background. With `isReplaced`, the caller is about to store a new value under the key, so the
+   * removal itself is not reported as a change, for example to WATCH.
    */
   remove(key: Bytes, isLazy = false, isReplaced = false): boolean {
     const entry = this.index.find(key);
@@ -206,15 +211,15 @@ export class Database {
   }
 
   /**
-   * Updates the digest and flags watching clients. Call it after an in-place modification. With `isNew`, it also serves
-   * clients blocked on the key.
+   * Updates the hash of the data (the digest) and flags the clients that WATCH the key. Call it after modifying an
+   * entry in place. With `isNew`, it also serves clients blocked on the key.
    */
   changed(entry: Entry, isNew = false): void {
     this.account(entry);
     this.keyspace.touched(this, entry.key, isNew);
   }
 
-  /** Updates the digest and the memory usage of the keys. */
+  /** Updates the hash of the data (the digest) and the estimated memory usage for a new or changed entry. */
   private account(entry: Entry): void {
     if (this.keyspace.keepsDigest) {
       const { hasExactExpiry } = this.keyspace;

@@ -32,8 +32,9 @@ export class Entry {
   declare expireAtMs: number;
   declare form: StringForm;
   /**
-   * The newest snapshot that no longer needs a copy of this entry. If it is older than the open snapshot, the entry is
-   * copied before its next change.
+   * The number of the newest snapshot that needs no copy of this entry, because it has already read or copied the
+   * entry, or was opened before the entry existed. If the open snapshot has a higher number, the entry is copied before
+   * its next change.
    */
   declare generation: number;
   /**
@@ -41,10 +42,13 @@ export class Entry {
    * OBJECT FREQ.
    */
   declare accessedMs: number;
-  /** The index in the list of entries. `expiryPlace` is the index in the list of entries with an expiry, or -1. */
+  /**
+   * This entry's index in its database's list of all entries. `expiryPlace` is its index in the database's list of
+   * entries with an expiry, or -1 if it has no expiry.
+   */
   declare place: number;
   declare expiryPlace: number;
-  /** This entry's contribution to the database digest. */
+  /** This entry's contribution to the hash of its database's contents, as two 32-bit halves. */
   declare digestLo: number;
   declare digestHi: number;
   declare private kept: Value | Packed;
@@ -74,7 +78,9 @@ export class Entry {
     this.kept = value;
   }
 
-  /** The value in its stored form, for callers that write it without unpacking. */
+  /**
+   * The value, still packed if it has not been accessed since loading. Lets a snapshot save it without unpacking it.
+   */
   get stored(): Value | Packed {
     return this.kept;
   }

@@ -28,12 +28,14 @@ export const removeExpiredFields = (keyspace: Keyspace, database: Database, key:
     }
     keyspace.fieldsExpired(database, key, expired);
   }
-  // As with expired keys, the deletion is self-contained and does not count as a change by the current command.
+  // Restore the flag that tells the server whether an exception may have left the current command's data half changed.
+  // The expired fields are completely removed and their HDEL is propagated, so they do not count.
   keyspace.isChanged = isChanged;
 };
 
 /**
- * Returns a copy of the hash without its expired fields, or undefined if none remain. For nodes that may not delete.
+ * Returns a copy of the hash without its expired fields, or undefined if none remain. Used when the node may not delete
+ * expired fields itself: on a replica, or while clients are paused.
  */
 export const withoutExpiredFields = (hash: Readonly<HashValue>, nowMs: number): HashValue | undefined => {
   const rest = hash.copy();

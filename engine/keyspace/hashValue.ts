@@ -57,8 +57,8 @@ export class HashValue extends RunningDigest {
   }
 
   /**
-   * Converts to a hashtable if any of `words`, from index `from`, is too long for a listpack, even if it is not stored
-   * in the end.
+   * Converts to a hashtable if any of `words`, from index `from`, is too long for a listpack, even if the command does
+   * not end up storing that word.
    */
   makeRoomFor(words: readonly Bytes[], from: number, limits: EncodingLimits): void {
     for (let index = from; index < words.length && this.index === null; index++) {

@@ -92,14 +92,14 @@ export class KeyIndex<Item extends IndexedEntry> {
     return slot;
   }
 
-  /** Empties a slot, and moves later entries up if they were displaced by it. */
+  /** Empties a slot of the table, and shifts back the entries that collisions had pushed past that slot. */
   private closeGap(slot: number): void {
     const { slots, hashes } = this;
     const mask = slots.length - 1;
     let gap = slot;
     for (let next = (gap + 1) & mask; slots[next] !== 0; next = (next + 1) & mask) {
       const home = (hashes[(slots[next] as number) - 1] as number) & mask;
-      // An entry cannot move before its home slot.
+      // An entry cannot move before `home`, the slot at which a search for its key starts.
       if (((next - home) & mask) < ((next - gap) & mask)) continue;
       slots[gap] = slots[next] as number;
       gap = next;

@@ -1,6 +1,6 @@
 /**
- * All databases of a node, and what they share: the time of the running command, how expired keys are treated, the
- * digest, and the open snapshot.
+ * All databases of a node, and what they share: the time of the running command, how expired keys are treated, the open
+ * snapshot, and the digest: a running hash of all data, by which the simulator compares nodes.
  */
 import type { Ballast } from '../core/ballast.ts';
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -22,10 +22,10 @@ import { ENCODING_LIMITS_DEFAULT, type EncodingLimits } from './value.ts';
  * How expired keys are treated.
  *
  * - `delete`: they are deleted, and the deletion is propagated.
- * - `hide`: they are hidden from commands, but deleted only by the primary's stream.
+ * - `hide`: they are hidden from commands, but deleted only when the primary replicates the deletion.
  * - `hideFromReaders`: like `hide`, but write commands delete them. Used on writable replicas.
- * - `pause`: they are hidden from commands, and deleted after the pause.
- * - `ignore`: they are treated as existing. Used for the primary's stream and while loading.
+ * - `pause`: they are hidden from commands, and deleted once clients are no longer paused, as by CLIENT PAUSE.
+ * - `ignore`: they are treated as existing. Used for commands replicated from the primary, and while loading.
  */
 export type ExpiryMode = 'delete' | 'hide' | 'hideFromReaders' | 'pause' | 'ignore';
 
@@ -47,7 +47,10 @@ export interface KeyspaceHooks {
    * flushed database, but not when one value replaces another.
    */
   touched(database: Database, key: Bytes, isNew: boolean): void;
-  /** Removes an expired key and measures the removal. If absent, it is not measured. */
+  /**
+   * Removes an expired key, and records the time taken for the latency monitor. Without this hook, the keyspace removes
+   * the key itself and records nothing.
+   */
   expiring?(database: Database, key: Bytes, isLazy: boolean): void;
   /** Called after an expired key is deleted. The deletion is propagated. */
   expired(database: Database, key: Bytes): void;
@@ -71,10 +74,13 @@ export class Keyspace {
   ignoresReads = false;
   expiryMode: ExpiryMode = 'delete';
   readonly keepsDigest: boolean;
-  /** Whether the digest covers expiry times, or only which keys have one. Set it before the first key is added. */
+  /**
+   * Whether the hash of the data (the digest) covers the expiry times, or only which keys have an expiry. Set it before
+   * the first key is added.
+   */
   hasExactExpiry = true;
   readonly limits: EncodingLimits = { ...ENCODING_LIMITS_DEFAULT };
-  /** The producer limits for streams that do not set their own. */
+  /** How long and how many IDs of idempotent XADDs are remembered, for streams that do not set their own limits. */
   producerLimits: Readonly<ProducerLimits> = PRODUCER_LIMITS_DEFAULT;
   readonly deletionNames: DeletionNames = { expire: DEL, userDel: DEL, serverDel: DEL, eviction: DEL };
   /** Whether FLUSHALL and FLUSHDB are lazy by default. */
@@ -86,17 +92,23 @@ export class Keyspace {
   /** Function libraries, which are saved and loaded with the data. */
   libraries: LibraryCodes = NO_LIBRARIES;
   /**
-   * Keys whose expiry was set by clients of a writable replica, with their databases. The primary does not delete these
-   * keys.
+   * Keys whose expiry was set by clients of a writable replica, with their databases. The primary does not know of
+   * these expiries, so the replica must delete the keys itself.
    */
   readonly ownExpiring: Map<Bytes, Set<Database>> = new Map();
-  /** The slots of running atomic imports, or `null`. Their keys are not listed, counted, expired or evicted. */
+  /**
+   * The slots that an atomic slot migration is still importing, or `null`. Their keys are not listed, counted, expired
+   * or evicted.
+   */
   importedSlots: ImportedSlots | null = null;
   /** Receives keyspace notifications. `null` if they are disabled. */
   keyEvents: KeyEventListener | null = null;
   /** The estimated memory usage of all keys. Null unless there is a memory limit or a simulated dataset size. */
   ledger: MemoryLedger | null = null;
-  /** The host's cost model for placeholder data, if any. Set by `holdBallast`. */
+  /**
+   * The host's model of how long work takes on ballast (data with a size but no content), if there is any. Set by
+   * `holdBallast`.
+   */
   ballast: Ballast | undefined = undefined;
   /** Encodes accesses under an LFU policy. If `null`, the last access time is stored instead. */
   lfu: Lfu | null = null;
@@ -113,14 +125,16 @@ export class Keyspace {
   /** Incremented by each snapshot. Entries with a lower generation must be copied before they change. */
   generation = 0;
   /**
-   * The digest summed over all databases. The database number is mixed in, so that equal keys in two databases do not
-   * cancel out.
+   * A hash of all data, as two 32-bit halves: the sum of the databases' hashes. The database number is mixed in, so
+   * that equal keys in two databases do not cancel out.
    */
   digestLo = 0;
   digestHi = 0;
   /**
-   * Set when anything is changed or a collection is handed out for modification. The consumer resets it. Expired keys
-   * do not count, because their deletion is self-contained.
+   * Whether the current command may have changed data: set by any change, and when a collection is looked up for
+   * writing. `server/dispatch.ts` clears it before and after each command. If a command throws unexpectedly while it is
+   * set, data may be half changed, so the server exits instead of replying with an error. Deleting an expired key does
+   * not set it, because that deletion is complete and propagated whatever the command does next.
    */
   isChanged = false;
   private databaseList: Database[];
@@ -180,7 +194,7 @@ export class Keyspace {
     return id === 0 ? (this.ballast?.keysIn(this.ballastBytes) ?? 0) : 0;
   }
 
-  /** Applies a change in one database's digest. */
+  /** Updates the hash of all data after the two halves of database `id`'s hash have changed by `lo` and `hi`. */
   addToDigest(id: number, lo: number, hi: number): void {
     this.digestLo = (this.digestLo + Math.imul(lo, id * 2 + 1)) | 0;
     this.digestHi = (this.digestHi + Math.imul(hi, id * 2 + 1)) | 0;
@@ -287,7 +301,7 @@ export class Keyspace {
     return this.snapshot;
   }
 
-  /** Returns a snapshot of the current data that must be read immediately. */
+  /** Returns a snapshot that copies nothing, and so must be read in full before the data changes. */
   stillSnapshot(): Snapshot {
     return new ImmediateSnapshot(this.databaseList, this.libraries.codes(), this.generation, () => {});
   }

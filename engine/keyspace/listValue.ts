@@ -40,7 +40,7 @@ export class ListValue extends RunningDigest {
   private count = 0;
   /** The elements, split into non-empty chunks of at most `CHUNK_MAX` elements. */
   private chunks: Bytes[][] = [];
-  /** BASE to the power of the length; valid while the digest is kept. */
+  /** `BASE` to the power of the list's length, for updating the list's hash. Valid only while `isKept` is true. */
   private power = 1;
 
   get size(): number {

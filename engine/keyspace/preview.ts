@@ -33,7 +33,10 @@ const KEYS_MAX = 24;
 const ITEMS_MAX = 4;
 const BYTES_MAX = 40;
 
-/** Lists the newest keys; with `onlyExpiring`, the newest of those that have a time to live. */
+/**
+ * Lists up to `KEYS_MAX` keys, database by database and roughly newest first (deletions disturb the order). With
+ * `onlyExpiring`, lists only keys that have a time to live.
+ */
 export const previewOf = ({ databases, size }: Keyspace, onlyExpiring: boolean): DataPreview => {
   const keys: KeyPreview[] = [];
   for (const database of databases) {

@@ -1,6 +1,6 @@
 /**
- * Computes how many nodes Redis's compressed radix tree has for a set of keys, which XINFO STREAM shows. We have no
- * such tree. Source: rax.c of Redis 7.0, for the shape.
+ * Computes how many nodes Redis's compressed radix tree has for a set of keys, which XINFO STREAM shows. The engine
+ * stores streams without such a tree. Source: rax.c of Redis 7.0, for the shape.
  */
 import type { Bytes } from '../core/bytes.ts';
 

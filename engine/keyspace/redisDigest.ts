@@ -62,7 +62,7 @@ const withValue = (start: Bytes, value: Value, { behaviour, product }: Version):
       );
     }
   } else if (value instanceof StreamValue) {
-    // Groups and counters are not included.
+    // A stream's consumer groups and counters, such as `entries-added`, are not part of the digest.
     for (const { id, fields, values } of value.entries(ID_MIN, ID_MAX, Infinity)) {
       digest = mixDigest(digest, bytes(`${id.ms}.${id.seq}`));
       for (const [index, field] of fields.entries())

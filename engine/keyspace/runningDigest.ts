@@ -1,11 +1,11 @@
 /**
- * The digest of a collection, as two 32-bit lanes. It is computed on first use and then updated incrementally, so that
- * the cost of a dataset's digest is proportional to its changes.
+ * The digest of a collection: a hash of its contents, made of two independent 32-bit hashes (lanes). It is computed on
+ * first use and then updated incrementally, so that the cost of a dataset's digest is proportional to its changes.
  */
 import type { Bytes } from '../core/bytes.ts';
 import { hashText } from '../core/hash.ts';
 
-/** Seeds of the two lanes, so that they are independent. */
+/** The seeds of the digest's two 32-bit halves. They differ so that the halves are independent hashes. */
 const LANE_LO = 0x51ed270b;
 const LANE_HI = 0x2c1b3c6d;
 

@@ -8,7 +8,10 @@
  */
 import { type Bytes, compare } from '../core/bytes.ts';
 
-/** A member and its score. It must not be modified, because `lows` refers to it: a new score requires a new object. */
+/**
+ * A member and its score. It must not be modified, because a branch of the tree may use it as a lower bound: a new
+ * score requires a new object.
+ */
 export interface Scored {
   readonly member: Bytes;
   readonly score: number;
@@ -22,7 +25,7 @@ type Node = Scored[] | Branch;
 interface Branch {
   readonly children: Node[];
   readonly sizes: number[];
-  /** A lower bound of each child; the first is not used. */
+  /** For each child, a lower bound on its items. Searches ignore the first child's bound. */
   readonly lows: Scored[];
 }
 

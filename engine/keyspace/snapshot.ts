@@ -3,7 +3,8 @@
  *
  * Each database's list of entries is read from the end to the start. Entries only ever move towards the start, so none
  * is missed. An entry that changes before it has been read is copied here first. Entries that were added later have the
- * snapshot's own generation and are skipped. After FLUSHALL the old lists are still read.
+ * snapshot's own generation and are skipped. FLUSHALL replaces the databases, so the snapshot continues to read the old
+ * ones.
  */
 import type { Bytes } from '../core/bytes.ts';
 import type { Database } from './database.ts';

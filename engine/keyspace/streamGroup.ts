@@ -2,8 +2,8 @@
  * A consumer group of a stream: its last read ID, its consumers, and their pending entries.
  *
  * Invariant: a pending entry is in the group's list and in its consumer's list. After XNACK (Redis 8.8) it has no
- * consumer until it is claimed. Deliveries are replicated as claims, so the digest omits state that may differ on a
- * replica: delivery times and counts, consumers without pending entries, and `entries-read`.
+ * consumer until it is claimed. Deliveries are replicated as XCLAIM, so the group's hash (its digest) omits state that
+ * may differ on a replica: delivery times and counts, consumers without pending entries, and `entries-read`.
  * Source: t_stream.c of Redis 7.0 (streamCG, streamConsumer, streamNACK), for behaviour.
  */
 import { type Bytes, EMPTY, compare, detach } from '../core/bytes.ts';
@@ -121,7 +121,7 @@ export class StreamGroup extends RunningDigest {
     entry.turn = this.turns++;
   }
 
-  /** Releases an entry from its consumer, or makes it pending without a consumer. */
+  /** Makes an entry pending without a consumer, as XNACK does, whether or not it was pending before. */
   giveBack(id: StreamId, deliveries: Wide): void {
     const entry: PendingEntry = this.owned.get(id) ?? { id, consumer: null, deliveredMs: 0, deliveries, turn: 0 };
     this.updateDigest(entry, -1);

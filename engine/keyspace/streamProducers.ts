@@ -21,7 +21,7 @@ export class StreamProducers {
   duplicates: Wide = 0;
   /** For each producer name, maps the producer's own IDs to stream entry IDs, oldest first. */
   readonly byName: Map<Bytes, Map<Bytes, StreamId>> = new Map();
-  /** When expired IDs were last swept. */
+  /** The Unix time, in seconds, at which `forgetOld` last removed expired IDs. */
   private sweptSecond = 0;
 
   constructor(limits: Readonly<ProducerLimits>) {

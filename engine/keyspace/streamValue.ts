@@ -29,7 +29,7 @@ export class StreamValue extends RunningDigest {
   maxDeletedId: StreamId = ID_MIN;
   entriesAdded: Wide = 0;
   readonly groups: Map<Bytes, StreamGroup> = new Map();
-  /** The stream's producers, or `null` if none has identified itself. */
+  /** The IDs that producers have sent with idempotent XADDs, or `null` if the stream has not used that feature. */
   producers: StreamProducers | null = null;
   private count = 0;
   private list: StreamBlock[] = [];
