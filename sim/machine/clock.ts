@@ -1,6 +1,6 @@
 /**
  * The clocks of one machine: a wall clock, which may be wrong, drift and jump, and a monotonic one, which only drifts.
- * Drift also makes timers faster or slower, since all use the same oscillator.
+ * Drift also makes timers faster or slower, since the timers and both clocks use the same oscillator.
  */
 import { assert } from '../../engine/core/errors.ts';
 import { type Micros, micros } from '../../engine/core/units.ts';

@@ -3,7 +3,8 @@
  * made by the node (a new primary, for example) are still there after a restart depends on the deployment.
  *
  * Invariant: what the entrypoint writes is on the disk before the server starts, and takes no time.
- * Source for `set`: `redis_conf_set` of the Bitnami images, which replaces existing lines and adds none.
+ * Source for the policy `set`, which edits an existing file: `redis_conf_set` of the Bitnami images, which replaces
+ * existing lines and adds none.
  */
 import { type Bytes, EMPTY, bytes, lower } from '../../engine/index.ts';
 import type { SimDirectory } from '../disk/simDirectory.ts';
@@ -59,8 +60,8 @@ export const writeAtStart = (directory: SimDirectory, path: Bytes, text: Bytes):
 };
 
 /**
- * Replaces the first line with each directive's name, and removes later lines with that name. A directive that has no
- * line in the file is not added.
+ * Returns `text` with `directives` set in it. The directives of each name replace the first line that has this name,
+ * and later lines with the name are removed. A directive that has no line in `text` is not added.
  */
 const withDirectives = (text: Bytes, directives: readonly (readonly string[])[]): Bytes => {
   const wanted = new Map<string, (readonly string[])[]>();

@@ -1,5 +1,5 @@
 /**
- * The costs of a process's work in simulated nanoseconds, which are multiplied by its `slow` factor. The values fit a
+ * The costs of a process's work in simulated nanoseconds, which are multiplied by its slowdown factor. The values fit a
  * current server core, on which Redis serves about 100 000 simple commands a second.
  */
 import type { CostKind } from '../../engine/host.ts';
@@ -14,8 +14,8 @@ export const COST_NANOS: Readonly<Record<CostKind, number>> = Object.freeze({
   keySaved: 800,
   keyFreed: 1500,
   /**
-   * The cost of one Lua instruction. It is that of a slow machine, so that simulating an endless script takes less real
-   * time.
+   * The cost of one Lua instruction. The value is deliberately high, as on a slow machine, so that simulating an
+   * endless script needs fewer instructions and less real time.
    */
   instruction: 100,
   element: 60,

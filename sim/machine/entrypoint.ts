@@ -29,8 +29,9 @@ const INIT_BACKOFF_MS = 10_000;
 const REPLICAOF = 'replicaof';
 
 /**
- * Runs the entrypoint, and calls `start` with the resulting directives. `isPrepared` skips the work: it is set for a
- * process's first start, and for a restart in a pod whose init container has already run.
+ * Runs the entrypoint, and calls `start` with the resulting directives. If `isPrepared` is set, `spec.directives` are
+ * used unchanged, without any network step. It is set for the first start of the deployment's initial processes, and
+ * for a restart in a pod whose init container has already run.
  */
 export const runEntrypoint = (
   host: Host,
@@ -74,8 +75,8 @@ export const runEntrypoint = (
 };
 
 /**
- * Runs redis-ha's init container once per pod, and again if it fails. The data node runs it, and the sentinel starts
- * with the result.
+ * Runs redis-ha's init container once per pod, and again if it fails. The pod's data node runs the init script, and the
+ * pod's sentinel then monitors the primary that the script chose.
  */
 const initPod = (
   host: Host,
@@ -198,15 +199,18 @@ const isOwn = (spec: ProcessSpec, address: Bytes, server: ServerName): boolean =
   server.port === spec.port && [address, spec.name, ...spec.aliases].includes(server.host);
 
 /**
- * Reads the previous primary from the sentinel's file, as the charts' start scripts do. The file lives as long as the
- * pod.
+ * Returns the primary named in the configuration file that the pod's sentinel last wrote, or null if there is none. The
+ * Helm charts' start scripts read it there too. The file lives as long as the pod.
  */
 const earlierPrimary = (container: EntrypointContainer): ServerName | null => {
   const [, host, port] = /^sentinel monitor \S+ (\S+) (\d+)/m.exec(container.sentinelConf() ?? '') ?? [];
   return host === undefined ? null : parseServerName(`${host}:${port}`);
 };
 
-/** Returns this machine's data node, the fallback if no primary is found. A sentinel uses the announced host name. */
+/**
+ * Returns this machine's data node, which becomes the primary if no other is found. If `spec` is a sentinel, the host
+ * is its `announce-ip`, if it has one.
+ */
 const ownServer = (spec: ProcessSpec, address: Bytes): ServerName => {
   if (spec.kind === 'redis') return { host: address, port: spec.port };
   const announced = spec.directives.find(([, word]) => word === 'announce-ip')?.[2];

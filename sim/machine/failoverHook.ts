@@ -1,9 +1,10 @@
 /**
- * The preStop hooks of the operators' pods. Each orders a failover if its server is a primary, and none pauses writes.
+ * The preStop hooks that Kubernetes operators give their pods. Each hook requests a failover if its server is a
+ * primary, and none pauses writes.
  *
  * | script     | what it does                                                                            |
  * |------------|-----------------------------------------------------------------------------------------|
- * | `sleep`    | if a sentinel names this pod: SENTINEL FAILOVER, then sleeps; in any case SAVE          |
+ * | `sleep`    | if a sentinel reports this pod as primary: SENTINEL FAILOVER, then sleeps; always SAVE  |
  * | `demotion` | if the server is a primary: SENTINEL FAILOVER, then waits until the server is a replica |
  * | `cluster`  | if the server is a primary: CLUSTER FAILOVER on its most advanced replica, and no wait  |
  *

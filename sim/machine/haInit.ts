@@ -1,13 +1,14 @@
 /**
  * Models the init script of the redis-ha chart, which chooses a new pod's primary. The chart's sidecar runs it too.
  *
- *     ask a ready sentinel, three times --no reply--> defaults: pod 0 is the primary
- *         '--> PING that primary, three times --PONG--> follow it
+ *     ask a ready sentinel for the primary, up to three times --no reply--> defaults: pod 0 is the primary
+ *         '--> PING that primary, up to three times --PONG--> replicate from it
  *                  '--> SENTINEL FAILOVER --NOGOODSLAVE--> defaults
- *                           '--> wait 10 s, ask again --> follow that one, or fail
+ *                           '--> wait 10 s, ask again --> replicate from the primary reported now, or fail if none is
  *
  * Invariant: the forced failover needs no quorum. The pod replicates from the address that a sentinel reported, even if
- * that is its own. Each retried PING goes to the current primary, but a PONG confirms the first address.
+ * that is its own. Each retried PING goes to the primary that a sentinel reports by then, but after a PONG the pod
+ * still replicates from the address that was reported first.
  *
  * Source: DandyDeveloper/charts, redis-ha 4.39, `_configs.tpl` (`find_master`), read for its behaviour.
  */
@@ -22,14 +23,21 @@ import { type AskSentinels, type ProcessSpec, passwordOf } from '../topology/top
 /** The pauses of redis-ha's init script after its first, second and third failed attempt. */
 const PAUSES_MS: readonly number[] = [4000, 5000, 6000];
 const FAILOVER_MS = 10_000;
-/** The script's redis-cli has no timeout. A host that is silent for this long is assumed to be reported unreachable. */
+/**
+ * The script's redis-cli has no timeout. The simulation assumes that its connection attempt fails as unreachable once
+ * the target host has been silent for this long.
+ */
 const UNREACHABLE_MS = 3000;
 
 /** How often the pod's containers check whether the init script has finished. */
 export const INIT_DONE_EVERY_MS = 100;
 
 /**
- * The init script's result: the primary, `defaults` for the first start's directives, or `failed` for exit status 1.
+ * The init script's decision about which primary the pod's server replicates from:
+ *
+ * - a server: the primary that a sentinel reported.
+ * - `defaults`: no usable primary was found, so the server keeps the topology's directives, where pod 0 is the primary.
+ * - `failed`: no sentinel reported a primary after the forced failover, so the script exits with status 1.
  */
 export type InitDecision = ServerName | 'defaults' | 'failed';
 
@@ -98,7 +106,8 @@ export class HaScript {
   }
 
   /**
-   * Returns the addresses of the ready sentinels from a random starting point, since a headless Service has no order.
+   * Returns the addresses of the ready sentinels, rotated by a random amount, since a headless Service returns its pods
+   * in no fixed order.
    */
   private ready(): readonly string[] {
     const addresses = this.served(this.ask.sentinels);

@@ -7,7 +7,8 @@
  * becomes due meanwhile is queued in order, and gets one turn each when the process is free.
  *
  *     free --submit--> turn --> busy until its end --> next waiting turn, or free
- *     paused: all work waits; on resume, overdue timers run first (or last), each kind in due order
+ *     paused: all work waits; on resume, overdue timers run before input (after it with `resumesWithInput`), and
+ *             both keep the order in which they became due
  *     held (by a stuck disk): like busy, but with an unknown end
  *     dead: no turn ever runs again
  */
@@ -131,7 +132,10 @@ export class Incarnation implements Owner {
     return this.isInTurn ? micros(this.kernel.now + Math.floor(this.costNanos / 1000)) : this.kernel.now;
   }
 
-  /** Runs a child's `work` in parallel with the process. Returns its cost in nanoseconds. */
+  /**
+   * Runs a child process's `work`, and returns its cost in nanoseconds. That cost is not charged to this process,
+   * because the child runs in parallel with it.
+   */
   measure(work: () => void): number {
     this.costNanos = 0;
     work();

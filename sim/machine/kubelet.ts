@@ -2,7 +2,8 @@
  * The platform's agent on a machine. It probes the containers, terminates failing containers, and runs hooks before
  * SIGTERM. Probes use the simulated network, so a hanging or slow server fails them as a real server would.
  *
- *     started --startup succeeds--> probed --liveness fails--> ending (hook, SIGTERM, SIGKILL) --> dead; its restart policy decides
+ *     started --startup probe succeeds--> probed --liveness probe fails--> ending (hook, SIGTERM, SIGKILL) --> dead
+ *     the container's restart policy then decides whether it restarts
  *
  * Invariant: only one probe of each kind runs at a time, and a terminating container is not probed.
  *

@@ -15,7 +15,10 @@ import { MICROS_PER_SECOND } from '../../engine/core/units.ts';
 /** The interval between memory checks for a process that is close to its limit. */
 const MICROS_WHEN_CLOSE = 100_000;
 
-/** Returns the message code for an OOM kill. It names any running child, since copy-on-write increases memory use. */
+/**
+ * Returns the message code for an OOM kill. If a child process is running, the code names its task (full sync, AOF
+ * rewrite or save), since copy-on-write increases memory use.
+ */
 const reasonOf = ({
   childTarget,
 }: SimProcess): 'end.memory' | 'end.memoryInSync' | 'end.memoryInRewrite' | 'end.memoryInSave' => {

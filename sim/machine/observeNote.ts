@@ -22,8 +22,8 @@ const LOGGED_HASH: Readonly<Record<LoggedNote['state'], number>> = Object.freeze
 });
 
 /**
- * Records an instrumentation event, and returns the record's ID. The causes in `because` appear only in the trace.
- * Offsets and digests enter the trace hash in full, as do the texts of rare events.
+ * Records an instrumentation event, and returns the record's ID. The causing events in `because` are listed in the
+ * record, but do not enter the trace hash. Offsets and digests enter it in full, as do the texts of rare events.
  */
 export const observeNote = (kernel: Kernel, node: number, note: Note, because: readonly CauseId[]): CauseId => {
   let a = 0;

@@ -41,8 +41,8 @@ interface PodRecord {
   readonly names: readonly string[];
   isAway: boolean;
   /**
-   * Whether the pod is currently not part of its StatefulSet or Deployment: it is reserved for later, was scaled away,
-   * or was replaced.
+   * Whether the pod is currently not part of its StatefulSet or Deployment: it is reserved for a scale-up or an
+   * update's extra pod (`maxSurge`), was removed by a scale-down, or was replaced by a pod of another name.
    */
   isSpare: boolean;
   /** When the current pod was created, in simulated microseconds. */
@@ -223,7 +223,7 @@ export class Pods {
     return this.sizes.get(set) ?? this.inSet(set).filter(({ spec }) => spec.pod?.isSpare !== true).length;
   }
 
-  /** Makes a service select these pods, as a label does. A pod that is created again has lost the label. */
+  /** Makes Service `name` select these pods, as a label does. A recreated pod loses the label and is deselected. */
   select(name: string, machines: readonly Machine[]): void {
     const members = machines.flatMap((machine) => this.memberOf(machine) ?? []);
     const { names } = this.network;
@@ -256,8 +256,8 @@ export class Pods {
   }
 
   /**
-   * Returns the process as its pod's start script would configure it now, after resolving its own and the other pods'
-   * addresses again.
+   * Returns `spec` as its pod's start script would configure it now: the original address of each pod that has moved is
+   * replaced by that pod's current address.
    */
   configured(spec: ProcessSpec): ProcessSpec {
     const moved = new Map(
@@ -370,7 +370,7 @@ export class Pods {
 
   /**
    * Scales a StatefulSet to `count` pods. Pods are added in order, each once the previous one is ready, and removed in
-   * reverse order. Calls `changed` for each.
+   * reverse order. Calls `changed` for each pod once it is ready or removed.
    */
   scale(
     set: readonly Machine[],
@@ -445,7 +445,7 @@ export class Pods {
     return true;
   }
 
-  /** Whether an update of this set would replace no pod, because of its strategy or its partition. */
+  /** Whether an update would replace no pod of this set: its strategy is `onDelete`, or `partition` exempts all. */
   isHeldBack(set: readonly Machine[]): boolean {
     const members = set.flatMap((machine) => this.memberOf(machine) ?? []).filter(({ isSpare }) => !isSpare);
     const { strategy, partition = 0 } = members[0]?.spec.pod?.update ?? {};
@@ -453,8 +453,8 @@ export class Pods {
   }
 
   /**
-   * Updates a set by its strategy, and returns the pods that will be replaced: none while an earlier update is running.
-   * Calls `replaced` for each once its replacement is available.
+   * Updates a StatefulSet or Deployment by its update strategy. Returns the pods that will be replaced: none while an
+   * earlier update is running. Calls `replaced` for each of them once its replacement is available.
    */
   update(set: readonly Machine[], startMs: number, replaced: (machine: Machine) => void): readonly Machine[] {
     if (set.some((machine) => this.outdated.has(machine))) return [];

@@ -4,7 +4,8 @@
  *     is this server the primary, and does its local sentinel agree? --no--> done
  *         '--yes--> pause writes --> request a failover --> wait until the sentinel reports a new primary --> done
  *
- * The hook of redis-ha queries only its own server, and so waits until the sentinels have demoted that server.
+ * The redis-ha chart's hook asks its own server for its role instead of asking the sentinel for the primary, and so
+ * waits until the sentinels have demoted that server.
  *
  * Source: bitnami/charts, `prestop-redis.sh` and `prestop-sentinel.sh` of the chart `redis`; DandyDeveloper/charts,
  * `trigger-failover-if-master.sh` of `redis-ha`, read for their behaviour.

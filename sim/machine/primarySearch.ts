@@ -47,8 +47,8 @@ const awaitFailover = (starting: StartContext, primary: ServerName, leftMs: numb
   } = starting;
   const sentinelClient = new Sentinels(host, { name, sentinels, ...(password === null ? {} : { password }) });
   sentinelClient.askReplicas((replicas) => {
-    // Stop waiting if there is no replica to promote. This server counts too: after a promotion, it may be the only
-    // listed replica.
+    // Stop waiting if the sentinels list no replica to promote. The starting server counts as a replica too: after a
+    // promotion, it may be the only one listed.
     const left = replicas === null || replicas.length === 0 ? 0 : leftMs - RETRY_MS;
     host.setTimer(ms(left === 0 ? 0 : RETRY_MS), () =>
       sentinelClient.askPrimary((now) => awaitFailover(starting, now ?? primary, left, done)),

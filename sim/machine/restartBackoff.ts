@@ -1,7 +1,7 @@
 /**
  * Decides whether and when a restart policy restarts a process, in simulated and real runs. The delays come from the
- * topology. Docker's start at 100 ms, double up to a minute, and reset after the process has run for ten seconds. The
- * number of restarts never resets.
+ * topology. Docker's delays start at 100 ms, double up to a minute, and reset after the process has run for ten
+ * seconds. The number of restarts never resets.
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { DOCKER_DELAYS, type RestartDelays } from '../topology/platform.ts';
@@ -35,8 +35,8 @@ export class RestartBackoff {
     this.restarts++;
     const delayMs = nowMicros - this.runsFrom > delays.resetAfterMs * MICROS_PER_MS ? delays.firstMs : this.nextMs;
     this.nextMs = Math.min(delayMs === delays.firstMs ? delays.nextMs : delayMs * 2, delays.maxMs);
-    // For Docker, count uptime from the end of the next delay instead of this one. Changing that would alter the replay
-    // of saved runs.
+    // For Docker, uptime counts from when the following delay (`nextMs`) would end, not from the end of `delayMs`. This
+    // is kept because changing it would alter the replay of saved runs.
     this.runsFrom = nowMicros + (delays === DOCKER_DELAYS ? this.nextMs : delayMs) * MICROS_PER_MS;
     return delayMs;
   }

@@ -1,14 +1,15 @@
 /**
  * The update of one set of pods, by the strategy of its controller.
  *
- * | strategy                | order                                                                         |
- * |-------------------------|-------------------------------------------------------------------------------|
- * | `rolling`               | from last to first, each pod is terminated and then created again             |
- * | `rolling` with a surge  | a new pod starts alongside the old one, which is terminated once it is spared |
- * | `recreate`              | all pods are terminated, and then all are created again                       |
- * | `operator`              | a pod is updated whenever it is deleted, which is left to the operator        |
+ * | strategy               | order                                                                                  |
+ * |------------------------|----------------------------------------------------------------------------------------|
+ * | `rolling`              | from last to first, each pod is terminated and then created again                      |
+ * | `rolling` with a surge | a new pod starts first; the old one is terminated once enough other pods are available |
+ * | `recreate`             | all pods are terminated, and then all are created again                                |
+ * | `operator`             | a pod is updated when it is deleted, and a Kubernetes operator decides when that is    |
  *
- * Invariant: a rolling update never terminates an available pod if more than `unavailableMax` would be missing.
+ * Invariant: a rolling update never terminates an available pod if more than `unavailableMax` pods would then be
+ * unavailable.
  *
  * Source: Kubernetes, "StatefulSets" (update strategies, minimum ready seconds) and "Deployments" (strategy).
  */

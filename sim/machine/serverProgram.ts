@@ -50,8 +50,8 @@ export interface ServerStart {
   /** The delay of the server's first cron tick in milliseconds, or undefined for the server's default. */
   readonly firstTickMs: number | undefined;
   /**
-   * Whether an invalid directive aborts the whole run, which applies if the directives come from the scenario's
-   * topology.
+   * Whether an invalid directive aborts the whole run instead of only making the process exit. Set at the process's
+   * first start, if the directives are those of the scenario's topology.
    */
   readonly isChecked: boolean;
 }
@@ -202,8 +202,8 @@ interface DirectivesOrigin {
   /** Whether the directives include everything that the server has saved in its configuration file. */
   readonly isSaved: boolean;
   /**
-   * Whether an invalid directive aborts the whole run, which applies if the directives come from the scenario's
-   * topology.
+   * Whether an invalid directive from the scenario's topology aborts the whole run instead of only making the process
+   * exit. Set at the process's first start.
    */
   readonly isChecked: boolean;
 }
@@ -250,7 +250,10 @@ const run = (
   }
 };
 
-/** Rewords a configuration error without its line number, which refers to a file that the user has never seen. */
+/**
+ * Rewords a configuration error without its line number, which refers to a file generated from the topology that the
+ * user has never seen.
+ */
 const directiveError = ({ origin, version = VERSION_DEFAULT }: ProcessSpec, error: ConfigError): ConfigError =>
   error.line === null
     ? error

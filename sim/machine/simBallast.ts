@@ -1,6 +1,6 @@
 /**
- * Charges a process for work on ballast, the placeholder data that represents a dataset's declared size. The costs
- * follow the declared speeds, and are zero during the warm-up.
+ * Adds simulated time to a process for its work on ballast, the placeholder data that represents a dataset's declared
+ * size. The time follows from the declared CPU and disk speeds, and is zero during the run's initial warm-up.
  */
 import { type Ballast, type BallastWork, type Bytes, type Ms, ballastBytes, ms } from '../../engine/index.ts';
 import { MICROS_PER_MS, MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../engine/core/units.ts';
@@ -40,7 +40,8 @@ export class SimBallast implements Ballast {
   }
 
   /**
-   * Returns the time that a child needs for this chunk of a snapshot, including the disk write if `isForFile` is set.
+   * Returns the time that a child process needs for the ballast in this chunk of a snapshot, including the disk write
+   * if `isForFile` is set.
    */
   childNanos(chunk: Bytes, isForFile: boolean): number {
     const size = ballastBytes(chunk);
@@ -48,15 +49,15 @@ export class SimBallast implements Ballast {
   }
 
   /**
-   * Adds the disk time for the simulated data volume in a chunk appended to a file. Snapshots are accounted for
-   * elsewhere.
+   * Adds the disk time for the ballast of client writes in a chunk that is appended to a file. The ballast of snapshots
+   * is accounted for elsewhere.
    */
   appended(chunk: Bytes): void {
     this.disk.stream(ballastBytes(chunk, 'written'), this.running.currentMicros());
     this.waitForDisk(WRITE_BEHIND_MICROS);
   }
 
-  /** Blocks the process until the disk is at most this far behind with appended writes. */
+  /** Blocks the process until the disk needs at most `behindMicros` to finish writing what has been appended. */
   waitForDisk(behindMicros: number): void {
     const waitMicros = this.disk.streamFreeAt - behindMicros - this.running.currentMicros();
     if (waitMicros > 0) this.running.costExact(waitMicros * NANOS_PER_MICRO);

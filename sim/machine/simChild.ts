@@ -2,10 +2,10 @@
  * Simulates a forked child that writes a snapshot. It consumes its iterator in timed slices, in parallel with its
  * parent.
  *
- *     draining --(slice)--> draining                     file: appended to the temporary file
- *        |                                               pipe: handed to the parent as a turn; the next slice waits for it
+ *     draining --(slice)--> draining       to a file: the slice is appended to the temporary file
+ *        |                                 to a pipe: the parent reads the slice before the next one is produced
  *        +--(iterator done)--> syncing (file) --> renamed, syncing (directory) --> done
- *        +--(kill, disk error)--> failed                 the temporary file stays, as it does when a real child is killed
+ *        +--(kill, disk error)--> failed   the temporary file stays, as it does when a real child is killed
  *
  * If the parent is killed, the child notices at its next progress report or pipe write, and exits. A file that it
  * finishes before then still gets its final name.
@@ -48,9 +48,7 @@ export class SimChild implements Child {
    * exits.
    */
   private readonly connections: ReadonlySet<SimSocket>;
-  /**
-   * Number of chunks written. The next field is that number at the child's last opportunity to report to its parent.
-   */
+  /** Number of chunks written. `writtenAtReport` is that number at the child's last progress report to its parent. */
   private written = 0;
   private writtenAtReport = 0;
   private reportedAt: number;
@@ -105,7 +103,10 @@ export class SimChild implements Child {
     if (!this.isBusy && !this.isOver) this.scheduleSlice(CHILD_SLICE_NANOS_MIN);
   }
 
-  /** Called when the parent is killed. The child notices a broken pipe at its next write, which follows shortly. */
+  /**
+   * Called when the parent process ends. A child that writes to a file continues. One that writes to a pipe exits now,
+   * since it would notice the broken pipe at its next write, which follows shortly.
+   */
   outlive(): void {
     this.running.machine.orphans.add(this);
     if (this.target.kind === 'pipe') this.end();
@@ -117,7 +118,7 @@ export class SimChild implements Child {
     this.releaseConnections();
   }
 
-  /** Called when the child's container or machine goes down. No notification is sent. */
+  /** Stops the child without notifying its parent, as when its container or machine goes down. */
   vanish(): void {
     this.isOver = true;
     this.running.machine.orphans.delete(this);

@@ -115,7 +115,7 @@ class SimFile implements File {
     const { files, inode } = this;
     if (!this.isWritable) throw fileError('denied', this.path);
     files.holdForWrite(inode);
-    // Writes what there is room for, then throws.
+    // If the disk is too full for the whole chunk, write the part that fits, and then throw.
     const hasBallast = files.ballast !== undefined;
     const size = sizeOf(chunk, hasBallast);
     const room = files.disk.room(size);

@@ -1,6 +1,6 @@
 /**
- * The Host for simulated programs: a thin layer over `Incarnation`, the machine and the disk. Each start of a process gets
- * a new Host, which does nothing once the process has exited.
+ * The Host for simulated programs: a thin layer over `Incarnation`, the machine and the disk. Each start of a process
+ * gets a new Host, which does nothing once the process has exited.
  */
 import type { Obstacle } from '../../engine/core/obstacles.ts';
 import { type Bytes } from '../../engine/core/bytes.ts';

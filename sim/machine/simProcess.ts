@@ -5,8 +5,8 @@
  *     dead --start--> running --pause--> paused --unpause--> running
  *     running, paused --kill, power, exit--> dead
  *
- * `state` describes the server. With a `Wrapper` as process 1, the server may miss a signal, and the container may keep
- * running without it.
+ * `state` describes the server, not its container. If a `Wrapper`, such as a shell, is the container's PID 1, the
+ * server may miss a signal, and the container may keep running after the server has exited.
  */
 import type { Obstacle } from '../../engine/core/obstacles.ts';
 import type { Note } from '../../engine/core/notes.ts';
@@ -60,7 +60,8 @@ export const endedByPlatform = (
 /** Receives the instrumentation events of programs, in event order. */
 export interface NoteSink {
   /**
-   * Returns the causes to list in the event's trace record; empty for most events. Called before the record is created.
+   * Returns the IDs of the trace events that caused `note`, to list in its trace record; empty for most events. Called
+   * before that record is created.
    */
   because?(process: SimProcess, note: Note): readonly CauseId[];
   /** Handles an instrumentation event. `event` is the ID of its trace record. */
@@ -79,7 +80,7 @@ export interface SimProcessOptions {
   /** Called when the process exits. Implements the restart policy, and may schedule the next start. */
   readonly onExit?: (process: SimProcess, end: ProcessEnd) => void;
   readonly notes?: NoteSink;
-  /** Whether this is the machine's agent rather than one of its regular processes. */
+  /** Whether this is the machine's agent (its kubelet) rather than one of its regular processes. */
   readonly isAgent?: boolean;
 }
 
@@ -112,8 +113,8 @@ export class SimProcess {
   readsInRounds = false;
   /**
    * Whether input is handled before overdue timers after a pause. Real Redis runs one cron tick first, but only one
-   * tick in ten runs the replication cron. A simulated server paused at a whole second would always hit that tick,
-   * which this avoids.
+   * tick in ten runs the replication cron. A simulated server paused at a whole second would always resume with that
+   * one tick, so its input is handled first instead.
    */
   resumesWithInput = false;
   /** Whether the process has ever been sent SIGTERM. */
@@ -155,7 +156,10 @@ export class SimProcess {
   readonly removals: number[] = [];
   /** The times at which `rdb-del-sync-files` removed the server's snapshot. */
   readonly syncFileRemovals: number[] = [];
-  /** When a start first left the AOF inside an open transaction, if that is a known defect of the server's version. */
+  /**
+   * When the server first truncated its AOF, while loading it, to a point inside a MULTI. `null` if it never has, or if
+   * that is not a known defect of the server's version.
+   */
   transactionOpenSince: number | null = null;
   /** The value of `starts` when a real server binary was last terminated for computing endlessly, or `null`. */
   hungStart: number | null = null;
@@ -165,7 +169,9 @@ export class SimProcess {
   script: { readonly isOver: boolean } | null = null;
   /** Warnings about actions of the start script that are not modelled, keyed by their English text. */
   readonly omissions: Map<string, Said> = new Map();
-  /** Whether the sidecar has seen the server disagree with the sentinels, and may restart it. */
+  /**
+   * Whether redis-ha's sidecar has seen the server disagree with the sentinels about the primary, and may restart it.
+   */
   isSuspected = false;
   /** Whether an operator stopped the process, so that the restart policy does not restart it. */
   isStoppedByHand = false;
@@ -279,8 +285,8 @@ export class SimProcess {
   }
 
   /**
-   * Sends SIGKILL. The kernel sends the written data, then FIN, or a RST if there is unread input. Connections held by
-   * a child process close only when the child exits too.
+   * Sends SIGKILL. On each connection, the machine's OS sends the data already written, then FIN, or a RST if there is
+   * unread input. Connections held by a child process close only when the child exits too.
    */
   kill(termination?: Termination): void {
     if (this.running === null) return;
@@ -319,8 +325,8 @@ export class SimProcess {
   }
 
   /**
-   * Sends SIGTERM, then SIGKILL if the process is still running after `graceMs`. `ended` reports which signal ended it,
-   * unless power was lost first.
+   * Sends SIGTERM, then SIGKILL if the process is still running after `graceMs`. Calls `ended` when the process ends
+   * for any reason, including a power loss. `isOutOfTime` is whether it was killed because `graceMs` ran out.
    */
   terminateWithin(
     graceMs: number,

@@ -1,6 +1,7 @@
 /**
- * Simulates the user's scripts without running them. Each start is recorded in the trace with its path and arguments. A
- * script takes a fixed time in parallel with its process, and succeeds unless it is killed.
+ * Simulates a sentinel's notification and client reconfiguration scripts without running them. Each start is recorded
+ * in the trace with its path and arguments. A script takes a fixed time in parallel with the process that started it,
+ * and succeeds unless it is killed.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { hashText } from '../../engine/core/hash.ts';

@@ -3,8 +3,9 @@
  * If they still disagree a little later, it reruns the init script and sends SHUTDOWN, so that the server restarts with
  * the new configuration file.
  *
- * Invariant: if the sentinels have named this pod, only the server's role is checked again, so a failover in between
- * does not prevent the restart. Several rounds without a reply cause SENTINEL RESET.
+ * Invariant: if a sentinel first reported this pod as the primary, the second check compares the server's role with
+ * that first reply, so a failover between the checks does not prevent the restart. After several rounds in a row
+ * without a sentinel's reply, the sidecar sends SENTINEL RESET.
  *
  * Source: DandyDeveloper/charts, redis-ha 4.39, `_configs.tpl` (`fix-split-brain.sh`), read for its behaviour.
  */
@@ -19,7 +20,7 @@ import { HaScript, decidedDirectives } from './haInit.ts';
 import type { SimProcess } from './simProcess.ts';
 import { phrase } from '../text/phrase.ts';
 
-/** Starts the pod's sidecar, if it has one. It runs on the kubelet's Host, so it exits with the pod, not the server. */
+/** Starts the pod's sidecar, if any. It runs on the kubelet's Host, so it exits with the pod, not with the server. */
 export const startSidecar = (
   host: Host,
   process: SimProcess,
@@ -80,7 +81,10 @@ class SplitBrainSidecar {
     return primary?.host === (directiveOf(this.spec, 'replica-announce-ip')?.[0] ?? this.process.machine.address);
   }
 
-  /** Begins the next round if the server agrees that `primary` is the primary. */
+  /**
+   * Asks the pod's server for its ROLE. Schedules the next periodic check if the server agrees that `primary` is the
+   * primary, and calls `differs` otherwise.
+   */
   private compare(primary: ServerName | null, differs: () => void): void {
     this.send('ROLE', (reply) => {
       const [word = '', followed] = reply.split(' ');

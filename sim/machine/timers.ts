@@ -13,8 +13,8 @@ const TICK_MS = 100;
 export const timersOf = ({ timers = 'spread' }: Pick<Scenario, 'timers'>): Timers => timers;
 
 /**
- * Sets whether a scenario's cron timers start in phase (`aligned`) or at random offsets (`spread`), as recorded in a
- * saved file or link. Without a record, they are `aligned`.
+ * Returns the scenario with the timer mode that a saved file or link has `recorded`: cron timers start in phase
+ * (`aligned`) or at random offsets (`spread`). If no mode was recorded, they are `aligned`.
  */
 export const withRecordedTimers = <Kind extends Pick<Scenario, 'timers'>>(scenario: Kind, recorded: unknown): Kind =>
   recorded === 'spread' ? scenario : { ...scenario, timers: 'aligned' };

@@ -1,6 +1,6 @@
 /**
- * Models the visible effects of TLS. The handshake adds one round trip and needs both programs to run, and each side
- * checks the certificate's expiry against its own clock. Data is not encrypted, and keeps its length.
+ * Models the visible effects of TLS. The handshake adds one round trip, and stalls while either process is paused or
+ * busy. Each side checks the certificate's expiry against its own clock. Data is not encrypted, and keeps its length.
  *
  *     connecting --TCP is open--> hello sent --complete reply--> open
  *     an invalid reply or an expired certificate resets the connection
@@ -56,7 +56,10 @@ export interface TlsAttempt {
   readonly cancel: () => void;
 }
 
-/** Wraps a client's handlers in the client side of the TLS handshake. Pass the result to the network instead. */
+/**
+ * Wraps a client's callbacks in the client side of the TLS handshake. The caller connects with the returned `handlers`
+ * and `opened` in place of its own.
+ */
 export const connectTls = (
   handlers: ConnectionHandlers,
   opened: (result: Connection | NetError) => void,
