@@ -1,6 +1,6 @@
 /**
  * The final read of a cluster: one client reads every key that the workload wrote from the node that serves its slot,
- * following redirections. Keys that no node serves get no result, but the other keys still count.
+ * following redirections. Keys that no node serves get no result, but the results for the other keys remain valid.
  */
 import { ErrorReply, type Host, type Reply, ms } from '../../../engine/index.ts';
 import { ClusterClient } from '../../client/cluster/clusterClient.ts';

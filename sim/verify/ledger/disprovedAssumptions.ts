@@ -2,10 +2,12 @@
  * Determines which explanations of lost writes a violated invariant invalidates. Each explanation assumes something
  * that an invariant verifies. Once that invariant is violated, the losses explained that way count as bugs.
  *
- *   positions    which data a node has at a replication ID and offset    all steps since the violation
- *   promotions   who may be promoted, and who owns a slot                losses by a replaced primary, since the violation
- *   acceptance   when a primary must refuse writes                       writes that should have been refused
- *   waits        what an answer to WAIT promises                         writes that WAIT had acknowledged, since the violation
+ *   kind         assumption                                    losses that then count as bugs
+ *   positions    which data a node has at a replication ID     those with any step since the violation
+ *                and offset
+ *   promotions   who may be promoted, and who owns a slot      those due to a replaced primary, since the violation
+ *   acceptance   when a primary must refuse writes             writes that should have been refused
+ *   waits        what a reply to WAIT promises                 writes that WAIT had acknowledged, since the violation
  *
  * Invariant: custom checks never invalidate an explanation.
  */

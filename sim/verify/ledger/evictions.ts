@@ -21,7 +21,7 @@ export class Evictions {
   private readonly tree: HistoryTree;
   /** The evictions by key and then by replication ID, in offset order. */
   private readonly byKey: Map<Bytes, Map<Bytes, Eviction[]>> = new Map();
-  /** The keys evicted during the final read, because of the memory that it uses. Null until that read begins. */
+  /** The keys evicted during the final read, whose own requests use server memory. Null until that read begins. */
   private duringLastRead: Set<Bytes> | null = null;
 
   constructor(tree: HistoryTree) {
@@ -62,8 +62,8 @@ export class Evictions {
   }
 
   /**
-   * Returns the key's first eviction after `since` in the history up to (`id`, `offset`), or null if there is none.
-   * That history must contain `since`.
+   * Returns the key's first eviction after the position `since` in the replication history up to (`id`, `offset`), or
+   * null if there is none. That history must contain `since`.
    */
   first(key: Bytes, since: EvictionPosition, { id, offset }: EvictionPosition): Eviction | null {
     const histories = this.byKey.get(key);

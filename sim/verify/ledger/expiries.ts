@@ -21,7 +21,10 @@ interface KeyLifetime {
   mayBeGone: boolean;
 }
 
-/** Write commands, grouped by their effect on a TTL. Real servers report them as sent, and the engine as replicated. */
+/**
+ * Write commands, grouped by their effect on a TTL. Real servers report a command as the client sent it, and the
+ * built-in engine reports it as it is replicated, so both forms are listed.
+ */
 const REPLACING = /^(?:set|p?setex|setnx|getset)$/;
 const TIMING = /^(?:p?expire(?:at)?|getex)$/;
 const ADDING =
@@ -102,7 +105,8 @@ export class Expiries {
     const last = lives.findLast((candidate) => this.tree.contains(id, offset, candidate.id, candidate.offset));
     const replaces = REPLACING.test(name) && !options.includes('keepttl');
     const removes = REMOVING.test(name);
-    // Overwriting a value that has a TTL starts a new lifetime. A value without one shares its replacement's expiry.
+    // Overwriting a value that has a TTL starts a new lifetime. Overwriting a value without a TTL continues the old
+    // lifetime, so the earlier writes count as expired when the new value expires.
     const continues = last !== undefined && (replaces ? last.expiresAt === Infinity : removes || now < last.expiresAt);
     const life = continues ? last : { expiresAt: Infinity, id, offset, mayBeGone: false };
     if (!continues) this.keys.set(key, [...lives.filter((candidate) => candidate !== last), life]);
@@ -124,6 +128,6 @@ export class Expiries {
   }
 }
 
-/** Whether the conditions of EXPIRE are met. */
+/** Whether EXPIRE's options NX, XX, GT and LT allow changing the expiry time from `old` to `wanted`. */
 const isAllowed = (options: readonly string[], old: number, wanted: number): boolean =>
   !options.includes(old === Infinity ? 'xx' : 'nx') && !options.includes(wanted > old ? 'lt' : 'gt');

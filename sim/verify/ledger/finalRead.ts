@@ -18,11 +18,14 @@ import type { Locator } from '../../topology/serviceLocator.ts';
 
 const CONNECT_TIMEOUT_MS = 1000;
 const RETRY_MS = 100;
-/** The reason given when the reader reconnects after error replies. Reports show the server's error instead. */
+/**
+ * The reason with which the reader closes its connection to retry after error replies. Reports show the server's error
+ * instead of this text.
+ */
 const PARTIAL = 'not all was answered';
 
 export interface FinalReadResult {
-  /** `address:port` of the server that replied for all keys. `null` if none has yet, and in a cluster. */
+  /** `address:port` of the server that the latest attempt read from. `null` before any attempt, and in a cluster. */
   server: string | null;
   /** In a cluster, the `address:port` of the primary that replied for each key. */
   readonly servers: Map<Bytes, Bytes>;
@@ -48,7 +51,10 @@ export interface KeyToRead {
   readonly isAlone?: boolean;
 }
 
-/** Sends each key's request, and then calls `sent`. `ask` calls `answered` unless the connection is lost. */
+/**
+ * Calls `ask` to send each key's request, and then calls `sent`. `ask` must call `answered` when the reply arrives,
+ * unless the connection is lost. After a key with `isAlone`, the next request waits for that call.
+ */
 export const sendReads = (
   keys: readonly KeyToRead[],
   ask: (wanted: KeyToRead, answered: () => void) => void,
@@ -123,7 +129,10 @@ export const finalReader =
     client.open();
   };
 
-/** Whether a reply is a usable result, unlike LOADING errors. WRONGTYPE counts: the key has lost what was written. */
+/**
+ * Whether a reply tells what a key contains, which errors such as LOADING do not. WRONGTYPE does: the key now has
+ * another type, so it has lost what was written.
+ */
 export const isAnswer = (reply: Reply | undefined): boolean =>
   reply !== undefined && (!(reply instanceof ErrorReply) || reply.text.startsWith('WRONGTYPE'));
 

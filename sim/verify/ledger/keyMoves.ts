@@ -3,12 +3,12 @@
  * on the source, the RESTORE gives the target all writes to the key up to that offset, and the DEL removes the key from
  * the source.
  *
- * The last of these events (an edge) in a node's history determines its copy of the key. After a RESTORE it has the
- * source's data plus later writes; after a DEL, only later writes. Only IDs and offsets matter, so promotions, restarts
- * and resyncs during a migration make no difference, nor does a repeated RESTORE.
+ * The last RESTORE or DEL (an edge) in a node's history determines which writes to the key the node has. After a
+ * RESTORE it has the source's data plus later writes; after a DEL, only later writes. Only replication IDs and offsets
+ * matter, so promotions, restarts and resyncs during a migration make no difference, nor does a repeated RESTORE.
  *
- * In an atomic slot migration every command that the target imports is such a RESTORE: it brings the key as the source
- * had it after that command.
+ * In an atomic slot migration, every command that the target imports counts as a RESTORE: it gives the target the key
+ * as the source had it after that command.
  *
  * An eviction also removes a key's earlier writes: see `evictions.ts`.
  *
@@ -25,7 +25,10 @@ interface MovePosition {
   readonly id: Bytes;
   /** The offset at the end of the write or migration event, or a node's current offset. */
   readonly offset: number;
-  /** For keys dropped with a lost slot, the replication IDs of nodes that kept them. The drop may not be replicated. */
+  /**
+   * For keys that a primary deleted on losing their slot, the replication IDs of the nodes that kept those keys. A node
+   * can keep them because the deletion is not always replicated.
+   */
   readonly spares?: readonly Bytes[];
 }
 
@@ -55,7 +58,10 @@ export interface KeyedPosition extends MovePosition {
   readonly operation: { readonly key: Bytes };
 }
 
-/** How a write reached a node: how often its key was migrated, and the replication ID at the start of that route. */
+/**
+ * How a write reached a node: how often its key was migrated on the way (`moves`), and the replication ID of the
+ * history that had the write before the first of those migrations (`id`).
+ */
 export interface WriteRoute {
   readonly moves: number;
   readonly id: Bytes;
@@ -213,8 +219,8 @@ export class KeyMoves {
   }
 
   /**
-   * Whether the first migration event of the key after the write is `edge`, and deletes the key because its slot was
-   * lost. Such a deletion is not replicated, so it may have the same offset as the write.
+   * Whether `edge` is the key's first arrival or removal after the write, and deletes the key because the node lost its
+   * slot. Such a deletion is not replicated, so it may have the same offset as the write.
    */
   private dropsFirst(edge: KeyEdge, write: KeyedPosition): boolean {
     const first = this.edgesOf(write.operation.key).find(

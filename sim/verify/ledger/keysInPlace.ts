@@ -1,6 +1,7 @@
 /**
- * Invariant `no-key-lost-or-doubled`: after recovery, a slot's owner has all its keys, and no other primary has any
- * unless it is still migrating or importing the slot. If anything was moved, the nodes are queried over the network.
+ * Invariant `no-key-lost-or-doubled`: after recovery, a slot's owner has all of the slot's keys, and no other primary
+ * has any of them unless it is still migrating or importing the slot. The primaries are queried over the network, but
+ * only if the run migrated a key or ran a cluster administration tool.
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { keySlot } from '../../../engine/index.ts';

@@ -4,7 +4,8 @@
  *
  *     acknowledged = survived + superseded + lost + unknown        lost = permitted + bugs
  *
- * A write counts as superseded if its key expired before its replication history was abandoned.
+ * A write is superseded if the serving primary got it and a later write overwrote it. It also counts as superseded, not
+ * lost, if its key had expired before the event that would have lost it, such as a failover.
  */
 import type { Bytes, CauseId, Micros, Note, WriteNote } from '../../../engine/index.ts';
 import { lower } from '../../../engine/index.ts';
@@ -39,7 +40,10 @@ export interface WriteRecord {
 
 const RESTORES: readonly string[] = ['restore-asking', 'restore'];
 
-/** A write that the serving primary has, with the values that determine its order in the history. */
+/**
+ * A write that the serving primary has, with its sort keys: how often its key was migrated since (`moves`), and the
+ * depth of its replication ID in the tree of replication histories.
+ */
 interface Survivor {
   readonly write: WriteRecord;
   readonly moves: number;
@@ -231,7 +235,8 @@ export class Ledger {
   }
 
   /**
-   * Whether a write's keys expired before the last primary with the write lost it or was replaced by one without it.
+   * Whether a lost write's keys had already expired when the last primary that had the write lost it, or was replaced
+   * by a primary that lacked it.
    */
   private hadExpired(operation: Operation, { chain }: LostWrite): boolean {
     const [expiresAt, write] = [this.expiries.of(operation), this.write(operation)];
@@ -249,8 +254,8 @@ export class Ledger {
             at / MICROS_PER_MS < untilMs,
         );
     const path = this.tree.path(write.id);
-    // Check whether any replica was promoted without the write before its key expired. `chain` lists only one
-    // promotion.
+    // Check whether any replica was promoted without the write before the write's key expired. All nodes are searched,
+    // because the loss's explanation (`chain`) lists only one promotion.
     const hadRival = this.views
       .flatMap((view) => this.positions.changes(view))
       .some(
@@ -278,7 +283,8 @@ export class Ledger {
   }
 
   /**
-   * Whether every server is up and loaded, and none has the write. It then counts as lost even if no node is serving.
+   * Whether every server is up and has loaded its data, and none has the write. The write then counts as lost, not as
+   * unknown, even if no node is serving its key.
    */
   private isNowhere(operation: Operation): boolean {
     const write = this.write(operation);
@@ -302,7 +308,7 @@ export class Ledger {
     );
   }
 
-  /** Returns the register writes that had already been overwritten when their key was evicted. */
+  /** Returns the writes to registers (keys written with SET) that were overwritten before their key was evicted. */
   private replacedBeforeEviction({ serving }: FinalState): ReadonlySet<Operation> {
     const replaced = new Set<Operation>();
     if (this.evictions.isEmpty) return replaced;
@@ -408,7 +414,8 @@ export class Ledger {
       return;
     }
     // Some clients retry a write until they get a reply. A paused node executes the first attempt when it resumes, even
-    // if another node has replied by then. Any execution may survive, and for a register the last one counts.
+    // if another node has replied by then. Any execution may survive, and for a key written with SET the last one
+    // counts.
     const isAnswering = known.id !== id && operation.outcome === 'pending';
     this.repeated.push(isAnswering ? known : write);
     if (isAnswering) this.writes[operation.index] = write;

@@ -1,6 +1,6 @@
 /**
- * A lost write, with everything that explains it: what became of its copies, and the promotions and resynchronisations
- * of other nodes.
+ * A lost write, with everything that explains the loss: what became of the write on each node that had it, and the
+ * promotions and full syncs of other nodes.
  */
 import { type Bytes, type Micros, micros } from '../../../engine/index.ts';
 import { endedByPlatform } from '../../machine/simProcess.ts';
@@ -26,7 +26,8 @@ export interface LossRecords {
 }
 
 /**
- * One event in the loss of a write, with the rule that permits it, if any. An `event` of 0 means the end of the run.
+ * One event in the loss of a write. `rule` is the documented behaviour that makes the event expected, or null if there
+ * is none. `event` is a trace event ID, or 0 for the end of the run.
  */
 export interface LossStep {
   readonly node: string;
@@ -86,7 +87,10 @@ export class Loss {
     return this.evidence.positions.changes(view);
   }
 
-  /** Returns the promotion that gave the serving primary a history without the write, or null if there was none. */
+  /**
+   * Returns the promotion that left the serving primary with a replication history that lacks the write, or null if
+   * there was none.
+   */
   promotion(): LossStep | null {
     const { write, serving } = this;
     if (serving === null) return null;
@@ -116,7 +120,8 @@ export class Loss {
             this.state.clusterNodes.length > 0 ? 'rule.minority' : 'rule.notTold',
           );
     };
-    // After several failovers, use the promotion that forked from the write's own history.
+    // After several failovers, use the promotion that branched off the replication ID under which the write was
+    // executed.
     const path = serving.id === null ? [] : this.evidence.tree.path(serving.id);
     for (const view of this.state.views) {
       const fork = promotionsOf(view).find(
@@ -133,7 +138,8 @@ export class Loss {
   }
 
   /**
-   * Returns the step in which the platform terminated the write's executor before `promotion`, or null if it did not.
+   * Returns the step in which the platform terminated the node that executed the write, for example after a failed
+   * Kubernetes probe. Null if that did not happen between the write and `promotion`.
    */
   endBefore(promotion: LossStep): LossStep | null {
     const { executedBy, executedIn } = this.write;
@@ -182,7 +188,8 @@ export class Loss {
   }
 
   /**
-   * Returns the step in which a replica that got the write after its acknowledgement lost it in a full sync, or null.
+   * Returns the step in which a node that had replicated the write discarded it in a full sync, or null if none did.
+   * This also finds replicas that got the write only after its acknowledgement.
    */
   laterDiscard(): LossStep | null {
     for (const view of this.state.views) {

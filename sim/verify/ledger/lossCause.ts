@@ -1,4 +1,7 @@
-/** Classifies an expected loss by what happened to the write's copies and by whether a replica was promoted. */
+/**
+ * Classifies the expected loss of a write by what happened to the write on each node that had it (its copies), and by
+ * whether a replica was promoted.
+ */
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { Loss, LossStep } from './loss.ts';
 import type { LostCopy } from './lostCopy.ts';
@@ -6,9 +9,9 @@ import type { LostCopy } from './lostCopy.ts';
 /** Events that can contribute to a lost write, besides what happened on the nodes that had it. Null if absent. */
 interface OtherLossSteps {
   readonly promotion: LossStep | null;
-  /** The step in which a replica that got the write after its acknowledgement discarded it. */
+  /** The step in which a replica, even one that got the write after its acknowledgement, lost it in a full sync. */
   readonly laterDiscard: LossStep | null;
-  /** The step in which the serving primary skipped the write for lack of memory. */
+  /** The step in which the serving primary, as a replica out of memory, skipped the write or evicted its key. */
   readonly leftOut: LossStep | null;
 }
 

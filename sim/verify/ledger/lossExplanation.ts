@@ -1,6 +1,6 @@
 /**
- * Why an acknowledged write is gone. Each copy that existed at the acknowledgement needs an event that removed it and a
- * rule that permits that; otherwise the loss is a bug.
+ * Explains why an acknowledged write is gone. For each node that had the write when it was acknowledged, there must be
+ * an event that removed the write and a rule that permits that event; otherwise the loss is a bug.
  */
 import type { LossRule } from '../../text/lossPhrases.ts';
 import { type Phrase, phrase, renderMessage } from '../../text/phrase.ts';
@@ -14,7 +14,7 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 export interface LossExplanation {
   readonly permitted: boolean;
-  /** The class of the loss. */
+  /** The general reason for the loss, such as an eviction or a failover. `chain` has the individual steps. */
   readonly cause: Phrase;
   readonly chain: readonly LossStep[];
 }

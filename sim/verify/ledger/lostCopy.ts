@@ -1,4 +1,4 @@
-/** What became of one node's copy of a lost write. */
+/** Determines what became of a lost write on one node that had it. The write as held by one node is called a copy. */
 import type { Bytes } from '../../../engine/index.ts';
 import type { DiskTrouble } from '../../disk/disk.ts';
 import type { CopyFate } from '../../report.ts';
@@ -11,7 +11,7 @@ import type { AofPosition, PositionChange, ProcessEndChange } from './positionLo
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 export interface LostCopy extends LossStep {
-  /** For a `moved` copy, the key's arrival at the destination. */
+  /** If the write left the node because its key was migrated (fate `moved`), the key's arrival at the destination. */
   readonly arrival?: KeyEdge;
 }
 
@@ -50,7 +50,10 @@ class CopySearch {
     return id !== null && this.loss.evidence.moves.holds(id, offset, this.loss.write);
   }
 
-  /** Returns the node's last position change that removed the write, unless the node got the write back later. */
+  /**
+   * Returns the last change of the node's replication position, such as an exit or a full sync, that removed the write
+   * from it. Undefined if there is none, or if the node got the write back later.
+   */
   private lastLoss(): PositionChange | undefined {
     const {
       write,
@@ -70,7 +73,10 @@ class CopySearch {
       );
   }
 
-  /** Returns the eviction of the key in the history up to this position, or null if there was none. */
+  /**
+   * Explains the loss by an eviction of the write's key, or returns null if the replication history up to this position
+   * has no such eviction after the write.
+   */
   private evictedAt({ id, offset }: { readonly id: Bytes | null; readonly offset: number }): LostCopy | null {
     const {
       write,
@@ -86,7 +92,7 @@ class CopySearch {
     return stepOf(this.holder, when, fate, what, rule);
   }
 
-  /** Explains a copy that the node still has at the end of the run. */
+  /** Explains why a write counts as lost although this node still has it at the end of the run. */
   private stillHeld(): LostCopy {
     const {
       holder,
@@ -123,8 +129,9 @@ class CopySearch {
   }
 
   /**
-   * Whether a failover may legitimately have lost the state of a slot migration. It may not if the promoted replica ran
-   * without a restart or resync since the key arrived, and its version replicates migration state.
+   * Whether a failover may legitimately have lost the state of the slot migration in which the key arrived (`arrival`).
+   * Losing that state is a bug if the promoted replica ran without a restart or resync since the key arrived, and its
+   * version replicates migration state.
    */
   private mayForget(arrival: KeyEdge): boolean {
     const { serving, evidence } = this.loss;
@@ -176,7 +183,8 @@ class CopySearch {
         : moves
             .edgesOf(write.operation.key)
             .find(({ kind, sending }) => kind === 'arrived' && sending === edge.sending);
-    // An atomic migration deletes the key some time after sending it. Losing a write made in between is a bug.
+    // An atomic slot migration deletes the key some time after sending it. Losing a write that the source executed
+    // between sending and deleting is a bug.
     return arrival === undefined || (edge.sending !== null && !this.has(edge.sending))
       ? this.outcome('unexplained', edge, phrase('step.movedNowhere'), null)
       : {
@@ -185,7 +193,10 @@ class CopySearch {
         };
   }
 
-  /** Whether a replica still has a key that its primary dropped with a slot. It keeps the key until a full sync. */
+  /**
+   * Whether this node is a replica that still has a key which its primary deleted on losing the key's slot. The replica
+   * keeps such a key until a full sync.
+   */
   private keepsDropped({ node, event: droppedIn }: KeyEdge): boolean {
     return (
       node !== this.holder &&
@@ -195,7 +206,7 @@ class CopySearch {
     );
   }
 
-  /** Explains how a node lost a write when its process ended, by why its snapshot or AOF did not restore the write. */
+  /** Explains a write that the node lost when its process ended: finds why no snapshot or AOF restored the write. */
   private ended(end: PositionChange, ended: ProcessEndChange): LostCopy {
     const { process } = this.holder;
     const { how, aof } = ended;
@@ -216,7 +227,10 @@ class CopySearch {
       : this.explainByAof(end, what, aof, false);
   }
 
-  /** Whether the process that ends here got its data by a full sync, which stops the AOF for a while. */
+  /**
+   * Whether the node did a full sync between its previous start and `end`. A full sync stops appending to the AOF until
+   * the AOF has been rewritten.
+   */
   private hasResynced(end: PositionChange): boolean {
     const own = this.loss.changesOf(this.holder).filter(({ event }) => event < end.event);
     return own
@@ -252,7 +266,10 @@ class CopySearch {
     return this.heldByDisk(end, held, wasSyncing);
   }
 
-  /** Explains a copy that depended on the AOF. A server with an AOF does not load its snapshot. */
+  /**
+   * Explains why the node's AOF did not restore the write after the process ended at `end`. Snapshots are not examined,
+   * because a server with an AOF does not load its snapshot.
+   */
   private explainByAof(end: PositionChange, what: Phrase, aof: AofPosition, hasLostPower: boolean): LostCopy {
     const onDisk = hasLostPower ? aof.synced : aof.written;
     const held = phrase('step.aofHeld', { end: what });
@@ -263,7 +280,8 @@ class CopySearch {
         : this.heldByDisk(end, held);
     const isWritten = this.has(aof.written);
     const rule = aofRule({ ...aof, hasFailed: aof.hasFailed && !isWritten }, hasLostPower);
-    // Treat a write in the AOF as being on disk: it may have been fsynced before the node's last restart.
+    // If no rule allows the AOF to lack the write, and the write was appended to it, treat the write as being on disk:
+    // it may have been fsynced before the node's last restart.
     return rule === null && isWritten ? this.heldByDisk(end, what) : this.diedBy(rule, end, what);
   }
 

@@ -2,11 +2,11 @@
  * The write ledger for real processes, where only clients' replies are known and outcomes come from the final read. The
  * simulation also uses it when compared with real Redis, so that both are measured the same way.
  *
- * A set member survived if the set contains it. For a register, only the last value is visible: writes sent after the
- * surviving write was acknowledged are lost, and all others count as superseded, though they may have been lost before
- * being overwritten. A surviving write with no acknowledgement may have been executed at any time, since the kernel
- * keeps retransmitting it after its client gives up. Causes are not observable, so no loss is explained or reported as
- * a bug.
+ * A set member survived if the set contains it. For a register (a key written with SET), only the last value is
+ * visible: writes sent after the surviving write was acknowledged are lost, and all others count as superseded, though
+ * they may have been lost before being overwritten. A surviving write with no acknowledgement may have been executed at
+ * any time, since the kernel keeps retransmitting it after its client gives up. Causes are not observable, so no loss
+ * is explained or reported as a bug.
  */
 import type { Bytes } from '../../../engine/core/bytes.ts';
 import { type History, type Operation, describeOperation, isWaited } from '../../client/history.ts';

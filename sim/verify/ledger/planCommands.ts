@@ -4,8 +4,8 @@
  * replica that never received the command undoes it.
  *
  * What FLUSHALL, FLUSHDB, DEL, UNLINK and SREM remove is known. For a key that any other command names (RENAME, SET,
- * EXPIRE and so on), the final read decides. Commands appear as they are replicated: GETDEL as DEL, SPOP as SREM, a
- * script as its effects.
+ * EXPIRE and so on), the value that the final read finds decides whether a write was removed. Commands appear as they
+ * are replicated: GETDEL as DEL, SPOP as SREM, a script as its effects.
  *
  * Invariant: if the plan sends no write command, no client write is examined.
  */
@@ -93,7 +93,7 @@ export class PlanCommands {
   removals(primary: NodeView, writes: readonly WriteRecord[]): ReadonlyMap<WriteRecord, Removal> {
     const removals = new Map<WriteRecord, Removal>();
     if (this.commands.length === 0) return removals;
-    /** The next newer write of each register. */
+    /** For each register (a key written with SET), the write that followed the one being examined. */
     const newer = new Map<Bytes, WriteRecord>();
     for (const write of writes.toReversed()) {
       const { key, kind } = write.operation;
@@ -111,8 +111,8 @@ export class PlanCommands {
   }
 
   /**
-   * Returns the plan command that deleted the write on any of these nodes. The slot's current owner is not enough,
-   * since the slot may have migrated after the deletion.
+   * Returns the plan command that deleted the write on any of these nodes. Checking only the current owner of the key's
+   * slot is not enough, since the slot may have migrated after the deletion.
    */
   deleterOn(views: readonly NodeView[], write: WriteRecord): PlanCommand | undefined {
     if (this.commands.length === 0) return undefined;
@@ -142,7 +142,7 @@ export class PlanCommands {
         );
   }
 
-  /** Whether the write was in the history before the command. */
+  /** Whether the plan command came after the write: the replication history just before the command has the write. */
   private comesAfter({ before }: PlanCommand, write: WriteRecord): boolean {
     return this.moves.holds(before.id, before.offset, write);
   }

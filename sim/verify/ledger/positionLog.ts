@@ -43,7 +43,7 @@ export interface AofPosition {
   readonly policy: LoggedNote['policy'];
   /**
    * Whether appending has stopped, as it does after a full sync until the AOF is rewritten. `isSuspended` is whether
-   * fsync is suspended while a child writes.
+   * fsync is suspended while a child process saves or rewrites (`no-appendfsync-on-rewrite`).
    */
   readonly isStopped: boolean;
   readonly isSuspended: boolean;
@@ -71,8 +71,8 @@ interface NodeLog {
   readonly saved: SavedPosition[];
   aof: OpenAof | null;
   /**
-   * The AOF position that was on disk before the last fsync that hung. It is restored if the process dies meanwhile,
-   * because the engine reports a blocking fsync before it completes.
+   * The AOF position that was on disk before the last fsync that hung. If the process dies during that fsync,
+   * `aof.synced` is reset to this position, because the engine reports a blocking fsync as done before it completes.
    */
   beforeHungSync?: { readonly since: number; readonly synced: AofOffset | null };
 }
