@@ -16,7 +16,7 @@ const isRecent = ({ process }: NodeView, atMicros: number): boolean =>
 
 export const NODE_STATES: Readonly<Record<AwaitedState, StateRow>> = {
   saving: {
-    says: 'has a child that writes a snapshot or an AOF',
+    says: 'has a child process that writes a snapshot or an AOF',
     holds: ({ process }) => process.childTarget !== null || process.server?.hasChild?.() === true,
   },
   restarted: {

@@ -42,18 +42,41 @@ export const METRICS: readonly Metric[] = [
   {
     name: 'acknowledged',
     what: 'writes acknowledged',
+    description: 'bounds on the number of writes that a server acknowledged, among those that the write ledger tracks',
     isMs: false,
     isBad: false,
     of: ({ ledger }) => ledger.acknowledged,
   },
-  { name: 'lost', what: 'lost writes', isMs: false, isBad: true, of: ({ ledger }) => ledger.lost },
-  { name: 'bugs', what: 'unexpected lost writes', isMs: false, isBad: true, of: ({ ledger }) => ledger.bugs },
-  { name: 'unknown', what: 'unverified writes', isMs: false, isBad: true, of: ({ ledger }) => ledger.unknown },
+  {
+    name: 'lost',
+    what: 'lost writes',
+    description: 'bounds on the number of acknowledged writes that were lost',
+    isMs: false,
+    isBad: true,
+    of: ({ ledger }) => ledger.lost,
+  },
+  {
+    name: 'bugs',
+    what: 'unexpected lost writes',
+    description:
+      'bounds on the number of lost writes that the configuration and the faults do not explain, which indicates a bug',
+    isMs: false,
+    isBad: true,
+    of: ({ ledger }) => ledger.bugs,
+  },
+  {
+    name: 'unknown',
+    what: 'unverified writes',
+    description: 'bounds on the number of acknowledged writes that could not be verified as either kept or lost',
+    isMs: false,
+    isBad: true,
+    of: ({ ledger }) => ledger.unknown,
+  },
   {
     name: 'unavailableMs',
     what: 'unavailable ms',
     description:
-      'ms without writes in the least affected zone; writes that are discarded later count as service, so a split brain can meet this bound: prefer downtimeMs',
+      'bounds on the time for which writes were rejected or got no reply in the least affected zone, in ms. Writes that are acknowledged and later discarded count as successful, so a split brain can meet these bounds. Prefer `downtimeMs`',
     isMs: true,
     isBad: true,
     of: ({ unavailableMs }) => unavailableMs,
@@ -61,23 +84,51 @@ export const METRICS: readonly Metric[] = [
   {
     name: 'waitedLost',
     what: 'lost writes acknowledged by WAIT',
+    description:
+      'bounds on the number of writes that were lost although WAIT had confirmed them on the requested replicas',
     isMs: false,
     isBad: true,
     of: ({ ledger }) => ledger.waited.lost,
   },
-  { name: 'fullSyncs', what: 'full syncs', isMs: false, isBad: true, of: ({ syncs }) => syncs.full },
+  {
+    name: 'fullSyncs',
+    what: 'full syncs',
+    description: 'bounds on the number of full syncs in the run, including the initial syncs of the replicas',
+    isMs: false,
+    isBad: true,
+    of: ({ syncs }) => syncs.full,
+  },
   {
     name: 'staleMs',
     what: 'maximum staleness ms',
+    description:
+      'bounds on the staleness of the stalest read, in ms: how long before the read a newer write had been acknowledged',
     isMs: true,
     isBad: true,
     of: ({ staleness }) => (staleness.reads === 0 ? null : staleness.maxMs),
   },
-  { name: 'failovers', what: 'failovers', isMs: false, isBad: null, of: (run) => switchTimes(run).length },
-  { name: 'failoverMs', what: 'longest failover ms', isMs: true, isBad: true, of: (run) => greatest(switchTimes(run)) },
+  {
+    name: 'failovers',
+    what: 'failovers',
+    description: 'bounds on the number of Sentinel or cluster failovers that switched to a new primary',
+    isMs: false,
+    isBad: null,
+    of: (run) => switchTimes(run).length,
+  },
+  {
+    name: 'failoverMs',
+    what: 'longest failover ms',
+    description:
+      'bounds on the duration of the longest failover, from its start until the switch to the new primary, in ms',
+    isMs: true,
+    isBad: true,
+    of: (run) => greatest(switchTimes(run)),
+  },
   {
     name: 'refused',
     what: 'rejected plan steps',
+    description:
+      'bounds on the number of plan steps that were rejected, other than steps with `mayMiss`; without this field, such a step fails the run',
     isMs: false,
     isBad: null,
     of: ({ strikes }) => strikes.filter(({ entry, refused }) => refused === true && entry.mayMiss !== true).length,
@@ -85,6 +136,7 @@ export const METRICS: readonly Metric[] = [
   {
     name: 'violated',
     what: 'invariants violated',
+    description: 'bounds on the number of invariants that were violated',
     isMs: false,
     isBad: true,
     of: ({ verdicts }) => verdicts.filter(({ verdict }) => verdict === 'violated').length,
@@ -93,7 +145,7 @@ export const METRICS: readonly Metric[] = [
     name: 'downtimeMs',
     what: 'downtime ms',
     description:
-      'the downtime that reports print, in ms; it includes the time in which writes are accepted and later discarded',
+      'bounds on the downtime that reports print, in ms; downtime includes the time in which writes are accepted and later discarded',
     isMs: true,
     isBad: true,
     of: downtimeMsOf,

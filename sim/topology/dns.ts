@@ -35,21 +35,30 @@ export interface DockerDns {
 /** The maximum number of names in `DockerDns.hosts`. */
 export const HOSTS_MAX = 512;
 
-export const DNS: ObjectField = object<Dns>('Dns', 'how DNS behaves without a fault', {
+export const DNS: ObjectField = object<Dns>('Dns', 'how DNS behaves while no DNS fault is injected', {
   ttlMs: whole(
     'ms',
-    "the time to live: how long each machine caches an answer about a server's name, other than a Kubernetes Service (default: 0)",
+    "how long each machine caches the result of a DNS lookup of a server's name; does not apply to Kubernetes Services (default: 0)",
     { max: MS_MAX },
   ),
-  unknownNameMs: whole('ms', 'how long the answer takes that a name does not exist (default: 0)', { max: MS_MAX }),
+  unknownNameMs: whole('ms', 'how much longer a DNS lookup takes if the name does not exist (default: 0)', {
+    max: MS_MAX,
+  }),
 });
 
 export const DOCKER_DNS: ObjectField = object<DockerDns>(
   'DockerDns',
-  'it is a container in a Docker network, so its names resolve only while it runs',
+  "the DNS settings of a container in a Docker network; with this field, the container's names resolve only while the container runs",
   {
-    hosts: list('the names in its /etc/hosts, which always resolve for it', HOSTS_MAX, text('a name')),
-    forwards: text('the unknown names whose lookups take `dns.unknownNameMs` (default: `all`)', FORWARDED),
+    hosts: list(
+      "the names in the container's /etc/hosts (`extra_hosts`), which the container resolves without DNS",
+      HOSTS_MAX,
+      text('a hostname'),
+    ),
+    forwards: text(
+      "which unknown names Docker forwards to the host's resolver, so that their lookups take `dns.unknownNameMs` longer: `all`, only names with a dot (`dotted`), or `none` (default: `all`)",
+      FORWARDED,
+    ),
   },
 );
 

@@ -11,15 +11,22 @@ const DIRECTIVES_MAX = 512;
 /** The field `operator` of a topology. */
 export const KUBE_OPERATOR: ObjectField = object<KubeOperator>(
   'KubeOperator',
-  'a Kubernetes operator that manages the servers; they become its pods, with its probes and hooks',
+  'the Kubernetes operator that manages the servers; each server then runs in a pod, by default with the probes and preStop hooks that the operator configures',
   {
-    resource: needed(text('the custom resource that it reconciles', OPERATED_RESOURCES)),
-    name: or(KUBE_OPERATOR_NAME, name('the name of its process and machine, which faults can target')),
-    primaryService: name('an alias of the primary that leads to the pods which the operator has labelled as primary'),
+    resource: needed(
+      text(
+        "the kind of custom resource that the operator reconciles: `RedisFailover` for spotahome's operator, the others for OT-CONTAINER-KIT's",
+        OPERATED_RESOURCES,
+      ),
+    ),
+    name: or(KUBE_OPERATOR_NAME, name("the name of the operator's process and machine, which faults can target")),
+    primaryService: name(
+      "the name of the Service that routes to the pods that the operator has labelled as primary; must be one of the primary's `aliases`",
+    ),
     directives: list(
-      'settings that it applies with CONFIG SET; a restarted server lacks them until the next pass',
+      'the settings that the operator applies with CONFIG SET; a restarted server lacks them until the operator next reconciles',
       DIRECTIVES_MAX,
-      words('a line'),
+      words('a directive and its arguments'),
     ),
   },
 );

@@ -26,12 +26,15 @@ const FAILOVER_DELAY_MS_MAX = 600_000;
 /** The field `managed` of a topology. */
 export const MANAGED: ObjectField = object<ManagedServiceSpec>(
   'Managed',
-  'a managed service: one endpoint, which it moves to a replica when the primary is lost',
+  'a managed Redis service with one endpoint; when the primary is lost, the service promotes a replica and points the endpoint to it',
   {
-    endpoint: or(MANAGED_DEFAULT.endpoint, name('the DNS name that clients connect to')),
+    endpoint: or(
+      MANAGED_DEFAULT.endpoint,
+      name("the DNS name of the managed service's endpoint, which clients connect to"),
+    ),
     delayMs: or(
       MANAGED_DEFAULT.delayMs,
-      whole('ms', 'the assumed time from the loss of the primary until the endpoint moves', {
+      whole('ms', 'the assumed time from the loss of the primary until the endpoint resolves to a new primary', {
         max: FAILOVER_DELAY_MS_MAX,
       }),
     ),

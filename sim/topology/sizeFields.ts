@@ -100,26 +100,35 @@ const count = (says: string): Field => {
 };
 
 const SPEEDS: FieldDescriptions<NonNullable<WrittenSize['speeds']>> = {
-  network: amount('what each server can send (default: 10Gbit/s)'),
-  disk: amount('the throughput of its disk (default: 250MB/s)'),
-  save: amount('how fast its CPU makes a snapshot (default: by the key size)'),
-  load: amount('how fast its CPU loads a snapshot (default: by the key size)'),
-  write: amount('how fast its CPU executes writes (default: by the write size)'),
-  flush: amount('how fast its CPU frees a dataset (default: by the key size)'),
-  fork: amount('how much memory it forks in a second (default: 80GB/s)'),
+  network: amount('the outgoing network bandwidth of each server (default: 10Gbit/s)'),
+  disk: amount("the throughput of each server's disk (default: 250MB/s)"),
+  save: amount(
+    "how much of its dataset a server's CPU can save to a snapshot per second (default: derived from the average key size)",
+  ),
+  load: amount(
+    "how much of its dataset a server's CPU can load from a snapshot per second (default: derived from the average key size)",
+  ),
+  write: amount(
+    "how many bytes of write commands a server's CPU can execute per second (default: derived from the average write size)",
+  ),
+  flush: amount(
+    "how much of its dataset a server's CPU can free per second (default: derived from the average key size)",
+  ),
+  fork: amount('how fast a server forks, in bytes of its memory per second (default: 80GB/s)'),
 };
 
 const DATA: Field = amount('the memory that all keys use, such as 20GB');
 
 const SIZE_FIELDS: FieldDescriptions<WrittenSize> = {
   data: needed(DATA),
-  writeRate: amount('the growth of the replication stream, such as 30MB/s (default: 0)'),
-  keys: count('the number of keys, such as 20M (default: one for each KB)'),
-  writesPerSecond: whole('', 'the number of writes a second (default: each has the size of a key)', {
-    min: 1,
-    max: 1e9,
-  }),
-  speeds: object('Speeds', 'the speeds of each server, such as 200MB/s', SPEEDS),
+  writeRate: amount('the write rate, measured as the growth of the replication stream, such as 30MB/s (default: 0)'),
+  keys: count('the number of keys, such as 20M (default: one for each KB of `data`)'),
+  writesPerSecond: whole(
+    '',
+    'the number of write commands per second (default: `writeRate` divided by the average key size)',
+    { min: 1, max: 1e9 },
+  ),
+  speeds: object('Speeds', 'the network, disk and CPU speeds of each server, each as a rate such as 200MB/s', SPEEDS),
 };
 
 /** The schema of a size whose missing fields come from elsewhere, such as INFO. It leaves amounts unparsed. */

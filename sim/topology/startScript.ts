@@ -133,59 +133,98 @@ const free = (says: string): Parameter => ({ ...text(says), isFree: true });
 const all = (says: string, of: Parameter | ObjectField): ReturnType<typeof list> =>
   needed(list(says, SCRIPT_LIST_MAX, of));
 
-const FILE: ObjectField = object<ScriptFile>('ScriptFile', 'a file of a container', {
-  path: needed(free('its path')),
-  text: free('its text (default: unknown)'),
-  isPinned: flag('a server cannot replace it'),
+const FILE: ObjectField = object<ScriptFile>('ScriptFile', 'a file in the container that runs a start script', {
+  path: needed(free("the file's path in the container")),
+  text: free("the file's contents (default: the file exists, but its contents are unknown)"),
+  isPinned: flag(
+    'whether the file is mounted read-only or as a single file, so that the server cannot replace it with CONFIG REWRITE',
+  ),
 });
 
-const VOLUME: ObjectField = object<ScriptVolume>('ScriptVolume', 'a mounted directory', {
-  path: needed(free('its path')),
-  name: needed(free('the volume and the directory in it')),
-  lasts: needed(text('how long its files last', LIFETIMES)),
+const VOLUME: ObjectField = object<ScriptVolume>(
+  'ScriptVolume',
+  'a volume that is mounted in the container that runs a start script',
+  {
+    path: needed(free("the volume's mount path in the container")),
+    name: needed(
+      free(
+        'a name that identifies the volume and the mounted directory in it; mounts with the same name in a pod share their files',
+      ),
+    ),
+    lasts: needed(
+      text(
+        "how long the volume's files last: permanently (`always`), as long as the pod (`pod`), or until the container restarts (`start`)",
+        LIFETIMES,
+      ),
+    ),
+  },
+);
+
+const CONTAINER: ObjectField = object<ScriptContainer>('ScriptContainer', 'a container that runs a start script', {
+  key: needed(free("the key under which the deployment file defines the container's command, for use in messages")),
+  command: all("the container's command and its arguments", free('a word of the command')),
+  sh: text(
+    "which shell the image has as `/bin/sh`: Debian's `dash`, BusyBox's `ash`, or ash with musl's regular expressions (`alpine`) (default: unknown)",
+    IMAGE_SHELLS,
+  ),
+  environment: all("the container's environment variables, each as `NAME=value`", free('`NAME=value`')),
+  files: all('the files in the container that the script may read', FILE),
+  directories: all('the directories that exist in the container', free('a path')),
+  volumes: all('the volumes that are mounted in the container', VOLUME),
+  unlisted: all("the container's directories that may contain files that `files` does not list", free('a path')),
+  missing: all('the paths in the `unlisted` directories that are known not to exist', free('a path')),
+  written: all('the files that the container wrote at its first start', FILE),
 });
 
-const CONTAINER: ObjectField = object<ScriptContainer>('ScriptContainer', 'a container that runs a script', {
-  key: needed(free('the key of its command, for use in messages')),
-  command: all('its command', free('a word')),
-  sh: text("the image's `/bin/sh` (default: unknown)", IMAGE_SHELLS),
-  environment: all('its variables', free('`NAME=value`')),
-  files: all('the files that it may read', FILE),
-  directories: all('its directories', free('a path')),
-  volumes: all('its mounted directories', VOLUME),
-  unlisted: all('the directories that may have other files', free('a path')),
-  missing: all('the paths that are known not to exist', free('a path')),
-  written: all('the files that its first start wrote', FILE),
-});
+const PORT: ObjectField = object<ScriptPort>(
+  'ScriptPort',
+  'a port of a Kubernetes Service that forwards to a different port of its pods',
+  {
+    port: needed(whole('', 'the port that the Service exposes', { max: PORT_MAX })),
+    target: needed(whole('', "the pods' port that the Service forwards to (`targetPort`)", { max: PORT_MAX })),
+  },
+);
 
-const PORT: ObjectField = object<ScriptPort>('ScriptPort', 'a port of a Service', {
-  port: needed(whole('', 'the port of the Service', { max: PORT_MAX })),
-  target: needed(whole('', 'the port of its pods', { max: PORT_MAX })),
-});
-
-const HOST: ObjectField = object<ScriptHost>('ScriptHost', 'a name that a script resolves without DNS', {
-  name: needed(free('the name')),
-  address: needed(address('its address')),
-  kind: needed(text('what the address leads to', HOST_KINDS)),
-  ports: list('the ports that lead to other ports', SCRIPT_LIST_MAX, PORT),
-});
+const HOST: ObjectField = object<ScriptHost>(
+  'ScriptHost',
+  'a hostname that a start script resolves without the simulated DNS',
+  {
+    name: needed(free('the hostname that the script looks up')),
+    address: needed(address('the IPv4 address that the hostname resolves to')),
+    kind: needed(
+      text(
+        'what the hostname refers to. `fixed` is an entry of /etc/hosts, or the Service of a single pod. `service` is a Service that routes to one of its pods. `outside` is a host that is not simulated and is assumed to accept connections. `absent` is a name that does not resolve',
+        HOST_KINDS,
+      ),
+    ),
+    ports: list("the Service's ports that forward to a different port of its pods", SCRIPT_LIST_MAX, PORT),
+  },
+);
 
 export const START_SCRIPT: ObjectField = object<StartScript>(
   'StartScript',
-  'a start script that runs at every start after the first; set by importers',
+  "the deployment's own start script, which runs at every start after the first, instead of the other `entrypoint` fields and `configFile`; set by importers",
   {
-    init: list('the init containers of its pod', SCRIPT_LIST_MAX, CONTAINER),
-    container: needed(CONTAINER),
+    init: list("the pod's init containers, which run once for each pod", SCRIPT_LIST_MAX, CONTAINER),
+    container: needed({ ...CONTAINER, says: "the server's own container, which runs the start script" }),
     ownName: needed(free("the container's host name")),
-    fullName: needed(free('that name with its domain')),
-    program: needed(text("the server that the image's own entrypoint starts")),
-    dataPath: needed(free('the path of the data directory')),
-    hosts: all('the names that it resolves without DNS', HOST),
+    fullName: needed(free("the container's host name, including its domain")),
+    program: needed(text("the server program that the image's own entrypoint starts, such as `redis-server`")),
+    dataPath: needed(free("the path of the server's data directory in the container")),
+    hosts: all('the hostnames that the script resolves without the simulated DNS', HOST),
     secrets: all(
-      'the passwords that its texts refer to',
-      object<ScriptSecret>('ScriptSecret', 'a password that a script uses', { password: needed(free('the password')) }),
+      'the passwords that the script uses; its commands, variables and files contain only placeholders for them',
+      object<ScriptSecret>('ScriptSecret', 'a password that a start script uses', {
+        password: needed(free('the password that replaces the placeholder when the script passes it to a server')),
+      }),
     ),
-    server: all("the server's command at the first start", free('a word')),
-    directives: all('the configuration that the first start produced', words('a line')),
+    server: all(
+      'the command line with which the script started the server at the first start',
+      free('a word of the command'),
+    ),
+    directives: all(
+      "the server configuration that the script produced at the first start; on a restart, only the differences from it are applied to the process's `directives`",
+      words('a directive and its arguments'),
+    ),
   },
 );

@@ -52,7 +52,10 @@ import { PROXY } from './writtenProxies.ts';
 import { START_SCRIPT } from './startScript.ts';
 
 /** The name of a version that can be simulated. */
-export const VERSION_FIELD: Field = text('the Redis or Valkey version (default: `redis-7.0`)', VERSION_NAMES);
+export const VERSION_FIELD: Field = text(
+  'the Redis or Valkey version that the server runs (default: `redis-7.0`)',
+  VERSION_NAMES,
+);
 
 const ALIASES_MAX = 16;
 const DIRECTIVES_MAX = 512;
@@ -74,68 +77,139 @@ const MACHINE: ObjectField = object<MachineSpec>(
   'Machine',
   'a machine or a pod, with its own power, clock, disk and address',
   {
-    name: needed(name('its name')),
-    zone: or('zone-a', name('its zone')),
-    address: address('its IPv4 address (default: the next free one, starting at 10.0.0.1)'),
-    host: name('the physical host that it shares with other machines; they lose power together'),
-    clockOffsetMs: whole('ms', 'the initial offset of its wall clock; positive is ahead, negative is behind', {
-      min: -CLOCK_OFFSET_MS_MAX,
-      max: CLOCK_OFFSET_MS_MAX,
-    }),
+    name: needed(name("the machine's name")),
+    zone: or('zone-a', name('the availability zone that the machine is in')),
+    address: address("the machine's IPv4 address (default: the next free one, starting at 10.0.0.1)"),
+    host: name(
+      'the name of the physical host that the machine runs on; machines on the same host lose power together (default: a dedicated host)',
+    ),
+    clockOffsetMs: whole(
+      'ms',
+      "the initial offset of the machine's wall clock; positive is ahead, negative is behind",
+      { min: -CLOCK_OFFSET_MS_MAX, max: CLOCK_OFFSET_MS_MAX },
+    ),
     pod: POD,
   },
 );
 
 const ASKED_SERVICE: ObjectField = object<AskedService>(
   'AskedService',
-  'the sentinels are behind a Service, which routes each query to one of the pods that appear ready',
+  'the Kubernetes Service through which the entrypoint reaches the sentinels; the Service routes each query to one of the pods that it considers ready',
   {
-    timeoutMs: needed(whole('ms', 'the timeout for one query', { min: 1, max: ENTRYPOINT_MS_MAX })),
+    timeoutMs: needed(
+      whole('ms', "the timeout for one query to the sentinels' Service", { min: 1, max: ENTRYPOINT_MS_MAX }),
+    ),
     questions: needed(
-      whole('', 'how many queries it sends, even if they succeed', { min: 1, max: ENTRYPOINT_TRIES_MAX }),
+      whole(
+        '',
+        'how many times the entrypoint asks for the primary, even if an earlier query got a reply; the last result is used',
+        { min: 1, max: ENTRYPOINT_TRIES_MAX },
+      ),
     ),
   },
 );
 
 const ASK: ObjectField = object<AskSentinels>(
   'AskSentinels',
-  'the sentinels that the entrypoint asks for the primary',
+  'how the entrypoint asks the sentinels for the current primary before the server restarts',
   {
-    primaryName: needed(text('the name under which they monitor the primary')),
-    sentinels: needed(list('the sentinels, queried in this order', SENTINELS_MAX, hostPort('a sentinel'), 1)),
-    password: needed(orNull(text('the password of the sentinels'))),
-    tries: needed(whole('rounds', 'how many times the whole list is tried', { min: 1, max: ENTRYPOINT_TRIES_MAX })),
-    pauseMs: needed(whole('ms', 'the pause between rounds', { max: ENTRYPOINT_MS_MAX })),
-    otherwise: needed(text('what it does if no sentinel replies', ['exit', 'primary', 'directives'])),
-    mustAnswer: flag('the primary that they report must accept connections'),
+    primaryName: needed(text('the name under which the sentinels monitor the primary')),
+    sentinels: needed(
+      list(
+        'the `host:port` of each sentinel, in the order in which the entrypoint queries them',
+        SENTINELS_MAX,
+        hostPort("a sentinel's `host:port`"),
+        1,
+      ),
+    ),
+    password: needed(orNull(text('the password of the sentinels, or null if they have none'))),
+    tries: needed(
+      whole('rounds', 'how many times the entrypoint tries the whole list of sentinels', {
+        min: 1,
+        max: ENTRYPOINT_TRIES_MAX,
+      }),
+    ),
+    pauseMs: needed(
+      whole('ms', 'how long the entrypoint waits before it tries the list of sentinels again', {
+        max: ENTRYPOINT_MS_MAX,
+      }),
+    ),
+    otherwise: needed(
+      text(
+        "what the entrypoint does if it finds no primary. `exit` exits with status 1. `primary` uses the primary that the sentinel on this machine last knew, or else this machine's data node. `directives` starts the server with the process's own `directives`",
+        ['exit', 'primary', 'directives'],
+      ),
+    ),
+    mustAnswer: flag(
+      'whether the primary that the sentinels report must accept a connection; if it does not, the entrypoint asks again, and exits with status 1 after the last try',
+    ),
     service: ASKED_SERVICE,
-    servers: object<AskedServers>('AskedServers', 'the data nodes that are asked if no sentinel replies', {
-      places: needed(list('the data nodes, queried in this order', TOPOLOGY_PROCESSES_MAX, hostPort('a data node'))),
-      waitMs: needed(whole('ms', 'how long they are queried until one is a primary', { max: ENTRYPOINT_MS_MAX })),
-    }),
-    keepsRole: flag('a data node that learns of no primary keeps its last role'),
-    failoverWaitMs: whole('ms', 'how long a restarted primary waits for a failover', { max: ENTRYPOINT_MS_MAX }),
-    forcesFailover: flag('run the init script of redis-ha, which forces a failover if the primary does not reply'),
+    servers: object<AskedServers>(
+      'AskedServers',
+      'the data nodes that the entrypoint asks for their role if no sentinel replies; the first primary among them is used',
+      {
+        places: needed(
+          list(
+            'the `host:port` of each data node, in the order in which the entrypoint queries them',
+            TOPOLOGY_PROCESSES_MAX,
+            hostPort("a data node's `host:port`"),
+          ),
+        ),
+        waitMs: needed(
+          whole('ms', 'how long the entrypoint keeps polling the data nodes for one that is a primary', {
+            max: ENTRYPOINT_MS_MAX,
+          }),
+        ),
+      },
+    ),
+    keepsRole: flag(
+      'whether a data node keeps the role in its existing configuration file if the entrypoint finds no primary',
+    ),
+    failoverWaitMs: whole(
+      'ms',
+      'how long the entrypoint waits for a failover if the sentinels still report the restarting node as the primary (default: 0)',
+      { max: ENTRYPOINT_MS_MAX },
+    ),
+    forcesFailover: flag(
+      'whether the entrypoint is the init script of the redis-ha Helm chart, which forces a failover if the primary does not reply',
+    ),
   },
 );
 
-const NODE_NAMES: ObjectField = object<NodeNames>('NodeNames', 'cluster node names that must resolve', {
-  names: needed(list('the hostnames', TOPOLOGY_PROCESSES_MAX, text('a name'))),
-  tries: needed(whole('', 'lookup attempts per name', { min: 1, max: ENTRYPOINT_TRIES_MAX })),
-  pauseMs: needed(whole('ms', 'the pause between attempts', { min: 1, max: ENTRYPOINT_MS_MAX })),
-  whileRunning: needed(flag('only running containers resolve')),
-});
+const NODE_NAMES: ObjectField = object<NodeNames>(
+  'NodeNames',
+  "the hostnames that a cluster node's entrypoint resolves before the server restarts, to update the addresses in nodes.conf",
+  {
+    names: needed(list("the hostnames of the cluster's nodes", TOPOLOGY_PROCESSES_MAX, text('a hostname'))),
+    tries: needed(
+      whole('', 'how many times the entrypoint looks up each hostname before it exits with status 1', {
+        min: 1,
+        max: ENTRYPOINT_TRIES_MAX,
+      }),
+    ),
+    pauseMs: needed(
+      whole('ms', 'how long the entrypoint waits between lookups of a hostname', { min: 1, max: ENTRYPOINT_MS_MAX }),
+    ),
+    whileRunning: needed(flag('whether a hostname resolves only while its container is running, as in Docker')),
+  },
+);
 
 const ENTRYPOINT: ObjectField = object<Entrypoint>(
   'Entrypoint',
   "what the image's entrypoint does over the network before each restart; set by importers",
   {
     ask: needed(orNull(ASK)),
-    waitForPrimaryMs: needed(whole('ms', "how long it waits for the primary's port", { max: ENTRYPOINT_MS_MAX })),
+    waitForPrimaryMs: needed(
+      whole(
+        'ms',
+        "how long the entrypoint waits for the primary's port to open before it exits with status 1; 0 skips the wait",
+        { max: ENTRYPOINT_MS_MAX },
+      ),
+    ),
     nodes: NODE_NAMES,
     follows: orNull(
       hostPort(
-        'the primary to replicate from after a restart, or null for none (default: the primary in `directives`)',
+        'the `host:port` of the primary that the data node replicates from after a restart, or null to restart as a primary; applies only if `ask` is null (default: the primary in `directives`)',
       ),
     ),
     script: START_SCRIPT,
@@ -143,76 +217,113 @@ const ENTRYPOINT: ObjectField = object<Entrypoint>(
 );
 
 const CONFIG_FILE = text(
-  'what the entrypoint does with its configuration file on restart (default: `none`, or `kept` for a sentinel)',
+  "what happens to the server's configuration file on a restart (default: `none`, or `kept` for a sentinel). With `none`, there is no file, so CONFIG REWRITE fails. With `rewritten`, the entrypoint writes a new file at every start. With `set`, the entrypoint sets its own directives in the existing file and keeps the others. With `kept`, only the server changes the file. With `ofPod`, an init container writes the file when the pod starts, and a container restart keeps it",
   ['none', 'rewritten', 'set', 'kept', 'ofPod'],
 );
 
-const WRAPPER: ObjectField = object<Wrapper>('Wrapper', "a container's process 1, if that is not the server", {
-  onStop: or('forwards', text('whether it forwards SIGTERM, ignores it, or exits and so kills the server', ON_STOP)),
-  onServerExit: or(
-    'exits',
-    text('whether it exits with the server, exits with status 0, or keeps running', ON_SERVER_EXIT),
-  ),
-});
+const WRAPPER: ObjectField = object<Wrapper>(
+  'Wrapper',
+  "the wrapper, such as a shell, that runs as the container's PID 1 and starts the server (default: the server is PID 1)",
+  {
+    onStop: or(
+      'forwards',
+      text(
+        'what the wrapper (PID 1) does on SIGTERM. `forwards` passes the signal to the server. `ignores` leaves the server running until SIGKILL. `exits` kills the server immediately',
+        ON_STOP,
+      ),
+    ),
+    onServerExit: or(
+      'exits',
+      text(
+        "what the wrapper (PID 1) does when the server exits. `exits` exits with the server's status. `succeeds` exits with status 0. `stays` keeps the container running, so the restart policy does not act",
+        ON_SERVER_EXIT,
+      ),
+    ),
+  },
+);
 
 const REVISION: ObjectField = object<Revision>(
   'Revision',
-  'the definition that a process gets when its container or pod is next replaced',
+  'the new settings that a process gets when its container or pod is next replaced, as in a rolling update',
   {
-    directives: needed(list('its new configuration lines', DIRECTIVES_MAX, words('a line'))),
+    directives: needed(
+      list(
+        'the configuration lines of the process after its container or pod is replaced',
+        DIRECTIVES_MAX,
+        words('a directive and its arguments'),
+      ),
+    ),
     configFile: CONFIG_FILE,
     entrypoint: ENTRYPOINT,
-    persistentData: or(true, flag('its data is on a volume, which outlives the container')),
+    persistentData: or(true, flag('whether the new container keeps its data on a volume that outlives the container')),
     wrapper: WRAPPER,
-    startsEmpty: or(false, flag('the first new container has an empty data directory')),
+    startsEmpty: or(
+      false,
+      flag('whether the first container with the new settings starts with an empty data directory, as on a new volume'),
+    ),
   },
 );
 
 const DATA_DIRECTORY: ObjectField = object<DataDirectory>(
   'DataDirectory',
-  'a data directory that is not on a lasting volume',
+  "the server's data directory, if it is not on a persistent volume",
   {
-    path: needed(text('its path')),
-    unusedMount: text('where the container has a volume instead'),
-    isLostAtRestart: flag('every restart empties it, as in a pod without a volume; ignored with `persistentData`'),
+    path: needed(text('the path of the data directory in the container')),
+    unusedMount: text('the mount path of a volume that the container has but does not use for its data'),
+    isLostAtRestart: flag(
+      'whether every restart empties the data directory, as in a pod without a volume; applies only if `persistentData` is false',
+    ),
   },
 );
 
 const PROCESS: ObjectField = object<WrittenProcess>(
   'Process',
-  'a data node or a sentinel',
+  'a server process: a data node or a sentinel',
   {
-    name: needed(name('its name, which clients also use as its hostname')),
-    kind: or('redis', text('whether it is a data node or a sentinel', KINDS)),
+    name: needed(name("the process's name, which clients also use as its hostname")),
+    kind: or('redis', text('whether the process is a data node (`redis`) or a sentinel', KINDS)),
     follows: name(
-      "the data node that it initially replicates from, with that node's password as masterauth unless it has its own; write a replicaof directive to leave that out (default: none, it is a primary)",
+      "the name of the data node that this process initially replicates from (default: none). Unless the process sets `masterauth`, it gets that node's `requirepass` as its `masterauth`. For a replica without that password, write a `replicaof` directive instead",
     ),
-    zone: name('the zone of its machine, if that is not listed in `machines` (default: `zone-a`)'),
-    machine: name('the machine that it runs on (default: a dedicated machine with the same name)'),
-    port: whole('', 'the port that it listens on (default: 6379, or 26379 for a sentinel)', { min: 1, max: PORT_MAX }),
-    aliases: or([], list('additional DNS names for its machine', ALIASES_MAX, text('a name'))),
+    zone: name(
+      "the availability zone of the process's machine, if `machines` does not list that machine (default: `zone-a`)",
+    ),
+    machine: name(
+      'the name of the machine that the process runs on (default: a dedicated machine named after the process)',
+    ),
+    port: whole('', 'the port that the process listens on (default: 6379, or 26379 for a sentinel)', {
+      min: 1,
+      max: PORT_MAX,
+    }),
+    aliases: or([], list("additional DNS names for the process's machine", ALIASES_MAX, text('a DNS name'))),
     directives: list(
-      'its configuration lines, such as `["appendonly", "yes"]`; a sentinel without any monitors all primaries',
+      'the process\'s configuration lines, such as `["appendonly", "yes"]`; a sentinel without this field monitors all primaries, with the settings in the topology\'s `watch`',
       DIRECTIVES_MAX,
-      words('a line'),
+      words('a directive and its arguments'),
     ),
     configFile: CONFIG_FILE,
     entrypoint: ENTRYPOINT,
-    restart: or('no', text("its container's restart policy", RESTART_POLICIES)),
-    restartsMax: whole('times', 'the maximum number of restarts (default: unlimited)', { min: 1, max: RESTARTS_MAX }),
-    persistentData: or(true, flag('its data is on a volume, which outlives the container')),
+    restart: or('no', text("the restart policy of the process's container, as in Docker", RESTART_POLICIES)),
+    restartsMax: whole('times', 'how many times the restart policy may restart the process (default: unlimited)', {
+      min: 1,
+      max: RESTARTS_MAX,
+    }),
+    persistentData: or(true, flag('whether the server keeps its data on a volume that outlives the container')),
     dataDirectory: DATA_DIRECTORY,
-    nodesFileLostAt: text('when a cluster node loses its nodes.conf (default: with its data)', [
-      'restart',
-      'replacement',
-      'never',
-    ]),
-    isContainer: flag('it is the main process of a container, which exits with it'),
+    nodesFileLostAt: text(
+      'when a cluster node loses its nodes.conf: at every restart or replacement (`restart`), only when its container or pod is replaced (`replacement`), or `never` (default: whenever the node loses its data)',
+      ['restart', 'replacement', 'never'],
+    ),
+    isContainer: flag(
+      'whether the server is the main process of a container, so that its child processes, such as a background save, are killed when it exits',
+    ),
     wrapper: WRAPPER,
     dockerDns: DOCKER_DNS,
-    origin: text('where it was defined, for use in messages'),
+    origin: text('where the process is defined, such as a file and a key, for use in messages'),
     version: VERSION_FIELD,
-    resolvesOnce: flag('as a sentinel of `redis-6.2`, it looks a name up only once, like older versions'),
+    resolvesOnce: flag(
+      'whether the sentinel resolves each hostname only once, as versions before Redis 6.2 do; applies only while the sentinel runs as `redis-6.2`',
+    ),
     memoryBytesMax: whole(
       'bytes',
       "the container's memory limit; a server that exceeds it is killed (default: no limit)",
@@ -222,10 +333,16 @@ const PROCESS: ObjectField = object<WrittenProcess>(
     probes: PROBES,
     preStop: PRE_STOP,
     sidecar: SIDECAR,
-    graceMs: whole('ms', "the grace period of its container between SIGTERM and SIGKILL; it overrides the pod's", {
-      max: MS_MAX,
-    }),
-    services: list('the aliases that resolve to it only while its pod is ready', ALIASES_MAX, text('a name')),
+    graceMs: whole(
+      'ms',
+      "the grace period between SIGTERM and SIGKILL for the process's container; overrides the pod's `graceMs`",
+      { max: MS_MAX },
+    ),
+    services: list(
+      'the names in `aliases` that are Kubernetes Services, which route to the process only while its pod is ready',
+      ALIASES_MAX,
+      text('the DNS name of a Service'),
+    ),
     next: REVISION,
   },
   (process, place) => {
@@ -248,10 +365,10 @@ const checkProcess = (
 
 const RANGE: ObjectField = object<SlotRange>(
   'SlotRange',
-  'an inclusive range of slots',
+  'an inclusive range of hash slots',
   {
-    first: needed(whole('', 'the first slot', { max: SLOTS - 1 })),
-    last: needed(whole('', 'the last slot', { max: SLOTS - 1 })),
+    first: needed(whole('', 'the first hash slot of the range', { max: SLOTS - 1 })),
+    last: needed(whole('', 'the last hash slot of the range, inclusive', { max: SLOTS - 1 })),
   },
   (range, { reject }) => {
     if (range.last < range.first) reject('last', said`must be an integer from ${range.first} to ${SLOTS - 1}`);
@@ -268,11 +385,11 @@ interface WrittenPart {
 
 const PART: ObjectField = object<WrittenPart>(
   'ClusterPart',
-  'the role of one node',
+  'the initial role of one cluster node',
   {
-    kind: needed(text('its role', ['primary', 'replica'])),
-    slots: list('for a primary: its slots', SLOTS, RANGE),
-    primary: whole('', 'for a replica: the zero-based index of its primary in `create`', {
+    kind: needed(text('whether the cluster node starts as a primary or as a replica', ['primary', 'replica'])),
+    slots: list('the ranges of hash slots that the node owns; required for a primary', SLOTS, RANGE),
+    primary: whole('', "the zero-based index in `create` of the node's primary; required for a replica", {
       max: TOPOLOGY_PROCESSES_MAX - 1,
     }),
   },
@@ -289,42 +406,55 @@ const PART: ObjectField = object<WrittenPart>(
 
 const CLUSTER: ObjectField = object<ClusterSetup>(
   'Cluster',
-  'creates a cluster from the data nodes, like `redis-cli --cluster create`; clients start once it is up',
+  'the Redis Cluster to create from the data nodes, as with `redis-cli --cluster create`; clients start once the cluster is up',
   {
     create: list(
-      'the nodes, primaries first, then replicas (default: all data nodes)',
+      'the names of the data nodes that form the cluster, primaries first, then replicas (default: all data nodes)',
       TOPOLOGY_PROCESSES_MAX,
-      text('a data node'),
+      text("a data node's name"),
     ),
-    replicas: or(0, whole('', 'replicas per primary', { max: TOPOLOGY_PROCESSES_MAX })),
-    parts: list('the role of each node, overriding what `redis-cli` would choose', TOPOLOGY_PROCESSES_MAX, PART),
-    meetsAll: flag('introduce each node to every other, so that a large cluster need not wait for gossip'),
+    replicas: or(
+      0,
+      whole('', 'the number of replicas for each primary, like `--cluster-replicas`', { max: TOPOLOGY_PROCESSES_MAX }),
+    ),
+    parts: list(
+      'the role of each node, in the order of `create` (default: the roles that `redis-cli` would assign)',
+      TOPOLOGY_PROCESSES_MAX,
+      PART,
+    ),
+    meetsAll: flag(
+      'whether each node is introduced to every other with CLUSTER MEET, so that a large cluster need not wait for gossip',
+    ),
   },
 );
 
 const WATCH: ObjectField = object<NonNullable<WrittenTopology['watch']>>(
   'Watch',
-  'how sentinels without directives monitor the primaries',
+  'the monitoring settings of the sentinels that have no `directives` of their own',
   {
     name: name(
-      'the monitored name, numbered from the second primary on (default: the process name; `up` and `sentinelTopology` use `mymain`)',
+      "the name under which the sentinels monitor the primary; further primaries get this name with 2, 3 and so on appended (default: each primary's process name; `faultline up` and `sentinelTopology` use `mymain`)",
     ),
-    quorum: whole('sentinels', 'how many sentinels must agree before one starts an election (default: a majority)', {
-      min: 1,
-      max: TOPOLOGY_PROCESSES_MAX,
-    }),
-    downAfterMs: whole('ms', 'the time without a reply before a sentinel marks a server SDOWN (default: 30000)', {
-      min: 1,
-      max: WATCH_MS_MAX,
-    }),
-    failoverTimeoutMs: whole('ms', 'the timeout for each step of a failover (default: 180000)', {
-      min: 1,
-      max: WATCH_MS_MAX,
-    }),
-    parallelSyncs: whole('replicas', 'how many replicas sync with a new primary at the same time (default: 1)', {
-      min: 1,
-      max: TOPOLOGY_PROCESSES_MAX,
-    }),
+    quorum: whole(
+      'sentinels',
+      'how many sentinels must agree that the primary is down before one of them starts an election (default: a majority)',
+      { min: 1, max: TOPOLOGY_PROCESSES_MAX },
+    ),
+    downAfterMs: whole(
+      'ms',
+      "the sentinels' `down-after-milliseconds`: the time without a valid reply before a sentinel marks a server SDOWN (default: 30000)",
+      { min: 1, max: WATCH_MS_MAX },
+    ),
+    failoverTimeoutMs: whole(
+      'ms',
+      "the sentinels' `failover-timeout`: the timeout for each step of a failover (default: 180000)",
+      { min: 1, max: WATCH_MS_MAX },
+    ),
+    parallelSyncs: whole(
+      'replicas',
+      "the sentinels' `parallel-syncs`: how many replicas sync with a new primary at the same time (default: 1)",
+      { min: 1, max: TOPOLOGY_PROCESSES_MAX },
+    ),
   },
 );
 
@@ -332,9 +462,11 @@ const DISTANCE: ObjectField = object<Distance>(
   'Distance',
   'the latency between two zones',
   {
-    zones: needed(list('the two zones', 2, name('a zone'), 2)),
-    ms: needed(number('ms', 'the typical one-way latency', { min: 1, max: DISTANCE_MS_MAX })),
-    jitterMs: number('ms', 'the maximum random delay added to each packet', { max: DISTANCE_MS_MAX }),
+    zones: needed(list('the names of the two zones that the latency applies to', 2, name('a zone'), 2)),
+    ms: needed(number('ms', 'the typical one-way latency between the two zones', { min: 1, max: DISTANCE_MS_MAX })),
+    jitterMs: number('ms', 'the maximum random delay added to each packet between the two zones', {
+      max: DISTANCE_MS_MAX,
+    }),
   },
   (distance, { reject }) => {
     const [left, right] = distance.zones;
@@ -343,34 +475,54 @@ const DISTANCE: ObjectField = object<Distance>(
   },
 );
 
-const LEFT_OUT: ObjectField = object<LeftOut>('LeftOut', 'a service that was ignored, although it may run Redis', {
-  name: needed(text('its name')),
-  kind: needed(text('what it may run', KINDS)),
-});
+const LEFT_OUT: ObjectField = object<LeftOut>(
+  'LeftOut',
+  "a service in the deployment's files that the importer ignored, although it may run Redis",
+  {
+    name: needed(text('the name of the ignored service')),
+    kind: needed(text('whether the ignored service may run a data node (`redis`) or a sentinel', KINDS)),
+  },
+);
 
 const PUBLISHED_PORT: ObjectField = object<PublishedPort>(
   'PublishedPort',
   'a port of the Docker host that is forwarded to a server',
-  { port: needed(whole('', 'the port of the host', { min: 1, max: PORT_MAX })), process: needed(name('the server')) },
+  {
+    port: needed(whole('', 'the published port on the Docker host', { min: 1, max: PORT_MAX })),
+    process: needed(name('the name of the process that the port is forwarded to')),
+  },
 );
 
 const SUBSTITUTED_IMAGE: ObjectField = object<SubstitutedImage>(
   'SubstitutedImage',
-  'an image of an unsupported version, which runs as the nearest one',
-  { image: needed(text('its product and version')), version: needed(VERSION_FIELD) },
+  'a container image of an unsupported version, which is simulated as the nearest supported version',
+  {
+    image: needed(text("the image's product and version, such as `redis 5.0.14`")),
+    version: needed({
+      ...VERSION_FIELD,
+      says: "the supported version that is simulated instead of the image's version",
+    }),
+  },
 );
 
 const OMISSION: ObjectField = object<Omission>(
   'Omission',
-  'something that is not modelled and can affect data loss or downtime',
-  { name: needed(text('its kind', OMISSION_NAMES)), text: needed(text('the warning that reports it')) },
+  'a part of the deployment that is not modelled and can affect data loss or downtime',
+  {
+    name: needed(text('which kind of part is not modelled', OMISSION_NAMES)),
+    text: needed(text('the warning that reports the unmodelled part')),
+  },
 );
 
 const FIELDS: FieldDescriptions<WrittenTopology> = {
   name: or('this scenario', text("the deployment's name in reports")),
-  processes: needed(list('the servers', TOPOLOGY_PROCESSES_MAX, PROCESS, 1)),
-  machines: list('the machines (default: one per process)', TOPOLOGY_MACHINES_MAX, MACHINE),
-  proxies: list('proxies, through which clients connect by default', TOPOLOGY_MACHINES_MAX, PROXY),
+  processes: needed(list('the server processes: data nodes and sentinels', TOPOLOGY_PROCESSES_MAX, PROCESS, 1)),
+  machines: list("the deployment's machines or pods (default: one per process)", TOPOLOGY_MACHINES_MAX, MACHINE),
+  proxies: list(
+    'the HAProxy instances in front of the data nodes; by default, clients connect through them',
+    TOPOLOGY_MACHINES_MAX,
+    PROXY,
+  ),
   watch: WATCH,
   cluster: CLUSTER,
   size: SIZE,
@@ -378,28 +530,61 @@ const FIELDS: FieldDescriptions<WrittenTopology> = {
   managed: MANAGED,
   distances: list('latencies between zones (default: 0.6 ms for pairs that are not listed)', DISTANCES_MAX, DISTANCE),
   dns: DNS,
-  warnings: or([], list('assumptions made by an importer', WARNINGS_MAX, text('a line'))),
-  notes: list('notes on the model that apply to any file', WARNINGS_MAX, text('a line')),
-  leftOut: list('services that an importer ignored', TOPOLOGY_PROCESSES_MAX, LEFT_OUT),
-  omissions: list('what an importer could not model', WARNINGS_MAX, OMISSION),
+  warnings: or(
+    [],
+    list(
+      "warnings about what the importer assumed or ignored in the deployment's files; set by importers",
+      WARNINGS_MAX,
+      text('a warning'),
+    ),
+  ),
+  notes: list(
+    'general notes on the model, such as how the simulated Redis version differs from that of the images; set by importers',
+    WARNINGS_MAX,
+    text('a note'),
+  ),
+  leftOut: list(
+    "the services in the deployment's files that were ignored, although they may run Redis; set by importers",
+    TOPOLOGY_PROCESSES_MAX,
+    LEFT_OUT,
+  ),
+  omissions: list(
+    'the parts of the deployment that are not modelled and can affect data loss or downtime; set by importers',
+    WARNINGS_MAX,
+    OMISSION,
+  ),
   chart: text('the Helm chart whose behaviour is modelled'),
-  chartVersion: text('the version of that chart'),
-  substitutedImages: list('the images that run as another version', TOPOLOGY_PROCESSES_MAX, SUBSTITUTED_IMAGE),
-  chartAssumed: text('what the files do not identify: the chart, or only its version', ['chart', 'version']),
-  exposure: text('whether Compose publishes a server on all interfaces', ['published', 'internal']),
+  chartVersion: text('the version of the Helm chart that `chart` names'),
+  substitutedImages: list(
+    'the container images of unsupported versions, each simulated as the nearest supported version; set by importers',
+    TOPOLOGY_PROCESSES_MAX,
+    SUBSTITUTED_IMAGE,
+  ),
+  chartAssumed: text(
+    "what the importer had to assume because the files do not identify it: the Helm chart (`chart`), or only the chart's version (`version`)",
+    ['chart', 'version'],
+  ),
+  exposure: text(
+    "whether the Compose project publishes a data node's port on all interfaces of its host (`published`) or does not (`internal`)",
+    ['published', 'internal'],
+  ),
   refusesOldAddresses: flag("whether connections to a deleted pod's address are refused instead of dropped"),
   isLocal: flag('whether the servers accept only clients on their own machine'),
   unplaced: list(
-    'containers in one Compose project that have no host specified',
+    'the machines that are containers of one Compose project and have no specified host. A run treats each as a separate host. `faultline check` also takes down all those in a zone together, as one Docker host',
     TOPOLOGY_MACHINES_MAX,
-    name('a machine'),
+    name("a machine's name"),
   ),
-  published: list('ports of the Docker host that lead to servers', TOPOLOGY_PROCESSES_MAX, PUBLISHED_PORT),
+  published: list(
+    'the ports of the Docker host that are forwarded to servers, which an application reaches as `localhost`',
+    TOPOLOGY_PROCESSES_MAX,
+    PUBLISHED_PORT,
+  ),
   phrases: generated('the name, warnings and notes in translatable form', readPhrases),
   redacted: generated('indicates that the passwords are placeholders', (value) => (value instanceof Map ? value : {})),
   tlsExpiresMs: whole(
     'ms',
-    "when the TLS certificates expire, from the start of the run, by each machine's clock (default: not during the run)",
+    "when the TLS certificates expire, measured from the start of the run on each machine's own clock (default: not during the run)",
     { min: 1, max: WATCH_MS_MAX },
   ),
 };

@@ -35,32 +35,59 @@ const ALIASES_MAX = 16;
 const RESTARTS_MAX = 1_000_000;
 
 export const PROXY: ObjectField = object<WrittenProxy>('Proxy', 'an HAProxy between clients and the data nodes', {
-  name: needed(name('its name, which clients also use as its hostname')),
+  name: needed(name("the proxy's name, which clients also use as its hostname")),
   config: list(
-    'the lines of its haproxy.cfg (default: it checks each data node every second, and uses the one that is the primary)',
+    "the lines of the proxy's haproxy.cfg (default: the proxy checks each data node every second, and forwards connections to the one that is the primary)",
     PROXY_LINES_MAX,
-    text('a line'),
+    text('a line of haproxy.cfg'),
   ),
-  port: whole('', 'the port to which clients send writes (default: the first that it binds)', {
+  port: whole(
+    '',
+    "the proxy's port to which clients send writes (default: the first port that a TCP frontend of the proxy binds)",
+    { min: 1, max: PORT_MAX },
+  ),
+  zone: name(
+    "the availability zone of the proxy's machine, if `machines` does not list that machine (default: `zone-a`)",
+  ),
+  machine: name('the name of the machine that the proxy runs on (default: a dedicated machine named after the proxy)'),
+  aliases: or(
+    [],
+    list(
+      'additional DNS names for the proxy; if several proxies have the same alias, clients that use it are spread over them',
+      ALIASES_MAX,
+      text('a DNS name'),
+    ),
+  ),
+  restart: or('no', text("the restart policy of the proxy's container, as in Docker", RESTART_POLICIES)),
+  restartsMax: whole('times', 'how many times the restart policy may restart the proxy (default: unlimited)', {
     min: 1,
-    max: PORT_MAX,
+    max: RESTARTS_MAX,
   }),
-  zone: name('the zone of its machine, if that is not listed in `machines` (default: `zone-a`)'),
-  machine: name('the machine that it runs on (default: a dedicated machine with the same name)'),
-  aliases: or([], list('additional DNS names; proxies that share one share the clients', ALIASES_MAX, text('a name'))),
-  restart: or('no', text("its container's restart policy", RESTART_POLICIES)),
-  restartsMax: whole('times', 'the maximum number of restarts (default: unlimited)', { min: 1, max: RESTARTS_MAX }),
   restartDelays: RESTART_DELAYS,
-  isContainer: flag("it runs in HAProxy's image, which lets connections finish when it is stopped"),
+  isContainer: flag(
+    "whether the proxy runs in HAProxy's container image, whose stop signal lets open connections finish; otherwise, stopping the proxy closes them immediately",
+  ),
   dockerDns: DOCKER_DNS,
   probes: PROBES,
   preStop: PRE_STOP,
-  graceMs: whole('ms', 'the grace period of its container between SIGTERM and SIGKILL, outside a pod', { max: MS_MAX }),
-  services: list('the aliases that resolve to it only while its pod is ready', ALIASES_MAX, text('a name')),
-  directives: list('`config`, split into words; set by importers', PROXY_LINES_MAX, words('a line')),
-  kind: text('set by importers', ['proxy']),
-  persistentData: flag('set by importers; a proxy has no data'),
-  origin: text('where it was defined, for use in messages'),
+  graceMs: whole(
+    'ms',
+    "the grace period between the stop signal and SIGKILL for the proxy's container; overrides the pod's `graceMs`",
+    { max: MS_MAX },
+  ),
+  services: list(
+    'the names in `aliases` that are Kubernetes Services, which route to the proxy only while its pod is ready',
+    ALIASES_MAX,
+    text('the DNS name of a Service'),
+  ),
+  directives: list(
+    "the lines of the proxy's haproxy.cfg, each split into words; set by importers instead of `config`",
+    PROXY_LINES_MAX,
+    words('the words of one line of haproxy.cfg'),
+  ),
+  kind: text('the kind of process, which is always `proxy`; set by importers', ['proxy']),
+  persistentData: flag('has no effect, because a proxy stores no data; set by importers'),
+  origin: text('where the proxy is defined, such as a file and a key, for use in messages'),
 });
 
 /** Returns the `tcp-check` lines that test whether a server has the given role. */

@@ -1,6 +1,6 @@
 /**
- * Checks that clients are in existing zones and connect to existing hosts. Saved runs skip this check, so that it
- * cannot prevent their replay.
+ * Checks that clients are in existing zones and connect to existing hosts. Saved runs skip this check, so that they
+ * can always be replayed.
  */
 import { said } from '../../engine/core/said.ts';
 import type { Problems } from '../schema/problems.ts';
@@ -9,7 +9,7 @@ import type { ClientSpec, ProbeSpec, ResolvedScenario } from '../scenario.ts';
 import { isAddress } from '../topology/addresses.ts';
 import type { ProcessSpec } from '../topology/topology.ts';
 
-/** Adds each unknown zone, host or monitored name to `problems`. */
+/** Adds each unknown zone or host to `problems`, and reports clients that use more than one monitored primary. */
 export const checkClientLocations = (
   {
     topology: { machines, processes, proxies = [], distances = [], managed },

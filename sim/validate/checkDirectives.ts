@@ -1,6 +1,7 @@
 /**
- * Reports the directives of an inline topology that no version accepts, with their path in the scenario. A directive
- * that only some versions accept is checked when its server starts, since `--as` may choose the version.
+ * Reports the directives of an inline topology that no Redis or Valkey version accepts, with their path in the
+ * scenario. A directive that only some versions accept is checked when its server starts, since the option `--as` may
+ * choose another version.
  */
 import {
   Config,
@@ -54,7 +55,7 @@ export const checkDirectives = (processes: readonly WrittenLines[], problems: Pr
 /** A function that returns the reason for each rejected directive, by line index. */
 type Refusals = (lines: Lines, version: VersionName) => ReadonlyMap<number, string>;
 
-/** The maximum number of rejected directives reported for one list. */
+/** The maximum number of rejected directives reported for one list of directives. */
 const REFUSALS_MAX = 8;
 
 const serverRefusals: Refusals = (lines, version) => {

@@ -5,8 +5,9 @@ import type { ExpandedScenario, ResolvedScenario } from '../scenario.ts';
 import { World } from '../run/world.ts';
 
 /**
- * Sets up the scenario with seed 1 and returns it expanded. Throws `ScenarioError` if that fails. `own` holds the
- * custom definitions from the user's modules that the plan may refer to.
+ * Sets up the scenario with seed 1, and returns the scenario with its plan as an explicit list of steps. Throws
+ * `ScenarioError` if the setup fails. `own` holds the custom definitions from the user's modules that the plan may
+ * refer to.
  */
 export const checkScenario = (scenario: ResolvedScenario, own: OwnParts = {}): ExpandedScenario =>
   new World(scenario, 1, NO_ENGINE_BUGS, null, own).scenario;

@@ -29,8 +29,8 @@ const BOUNDS: ObjectField = object<Bounds>(
   'Bounds',
   'inclusive bounds for a metric; omit one to leave that side unbounded',
   {
-    min: whole('', 'at least', { max: Number.MAX_SAFE_INTEGER }),
-    max: whole('', 'at most', { max: Number.MAX_SAFE_INTEGER }),
+    min: whole('', 'the lowest allowed value, inclusive (default: no lower bound)', { max: Number.MAX_SAFE_INTEGER }),
+    max: whole('', 'the highest allowed value, inclusive (default: no upper bound)', { max: Number.MAX_SAFE_INTEGER }),
   },
 );
 
@@ -38,14 +38,24 @@ const bounds = (what: string): ObjectField => ({ ...BOUNDS, says: what });
 
 const TOLERANCE: ObjectField = object<Tolerance>(
   'Tolerance',
-  'the allowed difference between the medians of the simulation and real Redis in the `compare` command',
+  "how far a metric's median in the simulation may differ from its median on real Redis in `faultline compare`; a difference counts only if it exceeds both the relative and the absolute tolerance",
   {
-    percent: whole('%', 'relative tolerance for a metric', { max: TOLERANCE_MAX }),
-    ms: whole('ms', 'absolute tolerance for a duration', { max: TOLERANCE_MAX }),
-    points: whole('points', 'tolerance for a percentage, in percentage points', { max: TOLERANCE_MAX }),
+    percent: whole(
+      '%',
+      "the relative tolerance for the difference between a metric's medians, in percent (default: 20)",
+      { max: TOLERANCE_MAX },
+    ),
+    ms: whole('ms', 'the absolute tolerance for a metric that is a duration, such as downtime (default: 500)', {
+      max: TOLERANCE_MAX,
+    }),
+    points: whole(
+      'points',
+      'the absolute tolerance for a metric that is a percentage, such as lost writes, in percentage points (default: 1)',
+      { max: TOLERANCE_MAX },
+    ),
     slowMs: whole(
       'ms',
-      'the write outage above which a run is slow; the share of slow runs is compared, and the durations of the others',
+      'the write outage above which a run counts as slow. `faultline compare` then compares the percentages of slow runs, and leaves those runs out of the medians of durations',
       { max: TOLERANCE_MAX },
     ),
   },
@@ -62,18 +72,27 @@ const ERRORS = {
 } as const;
 
 const CLIENT: ObjectField = object<ClientExpectation>('ClientExpectation', "limits on a client's downtime and errors", {
-  outageMs: bounds('total time without a reply, in ms'),
-  errors: map('how many operations may fail with each error', ERRORS_MAX, bounds('number of operations'), ERRORS),
+  outageMs: bounds('bounds on the total time for which the client got no successful reply, in ms'),
+  errors: map(
+    "bounds on the number of the client's failed operations, keyed by error",
+    ERRORS_MAX,
+    bounds('bounds on the number of operations that fail with this error'),
+    ERRORS,
+  ),
 });
 
-const LOG: ObjectField = object<LogExpectation>('LogExpectation', 'log lines that contain a given text', {
-  text: needed({ ...text('the text that the line must contain'), min: 1 }),
-  node: name('the process that logs it (default: any)'),
-  times: bounds('the number of matching lines (default: at least one)'),
-});
+const LOG: ObjectField = object<LogExpectation>(
+  'LogExpectation',
+  'an expectation about how many log lines contain a given text',
+  {
+    text: needed({ ...text('the text to search for in the log lines'), min: 1 }),
+    node: name('the name of the process whose log is searched (default: all processes)'),
+    times: bounds('bounds on the number of log lines that contain the text (default: at least one)'),
+  },
+);
 
-const NAME = name('a process');
-const NAMES = list('all of the primaries', PRIMARIES_MAX, NAME, 1);
+const NAME = name("a process's name");
+const NAMES = list('the names of all primaries', PRIMARIES_MAX, NAME, 1);
 
 const FIGURE_FIELDS = Object.fromEntries(
   METRICS.map((figure) => [figure.name, bounds(figure.description ?? figure.what)]),
@@ -88,18 +107,24 @@ export const EXPECTS: ObjectField = or(
       verdicts: or(
         {},
         map(
-          'the expected verdict of each invariant; `any` accepts every verdict',
+          "the expected verdict of each invariant, keyed by the invariant's name; `any` accepts every verdict",
           VERDICTS_MAX,
           text('the expected verdict', VERDICTS),
           Object.fromEntries(CHECKS.map((check) => [check.name, check.says])),
         ),
       ),
-      primary: either('the node that accepts writes at the end; several in a cluster', [NAME, NAMES], (value) =>
-        Array.isArray(value) ? NAMES : NAME,
+      primary: either(
+        'the name of the process that must accept writes at the end of the run; in a cluster, the names of all such processes',
+        [NAME, NAMES],
+        (value) => (Array.isArray(value) ? NAMES : NAME),
       ),
-      follows: map('the primary that each process replicates from at the end', PRIMARIES_MAX, NAME),
-      clients: map("limits on each client's downtime and errors", CLIENTS_MAX, CLIENT),
-      logs: list('lines that must or must not be logged', LOGS_MAX, LOG),
+      follows: map(
+        "the name of the primary that each replica must replicate from at the end of the run, keyed by the replica's name",
+        PRIMARIES_MAX,
+        NAME,
+      ),
+      clients: map("limits on each client's downtime and errors, keyed by the client's name", CLIENTS_MAX, CLIENT),
+      logs: list('the lines that the processes must or must not log', LOGS_MAX, LOG),
       ...FIGURE_FIELDS,
       tolerance: TOLERANCE,
       order: list(

@@ -38,34 +38,61 @@ const PATTERN_FIELDS_MAX = 16;
 const OCCURRENCES_MAX = 1_000_000;
 
 export const PATTERN: ObjectField = object<EventPattern>('Event', 'an event in a process, matched by kind and fields', {
-  kind: needed({ ...text('what occurred', EVENT_NAMES), isLookedUp: true }),
-  node: name('the process in which it occurs (default: any)'),
-  fields: map('field values that the event must have, as strings', PATTERN_FIELDS_MAX, text('the value')),
+  kind: needed({
+    ...text(
+      'the kind of event to match: `failover` for a completed Sentinel failover or a won cluster election, or a `note.*` event from the scenario reference',
+      EVENT_NAMES,
+    ),
+    isLookedUp: true,
+  }),
+  node: name('the name of the process in which the event must occur (default: any process)'),
+  fields: map(
+    "the values that the event's fields must have, keyed by field name and compared as strings",
+    PATTERN_FIELDS_MAX,
+    text('the value that this field of the event must have'),
+  ),
 });
 
 type Form<Name extends string> = Extract<PlanTime, { readonly [Key in Name]: unknown }>;
 
 const AT_MS: ObjectField = object<Exclude<Form<'atMs'>, Form<'waitsFor'>>>('AtMs', 'a fixed time in the run', {
-  atMs: needed(whole('ms', 'time since the start of the run', { max: DURATION_MS_MAX })),
-  jitterMs: whole('ms', 'the seed delays the step by up to this much; such steps move together (default: 0)', {
-    max: DURATION_MS_MAX,
-  }),
+  atMs: needed(whole('ms', 'when the step runs, in ms since the start of the run', { max: DURATION_MS_MAX })),
+  jitterMs: whole(
+    'ms',
+    'the maximum random delay that is added to `atMs`; in one run, every step is delayed by the same fraction of its own `jitterMs` (default: 0)',
+    { max: DURATION_MS_MAX },
+  ),
 });
 const AT_MICROS: ObjectField = object<Form<'atMicros'>>('AtMicros', 'a fixed time in the run, in microseconds', {
-  atMicros: needed(whole('µs', 'time since the start of the run', { max: DURATION_MS_MAX * 1000 })),
+  atMicros: needed(
+    whole('µs', 'when the step runs, in microseconds since the start of the run', { max: DURATION_MS_MAX * 1000 }),
+  ),
 });
 const AFTER: ObjectField = object<Form<'after'>>('AfterEvent', 'a time relative to an event', {
-  after: needed(PATTERN),
-  nth: whole('', 'which occurrence of the event (default: the first)', { min: 1, max: OCCURRENCES_MAX }),
-  delayMs: whole('ms', 'delay between the event and the step', { max: DURATION_MS_MAX }),
+  after: needed({ ...PATTERN, says: 'the event that the step waits for' }),
+  nth: whole('', 'which occurrence of the event triggers the step, counted from 1 (default: the first)', {
+    min: 1,
+    max: OCCURRENCES_MAX,
+  }),
+  delayMs: whole('ms', 'the delay between the event and the step', { max: DURATION_MS_MAX }),
 });
 
-const STATES_TEXT = Object.entries(NODE_STATES).map(([state, { says }]) => `\`${state}\` ${says}`);
-const IN_STATE: ObjectField = object<Form<'waitsFor'>>('InState', 'the first time at which a node is in a state', {
-  atMs: needed(whole('ms', 'when the step begins to wait', { max: DURATION_MS_MAX })),
-  waitsFor: needed(text(`the state: ${STATES_TEXT.join('; ')}`, Object.keys(NODE_STATES))),
-  delayMs: whole('ms', 'delay between reaching the state and the step', { max: DURATION_MS_MAX }),
-});
+const STATES_TEXT = Object.entries(NODE_STATES).map(([state, { says }]) => `With \`${state}\`, the node ${says}`);
+const IN_STATE: ObjectField = object<Form<'waitsFor'>>(
+  'InState',
+  'the first time, from `atMs` on, at which any node is in a given state',
+  {
+    atMs: needed(
+      whole('ms', 'when the step starts to wait for the state, in ms since the start of the run', {
+        max: DURATION_MS_MAX,
+      }),
+    ),
+    waitsFor: needed(
+      text(`the node state that the step waits for. ${STATES_TEXT.join('. ')}`, Object.keys(NODE_STATES)),
+    ),
+    delayMs: whole('ms', 'the delay between a node reaching the state and the step', { max: DURATION_MS_MAX }),
+  },
+);
 
 const WHEN: EitherField = either('when the step runs', [AT_MS, AFTER, IN_STATE, AT_MICROS], (value) => {
   if (hasField(value, 'waitsFor')) return IN_STATE;
@@ -86,7 +113,9 @@ const variantOf = ({ name: kind, says, needsTarget, isOver, parameters, takes }:
     says,
     needs: [...(needsTarget ? ['target'] : []), ...(parameters.length === 0 ? [] : ['with'])],
     refuses: [...(isOver === null ? [] : ['forMs']), ...(isEmpty ? ['with'] : [])],
-    fields: isEmpty ? {} : { with: object<Record<string, PlanValue>>('With', "the step's parameters", fields) },
+    fields: isEmpty
+      ? {}
+      : { with: object<Record<string, PlanValue>>('With', 'the parameters of the fault or action', fields) },
   };
 };
 
@@ -97,22 +126,26 @@ export const ENTRY: ObjectField = object<PlanEntry>(
     when: needed(WHEN),
     do: needed({
       ...text(
-        'the fault or action',
+        'the fault to inject or the action to perform',
         KINDS.map((kind) => kind.name),
       ),
       isLookedUp: true,
     }),
-    target: target('the target: a process, a machine, or a role that is resolved when the step runs'),
+    target: target(
+      'what the step acts on: a process name, a machine name, or a role such as `the primary`, which is resolved when the step runs',
+    ),
     forMs: whole('ms', 'how long a fault lasts (default: until another step ends it or the plan ends)', {
       min: 1,
       max: DURATION_MS_MAX,
     }),
     with: map(
-      "the step's parameters",
+      'the parameters of the fault or action',
       PARAMETERS_MAX,
       generated('a value', (value, path) => readValue(value, path)),
     ),
-    mayMiss: flag('do not fail the run if the step matches no target, is rejected, or is interrupted by another step'),
+    mayMiss: flag(
+      'whether the run may still pass if the step matches no target, is rejected, or is interrupted by another step',
+    ),
   },
   (entry, { path, problems, isSaved }) => {
     if (!isSaved) checkForm(entry, path, problems);
@@ -147,13 +180,23 @@ const readValue = (value: unknown, path: string): PlanValue => {
 const SERVER_COMMANDS_MAX = 10_000;
 const SERVER_COMMAND: ObjectField = object<ServerCommand>(
   'ServerCommand',
-  'a write command that a server has described',
+  'a write command that a real server has described, from which the `random` generator builds workloads',
   {
-    name: needed(text('its name, in upper case')),
-    keyType: needed(name('the placeholder of its keys, or `key` if it works on every type')),
-    adds: needed(flag('whether it can add data')),
-    isPreferred: flag("give half of the search to such commands, as to those of the user's modules"),
-    forms: needed({ ...COMMANDS, min: 0, says: "ways to call it, written as a client's `commands`" }),
+    name: needed(text("the command's name in upper case, such as `HSET` or `XGROUP CREATE`")),
+    keyType: needed(
+      name(
+        'the type of key that the command works on, named like its placeholder in `forms`, such as `hash`; `key` means every type',
+      ),
+    ),
+    adds: needed(flag('whether the command can add data')),
+    isPreferred: flag(
+      'whether the `random` generator favours the command, as it does the commands of your Redis modules; half of the time, the generator picks the key type to test from the favoured commands only',
+    ),
+    forms: needed({
+      ...COMMANDS,
+      min: 0,
+      says: "the ways to call the command, in the syntax of a client's `commands`",
+    }),
   },
 );
 
@@ -162,39 +205,46 @@ const GENERATOR: ObjectField = object<PlanGenerator>(
   'a random plan, generated from each seed',
   {
     generate: needed(
-      text('`chaos` draws the plan; `random` also draws the deployment, its settings and the clients', [
-        'chaos',
-        'random',
-      ]),
+      text(
+        'the generator to use: `chaos` generates only the plan; `random` also generates the deployment, its settings and the clients',
+        ['chaos', 'random'],
+      ),
     ),
-    generatorVersion: whole('', 'for `random`: its version; each keeps drawing the same runs (default: 1)', {
-      min: 1,
-      max: GENERATOR_VERSION,
-    }),
+    generatorVersion: whole(
+      '',
+      'the version of the `random` generator; a given version always generates the same run from the same seed (default: 1)',
+      { min: 1, max: GENERATOR_VERSION },
+    ),
     serverCommands: list(
-      'for `random` from version 2: the write commands of the servers (default: those that the binaries describe)',
+      'the write commands from which the `random` generator builds workloads, from `generatorVersion` 2 on (default: the commands that the real server binaries describe)',
       SERVER_COMMANDS_MAX,
       SERVER_COMMAND,
     ),
     versions: list(
-      'for `random`: servers start as the first, and may be upgraded to the others',
+      'the Redis or Valkey versions for the `random` generator: servers start with the first version, and the plan may upgrade them to the others',
       VERSION_NAMES.length,
       text('a version', VERSION_NAMES),
       1,
     ),
-    commands: { ...COMMANDS, says: "for `random`: further commands for its clients, written as a client's `commands`" },
-    kinds: list('the kinds to choose from (default: all that apply to this deployment)', CHAOS_KINDS.length, {
-      ...text('a fault or an action', CHAOS_KINDS),
-      isLookedUp: true,
-    }),
-    apps: list(
-      'the application instances that faults aim at besides the servers (default: all that the run loads)',
-      PLAN_ENTRIES_MAX,
-      name('an instance'),
+    commands: {
+      ...COMMANDS,
+      says: "additional commands for the clients that the `random` generator creates, in the syntax of a client's `commands`",
+    },
+    kinds: list(
+      'the kinds of faults and actions that the generator chooses from (default: all that apply to this deployment)',
+      CHAOS_KINDS.length,
+      { ...text('a fault or an action', CHAOS_KINDS), isLookedUp: true },
     ),
-    entriesMax: whole('entries', 'the maximum number of steps in a plan (default: 14, and 20 for `random`)', {
-      max: CHAOS_BOUNDS.entriesMax,
-    }),
+    apps: list(
+      'the names of the application instances that faults may target in addition to the servers (default: all instances in the run)',
+      PLAN_ENTRIES_MAX,
+      name("an application instance's name"),
+    ),
+    entriesMax: whole(
+      'entries',
+      'the maximum number of steps in a generated plan (default: 14 for `chaos`, 20 for `random`)',
+      { max: CHAOS_BOUNDS.entriesMax },
+    ),
   },
   (generator, { reject }) => {
     for (const [index, kind] of (generator.kinds ?? []).entries()) {
@@ -211,7 +261,9 @@ const ENTRIES: Field = list('the steps, in any order', PLAN_ENTRIES_MAX, ENTRY);
 
 export const PLAN: EitherField = or(
   [],
-  either('the faults and actions applied to the deployment', [ENTRIES, GENERATOR], (value) =>
-    Array.isArray(value) || !hasField(value, 'generate') ? ENTRIES : GENERATOR,
+  either(
+    'the faults and actions applied to the deployment: a list of steps, or a generator of random plans',
+    [ENTRIES, GENERATOR],
+    (value) => (Array.isArray(value) || !hasField(value, 'generate') ? ENTRIES : GENERATOR),
   ),
 );

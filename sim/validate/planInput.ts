@@ -77,78 +77,78 @@ export type Strike =
 
 /** A fixed time in the run. */
 interface AtMs {
-  /** Time since the start of the run. */
+  /** When the step runs, in ms since the start of the run. */
   readonly atMs: number;
-  /** The seed delays the step by up to this much; such steps move together (default: 0). */
+  /** The maximum random delay that is added to `atMs`; in one run, every step is delayed by the same fraction of its own `jitterMs` (default: 0). */
   readonly jitterMs?: number;
 }
 
 /** A time relative to an event. */
 interface AfterEvent {
-  /** An event in a process, matched by kind and fields. */
+  /** The event that the step waits for. */
   readonly after: EventInput;
-  /** Which occurrence of the event (default: the first). */
+  /** Which occurrence of the event triggers the step, counted from 1 (default: the first). */
   readonly nth?: number;
-  /** Delay between the event and the step. */
+  /** The delay between the event and the step. */
   readonly delayMs?: number;
 }
 
 /** An event in a process, matched by kind and fields. */
 export interface EventInput {
-  /** What occurred. */
+  /** The kind of event to match: `failover` for a completed Sentinel failover or a won cluster election, or a `note.*` event from the scenario reference. */
   readonly kind: 'failover' | 'note.history' | 'note.stream' | 'note.write' | 'note.moved' | 'note.step' | 'note.redirect' | 'note.saved' | 'note.leftOut' | 'note.evicted' | 'note.logged' | 'note.role' | 'note.sync' | 'note.replica' | 'note.belief' | 'note.sentinel' | 'note.vote' | 'note.leader' | 'note.odown' | 'note.epoch' | 'note.cluster' | 'note.slots' | 'note.selected' | 'note.mark';
-  /** The process in which it occurs (default: any). */
+  /** The name of the process in which the event must occur (default: any process). */
   readonly node?: string;
-  /** Field values that the event must have, as strings. */
+  /** The values that the event's fields must have, keyed by field name and compared as strings. */
   readonly fields?: Readonly<Record<string, string>>;
 }
 
-/** The first time at which a node is in a state. */
+/** The first time, from `atMs` on, at which any node is in a given state. */
 interface InState {
-  /** When the step begins to wait. */
+  /** When the step starts to wait for the state, in ms since the start of the run. */
   readonly atMs: number;
-  /** The state: `saving` has a child that writes a snapshot or an AOF; `restarted` has restarted within the last second; `handshake` has reached its primary, and waits for a sync; `syncing` receives or loads the snapshot of a full sync; `synced` has completed a sync within the last second; `electing` is a sentinel in a failover, or a replica that has asked for votes within the last second; `promoted` has become a primary within the last second; `migrating` is moving a slot away; `importing` is receiving a slot. */
+  /** The node state that the step waits for. With `saving`, the node has a child process that writes a snapshot or an AOF. With `restarted`, the node has restarted within the last second. With `handshake`, the node has reached its primary, and waits for a sync. With `syncing`, the node receives or loads the snapshot of a full sync. With `synced`, the node has completed a sync within the last second. With `electing`, the node is a sentinel in a failover, or a replica that has asked for votes within the last second. With `promoted`, the node has become a primary within the last second. With `migrating`, the node is moving a slot away. With `importing`, the node is receiving a slot. */
   readonly waitsFor: 'saving' | 'restarted' | 'handshake' | 'syncing' | 'synced' | 'electing' | 'promoted' | 'migrating' | 'importing';
-  /** Delay between reaching the state and the step. */
+  /** The delay between a node reaching the state and the step. */
   readonly delayMs?: number;
 }
 
 /** A fixed time in the run, in microseconds. */
 interface AtMicros {
-  /** Time since the start of the run. */
+  /** When the step runs, in microseconds since the start of the run. */
   readonly atMicros: number;
 }
 
 /** A random plan, generated from each seed. */
 export interface ChaosInput {
-  /** `chaos` draws the plan; `random` also draws the deployment, its settings and the clients. */
+  /** The generator to use: `chaos` generates only the plan; `random` also generates the deployment, its settings and the clients. */
   readonly generate: 'chaos' | 'random';
-  /** For `random`: its version; each keeps drawing the same runs (default: 1). */
+  /** The version of the `random` generator; a given version always generates the same run from the same seed (default: 1). */
   readonly generatorVersion?: number;
-  /** For `random` from version 2: the write commands of the servers (default: those that the binaries describe). */
+  /** The write commands from which the `random` generator builds workloads, from `generatorVersion` 2 on (default: the commands that the real server binaries describe). */
   readonly serverCommands?: readonly ServerCommand[];
-  /** For `random`: servers start as the first, and may be upgraded to the others. */
+  /** The Redis or Valkey versions for the `random` generator: servers start with the first version, and the plan may upgrade them to the others. */
   readonly versions?: readonly ('redis-6.2' | 'redis-7.0' | 'redis-7.2' | 'redis-7.4' | 'redis-8.2' | 'redis-8.8' | 'valkey-8' | 'valkey-8.1' | 'valkey-9')[];
-  /** For `random`: further commands for its clients, written as a client's `commands`. */
+  /** Additional commands for the clients that the `random` generator creates, in the syntax of a client's `commands`. */
   readonly commands?: readonly string[];
-  /** The kinds to choose from (default: all that apply to this deployment). */
+  /** The kinds of faults and actions that the generator chooses from (default: all that apply to this deployment). */
   readonly kinds?: readonly ('power' | 'kill' | 'pause' | 'slow' | 'recreate' | 'newAddress' | 'partition' | 'clog' | 'lossy' | 'bandwidth' | 'reset' | 'clockJump' | 'drift' | 'silentNames' | 'slowNames' | 'wrongName' | 'slowDisk' | 'stuckDisk' | 'fullDisk' | 'ioError' | 'undoneRename' | 'lyingFsync' | 'tornWrites' | 'bitRot' | 'save' | 'rewrite' | 'setting' | 'sentinelFailover' | 'clusterFailover' | 'failover' | 'promote' | 'follow' | 'stop' | 'repair' | 'partitionWhileSyncing' | 'powerInFailover' | 'pauseLeader' | 'clockJumpOnVoter' | 'killAtSave' | 'twoAtOnce' | 'faultInHealing')[];
-  /** The application instances that faults aim at besides the servers (default: all that the run loads). */
+  /** The names of the application instances that faults may target in addition to the servers (default: all instances in the run). */
   readonly apps?: readonly string[];
-  /** The maximum number of steps in a plan (default: 14, and 20 for `random`). */
+  /** The maximum number of steps in a generated plan (default: 14 for `chaos`, 20 for `random`). */
   readonly entriesMax?: number;
 }
 
-/** A write command that a server has described. */
+/** A write command that a real server has described, from which the `random` generator builds workloads. */
 interface ServerCommand {
-  /** Its name, in upper case. */
+  /** The command's name in upper case, such as `HSET` or `XGROUP CREATE`. */
   readonly name: string;
-  /** The placeholder of its keys, or `key` if it works on every type. */
+  /** The type of key that the command works on, named like its placeholder in `forms`, such as `hash`; `key` means every type. */
   readonly keyType: string;
-  /** Whether it can add data. */
+  /** Whether the command can add data. */
   readonly adds: boolean;
-  /** Give half of the search to such commands, as to those of the user's modules. */
+  /** Whether the `random` generator favours the command, as it does the commands of your Redis modules; half of the time, the generator picks the key type to test from the favoured commands only. */
   readonly isPreferred?: boolean;
-  /** Ways to call it, written as a client's `commands`. */
+  /** The ways to call the command, in the syntax of a client's `commands`. */
   readonly forms: readonly string[];
 }

@@ -14,14 +14,20 @@ const FILE: ObjectField = object<Exclude<Scenario['topology'], Topology>>(
   'File',
   'a deployment file next to the scenario',
   {
-    file: needed(fileName('a Compose file, Kubernetes manifests, Helm values, redis.conf or nodes.conf')),
+    file: needed(
+      fileName(
+        "the name of the deployment file, in the scenario's directory: a Compose file, Kubernetes manifests, Helm values, redis.conf or nodes.conf",
+      ),
+    ),
     dns: DNS,
     size: SIZE,
   },
 );
 
-const DEPLOYMENT: EitherField = either('the deployment to simulate', [TOPOLOGY, FILE], (value) =>
-  hasField(value, 'file') ? FILE : TOPOLOGY,
+const DEPLOYMENT: EitherField = either(
+  'the deployment to simulate, defined inline or imported from a file',
+  [TOPOLOGY, FILE],
+  (value) => (hasField(value, 'file') ? FILE : TOPOLOGY),
 );
 
 /** A scenario as a user writes it, before the workload's defaults are filled in. */
@@ -34,28 +40,37 @@ export interface WrittenScenario extends Omit<Scenario, 'workload'> {
 
 export const SCENARIO: ObjectField = object<WrittenScenario>('Scenario', 'a scenario', {
   $schema: text('the location of the JSON Schema, for editors'),
-  name: needed(text('the name shown in reports')),
-  teaches: or('', text('a one-line description of what it demonstrates')),
+  name: needed(text("the scenario's name in reports")),
+  teaches: or('', text('a one-line description of what the scenario demonstrates')),
   topology: needed(DEPLOYMENT),
   workload: WORKLOAD,
   plan: PLAN,
   durationMs: or(60_000, whole('ms', 'how long the workload and the plan run', { min: 1, max: DURATION_MS_MAX })),
   settlingMs: or(
     60_000,
-    whole('ms', 'the length of the fault-free recovery phase that follows', { max: DURATION_MS_MAX }),
+    whole(
+      'ms',
+      'the length of the recovery phase: the time without faults after `durationMs`, before the data is read back',
+      { max: DURATION_MS_MAX },
+    ),
   ),
-  restartsIfDown: flag('if some data cannot be read back at the end, start the servers that are down first'),
+  restartsIfDown: flag(
+    'whether to restart the servers that are down if some data cannot be read back at the end; the run then waits another `settlingMs` and reads the data again',
+  ),
   startUnixSeconds: whole('s', "the Unix time on the servers' clocks at the start (default: 1700000000)", {
     max: 0xffff_ffff,
   }),
-  drawnByVersion: whole('', 'in a saved run, the version of `random` that drew it; it has no effect', {
-    min: 1,
-    max: 1000,
-  }),
+  drawnByVersion: whole(
+    '',
+    'the version of the `random` generator that generated this saved scenario; does not affect the run',
+    { min: 1, max: 1000 },
+  ),
   timers: text(
-    "'spread' (default) gives each cluster node's timer a random phase; 'aligned' repeats runs that were saved without this field",
+    'whether the cron timers of cluster nodes start at random offsets (`spread`) or all in phase (`aligned`); `aligned` reproduces runs that were saved without this field (default: `spread`)',
     ['spread', 'aligned'],
   ),
-  excuses: flag("false makes the known defects of the servers' versions fail the run (default: true)"),
+  excuses: flag(
+    "whether a violation that is caused by a known bug of the server's Redis or Valkey version is tolerated; if false, such a violation fails the run (default: true)",
+  ),
   expects: EXPECTS,
 });

@@ -10,29 +10,29 @@ import type { ChaosInput, EventInput, Strike } from './planInput.ts';
 export interface ScenarioFile {
   /** The location of the JSON Schema, for editors. */
   readonly $schema?: string;
-  /** The name shown in reports. */
+  /** The scenario's name in reports. */
   readonly name: string;
-  /** A one-line description of what it demonstrates. */
+  /** A one-line description of what the scenario demonstrates. */
   readonly teaches?: string;
-  /** The deployment to simulate. */
+  /** The deployment to simulate, defined inline or imported from a file. */
   readonly topology: TopologyInput | File;
-  /** The clients and probes (default: three clients, and one probe per zone). */
+  /** The clients that send requests, and the availability probes that measure downtime (default: three clients and one probe per zone; in a cluster, four clients and one probe per zone and slot range). */
   readonly workload?: WorkloadInput;
-  /** The faults and actions applied to the deployment. */
+  /** The faults and actions applied to the deployment: a list of steps, or a generator of random plans. */
   readonly plan?: readonly Strike[] | ChaosInput;
   /** How long the workload and the plan run. */
   readonly durationMs?: number;
-  /** The length of the fault-free recovery phase that follows. */
+  /** The length of the recovery phase: the time without faults after `durationMs`, before the data is read back. */
   readonly settlingMs?: number;
-  /** If some data cannot be read back at the end, start the servers that are down first. */
+  /** Whether to restart the servers that are down if some data cannot be read back at the end; the run then waits another `settlingMs` and reads the data again. */
   readonly restartsIfDown?: boolean;
   /** The Unix time on the servers' clocks at the start (default: 1700000000). */
   readonly startUnixSeconds?: number;
-  /** In a saved run, the version of `random` that drew it; it has no effect. */
+  /** The version of the `random` generator that generated this saved scenario; does not affect the run. */
   readonly drawnByVersion?: number;
-  /** 'spread' (default) gives each cluster node's timer a random phase; 'aligned' repeats runs that were saved without this field. */
+  /** Whether the cron timers of cluster nodes start at random offsets (`spread`) or all in phase (`aligned`); `aligned` reproduces runs that were saved without this field (default: `spread`). */
   readonly timers?: 'spread' | 'aligned';
-  /** False makes the known defects of the servers' versions fail the run (default: true). */
+  /** Whether a violation that is caused by a known bug of the server's Redis or Valkey version is tolerated; if false, such a violation fails the run (default: true). */
   readonly excuses?: boolean;
   /** The expected results; safety invariants must hold even if they are not listed. */
   readonly expects?: Expectations;
@@ -40,9 +40,9 @@ export interface ScenarioFile {
 
 /** A deployment file next to the scenario. */
 interface File {
-  /** A Compose file, Kubernetes manifests, Helm values, redis.conf or nodes.conf. */
+  /** The name of the deployment file, in the scenario's directory: a Compose file, Kubernetes manifests, Helm values, redis.conf or nodes.conf. */
   readonly file: string;
-  /** How DNS behaves without a fault. */
+  /** How DNS behaves while no DNS fault is injected. */
   readonly dns?: DnsInput;
   /** The dataset size and write rate to simulate (default: a tiny dataset). */
   readonly size?: SizeInput;
@@ -50,43 +50,43 @@ interface File {
 
 /** The expected results; safety invariants must hold even if they are not listed. */
 interface Expectations {
-  /** The expected verdict of each invariant; `any` accepts every verdict. */
+  /** The expected verdict of each invariant, keyed by the invariant's name; `any` accepts every verdict. */
   readonly verdicts?: Readonly<Record<string, 'holds' | 'violated' | 'unknown' | 'not exercised' | 'not observable' | 'any'>>;
-  /** The node that accepts writes at the end; several in a cluster. */
+  /** The name of the process that must accept writes at the end of the run; in a cluster, the names of all such processes. */
   readonly primary?: string | readonly string[];
-  /** The primary that each process replicates from at the end. */
+  /** The name of the primary that each replica must replicate from at the end of the run, keyed by the replica's name. */
   readonly follows?: Readonly<Record<string, string>>;
-  /** Limits on each client's downtime and errors. */
+  /** Limits on each client's downtime and errors, keyed by the client's name. */
   readonly clients?: Readonly<Record<string, ClientExpectation>>;
-  /** Lines that must or must not be logged. */
+  /** The lines that the processes must or must not log. */
   readonly logs?: readonly LogExpectation[];
-  /** Writes acknowledged. */
+  /** Bounds on the number of writes that a server acknowledged, among those that the write ledger tracks. */
   readonly acknowledged?: Bounds;
-  /** Lost writes. */
+  /** Bounds on the number of acknowledged writes that were lost. */
   readonly lost?: Bounds;
-  /** Unexpected lost writes. */
+  /** Bounds on the number of lost writes that the configuration and the faults do not explain, which indicates a bug. */
   readonly bugs?: Bounds;
-  /** Unverified writes. */
+  /** Bounds on the number of acknowledged writes that could not be verified as either kept or lost. */
   readonly unknown?: Bounds;
-  /** Ms without writes in the least affected zone; writes that are discarded later count as service, so a split brain can meet this bound: prefer downtimeMs. */
+  /** Bounds on the time for which writes were rejected or got no reply in the least affected zone, in ms. Writes that are acknowledged and later discarded count as successful, so a split brain can meet these bounds. Prefer `downtimeMs`. */
   readonly unavailableMs?: Bounds;
-  /** Lost writes acknowledged by WAIT. */
+  /** Bounds on the number of writes that were lost although WAIT had confirmed them on the requested replicas. */
   readonly waitedLost?: Bounds;
-  /** Full syncs. */
+  /** Bounds on the number of full syncs in the run, including the initial syncs of the replicas. */
   readonly fullSyncs?: Bounds;
-  /** Maximum staleness ms. */
+  /** Bounds on the staleness of the stalest read, in ms: how long before the read a newer write had been acknowledged. */
   readonly staleMs?: Bounds;
-  /** Failovers. */
+  /** Bounds on the number of Sentinel or cluster failovers that switched to a new primary. */
   readonly failovers?: Bounds;
-  /** Longest failover ms. */
+  /** Bounds on the duration of the longest failover, from its start until the switch to the new primary, in ms. */
   readonly failoverMs?: Bounds;
-  /** Rejected plan steps. */
+  /** Bounds on the number of plan steps that were rejected, other than steps with `mayMiss`; without this field, such a step fails the run. */
   readonly refused?: Bounds;
-  /** Invariants violated. */
+  /** Bounds on the number of invariants that were violated. */
   readonly violated?: Bounds;
-  /** The downtime that reports print, in ms; it includes the time in which writes are accepted and later discarded. */
+  /** Bounds on the downtime that reports print, in ms; downtime includes the time in which writes are accepted and later discarded. */
   readonly downtimeMs?: Bounds;
-  /** The allowed difference between the medians of the simulation and real Redis in the `compare` command. */
+  /** How far a metric's median in the simulation may differ from its median on real Redis in `faultline compare`; a difference counts only if it exceeds both the relative and the absolute tolerance. */
   readonly tolerance?: Tolerance;
   /** Events that must occur in this order; other events may occur in between, and the same events may also occur earlier. */
   readonly order?: readonly EventInput[];
@@ -94,38 +94,38 @@ interface Expectations {
 
 /** Limits on a client's downtime and errors. */
 interface ClientExpectation {
-  /** Total time without a reply, in ms. */
+  /** Bounds on the total time for which the client got no successful reply, in ms. */
   readonly outageMs?: Bounds;
-  /** How many operations may fail with each error. */
+  /** Bounds on the number of the client's failed operations, keyed by error. */
   readonly errors?: Readonly<Record<string, Bounds>>;
 }
 
 /** Inclusive bounds for a metric; omit one to leave that side unbounded. */
 interface Bounds {
-  /** At least. */
+  /** The lowest allowed value, inclusive (default: no lower bound). */
   readonly min?: number;
-  /** At most. */
+  /** The highest allowed value, inclusive (default: no upper bound). */
   readonly max?: number;
 }
 
-/** Log lines that contain a given text. */
+/** An expectation about how many log lines contain a given text. */
 interface LogExpectation {
-  /** The text that the line must contain. */
+  /** The text to search for in the log lines. */
   readonly text: string;
-  /** The process that logs it (default: any). */
+  /** The name of the process whose log is searched (default: all processes). */
   readonly node?: string;
-  /** The number of matching lines (default: at least one). */
+  /** Bounds on the number of log lines that contain the text (default: at least one). */
   readonly times?: Bounds;
 }
 
-/** The allowed difference between the medians of the simulation and real Redis in the `compare` command. */
+/** How far a metric's median in the simulation may differ from its median on real Redis in `faultline compare`; a difference counts only if it exceeds both the relative and the absolute tolerance. */
 interface Tolerance {
-  /** Relative tolerance for a metric. */
+  /** The relative tolerance for the difference between a metric's medians, in percent (default: 20). */
   readonly percent?: number;
-  /** Absolute tolerance for a duration. */
+  /** The absolute tolerance for a metric that is a duration, such as downtime (default: 500). */
   readonly ms?: number;
-  /** Tolerance for a percentage, in percentage points. */
+  /** The absolute tolerance for a metric that is a percentage, such as lost writes, in percentage points (default: 1). */
   readonly points?: number;
-  /** The write outage above which a run is slow; the share of slow runs is compared, and the durations of the others. */
+  /** The write outage above which a run counts as slow. `faultline compare` then compares the percentages of slow runs, and leaves those runs out of the medians of durations. */
   readonly slowMs?: number;
 }

@@ -8,109 +8,109 @@ import type { DockerDnsInput, HealthProbesInput, PreStopInput, ProcessInput, Res
 export interface TopologyInput {
   /** The deployment's name in reports. */
   readonly name?: string;
-  /** The servers. */
+  /** The server processes: data nodes and sentinels. */
   readonly processes: readonly ProcessInput[];
-  /** The machines (default: one per process). */
+  /** The deployment's machines or pods (default: one per process). */
   readonly machines?: readonly Machine[];
-  /** Proxies, through which clients connect by default. */
+  /** The HAProxy instances in front of the data nodes; by default, clients connect through them. */
   readonly proxies?: readonly Proxy[];
-  /** How sentinels without directives monitor the primaries. */
+  /** The monitoring settings of the sentinels that have no `directives` of their own. */
   readonly watch?: Watch;
-  /** Creates a cluster from the data nodes, like `redis-cli --cluster create`; clients start once it is up. */
+  /** The Redis Cluster to create from the data nodes, as with `redis-cli --cluster create`; clients start once the cluster is up. */
   readonly cluster?: Cluster;
   /** The dataset size and write rate to simulate (default: a tiny dataset). */
   readonly size?: SizeInput;
-  /** A Kubernetes operator that manages the servers; they become its pods, with its probes and hooks. */
+  /** The Kubernetes operator that manages the servers; each server then runs in a pod, by default with the probes and preStop hooks that the operator configures. */
   readonly operator?: KubeOperator;
-  /** A managed service: one endpoint, which it moves to a replica when the primary is lost. */
+  /** A managed Redis service with one endpoint; when the primary is lost, the service promotes a replica and points the endpoint to it. */
   readonly managed?: Managed;
   /** Latencies between zones (default: 0.6 ms for pairs that are not listed). */
   readonly distances?: readonly Distance[];
-  /** How DNS behaves without a fault. */
+  /** How DNS behaves while no DNS fault is injected. */
   readonly dns?: DnsInput;
-  /** Assumptions made by an importer. */
+  /** Warnings about what the importer assumed or ignored in the deployment's files; set by importers. */
   readonly warnings?: readonly string[];
-  /** Notes on the model that apply to any file. */
+  /** General notes on the model, such as how the simulated Redis version differs from that of the images; set by importers. */
   readonly notes?: readonly string[];
-  /** Services that an importer ignored. */
+  /** The services in the deployment's files that were ignored, although they may run Redis; set by importers. */
   readonly leftOut?: readonly LeftOut[];
-  /** What an importer could not model. */
+  /** The parts of the deployment that are not modelled and can affect data loss or downtime; set by importers. */
   readonly omissions?: readonly Omission[];
   /** The Helm chart whose behaviour is modelled. */
   readonly chart?: string;
-  /** The version of that chart. */
+  /** The version of the Helm chart that `chart` names. */
   readonly chartVersion?: string;
-  /** The images that run as another version. */
+  /** The container images of unsupported versions, each simulated as the nearest supported version; set by importers. */
   readonly substitutedImages?: readonly SubstitutedImage[];
-  /** What the files do not identify: the chart, or only its version. */
+  /** What the importer had to assume because the files do not identify it: the Helm chart (`chart`), or only the chart's version (`version`). */
   readonly chartAssumed?: 'chart' | 'version';
-  /** Whether Compose publishes a server on all interfaces. */
+  /** Whether the Compose project publishes a data node's port on all interfaces of its host (`published`) or does not (`internal`). */
   readonly exposure?: 'published' | 'internal';
   /** Whether connections to a deleted pod's address are refused instead of dropped. */
   readonly refusesOldAddresses?: boolean;
   /** Whether the servers accept only clients on their own machine. */
   readonly isLocal?: boolean;
-  /** Containers in one Compose project that have no host specified. */
+  /** The machines that are containers of one Compose project and have no specified host. A run treats each as a separate host. `faultline check` also takes down all those in a zone together, as one Docker host. */
   readonly unplaced?: readonly string[];
-  /** Ports of the Docker host that lead to servers. */
+  /** The ports of the Docker host that are forwarded to servers, which an application reaches as `localhost`. */
   readonly published?: readonly PublishedPort[];
-  /** When the TLS certificates expire, from the start of the run, by each machine's clock (default: not during the run). */
+  /** When the TLS certificates expire, measured from the start of the run on each machine's own clock (default: not during the run). */
   readonly tlsExpiresMs?: number;
 }
 
 /** A machine or a pod, with its own power, clock, disk and address. */
 interface Machine {
-  /** Its name. */
+  /** The machine's name. */
   readonly name: string;
-  /** Its zone. */
+  /** The availability zone that the machine is in. */
   readonly zone?: string;
-  /** Its IPv4 address (default: the next free one, starting at 10.0.0.1). */
+  /** The machine's IPv4 address (default: the next free one, starting at 10.0.0.1). */
   readonly address?: string;
-  /** The physical host that it shares with other machines; they lose power together. */
+  /** The name of the physical host that the machine runs on; machines on the same host lose power together (default: a dedicated host). */
   readonly host?: string;
-  /** The initial offset of its wall clock; positive is ahead, negative is behind. */
+  /** The initial offset of the machine's wall clock; positive is ahead, negative is behind. */
   readonly clockOffsetMs?: number;
-  /** Makes the machine a Kubernetes pod. */
+  /** The settings that make a machine a Kubernetes pod. */
   readonly pod?: Pod;
 }
 
-/** Makes the machine a Kubernetes pod. */
+/** The settings that make a machine a Kubernetes pod. */
 interface Pod {
-  /** Its StatefulSet; ordinals follow the order of the machines. */
+  /** The name of the StatefulSet or Deployment that the pod belongs to; pods get their ordinals in the order of `machines`. */
   readonly set: string;
-  /** The termination grace period of its containers, including their hooks. */
+  /** The termination grace period of the pod's containers, including the time that their preStop hooks take. */
   readonly graceMs: number;
-  /** It has a Service whose address stays the same when the pod is replaced. */
+  /** Whether the pod is reached through its own Service, so that its address stays the same when the pod is replaced. */
   readonly keepsAddress?: boolean;
-  /** How many pods of the set may be unavailable at a time while nodes are drained (default: all). */
+  /** The disruption budget: how many pods of this pod's StatefulSet or Deployment may be unavailable at a time while Kubernetes nodes are drained (default: all). */
   readonly awayMax?: number;
-  /** It may share a Kubernetes node with another pod of its set. */
+  /** Whether the pod may share a Kubernetes node with another pod of its StatefulSet or Deployment, because no anti-affinity rule prevents that. */
   readonly mayShare?: boolean;
-  /** It can run only on its host, so check does not drain its node. */
+  /** Whether the pod can run only on one Kubernetes node; if so, `faultline check` does not drain that node. */
   readonly isPinned?: boolean;
-  /** It does not exist until its set is scaled up. */
+  /** Whether the pod is absent at the start, and is created only when its StatefulSet or Deployment needs another pod, as in a scale-up or the surge of a rolling update. */
   readonly isSpare?: boolean;
-  /** How `rollingUpdate` replaces the pods of the set (default: one at a time, as in a StatefulSet). */
+  /** How the `rollingUpdate` action replaces the pods of this pod's StatefulSet or Deployment (default: one at a time, as in a StatefulSet). */
   readonly update?: PodUpdate;
-  /** It is created again only once all earlier pods of its set are ready (`OrderedReady`). */
+  /** Whether the pod is recreated only once all pods with lower ordinals in its StatefulSet are ready (`podManagementPolicy: OrderedReady`). */
   readonly isOrdered?: boolean;
-  /** Its set is a Deployment, which replaces a pod that is evicted from a lost node. */
+  /** Whether the pod belongs to a Deployment rather than a StatefulSet. If a pod is evicted from an unreachable Kubernetes node, a Deployment starts a replacement on another node. */
   readonly inDeployment?: boolean;
-  /** Its volume is attached to one node at a time, so no successor starts while that node is lost. */
+  /** Whether the pod's volume attaches to only one Kubernetes node at a time, so that no replacement pod starts while that node is unreachable. */
   readonly holdsVolume?: boolean;
-  /** How long it stays on a lost node before it is evicted (default: 300000). */
+  /** How long the pod stays on a Kubernetes node that is marked unreachable before the pod is evicted, like `tolerationSeconds` (default: 300000). */
   readonly toleratesMs?: number;
 }
 
-/** How `rollingUpdate` replaces the pods of the set (default: one at a time, as in a StatefulSet). */
+/** How the `rollingUpdate` action replaces the pods of this pod's StatefulSet or Deployment (default: one at a time, as in a StatefulSet). */
 interface PodUpdate {
-  /** A few pods at a time, all at once, none, or as the operator deletes them. */
+  /** How an update replaces the pods. `rolling` replaces a few at a time, from last to first. `recreate` terminates all pods before any new one starts. `onDelete` replaces none. `operator` lets the operator of a RedisFailover delete them, the primary last. */
   readonly strategy: 'rolling' | 'recreate' | 'onDelete' | 'operator';
-  /** How many pods, counted from the first, are not replaced. */
+  /** The StatefulSet's `partition`: an update does not replace pods with a lower ordinal (default: 0). */
   readonly partition?: number;
-  /** How many new pods may run in addition to the old ones (default: 0). */
+  /** How many new pods may run in addition to the old ones during an update, like `maxSurge` (default: 0). */
   readonly surgeMax?: number;
-  /** How many pods may be unavailable (default: 0 with a surge, otherwise 1). */
+  /** How many pods may be unavailable during an update, like `maxUnavailable` (default: 0 if `surgeMax` is above 0, otherwise 1). */
   readonly unavailableMax?: number;
   /** How long a new pod must be ready before the update continues. */
   readonly minReadyMs?: number;
@@ -118,87 +118,87 @@ interface PodUpdate {
 
 /** An HAProxy between clients and the data nodes. */
 interface Proxy {
-  /** Its name, which clients also use as its hostname. */
+  /** The proxy's name, which clients also use as its hostname. */
   readonly name: string;
-  /** The lines of its haproxy.cfg (default: it checks each data node every second, and uses the one that is the primary). */
+  /** The lines of the proxy's haproxy.cfg (default: the proxy checks each data node every second, and forwards connections to the one that is the primary). */
   readonly config?: readonly string[];
-  /** The port to which clients send writes (default: the first that it binds). */
+  /** The proxy's port to which clients send writes (default: the first port that a TCP frontend of the proxy binds). */
   readonly port?: number;
-  /** The zone of its machine, if that is not listed in `machines` (default: `zone-a`). */
+  /** The availability zone of the proxy's machine, if `machines` does not list that machine (default: `zone-a`). */
   readonly zone?: string;
-  /** The machine that it runs on (default: a dedicated machine with the same name). */
+  /** The name of the machine that the proxy runs on (default: a dedicated machine named after the proxy). */
   readonly machine?: string;
-  /** Additional DNS names; proxies that share one share the clients. */
+  /** Additional DNS names for the proxy; if several proxies have the same alias, clients that use it are spread over them. */
   readonly aliases?: readonly string[];
-  /** Its container's restart policy. */
+  /** The restart policy of the proxy's container, as in Docker. */
   readonly restart?: 'no' | 'always' | 'on-failure' | 'unless-stopped';
-  /** The maximum number of restarts (default: unlimited). */
+  /** How many times the restart policy may restart the proxy (default: unlimited). */
   readonly restartsMax?: number;
-  /** How long a container that has exited waits before it restarts. */
+  /** The restart backoff: how long a container that has exited waits before it restarts (default: Docker's backoff, or that of Kubernetes for servers that an operator manages). */
   readonly restartDelays?: RestartDelaysInput;
-  /** It runs in HAProxy's image, which lets connections finish when it is stopped. */
+  /** Whether the proxy runs in HAProxy's container image, whose stop signal lets open connections finish; otherwise, stopping the proxy closes them immediately. */
   readonly isContainer?: boolean;
-  /** It is a container in a Docker network, so its names resolve only while it runs. */
+  /** The DNS settings of a container in a Docker network; with this field, the container's names resolve only while the container runs. */
   readonly dockerDns?: DockerDnsInput;
   /** The container's startup, liveness and readiness probes. */
   readonly probes?: HealthProbesInput;
-  /** The hook that runs before the container gets SIGTERM. */
+  /** The Kubernetes preStop hook, which runs before the container gets SIGTERM. */
   readonly preStop?: PreStopInput;
-  /** The grace period of its container between SIGTERM and SIGKILL, outside a pod. */
+  /** The grace period between the stop signal and SIGKILL for the proxy's container; overrides the pod's `graceMs`. */
   readonly graceMs?: number;
-  /** The aliases that resolve to it only while its pod is ready. */
+  /** The names in `aliases` that are Kubernetes Services, which route to the proxy only while its pod is ready. */
   readonly services?: readonly string[];
-  /** `config`, split into words; set by importers. */
+  /** The lines of the proxy's haproxy.cfg, each split into words; set by importers instead of `config`. */
   readonly directives?: readonly (readonly string[])[];
-  /** Set by importers. */
+  /** The kind of process, which is always `proxy`; set by importers. */
   readonly kind?: 'proxy';
-  /** Set by importers; a proxy has no data. */
+  /** Has no effect, because a proxy stores no data; set by importers. */
   readonly persistentData?: boolean;
-  /** Where it was defined, for use in messages. */
+  /** Where the proxy is defined, such as a file and a key, for use in messages. */
   readonly origin?: string;
 }
 
-/** How sentinels without directives monitor the primaries. */
+/** The monitoring settings of the sentinels that have no `directives` of their own. */
 interface Watch {
-  /** The monitored name, numbered from the second primary on (default: the process name; `up` and `sentinelTopology` use `mymain`). */
+  /** The name under which the sentinels monitor the primary; further primaries get this name with 2, 3 and so on appended (default: each primary's process name; `faultline up` and `sentinelTopology` use `mymain`). */
   readonly name?: string;
-  /** How many sentinels must agree before one starts an election (default: a majority). */
+  /** How many sentinels must agree that the primary is down before one of them starts an election (default: a majority). */
   readonly quorum?: number;
-  /** The time without a reply before a sentinel marks a server SDOWN (default: 30000). */
+  /** The sentinels' `down-after-milliseconds`: the time without a valid reply before a sentinel marks a server SDOWN (default: 30000). */
   readonly downAfterMs?: number;
-  /** The timeout for each step of a failover (default: 180000). */
+  /** The sentinels' `failover-timeout`: the timeout for each step of a failover (default: 180000). */
   readonly failoverTimeoutMs?: number;
-  /** How many replicas sync with a new primary at the same time (default: 1). */
+  /** The sentinels' `parallel-syncs`: how many replicas sync with a new primary at the same time (default: 1). */
   readonly parallelSyncs?: number;
 }
 
-/** Creates a cluster from the data nodes, like `redis-cli --cluster create`; clients start once it is up. */
+/** The Redis Cluster to create from the data nodes, as with `redis-cli --cluster create`; clients start once the cluster is up. */
 interface Cluster {
-  /** The nodes, primaries first, then replicas (default: all data nodes). */
+  /** The names of the data nodes that form the cluster, primaries first, then replicas (default: all data nodes). */
   readonly create?: readonly string[];
-  /** Replicas per primary. */
+  /** The number of replicas for each primary, like `--cluster-replicas`. */
   readonly replicas?: number;
-  /** The role of each node, overriding what `redis-cli` would choose. */
+  /** The role of each node, in the order of `create` (default: the roles that `redis-cli` would assign). */
   readonly parts?: readonly ClusterPart[];
-  /** Introduce each node to every other, so that a large cluster need not wait for gossip. */
+  /** Whether each node is introduced to every other with CLUSTER MEET, so that a large cluster need not wait for gossip. */
   readonly meetsAll?: boolean;
 }
 
-/** The role of one node. */
+/** The initial role of one cluster node. */
 interface ClusterPart {
-  /** Its role. */
+  /** Whether the cluster node starts as a primary or as a replica. */
   readonly kind: 'primary' | 'replica';
-  /** For a primary: its slots. */
+  /** The ranges of hash slots that the node owns; required for a primary. */
   readonly slots?: readonly SlotRange[];
-  /** For a replica: the zero-based index of its primary in `create`. */
+  /** The zero-based index in `create` of the node's primary; required for a replica. */
   readonly primary?: number;
 }
 
-/** An inclusive range of slots. */
+/** An inclusive range of hash slots. */
 interface SlotRange {
-  /** The first slot. */
+  /** The first hash slot of the range. */
   readonly first: number;
-  /** The last slot. */
+  /** The last hash slot of the range, inclusive. */
   readonly last: number;
 }
 
@@ -206,100 +206,100 @@ interface SlotRange {
 export interface SizeInput {
   /** The memory that all keys use, such as 20GB. */
   readonly data: number | string;
-  /** The growth of the replication stream, such as 30MB/s (default: 0). */
+  /** The write rate, measured as the growth of the replication stream, such as 30MB/s (default: 0). */
   readonly writeRate?: number | string;
-  /** The number of keys, such as 20M (default: one for each KB). */
+  /** The number of keys, such as 20M (default: one for each KB of `data`). */
   readonly keys?: number | string;
-  /** The number of writes a second (default: each has the size of a key). */
+  /** The number of write commands per second (default: `writeRate` divided by the average key size). */
   readonly writesPerSecond?: number;
-  /** The speeds of each server, such as 200MB/s. */
+  /** The network, disk and CPU speeds of each server, each as a rate such as 200MB/s. */
   readonly speeds?: Speeds;
 }
 
-/** The speeds of each server, such as 200MB/s. */
+/** The network, disk and CPU speeds of each server, each as a rate such as 200MB/s. */
 interface Speeds {
-  /** What each server can send (default: 10Gbit/s). */
+  /** The outgoing network bandwidth of each server (default: 10Gbit/s). */
   readonly network?: number | string;
-  /** The throughput of its disk (default: 250MB/s). */
+  /** The throughput of each server's disk (default: 250MB/s). */
   readonly disk?: number | string;
-  /** How fast its CPU makes a snapshot (default: by the key size). */
+  /** How much of its dataset a server's CPU can save to a snapshot per second (default: derived from the average key size). */
   readonly save?: number | string;
-  /** How fast its CPU loads a snapshot (default: by the key size). */
+  /** How much of its dataset a server's CPU can load from a snapshot per second (default: derived from the average key size). */
   readonly load?: number | string;
-  /** How fast its CPU executes writes (default: by the write size). */
+  /** How many bytes of write commands a server's CPU can execute per second (default: derived from the average write size). */
   readonly write?: number | string;
-  /** How fast its CPU frees a dataset (default: by the key size). */
+  /** How much of its dataset a server's CPU can free per second (default: derived from the average key size). */
   readonly flush?: number | string;
-  /** How much memory it forks in a second (default: 80GB/s). */
+  /** How fast a server forks, in bytes of its memory per second (default: 80GB/s). */
   readonly fork?: number | string;
 }
 
-/** A Kubernetes operator that manages the servers; they become its pods, with its probes and hooks. */
+/** The Kubernetes operator that manages the servers; each server then runs in a pod, by default with the probes and preStop hooks that the operator configures. */
 interface KubeOperator {
-  /** The custom resource that it reconciles. */
+  /** The kind of custom resource that the operator reconciles: `RedisFailover` for spotahome's operator, the others for OT-CONTAINER-KIT's. */
   readonly resource: 'RedisFailover' | 'RedisReplication' | 'RedisSentinel' | 'RedisCluster';
-  /** The name of its process and machine, which faults can target. */
+  /** The name of the operator's process and machine, which faults can target. */
   readonly name?: string;
-  /** An alias of the primary that leads to the pods which the operator has labelled as primary. */
+  /** The name of the Service that routes to the pods that the operator has labelled as primary; must be one of the primary's `aliases`. */
   readonly primaryService?: string;
-  /** Settings that it applies with CONFIG SET; a restarted server lacks them until the next pass. */
+  /** The settings that the operator applies with CONFIG SET; a restarted server lacks them until the operator next reconciles. */
   readonly directives?: readonly (readonly string[])[];
 }
 
-/** A managed service: one endpoint, which it moves to a replica when the primary is lost. */
+/** A managed Redis service with one endpoint; when the primary is lost, the service promotes a replica and points the endpoint to it. */
 interface Managed {
-  /** The DNS name that clients connect to. */
+  /** The DNS name of the managed service's endpoint, which clients connect to. */
   readonly endpoint?: string;
-  /** The assumed time from the loss of the primary until the endpoint moves. */
+  /** The assumed time from the loss of the primary until the endpoint resolves to a new primary. */
   readonly delayMs?: number;
 }
 
 /** The latency between two zones. */
 interface Distance {
-  /** The two zones. */
+  /** The names of the two zones that the latency applies to. */
   readonly zones: readonly string[];
-  /** The typical one-way latency. */
+  /** The typical one-way latency between the two zones. */
   readonly ms: number;
-  /** The maximum random delay added to each packet. */
+  /** The maximum random delay added to each packet between the two zones. */
   readonly jitterMs?: number;
 }
 
-/** How DNS behaves without a fault. */
+/** How DNS behaves while no DNS fault is injected. */
 export interface DnsInput {
-  /** The time to live: how long each machine caches an answer about a server's name, other than a Kubernetes Service (default: 0). */
+  /** How long each machine caches the result of a DNS lookup of a server's name; does not apply to Kubernetes Services (default: 0). */
   readonly ttlMs?: number;
-  /** How long the answer takes that a name does not exist (default: 0). */
+  /** How much longer a DNS lookup takes if the name does not exist (default: 0). */
   readonly unknownNameMs?: number;
 }
 
-/** A service that was ignored, although it may run Redis. */
+/** A service in the deployment's files that the importer ignored, although it may run Redis. */
 interface LeftOut {
-  /** Its name. */
+  /** The name of the ignored service. */
   readonly name: string;
-  /** What it may run. */
+  /** Whether the ignored service may run a data node (`redis`) or a sentinel. */
   readonly kind: 'redis' | 'sentinel';
 }
 
-/** Something that is not modelled and can affect data loss or downtime. */
+/** A part of the deployment that is not modelled and can affect data loss or downtime. */
 interface Omission {
-  /** Its kind. */
+  /** Which kind of part is not modelled. */
   readonly name: 'proxy' | 'operator' | 'patch' | 'sidecar' | 'service' | 'script' | 'setting' | 'storage' | 'file' | 'client';
-  /** The warning that reports it. */
+  /** The warning that reports the unmodelled part. */
   readonly text: string;
 }
 
-/** An image of an unsupported version, which runs as the nearest one. */
+/** A container image of an unsupported version, which is simulated as the nearest supported version. */
 interface SubstitutedImage {
-  /** Its product and version. */
+  /** The image's product and version, such as `redis 5.0.14`. */
   readonly image: string;
-  /** The Redis or Valkey version (default: `redis-7.0`). */
+  /** The supported version that is simulated instead of the image's version. */
   readonly version: 'redis-6.2' | 'redis-7.0' | 'redis-7.2' | 'redis-7.4' | 'redis-8.2' | 'redis-8.8' | 'valkey-8' | 'valkey-8.1' | 'valkey-9';
 }
 
 /** A port of the Docker host that is forwarded to a server. */
 interface PublishedPort {
-  /** The port of the host. */
+  /** The published port on the Docker host. */
   readonly port: number;
-  /** The server. */
+  /** The name of the process that the port is forwarded to. */
   readonly process: string;
 }

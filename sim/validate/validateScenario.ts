@@ -1,6 +1,6 @@
 /**
- * Validates and bounds a scenario from a file, a link or a program before it runs. The result is rebuilt from the
- * validated fields, so it contains no unchecked data.
+ * Validates a scenario from a file, a link or a program before it runs, and enforces the limits on its size. The result
+ * is rebuilt from the validated fields, so it contains no unchecked data.
  *
  * All problems are reported in one `ScenarioError`, each as `origin: path.of.the.field: message`.
  */
@@ -27,7 +27,7 @@ import { World } from '../run/world.ts';
 
 /** The maximum number of operations of all clients over the whole run. */
 const OPERATIONS_MAX = 5_000_000;
-/** The maximum total size of the values that a run writes, since it keeps them all in memory. */
+/** The maximum total size of the values that a run writes, since the run keeps them all in memory. */
 const VALUES_BYTES_MAX = 134_217_728;
 
 /**
@@ -37,13 +37,14 @@ const VALUES_BYTES_MAX = 134_217_728;
 export const validateScenario = (value: unknown, origin: string): Scenario =>
   inOrigin(origin, (problems) => read(value, { problems, isSaved: false }).scenario);
 
-/** Validates the scenario of a saved run. Its plan may have parameters that earlier releases ignored. */
+/** Validates the scenario of a saved run. A saved plan may have parameters that earlier releases ignored. */
 export const validateSaved = (value: unknown, origin: string): Scenario =>
   inOrigin(origin, (problems) => read(value, { problems, isSaved: true }).scenario);
 
 /**
- * Validates a user's scenario file. `deployed` is the topology of the deployment file that it refers to, or null if its
- * topology is inline. `isAlone` means that the run includes only what the scenario defines.
+ * Validates a user's scenario file. `deployed` is the topology of the deployment file that the scenario refers to, or
+ * null if the scenario's topology is inline. `isAlone` means that the run includes only what the scenario defines, so a
+ * plan target that the scenario does not define is an error.
  */
 export const validateWritten = (
   value: unknown,
@@ -60,7 +61,8 @@ export const validateWritten = (
       checkClientLocations({ topology, workload, plan: scenario.plan ?? [] }, problems);
       const { expects } = scenario;
       if (expects !== undefined) problems.during(() => checkExpected({ expects, workload, topology }));
-      // Setting up the run checks the plan's targets. Other problems prevent the setup, so check the targets here.
+      // The plan's targets are normally checked when the run is set up. A scenario with other problems is never set
+      // up, so check its targets here to report all problems together.
       if (problems.count > 0 && isAlone)
         checkTargets({ ...scenario, topology, workload, plan: [], expects: { verdicts: {} } }, value, problems);
     }
@@ -87,7 +89,7 @@ const read = (value: unknown, reading: ReadContext, deployed: Topology | null = 
   const given = written.topology;
   const topology =
     given === undefined || 'file' in given ? deployed && withSize(withDns(deployed, given?.dns), given?.size) : given;
-  // Whether the topology or workload failed validation. `readFields` has then reported it and omitted it.
+  // Whether the topology or workload failed validation. If so, `readFields` has reported and omitted that field.
   const isUnread = (name: 'topology' | 'workload'): boolean =>
     written[name] === undefined && (name === 'topology' || hasField(value, name));
   const workload =
@@ -98,7 +100,8 @@ const read = (value: unknown, reading: ReadContext, deployed: Topology | null = 
 };
 
 /**
- * Fills in the workload's defaults from the topology, if that is known. Returns undefined after reporting a problem.
+ * Fills in the workload's defaults from the topology, which is null if its file has not been loaded. Returns undefined
+ * after reporting a problem.
  */
 const workloadOf = (
   { clients, probes, apps = [], outside }: WrittenWorkload,

@@ -87,7 +87,7 @@ const WORKLOADS: Readonly<Record<WorkloadKind, WorkloadRow>> = {
   },
   multiKey: { says: 'Writes several keys in one slot with MSET or MULTI, and reads them with MGET.', fields: WRITES },
   commands: {
-    says: 'Sends the commands that it lists, in random order. No invariant follows its replies.',
+    says: 'Sends the commands listed in `commands`, in random order. No invariant checks the replies.',
     fields: ['keys', 'hashTag', 'loop', 'thinkMs', 'valueBytes', 'commands', 'newKeysAfter', 'countsChanges'],
   },
 };
@@ -106,17 +106,27 @@ const checkDuplicates = (field: string, names: readonly string[], { reject }: Va
 const SERVICE: FieldDescriptions<SentinelService> = {
   name: needed(name('the name under which the sentinels monitor the primary')),
   sentinels: needed(
-    list('the sentinels, in the order in which they are first queried', SENTINELS_MAX, hostPort('a sentinel'), 1),
+    list(
+      'the `host:port` of each sentinel, in the order in which the client first queries them',
+      SENTINELS_MAX,
+      hostPort("a sentinel's `host:port`"),
+      1,
+    ),
   ),
   password: { ...text('the password of the sentinels'), min: 1 },
 };
 
 const SENTINEL: ObjectField = object<FollowedService>(
   'Sentinel',
-  'asks the sentinels for the primary before each connection, and verifies its role',
+  "the settings for connecting through Sentinel: before each connection, the client asks the sentinels for the primary, and then verifies that server's role",
   {
     ...SERVICE,
-    listens: or(false, flag('also subscribe to one sentinel, and switch as soon as it announces a new primary')),
+    listens: or(
+      false,
+      flag(
+        'whether the client also subscribes to one sentinel, and reconnects as soon as that sentinel announces a new primary',
+      ),
+    ),
   },
   (service, at) => {
     checkDuplicates('sentinels', service.sentinels, at);
@@ -126,7 +136,7 @@ const SENTINEL: ObjectField = object<FollowedService>(
 
 const SENTINEL_ONCE: ObjectField = object<SentinelService>(
   'SentinelOnce',
-  'a deliberate client bug: asks the sentinels once at startup and keeps that address forever',
+  'the settings for a deliberately faulty Sentinel client, which asks the sentinels for the primary only at startup and keeps that address forever',
   SERVICE,
   (service, at) => {
     checkDuplicates('sentinels', service.sentinels, at);
@@ -136,8 +146,17 @@ const SENTINEL_ONCE: ObjectField = object<SentinelService>(
 
 const CLUSTER: ObjectField = object<ClusterService>(
   'ClusterNodes',
-  'fetches the slot map from any node and follows redirections',
-  { nodes: needed(list('the startup nodes', CLUSTER_NODES_MAX, hostPort('a node'), 1)) },
+  'the settings for connecting to a Redis Cluster: the client fetches the slot map from any node and follows redirections',
+  {
+    nodes: needed(
+      list(
+        'the `host:port` of each cluster node that the client knows at startup; the client discovers the other nodes from these',
+        CLUSTER_NODES_MAX,
+        hostPort("a cluster node's `host:port`"),
+        1,
+      ),
+    ),
+  },
   (service, at) => {
     checkDuplicates('nodes', service.nodes, at);
     return service;
@@ -147,17 +166,17 @@ const CLUSTER: ObjectField = object<ClusterService>(
 export const LOCATOR_FIELDS: readonly (keyof ServerChoice)[] = ['server', 'sentinel', 'sentinelOnce', 'cluster'];
 
 const LOCATOR: FieldDescriptions<Locator> = {
-  server: hostPort('the server to connect to; its name is resolved on each connection'),
+  server: hostPort('the `host:port` of the server to connect to; the hostname is resolved again for each connection'),
   sentinel: SENTINEL,
   sentinelOnce: SENTINEL_ONCE,
   cluster: CLUSTER,
   password: { ...text('the AUTH password of the data nodes'), min: 1 },
 };
 
-/** A client's connection settings as written. All are optional, since they can be inferred from the deployment. */
+/** A client's connection settings in a scenario file. All are optional, since the deployment can supply them. */
 export type WrittenLocator = { readonly [Name in keyof Locator]?: Locator[Name] };
 
-/** A client or availability probe as written, where the zone and connection settings are optional. */
+/** A client or availability probe in a scenario file, where the zone and connection settings are optional. */
 export type WrittenClientSpec<Spec extends ClientSpec | ProbeSpec> = Omit<Spec, keyof Locator | 'zone'> &
   Partial<Pick<Spec, 'zone'>> &
   WrittenLocator;
@@ -175,10 +194,14 @@ const checkLocator = (client: WrittenLocator, { reject }: ValidationContext): vo
 
 const QUEUE: ObjectField = object<QueueSpec>(
   'Queue',
-  "the client's role in its queue",
+  'whether a `queue` client is a producer or a consumer, and how it takes elements (default: a producer)',
   {
-    side: needed(text('whether it pushes elements or consumes them', ['producer', 'consumer'])),
-    takesBy: text('the command that a consumer uses (default: `LPOP`)', ['LPOP', 'BLPOP', 'LMOVE']),
+    side: needed(text('whether the client pushes elements to the queue or consumes them', ['producer', 'consumer'])),
+    takesBy: text('the command with which a consumer takes elements from the queue (default: `LPOP`)', [
+      'LPOP',
+      'BLPOP',
+      'LMOVE',
+    ]),
   },
   (queue, { reject }) => {
     if (queue.side === 'producer' && queue.takesBy !== undefined) reject('takesBy', said`applies only to consumers`);
@@ -186,21 +209,40 @@ const QUEUE: ObjectField = object<QueueSpec>(
   },
 );
 
-const LOCK: ObjectField = object<LockSpec>('Lock', 'how long locks are held (default: 2 s of a 5 s lease)', {
-  leaseMs: needed(whole('ms', 'the expiry (PX) of the lock key', { min: 1, max: TIME_MS_MAX })),
-  holdMs: needed(whole('ms', 'how long the client holds the lock before releasing it', { min: 1, max: TIME_MS_MAX })),
-});
+const LOCK: ObjectField = object<LockSpec>(
+  'Lock',
+  "the lease and the holding time of a `lock` client's locks (default: a 5 s lease, held for 2 s)",
+  {
+    leaseMs: needed(whole('ms', 'the expiry (PX) of the lock key', { min: 1, max: TIME_MS_MAX })),
+    holdMs: needed(whole('ms', 'how long the client holds the lock before releasing it', { min: 1, max: TIME_MS_MAX })),
+  },
+);
 
-const WAIT: ObjectField = object<WaitSpec>('Wait', 'sends WAIT after each write, on the same connection', {
-  replicas: needed(whole('', 'how many replicas must acknowledge the write', { min: 1, max: WAIT_REPLICAS_MAX })),
-  timeoutMs: needed(whole('ms', 'how long the server waits for them; 0 waits forever', { max: TIME_MS_MAX })),
-  onDisk: flag('send WAITAOF instead, for the AOFs of the primary and of those replicas (Redis 7.2 and later)'),
-});
+const WAIT: ObjectField = object<WaitSpec>(
+  'Wait',
+  'the WAIT command that the client sends after each write, on the same connection (default: no WAIT)',
+  {
+    replicas: needed(whole('', 'how many replicas must acknowledge the write', { min: 1, max: WAIT_REPLICAS_MAX })),
+    timeoutMs: needed(
+      whole('ms', 'how long WAIT waits for the replicas to acknowledge the write; 0 waits forever', {
+        max: TIME_MS_MAX,
+      }),
+    ),
+    onDisk: flag(
+      'whether the client sends WAITAOF instead of WAIT, to wait until the primary and the replicas have fsynced the write to their AOFs (Redis 7.2 and later)',
+    ),
+  },
+);
 
 const RATE: ObjectField = object<RateChange>('Rate', "a change in a client's request rate", {
-  atMs: needed(whole('ms', 'when the change starts, from the start of the run', { max: RUN_MS_MAX })),
+  atMs: needed(
+    whole('ms', 'when the request rate starts to change, measured from the start of the run', { max: RUN_MS_MAX }),
+  ),
   operationsPerSecond: needed(
-    whole('operations per second', 'the new rate', { min: 1, max: OPERATIONS_PER_SECOND_MAX }),
+    whole('operations per second', "the client's request rate after the change", {
+      min: 1,
+      max: OPERATIONS_PER_SECOND_MAX,
+    }),
   ),
   overMs: whole('ms', 'the duration of a linear ramp to the new rate (default: immediate)', {
     min: 1,
@@ -209,7 +251,7 @@ const RATE: ObjectField = object<RateChange>('Rate', "a change in a client's req
 });
 
 export const COMMANDS: Field = list(
-  'what it chooses from, such as `HSET <hash> <member> <value>`: `<value>`, `<member>`, `<number>`, `<ms>` and `<seconds>` become random values, any other `<name>` becomes a key, and ` ; ` joins commands that are sent together. `<a|b>` is one of these words, `<bytes:N>` a value of that length, `<numbers:N>` the words 1 to N, `<at-ms>` and `<at-seconds>` a Unix time, `<reply:XADD>` a recent reply to that command, and `<lua-library>` the code of the function library `lib`',
+  'the commands from which a `commands` client picks at random, such as `HSET <hash> <member> <value>`. ` ; ` joins commands that are sent together. `<value>` becomes a unique value. `<member>`, `<number>`, `<ms>` and `<seconds>` become random values. `<a|b>` becomes either `a` or `b`. `<bytes:N>` becomes a value of N bytes. `<numbers:N>` becomes the arguments 1 to N. `<at-ms>` and `<at-seconds>` become a Unix time. `<reply:XADD>` becomes a recent reply to XADD. `<lua-library>` becomes the code of a function library named `lib`. Any other `<name>` becomes a key',
   COMMANDS_MAX,
   { ...oneByteText('a command'), min: 1 },
   1,
@@ -219,54 +261,87 @@ const CLIENT: ObjectField = object<WrittenClientSpec<ClientSpec>>(
   'Client',
   'a client that sends requests to the servers',
   {
-    name: needed(name('its name')),
-    zone: name('its zone (default: the zone of the first machine)'),
-    kind: or(CLIENT_DEFAULTS.kind, text('what it does', KINDS)),
+    name: needed(name("the client's name")),
+    zone: name('the availability zone that the client runs in (default: the zone of the first machine)'),
+    kind: or(CLIENT_DEFAULTS.kind, text('the kind of workload that the client runs', KINDS)),
     operationsPerSecond: or(
       CLIENT_DEFAULTS.operationsPerSecond,
-      whole('operations per second', 'the request rate; in a closed loop, the maximum rate', {
-        min: 1,
-        max: OPERATIONS_PER_SECOND_MAX,
-      }),
+      whole(
+        'operations per second',
+        "the client's request rate; if `loop` is `closed`, this is the maximum rate, and `thinkMs` overrides it",
+        { min: 1, max: OPERATIONS_PER_SECOND_MAX },
+      ),
     ),
     ...LOCATOR,
     timeoutMs: or(
       CLIENT_DEFAULTS.timeoutMs,
-      whole('ms', 'the timeout after which it abandons an operation and closes the connection; 0 disables it', {
-        max: TIME_MS_MAX,
-      }),
+      whole(
+        'ms',
+        'how long the client waits for a reply before it abandons the operation and closes the connection; 0 waits forever, and so does a client with `like`',
+        { max: TIME_MS_MAX },
+      ),
     ),
     wait: WAIT,
-    valueBytes: whole('bytes', 'the size that values are padded to', { min: 1, max: VALUE_BYTES_MAX }),
-    keys: whole('', 'how many keys it cycles through (default: one, or four for registers)', { min: 1, max: KEYS_MAX }),
-    hashTag: name('a hash tag for all its keys, which puts them in one cluster slot'),
+    valueBytes: whole('bytes', 'the size that the client pads its values to (default: no padding)', {
+      min: 1,
+      max: VALUE_BYTES_MAX,
+    }),
+    keys: whole(
+      '',
+      'how many keys the client uses (default: 1; 4 for a `register` client; 2 for each key placeholder of a `commands` client)',
+      { min: 1, max: KEYS_MAX },
+    ),
+    hashTag: name("a hash tag for all of the client's keys, which puts them in one cluster slot"),
     loop: text(
-      '`open` sends at the set rate regardless of replies; `closed` waits for the previous reply (default: `open`)',
+      'whether the client sends at its request rate regardless of replies (`open`), or waits for each reply before the next operation (`closed`) (default: `open`)',
       ['open', 'closed'],
     ),
-    thinkMs: whole('ms', 'in a closed loop, the delay between a reply and the next operation', {
-      min: 1,
-      max: TIME_MS_MAX,
-    }),
+    thinkMs: whole(
+      'ms',
+      'how long the client waits between a reply and its next operation; requires `loop` to be `closed` (default: derived from `operationsPerSecond`)',
+      { min: 1, max: TIME_MS_MAX },
+    ),
     commands: COMMANDS,
-    newKeysAfter: whole('operations', 'how soon it moves on to new keys (default: never)', { min: 1, max: 1_000_000 }),
-    countsChanges: flag('send some commands in a transaction with INFO, to see whether they change data'),
+    newKeysAfter: whole(
+      'operations',
+      'the number of operations after which a `commands` client switches to new keys, so that later writes do not hide wrong data (default: never)',
+      { min: 1, max: 1_000_000 },
+    ),
+    countsChanges: flag(
+      'whether a `commands` client wraps some commands in a transaction with INFO, to record which commands change data',
+    ),
     queue: QUEUE,
     lock: LOCK,
     servers: list(
-      'servers that a reader queries in turn, instead of `server`',
+      'the `host:port` of each server that a `reader` client queries in turn, instead of `server`',
       READER_SERVERS_MAX,
-      hostPort('a server'),
+      hostPort("a server's `host:port`"),
     ),
-    readsFrom: text('where a reader with `sentinel` sends its reads (default: the primary)', ['primary', 'replicas']),
-    fromMs: whole('ms', 'when it starts, from the start of the run (default: immediately)', { max: RUN_MS_MAX }),
-    untilMs: whole('ms', 'when it stops, from the start of the run (default: at the end)', { min: 1, max: RUN_MS_MAX }),
+    readsFrom: text(
+      'whether a `reader` client that connects through `sentinel` reads from the primary or from the replicas (default: `primary`)',
+      ['primary', 'replicas'],
+    ),
+    fromMs: whole('ms', 'when the client starts, measured from the start of the run (default: immediately)', {
+      max: RUN_MS_MAX,
+    }),
+    untilMs: whole('ms', 'when the client stops, measured from the start of the run (default: at the end)', {
+      min: 1,
+      max: RUN_MS_MAX,
+    }),
     like: text(
-      'the client library whose defaults it imitates: it waits indefinitely and retries commands that got no reply',
+      'the client library whose default behaviour the client imitates; the client then waits indefinitely for replies, and retries commands that got no reply when it reconnects',
       CLIENT_LIBRARIES,
     ),
-    ttlMs: whole('ms', 'the expiry (PX) of each of its keys', { min: 1, max: RUN_MS_MAX }),
-    rates: list('bursts and ramps: changes to `operationsPerSecond`, in chronological order', RATES_MAX, RATE, 1),
+    ttlMs: whole('ms', 'the expiry (PX) of each key that a `register` client writes (default: no expiry)', {
+      min: 1,
+      max: RUN_MS_MAX,
+    }),
+    rates: list(
+      "changes to the client's `operationsPerSecond` during the run, such as bursts and ramps, in chronological order",
+      RATES_MAX,
+      RATE,
+      1,
+    ),
   },
   (client, at) => {
     checkClient(client, at);
@@ -324,13 +399,19 @@ const checkRates = (
 
 const PROBE: ObjectField = object<WrittenClientSpec<ProbeSpec>>(
   'Probe',
-  'an availability probe: writes and reads every 100 ms to measure the downtime in its zone',
+  'an availability probe: a client that writes and reads every 100 ms to measure the downtime in its zone',
   {
-    name: needed(name('its name')),
-    zone: name('its zone (default: the zone of the first machine)'),
+    name: needed(name("the availability probe's name")),
+    zone: name(
+      'the zone in which the availability probe runs and measures downtime (default: the zone of the first machine)',
+    ),
     ...LOCATOR,
-    key: oneByteText('the key that it writes and reads; in a cluster, the key represents its slot range'),
-    leavesNoKey: flag('write with `SET … XX`, which stores nothing'),
+    key: oneByteText(
+      "the key that the availability probe writes and reads; in a cluster, the probe measures the slot range that contains this key (default: `probe:` and the probe's name)",
+    ),
+    leavesNoKey: flag(
+      'whether the availability probe writes with `SET … XX`, which creates no key; the probe then cannot notice writes that are acknowledged and later discarded',
+    ),
   },
   (probe, at) => {
     checkLocator(probe, at);
@@ -340,11 +421,15 @@ const PROBE: ObjectField = object<WrittenClientSpec<ProbeSpec>>(
 
 export const WORKLOAD: ObjectField = object<WrittenWorkload>(
   'Workload',
-  'the clients and probes (default: three clients, and one probe per zone)',
+  'the clients that send requests, and the availability probes that measure downtime (default: three clients and one probe per zone; in a cluster, four clients and one probe per zone and slot range)',
   {
-    clients: list('the clients (default: two that add to sets and one that writes registers)', CLIENTS_MAX, CLIENT),
+    clients: list(
+      'the clients that send requests (default: two `setAdd` clients and one `register` client; in a cluster, two of each)',
+      CLIENTS_MAX,
+      CLIENT,
+    ),
     probes: list(
-      'the availability probes (default: one per zone, and in a cluster one per zone and slot range)',
+      'the availability probes, which write and read to measure downtime (default: one per zone; in a cluster, one per zone and slot range)',
       PROBES_MAX,
       PROBE,
     ),

@@ -3,121 +3,121 @@
  * Generated from the scenario schema by `FAULTLINE_GOLDEN=write npx vitest run test/golden`.
  */
 
-/** The clients and probes (default: three clients, and one probe per zone). */
+/** The clients that send requests, and the availability probes that measure downtime (default: three clients and one probe per zone; in a cluster, four clients and one probe per zone and slot range). */
 export interface WorkloadInput {
-  /** The clients (default: two that add to sets and one that writes registers). */
+  /** The clients that send requests (default: two `setAdd` clients and one `register` client; in a cluster, two of each). */
   readonly clients?: readonly Client[];
-  /** The availability probes (default: one per zone, and in a cluster one per zone and slot range). */
+  /** The availability probes, which write and read to measure downtime (default: one per zone; in a cluster, one per zone and slot range). */
   readonly probes?: readonly Probe[];
 }
 
 /** A client that sends requests to the servers. */
 interface Client {
-  /** Its name. */
+  /** The client's name. */
   readonly name: string;
-  /** Its zone (default: the zone of the first machine). */
+  /** The availability zone that the client runs in (default: the zone of the first machine). */
   readonly zone?: string;
-  /** What it does. */
+  /** The kind of workload that the client runs. */
   readonly kind?: 'setAdd' | 'register' | 'reader' | 'sharedRegister' | 'queue' | 'counter' | 'lock' | 'multiKey' | 'commands';
-  /** The request rate; in a closed loop, the maximum rate. */
+  /** The client's request rate; if `loop` is `closed`, this is the maximum rate, and `thinkMs` overrides it. */
   readonly operationsPerSecond?: number;
-  /** The server to connect to; its name is resolved on each connection. */
+  /** The `host:port` of the server to connect to; the hostname is resolved again for each connection. */
   readonly server?: string;
-  /** Asks the sentinels for the primary before each connection, and verifies its role. */
+  /** The settings for connecting through Sentinel: before each connection, the client asks the sentinels for the primary, and then verifies that server's role. */
   readonly sentinel?: Sentinel;
-  /** A deliberate client bug: asks the sentinels once at startup and keeps that address forever. */
+  /** The settings for a deliberately faulty Sentinel client, which asks the sentinels for the primary only at startup and keeps that address forever. */
   readonly sentinelOnce?: SentinelOnce;
-  /** Fetches the slot map from any node and follows redirections. */
+  /** The settings for connecting to a Redis Cluster: the client fetches the slot map from any node and follows redirections. */
   readonly cluster?: ClusterNodes;
   /** The AUTH password of the data nodes. */
   readonly password?: string;
-  /** The timeout after which it abandons an operation and closes the connection; 0 disables it. */
+  /** How long the client waits for a reply before it abandons the operation and closes the connection; 0 waits forever, and so does a client with `like`. */
   readonly timeoutMs?: number;
-  /** Sends WAIT after each write, on the same connection. */
+  /** The WAIT command that the client sends after each write, on the same connection (default: no WAIT). */
   readonly wait?: Wait;
-  /** The size that values are padded to. */
+  /** The size that the client pads its values to (default: no padding). */
   readonly valueBytes?: number;
-  /** How many keys it cycles through (default: one, or four for registers). */
+  /** How many keys the client uses (default: 1; 4 for a `register` client; 2 for each key placeholder of a `commands` client). */
   readonly keys?: number;
-  /** A hash tag for all its keys, which puts them in one cluster slot. */
+  /** A hash tag for all of the client's keys, which puts them in one cluster slot. */
   readonly hashTag?: string;
-  /** `open` sends at the set rate regardless of replies; `closed` waits for the previous reply (default: `open`). */
+  /** Whether the client sends at its request rate regardless of replies (`open`), or waits for each reply before the next operation (`closed`) (default: `open`). */
   readonly loop?: 'open' | 'closed';
-  /** In a closed loop, the delay between a reply and the next operation. */
+  /** How long the client waits between a reply and its next operation; requires `loop` to be `closed` (default: derived from `operationsPerSecond`). */
   readonly thinkMs?: number;
-  /** What it chooses from, such as `HSET <hash> <member> <value>`: `<value>`, `<member>`, `<number>`, `<ms>` and `<seconds>` become random values, any other `<name>` becomes a key, and ` ; ` joins commands that are sent together. `<a|b>` is one of these words, `<bytes:N>` a value of that length, `<numbers:N>` the words 1 to N, `<at-ms>` and `<at-seconds>` a Unix time, `<reply:XADD>` a recent reply to that command, and `<lua-library>` the code of the function library `lib`. */
+  /** The commands from which a `commands` client picks at random, such as `HSET <hash> <member> <value>`. ` ; ` joins commands that are sent together. `<value>` becomes a unique value. `<member>`, `<number>`, `<ms>` and `<seconds>` become random values. `<a|b>` becomes either `a` or `b`. `<bytes:N>` becomes a value of N bytes. `<numbers:N>` becomes the arguments 1 to N. `<at-ms>` and `<at-seconds>` become a Unix time. `<reply:XADD>` becomes a recent reply to XADD. `<lua-library>` becomes the code of a function library named `lib`. Any other `<name>` becomes a key. */
   readonly commands?: readonly string[];
-  /** How soon it moves on to new keys (default: never). */
+  /** The number of operations after which a `commands` client switches to new keys, so that later writes do not hide wrong data (default: never). */
   readonly newKeysAfter?: number;
-  /** Send some commands in a transaction with INFO, to see whether they change data. */
+  /** Whether a `commands` client wraps some commands in a transaction with INFO, to record which commands change data. */
   readonly countsChanges?: boolean;
-  /** The client's role in its queue. */
+  /** Whether a `queue` client is a producer or a consumer, and how it takes elements (default: a producer). */
   readonly queue?: Queue;
-  /** How long locks are held (default: 2 s of a 5 s lease). */
+  /** The lease and the holding time of a `lock` client's locks (default: a 5 s lease, held for 2 s). */
   readonly lock?: Lock;
-  /** Servers that a reader queries in turn, instead of `server`. */
+  /** The `host:port` of each server that a `reader` client queries in turn, instead of `server`. */
   readonly servers?: readonly string[];
-  /** Where a reader with `sentinel` sends its reads (default: the primary). */
+  /** Whether a `reader` client that connects through `sentinel` reads from the primary or from the replicas (default: `primary`). */
   readonly readsFrom?: 'primary' | 'replicas';
-  /** When it starts, from the start of the run (default: immediately). */
+  /** When the client starts, measured from the start of the run (default: immediately). */
   readonly fromMs?: number;
-  /** When it stops, from the start of the run (default: at the end). */
+  /** When the client stops, measured from the start of the run (default: at the end). */
   readonly untilMs?: number;
-  /** The client library whose defaults it imitates: it waits indefinitely and retries commands that got no reply. */
+  /** The client library whose default behaviour the client imitates; the client then waits indefinitely for replies, and retries commands that got no reply when it reconnects. */
   readonly like?: 'ioredis' | 'node-redis';
-  /** The expiry (PX) of each of its keys. */
+  /** The expiry (PX) of each key that a `register` client writes (default: no expiry). */
   readonly ttlMs?: number;
-  /** Bursts and ramps: changes to `operationsPerSecond`, in chronological order. */
+  /** Changes to the client's `operationsPerSecond` during the run, such as bursts and ramps, in chronological order. */
   readonly rates?: readonly Rate[];
 }
 
-/** Asks the sentinels for the primary before each connection, and verifies its role. */
+/** The settings for connecting through Sentinel: before each connection, the client asks the sentinels for the primary, and then verifies that server's role. */
 interface Sentinel {
   /** The name under which the sentinels monitor the primary. */
   readonly name: string;
-  /** The sentinels, in the order in which they are first queried. */
+  /** The `host:port` of each sentinel, in the order in which the client first queries them. */
   readonly sentinels: readonly string[];
   /** The password of the sentinels. */
   readonly password?: string;
-  /** Also subscribe to one sentinel, and switch as soon as it announces a new primary. */
+  /** Whether the client also subscribes to one sentinel, and reconnects as soon as that sentinel announces a new primary. */
   readonly listens?: boolean;
 }
 
-/** A deliberate client bug: asks the sentinels once at startup and keeps that address forever. */
+/** The settings for a deliberately faulty Sentinel client, which asks the sentinels for the primary only at startup and keeps that address forever. */
 interface SentinelOnce {
   /** The name under which the sentinels monitor the primary. */
   readonly name: string;
-  /** The sentinels, in the order in which they are first queried. */
+  /** The `host:port` of each sentinel, in the order in which the client first queries them. */
   readonly sentinels: readonly string[];
   /** The password of the sentinels. */
   readonly password?: string;
 }
 
-/** Fetches the slot map from any node and follows redirections. */
+/** The settings for connecting to a Redis Cluster: the client fetches the slot map from any node and follows redirections. */
 interface ClusterNodes {
-  /** The startup nodes. */
+  /** The `host:port` of each cluster node that the client knows at startup; the client discovers the other nodes from these. */
   readonly nodes: readonly string[];
 }
 
-/** Sends WAIT after each write, on the same connection. */
+/** The WAIT command that the client sends after each write, on the same connection (default: no WAIT). */
 interface Wait {
   /** How many replicas must acknowledge the write. */
   readonly replicas: number;
-  /** How long the server waits for them; 0 waits forever. */
+  /** How long WAIT waits for the replicas to acknowledge the write; 0 waits forever. */
   readonly timeoutMs: number;
-  /** Send WAITAOF instead, for the AOFs of the primary and of those replicas (Redis 7.2 and later). */
+  /** Whether the client sends WAITAOF instead of WAIT, to wait until the primary and the replicas have fsynced the write to their AOFs (Redis 7.2 and later). */
   readonly onDisk?: boolean;
 }
 
-/** The client's role in its queue. */
+/** Whether a `queue` client is a producer or a consumer, and how it takes elements (default: a producer). */
 interface Queue {
-  /** Whether it pushes elements or consumes them. */
+  /** Whether the client pushes elements to the queue or consumes them. */
   readonly side: 'producer' | 'consumer';
-  /** The command that a consumer uses (default: `LPOP`). */
+  /** The command with which a consumer takes elements from the queue (default: `LPOP`). */
   readonly takesBy?: 'LPOP' | 'BLPOP' | 'LMOVE';
 }
 
-/** How long locks are held (default: 2 s of a 5 s lease). */
+/** The lease and the holding time of a `lock` client's locks (default: a 5 s lease, held for 2 s). */
 interface Lock {
   /** The expiry (PX) of the lock key. */
   readonly leaseMs: number;
@@ -127,32 +127,32 @@ interface Lock {
 
 /** A change in a client's request rate. */
 interface Rate {
-  /** When the change starts, from the start of the run. */
+  /** When the request rate starts to change, measured from the start of the run. */
   readonly atMs: number;
-  /** The new rate. */
+  /** The client's request rate after the change. */
   readonly operationsPerSecond: number;
   /** The duration of a linear ramp to the new rate (default: immediate). */
   readonly overMs?: number;
 }
 
-/** An availability probe: writes and reads every 100 ms to measure the downtime in its zone. */
+/** An availability probe: a client that writes and reads every 100 ms to measure the downtime in its zone. */
 interface Probe {
-  /** Its name. */
+  /** The availability probe's name. */
   readonly name: string;
-  /** Its zone (default: the zone of the first machine). */
+  /** The zone in which the availability probe runs and measures downtime (default: the zone of the first machine). */
   readonly zone?: string;
-  /** The server to connect to; its name is resolved on each connection. */
+  /** The `host:port` of the server to connect to; the hostname is resolved again for each connection. */
   readonly server?: string;
-  /** Asks the sentinels for the primary before each connection, and verifies its role. */
+  /** The settings for connecting through Sentinel: before each connection, the client asks the sentinels for the primary, and then verifies that server's role. */
   readonly sentinel?: Sentinel;
-  /** A deliberate client bug: asks the sentinels once at startup and keeps that address forever. */
+  /** The settings for a deliberately faulty Sentinel client, which asks the sentinels for the primary only at startup and keeps that address forever. */
   readonly sentinelOnce?: SentinelOnce;
-  /** Fetches the slot map from any node and follows redirections. */
+  /** The settings for connecting to a Redis Cluster: the client fetches the slot map from any node and follows redirections. */
   readonly cluster?: ClusterNodes;
   /** The AUTH password of the data nodes. */
   readonly password?: string;
-  /** The key that it writes and reads; in a cluster, the key represents its slot range. */
+  /** The key that the availability probe writes and reads; in a cluster, the probe measures the slot range that contains this key (default: `probe:` and the probe's name). */
   readonly key?: string;
-  /** Write with `SET … XX`, which stores nothing. */
+  /** Whether the availability probe writes with `SET … XX`, which creates no key; the probe then cannot notice writes that are acknowledged and later discarded. */
   readonly leavesNoKey?: boolean;
 }
