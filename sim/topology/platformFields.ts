@@ -267,7 +267,7 @@ export const POD: ObjectField = object<Pod>('Pod', 'the settings that make a mac
     'whether the pod may share a Kubernetes node with another pod of its StatefulSet or Deployment, because no anti-affinity rule prevents that',
   ),
   isPinned: flag(
-    'whether the pod can run only on one Kubernetes node; if so, `faultline check` does not drain that node',
+    'whether the pod can run only on one Kubernetes node; if so, the `check` command does not drain that node',
   ),
   isSpare: flag(
     'whether the pod is absent at the start, and is created only when its StatefulSet or Deployment needs another pod, as in a scale-up or the surge of a rolling update',

@@ -433,7 +433,7 @@ const WATCH: ObjectField = object<NonNullable<WrittenTopology['watch']>>(
   'the monitoring settings of the sentinels that have no `directives` of their own',
   {
     name: name(
-      "the name under which the sentinels monitor the primary; further primaries get this name with 2, 3 and so on appended (default: each primary's process name; `faultline up` and `sentinelTopology` use `mymain`)",
+      "the name under which the sentinels monitor the primary; further primaries get this name with 2, 3 and so on appended (default: each primary's process name; the `up` command and `sentinelTopology` use `mymain`)",
     ),
     quorum: whole(
       'sentinels',
@@ -571,7 +571,7 @@ const FIELDS: FieldDescriptions<WrittenTopology> = {
   refusesOldAddresses: flag("whether connections to a deleted pod's address are refused instead of dropped"),
   isLocal: flag('whether the servers accept only clients on their own machine'),
   unplaced: list(
-    'the machines that are containers of one Compose project and have no specified host. A run treats each as a separate host. `faultline check` also takes down all those in a zone together, as one Docker host',
+    'the machines that are containers of one Compose project and have no specified host. A run treats each as a separate host. The `check` command also takes down all those in a zone together, as one Docker host',
     TOPOLOGY_MACHINES_MAX,
     name("a machine's name"),
   ),

@@ -38,7 +38,7 @@ const bounds = (what: string): ObjectField => ({ ...BOUNDS, says: what });
 
 const TOLERANCE: ObjectField = object<Tolerance>(
   'Tolerance',
-  "how far a metric's median in the simulation may differ from its median on real Redis in `faultline compare`; a difference counts only if it exceeds both the relative and the absolute tolerance",
+  "how far a metric's median in the simulation may differ from its median on real Redis in the `compare` command; a difference counts only if it exceeds both the relative and the absolute tolerance",
   {
     percent: whole(
       '%',
@@ -55,7 +55,7 @@ const TOLERANCE: ObjectField = object<Tolerance>(
     ),
     slowMs: whole(
       'ms',
-      'the write outage above which a run counts as slow. `faultline compare` then compares the percentages of slow runs, and leaves those runs out of the medians of durations',
+      'the write outage above which a run counts as slow. The `compare` command then compares the percentages of slow runs, and leaves those runs out of the medians of durations',
       { max: TOLERANCE_MAX },
     ),
   },

@@ -86,7 +86,7 @@ interface Expectations {
   readonly violated?: Bounds;
   /** Bounds on the downtime that reports print, in ms; downtime includes the time in which writes are accepted and later discarded. */
   readonly downtimeMs?: Bounds;
-  /** How far a metric's median in the simulation may differ from its median on real Redis in `faultline compare`; a difference counts only if it exceeds both the relative and the absolute tolerance. */
+  /** How far a metric's median in the simulation may differ from its median on real Redis in the `compare` command; a difference counts only if it exceeds both the relative and the absolute tolerance. */
   readonly tolerance?: Tolerance;
   /** Events that must occur in this order; other events may occur in between, and the same events may also occur earlier. */
   readonly order?: readonly EventInput[];
@@ -118,7 +118,7 @@ interface LogExpectation {
   readonly times?: Bounds;
 }
 
-/** How far a metric's median in the simulation may differ from its median on real Redis in `faultline compare`; a difference counts only if it exceeds both the relative and the absolute tolerance. */
+/** How far a metric's median in the simulation may differ from its median on real Redis in the `compare` command; a difference counts only if it exceeds both the relative and the absolute tolerance. */
 interface Tolerance {
   /** The relative tolerance for the difference between a metric's medians, in percent (default: 20). */
   readonly percent?: number;
@@ -126,6 +126,6 @@ interface Tolerance {
   readonly ms?: number;
   /** The absolute tolerance for a metric that is a percentage, such as lost writes, in percentage points (default: 1). */
   readonly points?: number;
-  /** The write outage above which a run counts as slow. `faultline compare` then compares the percentages of slow runs, and leaves those runs out of the medians of durations. */
+  /** The write outage above which a run counts as slow. The `compare` command then compares the percentages of slow runs, and leaves those runs out of the medians of durations. */
   readonly slowMs?: number;
 }

@@ -50,7 +50,7 @@ export interface TopologyInput {
   readonly refusesOldAddresses?: boolean;
   /** Whether the servers accept only clients on their own machine. */
   readonly isLocal?: boolean;
-  /** The machines that are containers of one Compose project and have no specified host. A run treats each as a separate host. `faultline check` also takes down all those in a zone together, as one Docker host. */
+  /** The machines that are containers of one Compose project and have no specified host. A run treats each as a separate host. The `check` command also takes down all those in a zone together, as one Docker host. */
   readonly unplaced?: readonly string[];
   /** The ports of the Docker host that are forwarded to servers, which an application reaches as `localhost`. */
   readonly published?: readonly PublishedPort[];
@@ -86,7 +86,7 @@ interface Pod {
   readonly awayMax?: number;
   /** Whether the pod may share a Kubernetes node with another pod of its StatefulSet or Deployment, because no anti-affinity rule prevents that. */
   readonly mayShare?: boolean;
-  /** Whether the pod can run only on one Kubernetes node; if so, `faultline check` does not drain that node. */
+  /** Whether the pod can run only on one Kubernetes node; if so, the `check` command does not drain that node. */
   readonly isPinned?: boolean;
   /** Whether the pod is absent at the start, and is created only when its StatefulSet or Deployment needs another pod, as in a scale-up or the surge of a rolling update. */
   readonly isSpare?: boolean;
@@ -160,7 +160,7 @@ interface Proxy {
 
 /** The monitoring settings of the sentinels that have no `directives` of their own. */
 interface Watch {
-  /** The name under which the sentinels monitor the primary; further primaries get this name with 2, 3 and so on appended (default: each primary's process name; `faultline up` and `sentinelTopology` use `mymain`). */
+  /** The name under which the sentinels monitor the primary; further primaries get this name with 2, 3 and so on appended (default: each primary's process name; the `up` command and `sentinelTopology` use `mymain`). */
   readonly name?: string;
   /** How many sentinels must agree that the primary is down before one of them starts an election (default: a majority). */
   readonly quorum?: number;
