@@ -164,7 +164,7 @@ const results = (): void => {
     });
   });
 
-  test('a generated plan is compared with the base binary even if its run cannot end early', async () => {
+  test('--against reruns a failure of a generated plan on the base, even if that run has to last its full duration', async () => {
     const crasher = { name: 'C2', kind: 'commands', server: 'n1:6379', commands: ['BUG.OLD'], fromMs: 14_000 };
     const target = written({
       ...JSON.parse(readFileSync(sending([], [], [crasher]), 'utf8')),

@@ -216,7 +216,7 @@ describe('campaigns', () => {
   });
 });
 
-test('a client with the wrong address fails as release fa176cb described it', () => {
+test('the failure of a client with the wrong address keeps the `cause` text of generation v2', () => {
   const scenario = JSON.parse(
     JSON.stringify(scenarioIn('v2', 'short')).replace('n1:6379', 'n1:7000'),
   ) as ResolvedScenario;
@@ -229,7 +229,7 @@ test('a client with the wrong address fails as release fa176cb described it', ()
   expect(failure?.code).toBe(today.failureClasses(today.runScenario(scenario, 1))[0]?.code);
 });
 
-test('a cluster that is never created fails as release fa176cb described it', () => {
+test('the failure of a cluster that is never created keeps the `cause` text of generation v2', () => {
   const slots = scenarioIn('v2', 'slots');
   const scenario: ResolvedScenario = {
     ...slots,

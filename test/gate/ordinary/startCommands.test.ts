@@ -32,8 +32,10 @@ test.each([
     'compose.yaml --only store-a/kill --slow-dns 3s',
     /^(?!.*(?:TILT|end of the run))If store-a/,
   ],
-])('in the folder %s, check %s reports the effect of the start command', async (folder, line, wanted) =>
-  expect(await check(fileURLToPath(new URL(folder, import.meta.url)), line)).toMatch(wanted),
+])(
+  'for the deployment %s, `faultline check %s` reports what its start command does to the server',
+  async (folder, line, wanted) =>
+    expect(await check(fileURLToPath(new URL(folder, import.meta.url)), line)).toMatch(wanted),
 );
 
 const REPLACED = '--only replace --require rpo<=0s,rto<=2s';

@@ -35,7 +35,7 @@ const SERVERS = fc
     return { kind, start, options, places: { '/opt/store-data': other, [target]: place } };
   });
 
-test('fixed manifests import with a persistent volume and are otherwise unchanged', () => {
+test('the fix for a missing volume adds a persistent one to the manifests, and changes nothing else', () => {
   fc.assert(
     fc.property(SERVERS, fc.constantFrom('block', 'flow'), (servers, style) => {
       const before = manifestsOf(servers, style);

@@ -30,7 +30,7 @@ describe('presetsFor', () => {
     }
   });
 
-  test('a fork with quorum 3 has no failover when one of three sentinels is down', () => {
+  test('a rerun with quorum 3 has no failover when one of three sentinels is down', () => {
     const source = {
       ...sentinel,
       durationMs: 16_000,
