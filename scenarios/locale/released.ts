@@ -1,5 +1,5 @@
 /**
- * The English wording that releases 7248f32 and fa176cb used for messages stored in files: importer warnings, notes and
+ * The English wording of the messages in files of format generations v1 and v2: importer warnings, notes and
  * findings. Keys are the current templates; values are the released ones, with the current placeholder numbers. This
  * table lets stored messages be translated into Korean.
  *

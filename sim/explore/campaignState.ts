@@ -157,7 +157,7 @@ const SCOPE_FIELDS: readonly string[] = [
 
 const NOT_IN_EARLIER: readonly string[] = [...SCOPE_FIELDS, ...LATER_FIELDS];
 
-/** Returns whether a saved digest belongs to this setup. Releases 7248f32 and fa176cb also hashed descriptive text. */
+/** Returns whether a saved digest belongs to this setup. Format generations v1 and v2 also hashed descriptive text. */
 export const matchesSetup = (digest: string, setup: CampaignSetup, more: readonly string[]): boolean =>
   digest === setupDigest(setup, more) ||
   digest === setupDigest(setup, more, NOT_IN_EARLIER) ||

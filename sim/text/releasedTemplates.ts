@@ -1,5 +1,5 @@
 /**
- * The English text by which releases 7248f32 and fa176cb identified failures. Their saved files have no message codes,
+ * The English text by which format generations v1 and v2 identify failures. Their saved files have no message codes,
  * so the fields `check` and `cause` are still written with this text.
  *
  * Invariant: no text here changes. Reword a message in `sim/text`; a new message needs no entry.

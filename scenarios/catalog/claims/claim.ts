@@ -1,6 +1,6 @@
 /**
- * A claim is a statement from an operator's notes (`seeds/claims.md`), with the runs that test it and the functions
- * that evaluate them. This file has only data and pure functions; the caller supplies file access.
+ * A claim is a common statement about running Redis, with the runs that test it and the functions that evaluate them.
+ * This file has only data and pure functions; the caller supplies file access.
  *
  * Invariant: `judge` derives a verdict only from the runs. `expected` is the recorded verdict, which is never printed
  * as the result; `faultline claims` fails if the two differ.
@@ -75,7 +75,7 @@ export interface ClusterCellsCase extends CaseCommon {
 export type ClaimCase = ScenarioCase | SentinelCellsCase | ClusterCellsCase;
 
 export interface Claim {
-  /** The claim's number in `seeds/claims.md`, starting at 1. */
+  /** The claim's number, starting at 1. Links and `claims --only` use it, so it never changes. */
   readonly n: number;
   readonly group: ClaimGroup;
   readonly statement: Sentence;

@@ -1,4 +1,4 @@
-/** All claims from the operator's notes (`seeds/claims.md`), sorted by number. */
+/** All claims about Redis, sorted by number. */
 import type { Claim } from './claim.ts';
 import { clusterClaims } from './cluster.ts';
 import { kubernetesClaims } from './kubernetes.ts';

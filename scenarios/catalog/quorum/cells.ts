@@ -2,7 +2,7 @@
  * The cells of the Sentinel availability table. Each has a number of sentinels, a quorum, and a number of sentinels
  * that die with the primary. This file also predicts each result from the voting rules, for comparison with runs.
  *
- * Source: the Sentinel documentation of Redis (quorum and majority); the rows of the source document of this project.
+ * Source: the Sentinel documentation of Redis (quorum and majority).
  */
 
 export const SENTINELS_MAX = 7;
@@ -47,6 +47,7 @@ export interface DocumentRow {
   readonly survives: number;
 }
 
+/** The table of fault tolerance that is commonly quoted for Sentinel. */
 export const DOCUMENT_ROWS: readonly DocumentRow[] = [
   { servers: 1, quorum: 1, survives: 0 },
   { servers: 2, quorum: 2, survives: 0 },

@@ -1,6 +1,6 @@
 /**
  * Builds the Sentinel availability table from the runs of its cells, and compares it with the voting rules and with the
- * project's source document.
+ * commonly claimed fault tolerance.
  */
 import {
   DOCUMENT_ROWS,

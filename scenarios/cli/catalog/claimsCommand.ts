@@ -1,5 +1,5 @@
 /**
- * `faultline claims`: tests each claim from the operator's notes, and prints its verdict, the evidence and the command
+ * `faultline claims`: tests each common claim about Redis, and prints its verdict, the evidence and the command
  * that reproduces it. It can also write the documentation page, or compare that page with a new run.
  *
  * The exit status is 1 if a verdict differs from the expected verdict, or if the page differs from the run.
