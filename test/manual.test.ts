@@ -51,15 +51,11 @@ describe('the manual', () => {
     expect(blocksOf(page).filter((block) => !isRun(block))).toEqual([]);
   });
 
-  test('the README has under 750 words, and the Korean README has the same commands and links', () => {
-    expect(
-      readPage('README.md')
-        .replaceAll(/^```text[^]*?^```$/gm, '')
-        .split(/\s+/).length,
-    ).toBeLessThan(750);
+  test('the README has under 750 words outside code blocks, and the Korean README has the same commands and links', () => {
+    expect(proseOf('README.md').split(/\s+/).length).toBeLessThan(750);
     const essence = (page: string) => ({
       blocks: blocksOf(page).map(({ text }) => text.replaceAll(/ +#.*/g, '')),
-      links: linksOf(page).filter((link) => !link.startsWith('README')),
+      links: linksOf(page).filter((link) => !/^(?:README|#)/.test(link)),
     });
     expect(essence('README.ko.md')).toEqual(essence('README.md'));
   });

@@ -5,26 +5,19 @@ import { translate } from '../node/io/language.ts';
 export const EXAMPLES = (): string =>
   examples(
     [
-      ['faultline check compose.yaml', translate`Find out which faults your deployment survives`],
-      ["faultline check compose.yaml --require 'rpo<=1s,rto<=15s'", translate`Use it as a CI gate`],
-      ['faultline init', translate`Check each pull request with GitHub Actions`],
-      ['faultline explain /var/log/redis', translate`Explain an outage from its logs`],
-      ['faultline run replication/primary-power-loss', translate`Run the default scenario`],
-      ['faultline run replication/primary-power-loss --seed 7', translate`Run the same scenario with another seed`],
-      ['faultline run my-compose.yaml', translate`Run the default scenario on your deployment`],
+      ['faultline new failover.test.ts', translate`Write a failover test to edit`],
+      ['faultline run sentinel/primary-isolated --why', translate`Find what the loss depends on`],
       ['faultline run replication/link-cut --seeds 200', translate`Run many seeds and show distributions`],
       ['faultline run replication/link-cut --verify', translate`Rerun twice and compare every event`],
       ['faultline explore sentinel/chaos --budget 60s', translate`Search for failures and shrink them`],
-      ['faultline replay faultline-failures/FILE.json', translate`Replay a saved failure exactly`],
-      ['faultline up sentinel --view', translate`Watch it in a browser, and inject faults there`],
-      ['faultline up sentinel -- pytest', translate`Run tests that inject faults through FAULTLINE_URL`],
       ['faultline quorum', translate`Test which faults each quorum survives`],
-      ['faultline claims', translate`Test common claims about Redis`],
-      ['faultline run sentinel/primary-killed --html run.html', translate`Write an HTML report to view or share`],
       ['faultline view faultline-failures/FILE.json', translate`Open a saved failure in the web UI`],
-      ['faultline server --port 7000', translate`Run the engine on real TCP`],
-      ['faultline server --port 7001 --replicaof 127.0.0.1 7000', ''],
-      ['faultline server sentinel.conf --sentinel', ''],
+      ['faultline view', translate`Take the course on failover`],
+      ['faultline check compose.yaml', translate`Find out which faults your deployment survives`],
+      ["faultline check compose.yaml --require 'rpo<=1s,rto<=15s'", translate`Use it as a CI gate`],
+      ['faultline explain /var/log/redis', translate`Explain an outage from its logs`],
+      ['faultline up sentinel -- pytest', translate`Run tests that inject faults through FAULTLINE_URL`],
+      ['faultline explore cluster/random --binary src/valkey-server', translate`Search your build for bugs`],
     ],
     [
       translate`In a project that has installed it, type: ${FAULTLINE}`,
@@ -179,6 +172,7 @@ export const UP_EXAMPLES = (): string =>
   examples(
     [
       ['faultline up sentinel', translate`Serve a primary, two replicas and three sentinels until Ctrl-C`],
+      ['faultline up sentinel --view', translate`Watch it in a browser, and inject faults there`],
       ['faultline up compose.yaml', translate`Serve your own deployment`],
       ['faultline up sentinel -- pytest', translate`Run tests that inject faults through FAULTLINE_URL`],
       ["faultline up cluster --require 'lost<=0%' -- go test ./...", translate`Fail if an acknowledged write is lost`],

@@ -133,13 +133,20 @@ export const buildProgram = (finish: (status: number) => void, argv: readonly st
     // Suppress commander's error output: the caller prints the error on one line.
     .configureOutput({ outputError: () => undefined })
     .addHelpText('after', EXAMPLES());
-  program.commandsGroup(translate`Test a deployment:`);
-  addCheck(program, finish);
-  addInit(program, finish);
+  program.commandsGroup(translate`Write and run scenarios:`);
+  addNew(program, finish);
   addRun(program, finish);
+  addListings(program, finish);
+  program.commandsGroup(translate`Check invariants:`);
+  addExplore(program, finish);
+  addQuorum(program, finish);
+  addReplay(program, finish);
+  addShrink(program, finish);
+  addDistributed(program, finish);
+  program.commandsGroup(translate`Watch and learn:`);
   program
     .command('view')
-    .description(translate`Serve the web UI on 127.0.0.1 until you press Ctrl-C`)
+    .description(translate`Serve the timeline, the course and the sandbox on 127.0.0.1 until you press Ctrl-C`)
     .argument('[file]', translate`File to open: a saved run, failure, report, trace, JSON scenario or Compose file`)
     .option('--port <port>', translate`Listen on this port (default: any free port)`)
     .option('--module <files...>', translate`Load the custom invariants and workloads that the run used`)
@@ -147,21 +154,16 @@ export const buildProgram = (finish: (status: number) => void, argv: readonly st
     .action(async (file: string | undefined, flags: ViewFlags) =>
       finish(await (await import('./view/viewCommand.ts')).viewCommand(file, flags)),
     );
+  addClaims(program, finish);
+  program.commandsGroup(translate`Test a deployment:`);
+  addCheck(program, finish);
+  addInit(program, finish);
   program.commandsGroup(translate`Understand an outage:`);
   addExplain(program, finish);
   program.commandsGroup(translate`Test an application in any language:`);
   addUp(program, finish, argv);
   addInject(program, finish);
-  program.commandsGroup(translate`Find and reproduce failures:`);
-  addExplore(program, finish);
-  addReplay(program, finish);
-  addShrink(program, finish);
-  addDistributed(program, finish);
-  program.commandsGroup(translate`Write scenarios:`);
-  addAuthoring(program, finish);
-  program.commandsGroup(translate`Study Redis:`);
-  addQuorum(program, finish);
-  addClaims(program, finish);
+  program.commandsGroup(translate`Compare with real servers:`);
   addCompare(program, finish);
   program
     .command('server [arguments...]')
@@ -195,15 +197,7 @@ const acceptOldFlags = (command: Command): void => {
   }
 };
 
-const addAuthoring = (program: Command, finish: (status: number) => void): void => {
-  program
-    .command('list')
-    .description(translate`List built-in scenarios, faults, targets and invariants`)
-    .option('--faults', translate`List the faults and actions that a plan can use, with their parameters`)
-    .option('--targets', translate`List the roles that a plan can target`)
-    .option('--checks', translate`List the invariants that a scenario can set expectations for`)
-    .option('--json', translate`Print JSON`)
-    .action(async (flags: ListFlags) => finish((await import('./catalog/listCommand.ts')).listCommand(flags)));
+const addNew = (program: Command, finish: (status: number) => void): void => {
   program
     .command('new')
     .description(translate`Create a runnable test or scenario to edit`)
@@ -212,6 +206,17 @@ const addAuthoring = (program: Command, finish: (status: number) => void): void 
     .action(async (name: string, deployment: string | undefined) =>
       finish((await import('./catalog/newCommand.ts')).newCommand(name, deployment)),
     );
+};
+
+const addListings = (program: Command, finish: (status: number) => void): void => {
+  program
+    .command('list')
+    .description(translate`List built-in scenarios, faults, targets and invariants`)
+    .option('--faults', translate`List the faults and actions that a plan can use, with their parameters`)
+    .option('--targets', translate`List the roles that a plan can target`)
+    .option('--checks', translate`List the invariants that a scenario can set expectations for`)
+    .option('--json', translate`Print JSON`)
+    .action(async (flags: ListFlags) => finish((await import('./catalog/listCommand.ts')).listCommand(flags)));
   program
     .command('schema')
     .description(translate`Print the JSON Schema for scenarios, for editor completion and validation`)
@@ -392,7 +397,7 @@ const addCheck = (program: Command, finish: (status: number) => void): void => {
   const command = program
     .command('check')
     .description(
-      translate`Run every fault against your deployment, with several seeds, and report downtime and data loss`,
+      translate`Inject crashes, pauses, power loss and partitions into your deployment, and report downtime and data loss`,
     )
     .argument(
       '[files...]',

@@ -126,7 +126,6 @@ export const ciKorean: Readonly<Record<string, string>> = {
     '표준 입력이 터미널입니다. 배포를 파이프로 넘기세요. 예: helm template CHART | {0} check -',
   'standard input is empty; did the command before the pipe fail?':
     '표준 입력이 비어 있습니다. 파이프 앞의 명령이 실패하지 않았는지 확인하세요',
-  'Check each pull request with GitHub Actions': 'GitHub Actions로 풀 리퀘스트마다 검사',
   'Use faultline.yaml, or find the deployment in this folder': 'faultline.yaml을 쓰거나 이 폴더에서 배포를 찾음',
   'Fail on serious findings, and write SARIF': '심각한 문제점이 있으면 실패하고, SARIF를 씀',
   'Fail only on regressions against an earlier --json report': '이전 --json 보고서보다 나빠졌을 때만 실패',

@@ -6,9 +6,10 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Merge override files and set variables': '서로를 바꾸는 파일들과 변수',
   'Use one Compose file per machine': '서버마다 Compose 파일 하나씩',
   'Test a deployment:': '배포 시험:',
-  'Find and reproduce failures:': '실패 찾기와 재현:',
-  'Write scenarios:': '시나리오 작성:',
-  'Study Redis:': 'Redis 살펴보기:',
+  'Write and run scenarios:': '시나리오 작성과 실행:',
+  'Check invariants:': '불변 조건 검사:',
+  'Watch and learn:': '보고 배우기:',
+  'Compare with real servers:': '실제 서버와 비교:',
   'Help:': '도움말:',
   'Examples:': '예:',
   'Show help for a command': '도움말 보기',
@@ -63,10 +64,7 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Search for failures and shrink them': '위반과 최악의 경우를 찾아서 줄이기',
   'Replay a saved failure exactly': '저장한 실패를 그대로 재생',
   'Test which faults each quorum survives': '쿼럼별로 어떤 장애를 견디는지 시험',
-  'Test common claims about Redis': 'Redis에 관한 통념 검증',
-  'Write an HTML report to view or share': '그 실행을 보거나 보낼 수 있는 페이지',
   'Open a saved failure in the web UI': '저장한 실패를 브라우저 타임라인으로',
-  'Run the engine on real TCP': '엔진을 실제 TCP로',
   'Run one seed and print the report': '한 번 실행하고 보고',
   'Run 200 seeds on your deployment': '내 배포를 시드 200개로 실행하고 분포 보기',
   'Write an HTML report to share': '보낼 수 있는 실행 페이지',
@@ -90,7 +88,8 @@ export const helpKorean: Readonly<Record<string, string>> = {
     '`faultline run --save`, `explore`, `shrink`가 만든 파일',
   'Load the custom invariants and workloads that the run used': '실행을 만들 때 쓴 사용자 검사와 워크로드 모듈',
   'Load the property module that the run used': '실행을 판정한 속성 모듈',
-  'Serve the web UI on 127.0.0.1 until you press Ctrl-C': '127.0.0.1에서 브라우저 타임라인 열기, Ctrl-C로 종료',
+  'Serve the timeline, the course and the sandbox on 127.0.0.1 until you press Ctrl-C':
+    '127.0.0.1에서 타임라인, 강좌, 샌드박스 열기. Ctrl-C로 종료',
   'File to open: a saved run, failure, report, trace, JSON scenario or Compose file':
     '바로 열 파일: 저장한 실행, 실패, 보고서, 트레이스, JSON 시나리오, Compose 파일',
   'Listen on this port (default: any free port)': '열 포트(기본값: 비어 있는 포트)',
@@ -183,8 +182,8 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Shrink only the plan': '계획만 줄이기',
 
   // Help for `check`.
-  'Run every fault against your deployment, with several seeds, and report downtime and data loss':
-    '내 배포가 무엇을 견디고 무엇을 잃는지, 장애마다 여러 시드로 실행해서 점검',
+  'Inject crashes, pauses, power loss and partitions into your deployment, and report downtime and data loss':
+    '내 배포에 크래시, 일시 정지, 전원 차단, 네트워크 단절을 주입하고 중단 시간과 데이터 유실을 보고',
   'Run every single fault in full with this many seeds (default: up to 12 as needed, and interchangeable faults once)':
     '모든 단일 장애를 이 수만큼의 시드로 끝까지 실행 (기본값: 필요에 따라 최대 12개, 서로 바꿔도 같은 장애는 한 번만)',
   'Also run every pair of simultaneous faults': '두 장애가 한꺼번에 일어나는 경우도 모두',
@@ -246,9 +245,9 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Print one line per scenario, plus any differences': '하나마다 한 줄과 다른 점만 출력',
   'Find out which faults your deployment survives': '내 배포가 어떤 장애를 견디는지 확인',
   'Use it as a CI gate': 'CI에서 통과 조건으로 사용',
-  'Run the default scenario': '기본 시나리오 실행',
-  'Run the same scenario with another seed': '같은 시나리오를 다른 시드로 실행',
-  'Run the default scenario on your deployment': '내 배포로 기본 시나리오 실행',
+  'Write a failover test to edit': '고쳐 쓸 수 있는 페일오버 테스트 만들기',
+  'Take the course on failover': '페일오버 강좌 듣기',
+  'Search your build for bugs': '직접 빌드한 서버에서 버그 탐색',
   'Print all report tables': '보고서의 모든 표를 출력',
   'Scenario name, JSON scenario, saved run, or deployment (Compose file, Helm values, Kubernetes manifests, redis.conf)':
     '시나리오 이름이나 JSON, 저장한 실행, 또는 배포: Compose 파일, Helm 값, Kubernetes 매니페스트, redis.conf',
