@@ -5,7 +5,7 @@
  * - `explore` runs a scenario with many seeds, and `expectHolds` throws if one of them failed.
  * - `runScenario` runs it once, and `findCauses` finds what its loss or downtime depends on.
  * - `app` adds your application to the runs.
- * - `deployment` loads your Compose file, Helm values or redis.conf, and `checkDeployment` injects every fault into it.
+ * - `deployment` loads your Compose file, Helm values or redis.conf, and `checkDeployment` injects faults into it.
  * - `up` serves a deployment on real ports, for tests that make their own connections.
  * - `defineScenario` describes a scenario of your own.
  *

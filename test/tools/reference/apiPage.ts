@@ -10,6 +10,22 @@ const MAIN = 'faultline';
 /** The entry point whose exports are listed by name only. */
 const ENGINE = 'faultline/engine';
 
+/** The exports that the page opens with, and what each is for. */
+const ESSENTIALS: readonly (readonly [name: string, purpose: string])[] = [
+  ['simulate', 'run a test with your own Redis client in simulated time'],
+  ['Simulation', 'wait, spawn tasks and state invariants in such a test'],
+  ['Faults', 'kill, pause or partition servers in such a test'],
+  ['FaultlineMatchers', 'bound data loss and downtime with `expect`'],
+  ['defineScenario', 'describe a deployment and a plan of faults'],
+  ['sentinelTopology', 'build a Sentinel deployment'],
+  ['runScenario', 'run a scenario once'],
+  ['explore', 'run a scenario with many seeds'],
+  ['expectHolds', 'fail a test if one of those runs failed'],
+  ['app', 'add a whole Node.js application to a scenario'],
+  ['checkDeployment', 'check a Compose file, Helm values or manifests'],
+  ['up', 'serve a deployment on real ports'],
+];
+
 /** The sections of the main entry point. An export is in the first one that matches the path of its source. */
 const PURPOSES: readonly (readonly [heading: string, source: RegExp])[] = [
   ['Tests', /^scenarios\/api\/(?:explore|runScenario|app|up|libraryCheck)\.ts/],
@@ -178,10 +194,22 @@ const entrySection = (entry: string, exports: readonly Export[], main: readonly 
   ];
 };
 
+const essentials = (entries: ReadonlyMap<string, readonly Export[]>): string =>
+  table(
+    ['name', 'from', 'use it to'],
+    ESSENTIALS.map(([name, purpose]) => {
+      const [entry] = [...entries].find(([, exports]) => exports.some((one) => one.name === name)) ?? [];
+      if (entry === undefined) throw new Error(`no entry point exports ${name}`);
+      return [link(code(name), name), code(entry), purpose];
+    }),
+  );
+
 export const apiPage = (): string => {
   const entries = entryPoints();
   return page([
     ...pageHead('Library reference', 'the declarations in the source'),
+    'Most tests need only these names:',
+    essentials(entries),
     `Entry points: ${[...entries.keys()].map((entry) => link(code(entry), entry)).join(', ')}. ` +
       "`import 'faultline/vitest'` exports nothing and adds the matchers to Vitest's `expect`. " +
       '[library.md](library.md) is the guide, and [json.md](json.md) lists the fields of reports.',
