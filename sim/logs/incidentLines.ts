@@ -36,7 +36,7 @@ const TURNING_POINTS: readonly LogStatement['kind'][] = [
 ];
 const EVENTS_MIN = 5;
 /**
- * The assumptions behind log inferences that a short report omits, because they are rarely false or would not change
+ * The assumptions that a short report does not print next to a conclusion. They are rarely false, or would not change
  * what the reader does.
  */
 const ROUTINE_ASSUMPTIONS: readonly Assumption[] = [
@@ -59,7 +59,9 @@ export interface IncidentLine {
   readonly statements: readonly LogStatement[];
 }
 
-/** Groups an incident's statements that are not timeline events by topic. */
+/**
+ * Groups an incident's statements by topic, such as cause or data loss. Statements about timeline events are skipped.
+ */
 export const incidentLines = ({ statements }: LogIncident): readonly IncidentLine[] =>
   groupBy(
     statements.filter(({ event }) => event === undefined),
@@ -67,8 +69,8 @@ export const incidentLines = ({ statements }: LogIncident): readonly IncidentLin
   ).map((same) => ({ title: titleOf(same[0].topic), statements: same }));
 
 /**
- * Returns an incident's events in time order. If there are more than `max`, prefers turning points, causes and the
- * first of each kind.
+ * Returns an incident's events in time order. If there are more than `max`, it prefers to keep turning points (such as
+ * a promotion), causes, and the first event of each kind.
  */
 export const eventsOf = ({ statements }: LogIncident, max: number = Infinity): readonly LogStatement[] => {
   const all = statements
@@ -128,8 +130,8 @@ export const bySeverity = (incidents: readonly LogIncident[]): readonly LogIncid
 };
 
 /**
- * Returns a statement if all data or no data was lost. Other losses cannot be proven, since they depend on what clients
- * wrote.
+ * Returns a sentence for the headline if an incident lost all data or no data. Other amounts of loss cannot be proven,
+ * since they depend on what clients wrote.
  */
 const provenLoss = ({ loss, statements }: LogIncident, isAlone: boolean): readonly CitedStatement[] => {
   const proof = statements.find(({ topic }) => topic === 'loss');

@@ -3,7 +3,7 @@ import { ctimeText } from '../../engine/core/dateText.ts';
 import { MS_PER_DAY, MS_PER_MINUTE, MS_PER_SECOND } from '../../engine/core/units.ts';
 
 export const MONTHS = 'Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec';
-/** The year assumed for log lines without a year, as before Redis 5. It is a leap year. */
+/** The year assumed for log lines that have none, such as those of versions before Redis 5. It is a leap year. */
 export const NO_YEAR = 2000;
 /** Time zones differ by multiples of this. */
 export const ZONE_STEP_MS: number = 15 * MS_PER_MINUTE;

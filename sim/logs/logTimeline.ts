@@ -190,7 +190,7 @@ export const timelineOf = (events: readonly LogEvent[]): readonly TimelineRow[] 
 };
 
 /**
- * The kinds of log events that always get their own timeline row, and after which no repeat is merged into an earlier
- * row.
+ * The kinds of log events that always get their own timeline row. After one of them, a repeated event starts a new row
+ * instead of being merged into an earlier one.
  */
 const CHANGES: readonly string[] = ['starting', 'sentinelUp', 'role', 'switched', 'cleared', 'clusterUp'];

@@ -29,7 +29,10 @@ export interface Unexplained extends Statement, LogLocation {
 
 /** A log line is relevant to an incident of its server if the two are within this time of each other. */
 const NEAR_MS = 60 * MS_PER_SECOND;
-/** The number of lines before an incident that are checked for repeats that last into the incident. */
+/**
+ * How many unexplained lines before an incident are checked. An earlier line matters if it was still being repeated
+ * around the time of the incident.
+ */
 const EARLIER_MAX = 200;
 const HEALTHY: readonly string[] = [
   ...START_MESSAGES,
@@ -56,7 +59,10 @@ const strayPhrase = ({ kind, signal }: UnorderedLine): Phrase => {
     : said`This line has over ${RECORD_LENGTH_MAX} characters, and was skipped.`;
 };
 
-/** Returns whether a warning is part of the long report after an assertion or signal, which the crash event covers. */
+/**
+ * Returns whether a warning is part of the long crash report that Redis logs after a failed assertion or a fatal
+ * signal. The crash event already explains such lines.
+ */
 const isOfCrashReport = (history: LogHistory, { kind, node, atMs }: LogEvent): boolean =>
   kind === 'warning' &&
   history

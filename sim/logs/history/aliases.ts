@@ -37,7 +37,8 @@ export class Aliases {
   /** The addresses that were attributed to a server only because it was the sole primary in the logs. */
   readonly assumed: Set<string> = new Set();
   /**
-   * The addresses assigned on a single coincidence: a replica requested a sync just as its primary logged that address.
+   * The addresses that were attributed to a replica on one piece of evidence only: the replica logged a sync request
+   * just as its primary logged a request from that address.
    */
   readonly likely: Set<string> = new Set();
   private readonly claims: Map<string, Set<string>> = new Map();
@@ -168,7 +169,7 @@ const hasSnapshotAt = (starts: readonly NodeLogEntry[], atMs: number): boolean =
     .some((start) => Math.abs(start.atMs - atMs - nearestMultiple(start.atMs - atMs, ZONE_STEP_MS)) <= EXCHANGE_MS);
 
 /**
- * Works out which server has an address from replication IDs. A replica that receives an ID has connected to the
+ * Uses replication IDs to work out which server has an address. A replica that receives an ID has connected to the
  * primary that created the ID, or to a replica of that primary.
  */
 const claimByHistory = (aliases: Aliases, all: readonly NodeLogEntry[]): void => {
@@ -229,7 +230,8 @@ const equateInCluster = (aliases: Aliases, { name: node, entries }: LoggedNode):
     const [first = '', second = ''] = groups;
     if (name === 'electionStarted') epoch = first;
     if (name === 'electionWon') wonEpoch = epoch;
-    // Each epoch has one winner, so a failover with the epoch that this node won names this node's ID.
+    // Each epoch has one winner. If this node won the epoch of a logged failover, the new primary's ID in that line is
+    // this node's ID.
     if (name === 'shardFailover' && message.endsWith(`config epoch of ${wonEpoch}`)) aliases.claim(second, node);
     else if (name === 'failed' || name === 'toldFailed') failed.set(name === 'failed' ? first : second, ms);
     else if (name === 'addressUpdated') aliases.equate(first, second);
@@ -289,8 +291,8 @@ export const claimByTime = (aliases: Aliases, all: readonly NodeLogEntry[]): voi
   };
   match(named(SENTINEL_EVENT.stateWaitPromotion), bySentinel('promoted'));
   match(named(SENTINEL_EVENT.convertToReplica, SENTINEL_EVENT.reconfSent), bySentinel('following'));
-  // Use only the requests of a sole or just-restarted replica. Other replicas request syncs together, and incomplete
-  // logs could pair them wrongly.
+  // Use a sync request only if its replica is the only one or has just restarted. Otherwise several replicas request
+  // syncs at the same time, and with incomplete logs a request could be paired with another replica's address.
   const replicas = new Set(all.filter(({ entry }) => entry.role === 'S').map(({ node }) => node));
   const restarts = named('ready').filter(({ node, atMs }) => atMs > (node.entries[0]?.ms ?? 0) + RETRY_MS);
   const requests = named('resumeAsked', 'syncAsked').map((entry) => ({ ...entry, address: entry.primary }));
@@ -314,7 +316,7 @@ export const claimByTime = (aliases: Aliases, all: readonly NodeLogEntry[]): voi
   const wins = named('electionWon');
   const won = named('electionStarted').filter((entry) => near(entry, wins, ANNOUNCED_MS));
   match(named('voteGranted'), won, isOfSame);
-  // A node of a cluster logs a failover when it sees that a former primary has become a replica of the successor.
+  // A cluster node logs a failover when it sees that a former primary has become a replica of the new primary.
   const demotions = named('reconfigured').filter(({ entry }) => entry.role === 'M');
   match(named('shardFailover'), demotions, isOfSame, ANNOUNCED_MS);
 };

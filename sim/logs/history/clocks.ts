@@ -15,14 +15,15 @@ interface ExchangeSide {
   readonly key: string;
   readonly side: 'sent' | 'received' | 'either';
   /**
-   * How reliably `key` pairs this line with the other server's line. It identifies both servers (`exact`) or one
-   * (`likely`), may match an unrelated line (`vague`), or pairs lines that may be seconds apart (`loose`).
+   * How reliably `key` pairs this line with the other server's line. An `exact` key identifies both servers, and a
+   * `likely` key identifies one. A `vague` key may also match an unrelated line. A `loose` key pairs lines that may be
+   * logged seconds apart.
    */
   readonly fit: 'exact' | 'likely' | 'vague' | 'loose';
 }
 
 export interface Clock {
-  /** How far this server's clock is ahead of the majority's. */
+  /** How far this server's clock is ahead of the time on which most servers agree. */
   readonly aheadMs: number;
   /** A group number shared by servers whose clocks have been compared, directly or through others. */
   readonly group: number;
@@ -159,8 +160,8 @@ const samplesOf = (marks: readonly (ExchangeSide & NodeLogEntry)[]): readonly Sa
  */
 const bestOf = (all: readonly Sample[]): Sample | null => {
   const samples = all.slice(0, SAMPLES_MAX);
-  // A retried request can be paired with the wrong line of the other log. So accept a clock offset only from a message
-  // that occurs once, or if it equals a time zone difference.
+  // A retried request can be paired with the wrong line of the other log. So accept a clock offset only if it comes
+  // from a message that occurs once, or if it equals a time zone difference.
   const isSound = ({ aheadMs, errorMs, weight }: Sample): boolean =>
     weight > WEIGHT.vague || Math.abs(aheadMs - nearestMultiple(aheadMs, ZONE_STEP_MS)) <= errorMs;
   const scored = samples.filter(isSound).map((sample): Sample => {

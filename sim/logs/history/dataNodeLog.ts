@@ -49,8 +49,8 @@ export class DataNodeLog {
   /** The cluster ID of the node's primary, used if the log does not show the primary's address. */
   private primaryId = '';
   /**
-   * The node's last vote in a cluster election. `failed` holds the ID of the only node then marked FAIL, and when it
-   * was marked.
+   * The node's last vote in a cluster election. `failed` holds the ID of the only node that was marked FAIL at the time
+   * of the vote, and the time of that mark.
    */
   private vote: { readonly candidate: string; readonly ms: number; readonly failed: [string, number] } | null = null;
   private loaded: LoadedData = { ...NOTHING, source: 'unknown' };
@@ -74,8 +74,8 @@ export class DataNodeLog {
   }
 
   /**
-   * Whether the node is starting up at log entry `index`. An error in loading a snapshot proves this for a primary,
-   * which loads snapshots only at start-up.
+   * Whether the node is starting up at log entry `index`. A primary loads snapshots only at start-up, so a primary that
+   * logs an error in loading a snapshot must be starting.
    */
   isStartingAt(index: number): boolean {
     const { name, role } = this.node.entries[index] as Entry;
@@ -148,8 +148,8 @@ export class DataNodeLog {
         this.loaded = first === 'disk' ? { ...this.loaded, source: 'snapshot' } : { ...NOTHING, source: 'aof' };
         return [{ kind: 'dataLoaded', forMs: Number(second) * MS_PER_SECOND }];
       case 'loading': {
-        // Report the load now if the log lacks its end, but only at start-up: a replica also loads a snapshot in a full
-        // sync.
+        // If no later line reports that loading finished, report the load here. Do so only at start-up, because a
+        // replica also loads a snapshot in a full sync.
         this.isStarting ||= first === '';
         const next = this.findAhead(index + 1, ['loading', 'loaded', 'starting'], Infinity);
         return this.isStarting && (next?.name ?? 'starting') === 'starting' ? [{ kind: 'dataLoaded', forMs: 0 }] : null;
@@ -247,7 +247,7 @@ export class DataNodeLog {
     { name, groups: [first = '', second = ''], ms, role }: Entry,
     index: number,
   ): readonly LogHappening[] | null {
-    // A replica that loads its snapshot logs the same as a primary that is demoted.
+    // A replica that loads its snapshot at start-up logs the same message as a primary that is demoted.
     if (!ROLE_CHANGE_MESSAGES.includes(name) || (name === 'demoting' && this.isLoading(index))) return null;
     this.isStarting = false;
     const { subject } = this;
@@ -385,8 +385,8 @@ export class DataNodeLog {
   }
 
   /**
-   * Infers that the candidate this node voted for was promoted. `hasWon` is true if the cluster came up right after the
-   * vote, or the failed node returned without slots.
+   * Infers that the candidate this node voted for was promoted, if `hasWon` is true. Callers set it if the cluster came
+   * up right after the vote, or if the failed node returned without slots.
    */
   private inferPromotion(hasWon: boolean): readonly LogHappening[] {
     const { vote } = this;

@@ -5,7 +5,10 @@ import type { DomainEventBody, EventPeer, Origin } from '../../events/domainEven
 import type { Entry } from '../read/logCollector.ts';
 import type { Instance } from './sentinelEvent.ts';
 
-/** The text of `clusterDown` if the server logs that a slot is not served, rather than that it is in a minority. */
+/**
+ * The `text` of a `clusterDown` event whose logged reason is a slot that no node serves. The other possible reason is
+ * that the server is in a minority partition.
+ */
 export const UNSERVED = 'unserved';
 
 /** The data that a server had loaded when it became ready. */
@@ -63,15 +66,15 @@ export type LogHappening = (
   | ((ProcessLogEvent | ReplicationLogEvent | FailoverLogEvent) & Pick<DomainEventBody, 'monitored' | 'text'>)
 ) & {
   /**
-   * The primary that the event concerns: the logging node itself, or the primary of that sentinel or replica. Empty if
-   * unknown.
+   * The primary that the event concerns: the logging node if it is a primary, or else the primary that it monitors or
+   * replicates from. Empty if unknown.
    */
   readonly subject?: string;
   /** For a sentinel event, the kind of instance that it concerns. */
   readonly instance?: Instance;
   /**
-   * The initiator of a role change: a sentinel's name, `sentinel` if that is unknown, `client` or `cluster`. For
-   * `toldFailed`, the sender of the FAIL message.
+   * The initiator of a role change: a sentinel's name, `sentinel` for a sentinel whose name is unknown, `client` or
+   * `cluster`. For `toldFailed`, it is the sender of the FAIL message.
    */
   readonly by?: string;
   /** Whether a demotion has no logged reason, as when a cluster node without slots becomes a replica. */
@@ -155,7 +158,8 @@ const QUIET: ReadonlySet<LogEvent['kind']> = new Set<LogEvent['kind']>([
 ]);
 
 /**
- * Whether a report must describe the event or list it as unexplained, unless it is part of a server's initial setup.
+ * Whether an event matters enough that a report must describe it or list it as unexplained. Callers make an exception
+ * for events of a server's initial setup.
  */
 export const isNotable = ({ kind }: LogEvent): boolean => !QUIET.has(kind);
 

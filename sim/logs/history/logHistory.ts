@@ -48,8 +48,8 @@ const LOOKAHEAD = 20;
 const ANNOUNCED_MS_MAX = 60_000;
 
 /**
- * Evidence that a server did not log something in a period: its log events just before and after the period. It is
- * valid only if the log has no gaps.
+ * Evidence that a server did not log some event during a period. `around` holds the server's log events just before and
+ * just after the period. The evidence is valid only if the log has no gaps.
  */
 export interface Absence {
   readonly around: readonly [LogEvent, LogEvent];
@@ -70,7 +70,8 @@ export class LogHistory {
   readonly jumps: Entry[] = [];
   readonly states: ServerStates;
   /**
-   * For each server, the events in which peers had a connection to it refused, marked it as down, or cleared that mark.
+   * For each server, the events that show whether its peers saw it as down: it refused a peer's connection, a peer
+   * marked it as down, or a peer cleared that mark.
    */
   readonly signsOfFailure: ReadonlyMap<string, readonly LogEvent[]>;
   private readonly setup: ReadonlySet<LogEvent>;
@@ -142,8 +143,8 @@ export class LogHistory {
   }
 
   /**
-   * Returns evidence that a node logged none of `kinds` in a period, or null if it did or its log does not span the
-   * period.
+   * Returns evidence that a node logged no event of the given `kinds` in a period. Returns null if the node logged such
+   * an event, or if its log does not span the period.
    */
   absent(kinds: readonly LogEvent['kind'][], node: string, fromMs: number, toMs: number): Absence | null {
     const events = this.of(node);
@@ -154,7 +155,10 @@ export class LogHistory {
     return before !== undefined && after !== undefined && isAbsent ? { around: [before, after] } : null;
   }
 
-  /** Returns the end of a sentinel's failover delay on the common clock, or NaN if the log line does not give it. */
+  /**
+   * Returns the time at which a sentinel's "Next failover delay" ends, corrected for the sentinel's clock offset.
+   * Returns NaN if the log line gives no time.
+   */
   delayEndOf({ node, atMs, text = '' }: LogEvent): number {
     const aheadMs = [...this.clocks].find(([{ name }]) => name === node)?.[1].aheadMs ?? 0;
     return atMs + timeOfDayMs(text) - ((atMs + aheadMs) % MS_PER_DAY);
@@ -255,7 +259,8 @@ const withLaterNames = (events: readonly LogEvent[]): readonly LogEvent[] => {
     .toReversed()
     .map((event) => {
       const { node, kind, subject, entry } = event;
-      // Repeated failures are merged into their first line, which may precede the first logged connection attempt.
+      // Repeated connection failures are merged into one event, which has the time of the first failure. That time may
+      // precede the first "Connecting" line, which names the primary.
       const dial = kind === 'connectFailed' ? dials.get(node) : undefined;
       if (kind === 'connecting') dials.set(node, event);
       if (subject === '' && dial !== undefined && dial.atMs <= event.untilMs) primaries.set(node, dial.subject);

@@ -73,14 +73,18 @@ const oldestFirst = (entries: readonly Entry[]): readonly Entry[] => {
 };
 
 /**
- * The maximum number of backward time steps treated as clock jumps. With more, the lines are assumed to be unsorted.
+ * A log's timestamps may go backwards this many times, and each time is treated as a clock jump. If they go backwards
+ * more often, the lines are assumed to be unsorted.
  */
 const JUMPS_MAX = 3;
 const JUMP_MS_MIN = 250;
 
 /**
- * Keeps log lines in order after a clock was set back, by shifting the later timestamps forward. An older log appended
- * to a newer one is not shifted: it begins before the first line, and does not follow the start of its own process.
+ * Keeps log lines in order after a clock was set back, by shifting the later timestamps forward.
+ *
+ * Timestamps also go backwards where an older log was appended to a newer one, and those lines are not shifted. Such a
+ * log is recognised by two signs: it begins before the first line of the input, and no earlier line shows the start of
+ * its process.
  */
 const withoutJumps = (entries: readonly Entry[], onJump: (entry: Entry) => void): readonly Entry[] => {
   const jumps = entries.filter((entry, index) => {
@@ -162,8 +166,8 @@ const idOf = ({ entries }: LogSegment): string | undefined =>
   entries.findLast(({ name }) => name === 'sentinelId')?.groups[0];
 
 /**
- * Whether pasted text continues with a different sentinel ID. That more likely means another sentinel than a lost
- * configuration file.
+ * Whether `next` is pasted text with a different sentinel ID than `chain`. A sentinel that loses its configuration file
+ * gets a new ID too, but a second sentinel is the more likely explanation.
  */
 const isOtherSentinel = (chain: LogSegment, next: LogSegment): boolean =>
   next.label === '' && firstOf(next).followsText && (idOf(chain) ?? idOf(next)) !== (idOf(next) ?? idOf(chain));
@@ -196,8 +200,8 @@ const joined = (stretches: readonly LogSegment[]): readonly LogSegment[] => {
     const ended = recent
       .filter((chain) => isRestart && lastOf(chain).ms <= first.ms && (chain.port ?? port) === (port ?? chain.port))
       .filter((chain) => !isOtherSentinel(chain, next) && !isOutOfOrder(firstOf(chain), next));
-    // If the earlier log segments never overlap, continue the last: they may be one server whose restarts are missing
-    // from the log.
+    // If the earlier log segments never overlap in time, append this segment to the last of them. They may all come
+    // from one server whose restarts are missing from the log.
     const isSeries =
       !first.followsText &&
       ended.length === chains.length &&
@@ -223,7 +227,8 @@ const namesOf = (stretches: readonly LogSegment[]): readonly string[] => {
     const { stem, label, isSentinel } = stretch;
     const parts = stem.split('/').filter((part) => !NO_NAME.test(part));
     const paths = parts.map((_, index) => parts.slice(-1 - index).join('/'));
-    // For a generic file name, use its folder or number only if that is needed to distinguish it.
+    // If the file name is generic, such as `out2.log`, prefer the name "server" or "sentinel". Use the file's folder or
+    // number only if that name is not unique.
     if (NO_NAME.test(stem.replace(/^.*\/|(?<=[a-z])[-_ (]{0,2}\d\d?\)?$/gi, '')))
       paths.unshift(isSentinel ? 'sentinel' : 'server');
     const own = label === '' ? paths : [label, ...paths.map((path) => `${path}/${label}`)];
@@ -246,7 +251,10 @@ const namesOf = (stretches: readonly LogSegment[]): readonly string[] => {
     .map((name) => (name.endsWith('#1') && numbers.get(name.slice(0, -2)) === 1 ? name.slice(0, -2) : name));
 };
 
-/** The maximum number of unannounced changes of the role letter before a log is assumed to mix several servers. */
+/**
+ * The number of times that the role letter (M or S) may change without a logged role change. With more changes, the log
+ * is assumed to mix several servers.
+ */
 const FLIPS_MAX = 4;
 
 const isMixed = (entries: readonly Entry[]): boolean => {

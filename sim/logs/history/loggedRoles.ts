@@ -1,5 +1,5 @@
 /**
- * The role of a data node over time. A role lasts until its own log shows another.
+ * The role of a data node over time. A role lasts until the node's own log shows a different role.
  *
  * A crash may leave no log line. After a process's last line, the node is therefore `down` once peers mark it as down
  * or have connections refused. If it restarts without such evidence, its role in between is `unknown`.

@@ -1,4 +1,7 @@
-/** The parts of a sentinel's event: `kind name address port`, and `@ name address port` unless it is about the primary. */
+/**
+ * Parses a sentinel's event lines. An event describes its instance as `kind name address port`. For a replica or a
+ * sentinel, `@ name address port` follows, which describes the monitored primary.
+ */
 import { INSTANCE_WORD, SENTINEL_EVENT } from '../../../engine/index.ts';
 import type { Entry } from '../read/logCollector.ts';
 
@@ -48,7 +51,7 @@ export const sentinelEventOf = ({ name, groups: [event = '', detail = ''] }: Ent
 export const senderOf = (client: string): string => / name=sentinel-(\w{8})-cmd/.exec(client)?.[1] ?? '';
 
 /**
- * Whether a logged client is not a sentinel, which always sends its commands in MULTI. The client name is unreliable:
- * Valkey hides it, and setting it can be forbidden.
+ * Whether a logged client is not a sentinel. A sentinel always sends its commands in MULTI, so a client outside MULTI
+ * is not one. The client name is unreliable: Valkey hides it, and setting it can be forbidden.
  */
 export const isNonSentinelClient = (client: string): boolean => client.includes(' multi=-1');

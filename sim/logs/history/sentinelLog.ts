@@ -169,8 +169,8 @@ export class SentinelLog {
   }
 
   /**
-   * Decodes the last stage of a failover that this sentinel leads. If the log lacks the promotion, the stage's first
-   * line implies it.
+   * Decodes the last stage of a failover that this sentinel leads, in which it reconfigures the replicas. If the log
+   * has no line for the promotion, the promotion is inferred from the first line of this stage.
    */
   private decodeFailoverProgress({ event, monitored, primary }: SentinelEvent, index: number): LogHappening | null {
     const watch = this.watchOf(monitored);
@@ -218,8 +218,8 @@ export class SentinelLog {
       case SENTINEL_EVENT.abortNotElected: {
         watch.isRequested = false;
         const { votes, known, quorum } = this.tally(watch);
-        // A leader needs the quorum and a majority. If it lost despite the quorum, it must know at least twice as many
-        // sentinels as voted for it.
+        // A leader needs both the quorum and a majority. If this sentinel reached the quorum and still lost, it lacked
+        // the majority. It must then know at least twice as many sentinels as voted for it.
         const isMinority = quorum > 0 && votes >= quorum && this.epoch <= watch.attempt;
         return { kind: 'notElected', ...peer, votes, quorum, known: Math.max(known, isMinority ? 2 * votes : 0) };
       }

@@ -2,7 +2,7 @@
  * The states of each data node over time, from its own log: why it could not accept writes, and the state of its
  * replication link.
  *
- * | hindrance  | begins with                          | ends with                         |
+ * | reason     | begins with                          | ends with                         |
  * |------------|--------------------------------------|-----------------------------------|
  * | `process`  | a shutdown, a fatal error or a start | being ready, or a failed shutdown |
  * | `role`     | becoming a replica                   | becoming a primary                |
@@ -103,8 +103,8 @@ export class ServerStates {
   }
 
   /**
-   * Returns the event at which a replica lost its link to `primary`, if the link was down at `atMs`. Either side may
-   * have logged it.
+   * Returns the event at which a replica lost its link to `primary`, if the link was down at `atMs`. The event may come
+   * from the log of the replica or of the primary.
    */
   linkLoss(replica: string, primary: string, atMs: number): LogEvent | undefined {
     const { history } = this;

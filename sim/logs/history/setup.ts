@@ -1,4 +1,7 @@
-/** The events with which a new server begins: its start without files, its first connections, and its first syncs. */
+/**
+ * Finds the log events of a new server's initial setup: its start without data files, its first connections, and its
+ * first syncs.
+ */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
 import { type LogEvent, isKind, isNotable, isRoleChange, isTransientLinkError } from './logEvent.ts';
@@ -50,8 +53,9 @@ export const setupIn = (events: readonly LogEvent[]): readonly LogEvent[] => {
     (event) =>
       isNewMember && (event.kind === 'roleDiffers' || isRoleChange('demoted')(event)) && event.by !== 'cluster',
   );
-  // Replicas that ask for an unknown replication ID are normal in a new cluster, but only if it comes up. Otherwise
-  // this may be a primary that lost its files and is emptying its old replicas.
+  // In a new cluster, it is normal for replicas to ask for an unknown replication ID. Treat such requests as setup only
+  // if the cluster comes up. If it does not, this node may be a primary that lost its files and is emptying its old
+  // replicas.
   const up = life.find(isKind('clusterUp'));
   const joined = isNewMember && up !== undefined && joining === undefined ? life.filter(isKind('otherHistory')) : [];
   const isNewReplica = start?.isEmpty === true && (!start.isPrimary || joining !== undefined);

@@ -1,6 +1,6 @@
 /**
- * Assigns each reportable event to one incident, preferring a primary's failure or failover (an episode) if it belongs
- * to one.
+ * Assigns each reportable log event to one incident. An event that is part of a primary's failure or failover (an
+ * episode) goes to that incident. The remaining events form lesser incidents, such as a replica's failed sync.
  */
 import { MS_PER_DAY } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
@@ -32,7 +32,10 @@ const CONCURRENT_MAX = 50;
 interface EpisodeWindow {
   readonly episode: Episode;
   readonly atMs: number;
-  /** The time at which the shard was available again. `untilMs` also covers the rejoining of a former primary. */
+  /**
+   * The time at which the shard was available again. `untilMs`, the end of the period, is later: it also allows time
+   * for a former primary to rejoin as a replica.
+   */
   readonly servedMs: number;
   readonly untilMs: number;
 }
@@ -79,7 +82,10 @@ const ownersIn = (
     const near = [lastUpTo(byNode.get(node) ?? [], atMs - 2 * LATE_MS), ...begun];
     return near.find((one) => atMs <= (one?.servedMs ?? -Infinity)) ?? near.at(-1);
   };
-  /** Finds the outage that contains a period. Events about a whole cluster or a sentinel are assigned in this way. */
+  /**
+   * Finds the primary failure whose outage contains a period. This assigns events that name no primary, such as a
+   * cluster going down or a sentinel entering TILT.
+   */
   const during = (fromMs: number, toMs: number, lateMs: number = 0): Episode | undefined =>
     lastBefore(claims, fromMs + LATE_MS, CONCURRENT_MAX).findLast(
       ({ servedMs, episode }) =>

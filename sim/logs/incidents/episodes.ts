@@ -3,6 +3,9 @@
  * until the shard is available again. Restarts and failovers are events within an episode, so a shard's episodes never
  * overlap.
  *
+ * The table shows how each kind of event affects the shard's latest episode, which is either open or closed. A report
+ * of a failure is "late" if it arrives just after the primary has recovered.
+ *
  * | episode | a failure of the primary           | a promotion                                | proof of service |
  * |---------|------------------------------------|--------------------------------------------|------------------|
  * | open    | is added                           | is added, with a new primary               | closes it        |
@@ -60,7 +63,10 @@ const isFailoverEvent = isKind('agreed', 'candidate', 'elected', 'notElected', '
 
 const isOpen = (episode: Episode | null | undefined): boolean => episode?.served === null;
 
-/** Whether the node marked FAIL was a replica, judged by its own log or, without that, by how the mark was cleared. */
+/**
+ * Whether the node that an event marks FAIL was a replica. The node's own log decides this. If that log does not show
+ * the role, the message that later cleared the FAIL mark decides.
+ */
 const isKnownReplica = (history: LogHistory, { subject, atMs, node }: LogEvent): boolean => {
   const own = history.isPrimaryAt(subject, atMs);
   if (own !== null) return !own;
@@ -78,8 +84,8 @@ const isKnownReplica = (history: LogHistory, { subject, atMs, node }: LogEvent):
 };
 
 /**
- * Whether a demotion only sets up a new replica: it directly follows the server's first start, with no evidence of
- * data.
+ * Whether a demotion is only the setup of a new replica. That is so if it directly follows the server's first start,
+ * and nothing suggests that the server had data.
  */
 export const isFirstDemotion = (history: LogHistory, event: LogEvent): boolean => {
   const [start, next] = history.all('role', event.node);
@@ -141,7 +147,8 @@ class Shards {
     const isOrdered = event.by !== undefined && event.by !== 'client';
     if (next !== '' && isOpen(shard.last) && (history.isPrimaryAt(next, event.atMs) ?? isOrdered))
       return this.replace(shard, next, event, history.of(next).length === 0);
-    // A restart resolves the down state, except in a cluster, where the other nodes must first clear FAIL.
+    // After a restart, the primary no longer counts as down. In a cluster, it counts as down until the other nodes
+    // clear FAIL.
     if (isRoleChange('started')(event) && !history.isCluster) shard.isMissed = false;
     if (isOwnRecovery(event) && !shard.isMissed) this.markAvailable(shard, event);
   }
@@ -246,8 +253,8 @@ class Shards {
   private promoted(event: LogEvent): void {
     const { node, subject } = event;
     const known = [this.shards.get(node), this.shards.get(subject)];
-    // Outside a cluster, assume that a promotion replaces the only failed primary, whatever name the replica used for
-    // it.
+    // Outside a cluster, if only one primary has failed, assume that the promoted replica replaces that primary. The
+    // replica may have known it under another name.
     const isUnknown = !this.history.isCluster && this.history.of(subject).length === 0;
     const [only, other] = isUnknown ? [...new Set(this.shards.values())].filter(({ last }) => isOpen(last)) : [];
     const shard =
@@ -263,8 +270,8 @@ class Shards {
   }
 
   /**
-   * Handles a promotion reported by another node, unless the new primary's own log is available. Such reports can
-   * arrive after the next failover.
+   * Handles a promotion that a node other than the new primary reports. The report is ignored if the new primary's own
+   * log is available, because such a report can arrive as late as after the next failover.
    */
   private announced(event: LogEvent, successor: string): void {
     const shard = this.of(event.subject);

@@ -17,8 +17,8 @@ import { BOOT_MS, type OutagePeriod, wasRunning } from './outageBounds.ts';
 import { firstFrom, lastUpTo, within } from '../within.ts';
 
 /**
- * The cause of a primary's failure. It restarted without a shutdown (`lost`), stopped replying without restarting
- * (`silent`), or may have done either (`unreachable`).
+ * The cause of a primary's failure. `lost` means that the primary restarted without a shutdown. `silent` means that it
+ * stopped replying but did not restart. `unreachable` means that the logs cannot tell these two apart.
  */
 export type FaultKind =
   | ('requested' | 'shutdown' | 'crashed' | 'killed' | 'lost')
@@ -94,7 +94,8 @@ const endedCause = (
 };
 
 /**
- * Returns a line that the primary logged while a peer could not reach it, including as a replica after the failover.
+ * Returns a line that the primary logged while a peer could not reach it, which shows that it kept running. The line
+ * may date from after the failover, when the server was already a replica.
  */
 const lineWhileUnreachable = (
   history: LogHistory,
@@ -174,8 +175,8 @@ const silentCause = (
 };
 
 /**
- * Explains an outage in which the primary ran as a replica. It still replies to PING, so sentinels take longer to fail
- * over.
+ * Explains an outage in which the server that should be the primary ran as a replica. Such a server still replies to
+ * PING, so sentinels take longer to fail over.
  */
 const wrongRole = (history: LogHistory, stretches: readonly OutagePeriod[], name: Wording): readonly LogStatement[] => {
   const [change] = stretches

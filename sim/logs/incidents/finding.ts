@@ -14,7 +14,10 @@ import type { Absence } from '../history/logHistory.ts';
 
 /** An input line that a statement cites as evidence. */
 export interface Citation extends LogLocation {
-  /** The message without its prefix and without passwords. Empty for a routine line, which only shows that its server ran. */
+  /**
+   * The log message without its prefix and without passwords. Empty for a routine line, which is cited only to show
+   * that its server was running.
+   */
   readonly text: string;
 }
 
@@ -65,8 +68,8 @@ export interface LogStatement extends CitedStatement {
   /** The kind of statement. Unlike the text, it is stable. Advice has the kind of the statement that it addresses. */
   readonly kind: ShownKind | InferredKind | UnknownKind;
   /**
-   * How the statement is supported: `shown` by the logs, `inferred` from them, `unknown` from them, or untested
-   * `advice`.
+   * How the statement is supported. The logs state it (`shown`), imply it (`inferred`) or leave it open (`unknown`).
+   * `advice` is a suggestion that has not been tested.
    */
   readonly basis: 'shown' | 'inferred' | 'unknown' | 'advice';
   /** The conditions that must be true for this inference from the logs to be right, such as "the logs have no gaps". */
@@ -74,8 +77,8 @@ export interface LogStatement extends CitedStatement {
   /** The identifiers of the conditions on which this inference depends, such as `complete` for logs without gaps. */
   readonly assumes?: readonly Assumption[];
   /**
-   * Present if the statement describes an event: its time, the most times that one server logged it, and the time of
-   * its last repeat.
+   * Present if the statement describes an event. `atMs` is the time of the event, and `untilMs` the time of its last
+   * repeat. `count` is how often it was logged by the server that logged it most often.
    */
   readonly event?: { readonly atMs: number; readonly count: number; readonly untilMs: number };
 }
@@ -197,8 +200,8 @@ export interface LoggedOutage {
 }
 
 /**
- * The data lost in an incident. `bytes` means at most `bytesMax` of the replication stream, and `some` an amount that
- * the logs do not show.
+ * The data lost in an incident. The extent `bytes` means that at most `bytesMax` bytes of the replication stream were
+ * lost. `some` means that the logs do not show the amount.
  */
 export interface LoggedLoss {
   readonly extent: 'none' | 'bytes' | 'some' | 'everything' | 'unknown';

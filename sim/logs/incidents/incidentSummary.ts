@@ -27,7 +27,11 @@ export const eventPhrase = ({ phrase, event }: LogStatement): Phrase =>
 
 const secondText = (ms: number): string => clockText(ms).slice(0, -2);
 
-/** Describes the primary's fault, if an event at the start of the outage shows it or other servers noticed it later. */
+/**
+ * Describes what happened to the primary, such as "The primary began to shut down". Returns undefined if the
+ * description needs a supporting event that the incident lacks. That event is either at the start of the outage, or a
+ * later report by another server.
+ */
 const faultPhrase = ({ node, statements, outage }: IncidentFindings, fault: FaultKind): Phrase | undefined => {
   const who = node === UNNAMED ? said`The primary` : said`The primary ${node}`;
   const has = (
@@ -50,8 +54,8 @@ const faultPhrase = ({ node, statements, outage }: IncidentFindings, fault: Faul
 };
 
 /**
- * Returns a sentence about what happened in an incident, and the statement to cite for it. The latter is undefined if
- * the statement about downtime is the evidence.
+ * Returns a sentence about what happened in an incident, and the statement whose log lines support that sentence. The
+ * statement is undefined if the lines cited for the downtime already support the sentence.
  */
 const describeIncident = (
   incident: IncidentFindings,

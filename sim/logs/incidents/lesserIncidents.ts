@@ -72,7 +72,7 @@ export const fillRateOf = (
 
 /**
  * Returns at most one piece of advice on failed replication. An output buffer overflow or a timeout takes priority over
- * a backlog that was too small, because it is the cause.
+ * a backlog that was too small, because the overflow or timeout is what broke the link.
  */
 const adviceFor = (history: LogHistory, events: Series, told: readonly LogStatement[]): readonly LogStatement[] => {
   const overflows = events.filter(isKind('overflowed'));
@@ -140,7 +140,8 @@ const brokenTransfer = (events: readonly LogEvent[]): readonly LogStatement[] =>
 };
 
 /**
- * Builds the incident for a series of one server's events. A sync ends it only if the link does not break again later.
+ * Builds the incident for a series of one server's events. A sync ends the incident only if the link does not break
+ * again later.
  */
 const serverIncident = (
   history: LogHistory,

@@ -1,9 +1,9 @@
 /**
  * Infers from logs which data was lost when a primary was replaced or restarted.
  *
- * Invariant: "no loss" requires lines that prove it, and none that contradict it. A byte count is the difference of two
- * offsets with the same replication ID. The stream also carries sentinel messages and unacknowledged writes, so the
- * count is an upper bound.
+ * Invariant: "no loss" requires lines that prove it, and none that contradict it. A count of lost bytes is the
+ * difference of two offsets with the same replication ID. The replication stream also carries sentinel messages and
+ * unacknowledged writes, so the count is an upper bound.
  */
 import type { Wording } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -23,7 +23,8 @@ export interface LoggedLossAnalysis {
 }
 
 /**
- * The input for analysing data loss: one failure of a primary and all its log events, including that server's return.
+ * The input for analysing data loss: one failure of a primary and all its log events, including those of the failed
+ * server's return.
  */
 interface LossContext {
   readonly history: LogHistory;
@@ -114,7 +115,7 @@ const afterRejoining = (given: LossContext): LoggedLossAnalysis | null => {
   if (asked.subject !== successor && history.of(asked.subject).length > 0) return null;
   if (asked.replicationId === branch?.replicationId && asked.offset > branch.offset)
     return bytesLost(given, asked.offset - branch.offset, asked, branch);
-  // A partial resync is granted only to a server that has nothing which its new primary lacks.
+  // A server is granted a partial resync only if its new primary has all of its writes.
   const isLastChange = tenures.length <= 2 && own.findLast(isKind('role'))?.subject === demotion.subject;
   if (result?.isFull !== false || result.subject !== successor) return null;
   if (!isLastChange || own.some(isKind('discarded', 'starting'))) return null;

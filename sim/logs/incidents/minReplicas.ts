@@ -20,7 +20,10 @@ export const minReplicasIn = (history: LogHistory): GivenSetting | null => {
   return Number(setting?.value) > 0 ? setting : null;
 };
 
-/** Returns the event at which a primary that had no replicas at `sinceMs` reached `min-replicas-to-write`. */
+/**
+ * Returns the event at which a primary had as many replicas as `min-replicas-to-write` requires. The count starts from
+ * zero at `sinceMs`.
+ */
 export const enoughReplicas = (
   history: LogHistory,
   node: string,

@@ -17,7 +17,7 @@ import { lastUpTo } from '../within.ts';
 const { shown, inferred, unknown } = statementsAbout('failover');
 /** The time that a failover stage may take before it counts as blocked. */
 const STAGE_MS = 3 * MS_PER_SECOND;
-/** The failure detection time from which the report points it out as slow. */
+/** The report calls failure detection slow if its timeout is at least this long. */
 const SLOW_DETECTION_MS = 10 * MS_PER_SECOND;
 
 /** The period in which a failover should have happened, and its events. */
@@ -59,8 +59,8 @@ const markedDown = (missed: readonly Logged<'suspected'>[], advice?: Phrase): re
 };
 
 /**
- * Reports that a sentinel had not rediscovered its replicas or peers since SENTINEL RESET, for which it needs a working
- * primary.
+ * Reports that a sentinel had not rediscovered its replicas or peers since SENTINEL RESET. A sentinel can rediscover
+ * them only through a working primary.
  */
 const notRediscovered = (
   history: LogHistory,
@@ -123,8 +123,8 @@ const noReplica = ({ history, signs }: PendingFailover): readonly LogStatement[]
 };
 
 /**
- * Detects a promotion that a sentinel reverted. Sentinels demote only servers that report being a primary, which proves
- * the promotion.
+ * Detects a promotion that a sentinel reverted. Sentinels demote only servers that report being a primary, so the
+ * demotion proves that the promotion took effect.
  */
 const revertedPromotion = ({ history, episode }: PendingFailover): readonly LogStatement[] => {
   const [abort] = history
@@ -199,7 +199,8 @@ export const minority = (
 };
 
 /**
- * Detects a replica that has not synced since its start. It logs that its data is too old, however briefly it was down.
+ * Detects a replica that has not synced since its start. Such a replica logs that its data is too old for a failover,
+ * however briefly it was down.
  */
 const neverSynced = ({ history, signs }: PendingFailover): readonly LogStatement[] => {
   const stale = signs.find(isKind('tooOld'));

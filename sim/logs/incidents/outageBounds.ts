@@ -1,9 +1,9 @@
 /**
  * Derives from logs when a shard had no serving primary, and how that time divides into phases.
  *
- * Invariant: the logs prove that the shard was unavailable throughout, from an outage's latest possible start to its
- * earliest possible end. The latest possible end comes from proof that it served again. Every other bound is null
- * unless a line and a known timeout support it.
+ * Invariant: an outage's start and end each have an earliest and a latest possible time. The logs prove that the shard
+ * was unavailable from the latest start to the earliest end. The latest end comes from proof that the shard served
+ * again. Any other bound is null, unless a log line and a known timeout support it.
  */
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -50,7 +50,9 @@ const SLACK_MS = 300;
 const PING_MS = MS_PER_SECOND + SLACK_MS;
 /** The time until all sentinels know of a promotion: the leader reads INFO within 1 s, and announces it within 2 s. */
 const ANNOUNCED_MS = 3 * MS_PER_SECOND + SLACK_MS;
-/** A machine that is back from a power loss resets and refuses connections for this long before its server starts. */
+/**
+ * After a power loss, a machine that has booted resets and refuses connections for this long, until its server starts.
+ */
 export const BOOT_MS: number = MS_PER_SECOND;
 const SPREAD_MS = 5 * MS_PER_SECOND;
 const TILT_MS = 31 * MS_PER_SECOND;
@@ -170,8 +172,8 @@ const byReplica = (history: LogHistory, sign: LogEvent): OutagePeriod => {
   const closed = lost && history.between('resumeAsked', lost.atMs, atMs, node).length === 0 ? lost : undefined;
   // The replica last received data at most one of the primary's PING intervals before the fault.
   const silentMs = timeout === null ? null : atMs - timeout.ms - 2 * PING_MS;
-  // List what must be assumed without the primary's log: that clients had no other primary, and that an exit closed the
-  // link, not a reboot.
+  // Without the primary's log, it must be assumed that clients had no other primary. If the link was closed, it must
+  // also be assumed that the process exited, and not that its machine rebooted.
   const unseen: readonly Assumption[] = closed ? ['used', 'noReboot'] : ['used'];
   return {
     sign,
@@ -191,8 +193,8 @@ export const wasRunning = (history: LogHistory, node: string, atMs: number): boo
 };
 
 /**
- * Derives a primary's outage periods from the logs of other servers. Most need confirmation, because a single observer
- * may have had a problem itself.
+ * Derives a primary's outage periods from the logs of other servers. Most periods count only if other evidence confirms
+ * them, because the problem may have been on the observer's side.
  */
 const byOthers = (history: LogHistory, episode: Episode, primary: string, endMs: number): readonly OutagePeriod[] => {
   const signs = episode.events
@@ -260,7 +262,7 @@ const allOutagePeriods = (history: LogHistory, episode: Episode): readonly Outag
         const fromMs = sign.atMs - sign.forMs;
         return { sign, earliestMs: fromMs - SLACK_MS, fromMs, toMs: sign.atMs, assumes: [], evidence: [sign] };
       });
-      // Other servers log a promotion only after it has happened, so their lines do not date it.
+      // Other servers log a promotion only some time after it has happened, so their lines do not give its time.
       const news = episode.tenures[index + 1]?.since;
       const isIndirect = news !== undefined && !isRoleChange('promoted')(news);
       const lastMs = isIndirect
@@ -283,7 +285,10 @@ const allOutagePeriods = (history: LogHistory, episode: Episode): readonly Outag
     })
     .sort((left, right) => left.fromMs - right.fromMs);
 
-/** Returns the periods of unavailability during one failure or failover. A role swap within a second does not count. */
+/**
+ * Returns the periods of unavailability during one failure or failover. Returns none if the servers only swapped roles,
+ * and did so within a second.
+ */
 export const outagePeriodsOf = (history: LogHistory, episode: Episode): readonly OutagePeriod[] => {
   const all = allOutagePeriods(history, episode);
   return all.every(({ sign, fromMs, toMs }) => sign.kind === 'role' && toMs - fromMs < MS_PER_SECOND) ? [] : all;
@@ -341,7 +346,8 @@ const latestEnd = (
   // and a demotion may result from stale gossip.
   const isCut = history.all('clusterUp', node).length === 0 && !history.covers(node, atMs, atMs + PING_MS);
   if (history.isCluster && proof.kind === 'role' && (isCut || !proof.isPrimary)) return [null];
-  // The other nodes accept a new primary some seconds before it serves, and a restarted one while it is loading.
+  // The other cluster nodes accept a new primary some seconds before it serves clients. They accept a restarted primary
+  // while it is still loading its data.
   if (history.isCluster)
     return [isLogged ? atMs + SLACK_MS : tenures.length > 1 || kind.startsWith('sync') ? atMs + SPREAD_MS : null];
   if (node === primary || isKind('promotionSeen', 'switched')(proof)) return [atMs + SLACK_MS];

@@ -48,7 +48,8 @@ const isPrimaryIn = (history: LogHistory, { primary, events, replaced, served, p
 };
 
 /**
- * Returns a statement on the availability of writes during a failure or failover for which the logs prove no outage.
+ * Describes what happened to writes during a failure or failover, if the logs do not prove an outage. For example, a
+ * manual failover only pauses writes.
  */
 const withoutOutage = (history: LogHistory, episode: Episode, name: Wording): LogStatement | null => {
   const { events, replaced } = episode;

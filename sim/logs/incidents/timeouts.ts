@@ -22,8 +22,8 @@ export const givenTimeout = (history: LogHistory, name: string, unitMs: number, 
 };
 
 /**
- * Infers a sentinel's down-after-milliseconds from its log. After +switch-master, it monitors the former primary as a
- * new replica. If that server is still down, it is marked SDOWN exactly one timeout later.
+ * Infers a sentinel's down-after-milliseconds from its log. After +switch-master, the sentinel monitors the former
+ * primary as a new replica. If that server is still down, the sentinel marks it SDOWN exactly one timeout later.
  */
 const measuredDownAfter = (history: LogHistory, node: string, { monitored, atMs }: LogEvent): Timeout | null => {
   for (const change of history.between('switched', atMs, atMs + SEARCH_MS, node).slice(0, 3)) {
@@ -57,8 +57,8 @@ export const downAfterOf = (history: LogHistory, suspicion: LogEvent): Timeout |
 };
 
 /**
- * Returns a sentinel's +monitor event if the sentinel may never have reached its primary: it logged SDOWN as early as
- * possible, and had discovered no replica or other sentinel.
+ * Returns a sentinel's +monitor event if the sentinel may never have reached its primary. The signs are that it logged
+ * SDOWN as soon after +monitor as its timeout allows, and that it had discovered no replica or other sentinel.
  */
 export const neverReached = (history: LogHistory, suspicion: LogEvent): LogEvent | undefined => {
   const { node, atMs } = suspicion;

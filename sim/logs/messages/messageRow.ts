@@ -1,5 +1,5 @@
 /**
- * A row of the table of log messages. Its key is a message and the state of the server that wrote it.
+ * A row of the table of log messages. A row is selected by the message and by the state of the server that wrote it.
  *
  * Invariant: a row's texts are general facts about Redis, filled in with values from the log line. They claim nothing
  * about a particular incident.
@@ -28,13 +28,13 @@ export interface MessageRow {
   /** The row's stable ID, which appears in JSON reports and is the row's anchor in the manual. */
   readonly id: string;
   /**
-   * The names that `decodeMessage` gives this log message. If it gives none, omit this and begin the `words` pattern
-   * with `^`.
+   * The names that `decodeMessage` gives this log message. If `decodeMessage` does not know the message, omit `names`
+   * and begin the `words` pattern with `^`.
    */
   readonly names?: readonly MessageName[];
   /**
-   * The pattern that the log message must match. In a row without `names`, the matched text is kept, so it must contain
-   * no secret.
+   * The pattern that the log message must match. In a row without `names`, the matched text can appear in reports, so
+   * the pattern must not match a secret.
    */
   readonly words?: RegExp;
   /** The server states to which the row applies. If absent, it applies to every state, including an unknown state. */

@@ -5,7 +5,8 @@ import { said } from '../../../engine/core/said.ts';
 import type { MessageExplanation, MessageRow } from './messageRow.ts';
 
 /**
- * The effect of a failed background save (writeCommandsDeniedByDiskError), but not of a failed SAVE or diskless sync.
+ * Describes the effect of a failed background save (see writeCommandsDeniedByDiskError in Redis). A failed SAVE or
+ * diskless sync does not have this effect.
  */
 const MISCONF = said`By default, a failed background save to disk makes writes fail with MISCONF until a save succeeds.`;
 const AOF_GROWS = said`An existing AOF stays valid, but does not shrink until a rewrite succeeds.`;

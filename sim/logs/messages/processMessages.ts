@@ -121,7 +121,8 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`Find the process on ${address} with ss -ltnp. Use that server, stop it, or choose another port.`,
     }),
   },
-  // Redis logs this in listenToPort. IPv6 is not matched: healthy servers log it for redis.conf's optional address.
+  // Redis logs this in listenToPort. The pattern excludes IPv6 addresses, because healthy servers log this message for
+  // the optional IPv6 address in the default redis.conf.
   {
     id: 'address-not-local',
     words:
@@ -276,7 +277,8 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`Watch omem in CLIENT LIST TYPE pubsub. Speed up the subscriber, or raise client-output-buffer-limit pubsub, which is 32mb 8mb 60 by default.`,
     }),
   },
-  // Redis logs this in closeClientOnOutputBufferLimitReached. The first flag must be that of an ordinary client.
+  // Redis logs this in closeClientOnOutputBufferLimitReached. The pattern checks the first letter of `flags=`, so that
+  // it matches only ordinary clients.
   {
     id: 'client-output-buffer',
     words:

@@ -53,7 +53,8 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: TRY_PING,
     }),
   },
-  // Redis logs this in syncWithMaster and receiveSynchronousResponse. Up to 6.2, it prints a failed read like a reply.
+  // Redis logs this in syncWithMaster and receiveSynchronousResponse. Up to 6.2, Redis logs a failed read as if it were
+  // an error reply from the primary.
   {
     id: 'handshake-broken',
     names: ['connectFailed', 'rejected', 'syncFailed'],
@@ -119,7 +120,8 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Wait for the load to finish. INFO persistence on the primary estimates the remaining time in loading_eta_seconds.`,
     }),
   },
-  // Redis logs this in slaveTryPartialResynchronization with syncCommand's reply, or in syncWithMaster for MASTERDOWN.
+  // Redis logs this in slaveTryPartialResynchronization, quoting the primary's reply from syncCommand. It logs a
+  // MASTERDOWN reply in syncWithMaster.
   {
     id: 'primary-is-replica',
     names: ['rejected'],
@@ -304,7 +306,8 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Look in the sentinels' logs for +switch-master, +convert-to-slave or +fix-slave-config.`,
     }),
   },
-  // Redis logs this in replicaofCommand, often during a deployment's setup. By default, Valkey hides a sentinel's name.
+  // Redis logs this in replicaofCommand, often during a deployment's setup. Valkey hides client names by default, so
+  // this row also matches a sentinel's command there.
   {
     id: 'made-replica',
     names: ['following'],

@@ -27,8 +27,9 @@ export const opensWithMessages = (report: LogReport): boolean =>
   isExcerpt(report) && report.incidents.length + report.unexplained.length > 0;
 
 /**
- * Returns the messages to explain, each once, the most relevant first. Unless `isVerbose` is set, logs longer than an
- * excerpt get only the lines that no incident statement covers, and minor problems that are still ongoing.
+ * Returns the messages to explain, each once, the most relevant first. For a short excerpt, or with `isVerbose`, these
+ * are all known messages. Otherwise they are only the messages that no incident explains, and ongoing problems that are
+ * not part of a primary's failure.
  */
 export const shownMessages = (report: LogReport, isVerbose: boolean): readonly LoggedMessage[] => {
   const { incidents, unexplained, messages = [] } = report;

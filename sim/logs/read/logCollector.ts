@@ -20,8 +20,8 @@ import { classifyUnknownMessage, isFatalText } from './unknownMessages.ts';
 /** A server's log line, merged with its repeats. */
 export interface Entry extends LogLocation, Pick<ServerLine, 'label' | 'pid' | 'role' | 'message'> {
   /**
-   * The decoded message's name. A `routine` line shows only that the process was running. `warning` is an unknown
-   * warning, whose only group is a hash of its text.
+   * The decoded message's name. A `routine` line shows only that the process was running. `warning` is a warning that
+   * the decoder does not know; its `groups` hold only a hash of its text.
    */
   readonly name: MessageName | 'routine' | 'warning';
   readonly groups: readonly string[];
@@ -93,8 +93,8 @@ const REPEATS_MAX = 16;
 
 interface Source {
   /**
-   * Recent log entries by message text, so that repeats can be counted instead of stored. Cleared by a kind of message
-   * that servers do not repeat.
+   * Recent log entries by message text, so that repeats can be counted instead of stored. The map is cleared when the
+   * server logs a message that is not in `REPEATED`.
    */
   readonly repeats: Map<string, Entry>;
   last: Entry | null;
@@ -103,7 +103,10 @@ interface Source {
   hasFailedSave: boolean;
   /** The reason that a child process logged for a failed snapshot. The parent logs only the failure. */
   saveError: { readonly text: string; readonly ms: number; readonly line: number } | null;
-  /** A signal handler's line, held until a later line supplies the local time. */
+  /**
+   * A line from the server's signal handler, which has only a UTC time. It is held until a later line supplies the
+   * local time.
+   */
   signal: (ServerLine & LogLocation) | null;
 }
 
@@ -233,7 +236,8 @@ export class LogCollector {
   }
 
   private sourceOf({ label, pid, role }: ServerLine): Source {
-    // Lines with role C share one source: each child has a new pid, and a starting server logs with that role too.
+    // All lines with the role letter C share one `Source`, whatever their pid. Each child process has a new pid, and a
+    // starting server logs with that letter too.
     const key = role === 'C' ? label : `${label} ${pid}`;
     let source = this.sources.get(key);
     if (source === undefined) {
@@ -267,7 +271,8 @@ export class LogCollector {
       return;
     }
     this.addSignal(source, line);
-    // A successful save matters only after a failed save, or at a shutdown, whose lines may come newest first.
+    // A successful save matters only after a failed save or during a shutdown. If the log lists the newest line first,
+    // the exit comes before the save.
     const isAtExit = source.last?.name === 'finalSave' || source.last?.name === 'exiting';
     const isSignificant = decoded !== null && (name !== 'saveSucceeded' || source.hasFailedSave || isAtExit);
     if (name === 'saveFailed' || name === 'saveSucceeded') source.hasFailedSave = name === 'saveFailed';
@@ -291,8 +296,9 @@ export class LogCollector {
   }
 
   /**
-   * Records the pending signal handler's line, with the local time of a neighbouring line: the server acts on a signal
-   * within a tick, and logs that. Without such a line, the signal is recorded outside the order of events.
+   * Records the pending line of a signal handler, which has only a UTC time. The line takes the local time of a
+   * neighbouring line, because a server acts on a signal within one timer tick and logs that. If there is no such line,
+   * the signal is recorded as a line without a place on the timeline.
    */
   private addSignal(source: Source, next: ServerLine | null): void {
     const { signal, last } = source;

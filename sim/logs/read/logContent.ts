@@ -13,7 +13,7 @@ export const contentOf = (head: Uint8Array): 'text' | 'gzip' | 'binary' => {
   if (head[0] === 0x1f && head[1] === 0x8b) return 'gzip';
   const start = head.subarray(0, HEAD_BYTES);
   const share = start.filter(isControl).length / start.length;
-  // In UTF-16, every other byte of English is 0.
+  // In English text encoded as UTF-16, every other byte is 0.
   return share > (encodingOf(head) === 'utf-8' ? CONTROLS_MAX : 0.5 + CONTROLS_MAX) ? 'binary' : 'text';
 };
 
@@ -23,7 +23,8 @@ export const notText = (file: string): Said => said`${file}: not a text file or 
 const ZEROS_MIN = 4;
 
 /**
- * Counts the zero bytes at the start of a log. Truncating a log while its server writes leaves zeros for the old data.
+ * Counts the zero bytes at the start of a log. If a log is truncated while its server still writes to it, zeros take
+ * the place of the old data.
  */
 export const leadingZeros = (head: Uint8Array): number => {
   const count = head.findIndex((byte) => byte !== 0);

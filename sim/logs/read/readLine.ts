@@ -69,7 +69,10 @@ const NAME_PART = /[\p{L}\p{N}][\p{L}\p{N}_.@-]*/gu;
 const PREFIX_LENGTH_MAX = 1000;
 const LABEL_LENGTH_MAX = 100;
 
-/** Valkey writes this to standard error without a line break. */
+/**
+ * Matches a message that Valkey writes to standard error without a line break, so that it ends up before the next log
+ * line.
+ */
 const STRAY = /monotonic: .*/;
 /** Matches a shell prompt, which precedes the output of a server that logs to a terminal. */
 const PROMPT = /^(?:\(\S+\) )?\[?[\w.-]+@[\w.-]+[: ].*[$#%] /;

@@ -77,8 +77,8 @@ class CsvTable {
 }
 
 /**
- * A JSON object that is not closed yet. `from` is its offset in the buffered text, and is negative if the object is too
- * long or contains log entries.
+ * A JSON object that is not closed yet. `from` is its offset in the buffered text. A negative `from` means that the
+ * object will not be parsed, because it is too long or only wraps other log entries.
  */
 interface OpenObject {
   from: number;
@@ -97,7 +97,7 @@ class JsonDocument {
   private escaped = -1;
   /** The stack of open JSON objects and arrays. An array is represented by null. */
   private readonly opened: (OpenObject | null)[] = [];
-  /** The last object that was dropped for its length, unless an entry was found inside it. */
+  /** The last object that was dropped because it was too long. Reset to null when a log entry is found inside it. */
   private lost: OpenObject | null = null;
   /** The line number given to the last entry. Entries that share a line get consecutive numbers. */
   private number = 0;

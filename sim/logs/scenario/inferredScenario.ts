@@ -24,7 +24,10 @@ export interface InferredScenario {
   readonly comparison: ReproductionCriteria;
   /** The values that were assumed because the logs do not show them. */
   readonly assumptions: readonly Phrase[];
-  /** The changes that `--why` must not try, because they would only undo an artificial setting of this scenario. */
+  /**
+   * The changes to this scenario that `--why` must not try when it searches for a cause. They would only undo a setting
+   * that was added for the simulation, such as a very frequent save point.
+   */
   readonly untried?: readonly string[];
 }
 
@@ -147,8 +150,8 @@ const persistenceIn = (draft: ScenarioDraft): readonly string[][] => {
 };
 
 /**
- * Returns a server's directives from the user's files. A file named after a server applies to that server. Other files,
- * and all files of a cluster, apply to every server where they agree.
+ * Returns a server's directives from the user's files. A file named after a server applies to that server. A setting
+ * from other files, or from any file of a cluster, applies to every server if all files agree on its value.
  */
 const settingsOf = ({ history, found }: ScenarioDraft, server: string): readonly string[][] =>
   COPIED.flatMap((setting) => {
@@ -224,8 +227,8 @@ const sentinelsIn = (
     // If an election failed, assume two sentinels: a third could supply the majority that the election lacked.
     isListed ? 0 : signs.some(isKind('notElected')) ? 2 : 3,
   );
-  // Put the sentinels that were marked down early in the list, so that they survive its truncation: the plan targets
-  // them.
+  // The list is truncated to `count` names. Sentinels that were marked down come near its start, because the scenario
+  // injects faults into them and so must keep them.
   const missed = ofOthers.filter(isKind('suspected')).map(({ other }) => other);
   const names = [observer ?? [], ...missed, ...logged, ...named, ...voters.map((id) => aliases.name(id))].flat();
   const known = new Set([...new Set(names)].slice(0, count));
@@ -418,7 +421,10 @@ const manualSteps = (draft: ScenarioDraft): readonly { readonly when: { readonly
   return [...requests, ...changes];
 };
 
-/** Returns cluster-node-timeout: as configured, or else estimated, given that FAIL comes after one to two timeouts. */
+/**
+ * Returns the configured cluster-node-timeout. If none is given, estimates it from the time of the FAIL verdict, which
+ * comes one to two timeouts after the fault.
+ */
 const nodeTimeoutIn = (draft: ScenarioDraft): number => {
   const { history, signs, found, beganMs } = draft;
   const verdict = signs.find(isKind('failed', 'toldFailed'));

@@ -2,7 +2,8 @@
  * Checks whether a simulated run reproduces a logged incident. The simulated servers write logs too, and both sets of
  * logs are analysed in the same way.
  *
- * Invariant: only what the given logs could show is compared, and a run never decides what the fault was.
+ * Invariant: only what the user's logs could show is compared. The fault is inferred from those logs alone, never from
+ * the result of a simulated run.
  */
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -160,7 +161,10 @@ export interface ReproductionCriteria {
    * shown.
    */
   readonly stagesIn: (analysis: LogAnalysis) => readonly Stage[];
-  /** Whether the logs rule out a later promotion. The run may outlast the logs, but must then not fail over. */
+  /**
+   * Whether the logs rule out a later promotion. If so, the simulated run may continue past the end of the logs, but
+   * must not fail over in that time.
+   */
   readonly excludesPromotion: boolean;
   /** Whether the logs show the loss of all data, which the run must then have too. */
   readonly losesAll: boolean;
