@@ -18,8 +18,8 @@ import { checkClusterNode, checkProcess, checkTarget } from './target.ts';
 import type { FaultDependencies } from './faultDependencies.ts';
 
 /**
- * Validates a step without reference to a deployment, and returns its kind, or null if the kind is unknown. `stepPath` is
- * the step's path, such as `plan[3]`.
+ * Validates the parts of a plan step that do not depend on the deployment. Returns the definition of the step's fault
+ * or action, or null if there is no such kind. `stepPath` is the step's path, such as `plan[3]`.
  */
 export const checkForm = (entry: PlanEntry, stepPath: string, problems: Problems): KindRow | null => {
   const row = findKind(entry.do);
@@ -87,8 +87,8 @@ export const withoutUnusedParameters = (entry: PlanEntry): PlanEntry => {
 };
 
 /**
- * Whether `value` is a command's argv. API callers may pass a whole script as one argument; scenario files are
- * validated more strictly beforehand.
+ * Whether `value` is a command's argv. Arguments of any length are accepted, because API callers may pass a whole
+ * script as one. Scenario files have already passed a stricter check.
  */
 const isArgv = ({ type }: Parameter, value: unknown): boolean =>
   type === 'command' &&

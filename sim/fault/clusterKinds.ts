@@ -1,7 +1,8 @@
 /**
  * Cluster actions: moving slots, fixing open slots, and adding and removing nodes. Each starts a redis-cli process on
- * its own machine (`redis-cli`, then `redis-cli-2`, …), which works over the network step by step. A plan can wait for
- * its steps (`note.step`), and inject faults into it like any other process.
+ * its own machine (`redis-cli`, then `redis-cli-2`, …), which does its task over the network step by step. A plan can
+ * wait for one of those steps (the event `note.step`), and can inject faults into the redis-cli process as into any
+ * other.
  */
 import { type Bytes, SLOTS, bytes } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';

@@ -87,7 +87,8 @@ const recreate = onProcess((process, entry, { kernel, proxies = [] }) => {
   const { starts } = process;
   const wasStopped = process.isStoppedByHand;
   const graceMs = numberOf(entry, 'graceMs', process.graceMs ?? 0);
-  // A container that keeps serving until it is killed is down only while its replacement starts, which takes `forMs`.
+  // A proxy, or a container that ignores SIGTERM, keeps serving until it is killed. It is down only while its
+  // replacement starts, so `forMs` is counted from its removal if the fault has already ended by then.
   const servesUntilKilled = proxies.includes(process) || process.wrapper?.onStop === 'ignores';
   let awaited = 2;
   const step = (): void => {

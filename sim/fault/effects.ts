@@ -1,5 +1,6 @@
 /**
- * The effect of each kind of plan step. A run's explanation blames a step only if its effect can produce the symptom.
+ * Classifies what each kind of plan step does, such as stopping a process or delaying a link. The explanation of a run
+ * blames a symptom on a step only if the step's effect can produce that symptom.
  */
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { PlanEntry } from '../scenario.ts';
@@ -19,7 +20,7 @@ export interface Effect {
   readonly does: EffectKind;
   /** Roughly the longest delay that the step can add to one message. Default: the step's duration. */
   readonly delayMs?: number;
-  /** The duration of the effect, for steps that have no end of their own. */
+  /** How long the effect lasts, for a step that takes no duration (`forMs`), such as a clock jump or CLIENT PAUSE. */
   readonly lastsMs?: number;
 }
 
@@ -32,7 +33,10 @@ const RETRANSMIT_MS = 200;
 const RAREST = 1e-4;
 /** The number of bytes assumed to be queued ahead of a message on a bandwidth-limited link. */
 const QUEUED_BYTES = 100_000;
-/** A typical timeout, used to express clock drift as a delay: the amount by which the drift changes this timeout. */
+/**
+ * A typical timeout. The delay caused by clock drift is estimated as the amount by which the drift changes this
+ * timeout.
+ */
 const TIMEOUT_MS = 10_000;
 /** How long a sentinel stays in TILT mode after its clock jumps. */
 export const TILT_MS = 30_000;

@@ -2,7 +2,7 @@
  * The events that a plan step can wait for: every kind of instrumentation event, with its description and fields. A
  * pattern with any other name would never match, so its step would never run.
  *
- * Invariant: the table is complete, or it would not compile.
+ * Invariant: `EVENTS` lists every kind of event and all its fields. The type checker enforces this.
  */
 import { type Note, SENTINEL_EVENT } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -128,7 +128,7 @@ const PREFIX = 'note.';
 /** The name of a composite event: the end of a Sentinel failover, or the election of a cluster replica. */
 const FAILOVER_EVENT = 'failover';
 
-/** Matches a cluster node ID. A cluster election is named after the ID of the failed primary. */
+/** Matches a cluster node ID. In the `leader` event of a cluster election, `name` is the ID of the failed primary. */
 const NODE_ID = /^[0-9a-f]{40}$/;
 
 const isFailover = (note: Note): boolean =>

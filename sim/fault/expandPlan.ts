@@ -2,9 +2,9 @@
  * Expands a plan generator into a list of steps, using the seed. As in swarm testing, each run uses only some fault
  * kinds, each a few times, so that some runs have a single kind and others have rare combinations.
  *
- * Invariant: the result depends on scenario and seed only, and is within `CHAOS_BOUNDS`; a plan that is a list
- * changes only by its jitter. Each kind has a random stream of its own, so that leaving one kind out does not change
- * the others, unless `entriesMax` is reached.
+ * Invariant: the result depends only on the scenario and the seed, and is within `CHAOS_BOUNDS`. A plan that is already
+ * a list of steps is unchanged, except that `jitterMs` is applied to its times. Each fault kind has its own random
+ * stream. Omitting one kind therefore does not change the others, unless the plan reaches `entriesMax` steps.
  */
 import { ScenarioError } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -21,8 +21,9 @@ import { randomScenario } from './random/randomScenario.ts';
 export const isExpanded = (scenario: ResolvedScenario): scenario is ExpandedScenario => Array.isArray(scenario.plan);
 
 /**
- * Returns the scenario with its plan expanded into a list of steps, and with the pods that its rolling updates and evictions add. Throws `ScenarioError` for a fault kind that the
- * topology does not support.
+ * Returns the scenario with its plan expanded into a list of steps. The topology gains the replacement pods that the
+ * plan's rolling updates and evictions need. Throws `ScenarioError` for a fault kind that the topology does not
+ * support.
  */
 export const expandScenario = (scenario: ResolvedScenario, seed: number): ExpandedScenario => {
   // The types already rule this out, but JavaScript callers need a run-time error.
@@ -51,7 +52,10 @@ export const expandScenario = (scenario: ResolvedScenario, seed: number): Expand
 
 const MILLION = 1_000_000;
 
-/** Applies the steps' `jitterMs`. Without it, a fault at a round time may always hit the same phase of a timer. */
+/**
+ * Delays each step by a random part of its `jitterMs`. Without jitter, a fault at a round time may hit the same phase
+ * of a server's timer with every seed.
+ */
 const withJitter = (scenario: ExpandedScenario, seed: number): ExpandedScenario => {
   if (scenario.plan.every(({ when }) => !('jitterMs' in when))) return scenario;
   const share = new RandomStreams(seed).named('plan/jitter').below(MILLION) / MILLION;
@@ -74,7 +78,10 @@ export const withAppTargets = (scenario: ResolvedScenario, apps: readonly string
     ? { ...scenario, plan: { ...scenario.plan, apps } }
     : scenario;
 
-/** The scenario with the deployment and the clients that it has for this seed. */
+/**
+ * Returns the scenario with the deployment and clients that this seed generates. A scenario with a fixed deployment is
+ * returned unchanged.
+ */
 export const scenarioForSeed = (scenario: ResolvedScenario, seed: number): ResolvedScenario =>
   generatesDeployment(scenario) ? expandScenario(scenario, seed) : scenario;
 

@@ -50,6 +50,9 @@ export interface FaultDependencies {
   readonly beliefs: ReadonlyMap<string, string>;
   /** Called when a machine has powered on again without a plan action. Restart policies then start its processes. */
   bootedByItself(machine: Machine): void;
-  /** Starts each of the given processes that is down and is a server, a proxy or a client of `up` or `simulate`. */
+  /**
+   * Starts those of the given processes that are down. This applies only to servers, proxies, and the clients that the
+   * `up` command or `simulate` connects.
+   */
   restart(processes: readonly SimProcess[]): void;
 }

@@ -18,8 +18,8 @@ import type { FaultDependencies } from './faultDependencies.ts';
 import type { ActionName, FaultName, StepKindName } from '../text/stepKindName.ts';
 
 /**
- * The result of injecting a fault or performing an action. `null` instead means that the target matched nothing, so
- * nothing was tested.
+ * The result of injecting a fault or performing an action. A step returns `null` instead if its target matched nothing,
+ * in which case nothing was tested.
  */
 export interface ExecutedStep {
   /** The processes or machines that the step affected. */

@@ -89,8 +89,8 @@ const sendingCommand =
   };
 
 /**
- * Returns the REPLICAOF command of a `follow` step. A generated step never points a server at itself, which Redis would
- * accept, leaving no primary.
+ * Returns the REPLICAOF command of a `follow` step. Returns null if a generated step would point a server at itself:
+ * Redis would accept that command, and no primary would be left.
  */
 const replicaofArgv = (deps: FaultDependencies, entry: PlanEntry): readonly string[] | null => {
   const primary = resolveProcess(deps, textOf(entry, 'primary'));
@@ -101,7 +101,10 @@ const replicaofArgv = (deps: FaultDependencies, entry: PlanEntry): readonly stri
 
 /** The name of the `heal` action. Its `strike` function does nothing, because the plan runner ends the faults. */
 export const HEAL = 'heal';
-/** The name of the `repair` action, for which the plan runner ends the faults and starts the servers that are down. */
+/**
+ * The name of the `repair` action. The plan runner performs it: it ends the faults and starts the servers that are
+ * down.
+ */
 export const REPAIR = 'repair';
 
 /** Every fault and action that a plan can use, with its parameters. */

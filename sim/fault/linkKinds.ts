@@ -82,8 +82,9 @@ const partition: KindRow['strike'] = (deps, entry) => {
 };
 
 /**
- * The directions that a fault affects: from `with.from` to `with.to`; or the target's links both ways; or only those
- * between the target and `with.to`.
+ * The links that a network fault affects. If the step has a target, the fault affects the target's links in both
+ * directions. Otherwise it affects only traffic sent by `with.from`. In both cases, `with.to` selects the other end,
+ * which defaults to all machines.
  */
 interface Sides {
   readonly source: readonly NetStack[];

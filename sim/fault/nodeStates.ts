@@ -1,4 +1,7 @@
-/** The transient node states that a plan step can wait for and target. All are also observable on real binaries. */
+/**
+ * The transient node states that a plan step can wait for and target. All can also be observed when the simulation runs
+ * real Redis binaries.
+ */
 import { MICROS_PER_SECOND } from '../../engine/core/units.ts';
 import type { AwaitedState } from '../scenario.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';

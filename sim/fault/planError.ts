@@ -1,4 +1,4 @@
-/** An error in a plan. The code that throws it may not know the step's path, which `checkEntry.ts` then adds. */
+/** An error in a plan. If the code that throws it does not know the step's path, `checkEntry.ts` adds the path. */
 import { ScenarioError } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
 

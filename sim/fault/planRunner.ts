@@ -71,8 +71,8 @@ export class PlanRunner {
   }
 
   /**
-   * Appends a step with a time in the future. It has the same effect as if the plan had always ended with it. Throws
-   * `ScenarioError` if it is impossible.
+   * Appends a step whose time is in the future. The effect is the same as if the step had been the last in the plan
+   * from the start. Throws `ScenarioError` if the step is invalid.
    */
   add(entry: PlanEntry, path: string): void {
     const problems = new Problems();
@@ -135,7 +135,10 @@ export class PlanRunner {
     for (const step of this.steps) if (step.row.isFault) this.end(step);
   }
 
-  /** Whether every step has been taken or no longer can be, every fault has ended, and every action is complete. */
+  /**
+   * Whether the plan is finished: every step has run or can no longer run, every fault has ended, and every action is
+   * complete.
+   */
   isOver(): boolean {
     return this.steps.every(
       ({ atMicros, scheduledEvent, undo, row, disruption }) =>

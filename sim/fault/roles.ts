@@ -1,6 +1,6 @@
 /**
- * Resolves the target of a fault to names: the one resolver, for simulated and for real runs. `targetRows.ts` documents
- * every role.
+ * Resolves the target of a fault, such as `the primary`, to process or machine names. Simulated runs and runs on real
+ * Redis both use this resolver. `targetRows.ts` documents every role.
  *
  * Invariant: a name has precedence over a role with the same spelling.
  */
@@ -116,7 +116,10 @@ const living = (members: readonly (RosterMember | undefined)[]): Names =>
 const deployed = ({ nodes, sentinels, proxies = [] }: Roster): readonly RosterMember[] =>
   [...nodes, ...sentinels, ...proxies].sort((left, right) => (left.name < right.name ? -1 : 1));
 
-/** Returns the largest minority from the start of `all`, the remaining majority, or everything, as `target` asks. */
+/**
+ * Returns the part of `all` that `target` names. "A minority" is the largest possible minority, taken from the start of
+ * the list, and "a majority" is the rest. Any other target gets the whole list.
+ */
 const partOf = <Item>(all: readonly Item[], target: string): readonly Item[] => {
   const minority = Math.max(0, Math.floor((all.length - 1) / 2));
   return target.startsWith('a minority')

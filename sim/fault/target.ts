@@ -1,7 +1,7 @@
 /**
- * Targets in a simulated run: checks them, and resolves them with `roles.ts` to processes and machines at the instant
- * of injection. `redis-cli` and `redis-cli-N` are the first and the N-th tool that an action has started. Where one
- * target is needed, the first is used.
+ * Validates the targets of plan steps in a simulated run, and resolves them to processes and machines at the instant of
+ * injection, using `roles.ts`. The targets `redis-cli` and `redis-cli-N` are the first and the Nth redis-cli process
+ * that an action has started. If a step needs one target and several match, the first is used.
  */
 import { said } from '../../engine/core/said.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
@@ -90,7 +90,7 @@ const unknownTarget = (deps: FaultDependencies, target: string): PlanError => {
   );
 };
 
-/** Throws `PlanError` if no process has this name, or can get it later. */
+/** Throws `PlanError` for an unknown process name. The name of a redis-cli that the plan may start later is allowed. */
 export const checkProcess = ({ processes }: FaultDependencies, name: string): void => {
   if (!processes.has(name) && !isTool(name))
     throw new PlanError(unknownName(said`process`, name, [...processes.keys()]));
@@ -112,7 +112,7 @@ export const checkTarget = (deps: FaultDependencies, target: string): void => {
     throw new PlanError(said`'${target}': ${unknownName(said`zone`, zone, [...zones])}`);
 };
 
-/** Throws `PlanError` for a role of a cluster that no node can ever have. */
+/** Throws `PlanError` for a cluster role that no node can ever have, such as `the primary of slot 99999`. */
 const checkClusterRole = ({ cluster }: FaultDependencies, target: string): void => {
   const slot = OF_SLOT.exec(target)?.[2];
   const key = OF_KEY.exec(target)?.[1];

@@ -60,7 +60,10 @@ const commands = (
   },
 });
 
-/** Returns a step that points the clients' DNS name at the new primary, if they connect by a fixed name. */
+/**
+ * Returns a step that points the clients' DNS name at the new primary. Returns no step unless the clients connect by a
+ * fixed name.
+ */
 const dnsUpdateSteps = (at: number, { serverName }: PlanContext): readonly PlanEntry[] =>
   serverName === null ? [] : [entry(at, 'point', { with: { name: serverName, to: 'the primary' } })];
 

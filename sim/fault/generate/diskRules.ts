@@ -1,13 +1,17 @@
 /**
- * Which disks a chaos plan may damage. Sentinels' disks are spared, because a vote lost from disk could be cast twice
- * through no fault of Redis. All lasting damage in a run goes to one machine, so that a good copy remains.
+ * Decides which disks a chaos plan may damage. Sentinels' disks are spared: a sentinel that loses a saved vote could
+ * vote twice, which would not be a Redis bug. All lasting damage in a run goes to one machine, so that a good copy of
+ * the data remains.
  */
 import type { PlanEntry } from '../../scenario.ts';
 import type { Topology } from '../../topology/topology.ts';
 
 /** The faults allowed on any disk that stores no Sentinel votes. */
 const ON_PLAIN_DISKS: readonly string[] = ['fullDisk', 'ioError', 'undoneRename'];
-/** The faults that cause permanent damage. A generated plan aims all of them at one machine, so a good copy remains. */
+/**
+ * The faults that cause permanent damage. A generated plan aims all of them at one machine, so that a good copy of the
+ * data remains.
+ */
 const ON_THE_VICTIM: readonly string[] = ['lyingFsync', 'tornWrites', 'bitRot', 'newAddress'];
 
 /** Returns the machines that run a data node but no sentinel. */
@@ -18,7 +22,10 @@ export const plainDisksOf = ({ processes }: Topology): readonly string[] => {
   );
 };
 
-/** Returns the targets that a mutated plan may give to a fault of this kind. Empty if its target must not change. */
+/**
+ * Returns the targets to which a fault of this kind may be moved when a search mutates a plan. Empty if the fault's
+ * target must not change.
+ */
 export const otherTargets = (kind: string, targets: readonly string[], topology: Topology): readonly string[] =>
   ON_THE_VICTIM.includes(kind) ? [] : ON_PLAIN_DISKS.includes(kind) ? plainDisksOf(topology) : targets;
 

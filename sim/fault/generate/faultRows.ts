@@ -1,7 +1,8 @@
 /**
- * Generators of single faults for chaos plans, which choose the target, duration and severity. Sentinels and cluster
- * nodes store their votes on disk, so their disks never ignore fsync or lose data: a double vote would then be the
- * disk's fault, not that of Redis.
+ * Generators of single faults for chaos plans. Each chooses its fault's target, duration and severity.
+ *
+ * Sentinels and cluster nodes store their votes on disk, so their disks never ignore fsync or lose saved data.
+ * Otherwise a node could vote twice because of its disk, which would not be a Redis bug.
  */
 import type { RandomStream } from '../../random/streams.ts';
 import { addressAt } from '../../topology/addresses.ts';
@@ -74,7 +75,10 @@ const sides = (random: RandomStream, planContext: PlanContext): StepFields => {
   };
 };
 
-/** Whether disk faults are allowed. They are safe in a cluster, where a node exits if it cannot save nodes.conf. */
+/**
+ * Whether a deployment may get disk faults such as a full disk. In a cluster, they cannot lead to a double vote,
+ * because a node exits if it cannot save nodes.conf.
+ */
 const hasDisks = ({ hasPlainDisks, deployment }: TopologyTraits): boolean => hasPlainDisks || deployment === 'cluster';
 
 const damagedMachine = ({ damaged }: PlanContext): string => damaged.machine;
@@ -185,7 +189,10 @@ export const FAULT_ROWS: readonly ChaosRow[] = Object.entries(ROW_FACTORIES).fla
   ([name, row]) => row?.(name) ?? [],
 );
 
-/** Builds the generator of a disk fault followed by a power loss, without which the fault would go unnoticed. */
+/**
+ * Builds the generator of a disk fault followed by a power loss. Without the power loss, the disk fault would have no
+ * visible effect.
+ */
 function withPower(fits: ChaosRow['fits']): RowFactory {
   return (name) => ({
     name,

@@ -1,4 +1,7 @@
-/** Generators of paired faults, where the second is injected at the worst moment of the first. */
+/**
+ * Generators of paired faults. The second fault is injected at a critical moment, such as during the failover that the
+ * first fault causes.
+ */
 import type { EventPattern, PlanEntry, PlanTime } from '../../scenario.ts';
 import type { RandomStream } from '../../random/streams.ts';
 import { THE_OTHERS } from '../linkKinds.ts';
@@ -18,7 +21,10 @@ import {
 } from './planContext.ts';
 
 const NTH_MAX = 3;
-/** The possible delays between a triggering event and its fault. The short delays hit the protocol's next steps. */
+/**
+ * The possible delays between a triggering event and its fault. With a short delay, the fault hits the protocol step
+ * that follows the event.
+ */
 const DELAYS_MS: readonly number[] = [0, 1, 10, 100, 500];
 
 const failsOver = ({ deployment }: TopologyTraits): boolean => deployment !== 'replication';
@@ -39,7 +45,7 @@ const decisions = ({ deployment }: PlanContext): readonly EventPattern[] =>
       ]
     : [{ kind: 'note.vote' }, { kind: 'note.leader' }, { kind: 'note.selected' }, { kind: 'note.odown' }];
 
-/** The fault that causes the failover. */
+/** Generates the first fault of a pair: a power loss or pause that is meant to cause a failover. */
 const primaryFailure = (random: RandomStream, planContext: PlanContext): PlanEntry => {
   const at = randomTimeMs(random, planContext);
   const target = planContext.deployment === 'cluster' ? random.pick(planContext.nodes) : 'the primary';

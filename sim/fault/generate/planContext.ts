@@ -138,13 +138,17 @@ export const anyServer = (random: RandomStream, planContext: PlanContext): strin
     ? anyNode(random, planContext)
     : anySentinel(random, planContext);
 
-/** Picks an application a third of the time. With no applications it uses no randomness, so plans are unaffected. */
+/**
+ * Picks one of the user's applications a third of the time. If there are none, it consumes no random numbers, so the
+ * rest of the generated plan is unaffected.
+ */
 export const anyApp = (random: RandomStream, apps: readonly string[]): string | undefined =>
   apps.length > 0 && random.below(3) === 0 ? random.pick(apps) : undefined;
 
 /**
- * Picks a server or client as the target of a network fault. Instead of an availability probe it picks all clients,
- * because disturbing only the probe would report an outage that no other client sees.
+ * Picks a server or client as the target of a network fault. If the pick is an availability probe (a client that
+ * measures downtime), all clients are targeted instead. Disturbing only the probe would report an outage that no other
+ * client sees.
  */
 export const anyLinkEnd = (random: RandomStream, planContext: PlanContext): string => {
   if (planContext.clients.length === 0 || random.below(4) > 0) return anyServer(random, planContext);
@@ -167,7 +171,10 @@ export interface StepFields {
   readonly with?: Readonly<Record<string, PlanValue>>;
 }
 
-/** Builds a plan step with `mayMiss` set, because no node may have the target role when the step runs. */
+/**
+ * Builds a plan step with `mayMiss` set, so that the run does not fail if no node has the target role when the step
+ * runs.
+ */
 export const entry = (when: PlanTime | number, kind: string, parts: StepFields = {}): PlanEntry => ({
   when: typeof when === 'number' ? { atMs: when } : when,
   do: kind,

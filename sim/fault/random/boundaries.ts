@@ -88,8 +88,8 @@ const timeoutsMsOf = (topology: Topology): readonly number[] => [
 ];
 
 /**
- * The amounts by which a generated fault is shorter or longer than a configured timeout. They allow for servers
- * checking some timeouts every 100 ms, and others every second.
+ * The amounts by which a generated fault is shorter or longer than a configured timeout. The values differ in size
+ * because servers check some timeouts every 100 ms, and others every second.
  */
 const MARGINS_MS: readonly number[] = [-500, -100, 100, 500, 1100];
 

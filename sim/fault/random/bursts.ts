@@ -1,4 +1,7 @@
-/** The timing of steps in `random` plans: a few short bursts, so that some steps race and others hit a stable state. */
+/**
+ * Groups the steps of `random` plans into a few short bursts. Steps within a burst race with each other, and the gaps
+ * between bursts let the deployment become stable again.
+ */
 import type { RandomStream } from '../../random/streams.ts';
 import type { ChaosRow, PlanContext } from '../generate/planContext.ts';
 

@@ -1,7 +1,7 @@
 /**
  * The command families from which the `random` generator builds workloads, in the format of a client's `commands`. All
- * are valid, but some get an error because a key or a group does not exist yet. PFCOUNT changes the value even on a
- * replica, so it is sent together with a write.
+ * commands are valid, but some get an error because a key or a group does not exist yet. PFCOUNT changes the value even
+ * on a replica, so it is sent together with a write.
  */
 import { type Versioned, since } from './choices.ts';
 

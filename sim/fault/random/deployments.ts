@@ -121,7 +121,10 @@ const generateSentinels = (random: RandomStream, needs: DeploymentNeeds, setting
   return topologyOf(random, needs, [...nodes, ...sentinels]);
 };
 
-/** Divides the slots among the shards. With `ownsFew` the first has one slot, so a migration can leave it empty. */
+/**
+ * Divides the slots among the shards. With `ownsFew`, the first shard has only one slot, so a migration can leave it
+ * empty.
+ */
 const slotsOfShards = (shards: number, ownsFew: boolean): readonly ClusterPart[] => {
   const first = ownsFew ? FOCUS_SLOT + 1 : Math.floor(SLOTS / shards);
   const startOf = (shard: number): number => first + Math.floor(((SLOTS - first) * (shard - 1)) / (shards - 1));

@@ -18,8 +18,8 @@ const EPISODE_MS = 8000;
 export type EpisodeKind = PlanContext['deployment'] | 'persistence';
 
 /**
- * The action names for each kind of episode, a generated sequence of faults. `changes` happen while a node is
- * unavailable, and `endings` then force a failover or restart.
+ * The names of the actions that an episode (a generated sequence of faults) can use, by kind of deployment. `changes`
+ * happen while a node is unavailable, and `endings` then force a failover or restart.
  */
 const EPISODE_ROWS: Readonly<Record<EpisodeKind, Readonly<Record<'changes' | 'endings', readonly string[]>>>> = {
   persistence: {

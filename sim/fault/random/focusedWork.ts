@@ -1,5 +1,6 @@
 /**
- * Generates clients that send a few commands to keys of one type, so that they interact on the same field or member.
+ * Generates clients that send a few commands to keys of one type, so that the commands interact on the same field or
+ * member.
  *
  * Data is compared only at the end of a run, and later writes to a key would hide a difference. So such a client soon
  * moves on to new keys, and each key keeps the result of one short sequence.
@@ -30,7 +31,10 @@ interface Focus {
 
 const ANY_TYPE = 'key';
 
-/** Commands that populate a key of each type for the other commands. Their reads also trigger lazy expiry. */
+/**
+ * For each key type, the commands that populate a key so that other commands have data to work on. The reads among them
+ * also trigger lazy expiry.
+ */
 const PREPARATIONS: Readonly<Record<string, string>> = {
   string: 'GET <string> ; SET <string> <1|2> NX',
   hash: 'HGETALL <hash> ; HSETNX <hash> m0 1 ; HSETNX <hash> m1 <value>',
@@ -43,7 +47,10 @@ const PREPARATIONS: Readonly<Record<string, string>> = {
   scripting: 'FUNCTION LOAD REPLACE <lua-library> ; FUNCTION DUMP',
 };
 
-/** Picks a key type and commands from those the server describes. Each type is weighted by its number of commands. */
+/**
+ * Picks a key type, and some of the commands that the server describes for that type. A type with more commands is more
+ * likely to be picked.
+ */
 const pickDerivedCommands = (random: RandomStream, commands: readonly ServerCommand[]): Focus => {
   const typed = commands.filter((command) => command.keyType !== ANY_TYPE);
   const preferred = typed.filter(({ isPreferred }) => isPreferred === true);
@@ -110,7 +117,10 @@ const BLOCKING: Readonly<Record<string, readonly string[]>> = {
   '<stream>': ['XGROUP CREATE <stream> g 0 MKSTREAM ; XREADGROUP GROUP g m2 BLOCK 0 STREAMS <stream> >'],
 };
 
-/** Generates clients that block on the other clients' keys or on WAIT. `no-stuck-clients` checks them at the end. */
+/**
+ * Generates clients that block on the other clients' keys or on WAIT. At the end of the run, the invariant
+ * `no-stuck-clients` checks that none is wrongly still blocked.
+ */
 const generateBlockedClients = (
   random: RandomStream,
   topology: Topology,

@@ -65,7 +65,10 @@ const slowChild =
     ];
   };
 
-/** Restarts, power losses and partitions. Most bugs need one, so they are as likely as deployment-specific actions. */
+/**
+ * Generators of restarts, power losses and partitions. Most bugs need one of these faults, so they are generated as
+ * often as the actions specific to a kind of deployment.
+ */
 const BASIC_ROWS: readonly ChaosRow[] = [
   row('restart', always, (at, random, planContext) =>
     entry(at, 'terminate', { target: anyMember(random, planContext), forMs: random.pick([100, 200, 1000, 5000]) }),
@@ -269,7 +272,10 @@ export const generateEarlierEpochBump = (random: RandomStream, planContext: Plan
     ? [command(planContext.firstMs - PAST_MS, OWNER, 'CLUSTER', 'BUMPEPOCH')]
     : [];
 
-/** Returns the action generators: `own` matter most in this kind of deployment, and `general` are the rest. */
+/**
+ * Returns the generators of operator actions. `own` has those that matter most in this kind of deployment, and
+ * `general` has the rest.
+ */
 export const operatorRows = (
   topology: Topology,
   versions: readonly VersionName[],

@@ -2,11 +2,12 @@
  * The `random` generator: the seed determines the deployment, its settings, the clients and the plan. The scenario's
  * own topology supplies only the kind of deployment, whether it must have an AOF, and the version.
  *
- * Bugs need several things to happen to one shard at nearly the same time. So the steps of a run come in bursts,
- * and most runs aim at the first shard only.
+ * Bugs need several things to happen to one shard at nearly the same time. So the steps of a run come in bursts, and
+ * most runs aim at the first shard only.
  *
- * Version 2 adds focused clients, further settings, steps that wait for a state, and durations near timeouts. Half of its
- * runs are episodes with few other steps.
+ * Version 2 of the generator adds clients that focus on one key type, more settings, steps that wait for a node's
+ * state, and fault durations near timeouts. Half of its runs consist mostly of episodes: sequences in which a shard
+ * changes while a node is unavailable, and must then fail over or restart.
  *
  * Invariant: the result depends only on the scenario and the seed.
  */
@@ -42,7 +43,10 @@ const FIRST_MS: Readonly<Record<FailoverMode, number>> = { replication: 5000, se
 /** The possible intervals between the last group of generated faults and the recovery phase. */
 const TAILS_MS: readonly number[] = [4000, 8000, 20_000];
 const EPISODE_TAIL_MS = 6000;
-/** The extra time after the recovery deadline, long enough to see that syncs have ended. */
+/**
+ * How long a run continues after the time by which the deployment must have recovered. It is long enough to see that
+ * syncs have ended.
+ */
 const QUIET_MS = 15_000;
 /**
  * The possible probabilities, per million, of including each kind of step: chaos faults, general actions,
@@ -61,12 +65,12 @@ const DENSITIES_BESIDE_EPISODES: readonly number[] = [0, 0, 30_000];
 const ENTRIES_MAX = 20;
 
 /**
- * The fault kind that `random` plans exclude. It can change Redis timeouts, from which the recovery deadline was
- * computed. `changeSetting` replaces it.
+ * The kind of chaos step that `random` plans exclude. It can change the Redis timeouts from which the deadline for
+ * recovery was computed. `random` plans use `changeSetting` instead.
  */
 const EXCLUDED_CHAOS_KIND = 'setting';
 
-/** The versions of a run. Servers start as the first, and may be upgraded to the others. */
+/** Returns the server versions of a run. Servers start with the first version, and may be upgraded to the others. */
 const versionsOf = ({ topology }: ResolvedScenario, { versions }: PlanGenerator): readonly VersionName[] =>
   versions ?? [topology.processes[0]?.version ?? VERSION_DEFAULT];
 

@@ -1,8 +1,8 @@
 /**
  * The data node settings that the `random` generator chooses from, including extreme values.
  *
- * Invariant: no combination prevents a sync by itself. Pings come more often than the shortest `repl-timeout`, and a
- * snapshot of the workload's keys is written and loaded within it.
+ * Invariant: no combination of settings prevents a sync unless there is also a fault. Pings come more often than the
+ * shortest `repl-timeout`, and a snapshot of the workload's keys is written and loaded within that timeout.
  */
 import type { VersionName } from '../../../engine/index.ts';
 import type { RandomStream } from '../../random/streams.ts';
@@ -111,7 +111,10 @@ const FURTHER_SETTINGS: readonly RandomSetting[] = [
   { ...setting('repl-rdb-channel', 'no'), ...REDIS_8 },
 ];
 
-/** Adds the settings of generator version 2. The settings that rank replicas for failover differ between nodes. */
+/**
+ * Adds the settings that version 2 of the generator introduced. Each node gets its own value of `replica-priority` or
+ * `cluster-replica-no-failover`, if that setting is used.
+ */
 export const withFurtherSettings = (
   random: RandomStream,
   topology: Topology,
@@ -134,8 +137,8 @@ export const withFurtherSettings = (
       ? setting('replica-priority', '0', '1', '100')
       : setting('cluster-replica-no-failover', 'yes', 'no');
   const isRanked = oneIn(random, 8);
-  // With this setting, a Redis 6.2 replica partitioned from its primary reconnects in a tight loop, and the run takes
-  // minutes.
+  // With `replica-serve-stale-data no`, a Redis 6.2 replica partitioned from its primary reconnects in a tight loop,
+  // and the run takes minutes.
   const isKept = ([name]: Directives[number]): boolean =>
     name !== 'replica-serve-stale-data' || isAvailable(since('redis-7.0'), versions);
   const own = (): Directives => (isRanked ? [[rank.name, random.pick(rank.values)]] : []);

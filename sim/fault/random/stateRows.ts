@@ -46,7 +46,10 @@ const OWN_STEPS: Readonly<Record<FailoverMode, readonly string[]>> = {
   cluster: ['stop', 'CLUSTER FAILOVER', 'CLUSTER FAILOVER FORCE', 'CLUSTER FAILOVER TAKEOVER', 'CLUSTER BUMPEPOCH'],
 };
 
-/** Returns the step kinds and (in upper case) commands to use in a state. Sentinels support none of the commands. */
+/**
+ * Returns the steps that may hit a node in the given state: kinds of faults and actions, and Redis commands in upper
+ * case. A sentinel gets only faults, because it supports none of the commands.
+ */
 const stepsFor = (deployment: FailoverMode, state: AwaitedState): readonly string[] =>
   deployment === 'sentinel' && state === 'electing' ? FAULTS : [...FAULTS, ...COMMANDS, ...OWN_STEPS[deployment]];
 
@@ -72,8 +75,8 @@ const stepOf = (random: RandomStream, when: PlanTime, step: string, target: stri
 };
 
 /**
- * The possible targets of faults that wait for a node's state. The node's peer (its primary or replica) is hit first,
- * because a fault on the node itself may end that state.
+ * The possible targets of faults that wait for a node's state. If both are hit, the node's peer (its primary or
+ * replica) comes first, because a fault on the node itself may end that state.
  */
 const VICTIMS: readonly (readonly string[])[] = [
   ['a node'],

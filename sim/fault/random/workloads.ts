@@ -1,6 +1,7 @@
 /**
- * Generates the clients of `random` scenarios: some whose writes the ledger tracks, and some that send commands from a
- * few families. In one run in three, they all pause for a while and the probes store nothing.
+ * Generates the clients of `random` scenarios. Some have their writes checked for loss, and others send commands from a
+ * few command families. In one run in three, all these clients pause for a while, and the availability probes leave no
+ * keys behind.
  */
 import type { VersionName } from '../../../engine/index.ts';
 import { CLIENT_DEFAULTS, clusterClients, locatorOf } from '../../client/defaultClients.ts';
