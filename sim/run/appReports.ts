@@ -1,4 +1,4 @@
-/** The reports of the applications of a finished run. */
+/** Builds the report sections for the user's applications and custom workloads after a run has finished. */
 import type { FinalState } from '../verify/check.ts';
 import type { Operation } from '../client/history.ts';
 import type { AppService } from '../outcome/availability.ts';

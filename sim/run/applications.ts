@@ -1,4 +1,7 @@
-/** The clients of a world that are not built in: custom workloads, applications, their recordings, and outside clients. */
+/**
+ * The clients of a simulation that are not built in: custom workloads, the user's applications or recordings of them,
+ * and outside clients, which connect from outside the simulation.
+ */
 import { type Bytes, type Host, ScenarioError } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { AppRun } from '../app/appRun.ts';
@@ -56,7 +59,8 @@ export class Applications {
   }
 
   /**
-   * The applications, plus the outside clients that sent a command or that a fault may have prevented from doing so.
+   * The applications, plus the clients outside the simulation that count as applications. Such a client counts if it
+   * sent a command, or if it connected and a fault may have kept it from sending one.
    */
   get apps(): readonly AppRun[] {
     return this.runs.filter(
@@ -70,7 +74,7 @@ export class Applications {
     return this.clientSecrets;
   }
 
-  /** Stops recording the commands of outside clients. The ledger ignores them from now on. */
+  /** Stops recording the commands of outside clients. From now on, their writes are not checked for loss. */
   untrack(): void {
     this.untrackedFromMs ??= this.world.kernel.now / MICROS_PER_MS;
     for (const client of this.outside) client.forget();

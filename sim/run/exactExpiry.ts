@@ -1,4 +1,7 @@
-/** Redis 6.2 replicates times to live as durations, so its replicas legitimately have other expiry times. */
+/**
+ * Decides whether expiry times can be compared exactly between nodes. Redis 6.2 replicates TTLs as durations, so its
+ * replicas legitimately have different expiry times from their primary.
+ */
 import { replicatesAbsoluteExpiry, VERSION_NAMES } from '../../engine/index.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 

@@ -15,7 +15,10 @@ export interface ClassifiedFailure {
   /** The failure's text, as it appears in the report. */
   readonly text: string;
   readonly kind: 'check' | 'figure' | 'entry' | 'property' | 'other';
-  /** The invariant's name, the metric's label, the plan step's kind or the property's message; else the whole text. */
+  /**
+   * What failed, depending on `kind`: the invariant's name, the metric's label, the plan step's kind or the property's
+   * message. For the kind `other`, it is the whole text.
+   */
   readonly about: string;
   /** For a metric failure, whether the value is below its bounds rather than above. */
   readonly isBelow?: boolean;
@@ -42,7 +45,7 @@ export const failuresOf = (report: Failed): readonly ClassifiedFailure[] =>
 
 /**
  * Rewords a failure for display. A violated built-in invariant becomes one line per finding, describing what happened.
- * Other failures are unchanged, because the author of a custom invariant looks for its name.
+ * Other failures are unchanged, so that the author of a custom invariant can find its name in the output.
  */
 export const plainFailure = (failure: Wording): readonly Wording[] => {
   if (typeof failure === 'string') return [failure];

@@ -95,9 +95,11 @@ export const readBack = (world: World): FinalReadResult => {
 };
 
 /**
- * Returns the `address:port` of the running primary that outside clients use, since they may have followed a manual
- * promotion that DNS does not reflect. Primaries that hold the last write are preferred. Among the candidates, it picks
- * the node that executed that write, or the only candidate.
+ * Returns the `address:port` of the running primary that clients outside the simulation use. They may have followed a
+ * manual promotion that DNS does not reflect.
+ *
+ * The candidates are the primaries that have the run's last write, or all running primaries if none has it. Of several
+ * candidates, the one that executed that write is chosen.
  */
 const primaryOfOutside = ({ applications, history, observers, views }: World, { server }: Locator): string | null => {
   if (applications.outside.length === 0 || server === undefined) return null;
@@ -111,8 +113,8 @@ const primaryOfOutside = ({ applications, history, observers, views }: World, { 
 };
 
 /**
- * In a cluster, returns one key for each slot with writes that are not read back (applications' writes and expiring
- * keys). Reading these keys finds the nodes that should hold the writes.
+ * In a cluster, returns one key for each slot whose writes are not otherwise read back (applications' writes and
+ * expiring keys). Reading such a key shows which node serves its slot, and so should hold those writes.
  */
 const keysOfUnreadSlots = ({ history, scenario: { topology, workload } }: World): readonly KeyToRead[] => {
   if (topology.cluster === undefined) return [];
@@ -129,7 +131,10 @@ const keysOfUnreadSlots = ({ history, scenario: { topology, workload } }: World)
   }));
 };
 
-/** Returns the primaries that the final read found. A loading node replies to ROLE, but is excluded as unverifiable. */
+/**
+ * Returns the primaries that the final read found. A node that is still loading replies to ROLE, but is excluded
+ * because its data cannot be verified.
+ */
 const servingAfter = (world: World, { isPrimary, server, servers }: FinalReadResult): Serving => {
   if (!isPrimary) return NO_SERVING_PRIMARY;
   const loadedAt = (endpoint: Bytes): NodeView | null => {

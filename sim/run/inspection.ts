@@ -1,7 +1,8 @@
 /**
- * Queries the servers for their data and member lists after the final read. This runs with real binaries, whose data
- * has no digest, and if the scenario lists one of these invariants or sets `excuses: false`. AOFs and blocked clients
- * are examined only if the scenario also has `commands` clients, or lists the corresponding invariants.
+ * Queries the servers for their data and member lists after the final read. This inspection happens if the run uses
+ * real Redis binaries, which report no checksum of their data. It also happens if the scenario lists an invariant from
+ * `INSPECTION_CHECKS`, or sets `excuses: false`. AOFs and blocked clients are examined only if the scenario also has
+ * `commands` clients, or lists the corresponding invariants.
  *
  * Invariant: nothing is sent before the end of the run.
  */
@@ -64,7 +65,10 @@ export const newInspection = (): Inspection => {
   return { replicas: [], aofs: [], clients: { blocked: 0, stuck: null }, members: none, sentinels: none };
 };
 
-/** Whether to inspect the servers. A run with a declared size has no real keys, so it is inspected only on request. */
+/**
+ * Whether to inspect the servers. If the scenario declares a dataset size, that dataset has no real keys, so the run is
+ * inspected only if the scenario lists an invariant that needs it.
+ */
 export const isInspected = ({ scenario: { expects, excuses, topology }, servers }: World): boolean =>
   INSPECTION_CHECKS.some((name) => name in expects.verdicts) ||
   (topology.size === undefined && (excuses === false || servers.some(({ hasRunBinary }) => hasRunBinary)));
@@ -73,7 +77,10 @@ const evaluates = (world: World, check: string): boolean =>
   check in world.scenario.expects.verdicts ||
   (isInspected(world) && world.scenario.workload.clients.some(({ kind }) => kind === 'commands'));
 
-/** Returns the clients that `no-stuck-clients` examines. Open-loop clients disconnect at the end, so are excluded. */
+/**
+ * Returns the clients that `no-stuck-clients` examines. Open-loop clients, which send without waiting for replies, are
+ * excluded because they disconnect at the end of the run.
+ */
 export const waitingClients = (world: World): readonly WaitingClient[] =>
   (evaluates(world, STUCK_CHECK) ? world.scenario.workload.clients : []).flatMap(({ name, loop }) => {
     const [process, open] = [world.process(name), world.history.openCommands.get(name)];
@@ -181,7 +188,7 @@ function* inspect(world: World, serving: Serving, inspection: Inspection): Admin
 
 const aofResult = (world: World, { aofs }: Inspection): NamedResult => {
   const { topology, plan } = world.scenario;
-  // A rewrite without an RDB preamble leaves out the pending IDs of deleted entries.
+  // An AOF rewrite without an RDB preamble omits a consumer group's pending IDs if their stream entries were deleted.
   const mayLackPreamble = JSON.stringify([topology, plan]).includes('aof-use-rdb-preamble');
   const ignored = [...unpreserved(world), ...(mayLackPreamble ? (['deletedPending'] as const) : [])];
   const compared = aofs.flatMap((copy) => {

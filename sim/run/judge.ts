@@ -32,10 +32,16 @@ type WriteCounts = Pick<LedgerReport, 'acknowledged' | 'unknown'>;
 export const SERVED_CHECK = 'clients-served';
 /** The check that some node serves at the end. */
 export const SERVICE_CHECK = 'service-restored';
-/** The name of the invariant with which a scenario accepts outages that are proven to be unavoidable. */
+/**
+ * The name of the invariant that a scenario lists in its expectations to accept outages that are proven to be
+ * unavoidable.
+ */
 export const EXCUSE_CHECK = 'stall-is-excusable';
 
-/** The expectations for a plan that was not written for this deployment: only safety invariants are judged. */
+/**
+ * The expectations for a plan that was not written for the deployment it runs on. Only safety invariants can fail the
+ * run; a lack of service cannot.
+ */
 export const SAFETY_ONLY: Expectations = { verdicts: { [SERVED_CHECK]: 'any', [SERVICE_CHECK]: 'any' } };
 
 /** Returns one message for each invariant whose verdict fails the run. */
@@ -48,8 +54,8 @@ export const judge = (
     const { name: check, isSafety, verdict } = result;
     const detail = result.phrase ?? result.detail;
     const wanted = expected[check];
-    // Fail if the server lacks one of the scenario's commands, even if the scenario accepts any verdict, as saved
-    // failures do.
+    // Fail if the server does not know a command that the scenario's clients send. This applies even if the scenario
+    // accepts any verdict, as the scenarios of saved failures do.
     if (wanted === 'any' && result.phrase?.code === 'service.unknownCommand')
       return [phrase('failure.violated', { check, detail })];
     if (wanted === 'any' || verdict === 'not observable') return [];
@@ -70,8 +76,8 @@ export const judge = (
   });
 
 /**
- * Returns the failure for a run that ends without service. An unavoidable outage fails the run only if the outcome of
- * every acknowledged write is unknown.
+ * Returns the failure for a run that ends without a serving primary. An outage that is proven to be unavoidable is
+ * accepted, unless not a single acknowledged write could be verified as kept or lost.
  */
 const unserved = (
   { name, detail, phrase: own, excuse }: JudgedCheck,
@@ -109,7 +115,10 @@ export const boundFailures = (bounds: readonly BoundReport[]): readonly Phrase[]
       phrase('failure.bound', { what, value, min: min ?? 0, max: max ?? phrase('failure.any') }),
     );
 
-/** Returns failures for unbounded downtime, and for a declared dataset that was never filled and so not tested. */
+/**
+ * Returns the failures in a run's measured outcome. One is downtime that has an upper bound but was not measured or
+ * never ended. The other is a declared dataset size that was never reached, and so was not tested.
+ */
 export const outcomeFailures = (outcome: RunOutcome, expects: Expectations): readonly Phrase[] => [
   ...(outcome.size?.unfilled === undefined ? [] : [outcome.size.unfilled.phrase]),
   ...downtimeFailures(outcome, expects),
@@ -189,7 +198,10 @@ export const endingFailures = (
   ];
 };
 
-/** Whether another step may have interrupted a failed action. This excludes actions that got a server's error reply. */
+/**
+ * Whether another step may have interrupted a failed action. An action that got an error reply from a server counts as
+ * refused, not as interrupted.
+ */
 const isInterrupted = (action: StrikeReport, strikes: readonly StrikeReport[]): boolean =>
   action.phrase !== undefined && strikes.some((other) => other !== action && other.resolved !== null);
 
@@ -223,8 +235,8 @@ export const planFailures = (strikes: readonly StrikeReport[], { refused }: Expe
 };
 
 /**
- * Returns one line for each thing that a failed run did not test, for the top of the report. The list is empty if the
- * failure concerns something that was tested.
+ * Returns one line for each thing that a failed run did not test, such as a plan step that found no target. These lines
+ * go at the top of the report. The list is empty if all failures concern things that were tested.
  */
 export const untestedOf = (
   report: Pick<RunReport, 'failures' | 'failurePhrases' | 'verdicts' | 'outcome'> & { readonly ledger?: WriteCounts },

@@ -47,7 +47,10 @@ import { nodeTimeouts } from '../topology/clusterSetup.ts';
 import { withSynchronousMethods } from '../client/synchronous.ts';
 import { EVENTS } from '../fault/eventPatterns.ts';
 
-/** An invariant with its `note` method cached, because the polymorphic lookup costs more than most calls. */
+/**
+ * An invariant with its `note` method cached. Invariants have many different classes, so looking the method up costs
+ * more than most calls to it.
+ */
 interface NoteSubscriber {
   readonly check: Check;
   readonly hear: NonNullable<Check['note']>;
@@ -294,7 +297,8 @@ export class Observers {
   /** Called when a process of the deployment exits or is killed. */
   ended(process: SimProcess, end: ProcessEnd, view: NodeView | SentinelView | undefined): void {
     const { kernel } = this;
-    // Record only exits and platform kills as causes. Kills by the plan are already recorded.
+    // Record the end of the process as a possible cause of later events, if the process exited or its platform (such as
+    // the kubelet) killed it. A kill by a plan step has already been recorded.
     const what =
       endedByPlatform(process.name, end) ??
       (end.kind === 'exit' ? causePhrase('exit', { node: process.name, status: end.status }) : null);
@@ -331,7 +335,7 @@ export class Observers {
       process.transactionOpenSince ??= process.kernel.now;
   }
 
-  /** The faults since `invokedAt` that could have stopped the client's request or its answer. */
+  /** Returns the faults since `invokedAt` that could have blocked the client's request or the reply to it. */
   silenced(client: SimProcess, invokedAt: number): readonly CauseId[] {
     const server = this.places.node((this.beliefs.get(client.name) ?? '') as Bytes);
     return server === null

@@ -22,8 +22,9 @@ interface Properties<Result> {
 }
 
 /**
- * A synchronous property that returns what is wrong with a run, or nothing if it passes. Campaigns also pass `always`
- * and `sometimes`; these are optional when you call it directly. `AnyProperty` has the other forms.
+ * A synchronous property that returns what is wrong with a run, or nothing if it passes. Campaigns (runs over many
+ * seeds) also pass the assertions `always` and `sometimes`, which you may omit when you call the property directly.
+ * `AnyProperty` also allows boolean and asynchronous results.
  */
 export type Property = Properties<string | null | undefined>['judge'];
 
@@ -73,7 +74,10 @@ export function withProperty(
   return isThenable(result) ? result.then(returned, thrown) : returned(result);
 }
 
-/** An error's message in one line. Test runners have their own realms, so errors are not recognised by class. */
+/**
+ * Returns an error's message on one line. It does not use `instanceof Error`, because test runners may create errors in
+ * another JavaScript realm.
+ */
 export const thrownText = (error: unknown): string => {
   const { name = 'Error', message = error } = Object(error) as { readonly name?: unknown; readonly message?: unknown };
   const text = withoutAnsi(String(message)).replace(/\s+/g, ' ').trim().slice(0, MESSAGE_LENGTH_MAX);

@@ -15,7 +15,10 @@ import type { World } from './world.ts';
 import { LOOPBACK } from '../net/netStack.ts';
 import { isAddress } from '../topology/addresses.ts';
 
-/** Maps a proxy's process state to a node state. To a waiting client, a running proxy counts as a primary. */
+/**
+ * Maps a proxy's process state to a node state. A running proxy counts as a primary, because clients send their writes
+ * to it.
+ */
 const STATES: Readonly<Record<SimProcess['state'], NodeState>> = { running: 'primary', paused: 'paused', dead: 'down' };
 
 const addressIn = (name: Bytes): readonly Bytes[] =>
@@ -40,10 +43,12 @@ export class Proxies {
     const relayed = (client: Connection, upstream: Connection): void => this.relayed(spec.name, client, upstream);
     return (host) => {
       const proxy = new TcpProxy(host, config, { port: spec.port, relayed });
-      // The image's stop signal is SIGUSR1. Elsewhere, SIGTERM ends HAProxy immediately.
+      // HAProxy's container image uses SIGUSR1 as its stop signal, which stops it gracefully. Outside a container,
+      // SIGTERM terminates HAProxy immediately.
       if (spec.isContainer === true) self().onTerminate(() => proxy.stop());
       const { kernel, network } = this.world;
-      // A proxy that exists when the run begins was started after its servers had become ready.
+      // Assume that a proxy that exists when the run begins was started after its servers had become ready. Their names
+      // therefore resolve immediately.
       if (kernel.now === 0) proxy.start((name, done) => done(network.names.find(name)?.addresses ?? addressIn(name)));
       else proxy.start();
     };

@@ -1,4 +1,7 @@
-/** Adjusts verdicts for runs with real binaries, whose data has no digest and whose deletions are not all visible. */
+/**
+ * Adjusts the verdicts of invariants for runs with real Redis binaries. Unlike simulated servers, these report no
+ * checksum of their data, and do not reveal every key that they delete.
+ */
 import { said } from '../../engine/index.ts';
 import type { History } from '../client/history.ts';
 import type { LedgerReport } from '../report.ts';
@@ -23,7 +26,10 @@ const mayEvict = ({ topology, plan }: ExpandedScenario): boolean =>
   topology.processes.some((spec) => (directiveOf(spec, POLICY)?.[0] ?? 'noeviction') !== 'noeviction') ||
   JSON.stringify(plan).includes(POLICY);
 
-/** The result, or `not observable` if real servers give no evidence for it. */
+/**
+ * Returns an invariant's result, with the verdict changed to `not observable` if real servers do not reveal enough to
+ * support it.
+ */
 export const adjustForRealServers = <
   Result extends CheckResult & { readonly name: string; readonly isSafety: boolean },
 >(
@@ -39,8 +45,9 @@ export const adjustForRealServers = <
 };
 
 /**
- * Rebuilds the ledger report from the final read, for a run where that read contradicts the writes' replication
- * offsets. A lost write keeps its cause if the offsets also show it as lost.
+ * Rebuilds the report of lost writes from the data that was read back at the end of the run. This is needed if that
+ * data contradicts `positions`, the report computed from replication offsets. A write that both show as lost keeps its
+ * cause from `positions`.
  */
 export const ledgerFromFinalRead = (positions: LedgerReport, history: History, read: FinalReadResult): LedgerReport => {
   const observed = observedLedger(history, read);

@@ -1,6 +1,6 @@
 /**
- * Starts a server on a copy of its files and reads its data. The copy runs alone in a separate simulation with the
- * original's clock, so it can neither resync nor affect the run.
+ * Starts a second instance of a server on a copy of its files, and reads the data that it loads. That instance runs
+ * alone in a separate simulation, with the original server's clock, so it can neither resync nor affect the run.
  */
 import { type Bytes, bytes, micros } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -18,7 +18,9 @@ import type { World } from './world.ts';
 const STEP_MS = 20;
 const RESTART_MS_MAX = 30_000;
 
-/** Directives that make the copy load its AOF without delay, evict nothing and serve reads while isolated. */
+/**
+ * Directives that make the second instance load its AOF without delay, evict nothing and serve reads while isolated.
+ */
 const OVERRIDES: ProcessSpec['directives'] = [
   ['appendonly', 'yes'],
   ['key-load-delay', '0'],

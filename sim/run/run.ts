@@ -47,10 +47,13 @@ export interface RunOptions extends OwnParts {
   readonly tapes?: Tapes;
   /**
    * End the run once the plan is over and no pending timeout can change the outcome. Data loss, downtime and redundancy
-   * are those of the full run; counts of operations and events, and the trace hash, are not.
+   * are the same as in the full run. The counts of operations and events, and the trace hash, differ.
    */
   readonly endsEarly?: boolean;
-  /** Called at the end of the run with the clients' history, which is also all that can be observed of real servers. */
+  /**
+   * Called at the end of the run with what the clients saw: their history, the final read and the probes' records. A
+   * run against real servers can observe only these.
+   */
   readonly onEnd?: (seen: {
     readonly history: History;
     readonly read: FinalReadResult;
@@ -68,7 +71,10 @@ export const runScenario = (resolved: ResolvedScenario, seed: number, options: R
   return step.value;
 };
 
-/** Like `runScenario`, but ends once the run has converged. Reruns in full if a verdict needs more time. */
+/**
+ * Like `runScenario`, but ends early once the deployment is stable (see `endsEarly`). If an invariant then had too
+ * little time to reach a verdict, the scenario is run again at full length.
+ */
 export const runUntilConverged = (resolved: ResolvedScenario, seed: number, options: RunOptions): RunReport => {
   const report = runScenario(resolved, seed, { ...options, endsEarly: true });
   return report.verdicts.some(({ phrase }) => phrase?.code === 'list.tooEarly')

@@ -148,7 +148,7 @@ export const reportOf = (
   });
 };
 
-/** For each data node: the name of its primary, or null. */
+/** Maps each data node to the name of its primary, or to null if it has none. */
 const primariesFollowed = ({ views, observers: { places } }: World): ReadonlyMap<string, string | null> =>
   new Map(views.map(({ name, primary }) => [name, primary === null ? null : (places.node(primary)?.name ?? primary)]));
 

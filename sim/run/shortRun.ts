@@ -11,7 +11,10 @@ import { World } from './world.ts';
 
 export interface ShortRun {
   readonly report: RunReport;
-  /** Returns how many writes the clients skipped before a time. All would have been acknowledged and kept. */
+  /**
+   * Returns how many writes the clients skipped before a time. Had they been sent, all would have been acknowledged and
+   * none lost.
+   */
   readonly leftOut?: ((beforeMs: number) => number) | undefined;
   readonly unused?: UnusedSettings | undefined;
 }

@@ -26,7 +26,9 @@ import type { World } from './world.ts';
 
 /** The length of the warm-up, enough for replicas to sync and a cluster to form. An earlier plan step shortens it. */
 const WARM_UP_MS = 15_000;
-/** The fraction of the warm-up after which servers save the snapshot that they would have in production. */
+/**
+ * The fraction of the warm-up after which servers save a snapshot, because in production they would already have one.
+ */
 const SAVED_AT = 0.9;
 const SAMPLE_MS = 500;
 const EXTENSION_MS_MAX = 120 * MS_PER_MINUTE;
@@ -72,7 +74,10 @@ export class SizedRun {
     this.at(size.warmMicros, () => this.sample());
   }
 
-  /** The client that stores the dataset and keeps up the write rate. Throws `ScenarioError` if it has no server. */
+  /**
+   * The client that stores the dataset and keeps up the write rate. Throws `ScenarioError` if it is unclear which
+   * server the client should connect to.
+   */
   get client(): ClientProgram {
     const { world, size, phases, filling } = this;
     const { topology, workload } = world.scenario;

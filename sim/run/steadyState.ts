@@ -22,11 +22,12 @@ import type { Operation } from '../client/history.ts';
 const QUIET_MS = 7000;
 const MIN_REPLICAS_MAX_LAG_DEFAULT = 10;
 /**
- * The smallest server memory limit with which a run may end early. The built-in clients could still fill a lower limit.
+ * A run may end early only if every server memory limit is at least this large. With a lower limit, the built-in
+ * clients could still fill the memory later in the run.
  */
 const MEMORY_BYTES_MIN = 32 * BYTES_PER_MIB;
 
-/** Returns a test of whether the world can end now with the outcome that it would have at its planned end. */
+/** Returns a function that checks whether the run can end now, with the same outcome as at its planned end. */
 export const steadyState = (world: World): (() => boolean) => {
   const { scenario } = world;
   const { topology } = scenario;
@@ -59,8 +60,8 @@ export const steadyState = (world: World): (() => boolean) => {
 };
 
 /**
- * Whether the deployment stays unchanged without faults. This rules out memory that fills up, forks for large snapshots
- * and certificates that expire.
+ * Whether the deployment stays unchanged as long as no fault is injected. That is not so if its memory can fill up, if
+ * it forks for large snapshots, if its certificates expire, or if it is a managed service.
  */
 export const isPredictable = (topology: Topology): boolean =>
   topology.size === undefined &&
@@ -97,7 +98,8 @@ const isInSync = ({ nodeLog, observers }: World, view: NodeView): boolean =>
 
 /**
  * Whether a sentinel sees healthy primaries and has no failover in progress. It must also agree with the other
- * sentinels on each primary's address, because they are judged as if the run had reached its planned end.
+ * sentinels on each primary's address, because a run that ends early is still checked for that agreement as if it had
+ * reached its planned end.
  */
 const isSentinelSteady = ({ observers, sentinels }: World, { isTilted, watched }: SentinelView): boolean =>
   !isTilted &&

@@ -1,9 +1,10 @@
 /**
  * Skips most requests of the built-in clients during quiet periods. Requests are most of a run's work, and the servers'
  * timers do not depend on them. Clients send every request around each plan step, after each change in a server, and
- * after each of their own failures.
+ * after one of their own requests has failed.
  *
- * Invariant: a thinned run is valid only if every failure and every loss falls in a period with no skipped requests.
+ * Invariant: a run with skipped requests is valid only if every failed request and every lost write falls in a period
+ * in which no requests were skipped.
  */
 import { BYTES_PER_MIB, MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
 import { RequestThinning } from '../client/requestThinning.ts';
@@ -25,8 +26,8 @@ const CLIENT_SENDS_EVERY = 17;
 /** In quiet periods a probe sends one request in this many. Each shard still writes, and so fsyncs, every second. */
 const PROBE_SENDS_EVERY = 7;
 /**
- * How long before a plan step the clients stop skipping requests. It spans the writes that `appendfsync everysec` may
- * lose.
+ * How long before a plan step the clients stop skipping requests. This covers the period whose writes may be lost with
+ * `appendfsync everysec`.
  */
 const BEFORE_MS = 1500;
 /**
@@ -150,8 +151,9 @@ export class Thinning {
 const hasLostPower = ({ process }: NodeView): boolean => process.lastEnd?.kind === 'power';
 
 /**
- * Whether the outcome depends on the timing of a graceful shutdown. A primary may wait a second for its replicas,
- * depending on the latency of its last write. That second does not matter for a rollout of new settings.
+ * Whether the outcome depends on the timing of a graceful shutdown, which skipping requests could change. A stopping
+ * primary may wait a second for its replicas, depending on the latency of its last write. Scenarios that roll out new
+ * settings are exempt, because that second does not matter for them.
  */
 const dependsOnShutdownTiming = ({ plan, topology }: ExpandedScenario): boolean =>
   plan.some((entry) => ['recreate', 'deletePod', 'rollingUpdate', 'drain'].includes(entry.do)) &&

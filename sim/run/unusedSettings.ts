@@ -1,14 +1,15 @@
 /**
- * The settings of a deployment that a run has not used. A deployment that differs only in these has the same run, event
- * for event: a volume changes nothing until a container is replaced.
+ * Finds the settings of a deployment that a run has not used. For example, a volume has no effect until a container is
+ * replaced. A deployment that differs only in unused settings would have the same run, event for event.
  */
 import { without } from '../topology/editProcess.ts';
 import type { ProcessSpec, Topology } from '../topology/topology.ts';
 import type { World } from './world.ts';
 
 /**
- * The settings that had no effect on a run. `volumes` applies if no container was replaced. `exits` applies if no
- * server even stopped, and adds restart policies and signal handling.
+ * A group of settings that had no effect on a run. `volumes` means that no container was replaced, so the volume
+ * settings were unused. `exits` means that no server stopped at all, so restart policies and signal handling were
+ * unused too.
  */
 export type UnusedSettings = 'volumes' | 'exits';
 

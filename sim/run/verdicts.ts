@@ -112,8 +112,8 @@ export const verdictsOf = (
 };
 
 /**
- * Changes `holds` to `not exercised` if the invariant compared nothing. A scenario that expects `holds` requires only
- * the absence of a violation, so it keeps that verdict.
+ * Changes the verdict `holds` to `not exercised` if the invariant compared nothing. The verdict stays `holds` if the
+ * scenario expects it, because such a scenario requires only that there is no violation.
  */
 const unlessVacuous = (result: NamedResult, isExpected: boolean): NamedResult =>
   result.verdict === 'holds' && result.comparisons === 0 && !isExpected
@@ -144,7 +144,7 @@ const whyUnserved = ({ scenario, clusterWaitsFor }: World, read: FinalReadResult
   return read.refusal === null ? null : phrase('service.lastTold', { answer: read.refusal });
 };
 
-/** Returns the keys that the ledger does not track, because other invariants check them. */
+/** Returns the keys that are not checked for lost writes, because other invariants check them. */
 const judgedByOthers = ({ workload }: ExpandedScenario): ReadonlySet<Bytes> =>
   new Set(
     finalReadKeys(workload.clients.filter(({ kind }) => kind !== 'setAdd' && kind !== 'register')).map(
@@ -188,7 +188,10 @@ const unlessHalfForgotten = (strikes: readonly StrikeReport[], result: NamedResu
     : { name, isSafety, ...resultOf('unknown', phrase('slots.halfForgotten', { node }), 0) };
 };
 
-/** Appends the platform's reason for terminating the process, if any, to the message `dead`. */
+/**
+ * If the platform (such as the kubelet) terminated the process, appends the reason to `dead`, the message that explains
+ * why the process stays down.
+ */
 const withReason = ({ name, lastEnd }: SimProcess, dead: Phrase | null): Phrase | null => {
   const ended = lastEnd === null ? null : endedByPlatform(name, lastEnd);
   return dead === null || ended === null ? dead : phrase('both', { first: dead, second: ended });

@@ -1,4 +1,7 @@
-/** Turns the observations of a violated invariant into the evidence of a report, with names for IDs and addresses. */
+/**
+ * Converts what a violated invariant observed into the evidence shown in a report. Node IDs and addresses are replaced
+ * with server names.
+ */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { LedgerReport, ViolationReport } from '../report.ts';
 import { type Phrase, type Wording, phrase, phraseOf, renderMessage } from '../text/phrase.ts';
@@ -69,7 +72,10 @@ const serversIn = ({ views, sentinels }: World, what: Wording): readonly (NodeVi
   return [...views, ...sentinels].filter(({ name }) => values.includes(name));
 };
 
-/** Returns the servers' final states. The list is capped, so servers named in the finding or down come first. */
+/**
+ * Returns the servers' final states. The list is capped, so it begins with the servers that the violation names,
+ * followed by those that are down.
+ */
 const observeEnd = (world: World, result: NamedResult, at: number): readonly Observation[] => {
   const all = [...world.views, ...world.sentinels].filter(({ process }) => process.starts > 0);
   return [...new Set([...serversIn(world, result.phrase ?? ''), ...all.filter(({ isAlive }) => !isAlive), ...all])]

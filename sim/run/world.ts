@@ -1,6 +1,7 @@
 /**
- * A world: one scenario, set up with one seed. It has the machines, data nodes, clients, operator and plan;
- * `observers.ts` has everything that observes them. `runScenario` (in `run.ts`) runs it and makes the report.
+ * A world is the simulation of one scenario with one seed. It holds the machines, data nodes, clients, operator and
+ * plan. `observers.ts` has everything that observes them. `runScenario` (in `run.ts`) runs the world and builds the
+ * report.
  */
 import { type Bytes, type Note, ScenarioError, bytes } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -97,7 +98,7 @@ export class World {
   private readonly processes: Map<string, SimProcess> = new Map();
   private readonly viewOf: Map<SimProcess, NodeView | SentinelView> = new Map();
   private clientMachines = 0;
-  /** The number of programs that actions of the plan have started. */
+  /** The number of redis-cli processes that actions of the plan have started. */
   toolsStarted = 0;
   /** Clients that start when the cluster is up. */
   private waiting: SimProcess[] = [];
@@ -257,8 +258,8 @@ export class World {
   }
 
   /**
-   * Starts the servers that are down, as an operator would, and returns their names. Pods that were scaled away stay
-   * away.
+   * Starts the servers that are down, as an operator would, and returns their names. Pods that were removed by scaling
+   * down are not started.
    */
   restartServers(servers: readonly SimProcess[] = [...this.viewOf.keys()]): readonly string[] {
     const down = servers.filter(
@@ -272,7 +273,10 @@ export class World {
     return down.map(({ name }) => name);
   }
 
-  /** Whether the platform has nothing left to do for a server: it runs and is ready, or nothing will restart it. */
+  /**
+   * Whether the platform (such as Docker or Kubernetes) has nothing left to do for a server. Either the server is
+   * running and ready, or it is down and nothing will restart it.
+   */
   isSettled(process: SimProcess): boolean {
     const { state, machine, isStoppedByHand } = process;
     if (state === 'dead')
