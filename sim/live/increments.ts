@@ -1,6 +1,6 @@
 /**
- * Mirrors an interactive run elsewhere. Runs are deterministic, so a mirror needs only the scenario and the external
- * inputs: injected steps and the socket operations of external clients.
+ * Keeps a copy (a mirror) of an interactive run in step with the original. Runs are deterministic, so a mirror needs
+ * only the scenario and the external inputs: injected steps and the socket operations of external clients.
  */
 import type { Arrival } from '../results/recordings.ts';
 import type { ExpandedScenario, PlanEntry } from '../scenario.ts';
@@ -12,7 +12,7 @@ export interface Increment {
   readonly steps: readonly PlanEntry[];
   /** The socket operations of each external client, in the scenario's order of clients. */
   readonly arrivals: readonly (readonly Arrival[])[];
-  /** The trace hash at `untilMicros`, or null if the run has already advanced further. */
+  /** The trace hash at `untilMicros`, for checking the mirror. Null if the original run is already past that time. */
   readonly traceHash: string | null;
 }
 
@@ -20,7 +20,10 @@ export interface Increment {
 export interface RecordingPart {
   /** The number of the run, which increases with each reset. */
   readonly run: number;
-  /** The run's initial scenario and seed, or null if the request already referred to this run. */
+  /**
+   * The run's initial scenario and seed. Null if the request named this run's number, since the caller then has them
+   * already.
+   */
   readonly start: { readonly scenario: ExpandedScenario; readonly seed: number } | null;
   /** The next external inputs, or null once the recording has reached its limit. */
   readonly increment: Increment | null;

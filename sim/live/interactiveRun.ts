@@ -2,14 +2,11 @@
  * A run that is driven from outside: advance it, inject a fault now, connect to its servers, and finish it with the
  * usual report. It has no clock of its own, so the caller sets the pace.
  *
- *     const run = new InteractiveRun(openScenario(scenario), 1);
- *     run.warmUp();
- *     run.inject({ do: 'kill', target: 'primary' });
- *     run.advance(run.nowMicros + 10_000_000);
- *     const report = run.finish();
+ * const run = new InteractiveRun(openScenario(scenario), 1); run.warmUp(); run.inject({ do: 'kill', target: 'primary'
+ * }); run.advance(run.nowMicros + 10_000_000); const report = run.finish();
  *
- * Invariant: `runScenario(run.recording(), seed)` has the trace and the report that `finish` would have now, however
- * the time was divided into steps.
+ * Invariant: `runScenario(run.recording(), seed)` produces the same trace and report as calling `finish` now would. It
+ * does not matter how the time was divided into calls of `advance`.
  */
 import { type Connection, type ConnectionHandlers, ScenarioError, assert, bytes, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -34,9 +31,15 @@ import { type Step, entryOf } from './steps.ts';
 export interface InteractiveOptions extends Pick<RunOptions, 'realServers' | 'bugs'> {
   /** Receives the trace records. */
   readonly sink?: TraceSink;
-  /** The memory for the recording and the write ledger. Beyond it, the run continues without them. Default: 256 MiB. */
+  /**
+   * The memory limit, in bytes, for recording the run and tracking its writes. Beyond this limit, the run continues
+   * without doing either. Default: 256 MiB.
+   */
   readonly recordingBytesMax?: number;
-  /** A shorter recovery phase for a run that ends healthy, without faults and built-in clients. */
+  /**
+   * A shorter length for the final recovery phase. It is used if the run ends healthy, with no active fault and no
+   * built-in clients.
+   */
   readonly healthySettlingMs?: number;
 }
 
@@ -58,7 +61,10 @@ export const WARM_UP_MS = 15_000;
 const WARM_UP_MS_MAX = 180_000;
 const SAMPLE_MICROS = SAMPLE_MS * MICROS_PER_MS;
 
-/** A run that the caller advances, injects faults into and connects to. `up` and the sandbox are built on it. */
+/**
+ * A run that the caller advances, injects faults into and connects to. The `up` command and the web UI's sandbox are
+ * built on it.
+ */
 export class InteractiveRun {
   readonly world: World;
   readonly events: LiveEvents;
@@ -68,8 +74,8 @@ export class InteractiveRun {
   private isFinished = false;
 
   /**
-   * `scenario` comes from `openScenario`, or is a recording, which then continues after its last step and socket
-   * operation. Throws `ScenarioError` if it cannot be set up.
+   * `scenario` comes from `openScenario` or from `recording`. A recorded run replays its steps and socket operations,
+   * and can then be continued. Throws `ScenarioError` if the scenario cannot be set up.
    */
   constructor(scenario: ResolvedScenario, seed: number, options: InteractiveOptions = {}) {
     assert(scenario.workload.outside !== undefined, 'an interactive run needs an open scenario');
@@ -119,7 +125,7 @@ export class InteractiveRun {
 
   /**
    * Advances until the deployment is ready for a failover, or to `limitMs`, and returns whether it is ready. A real
-   * deployment needs this time too.
+   * deployment also needs time after its start before it can fail over.
    */
   warmUp(limitMs: number = WARM_UP_MS_MAX): boolean {
     this.advance(Math.min(limitMs, WARM_UP_MS) * MICROS_PER_MS);
@@ -145,9 +151,9 @@ export class InteractiveRun {
   }
 
   /**
-   * Connects an external client to a host of the deployment. `opened` receives the connection, or `handlers.onClose`
-   * the reason for a failure. Callbacks run during `advance`, and must not call it. Passwords are replaced before they
-   * enter the run.
+   * Connects an external client to a host of the deployment. On success, `opened` receives the connection. On failure,
+   * `handlers.onClose` receives the reason. Callbacks run during `advance`, and must not call it. Passwords are
+   * replaced with placeholders before they enter the run.
    */
   connect(
     client: string,

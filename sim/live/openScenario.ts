@@ -44,8 +44,9 @@ export const idleScenario = (topology: Topology): ResolvedScenario => ({
 });
 
 /**
- * Adds outside clients to a scenario, in place of any recordings. Its expectations are dropped, because its user changes
- * what happens. Throws `ScenarioError` for an invalid client.
+ * Prepares a scenario for an interactive run by adding clients that connect from outside the simulation. They replace
+ * any recorded applications or clients. The scenario's expectations are dropped, because the user's actions change what
+ * happens. Throws `ScenarioError` for an invalid client.
  */
 export const openScenario = (
   scenario: ResolvedScenario,

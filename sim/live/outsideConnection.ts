@@ -7,7 +7,7 @@ import type { ClientSecrets } from '../app/clientSecrets.ts';
 import type { OutsideClient } from '../app/outside/outsideClient.ts';
 import { redactingConnection, restoringSecrets } from '../app/redactingHost.ts';
 
-/** The number of written bytes waiting to enter the run at which backpressure starts. */
+/** Backpressure starts when this many written bytes are waiting to enter the simulation. */
 const QUEUED_BYTES_MAX = 256 * 1024;
 
 /**

@@ -1,4 +1,7 @@
-/** A step that is injected into an interactive run: a step of a plan without a time, with short names for roles. */
+/**
+ * Converts a fault or action that is injected into an interactive run to a plan step. Unlike a plan step, it has no
+ * time, and it may use short names for roles, such as `primary`.
+ */
 import { type Bytes, ScenarioError } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { findKind } from '../fault/kinds.ts';
@@ -25,7 +28,10 @@ const ROLES: ReadonlyMap<string, string> = new Map([
   ['others', THE_OTHERS],
 ]);
 
-/** Returns the step with each target replaced, also those among its parameters. Invalid values stay as they are. */
+/**
+ * Returns the step with `replace` applied to each target, including targets in its parameters. Invalid values are left
+ * unchanged.
+ */
 export const mapTargets = (step: Step, replace: (target: string) => string): Step => {
   const takes = findKind(step.do)?.takes ?? {};
   const replaced = (value: unknown): unknown =>
