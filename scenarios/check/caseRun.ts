@@ -1,4 +1,6 @@
-/** Runs a fault case once, and extracts the results that the table of `check` needs. */
+/**
+ * Runs one fault case of `check` (a single fault or a pair) with one seed, and extracts the results for its table row.
+ */
 import { said } from '../../engine/core/said.ts';
 import { assert } from '../../engine/core/errors.ts';
 import { lastErrorOf } from '../../sim/app/crashes.ts';
@@ -43,7 +45,7 @@ export interface RowOutcome extends Pick<RunOutcome, 'data' | 'redundancy' | 're
   readonly downtime: Measurement<Downtime>;
   /** The part of `downtime` in which the server acknowledged writes that were later lost. Absent if there is none. */
   readonly discardedMs?: number;
-  /** The name of the application that had the row's downtime, or null if the built-in clients had it. */
+  /** The name of the application whose downtime `downtime` is, or null if it is that of the built-in clients. */
   readonly application: string | null;
   /** Clients that were cut off by the fault and did not recover while it was active. */
   readonly stranded: readonly string[];
@@ -84,8 +86,8 @@ export interface CaseOutcome {
   /** Set if a step of the plan was refused, or had not finished by the end of the run. */
   readonly isPlanOpen?: true;
   /**
-   * Problems with the run itself: safety violations and steps that matched no target (bugs in Faultline or its engine),
-   * or that no client had been served.
+   * Problems with the run itself. These are safety violations and steps that matched no target, which indicate bugs in
+   * Faultline or its built-in server, and the case that no client was served.
    */
   readonly problems: readonly Wording[];
   /** Results for each application, by name. Absent if no application ran. */
@@ -249,7 +251,8 @@ const outcomeOf = (
   return {
     seed,
     outcome: {
-      // With two primaries, the loss is unknown: clients that asked another sentinel would write to the other primary.
+      // If two primaries remain, the loss is unknown. Real clients that asked another sentinel would write to the other
+      // primary, even if the simulated clients did not.
       data:
         isSplit(report) && data.measured && data.value.rpoMs !== null ? notMeasured(phrase('unmeasured.split')) : data,
       downtime:
@@ -289,7 +292,10 @@ const outcomeOf = (
   };
 };
 
-/** Whether the run ends with disagreeing sentinels and several primaries, which the built-in clients may not notice. */
+/**
+ * Whether the run ends in a split brain: the sentinels disagree, and several primaries accept writes. The built-in
+ * clients may not notice that.
+ */
 const isSplit = ({ verdicts }: RunReport): boolean =>
   ['sentinels-agree', 'one-writable-primary'].every((check) =>
     verdicts.some(({ name, verdict }) => name === check && verdict === 'violated'),

@@ -71,7 +71,10 @@ const probedWithinMs = (topology: Topology): number =>
     ),
   );
 
-/** Returns the time allowed for an operator: one reconcile pass to notice a change, and one to finish the repair. */
+/**
+ * Returns the time allowed for a Kubernetes operator: one reconcile pass to notice a change, and one to finish the
+ * repair.
+ */
 const reconciledWithinMs = ({ operator }: Topology): number => (operator === undefined ? 0 : 2 * RECONCILE_EVERY_MS);
 
 /**
@@ -108,7 +111,10 @@ export const recoveryWindowMs = (topology: Topology): number => {
   return Math.min(WITHIN_MS_MAX, Math.max(WITHIN_MS_MIN, longest + CLIENT_SWITCH_MS));
 };
 
-/** Returns how long a fault case runs after the fault. Updates and drains may need longer than `withinMs`. */
+/**
+ * Returns how long a run continues after its fault. That is `withinMs`, the usual length of a fault, or longer if an
+ * update or drain needs more time to replace its pods.
+ */
 const lastingMs = (topology: Topology, { failures }: FaultCase, withinMs: number): number => {
   const upkeep = failures.filter(isMaintenance).flatMap(({ component }) => component.machines);
   const updated = failures.flatMap(({ component, fault }) => (fault === 'rolling update' ? component.machines : []));

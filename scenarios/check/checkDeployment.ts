@@ -68,9 +68,9 @@ export interface LoadOptions extends DeploymentChoice, SizeChoice {
 /** Options for `checkDeployment`. All are optional. */
 export interface CheckDeploymentOptions extends LoadOptions {
   /**
-   * Number of runs per single fault. If set, every fault is run in full with exactly this many seeds. By default, a
-   * fault gets up to 12 runs (30 if timing decides the result), equivalent faults are run only once, and a run ends
-   * when its outcome is certain.
+   * Number of runs per single fault. If set, every fault is run in full with exactly this many seeds. By default, the
+   * check saves time: a fault gets only the runs that it needs, up to 12 (30 if timing decides the result). Equivalent
+   * faults are then run only once, and a run ends when its outcome is certain.
    */
   readonly seeds?: number;
   /** The first seed. Default: 1. */
@@ -88,11 +88,11 @@ export interface CheckDeploymentOptions extends LoadOptions {
   /** Search for the dataset size and write rate at which the deployment first breaks. Default: `false`. */
   readonly headroom?: boolean;
   /**
-   * Also check the deployment with all fixes that can be rolled out safely, and with the settings that `require`
-   * needs. Default: `false`.
+   * Also build a fixed version of the files, and check it. It has all fixes that can be rolled out safely, and any
+   * settings that are needed to meet `require`. Default: `false`.
    */
   readonly fix?: boolean;
-  /** With `fix`: include the fixes that need a migration. Default: `false`. */
+  /** With `fix`: also include the fixes that cannot be rolled out safely to running servers. Default: `false`. */
   readonly migrate?: boolean;
   /**
    * The ID of a finding whose fix is to be tested thoroughly against every fault. The finding's `mend.worse` then lists
@@ -132,8 +132,8 @@ export interface DeploymentCheck {
   /** The result of evaluating the requirements, or `null` if none were given. */
   readonly required: Judgement | null;
   /**
-   * With the `fix` option: the files with the fixes applied, their report, the IDs of the findings that they fix, and
-   * how to apply them together. `null` if no fix can be applied safely.
+   * The result of the `fix` option. It has the fixed files (`deployment`), their `report`, the IDs of the findings that
+   * were fixed (`included`), and how to deploy the fixes together (`rollout`). `null` if no fix can be applied safely.
    */
   readonly fixed: {
     readonly deployment: DeploymentSources;
@@ -194,7 +194,8 @@ export const checkDeployment = async (
       .join();
   const rounds = wantsFindings ? SEARCHES_MAX : 0;
   let found: FindingsResult | undefined;
-  // Looking for findings runs extra seeds. If these reveal new loss or downtime, look again, reusing earlier runs.
+  // The search for findings runs extra seeds. If these reveal new loss or downtime, search again to explain it. Earlier
+  // runs are reused.
   for (let round = 0, known = ''; round < rounds && (round === 0 || known !== levels()); round++) {
     known = levels();
     found = await decideFixes(await findFindings(given, tools), {
@@ -238,8 +239,8 @@ export const checkDeployment = async (
 };
 
 /**
- * Runs the fault table of a topology, or returns null if no selected fault applies. Uses one seed per fault, unless
- * `isThorough` is set or the user chose the number of seeds.
+ * Runs the selected faults on a topology and returns the report, or null if none of them applies to it. Uses one seed
+ * per fault, unless `isThorough` is set or the user chose the number of seeds.
  */
 const tableOf = async (
   topology: Topology,

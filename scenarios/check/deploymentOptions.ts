@@ -59,7 +59,10 @@ export const DEPLOYMENT_OPTIONS: FieldDescriptions<Omit<CheckDeploymentOptions, 
   without: listOf(VERSION_FIELD),
 };
 
-/** Throws `ScenarioError` for the files and `ConfigError` for the options, as the check itself does. */
+/**
+ * Validates the arguments of `checkDeployment`. Like that function, it throws `ScenarioError` for invalid files and
+ * `ConfigError` for invalid options.
+ */
 export const checkDeploymentArguments = (files: unknown, file: Field, options: unknown, fields: SchemaFields): void => {
   checkArgument('checkDeployment', 'files', files, listOf(file));
   try {

@@ -2,8 +2,8 @@
  * Lists every single fault of a deployment and every pair of faults, and converts them to plan steps. Routine pod
  * maintenance counts as a fault, since updates are more frequent than any failure.
  *
- * Invariant: a fault lasts until the recovery phase, but restart policies still apply, so a killed process is not kept
- * down. Each fault case has a unique name, by which `faultCaseNamed` finds it.
+ * Invariant: a fault lasts until all faults are cleared near the end of the run. Restart policies still apply, so a
+ * killed process may restart sooner. Each fault case has a unique name, by which `faultCaseNamed` finds it.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -41,7 +41,10 @@ export interface FaultCase {
   readonly failures: readonly Failure[];
 }
 
-/** The clients that a fault can affect. A zone is partitioned with all its clients, and a machine with one client. */
+/**
+ * The clients that a fault can affect. In a `partition with clients` fault, a zone is cut off together with all its
+ * clients, and a machine together with one client.
+ */
 export interface AffectedClients {
   /** Returns the names of the clients and availability probes in a zone. */
   readonly inZone: (zone: string) => readonly string[];
@@ -142,8 +145,8 @@ export const LAG_MS = 500;
 export const RESTART_MS = 500;
 
 /**
- * Whether a fault is also tested together with a second fault. Only kills, pauses, power losses and partitions are, and
- * never those of the Docker host that all containers share.
+ * Whether a fault is also tested together with a second fault. Only kills, pauses, power losses and partitions are
+ * paired. A fault of the Docker host that all containers share is never paired.
  */
 const isPaired = ({ component, fault }: Failure): boolean =>
   component.isSharedHost !== true && ['kill', 'pause', 'power', 'partition', 'partition with clients'].includes(fault);

@@ -77,12 +77,16 @@ const measuredOf = (faultCase: FaultCase, sample: RaceSample): MeasuredFault => 
 });
 
 /**
- * If a fault's verdict occurs in at most this fraction of its seeds, equivalent faults (such as the same fault on
- * another replica) are run themselves instead of copying its result.
+ * Equivalent faults, such as the same fault on another replica, normally copy the result of the one that was run. If
+ * that fault's worst verdict occurs in at most this fraction of its seeds, the result is too uncertain to copy, and
+ * each of them is run.
  */
 const RARE = 1 / 3;
 
-/** Ranks a fault case by rarity, lowest for the most likely: updates, then processes, then machines. Pairs add up. */
+/**
+ * Ranks a fault case by rarity, lowest for the most likely: updates, then faults of processes, then of machines. The
+ * rank of a pair is the sum of its two faults' ranks.
+ */
 const rarityRank = ({ failures }: FaultCase): number =>
   failures.reduce((sum, { component: { kind } }) => sum + COMPONENT_KINDS.indexOf(kind), 0);
 
@@ -90,7 +94,8 @@ const rarityRank = ({ failures }: FaultCase): number =>
 const DATA_LOSING_FAULTS: readonly FailureFault[] = ['lag then crash', 'partition with clients', 'replace', 'restart'];
 
 /**
- * Returns a fault's run priority, in case time runs out: a primary's data-losing faults first, then its other faults.
+ * Returns a fault's place in the order of runs, so that the important faults are done if time runs out. Faults of a
+ * primary that often lose data come first (0), then its other faults (1), then all the rest (2).
  */
 const runPriority = ({ failures }: FaultCase, primaries: readonly string[]): number => {
   const [only, other] = failures;
@@ -99,8 +104,9 @@ const runPriority = ({ failures }: FaultCase, primaries: readonly string[]): num
 };
 
 /**
- * Returns how much cluster failover times vary with ping timing alone: half a node timeout. Returns 0 outside a
- * cluster, and for pods, where variation may be a race with the kubelet.
+ * Returns how much a cluster's failover time varies between seeds from the timing of pings alone: half a node timeout.
+ * Returns 0 outside a cluster. Also returns 0 for pods, since their variation may instead come from a race between the
+ * failover and the kubelet.
  */
 const pingPhaseMs = (topology: Topology): number =>
   topology.cluster === undefined || topology.machines.some(({ pod }) => pod) ? 0 : nodeTimeoutMsOf(topology) / 2;
@@ -138,15 +144,16 @@ export class FaultTable {
     this.withinMs = plan.withinMs ?? recoveryWindowMs(topology);
     this.cells = all.filter((faultCase) => isSelected(faultCase, plan));
     if (this.cells.length === 0) throw new ConfigError(said`--only: no fault name contains '${plan.only ?? ''}'`);
-    // Equivalent faults on different nodes normally share their runs. Not so with applications, which may prefer a
-    // node.
+    // Equivalent faults on different nodes normally share their runs. They do not if applications run, because an
+    // application may prefer one node.
     const comparable =
       (plan.apps ?? []).length > 0 ? [] : this.cells.filter((faultCase) => !this.seedsOf(faultCase).isExact);
     this.twins = new Map(comparable.length === 0 ? [] : twinsOf(topology, comparable));
   }
 
   /**
-   * Runs the baseline and all selected faults. Rejects with `ScenarioError` if an application fails without any fault.
+   * Runs the deployment once without faults, and then with each selected fault. Rejects with `ScenarioError` if an
+   * application fails even without a fault.
    */
   async run(): Promise<CheckReport> {
     const { topology, plan, cells, twins } = this;
@@ -221,8 +228,8 @@ export class FaultTable {
   }
 
   /**
-   * Returns the report, after updating each row whose result changes once the extra seeds that were run to confirm
-   * findings are included.
+   * Returns the report, taking into account the extra seeds that were run to confirm findings. A row is updated only if
+   * these seeds change its verdict, its availability or its kind of data loss.
    */
   adoptExtraSeeds(): CheckReport {
     const kindOf = ({ verdict, availability, outcome: { data } }: CheckRow): string =>

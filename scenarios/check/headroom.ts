@@ -1,6 +1,6 @@
 /**
- * Searches for the size and write rate at which a deployment first breaks: a replica can no longer complete a full sync
- * without an interruption. Without replicas, a background save takes its place.
+ * Searches for the dataset size and write rate at which a deployment first breaks, meaning that a replica can no longer
+ * complete a full sync without an interruption. If there are no replicas, a background save is tested instead.
  *
  * Invariant: each limit lies between a size that a run passed and one that failed, which are 5 % apart at most.
  */
@@ -66,8 +66,8 @@ class Search {
   }
 
   /**
-   * Returns the next value to try and its dataset size, or null once the limit is known. The range's ends are tried
-   * last.
+   * Returns the next value to try (a size or a write rate) and the `DatasetSize` for it, or null once the limit is
+   * known. `min` and `max` themselves are tried last.
    */
   next(): readonly [number, DatasetSize] | null {
     const [low, high] = [this.works ?? this.min, this.breaks?.at ?? this.max];

@@ -81,8 +81,8 @@ const AFTERWARDS_MS = 30_000;
 const expects: Expectations = { verdicts: serviceHolds };
 
 /**
- * Whether the servers are pods without sentinels. The platform then brings the primary back, and would restart a
- * manually promoted replica because it has lost its primary.
+ * Whether the servers are pods without sentinels. Kubernetes then brings the primary back. Promoting a replica manually
+ * would not work: Kubernetes would restart that replica for having lost its primary.
  */
 const isRepairedByPlatform = ({ cluster, machines, processes }: Topology): boolean =>
   cluster === undefined &&

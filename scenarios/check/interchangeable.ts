@@ -1,9 +1,10 @@
 /**
- * Finds the faults that differ only in the names of their components: those with the same role, configuration and
- * placement, and the same relations to other such components.
+ * Finds interchangeable faults, such as killing replica 1 and killing replica 2, so that only one of them has to be
+ * run. Their targets must have the same role, configuration and placement, and the same relations to other processes.
  *
- * The method is colour refinement. Each process starts with a colour for its definition and for the faults that hit it.
- * Colours are then refined by those of related processes, until no more processes can be distinguished.
+ * The method is colour refinement, a graph algorithm. Each process starts with a colour (a class number) that stands
+ * for its definition and the faults that hit it. Processes of one colour are then given different colours if their
+ * related processes differ in colour. This repeats until no more processes can be told apart.
  */
 import { finalReadSlots } from '../../sim/client/work/keys.ts';
 import { clusterRolesOf } from '../../sim/topology/clusterSetup.ts';
@@ -151,8 +152,9 @@ const WORD = /[\w.-]+/g;
 const RUN_ID = /^[0-9a-f]{40}$/;
 
 /**
- * Serialises a process and its machine without names or IDs, and lists where the definition refers to each machine. The
- * zone is kept, because clients are not spread evenly.
+ * Serialises a process and its machine without names or IDs, so that equivalent processes get the same `text`.
+ * `references` lists, for each machine that the definition mentions, where it does so. The zone stays in the text,
+ * because clients are not spread evenly over zones.
  */
 const definitionOf = (
   { machines, processes, unplaced = [] }: Topology,
@@ -191,7 +193,8 @@ const definitionOf = (
 
 /**
  * Returns a label for how a directive refers to a machine, used to decide whether two machines are equivalent. HAProxy
- * `server` lines with equal options share a label, except `backup` lines, as only the first is used.
+ * `server` lines with equal options get the same label. Each `backup` line gets its own, because HAProxy uses only the
+ * first backup server.
  */
 const referenceContext = (directive: string, values: readonly string[]): string => {
   if (directive === 'server') return `server ${values.slice(values.includes('backup') ? 0 : 2).join(' ')}`;

@@ -10,7 +10,8 @@ export const SLOWER = 0.5;
 export const FASTER = 2;
 
 /**
- * Returns the topology with its speeds multiplied by `factor`, or null if it has no size or can no longer sustain it.
+ * Returns the topology with its assumed disk, network and CPU speeds multiplied by `factor`. Returns null if it
+ * declares no dataset size, or if it cannot sustain its declared load at the new speeds.
  */
 export const topologyAtSpeed = (topology: Topology, factor: number): Topology | null => {
   const changed = topology.size && { ...topology, size: atSpeed(topology.size, factor) };
@@ -27,7 +28,10 @@ const dependsOnSpeeds = ({ processes }: Topology, { outcome: { size } }: CaseOut
     size.longestLoadMs !== null ||
     processes.some(({ memoryBytesMax }) => memoryBytesMax !== undefined));
 
-/** Returns the scenarios whose verdict at half or twice the speeds differs from `first`, the first seed's outcome. */
+/**
+ * Reruns each scenario at half and at twice the assumed machine speeds. Returns those whose verdict then differs from
+ * `first`, the result of their first seed at normal speeds.
+ */
 export const findMarginal = async <One extends { readonly scenario: ResolvedScenario; readonly first: CaseOutcome }>(
   all: readonly One[],
   runs: Runs,

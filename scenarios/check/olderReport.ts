@@ -1,4 +1,7 @@
-/** Adds outcomes to a report from an earlier version, derived from its rows. Values that it lacks become unmeasured. */
+/**
+ * Adds the `outcome` fields to a check report from an earlier version, by deriving them from its rows. Values that the
+ * old report lacks are marked as not measured.
+ */
 import { type DataLoss, type Downtime, type Measurement, measured, notMeasured } from '../../sim/results/outcome.ts';
 import { phrase } from '../../sim/text/phrase.ts';
 import type { Topology } from '../../sim/topology/topology.ts';

@@ -1,8 +1,9 @@
 /**
- * Adds runs for faults whose result depends on a race between a server's restart and a failover. If a run came close to
- * losing a dataset, the scenario gets many more seeds, and is repeated with other server start times. If a new pod
- * merely returned before its failover, the run is repeated only with the old pod's address refusing connections, so
- * that its loss is noticed sooner.
+ * Adds runs for faults whose result depends on a race between a server's restart and a failover. There are two cases:
+ * - A server returned without its latest data, so other timing might lose the dataset. The fault gets many more seeds,
+ *   and is repeated with other server start times.
+ * - A new pod merely returned before the failover. The fault is only repeated with the old pod's address refusing
+ *   connections, which lets the other nodes notice sooner that the pod is gone.
  *
  * Invariant: runs with other server start times count only for data loss. Downtime uses the default start time.
  */
@@ -15,7 +16,10 @@ import { type Variant, varied, variantsOf } from './variants.ts';
 const RACE_SEEDS = 30;
 const BATCH_SEEDS = 6;
 const SEEDS_PER_VARIANT = 2;
-/** How much longer than in every normal run the downtime must be under a changed assumption to count as worse. */
+/**
+ * A rerun under a changed assumption (see `Variant`) counts as worse only if its downtime exceeds that of every normal
+ * run by more than this.
+ */
 const DOWNTIME_MARGIN_MS = 2000;
 
 export interface VariedOutcome extends CaseOutcome {
@@ -33,8 +37,8 @@ export interface RaceSample extends Sample {
         /** The number of runs made under changed assumptions, such as other server start times. */
         readonly runs: number;
         /**
-         * Of the runs under changed assumptions, those with the worst loss and downtime, if worse than every normal
-         * run.
+         * Up to two of these extra runs: the one with the worst data loss, and the one with the worst downtime. Each is
+         * included only if it is worse than every run with the default assumptions.
          */
         readonly worse: readonly VariedOutcome[];
       };

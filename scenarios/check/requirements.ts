@@ -1,9 +1,10 @@
 /**
  * Parses and evaluates a deployment's requirements, written in one line for CI: `survives=1machine,rpo<=1s,rto<=15s`.
  *
- * `survives=1machine`: after any one fault of a machine, writes continue or recover while the fault lasts;
- * `survives=2machine`: also after any two. `rpo`, `lost` and `rto` (or `outage`) bound the worst run of these faults;
- * without `survives`, of all selected faults.
+ * - `survives=1machine`: after any one fault of a machine, writes continue or recover while the fault lasts.
+ * - `survives=2machine`: the same also holds after any two such faults.
+ * - `rpo`, `lost` and `rto` (or `outage`): limits on the worst run of the faults that `survives` covers. Without
+ *   `survives`, they apply to all selected faults.
  *
  * Invariant: a requirement is met only by evidence. What was not measured, not run or not modelled does not meet it.
  */
@@ -91,8 +92,9 @@ export const needsPairs = ({ survives }: Requirements): boolean => survives?.cou
 type Fault = Pick<CheckRow, 'kinds' | 'isSharedHost'>;
 
 /**
- * Whether the requirements apply to a fault. Losing the shared Docker host counts for `survives` and data loss, but not
- * for a downtime limit alone, since no failover could help.
+ * Whether the requirements apply to a fault. The loss of the Docker host that all containers share counts for
+ * `survives` and for limits on data loss. It does not count if there is only a downtime limit, since no failover could
+ * help.
  */
 const isInScope = ({ survives, lostMax, rpoMsMax }: Requirements, { kinds, isSharedHost }: Fault): boolean =>
   survives === null
@@ -208,7 +210,8 @@ const harmBreaches = (requirements: Requirements, { cell, app }: CheckRow): read
   });
 
 /**
- * Returns the unmodelled parts that prevent a pass because they were not accepted. Storage matters only for data loss.
+ * Returns the parts of the deployment that are not modelled and that the user has not accepted. Any such part prevents
+ * a pass. Unmodelled storage counts only if there is a limit on data loss.
  */
 export const unaccepted = (
   { lostMax, rpoMsMax }: Requirements,

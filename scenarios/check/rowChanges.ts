@@ -13,8 +13,9 @@ import { PER_CENT } from '../../engine/core/units.ts';
 import { type CheckRow, lostOf } from './table.ts';
 
 /**
- * How much two durations must differ to count as a change: `downtimeMs` or `lossMs`, plus `share` of the shorter one.
- * `verdictMs` replaces `downtimeMs` if the verdict changed between "available" and "recovers".
+ * How much two durations must differ to count as a change. The margin is `downtimeMs` for downtime or `lossMs` for a
+ * period of lost writes, plus the fraction `share` of the shorter duration. If the fault's availability changed, as
+ * from "available" to "recovers", `verdictMs` is used instead of `downtimeMs`.
  */
 export const TOLERANCE = { downtimeMs: 2000, verdictMs: 500, lossMs: 1000, share: 0.1 } as const;
 
@@ -25,7 +26,8 @@ export const TOLERANCE = { downtimeMs: 2000, verdictMs: 500, lossMs: 1000, share
 const OLDER_LOSS = { factor: 2, more: 0.01 } as const;
 
 /**
- * A change in one quantity. It is `unknown` if the earlier result lacks the quantity, so the problem may not be new.
+ * A change in one quantity, such as downtime. Its direction is `unknown` if the earlier result did not measure that
+ * quantity, since the problem may then not be new.
  */
 type Change = { readonly direction: 'worse' | 'better'; readonly says: Said } | { readonly direction: 'unknown' };
 
@@ -35,7 +37,10 @@ export type RowChange = Change & { readonly kind: 'loss' | 'downtime' | 'invaria
 /** The first element of `downtimeSeverity` for a downtime that lasts as long as the fault. */
 const OUTLASTS = 2;
 
-/** Like `downtimeSeverity`. Older reports record that a downtime outlasted the fault, though not its length. */
+/**
+ * Returns the severity of a row's downtime, like `downtimeSeverity`. It also handles older reports, which record that
+ * writes failed for the whole fault, but have no measured downtime.
+ */
 const downtimeRank = ({ outcome: { downtime }, availability }: CheckRow): Severity =>
   !downtime.measured && availability === 'when repaired' ? [OUTLASTS, 0] : downtimeSeverity(downtime);
 
@@ -119,7 +124,8 @@ const invariantChange = (
 export type EarlierRows = Readonly<Record<RowChange['kind'], CheckRow>>;
 
 /**
- * Returns a key shared by faults that differ only in component names. A pair is sorted, as its order depends on names.
+ * Returns a key shared by faults that differ only in component names, such as `process/kill`. The two faults of a pair
+ * are sorted, because their original order depends on the names.
  */
 export const faultKindOf = ({ kinds, fault }: CheckRow): string =>
   fault

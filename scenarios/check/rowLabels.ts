@@ -8,8 +8,8 @@ import type { CheckRow, CheckVerdict } from './table.ts';
 export const NOTHING = '-';
 
 /**
- * A verdict as displayed. `not measured` replaces a good verdict if a quantity is unknown, and `down meanwhile` is an
- * outage that ends with its fault, without manual recovery.
+ * A verdict as displayed. `not measured` replaces a good verdict if the data loss or the downtime is unknown.
+ * `down meanwhile` means that writes fail while the fault lasts, and recover automatically when it ends.
  */
 export type ShownVerdict = CheckVerdict | 'not measured' | 'down meanwhile';
 

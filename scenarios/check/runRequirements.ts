@@ -51,8 +51,9 @@ export const parseRunRequirements = (text: string): Requirements => {
 };
 
 /**
- * Returns the downtime to compare with an `rto` limit. It includes the user's own external clients, even while they are
- * partitioned. If such clients were expected but none connected, any outage makes it "not measured".
+ * Returns the downtime to compare with an `rto` limit. It includes the downtime of the user's own clients outside the
+ * simulation, even while they are partitioned. If the run was meant for such clients but none connected, and there was
+ * an outage, the result is "not measured".
  */
 export const testedDowntime = (
   { availability, scope }: RunOutcome,
@@ -92,7 +93,7 @@ const breachesOf = (
   ];
 };
 
-/** Whether this run fails the requirements, whatever the others show. */
+/** Whether this run fails the requirements, whatever the results of other runs are. */
 export const failsAlone = (requirements: Requirements, run: RunEvidence): boolean =>
   breachesOf(requirements, run, true).some((reason) => reason !== null) ||
   HARM_NAMES.some((name) => run.harms[name] !== undefined && harmBreach(requirements, name, run.harms) !== null);

@@ -110,8 +110,8 @@ export class Runs {
       if (jobs.length === 0) break;
       const record = ({ runs, scenario }: (typeof jobs)[number], outcome: CaseOutcome): void => {
         runs.set(outcome.seed, outcome);
-        // Cache the outcome for deployments that differ only in unused settings, unless its messages may cite these
-        // files.
+        // Also cache the outcome for deployments that differ only in settings that this run did not use. Do not if it
+        // has messages about unmodelled parts or problems, since those may cite this deployment's files.
         if (outcome.unused !== undefined && outcome.omissions === undefined && outcome.problems.length === 0)
           this.runsOf(scenario, hasApps, outcome.unused).set(outcome.seed, outcome);
         for (const [owner, entry] of entries.entries()) if (entry.runs === runs) changed?.(owner, sampleOf(entry));

@@ -1,6 +1,7 @@
 /**
- * Decides how many seeds to run for a fault: one if it had no effect, and a few if their results agree. The maximum is
- * used if results differ, are close to a required limit, or depend on timing and must prove a pass.
+ * Decides how many seeds to run for a fault: one if it had no effect, and a few if their results agree. The maximum
+ * number is used in three cases: the results differ, they are close to a required limit, or they depend on timing and
+ * will be the evidence that a requirement is met.
  */
 import { LATE_MS } from '../../sim/outcome/spans.ts';
 import type { CaseOutcome } from './caseRun.ts';
@@ -19,13 +20,18 @@ const NEAR = 0.7;
 
 export interface SeedLimits {
   readonly max: number;
-  /** Whether the fault is known to disturb the deployment, as that of a primary does. */
+  /**
+   * Whether the fault is known to disturb the deployment, as any fault of a primary does. One seed is then not enough.
+   */
   readonly disturbs?: boolean;
   /** How much downtime is expected to vary between seeds from the timing of cluster pings alone. Default: 0. */
   readonly phaseMs?: number;
   /** The requirements that apply to the fault. */
   readonly requirements?: Requirements | null;
-  /** Whether these runs will be the evidence for a pass. Default: true if there are requirements. */
+  /**
+   * Whether these runs will be the evidence that a requirement is met or a rollout is safe, which needs more seeds.
+   * Default: true if there are requirements.
+   */
   readonly certifies?: boolean;
 }
 
@@ -59,7 +65,8 @@ const rpoMsOf = ({ outcome: { data } }: CaseOutcome): number => (data.measured ?
 const lostShareOf = ({ acknowledged, lost }: CaseOutcome): number => (acknowledged === 0 ? 0 : lost / acknowledged);
 
 /**
- * Returns a key for a run's qualitative result, ignoring amounts. If a dataset is lost, brief downtime is ignored too.
+ * Returns a key for the kind of result that a run had, ignoring amounts, to check whether seeds agree. If a dataset was
+ * lost, the key also ignores whether there was brief downtime.
  */
 const kindOf = ({ availability, switches, problems, apps = [], harms = {}, outcome }: CaseOutcome): string =>
   JSON.stringify([
@@ -74,8 +81,8 @@ const kindOf = ({ availability, switches, problems, apps = [], harms = {}, outco
   ]);
 
 /**
- * Whether downtime or data loss varies widely between seeds. Variation within the expected `phaseMs` is ignored, unless
- * it could cross a severity threshold.
+ * Whether downtime or data loss varies widely between seeds. `phaseMs` is the variation expected from the timing of
+ * cluster pings. Variation within it is ignored, unless it could move the result to another severity level.
  */
 const isSpread = (outcomes: readonly CaseOutcome[], phaseMs: number): boolean =>
   [downtimeMsOf, rpoMsOf].some((of) => {

@@ -15,8 +15,9 @@ const named = (paths: readonly string[]): Sentence =>
     : said`${paths.slice(0, NAMED_MAX).join(', ')} and ${paths.length - NAMED_MAX} more`;
 
 /**
- * Returns warnings about unread files. `below` lists files in subfolders that mention Redis. Configuration files and
- * manifests may belong to this deployment, whereas Compose files and Helm values describe separate ones.
+ * Returns warnings about files that were not read. `below` lists the files in subfolders that mention Redis, and
+ * `override` names an unread Compose override file. An unread configuration file or manifest may be a missing part of
+ * this deployment. Other Compose files and Helm values are assumed to describe separate deployments.
  */
 export const skippedFileWarnings = (
   files: readonly DeploymentFile[],
@@ -43,7 +44,10 @@ export const skippedFileWarnings = (
   ];
 };
 
-/** Makes servers from configuration files restart automatically if `isSupervised`, or else warns that they do not. */
+/**
+ * Handles servers that are defined only by configuration files, which have no restart policy. If `isSupervised`, they
+ * are set to restart automatically. Otherwise a warning is added that nothing restarts them.
+ */
 export const withSupervisor = (topology: Topology, isSupervised: boolean): Topology => {
   const { processes, proxies } = topology;
   if (!processes.some(isAssumedUnsupervised)) return topology;

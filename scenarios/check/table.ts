@@ -63,7 +63,9 @@ export interface CheckRow {
   readonly recovered: number;
   /** Fraction of acknowledged writes that were lost, from 0 to 1. */
   readonly lostShare: SeedDistribution;
-  /** Number of writes in the worst run that could not be verified because no server serves them. */
+  /**
+   * The highest number of acknowledged writes, in any run, that could not be read back because no server was available.
+   */
   readonly unknownMax: number;
   /**
    * Write downtime while the fault is active, in simulated ms. `readOutageMs` is the same for reads. See
@@ -105,8 +107,8 @@ export interface CheckRow {
 }
 
 /**
- * Returns the largest fraction of writes that clients or applications lost. A lost dataset counts as 1, despite later
- * writes.
+ * Returns the largest fraction of writes that clients or applications lost. If the whole dataset was lost, it returns
+ * 1, even though writes made after that loss survived.
  */
 export const lostOf = ({ lostShare, app, outcome: { data } }: CheckRow): number =>
   data.measured && data.value.extent === 'dataset' ? 1 : Math.max(lostShare.max, app?.lostShare.max ?? 0);
@@ -121,7 +123,10 @@ export interface AppSpread {
   readonly outageMs: SeedDistribution;
   /** Fraction of acknowledged writes that were lost, across all instances, from 0 to 1. */
   readonly lostShare: SeedDistribution;
-  /** Number of commands executed twice because the client library retried them, as far as it is known: see `harms`. */
+  /**
+   * Number of commands known to have been executed twice because the client library retried them. `harms` shows whether
+   * that could be measured.
+   */
   readonly executedTwice: SeedDistribution;
   /**
    * The worst count of each application problem, such as lost jobs, in any run. Absent in reports from earlier
@@ -240,15 +245,16 @@ export const twinRow = (faultCase: FaultCase, twin: Twin, { outcomes, race }: Ra
 };
 
 /**
- * Combines the worst loss, downtime and redundancy of a fault's runs. `shown` is the run with the worst loss, and wins
- * ties.
+ * Combines the worst loss, downtime and redundancy of a fault's runs. `shown` is the run with the worst loss. If runs
+ * are equally bad in downtime or redundancy, the values of `shown` are used.
  */
 const worstOutcome = (runs: readonly CaseOutcome[], shown: CaseOutcome): RowOutcome => {
   const outcomes = [...runs.filter((run) => run === shown), ...runs].map(({ outcome }) => outcome);
   const worst = (severityOf: (outcome: RowOutcome) => Severity): RowOutcome =>
     worstOf(outcomes, severityOf) ?? shown.outcome;
   const { downtime, discardedMs, application, downtimeCause } = worst((outcome) => downtimeSeverity(outcome.downtime));
-  // If any run's loss is unmeasured, report that instead of a known loss, unless a whole shard or dataset was lost.
+  // Nothing is worse than losing a whole shard or dataset, so always report that. Otherwise, a run whose loss could not
+  // be measured may have been the worst, so report the loss as unmeasured if there is such a run.
   const { data, lossCause } =
     (isEmptying(shown) ? undefined : outcomes.find((outcome) => !outcome.data.measured)) ?? shown.outcome;
   const { size } = worst(({ size: own }) => [
@@ -343,7 +349,8 @@ export interface CheckReport {
   /** Names of the faults that were skipped because the time budget ran out. */
   readonly leftOut?: readonly string[];
   /**
-   * Why the deployment does not form, or serves no clients, even without faults. If set, no faults were injected and there are no rows.
+   * Why the deployment does not form, or serves no clients, even without faults. If set, no faults were injected and
+   * there are no rows.
    */
   readonly unserved?: string;
   /** Set, along with `unserved`, if a server, an image or a start script would exit at start-up. */

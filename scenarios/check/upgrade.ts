@@ -1,6 +1,7 @@
 /**
- * Simulates an upgrade to another version, with a primary failure after each step. A manual upgrade does the replicas
- * first, then a failover, and the old primary last. Kubernetes replaces pods from last to first, regardless of role.
+ * Simulates an upgrade to another version, with a primary failure after each step. A manual upgrade replaces the
+ * replicas first, then fails over, and replaces the old primary last. Kubernetes replaces pods from last to first,
+ * regardless of role.
  */
 import { type Said, type Sentence, said } from '../../engine/core/said.ts';
 import type { Phrase } from '../../sim/text/phrase.ts';
@@ -115,8 +116,8 @@ const stepsOf = (topology: Topology, primaries: readonly string[]): readonly (st
 };
 
 /**
- * Returns the steps that fail over to replicas. Without sentinels or a cluster, clients could not follow, so there are
- * none.
+ * Returns the steps that fail over to replicas. Returns none without sentinels or a cluster, since clients could not
+ * find the new primary.
  */
 const failoverSteps = (topology: Topology, create: readonly string[]): readonly Omit<PlanEntry, 'when'>[] => {
   const when = at(0);

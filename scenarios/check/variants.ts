@@ -7,12 +7,21 @@ import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import { duration } from '../../sim/text/formatValues.ts';
 
-/** A start time such as `1.5s`, or `refused`: the address of a deleted pod refuses connections instead of dropping them. */
+/**
+ * The assumption that a rerun changes. It is a server start time such as `1.5s`, or `refused`, which means that the
+ * address of a deleted pod refuses connections instead of dropping them.
+ */
 export type Variant = `${number}s` | 'refused';
 
-/** The container start times to try, from a restart policy's first delay to a wait for network and volumes. */
+/**
+ * The container start times to try. The shortest is a restart policy's first delay, and the longest includes a wait for
+ * the network and volumes.
+ */
 const CONTAINER_STARTS: readonly Variant[] = ['0.1s', '1s', '2s', '3s'];
-/** The pod start times to try, from a node that already has the image to a pod whose volumes must be attached. */
+/**
+ * The pod start times to try. The shortest is for a node that already has the image, and the longest for a pod whose
+ * volumes must first be attached.
+ */
 const POD_STARTS: readonly Variant[] = ['1s', '1.5s', '3s', '4s', '6s', '10s'];
 
 const startsPod = (entry: PlanEntry): boolean => ['deletePod', 'rollingUpdate', 'drain'].includes(entry.do);

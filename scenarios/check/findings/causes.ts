@@ -1,5 +1,6 @@
 /**
- * Finds the causes of data loss and downtime by experiment: each fault is rerun with the fixes that the rules propose.
+ * Finds the causes of data loss and downtime by experiment. Each fault that caused some is rerun with the fixes that
+ * the finding rules propose, to see which of them help.
  */
 import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
@@ -12,8 +13,8 @@ import { type Harm, isLessened, levelOf } from './harm.ts';
 type Causes = readonly Proposal[];
 
 /**
- * Finds the smallest set of fixes that reduces a loss or downtime most. Yields each set to try, and is resumed with the
- * severity (a `HARM` level) that remains with it.
+ * Finds the smallest set of fixes that reduces a loss or downtime most. The generator yields each set to try. The
+ * caller runs the fault with these fixes, and passes back the severity (a `HARM` level) of what remains.
  */
 function* search(candidates: Causes): Generator<Causes, Causes, number> {
   let [best, least]: [Causes, number] = [[], Infinity];
@@ -28,7 +29,10 @@ function* search(candidates: Causes): Generator<Causes, Causes, number> {
   return best;
 }
 
-/** Chooses the runs to compare a fix with. The first seed alone suffices if it shows the full loss or downtime. */
+/**
+ * Chooses how many seeds to run when testing a fix for `harm`, and the unfixed result (`shown`) to compare them with.
+ * One seed is enough if the first seed already shows the full loss or downtime.
+ */
 const evidenceOf = (harm: Harm): { readonly shown: Harm; readonly seeds: number } => {
   const first = rowOf(harm.faultCase, harm.runs.slice(0, 1));
   if (!isLessened(harm, first)) return { shown: harm, seeds: 1 };

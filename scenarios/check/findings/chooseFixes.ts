@@ -1,4 +1,4 @@
-/** Chooses the changes that `--fix` writes, finds the rollout of all of them together, and checks the fixed files. */
+/** Chooses the changes that `--fix` writes, finds a safe way to deploy them together, and checks the fixed files. */
 import { said } from '../../../engine/core/said.ts';
 import { type Fix, distinctFixes } from '../../../sim/importers/fix/fix.ts';
 import { phrasesOf, renderMessage } from '../../../sim/text/phrase.ts';
@@ -22,14 +22,18 @@ interface ChosenFixes extends LoadedDeployment {
 }
 
 export interface FixSelection {
-  /** The fixed deployment and its report. Null if no fix applies, or if time ran out before its rollout was known. */
+  /**
+   * The fixed deployment and its report. Null if no fix applies, or if time ran out before a way to deploy the fixes
+   * was found.
+   */
   readonly fixed: (ChosenFixes & CheckedDeployment) | null;
   /** The search for settings that meet the requirements, or null if the findings' fixes already meet them. */
   readonly search: RequirementSearch | null;
 }
 
 /**
- * Chooses the fixes that are safe together, plus settings that the requirements need. `migrate` allows unsafe fixes.
+ * Chooses the fixes that can be deployed together safely, and adds any settings that are needed to meet the
+ * requirements. With `migrate`, it also includes fixes that have no safe way to be deployed.
  */
 export const chooseFixes = async (
   given: CheckedDeployment,
@@ -74,7 +78,10 @@ export const chooseFixes = async (
   return { fixed: all === null ? fixed : { ...all, report }, search };
 };
 
-/** Returns all the fixes if they can be rolled out together, or else adds them in order, skipping those that cannot. */
+/**
+ * Combines as many fixes as can be deployed together. It first tries all of them. If that fails, it adds them one at a
+ * time, and skips each fix that cannot be deployed with the earlier ones.
+ */
 const compatible = async (
   fixes: readonly CombinedFix[],
   together: (some: readonly CombinedFix[]) => Promise<ChosenFixes | null>,
@@ -90,8 +97,8 @@ const compatible = async (
 };
 
 /**
- * Returns the rollout of several fixes, extended with the steps that each fix needs alone. Simulating them together
- * reveals only the first problem, such as locked-out clients, so steps would otherwise be missed.
+ * Extends the deployment instructions for a set of fixes with the steps that each fix needs on its own. Simulating the
+ * fixes together reveals only the first problem, such as locked-out clients, so steps would otherwise be missed.
  */
 const withNeedsOf = (fixes: readonly CombinedFix[], rollout: Rollout): Rollout => {
   const having = (safety: Rollout['safety']): readonly CombinedFix[] =>

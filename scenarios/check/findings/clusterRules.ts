@@ -90,7 +90,8 @@ const crowdedMachine: FindingRule = {
       where: originsOf(there),
       control: caseProof(`${there[0]?.name}/pause`),
       mend: separateHostsFix(topology, there),
-      // Power off whichever host has the first of these primaries, since the fix may have moved it.
+      // Power off the host of the first of these primaries. Look that host up in the topology under test, since the fix
+      // may have moved the primary.
       proof: caseProofOf((one) =>
         one.processes.filter(({ name }) => name === there[0]?.name).map((process) => `${hostOf(one, process)}/power`),
       ),

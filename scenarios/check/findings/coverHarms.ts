@@ -1,8 +1,8 @@
 /**
  * Assigns each data loss and downtime (harm) in the results table to the findings that cause it.
  *
- * Invariant: no loss or downtime goes unreported. It is unavoidable in this kind of deployment, or a finding of at
- * least its severity explains it, or the search for its cause is reported as unfinished.
+ * Invariant: no loss or downtime goes unreported. Each is reported in one of three ways: as unavoidable in this kind of
+ * deployment, as explained by a finding that is at least as severe, or as a search for its cause that did not finish.
  */
 import { groupBy } from '../../../sim/groupBy.ts';
 import { applyFix } from '../../../sim/importers/fix/applyFix.ts';
@@ -34,8 +34,9 @@ export interface Coverage extends Required<Pick<CheckReport, 'inherent'>> {
 }
 
 /**
- * Finds which configuration problems cause each loss and downtime in the fault table. `proved` lists the problems
- * already confirmed by a run. `others` names faults that were run to test problems, even if not selected.
+ * Finds which configuration problems cause each loss and downtime in the fault table. `proved` lists the problems that
+ * a run has already confirmed. `others` names the faults that were run to test for problems; they are examined even if
+ * the user did not select them. `fixed` returns the topology with the given fixes applied.
  */
 export const coverHarms = async (
   table: FaultTable,
@@ -54,7 +55,8 @@ export const coverHarms = async (
   const testable = proposals.filter(({ suspicion: { mend } }) => mend !== null && applyFix(topology, mend) !== null);
   const proofOf = ({ id }: Proposal): Harm | undefined =>
     harms.find(({ row }) => proved.some((suspect) => suspect.id === id && suspect.proof.name === row.cell));
-  // Order the fixes to try: first those whose problem this very fault confirmed, then those with no dedicated test run.
+  // Order the fixes to try. First come the fixes for problems that a run of this same fault confirmed. Next come those
+  // whose rule has no test run of its own (`specific`), and then the rest.
   const specific = testable.filter(({ suspicion }) => suspicion.proof(topology) === null);
   const candidatesFor = (harm: Harm): readonly Proposal[] => {
     const rank = (proposal: Proposal): number =>
@@ -68,12 +70,14 @@ export const coverHarms = async (
     ...report.faults.flatMap((twin) => (twin.sameAs === cell ? twin.cell : [])),
   ];
   const causesOf = (harm: Harm, tested: readonly Proposal[]): readonly Proposal[] => {
-    // A confirmed problem is also a cause if the fixes that helped already contain its fix.
+    // If fixes helped (`tested`), their problems are the causes. So is any other confirmed problem whose fix is already
+    // among those fixes.
     const isIncluded = (proposal: Proposal): boolean =>
       fixesOf([...tested, proposal]).length === fixesOf(tested).length;
     if (tested.length > 0)
       return testable.filter((proposal) => tested.includes(proposal) || (proofOf(proposal) && isIncluded(proposal)));
-    // A confirmed problem with no fix to test is assumed to explain any matching loss or downtime when a primary fails.
+    // Some confirmed problems have no fix that could be tested. If the fault hit a primary, assume that such a problem
+    // is the cause, provided that its rule says it may cause this loss or downtime.
     const untested = proposals.findLast(
       (proposal) => !testable.includes(proposal) && proofOf(proposal) && proposal.suspicion.mayCause(harm),
     );

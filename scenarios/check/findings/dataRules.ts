@@ -134,8 +134,8 @@ const minReplicasUnset: FindingRule = {
       mayCause: isSplitBrain,
       mend: directiveFix(topology, 'min-replicas-to-write', '1'),
       alongWith: [
-        // With `min-replicas-to-write 1`, a promoted replica accepts writes only if it has a replica too, so ensure
-        // two.
+        // With `min-replicas-to-write 1`, a promoted replica accepts writes only if it has a replica of its own. So the
+        // deployment needs at least two replicas.
         ...(replicas.length > 1 ? [] : [{ kind: 'replicas', count: 2 } as const]),
         // `min-replicas-max-lag 0` disables `min-replicas-to-write`, so restore the default.
         ...(maxLagOf(primary) === 0 ? [directiveFix(topology, 'min-replicas-max-lag', '10')] : []),

@@ -50,7 +50,8 @@ export const decideFixes = async (found: FindingsResult, tools: DecisionTools): 
   const lead = rankedRows(tools.table.report())[0]?.cell;
   const candidates = [
     ...helping(harms.filter((harm) => harm.row.cell === lead || severityOf(harm) !== 'low')),
-    // Do not recommend the most severe finding while some rule's runs are incomplete: its finding may be more severe.
+    // Next, consider the findings in order of severity. Skip this if some rule's runs are incomplete, because that rule
+    // might have produced a more severe finding.
     ...found.findings.flatMap(({ id, severity }) =>
       severity === 'low' || found.unfinished.length > 0 ? [] : { id, first: {} },
     ),
@@ -58,7 +59,7 @@ export const decideFixes = async (found: FindingsResult, tools: DecisionTools): 
   ];
   for (const { id, first } of candidates) {
     const finding = decided.get(id) as Finding;
-    // `single-node` is never the first change, because running one server is a choice rather than a defect.
+    // Never recommend `single-node` as the first change, because running one server is a choice rather than a defect.
     if (
       (finding.isAdvisory && !finding.covers?.includes(lead ?? '')) ||
       tools.accepted.includes(id) ||
@@ -110,7 +111,10 @@ const withDecision = (finding: Finding): Finding => {
   return withFix(finding, { ...mend, decision: own });
 };
 
-/** Revises the decision on a fix using the fixed files' fault table. A fix with a grave side effect is rejected. */
+/**
+ * Revises the decision on a fix, using `after`, the results of the faults rerun with the fix. The fix is rejected if
+ * some fault now loses a dataset, stops the service permanently or violates an invariant.
+ */
 const withTable = async (
   finding: Finding,
   mend: FindingFix,

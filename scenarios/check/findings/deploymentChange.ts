@@ -1,6 +1,6 @@
 /**
- * Models a change to a deployment's files as one topology, which starts as the old deployment and includes the new
- * definitions that replaced containers get.
+ * Models a change to a deployment's files as one topology. A run starts with the old deployment. Each changed process
+ * also has its new definition (`next`), which takes effect when its container is replaced.
  */
 import { withoutOperatorSettings } from '../../../sim/operators/withoutOperatorSettings.ts';
 import { addressAt } from '../../../sim/topology/addresses.ts';
@@ -18,8 +18,8 @@ export interface DeploymentChange {
   readonly before: Topology;
   readonly after: Topology;
   /**
-   * A topology with both the old servers and those that the change adds. Added pods are not started at first; the plan
-   * must stop other added servers when the run begins.
+   * A topology with both the old servers and those that the change adds. Added pods do not start until they are scaled
+   * up. Other added servers would start immediately, so the plan must stop them when the run begins.
    */
   readonly both: Topology;
   /** The old definitions of the servers that the platform replaces. */
@@ -70,7 +70,10 @@ export const changeOf = (before: Topology, given: Topology): DeploymentChange =>
   };
 };
 
-/** Whether the platform leaves some pods of the set to be deleted manually. */
+/**
+ * Whether the update strategy of this machine's pod (`OnDelete`, or a partition) leaves some pods unchanged until they
+ * are deleted manually.
+ */
 export const isHeldBack = ({ pod }: MachineSpec): boolean =>
   pod?.update?.strategy === 'onDelete' || (pod?.update?.partition ?? 0) > 0;
 
@@ -102,8 +105,9 @@ const definitionOf = (topology: Topology, process: ProcessSpec): string => {
 };
 
 /**
- * Builds a process's next definition. Its data starts empty on a new volume or another machine; a pod's volume moves
- * with it.
+ * Builds the definition that a process gets when its container is replaced. The process starts without data if it had
+ * no volume before, or if it moves to another machine (`isMoved`). A pod never counts as moved, because its volume
+ * moves with it.
  */
 const revisionOf = (old: ProcessSpec, fresh: ProcessSpec, isMoved: boolean): Revision => {
   const keeping = configFileOf(fresh);
@@ -119,8 +123,8 @@ const revisionOf = (old: ProcessSpec, fresh: ProcessSpec, isMoved: boolean): Rev
 };
 
 /**
- * Gives the new topology's servers the names and addresses that they have in the old one. A Compose service that is
- * scaled up keeps its container, although the importer then adds a number to its name.
+ * Gives the servers in `after` the names and addresses that they have in `before`. For example, when a Compose service
+ * is scaled up, the importer renames `redis` to `redis-1`, although it is still the same container.
  */
 export const alignWithPrevious = (after: Topology, before: Topology): Topology => {
   const has = ({ machines }: Topology, wanted: string): boolean => machines.some(({ name }) => name === wanted);

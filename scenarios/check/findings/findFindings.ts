@@ -1,6 +1,7 @@
 /**
- * Finds a deployment's problems and their fixes. Each problem must appear in the fault table or in its rule's own run,
- * and must disappear in a run with the fix. A simulated rollout then decides how the fix can be applied.
+ * Finds a deployment's configuration problems and their fixes. A problem is reported only if a run shows it: either one
+ * of the check's usual faults, or a test run that its rule provides. The problem must then disappear in a run with the
+ * fix. Finally, a simulated rollout decides how the fix can be applied.
  *
  * Invariant: every finding is about the user's original files. A problem that a fix would introduce is reported as part
  * of that fix, not as a separate finding.
@@ -61,7 +62,7 @@ export interface FindingsResult extends Pick<Coverage, 'covered' | 'inherent'> {
    * The IDs of the rules that could not be tested, because another problem masks them or `--only` limits the faults.
    */
   readonly untested: readonly string[];
-  /** The losses that the table and the findings show. */
+  /** The data losses seen in the results table and in the findings' test runs, each with the name of its fault. */
   readonly shown: readonly ShownLoss[];
 }
 
@@ -152,8 +153,9 @@ class Search {
   }
 
   /**
-   * Finds the suspected problems that cannot be tested, because writes also stay down in a control run without the
-   * suspected condition. Returns the control run's name by rule ID.
+   * Finds the suspected problems that cannot be tested. A rule may provide a control run, which lacks the suspected
+   * condition. If writes stay down in that run too, another problem is masking this one. Returns a map from rule ID to
+   * the name of its control run.
    */
   private async masked(
     suspects: readonly Suspect[],
@@ -169,7 +171,8 @@ class Search {
   }
 
   /**
-   * Returns the problems that runs confirm. A problem is marked as marginal if other machine speeds change the result.
+   * Returns the suspected problems that runs confirm. A problem is marked as `marginal` if it disappears on faster
+   * machines, or appears only on slower ones.
    */
   private async prove(suspects: readonly Suspect[]): Promise<readonly Problem[]> {
     const problems = await this.reproduce(suspects);
@@ -191,8 +194,9 @@ class Search {
   }
 
   /**
-   * Runs the scenario that would show each suspected problem, and returns the confirmed problems. One bad run confirms
-   * a problem. Dismissing it takes `PROOF_SEEDS` clean seeds, or more if more were already run.
+   * Runs the scenario that would show each suspected problem, and returns the confirmed problems. One run that shows a
+   * problem confirms it. A problem is dismissed only if it appears in none of `PROOF_SEEDS` seeds, nor in any further
+   * seeds of that scenario that were already run.
    */
   private async reproduce(suspects: readonly Suspect[]): Promise<readonly Problem[]> {
     const made = new Map(
@@ -234,14 +238,15 @@ class Search {
   }
 
   /**
-   * Looks for new problems that appear once all fixes are applied. Each is attached to the fix that causes it, which is
-   * extended to solve it too if possible. Returns whether any fix was extended.
+   * Looks for new problems that appear once all fixes are applied. Each new problem is recorded under the fix that
+   * introduces it. If the new problem can be fixed too, that change is added to the original fix. Returns whether any
+   * fix was extended in this way.
    */
   private async fold(problems: readonly Problem[], masked: readonly string[]): Promise<boolean> {
     const { given, tools } = this;
     const good = problems.filter(isFixed);
-    // Apply manual fixes last. They change only the simulated model, not the files, and some other fixes need the
-    // files.
+    // Apply manual fixes last. They change only the simulated topology and not the files, so a later fix that edits the
+    // files could no longer be applied.
     const ordered = good.toSorted((left, right) => Number(!right.fixed.isManual) - Number(!left.fixed.isManual));
     const all = ordered.reduce(
       (loaded: LoadedDeployment, { fixes }) => withFixes(loaded, fixes, tools.load) ?? loaded,
@@ -266,8 +271,9 @@ class Search {
   }
 
   /**
-   * Returns which of `fixes` introduced a new problem: the first that reproduces it when applied alone, or else the
-   * last after which the configuration suggests it.
+   * Returns the problem in `fixes` whose fix introduced the new problem `finding`. The candidates are the fixes that,
+   * applied alone, make the rule suspect the new problem. The first candidate with which a run shows it is chosen, or
+   * else the last candidate.
    */
   private async causeOf({ finding }: Problem, fixes: readonly Problem[]): Promise<Problem> {
     const candidates = fixes.flatMap((fix) =>

@@ -32,15 +32,18 @@ export interface Suspicion {
   readonly where: readonly string[];
   /** Builds the run that would demonstrate the problem. Without it, only the fault table can confirm the problem. */
   readonly proof?: Prover;
-  /** Builds a control run without the suspected condition. If writes stay down there too, `proof` shows nothing. */
+  /**
+   * Builds a control run, which lacks the suspected condition. If writes stay down in that run too, the outage has
+   * another cause, and the run from `proof` cannot confirm this problem.
+   */
   readonly control?: Prover;
   /** Whether a run shows the problem. Default: writes stay down while the fault lasts. */
   readonly isBad?: (outcome: CaseOutcome) => boolean;
   /** Describes the relevant measurements of a run, whether or not it shows the problem. Default: its downtime. */
   readonly shows?: (outcome: CaseOutcome) => Sentence;
   /**
-   * Whether the problem may cause a loss or downtime, so that the fix is tried on it. Default: true for lasting
-   * outages, unless `isBad` is set.
+   * Whether the problem may be the cause of a fault's data loss or downtime. If so, that fault is rerun with the fix.
+   * Default: true for outages that last at least as long as their fault, but always false if `isBad` is set.
    */
   readonly mayCause?: (harm: Harm) => boolean;
   /** Set if the problem blocks every failover, even with all sentinels up. */
@@ -71,23 +74,29 @@ export const urgencyOf = (severity: FindingSeverity): number => FINDING_SEVERITI
 
 export interface FindingRule {
   readonly id: string;
-  /** The default severity. A finding that explains loss or downtime in the fault table takes its severity from that. */
+  /**
+   * The default severity. If the finding explains a loss or downtime in the results table, the size of that loss or
+   * downtime determines the severity instead.
+   */
   readonly severity: FindingSeverity;
   /** What the finding means for any deployment, in Markdown, for `docs/reference/findings.md`. */
   readonly meaning: string;
   /** The usual fix, in Markdown, for `docs/reference/findings.md`. */
   readonly fix: string;
   /**
-   * The kind of process that the rule reports as missing. The rule is skipped if an ignored service may be of this
-   * kind.
+   * The kind of process, such as `sentinel`, of which the rule finds too few. The rule is skipped if the importer
+   * ignored a service that may be of this kind, since the process may then exist after all.
    */
   readonly lacks?: ProcessKind;
   /**
-   * Set if the rule is only about data loss. It is then skipped for caches, and gets extra runs if timing decides the
-   * loss.
+   * Set if the rule is only about data loss. It is then skipped if the data is declared to be a cache. Its test run is
+   * also repeated more often if the loss depends on timing.
    */
   readonly isAboutLoss?: true;
-  /** Set if the rule concerns a declared dataset size. It then runs with one seed, also at half or twice the speeds. */
+  /**
+   * Set if the rule concerns a declared dataset size. Its test run then uses one seed, and is repeated at half or twice
+   * the assumed disk, network and CPU speeds.
+   */
   readonly dependsOnSpeeds?: true;
   /**
    * The maximum number of seeds used to verify the fix, for a rule whose run is long and does not depend on timing.
@@ -107,7 +116,10 @@ export interface Rollout {
    * - `migration`: no known procedure was safe. The steps are advice and were not simulated.
    */
   readonly safety: 'direct' | 'steps' | 'migration';
-  /** `false` if the platform's way of updating is not modelled. `safety` is then `migration`, and `evidence` the reason. */
+  /**
+   * `false` if the platform's way of updating is not modelled. `safety` is then `migration`, and `evidence` gives the
+   * reason.
+   */
   readonly isSimulated?: false;
   /** What happened when the change was applied with the platform's usual command, or `null` if nothing went wrong. */
   readonly hazard: string | null;
@@ -116,7 +128,10 @@ export interface Rollout {
   readonly conditions?: readonly string[];
   /** The result of simulating the steps or, for a migration, the last procedure that was tried. */
   readonly evidence: string;
-  /** The number of simulated rollouts. 0 if the change restarts nothing, or if other runs of the check decided it. */
+  /**
+   * The number of simulated rollouts. It is 0 if the change restarts nothing, or if the check's other runs already
+   * showed that replacing these servers loses data.
+   */
   readonly runs: number;
   /** Localisable forms of the rollout's messages, keyed by their English text. */
   readonly phrases: Readonly<Record<string, Phrase>>;
@@ -163,8 +178,8 @@ export interface Finding {
   /** Set if the problem blocks every failover, even with all sentinels up. */
   readonly neverFailsOver?: true;
   /**
-   * Only in reports from earlier versions: the problem appeared after other fixes were applied. Such a problem is now in
-   * `mend.folded`.
+   * Set if the problem appeared only after other fixes were applied. Only reports from earlier versions have this
+   * field. Current reports list such a problem in `mend.folded`.
    */
   readonly afterMends?: true;
   /** The run that demonstrates the problem. */
@@ -185,8 +200,9 @@ export interface Finding {
     readonly bad: number;
   };
   /**
-   * The result of the proof: whether acknowledged writes are lost, and whether writes stay unavailable while the fault
-   * is active. `losesAll` is set if a shard or the dataset is lost. Absent in reports from earlier versions.
+   * What happened in the run that demonstrates the problem: whether acknowledged writes were lost, and whether writes
+   * stayed unavailable while the fault was active. `losesAll` is set if a shard or the dataset was lost. Absent in
+   * reports from earlier versions.
    */
   readonly harm?: { readonly losesData: boolean; readonly staysDown: boolean; readonly losesAll?: true };
   /**
@@ -219,8 +235,8 @@ export interface Finding {
     /** What the fix makes worse, in the run that showed the problem and, if `compared` is set, in all other faults. */
     readonly worse?: readonly Statement[];
     /**
-     * The number of faults rerun with the fix. Set for the first finding, and for the one that the `finding` option
-     * names.
+     * The number of faults that were rerun with the fix. Set for the finding to deal with first (see `first`), and for
+     * the finding that the `finding` option names.
      */
     readonly compared?: number;
     /** Problems that arise only from this fix. */

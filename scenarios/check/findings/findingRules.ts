@@ -1,4 +1,7 @@
-/** The list of all finding rules, and the functions that turn a rule's suspicion into a finding after its runs. */
+/**
+ * The list of all finding rules, and the functions that turn a problem that a rule suspects into a finding once runs
+ * have shown it.
+ */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { instructionOfFixes } from '../../../sim/importers/fix/fixInstruction.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
@@ -104,8 +107,8 @@ const suspectAtSpeed = (rule: FindingRule, topology: Topology, factor: number): 
 };
 
 /**
- * Pairs a rule's proposed problem with a run that can demonstrate it: the fault that caused the loss or downtime
- * `harm`.
+ * Returns a rule's proposed problem together with a run that can demonstrate it. That run injects the fault that caused
+ * `harm`, a loss or downtime in the results table.
  */
 export const suspectOfHarm = (proposal: Proposal, harm: Harm, topology: Topology): Suspect => {
   const suspicion = {
@@ -124,7 +127,7 @@ export const badRuns = <Run extends CaseOutcome>({ suspicion }: Suspect, runs: r
 
 const shownBy = ({ suspicion }: Suspect, run: VariedOutcome): Sentence => assuming(suspicion.shows(run), run.variant);
 
-/** Builds a finding from a suspect's runs, or returns null if no run shows the problem. */
+/** Builds a finding from the runs that tested a suspected problem, or returns null if no run shows the problem. */
 export const findingOf = (suspect: Suspect, outcomes: readonly VariedOutcome[]): Omit<Finding, 'mend'> | null => {
   const { id, severity, isAdvisory, suspicion, proof } = suspect;
   const bad = badRuns(suspect, outcomes);

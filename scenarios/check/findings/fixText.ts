@@ -10,13 +10,19 @@ export interface FixText {
   readonly steps: readonly Wording[];
 }
 
-/** Finds the localisable form of a stored text. */
+/**
+ * Returns a function that maps an English text from a report to its localisable form in `phrases`, or to itself if
+ * there is none.
+ */
 export const phraseLookup =
   (phrases: Readonly<Record<string, Phrase>>) =>
   (english: string): Wording =>
     Object.hasOwn(phrases, english) ? (phrases[english] as Phrase) : english;
 
-/** Whether a fix is recommended or a trade-off. Earlier releases stored no decision. */
+/**
+ * Whether a fix was verified and not rejected. Reports from earlier releases have no `decision`, so any verified fix in
+ * them counts.
+ */
 export const isUsable = (mend: Finding['mend']): mend is NonNullable<Finding['mend']> & { readonly verified: true } =>
   mend !== null && mend.verified && mend.decision?.kind !== 'rejected';
 

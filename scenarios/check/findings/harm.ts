@@ -1,7 +1,7 @@
 /**
  * Extracts and rates the harms in the results table: each fault's data loss and downtime, which findings must explain.
  *
- * Invariant: in one kind of deployment, more harm from the same fault never has a lower severity.
+ * Invariant: for the same fault in the same kind of deployment, a larger loss or downtime never gets a lower severity.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { failsOver, primariesOf } from '../../../sim/importers/roles.ts';
@@ -27,9 +27,10 @@ export const levelOf = (row: CheckRow, kind: Harm['kind']): number => {
   const { data, downtime, application } = row.outcome;
   const [loss, outage] = [lossHarm(row), downtimeHarm(row)];
   const isUnknown = kind === 'loss' ? !data.measured : !downtime.measured && application === null;
-  // Treat an unmeasured result as serious, unless the run violated an invariant, which fails the check anyway.
+  // Rate an unmeasured result as an outage, so that it gets a finding. That is not needed if the fault has a serious
+  // loss or outage anyway, or if a run violated an invariant, which fails the check.
   if (isUnknown && row.isUnsound !== true && Math.max(loss, outage) < HARM.outage) return HARM.outage;
-  // Rate an unmeasured loss as none rather than small: this fault is reported anyway, for its outage or violation.
+  // A loss that is still unmeasured here counts as none, since the fault is reported for its outage or violation.
   return kind === 'downtime' ? outage : isUnknown ? HARM.none : loss;
 };
 
@@ -56,8 +57,8 @@ export const severityOf = ({ row, kind, level, isByDesign }: Harm): FindingSever
 /** Whether the same fault causes clearly less of this loss or downtime in `after`. */
 export const isLessened = ({ row, kind, level }: Harm, after: CheckRow): boolean => {
   const { data } = after.outcome;
-  // A loss that is unmeasured only because two primaries remain was a limited loss, so it improves on losing
-  // everything.
+  // The earlier run lost a whole shard or dataset. If the new loss is unmeasured only because two primaries remain, the
+  // writes that were seen to be lost were limited, so it is an improvement.
   if (level === HARM.emptied && !data.measured) return data.reason.phrase.code === 'unmeasured.split';
   if (isUnmeasured(row) && !isUnmeasured(after) && levelOf(after, kind) < level) return true;
   return rowChanges(row, after, '').some((change) => change.kind === kind && change.direction === 'better');

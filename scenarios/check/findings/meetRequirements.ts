@@ -1,6 +1,6 @@
 /**
- * Looks for settings with which a deployment meets its requirements. Each candidate is an experiment on the faults that
- * break them.
+ * Looks for settings with which a deployment meets its requirements. Each candidate setting is tested by rerunning the
+ * faults under which the requirements are not met.
  *
  * Invariant: a setting is kept only if it makes some fault meet a requirement, makes no other fault miss one, and can
  * be applied to the running deployment.
@@ -21,7 +21,7 @@ import { type Load, type LoadedDeployment, withFixes } from '../../../sim/import
 export interface RequirementSearch {
   /** The settings that were added to the fixes, each with its cost. */
   readonly added: readonly Statement[];
-  /** The requirement breaches that remain, and the settings that were tried for them. */
+  /** The ways in which the requirements are still not met, with the settings that were tried for each. */
   readonly remaining: readonly Statement[];
 }
 
@@ -49,7 +49,11 @@ const isOnlyAllowed = ({ reason }: Breach): boolean => reason.code === 'require.
 
 const describe = (remedy: Remedy): Said => said`${joinMessages(remedy.map(describeFix), 'list')}`;
 
-/** Returns the files with the settings that help, these settings, and what to report. */
+/**
+ * Tries settings that may make the deployment meet its requirements, and keeps those that do so for some fault. Returns
+ * the deployment with these settings and its report. `fixes` lists the settings, and `search` describes for the user
+ * what was added and what is still not met.
+ */
 export const meetRequirements = async (
   start: CheckedDeployment,
   requirements: Requirements,
@@ -61,7 +65,10 @@ export const meetRequirements = async (
     remediesFor(breach, breach.row, requirements, topology);
   let current = start;
   const kept: Remedy[] = [];
-  /** The remedies tried so far. The value is why a helpful remedy was rejected, or null if there was no objection. */
+  /**
+   * The sets of settings tried so far, keyed by their JSON. If a set helped but was rejected, its value is the reason.
+   * Otherwise the value is null.
+   */
   const tried = new Map<string, Said | null>();
   for (;;) {
     const breaches = breachesIn(current.report);

@@ -15,7 +15,8 @@ import { dataNodesOf, primaryOf } from '../../../sim/importers/roles.ts';
 /** The fraction of the memory limit available for data. The rest is for copy-on-write and output buffers. */
 const SHARE_OF_DATA = 0.75;
 /**
- * The memory limit in the rule's run, with `maxmemory` scaled to match, so that it fills in seconds rather than hours.
+ * The container memory limit in the rule's test run. It is small, so that memory fills in seconds rather than hours.
+ * `maxmemory` is scaled down by the same factor.
  */
 const PROOF_BYTES = 16 * BYTES_PER_MIB;
 const FILLER = { operationsPerSecond: 100, valueBytes: 5000 } as const;

@@ -24,7 +24,10 @@ import { isBuilt } from '../../../sim/importers/fix/composeServices.ts';
 export interface Platform {
   /** The deployment tool. `helm` includes controllers that install charts; `manual` means plain configuration files. */
   readonly kind: 'compose' | 'swarm' | 'helm' | 'kubectl' | 'manual';
-  /** Returns the instruction that deploys the changed files to these servers. With `isPart`, no others are replaced. */
+  /**
+   * Returns the instruction that deploys the changed files to `processes`. If `isPart` is set, the command must leave
+   * all other servers untouched.
+   */
   readonly deploy: (processes: readonly ProcessSpec[], isPart: boolean) => Sentence;
 }
 
@@ -83,8 +86,8 @@ export const platformOf = (
 };
 
 /**
- * Returns the instruction for a manual restart. All servers stop first, because a replica that returns before its
- * primary has stopped begins a full sync, which delays that stop.
+ * Returns the instruction for a manual restart. All servers are stopped before any is started. Otherwise a restarted
+ * replica would begin a full sync from a primary that is still stopping, and so delay its shutdown.
  */
 const restart = (processes: readonly ProcessSpec[]): Sentence => {
   const text =
@@ -117,7 +120,8 @@ const withEnvFile = (files: readonly DeploymentFile[], invocation: CheckInvocati
 const SHELL_VARIABLES: readonly string[] = ['PWD', 'HOME', 'USER', 'PATH', 'SHELL'];
 
 /**
- * Returns a command's variable assignments. Hidden values use `${NAME:?}`, so the command fails early if one is unset.
+ * Returns the variable assignments that precede a printed command. A value that is secret or comes from the environment
+ * is written as `${NAME:?}`, so the command fails early if that variable is unset.
  */
 const variablesIn = (
   files: readonly DeploymentFile[],

@@ -13,7 +13,10 @@ import { primaryOf, runningNodesOf, sentinelsOf, surges } from '../../../sim/imp
 
 /** The number of pods that the scaling run adds and then removes. */
 const ADDED_PODS = 2;
-/** The time allowed for the new pods' sentinels to be discovered, and again for them to terminate. */
+/**
+ * The time allowed for the existing sentinels to discover those in the new pods. The same time is allowed for the new
+ * pods to terminate after scaling down.
+ */
 const DISCOVERY_MS = 10_000;
 
 /** Returns the StatefulSet or Deployment of the named pod. */
@@ -110,7 +113,10 @@ const podsMayShareNode: FindingRule = {
   },
 };
 
-/** Returns the primary's pod, plus enough pods that may share its node to put two sentinels on that node. */
+/**
+ * Returns the pods that are assumed to share the primary's node: the primary's own pod, and enough sentinel pods that
+ * may share a node to put two sentinels there.
+ */
 const sharingWithPrimary = (topology: Topology): readonly string[] => {
   const primary = primaryOf(topology)?.machine;
   const set = setOf(topology, sentinelsOf(topology)[0]?.machine);
@@ -168,8 +174,8 @@ const HICCUP_MS = 15_000;
 const LIVENESS_TOLERANCE_MS = 30_000;
 
 /**
- * A strict liveness probe terminates a slow primary and causes a failover, although it would have recovered before
- * SDOWN.
+ * A strict liveness probe kills a primary that is only briefly slow, and so causes a failover. Without the probe, the
+ * primary would have recovered before the sentinels marked it SDOWN.
  */
 const probeEndsSlowNodes: FindingRule = {
   id: 'probe-ends-slow-nodes',

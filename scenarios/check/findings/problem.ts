@@ -50,7 +50,8 @@ export const problemOf = (
   const proposal = worst?.causes.find((cause) => cause.id === id);
   if (worst === undefined || proposal === undefined) return own;
   const ofProof = harms.filter(({ row }) => row.cell === own?.finding.proof.failure);
-  // Keep the rule's default severity as a minimum if its test run shows something that the fault table does not.
+  // The rule's own test run may show something that the results table does not. In that case, the severity must not
+  // drop below the rule's default.
   const beyond = own !== null && (ofProof.length === 0 || proposal.dependsOnSpeeds) ? own.suspect.severity : 'low';
   const severity = urgencyOf(beyond) < urgencyOf(severityOf(worst)) ? beyond : severityOf(worst);
   const suspect = { ...(own?.suspect ?? suspectOfHarm(proposal, worst, topology)), severity };

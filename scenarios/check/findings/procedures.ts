@@ -26,11 +26,17 @@ const setOn = (topology: Topology, { words: [name = '', ...values] }: DirectiveF
   to: everyNode(topology),
 });
 
-/** Whether a fix sets a `min-replicas-*` directive, which can be applied at run time if no restart is safe. */
+/**
+ * Whether a fix sets a `min-replicas-*` directive. If no safe way to restart the servers is found, such a directive can
+ * still be applied with CONFIG SET.
+ */
 const isFence = (fix: Fix): fix is DirectiveFix =>
   fix.kind === 'directive' && fix.words[0]?.startsWith('min-') === true;
 
-/** Whether the rollout needs a SAVE first, because a server behind a shell may be killed without a final save. */
+/**
+ * Whether the rollout must run SAVE first. That is so if a changed server has no AOF and runs under a shell, because
+ * stopping its container may kill it without a final save.
+ */
 export const savesFirst = ({ changed }: DeploymentChange): boolean =>
   changed.some((process) => process.kind === 'redis' && process.wrapper && !hasAof(process));
 
@@ -117,8 +123,8 @@ const PRIORITY = 'replica-priority';
 const PRIORITY_DEFAULT = '100';
 
 /**
- * Returns staged procedures: update the replicas, fail over, then update the old primary, with and without failing
- * back. Returns none without sentinels to redirect clients.
+ * Returns two procedures that update the replicas, fail over, and then update the old primary. The first procedure also
+ * fails back afterwards. Returns none if there are no sentinels to redirect the clients.
  */
 const inStages = ({ before, after, changed, added }: DeploymentChange): readonly Procedure[] => {
   const primary = primaryOf(before);

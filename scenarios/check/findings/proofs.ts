@@ -36,7 +36,10 @@ export const caseProof =
       : { name: faultCase.name, scenario: caseScenario(topology, faultCase, recoveryWindowMs(topology)) };
   };
 
-/** Like `caseProof`, but derives the fault names from the topology, since scaling a service renames its containers. */
+/**
+ * Like `caseProof`, but `namesOf` derives the fault names from the topology. Fixed names would not work after a fix
+ * that scales a service, since that renames its containers.
+ */
 export const caseProofOf =
   (namesOf: (topology: Topology) => readonly (string | undefined)[]) =>
   (topology: Topology): Proof | null => {

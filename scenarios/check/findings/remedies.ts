@@ -1,4 +1,7 @@
-/** The settings that may help a deployment to meet a requirement. They are candidates: only runs show whether one does. */
+/**
+ * Proposes settings that may help a deployment to meet a requirement, such as `rpo<=1s`. Only a run shows whether a
+ * setting really helps.
+ */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { Fix } from '../../../sim/importers/fix/fix.ts';
@@ -20,7 +23,7 @@ const ELECTION_MS = 3000;
 
 const directive = (...words: readonly string[]): Fix => ({ kind: 'directive', words });
 
-/** Returns the candidate remedies for a requirement breach in `row`, the mildest first. */
+/** Returns the sets of settings to try when the fault in `row` misses a requirement, the least drastic first. */
 export const remediesFor = (
   { about }: Breach,
   row: CheckRow,

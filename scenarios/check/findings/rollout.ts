@@ -1,9 +1,9 @@
 /**
  * Finds out how a fix can be applied to the running deployment: directly, by a procedure, or only with a migration.
  *
- * Invariant: a procedure is declared safe only after as many runs as a requirement needs. In every run it must
- * complete, lose no acknowledged write, serve the old clients afterwards, and leave all replicas in sync. It never
- * replaces servers in a way that loses data elsewhere in the report.
+ * Invariant: a procedure is declared safe only after as many seeds as `--require` would need for a pass. In every run
+ * it must complete, lose no acknowledged write, serve the old clients afterwards, and leave all replicas in sync. It
+ * never replaces servers in a way that the check's other runs have shown to lose data.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
@@ -57,7 +57,10 @@ interface Attempt {
   readonly release: Release;
   readonly change: DeploymentChange;
   readonly platform: Platform;
-  /** The losses that the report shows when the changed servers are replaced, the worst first. */
+  /**
+   * The data losses that the check's other runs showed when they replaced the servers that this change affects, the
+   * worst first.
+   */
   readonly shown: readonly DataLoss[];
   /** The procedures that are still to be tried. */
   untried: readonly Procedure[];
@@ -122,12 +125,16 @@ const attemptOf = (release: Release, { platform, shown: all }: RolloutTools): At
   if (!touchesServers(change))
     attempt.result = rolloutOf('direct', [platform.deploy([], false)], null, said`no server restarts`, 0);
   else if (platform.kind === 'swarm') attempt.result = onSwarm(attempt, worst);
-  // Do not simulate a plain deployment that is already known to lose data, unless it may also lock clients out.
+  // Skip simulating a plain deployment if it is already known to lose data. Still simulate it if it may also lock
+  // clients out.
   else if (worst !== undefined && !needsNewClients(attempt)) fallBack(attempt, lostWrites(worst));
   return attempt;
 };
 
-/** Switches to the other procedures when a direct deployment is ruled out by `hazard` or by required preparations. */
+/**
+ * Switches to the other procedures when a direct deployment is ruled out. `hazard` is the damage that it would do, or
+ * null if it is ruled out only because the change needs preparatory steps.
+ */
 const fallBack = (attempt: Attempt, hazard: Sentence | null): void => {
   const { change, release, shown } = attempt;
   // Stopping the writers prevents the loss of recent writes. Only the AOF or SAVE prevents a loss at restart.
@@ -153,8 +160,8 @@ const advance = (attempt: Attempt, sample: RaceSample, tools: RolloutTools): voi
   const harm = own ?? (isDirect ? attempt.shown.map(lostWrites)[0] : null) ?? null;
   const runs = sample.outcomes.length + (sample.race?.runs ?? 0);
   attempt.untried = others;
-  // Reject a plain deployment that needs preparatory steps, even if its run passed: the run's syncs are instant, and it
-  // does not check that the change took effect.
+  // Reject a plain deployment if the change needs preparatory steps, even if its run passed. The run can miss the need
+  // for them: its syncs are instant, and it does not check that the change took effect.
   if (isDirect && (harm !== null || preparations(change, release.fixes).length > 0)) {
     fallBack(attempt, harm);
     if (attempt.result) attempt.result = { ...attempt.result, runs };
@@ -168,8 +175,9 @@ const advance = (attempt: Attempt, sample: RaceSample, tools: RolloutTools): voi
     const evidence = evidenceOf(change, procedure, all.filter(countsForDowntime));
     attempt.result = rolloutOf(safety, steps, attempt.hazard ?? harmAtSize ?? null, evidence, runs);
   } else if (others.length === 0 && release.before.size !== undefined && !needsNewClients(attempt)) {
-    // All procedures failed at the declared dataset size, so retry with a tiny one. The size itself may be the problem
-    // being fixed, which is no reason to advise a migration.
+    // All procedures failed at the declared dataset size, so retry with a tiny dataset. They may have failed from the
+    // very problem that this change fixes, such as a sync that never completes. That is no reason to advise a
+    // migration.
     const [{ size: _before, ...before }, { size: _after, ...after }] = [release.before, release.after];
     Object.assign(attempt, attemptOf({ ...release, before, after }, tools), { harmAtSize: harm });
   } else if (others.length === 0 || needsNewClients(attempt)) {
@@ -203,8 +211,8 @@ const harmOf = (run: VariedOutcome): Sentence | null => {
 };
 
 /**
- * Summarises a safe rollout's runs. It mentions a change of primary, as the files and other runs assume the initial
- * roles.
+ * Summarises the runs of a safe rollout. It mentions if a primary may end as a replica, because the deployment's files
+ * and the check's other runs assume the initial roles.
  */
 const evidenceOf = ({ before }: DeploymentChange, procedure: Procedure, outcomes: readonly CaseOutcome[]): Sentence => {
   const longest = (of: (run: CaseOutcome) => number): number => Math.max(...outcomes.map(of));

@@ -173,7 +173,8 @@ const downAfterTooLong: FindingRule = {
       where: originsOf(sentinelsOf(topology)),
       ...(downAfter >= DOWN_AFTER_MS_LONG && { proof: primaryOff }),
       isBad: (outcome) => downtimeHarm(outcome) === HARM.long,
-      // An outage for the whole fault can also be due to this setting, if the fault ended before `down-after` elapsed.
+      // This setting can also explain an outage that lasts for the whole fault, if the fault ended before
+      // `down-after-milliseconds` had elapsed.
       mayCause: ({ kind, level, row }) => kind === 'downtime' && (level < HARM.outage || row.outageMs.max <= downAfter),
       mend: { kind: 'downAfter', ms: DOWN_AFTER_MS_WANTED },
     };

@@ -14,7 +14,8 @@ export interface SideEffect extends Statement {
 }
 
 /**
- * Returns the faults that are worse in `after`. Seed counts are matched first, as more seeds can make a row look worse.
+ * Returns the faults whose results are worse in `after` than in `before`. A row shows its worst seed, so more seeds
+ * alone can make it look worse. A fault that seems worse is therefore first run in `before` with as many seeds.
  */
 export const sideEffectsOf = async (before: FaultTable, after: CheckReport): Promise<readonly SideEffect[]> => {
   const suspected = worsened(before.report().faults, after);
@@ -22,7 +23,10 @@ export const sideEffectsOf = async (before: FaultTable, after: CheckReport): Pro
   return worsened(before.report().faults, after);
 };
 
-/** Lists the rows that got worse. A new or renamed fault is compared with the worst earlier fault of its kind. */
+/**
+ * Lists the faults whose results got worse. A fault whose name is not in `before`, such as one of an added replica, is
+ * compared with the worst fault of the same kind in `before`.
+ */
 const worsened = (before: readonly CheckRow[], { faults, isCache }: CheckReport): readonly SideEffect[] =>
   faults.toSorted(byHarm).flatMap((row) => {
     const same = before.filter(({ cell }) => cell === row.cell);

@@ -26,7 +26,10 @@ const MARGIN = 1.5;
 const MEMORY_MARGIN = 1.15;
 const GIB = 1024 * BYTES_PER_MIB;
 const REPLICA_LIMIT_DEFAULT: readonly string[] = ['256mb', '64mb', '60'];
-/** The length of disconnection that the backlog must cover. The fix sizes it for `BACKLOG_SECONDS`. */
+/**
+ * The backlog is too small if a replica needs a full sync after being disconnected for this long. The fix makes the
+ * backlog large enough for `BACKLOG_SECONDS` of writes.
+ */
 const BLIP_MS = 10_000;
 const BACKLOG_SECONDS = 60;
 

@@ -1,7 +1,8 @@
 /**
- * Sentinels that look up the names of Docker containers. A stopped container loses its name, and Sentinel resolves it at
- * every reconnect, blocking. If the answer takes more than two seconds, each lookup renews TILT mode, in which a sentinel
- * starts no failover. Whether it does depends on the host's resolver, which no deployment file shows.
+ * The finding rule for sentinels that look up the names of Docker containers. The name of a stopped container no longer
+ * resolves, and Sentinel blocks on looking it up at every reconnect. If the lookup takes more than two seconds, it
+ * renews TILT mode, in which a sentinel starts no failover. How long it takes depends on the host's resolver, which no
+ * deployment file shows.
  *
  * Source: `sentinelReconnectInstance` and `sentinelCheckTiltCondition` in Redis; `test/realtime/silentNames.test.ts`.
  */
@@ -39,7 +40,10 @@ export const hostsOf = (topology: Topology): readonly string[] => [
   ...dataNodesOf(topology).flatMap((node) => firstOf(node, 'replica-announce-ip')),
 ];
 
-/** Returns the only container with this DNS name, which then resolves only while it runs. Otherwise returns null. */
+/**
+ * Returns the Docker container that has this DNS name, or null unless exactly one has it. Such a name resolves only
+ * while its container runs.
+ */
 const ownerOf = ({ processes }: Topology, host: string): ProcessSpec | null => {
   const [owner, other] = processes.filter(({ name, aliases }) => name === host || aliases.includes(host));
   return owner?.dockerDns === undefined || other !== undefined ? null : owner;
@@ -85,7 +89,8 @@ export const slowDns: FindingRule = {
         return other !== node && other?.kind === 'redis';
       }),
     );
-    // The `dns_opt` fix works neither in Swarm, which lacks it, nor for names with a dot, which Docker always forwards.
+    // The `dns_opt` fix has two limits. Swarm does not support the option, and Docker forwards names with a dot to the
+    // host's DNS server in any case.
     const isFixable = first.restartDelays === undefined && !names.some((candidate) => candidate.includes('.'));
     return {
       says: said`while ${name} is stopped, a DNS server that takes ${time} to deny its name blocks the failover`,

@@ -39,8 +39,8 @@ export type Step =
   /** Pauses the writes of the primary, and orders a failover of the service `name`. */
   | { readonly kind: 'failOver'; readonly from: Recipients; readonly sentinel: ProcessSpec; readonly name: string }
   /**
-   * Demotes and unpauses the old primary after `failOver`. The pause would block its clients and the sentinels'
-   * commands.
+   * Demotes the old primary after `failOver`, and ends its `CLIENT PAUSE`. Otherwise the pause would keep blocking its
+   * clients and the sentinels' commands.
    */
   | { readonly kind: 'demote'; readonly old: Recipients; readonly sentinel: ProcessSpec; readonly name: string }
   | { readonly kind: 'stopWriters' };
@@ -53,7 +53,7 @@ export type Procedure = readonly Step[];
 const WAIT_MS = 20_000;
 /** The interval between the commands of one step. */
 const COMMAND_GAP_MS = 200;
-/** The time that the operator takes to notice a promotion. */
+/** The time that the person who follows the steps takes to notice a promotion. */
 const REACTION_MS = 500;
 /** The command that pauses writes for long enough that an operator can demote the old primary. */
 const PAUSE = ['CLIENT', 'PAUSE', '60000', 'WRITE'] as const;
@@ -197,7 +197,8 @@ const lengthOf = (step: Step, { before, both }: DeploymentChange, isLast: boolea
 const NO_TIMEOUT_MS = 3_600_000;
 
 /**
- * Returns an extra client that waits indefinitely, like ioredis and most libraries. The others time out after a second.
+ * Returns an extra client that waits indefinitely for replies, like ioredis and most libraries. The other simulated
+ * clients time out after a second.
  */
 const waitingClients = (clients: readonly ClientSpec[]): readonly ClientSpec[] =>
   clients

@@ -8,7 +8,10 @@ import type { Finding } from '../findings/finding.ts';
 import { SLOW_DNS_MS, hostsOf, slowDns } from '../findings/slowDns.ts';
 import { isPod } from '../../../sim/importers/roles.ts';
 
-/** Returns a line for the advisory slow DNS finding, which the table misses because its runs assume fast DNS. */
+/**
+ * Returns a summary line for the advisory finding about slow DNS. The results table does not show that problem, because
+ * its runs assume fast DNS.
+ */
 export const slowDnsPhrases = (findings: readonly Finding[]): readonly Phrase[] =>
   findings
     .filter(({ id, isAdvisory }) => id === slowDns.id && isAdvisory === true)

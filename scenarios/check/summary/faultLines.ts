@@ -64,7 +64,8 @@ export const withoutLine = (faults: readonly CheckRow[], lines: readonly FaultLi
   faults.filter(({ cell, sameAs = cell }) => !lines.some(({ rows }) => rows.some((row) => row.cell === sameAs)));
 
 /**
- * Returns the closing sentences, about faults that writes survive and about loss or downtime inherent in the design.
+ * Returns the sentences that follow the fault lines. They cover `quiet`, the faults that got no line of their own, and
+ * the loss or downtime that any deployment of this kind has.
  */
 export const closingSentences = (
   quiet: readonly CheckRow[],
@@ -105,7 +106,10 @@ const marksOf = ({ race, isMarginal }: CheckRow): readonly Sentence[] => [
   ...(isMarginal === true ? [said`depends on the assumed speeds`] : []),
 ];
 
-/** Maps a fault to its basic form. If both have the same result, only the basic form is named. */
+/**
+ * Maps a special form of a fault to its basic form, such as `partition with clients` to `partition`. If both have the
+ * same result, the report names only the basic form.
+ */
 const VARIANT_OF: Readonly<Record<string, string>> = {
   'partition with clients': 'partition',
   'lag then crash': 'power',

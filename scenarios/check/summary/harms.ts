@@ -9,8 +9,8 @@ import { compareSeverity, downtimeSeverity, lossSeverity, redundancySeverity } f
 const LIKELY: readonly string[] = ['kill', 'restart', 'replace', 'rolling update', 'drain', 'power'];
 
 /**
- * The thresholds of `HARM` levels. Losing more than a few seconds is serious, as is an outage longer than a usual
- * failover.
+ * The thresholds of the `HARM` levels. Losing more than a few seconds of writes is serious, and so is an outage that is
+ * longer than a usual failover.
  */
 const LOSS_MS_SMALL = 5000;
 const DOWNTIME_MS_SMALL = 15_000;
@@ -21,8 +21,13 @@ const DOWNTIME_MS_LONG = 30_000;
 export const HARM_STEPS_MS: readonly number[] = [LOSS_MS_SMALL, DOWNTIME_MS_SMALL, DOWNTIME_MS_LONG, LOSS_MS_WIDE];
 
 /**
- * The levels of data loss and downtime. `slow` and `long` downtimes end during the fault, an `outage` ends with it, and
- * `endless` never does. `loss` exceeds 5 s, `wide` is a minute or more, and `emptied` is a whole shard or dataset.
+ * The severity levels of data loss and downtime, from least to most severe.
+ * - `small`: up to 5 s of lost writes, or up to 15 s of downtime.
+ * - `slow`, `long`: downtime of more than 15 s or 30 s, which ends while the fault is still active.
+ * - `outage`: downtime that ends only when the fault does.
+ * - `loss`, `wide`: more than 5 s of lost writes, or a minute or more.
+ * - `endless`: downtime that never ends.
+ * - `emptied`: the loss of a whole shard or dataset.
  */
 export const HARM = {
   none: 0,

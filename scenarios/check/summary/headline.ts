@@ -1,5 +1,6 @@
 /**
- * The first sentence of a check's report: the worst loss or downtime of a likely fault, or else of any fault.
+ * Builds the first sentence of a check's report. It states the worst loss or downtime from a fault that is common in
+ * production, such as a crash. If no common fault is serious, it considers all faults.
  *
  * Invariant: the headline claims that no data is lost only if every selected fault was run and measured.
  */
@@ -52,8 +53,8 @@ const unknownOf = ({ cell, outcome }: CheckRow): Said =>
     : said`Whether ${cell} loses data could not be measured.`;
 
 /**
- * Returns a sentence about a finding whose test run loses a whole dataset or, with `hasOutages`, keeps writes down.
- * That run may use a fault that the results table does not have.
+ * Returns a sentence about a finding whose own test run loses a whole dataset. With `hasOutages`, a finding whose run
+ * keeps writes down qualifies too. Such a run may use a fault that the results table does not have.
  */
 const beyondTable = (findings: readonly Finding[], hasOutages: boolean): readonly Said[] => {
   const certain = findings.filter(({ isAdvisory }) => isAdvisory !== true);

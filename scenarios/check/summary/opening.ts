@@ -2,7 +2,8 @@
  * The first lines of every report of a check: the outcome, what was read, the worst loss, the worst downtime, the first
  * thing to change, and what limits the result.
  *
- * Invariant: there are at most six opening lines, and each restates a row, a finding or the scope.
+ * Invariant: there are at most six opening lines. Each only restates a row of the results table, a finding, or the
+ * assumptions of the simulation.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { type DataLoss, type Statement, type SummaryLine, statement } from '../../../sim/results/outcome.ts';
@@ -27,8 +28,8 @@ export interface OpeningFacts {
   readonly report: CheckReport;
   readonly findings: readonly Finding[];
   /**
-   * Whether the check passes, and why, which decides the exit status. Absent if no gate was requested and nothing
-   * failed.
+   * Whether the check passes, and why. This decides the exit status. Absent if the user set no pass condition, such as
+   * `--require`, and nothing failed.
    */
   readonly decision?: { readonly ok: boolean; readonly why: Wording } | undefined;
   /** Whether the check searched for findings. Default: true if there are any. */

@@ -63,7 +63,9 @@ export const faultClause = (row: CheckRow): Phrase =>
     .map(([subject, event]) => phrase('gate.fault', { subject, event }))
     .reduce((first, second) => said`${first} while ${second}`);
 
-/** Whether recovery needs an operator: the fault stopped the only primary or all servers, and nothing restarts them. */
+/**
+ * Whether recovery needs manual action: the fault stopped the only primary or all servers, and nothing restarts them.
+ */
 export const needsOperator = ({ fault, isSharedHost }: CheckRow, topology: Topology): boolean =>
   ['kill', 'power', 'lag then crash'].includes(fault) &&
   (isSharedHost === true
@@ -74,7 +76,8 @@ const staysDown = (processes: Topology['processes']): boolean =>
   processes.length > 0 && processes.every(({ restart }) => restart === 'no');
 
 /**
- * Whether a permanent outage relies on the assumption that no supervisor restarts the servers of configuration files.
+ * Whether a row's permanent outage may be due only to an assumption. Servers that are defined by plain configuration
+ * files are assumed to have no supervisor, such as systemd, that restarts them.
  */
 export const mayBeSupervised = (row: CheckRow, topology: Topology): boolean =>
   downtimeHarm(row) === HARM.endless && dataNodesOf(topology).some(isAssumedUnsupervised);
