@@ -24,13 +24,15 @@ export interface CauseOptions {
   readonly files?: readonly DeploymentFile[];
   /** The command that repeats the run. Default: the one in its report. */
   readonly replay?: string | null;
-  /** Maximum number of runs. Default: 40, and up to 120 if there are more than 22 changes to try. */
+  /**
+   * Maximum number of runs, not counting the original. Default: 39, or 119 if there are more than 22 changes to try.
+   */
   readonly runsMax?: number;
   /** A filter for the changes to try. If it is set, changes are tried only individually. */
   readonly only?: (change: Change) => boolean;
   /** The IDs of changes that are not to be tried. */
   readonly untried?: readonly string[];
-  /** Called with the budget before the first run. */
+  /** Called before the first run, with the maximum number of runs. */
   readonly onBudget?: (runsMax: number) => void;
 }
 
@@ -38,7 +40,10 @@ export interface CauseOptions {
 const RUNS = { small: 39, large: 119 } as const;
 const SMALL_CHANGES_MAX = 22;
 
-/** Searches for the causes of what went wrong in `report`. `scenario` must have the plan that the report ran. */
+/**
+ * Searches for the causes of what went wrong in `report`. `scenario` must contain the plan that was run to produce
+ * `report`.
+ */
 export function* searchCauses(
   scenario: ExpandedScenario,
   report: RunReport,
@@ -129,8 +134,9 @@ interface ConfirmedExperiment {
 }
 
 /**
- * Sorts the experiments that helped: specific settings first, then broad settings, then removed plan steps. Ties go to
- * those that reduce the most serious problem (such as data loss), make nothing worse, and remove it entirely.
+ * Sorts the experiments that helped: changes to specific settings first, then broad changes such as a shorter timeout,
+ * then removed plan steps. Within each group, the order prefers experiments that reduce the most serious problem (such
+ * as data loss), then those that make nothing worse, and then those that remove the problem entirely.
  */
 const rankExperiments = (
   findings: readonly CauseFinding[],

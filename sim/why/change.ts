@@ -1,4 +1,4 @@
-/** One change that an experiment makes to a scenario, and the edits that changes are made of. */
+/** Defines a `Change`, which `--why` applies to a scenario before rerunning it, and helpers for building changes. */
 import type { Sentence } from '../../engine/core/said.ts';
 import type { RunReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
@@ -34,11 +34,14 @@ export interface Change {
   /** The directive that the change sets, if it does nothing else. */
   readonly setting?: DirectiveSetting;
   /**
-   * Whether the change removes a safeguard, such as `appendonly`. It is never combined with other changes, because the
-   * damage would hide their benefit.
+   * Whether the change removes a safeguard, such as `appendonly`. Such a change is never combined with others, because
+   * the damage that it does would hide any improvement from them.
    */
   readonly isProtective?: boolean;
-  /** Whether the change helps whatever the cause, as a shorter `down-after-milliseconds` does. It then ranks lower. */
+  /**
+   * Whether the change would help whatever the real cause is, as a shorter `down-after-milliseconds` does. Reports list
+   * such changes after more specific ones.
+   */
   readonly isBlunt?: boolean;
   /** Whether the change is worth trying, given what happened in the original run. Default: always. */
   readonly fits?: (evidence: RunEvidence) => boolean;
@@ -59,7 +62,10 @@ export const editTopology =
   (edit: (topology: Topology) => Topology): Change['apply'] =>
   (scenario) => ({ ...scenario, topology: edit(scenario.topology) });
 
-/** Returns an edit that applies to the given servers and proxies. It matches by name, so earlier changes are kept. */
+/**
+ * Returns an edit that applies `edit` to the servers and proxies in `targets`. It looks them up by name in the scenario
+ * being edited, so any earlier changes to them are kept.
+ */
 export const editProcesses = (
   targets: readonly ProcessSpec[],
   edit: (process: ProcessSpec) => ProcessSpec,

@@ -79,7 +79,8 @@ export const describeExperiment = (
 export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /**
- * Describes the downsides of an experiment's changes, or returns null. `worse` lists the worsened results to mention.
+ * Describes the downsides of an experiment's changes, or returns null if there are none. `worse` lists the problems,
+ * such as downtime, that grew from `before` to `after` and should be mentioned.
  */
 export const describeCost = (
   changes: readonly Change[],

@@ -126,7 +126,8 @@ const removals = (key: string, processes: readonly ProcessSpec[]): readonly Chan
           ? short
           : said`${short} on ${namesOf(targets)}`,
       ...(defaultValue === '' ? {} : { fallback: quoteDirectives([defaultValue.split(' ')]) }),
-      // Two values that differ only in a password look the same once it is hidden, so give no file location.
+      // If two values differ only in a password, they look the same once it is hidden. A search of the files could not
+      // tell them apart, so give no file location.
       lines: isSecret && variants.length === VARIANTS_MAX ? [] : lines,
       isProtective: PROTECTIVE.test(key),
       ...costOf(key, lines),
@@ -160,7 +161,10 @@ const isDefault = (key: string, { process, lines }: ProcessLines): boolean => {
   );
 };
 
-/** Returns a change that reverts each directive that differs between a process's current and next definition. */
+/**
+ * Returns one change for each directive that an update of the deployment modifies. The change makes the process's
+ * updated definition (`next`) keep the old value.
+ */
 const revisionChanges = (processes: readonly ProcessSpec[]): readonly Change[] => {
   const differences = processes.flatMap((process) => {
     const { next } = process;

@@ -39,7 +39,8 @@ export const directiveFixes = (topology: Topology): readonly Change[] => [
 ];
 
 /**
- * Returns a fix that sets a directive, or none if all processes have that value already. `otherwise` is the default.
+ * Returns a fix that sets the directive beginning with the words `start` to `value`, or no fix if all processes have
+ * that value already. `otherwise` is the directive's default value.
  */
 const setDirectiveFix = (
   processes: readonly ProcessSpec[],
@@ -187,7 +188,8 @@ const sentinelFixes = (sentinels: readonly ProcessSpec[]): readonly Change[] => 
       short: `quorum ${lower}`,
       label: said`with quorum ${lower} in place of ${quorum}`,
     })),
-    // Skip the shorter timeout if an invariant was violated: a faster failover could worsen that unnoticed.
+    // Do not try a shorter timeout if the original run violated an invariant. A faster failover could make the
+    // violation worse, and the comparison of runs would not show that.
     ...downAfter(shorter(downAfterMs), ({ has }) => has('downtime') && !has('invariant')),
     ...downAfter(
       Math.max(downAfterMs * 5, DOWN_AFTER_MS_DEFAULT),
@@ -252,8 +254,8 @@ const passwordFixes = (topology: Topology): readonly Change[] => {
 };
 
 /**
- * Returns a fix that sets `sentinel-pass` to the sentinels' shared password. Without it, sentinels authenticate with
- * each other only through `requirepass`.
+ * Returns a fix that sets `sentinel-pass` to the sentinels' shared password. Without that directive, a sentinel logs in
+ * to the others only with the password from its own `requirepass`.
  */
 const peerPasswordFixes = (sentinels: readonly ProcessSpec[]): readonly Change[] => {
   const [password = null, ...others] = new Set(sentinels.map(passwordOf));

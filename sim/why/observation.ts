@@ -2,7 +2,8 @@
  * Extracts the results of a run that experiments compare, lists what went wrong in it, and decides whether one run is
  * clearly better than another.
  *
- * Invariant: a run is no improvement if a fault missed its target, writes went unverified or clients were not served.
+ * Invariant: a rerun does not count as an improvement if, unlike the original run, it has a fault that missed its
+ * target, writes that could not be read back, or clients that were not served.
  */
 import { downtimeLengths, probesLostMs, worstGroup } from '../outcome/availability.ts';
 import { LATE_MS, lengthWithin } from '../outcome/spans.ts';
@@ -20,7 +21,7 @@ const REMAINING_FRACTION_MAX = 2 / 3;
  */
 const WRITES_MIN = 10;
 
-/** Step outcomes that count as unfinished: a server that is still shutting down may yet lose data. */
+/** The message codes of plan steps that count as unfinished. A server that is still shutting down may yet lose data. */
 const UNFINISHED: readonly string[] = ['strike.terminating'];
 
 export const observe = (report: RunReport): RunObservation => {
@@ -98,7 +99,10 @@ export const worsened = (before: RunObservation, after: RunObservation): readonl
       (harm.kind === 'downtime' && amountOf(after, harm) > amountOf(before, harm) + 2 * LATE_MS),
   );
 
-/** Whether the second run still serves its clients, and verifies as much as the first. */
+/**
+ * Whether `after` can be fairly compared with `before`. It must still serve clients and measure downtime if `before`
+ * did, and must have no more writes that could not be read back, and no new endless outage.
+ */
 export const isComparable = (before: RunObservation, after: RunObservation): boolean =>
   after.unverified <= before.unverified &&
   (after.wasServed || !before.wasServed) &&
@@ -107,14 +111,16 @@ export const isComparable = (before: RunObservation, after: RunObservation): boo
   (before.isEndless || !after.isEndless);
 
 /**
- * Whether a setting's side effects are small enough to recommend it. It may add downtime up to the span of writes that
- * it saves: saving 10 s of writes justifies 10 s. Less downtime never justifies a clearly larger loss.
+ * Whether the side effects of a changed setting are small enough to recommend it. `before` is the run without the
+ * change, and `after` the run with it. The change may add as much downtime as the period of writes that it saves:
+ * saving 10 s of writes justifies 10 s of downtime. Less downtime never justifies a clearly larger loss.
  */
 export const isAffordable = (before: RunObservation, after: RunObservation): boolean => {
   const savedMs = before.lost === 0 ? 0 : before.lossSpanMs * (1 - after.lost / before.lost);
   return worsened(before, after).every((harm) => {
     if (harm.kind === 'downtime') return amountOf(after, harm) - amountOf(before, harm) <= savedMs;
-    // Accept a brief loss, as in any failover, if the original run had unverified writes that may have been lost too.
+    // If `before` had writes that could not be read back, it may have lost more than it counted. In that case, tolerate
+    // a brief loss in `after`, such as any failover causes.
     return harm.kind === 'loss' && before.unverified > 0 && after.lossSpanMs <= 2 * LATE_MS;
   });
 };

@@ -1,7 +1,8 @@
 /**
  * Experiments on placement: processes leave shared machines, machines spread over zones, and sentinels are added.
  *
- * Invariant: no machine is added if the plan has a network partition, since it would be on neither side.
+ * Invariant: no machine is added if the plan has a network partition, since a new machine would be on neither side of
+ * the partition.
  */
 import { said } from '../../engine/core/said.ts';
 import { costOfFix } from '../importers/fix/fix.ts';
@@ -30,7 +31,8 @@ const withMachine = (machines: readonly MachineSpec[], name: string, beside: str
 ];
 
 /**
- * Returns a fix that gives co-located processes their own machines. A primary stays, as others refer to its address.
+ * Returns a fix that moves processes that share a machine to machines of their own. A primary is the last to be moved,
+ * because other processes refer to its address.
  */
 const separateMachinesFix = (topology: Topology): readonly Change[] => {
   const rankOf = (process: ProcessSpec): number =>

@@ -1,9 +1,10 @@
 /**
- * The search for causes: runs the same seed again with one thing changed, then with groups of changes, and confirms
- * what helped on other seeds.
+ * The search for the causes of a run's problems. It reruns the same seed with one change at a time, and then with
+ * groups of changes. Changes that helped are then confirmed with other seeds.
  *
- * Invariant: a set of changes counts as a cause only if it helps with every compared seed, and every change in it is
- * needed. Each changed run must be clearly better than the best of the compared unchanged runs.
+ * Invariant: a set of changes counts as a cause only if it helps with every seed that shows the problem, and every
+ * change in it is needed. Each run with the changes must be clearly better than the best of those seeds' runs without
+ * them.
  */
 import { LATE_MS } from '../outcome/spans.ts';
 import { minimise } from '../explore/minimise.ts';
@@ -15,16 +16,19 @@ import type { Harm, RunObservation } from '../results/experiments.ts';
 /** The maximum number of consecutive seeds to run unchanged, starting with the original seed. */
 const SEEDS_MAX = 7;
 /**
- * The margin by which seeds that show a problem must outnumber those that do not. Otherwise any change of timing might
- * remove the problem.
+ * A problem is investigated only if the seeds that show it outnumber the other seeds by at least this many. A rarer
+ * problem could disappear after any change, merely because the timing is different.
  */
 const LEAD_MIN = 3;
 /**
- * Another seed reproduces the problem if it shows at least this fraction of the original data loss or downtime. If too
- * few seeds do, any amount counts.
+ * Another seed counts as reproducing a problem if it shows at least this fraction of the original run's data loss or
+ * downtime. If too few seeds reach the fraction, seeds with any loss or downtime count too.
  */
 const SIMILAR = 1 / 4;
-/** How many runs the single-change phase and the combination phase must leave for confirming results on other seeds. */
+/**
+ * How many runs of the budget are kept for confirming results with other seeds: while single changes are tried
+ * (`singles`), and while combinations are tried (`groups`).
+ */
 const RESERVE = { singles: 12, groups: 6 } as const;
 const GROUP_MAX = 4;
 
@@ -107,28 +111,33 @@ export class Search {
     }
   }
 
-  /** Whether the run with these changes is comparable, and has clearly less of `harm` than every unchanged run. */
+  /**
+   * Whether the run with these changes has clearly less of `harm`, such as data loss, than every unchanged run that
+   * showed it. False if the runs cannot be fairly compared.
+   */
   private helps({ harm, harmed }: HarmInvestigation, changes: readonly Change[], seed: number): boolean {
     const [before, after] = [this.unchanged(seed), this.lab.result({ changes, seed }) ?? null];
     if (before === null || after === null || !this.isEvidence(changes, before, after)) return false;
     // A total loss is no improvement: the count is lower only because fewer writes were made.
     if (harm.kind === 'loss' && after.isTotalLoss) return false;
-    // No improvement if the availability probes lost writes for longer: the loss only moved to after the clients
-    // stopped.
+    // The availability probes keep writing after the clients stop. If they lost writes for longer than the clients did,
+    // the change only postponed the loss, which is no improvement.
     if (harm.kind === 'loss' && after.probesLostMs > after.lossSpanMs + LATE_MS) return false;
-    // `min-replicas-to-write` delays writes until replicas have synced, which can avoid a violation by timing alone.
+    // `min-replicas-to-write` delays writes until replicas have synced, which can avoid a violation by timing alone. So
+    // it counts as helping only if fewer writes are lost too.
     const shiftsClients = changes.some(({ id }) => id.startsWith('min-replicas-to-write='));
     if (harm.kind === 'invariant' && shiftsClients && after.lost >= before.lost) return false;
     const least = Math.min(...harmed.map((one) => amountOf(this.unchanged(one) ?? before, harm)));
-    // Check the side effects of fixes, and of settings that preserve redundancy: they may do so by preventing a
-    // failover.
+    // Check the side effects of every fix. Also check those of a removed setting that keeps the replicas in sync, since
+    // it may achieve that only by preventing a failover.
     const isPriced = changes.some(({ kind }) => kind === 'fix' || (kind !== 'step' && harm.kind === 'redundancy'));
     return isClearlyLess(harm, least, amountOf(after, harm)) && (!isPriced || isAffordable(before, after));
   }
 
   /**
-   * Whether a changed run can be compared with the original. It must not have more plan steps that failed to take
-   * effect, unless the change removes a step, which can leave later steps without a target.
+   * Whether the changed run `after` can be compared with the unchanged run `before`. It must not have more plan steps
+   * that failed to take effect. The exception is a change that removes a step, since that can leave later steps without
+   * a target.
    */
   private isEvidence(changes: readonly Change[], before: RunObservation, after: RunObservation): boolean {
     return (
