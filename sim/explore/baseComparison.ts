@@ -1,8 +1,10 @@
 /**
- * Compares a failed run with reruns of its deployment, commands and plan on the base binary of `explore --against`.
+ * Implements the comparison of `explore --against`, which names a second server binary, the base. A failed run is
+ * repeated on the base with the same deployment, commands and plan, to see whether the base fails in the same way.
  *
- * Invariant: a run passes only if its own reruns show every one of its failures. What other runs have found does not
- * count, so the result depends on neither their order nor the number of workers and shards.
+ * Invariant: a failed run is accepted only if its own reruns on the base show every one of its failures. Failures that
+ * other runs found on the base do not count. So the result depends on neither the order of the runs nor the number of
+ * workers and shards.
  */
 import { said } from '../../engine/core/said.ts';
 import type { RunReport, VerdictReport } from '../report.ts';
@@ -17,7 +19,7 @@ import { type FailureClass, PLAN_CHECK, REPORT_EACH_KIND, failureClasses, sameFa
  */
 export const BASE_SEEDS = 6;
 
-/** The reason why a failure is not attributed to the base binary as well. */
+/** Why a failure is not treated as already present in the base, the server binary that `--against` names. */
 export interface BaseComparison {
   readonly result: 'new' | 'not compared';
   readonly reason: string;
@@ -50,7 +52,10 @@ export const NOT_IN_BASE: BaseComparison = comparisonOf(
 const violationOf = ({ verdicts }: RunReport, check: string): VerdictReport | undefined =>
   verdicts.find(({ name, verdict, excuse }) => name === check && verdict === 'violated' && excuse === undefined);
 
-/** Returns why the base binary could not execute the run, or null if it did. */
+/**
+ * Returns why the baseline server of `--against` could not execute a run, or null if it could. `base` is the rerun on
+ * that server, and `own` is the failed run on the server under test.
+ */
 export const whyBaseCouldNotRun = (base: RunReport, own: RunReport): Wording | null => {
   const unserved = violationOf(base, SERVED_CHECK);
   if (unserved?.phrase?.code === 'service.unknownCommand')
@@ -68,7 +73,7 @@ export const whyBaseCouldNotRun = (base: RunReport, own: RunReport): Wording | n
 const failedChecks = (report: RunReport): readonly string[] =>
   failuresOf(report).flatMap(({ kind, about }) => (kind === 'check' ? [about] : []));
 
-/** Returns the run's failures that the reruns on the base binary do not reproduce. */
+/** Returns the failures of `run` that do not occur in `reruns`, its repeats on the baseline server of `--against`. */
 export const failuresNotInBase = (
   run: RunReport,
   failures: readonly FailureClass[],
@@ -99,8 +104,9 @@ const countOf = (violation: VerdictReport | undefined): number =>
     : 1 + Number(violation.phrase?.code === 'found.more' ? violation.phrase.values['count'] : 0);
 
 /**
- * Checks whether a run violated the invariant `check` more often than every rerun on the baseline server, and returns
- * null if not. Only counts can be compared, because reports describe just the first violation.
+ * Returns why a violation of the invariant `check` may be new: `run` violated it more often than every rerun on the
+ * baseline server did. Otherwise returns null. Only the counts can be compared, because a report describes just the
+ * first violation.
  */
 const hiddenViolation = (check: string, run: RunReport, reruns: readonly RunReport[]): BaseComparison | null => {
   const violation = violationOf(run, check);

@@ -2,8 +2,9 @@
  * A search over seeds and plans, in rounds of a fixed size. Half of each round uses fresh seeds, and the other half
  * mutates the plans of interesting earlier runs.
  *
- * Invariant: the search depends only on its setup and on the results, which are taken in the order of the
- * candidates. So neither the number of workers nor an interruption between two rounds changes it.
+ * Invariant: the search depends only on its setup and on the results of its runs. Results are processed in the order in
+ * which the runs were planned, not that in which they finish. So neither the number of workers nor an interruption
+ * between two rounds changes the search.
  */
 import { assert } from '../../engine/core/errors.ts';
 import { generatesDeployment } from '../fault/expandPlan.ts';
@@ -42,8 +43,8 @@ export const GROUPS_MAX = 200;
 /** The maximum number of seeds stored for each group of expected violations. */
 export const EXCUSED_SEEDS_MAX = 10_000;
 /**
- * The maximum number of runs kept because they were the first to show some behaviour, such as a new error. Only errors
- * in custom code produce this many.
+ * The maximum number of runs kept because they were the first to show some behaviour, such as a new error. A search
+ * reaches this limit only if custom code throws many different errors.
  */
 export const FIRSTS_MAX = 1000;
 
@@ -100,7 +101,8 @@ export class Campaign {
   }
 
   /**
-   * Returns the next round's candidates, limited so that the total stays within `runsMax`. Empty if the search is over.
+   * Returns the runs of the next round, each as a seed and possibly a mutated plan. The search's total number of runs
+   * stays within `runsMax`. Empty if the search is over.
    */
   nextRound(runsMax: number): readonly Candidate[] {
     const { rounds, runs } = this.current;
@@ -147,7 +149,10 @@ export class Campaign {
     return { seed: parent.seed, plan: mutated };
   }
 
-  /** Picks a run to mutate: the less often used of two random runs from the objective's list. */
+  /**
+   * Picks a run to mutate. It takes two random runs from the best runs for `objective`, and returns the one that has
+   * been mutated less often.
+   */
   private parent(objective: Objective, stream: RandomStream): Candidate | null {
     const list = this.current.best[objective];
     if (list.length === 0) return null;

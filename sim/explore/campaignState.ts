@@ -1,5 +1,6 @@
 /**
- * The state of a campaign between two rounds as plain data for JSON, so that a search can be interrupted and continued.
+ * The state of a search (campaign) between two rounds. It is plain data that can be saved as JSON, so that the search
+ * can be interrupted and resumed.
  */
 import { type Lanes, lanesHex, rollText } from '../../engine/core/hash.ts';
 import type { BaseComparison } from './baseComparison.ts';
@@ -22,7 +23,7 @@ export interface FailedRun extends Candidate {
 
 /** A failed run, with its own description of the failure. */
 export interface SmallestRun extends FailedRun, Detail {
-  /** With `--against`, the reason why the failure is not attributed to the base binary as well. */
+  /** With `--against`, why the failure is not treated as already present in the baseline server. */
   readonly comparison?: BaseComparison;
 }
 
@@ -39,8 +40,9 @@ export const sameGroup = (left: FailureClass & Partial<FailureGroup>, right: typ
   sameFailure(left, right) && left.smallest?.comparison?.result === right.smallest?.comparison?.result;
 
 /**
- * Runs that share a violation that is reported but not counted as a failure. It is expected, also occurs on the
- * baseline server of `--against`, or follows another failure.
+ * Runs that share a violation that is reported but not counted as a failure. There are three kinds: expected
+ * violations, those that the baseline server of `--against` has too, and those that followed another failure in the
+ * same run.
  */
 export interface ExcuseGroup extends FailureClass, Detail {
   readonly count: number;
@@ -109,8 +111,8 @@ export const tallyFrom = (counts: Readonly<Record<string, number>>): Map<number,
   new Map(Object.entries(counts).map(([value, count]) => [Number(value), count]));
 
 /**
- * Hashes a setup, without its descriptive text, to 16 hex digits. The hash depends on the order of the fields, which
- * follows the schema.
+ * Returns a hash of 16 hex digits that identifies a search's setup and the texts in `more`. It ignores descriptive
+ * text, such as warnings. The hash depends on the order of the fields, which follows the scenario schema.
  */
 export const setupDigest = (
   setup: CampaignSetup,
@@ -157,7 +159,10 @@ const SCOPE_FIELDS: readonly string[] = [
 
 const NOT_IN_EARLIER: readonly string[] = [...SCOPE_FIELDS, ...LATER_FIELDS];
 
-/** Returns whether a saved digest belongs to this setup. Format generations v1 and v2 also hashed descriptive text. */
+/**
+ * Returns whether a hash from a state file belongs to this setup. It also accepts the hashes of older file formats (v1
+ * and v2), which included descriptive text.
+ */
 export const matchesSetup = (digest: string, setup: CampaignSetup, more: readonly string[]): boolean =>
   digest === setupDigest(setup, more) ||
   digest === setupDigest(setup, more, NOT_IN_EARLIER) ||
@@ -190,7 +195,10 @@ export interface SavedCampaign {
   readonly sources?: SearchSources;
   /** The scenario, in the format of a saved run. It is validated where it is used. */
   readonly run?: unknown;
-  /** The number of runs taken over from a version 1 state file whose digest did not match. */
+  /**
+   * The number of runs taken over from a version 1 state file whose `digest` did not match the current setup, so they
+   * may have been made with other inputs.
+   */
   readonly unverifiedRuns?: number;
   readonly state: CampaignState;
   /** The results so far of the unfinished round after `state`. An element is null if its run has not completed. */

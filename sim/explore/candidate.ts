@@ -1,8 +1,9 @@
 /**
  * A candidate is one run that a campaign tries: a seed with the scenario's plan, or with a mutated plan.
  *
- * A scenario's expectations apply to its own plan. If the search mutates an explicit list of steps, only safety is
- * checked. The expectations of a generated plan hold for any plan.
+ * A scenario's expected results were written for its own plan. So if the search mutates a plan that is an explicit list
+ * of steps, only the safety invariants are checked. If the plan is generated, the expected results are meant for any
+ * plan, and still apply.
  */
 import { expandScenario, isExpanded, scenarioForSeed } from '../fault/expandPlan.ts';
 import { SAFETY_ONLY, SERVED_CHECK } from '../run/judge.ts';
@@ -30,8 +31,8 @@ export const expandedOf = (scenario: ResolvedScenario, candidate: Candidate): Ex
   expandScenario(scenarioOf(scenario, candidate), candidate.seed);
 
 /**
- * Returns how the candidate failed. In a generated or mutated plan, a step without a target is not a failure. In a
- * mutated plan, neither is an invariant that was not exercised.
+ * Returns the failures of one run of a search. A step that found no target counts as a failure only in an explicit,
+ * unmutated plan. An invariant that had nothing to check counts only if the plan was not mutated.
  */
 export const candidateFailures = (
   scenario: ResolvedScenario,

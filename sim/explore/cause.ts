@@ -1,7 +1,8 @@
 /**
  * Reduces a failure message to its kind of cause, without the names, numbers and addresses of a particular run.
  *
- * Invariant: rewording a message changes neither its `code` nor, if it is in `releasedTemplates.ts`, its `cause`.
+ * Invariant: rewording a message does not change the `code` derived from it. If the message is listed in
+ * `releasedTemplates.ts`, its `cause` does not change either.
  */
 import { kindOf, plainFinding } from '../verify/evidence/findings.ts';
 import { lossClass } from '../verify/ledger/lossExplanation.ts';
@@ -28,7 +29,8 @@ const CODE_LENGTH_MAX = 400;
 const PLACEHOLDER_PATTERN = /\{(\w+)\}/g;
 
 /**
- * The prefix of `Cause.code` for violations about a key or a process exit. Older saved runs lack it for the same cause.
+ * The prefix of `Cause.code` for violations about a Redis key or a process exit. Older saved runs describe the same
+ * causes with codes that lack this prefix.
  */
 const KIND_PREFIX = 'kind:';
 
@@ -59,7 +61,10 @@ export const causeWith = (cause: string, code: string, label: string): Cause => 
   ...(label === cause ? {} : { label }),
 });
 
-/** Derives a cause from the first statement of a message. Plain text, which comes from custom code, gets no `code`. */
+/**
+ * Derives a cause from the first statement of a message, which is the part before any semicolon. A message that is a
+ * plain string comes from custom code, and its cause gets no `code`.
+ */
 export const causeOf = (message: Wording, report: RunReport): Cause => {
   const mask = (text: string): string => withoutNames(text, report);
   return causeWith(
@@ -69,7 +74,10 @@ export const causeOf = (message: Wording, report: RunReport): Cause => {
   );
 };
 
-/** Derives the cause of a lost write from its whole message, except the platform's reason for terminating a process. */
+/**
+ * Derives the cause of a lost write from the whole message that explains it. If the platform terminated a process, its
+ * reason is ignored, because it contains the names and numbers of one run.
+ */
 export const lossCauseOf = ({ cause, phrase }: LostWrite): Cause => {
   if (phrase === undefined) return { cause };
   const kind = lossClass(phrase);
@@ -77,7 +85,8 @@ export const lossCauseOf = ({ cause, phrase }: LostWrite): Cause => {
 };
 
 /**
- * Returns a key for a lost write's cause that survives rewording: the released English text, or a newer message's code.
+ * Returns a key for a lost write's cause that stays the same if the message is reworded. The key is the message's fixed
+ * English text from `RELEASED_TEMPLATES`, or its code if it is not listed there.
  */
 export const lossKeyOf = ({ cause, phrase }: LostWrite): string =>
   phrase === undefined ? cause : releasedText(lossClass(phrase), (later) => codeOf(later, whole, whole));
@@ -94,8 +103,8 @@ const releasedText = (message: Wording | number, later: (message: Phrase) => str
 
 /**
  * Builds an identifier such as `election.votedForTwoOf(mymain)` from a message's code and values. `mask` removes
- * run-specific names and numbers, and the result is '' if nothing else remains. If the message is in
- * `RELEASED_TEMPLATES`, only the values in the text that `part` selects are used.
+ * run-specific names and numbers from each value, and a value with nothing else in it is dropped. If the message is in
+ * `RELEASED_TEMPLATES`, `part` selects a part of its template, and only the values in that part are used.
  */
 const codeOf = (
   message: Wording | number,

@@ -2,9 +2,13 @@
  * Observes one Sentinel failover from the fault to its outcome: whether the primary was marked ODOWN, whether a leader
  * was elected, and when the switch happened. The run then stops, because quorum tables need thousands of such runs.
  *
- * A run ends at the switch, after `triesMax` attempts, when a candidate loses despite the votes of all surviving
- * sentinels, or when none attempts a failover although all see the primary as down. An attempt is a round of
- * `+try-failover`. If votes are split, several sentinels try in the same round.
+ * A run ends as soon as one of these happens:
+ * - a sentinel switches to a new primary;
+ * - `triesMax` attempts have been made;
+ * - a candidate loses the election although all surviving sentinels voted for it;
+ * - all sentinels see the primary as down, but none attempts a failover.
+ *
+ * An attempt is a round of `+try-failover`. If votes are split, several sentinels try in the same round.
  */
 import { ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -35,8 +39,8 @@ export interface FailoverQuestion {
 }
 
 /**
- * How long to wait for a first failover attempt. ODOWN takes only `down-after-milliseconds` and a few queries, so none
- * can begin later.
+ * How long to wait for a first failover attempt. Reaching ODOWN takes only `down-after-milliseconds` and a few queries,
+ * so a first attempt cannot begin later than this.
  */
 const NO_TRY_MS = 15_000;
 /** The time after SDOWN by which a sentinel has queried the others, which it does once a second. */

@@ -1,6 +1,6 @@
 /**
- * Classifies how a run failed, by the failed check and the kind of cause. Two runs fail in the same way if both are
- * equal.
+ * Classifies how a run failed: by what failed (such as an invariant), and by the kind of cause. Two runs fail in the
+ * same way if they agree on both.
  *
  * Invariant: rewording a message affects neither the comparison of failures nor file names derived from `check`.
  */
@@ -41,8 +41,8 @@ export const sameFailure = (left: FailureClass, right: FailureClass): boolean =>
   (sameCause(left, right) || coversDifference(left, right) || coversDifference(right, left));
 
 /**
- * Returns whether both failures are data mismatches on a replica, with `old` saved by Faultline 0.10.0. That version
- * did not record the key's type, so it matches a mismatch of any type.
+ * Returns whether both failures are data mismatches on a replica, and `old` was saved by Faultline 0.10.0. That version
+ * did not record the key's type, so `old` matches a mismatch of any type.
  */
 const coversDifference = (old: FailureClass, current: FailureClass): boolean =>
   old.code?.startsWith('copy.') === true && current.code?.includes('dataset.ofReplica') === true;
@@ -117,8 +117,9 @@ export const failureClasses = (report: RunReport): readonly FailureClass[] => {
 };
 
 /**
- * Returns whether a failure is a loss of writes caused by another violation in the same run. A search does not count it
- * separately, but `failureClasses` still lists it, because saved failures may refer to it.
+ * Returns whether a failure is a loss of writes caused by another violation in the same run. A search does not count
+ * such a loss separately. `failureClasses` still lists it, because a saved failure may name it as the failure to
+ * reproduce.
  */
 export const followsFromAnother = (report: RunReport, failure: FailureClass): boolean =>
   failure.check === LEDGER_CHECK &&
@@ -134,7 +135,8 @@ export interface Detail {
 }
 
 /**
- * Describes the run's failure of the given class, or else another failure of the same check. Null if there is neither.
+ * Describes how the run failed in the way given by `wanted`. If it has no such failure, describes another failure with
+ * the same `check`, such as the same invariant. Returns null if there is neither.
  */
 export const detailOf = (report: RunReport, wanted: FailureClass): Detail | null => {
   const all = failuresOf(report).flatMap((failure, index) => {

@@ -29,7 +29,8 @@ export function* minimise<Item, Asked, Answer>(
 }
 
 /**
- * Splits the list into about equal chunks and returns it without one, if it still fails. Null if every chunk is needed.
+ * Splits the list into `parts` chunks of about equal size, and tries removing each chunk in turn. Returns the first
+ * shortened list that still fails, or null if every chunk is needed.
  */
 function* withoutOnePart<Item, Asked, Answer>(
   items: readonly Item[],

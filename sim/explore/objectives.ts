@@ -39,7 +39,10 @@ export type BestRuns = Readonly<Record<Objective, readonly InterestingRun[]>>;
 
 export const NO_BEST_RUNS: BestRuns = { loss: [], outage: [], rare: [] };
 
-/** Returns how many runs had the rarest of `features`. `counts` holds the number of runs so far with each feature. */
+/**
+ * Returns how many runs have shown the rarest of `features`, the behaviours seen in one run. `counts` holds the number
+ * of runs so far with each behaviour.
+ */
 export const rarityOf = (features: readonly Feature[], counts: ReadonlyMap<Feature, number>): number =>
   features.reduce((rarest, feature) => Math.min(rarest, counts.get(feature) ?? 0), Number.MAX_SAFE_INTEGER);
 
@@ -74,7 +77,10 @@ const rankedMs = ({ downtimeMs, unavailableMs }: InterestingRun): number => down
 /** Orders runs by downtime, longest first. */
 export const byDowntime = (left: InterestingRun, right: InterestingRun): number => rankedMs(right) - rankedMs(left);
 
-/** Returns the lists of best runs, updated with one more run. `counts` must already include its features. */
+/**
+ * Returns the lists of best runs, updated with `run`. `counts` holds the number of runs that showed each behaviour
+ * (`Feature`), and must already include `run`.
+ */
 export const updateBestRuns = (
   best: BestRuns,
   candidate: Candidate,

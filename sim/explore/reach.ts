@@ -1,4 +1,7 @@
-/** Measures how many of the commands and states that the `random` generator can produce a search has covered. */
+/**
+ * Measures a search's coverage of what the `random` plan generator can produce: the write commands, and the states in
+ * which faults hit nodes.
+ */
 import { topologyTraitsOf } from '../fault/generate/planContext.ts';
 import { statePairsOf } from '../fault/random/stateRows.ts';
 import type { ResolvedScenario } from '../scenario.ts';
@@ -38,8 +41,8 @@ export const reachOf = (
   if (generatorVersion === 1) return {};
   const namesOf = (isSearched: boolean): readonly string[] =>
     serverCommands.filter(({ forms }) => forms.length > 0 === isSearched).map(({ name }) => name);
-  // Also count the first word alone, because a recorded name such as `BITOP AND` may end in an option, not a
-  // subcommand.
+  // A recorded name such as `BITOP AND` may end in an option rather than a subcommand, so also count its first word
+  // alone.
   const changing = Object.keys(changedData).flatMap((name) => [name, name.replace(/ .*/, '')]);
   return {
     ...(serverCommands.length > 0 && { commands: split(namesOf(true), changing), commandsLeftOut: namesOf(false) }),

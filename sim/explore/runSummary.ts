@@ -46,7 +46,7 @@ export interface RunSummary extends Detail, Partial<DowntimeLengths> {
   readonly laterFailures?: readonly Excuse[];
   /** With `--against`, the failures that the base binary has too. They are not in `failures`. */
   readonly alreadyInBase?: readonly Excuse[];
-  /** With `--against`, the reason why `failures` are not attributed to the base binary as well. */
+  /** With `--against`, why `failures` are not treated as already present in the baseline server. */
   readonly comparison?: BaseComparison;
 }
 

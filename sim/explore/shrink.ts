@@ -1,6 +1,7 @@
 /**
- * Shrinks a failing run to the smallest plan, workload and deployment that still fail in the same way. That means the
- * same check and class of cause and, for data loss, the same classification as expected or as a bug.
+ * Shrinks a failing run to the smallest plan, workload and deployment that still fail in the same way. That means that
+ * the same invariant or limit fails, for the same kind of cause. A data loss must also keep its classification:
+ * expected under the configuration, or a bug.
  *
  *     const { scenario, seed, check, cause } = shrink(failing, 17, null, (smaller, at) => runScenario(smaller, at));
  *
@@ -92,11 +93,14 @@ export interface ShrinkContext {
   readonly scenario: ExpandedScenario;
   /** The outcome of each plan step in the run of `scenario`. */
   readonly strikes: readonly StrikeReport[];
-  /** Whether the failure can be detected without a recovery phase, usually by an event during the run. */
+  /**
+   * Whether the failure shows up even if the run ends without time for the nodes to recover from the faults. That is
+   * usually so if a specific event violated an invariant, and not if the failure concerns the final state.
+   */
   readonly isOnline: boolean;
   /**
-   * Runs a candidate, and makes it the current scenario if it fails in the same way. Returns whether it was accepted;
-   * the result is also false if no runs are left.
+   * Runs a smaller scenario, and makes it the current one if it fails in the same way. Returns whether it became the
+   * current scenario. Also returns false if the limit of runs has been reached.
    */
   attempt(scenario: ExpandedScenario): Attempts<boolean>;
 }
@@ -238,10 +242,10 @@ class Shrinker implements ShrinkContext {
 
   get isOnline(): boolean {
     return (
-      // Replica data can be checked without a recovery phase, because only replicas that are in sync are compared.
+      // Differences in replica data show without time to recover, because only replicas that are in sync are compared.
       this.target.check === REPLICA_DATA_CHECK ||
-      // The invariant `newest-claim-stays` needs the recovery phase, because a slot claim takes time to reach all
-      // nodes.
+      // The invariant `newest-claim-stays` needs the recovery time at the end of the run, because a slot claim takes
+      // time to reach all nodes.
       (this.target.check !== 'newest-claim-stays' &&
         this.outcome.report?.verdicts.some(
           ({ name, verdict, event }) => name === this.target.check && verdict === 'violated' && event !== undefined,

@@ -11,8 +11,8 @@ const STRUCTURAL =
   /^(?:port|bind|dir|replicaof|sentinel|cluster-(?:enabled|node-timeout)|requirepass|user|aclfile|tls-.*|.*auth|.*user|.*-announce-.*|rename-command|protected-mode)$/;
 
 /**
- * The Redis settings from which the length of a run's recovery phase is derived. If shrinking reset them to their
- * defaults, even a correct server might not recover in time.
+ * The Redis settings that determine how long a run waits for the nodes to recover after its faults. If shrinking reset
+ * them to their defaults, even a correct server might not recover within that time.
  */
 const TIMERS: readonly string[] = ['repl-timeout', 'repl-ping-replica-period'];
 

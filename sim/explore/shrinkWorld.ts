@@ -15,7 +15,9 @@ import { allProcesses, isProxied } from '../topology/proxies.ts';
 
 const RECOVERY_PHASES_MS: readonly number[] = [0, 1000, 5000, 10_000, 20_000, 30_000];
 
-/** Shortens the fault phase, but not below the time of the last plan step. */
+/**
+ * Shortens the part of the run in which faults are injected (`durationMs`), but not below the time of the last step.
+ */
 export function* shorterRun(shrinking: ShrinkContext): Attempts {
   const { plan, durationMs } = shrinking.scenario;
   const last = Math.max(
@@ -28,8 +30,8 @@ export function* shorterRun(shrinking: ShrinkContext): Attempts {
 }
 
 /**
- * Shortens the recovery phase, but only if the failure is detected during the run. If the failure concerns the final
- * state, the nodes need that time to converge.
+ * Shortens the time that the nodes get to recover after the faults (`settlingMs`). It does nothing if the failure
+ * concerns the final state, since the nodes need that time to converge.
  */
 export function* shorterRecovery(shrinking: ShrinkContext): Attempts {
   if (!shrinking.isOnline) return;
@@ -96,9 +98,11 @@ export function* fewerNodes(shrinking: ShrinkContext): Attempts {
 }
 
 /**
- * Returns groups of processes to remove together: sentinels, replicas without sub-replicas, spare nodes, and one
- * replica of each cluster primary. One sentinel stays if clients query sentinels or the failure concerns the final
- * state. Otherwise no primary could be found, which would be mistaken for the original failure.
+ * Returns the groups of processes that shrinking may try to remove. These are single sentinels, replicas without
+ * sub-replicas and spare nodes, and a group with one replica of each cluster primary.
+ *
+ * One sentinel is always kept if clients query sentinels, or if the failure concerns the final state (`isOnline` is
+ * false). Without a sentinel no primary could be found, and that could be mistaken for the original failure.
  */
 const removable = ({ topology, workload }: ExpandedScenario, isOnline: boolean): readonly (readonly string[])[] => {
   const { cluster, processes } = topology;
