@@ -1,5 +1,7 @@
-/** Orders as jobs of BullMQ, each half a second of work, and a worker beside the queue that does them. What is
- * neither begun nor on the queue is lost. */
+/**
+ * A test application that adds orders as BullMQ jobs, and runs a worker that takes half a second for each. An order
+ * counts as lost if the worker never started it and it is no longer in the queue.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Queue, Worker } from 'bullmq';
 import { Cluster } from 'ioredis';
@@ -34,8 +36,8 @@ const worker = new Worker(
 queue.on('error', () => {});
 worker.on('error', () => {});
 /**
- * What is still to be done, and what the queue holds to be under way though nobody got it: it is handed out again after
- * half a minute.
+ * Returns the orders that are still in the queue. They include jobs that BullMQ lists as active although the worker
+ * never received them, since BullMQ delivers those again after half a minute.
  */
 const left = async () => {
   const [waiting, active] = await Promise.all(

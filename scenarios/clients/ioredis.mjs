@@ -1,4 +1,4 @@
-/** Orders by ioredis, through sentinels or to a cluster. */
+/** A test application that writes orders with ioredis, through sentinels or to a cluster. */
 import Redis, { Cluster } from 'ioredis';
 import { measure, settings } from './measured.mjs';
 
@@ -11,11 +11,12 @@ const places = (REDIS_SENTINELS ?? REDIS_NODES).split(',').map((place) => {
 const connect = (chosen, nodes = places) => {
   const redis =
     REDIS_NODES === undefined ? new Redis({ sentinels: places, name, ...chosen }) : new Cluster(nodes, chosen);
-  // Without a listener it prints each of them.
+  // Without an `error` listener, ioredis prints every connection error.
   return redis.on('error', () => {});
 };
 
 const redis = connect(settings);
-// A new Cluster connects only when all of its names resolve, and that of a killed container does not.
+// A new `Cluster` connects only if all its host names resolve, and the name of a killed container does not. So the
+// final read uses the node addresses that the first client already knows.
 const knownNodes = () => redis.nodes?.().map(({ options: { host, port } }) => ({ host, port }));
 measure({ write: (order) => redis.rpush(KEY, order), read: () => connect({}, knownNodes()).lrange(KEY, 0, -1) });

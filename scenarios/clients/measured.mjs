@@ -1,15 +1,19 @@
 /**
- * Writes orders until `WRITE_MS`, reads at `READ_MS` what became of them, and prints in one line what a user of the
- * service would have noticed. `SETTINGS` is what stands beside the addresses, as in a program: `failoverDetector:
- * true`.
+ * The measurement code that the test applications share. It writes orders until `WRITE_MS`, and reads them back at
+ * `READ_MS`. It then prints one line of JSON with what a user would have noticed, such as outages and lost orders.
+ *
+ * `SETTINGS` holds extra options for the client library as JavaScript source, such as `failoverDetector: true`.
  */
 const { WRITE_MS = '48000', READ_MS = '54000', SETTINGS = '' } = process.env;
-/** Shorter pauses between two good answers are no outage. */
+/** A gap between two successful writes counts as an outage only if it is longer than this. */
 const PAUSE_MS = 500;
 
 export const settings = Function(`return { ${SETTINGS} };`)();
 
-/** `write` adds an order, `read` answers with all that are there, by a connection of its own. Both return promises. */
+/**
+ * Runs the measurement. `write` adds one order. `read` returns all stored orders, and uses a new connection to do so.
+ * Both return promises.
+ */
 export const measure = ({ write, read, periodMs = 50 }) => {
   const acknowledged = [];
   const failed = [];
@@ -17,7 +21,7 @@ export const measure = ({ write, read, periodMs = 50 }) => {
   let asked = 0;
   let longestMs = 0;
   let outageMs = 0;
-  /** Null until the first one: how long a library takes to connect is no outage. */
+  /** The time of the last successful write. Null before the first, so that connecting does not count as an outage. */
   let workedAt = null;
 
   const silentUntil = (now) => {

@@ -1,4 +1,4 @@
-/** Orders by node-redis, through sentinels or to a cluster. */
+/** A test application that writes orders with node-redis, through sentinels or to a cluster. */
 import { createCluster, createSentinel } from 'redis';
 import { measure, settings } from './measured.mjs';
 
@@ -13,7 +13,7 @@ const connect = (chosen) => {
     REDIS_NODES === undefined
       ? createSentinel({ name, sentinelRootNodes: places, ...chosen })
       : createCluster({ rootNodes: places.map(({ host, port }) => ({ socket: { host, port } })), ...chosen });
-  // Without a listener the first of them ends the process.
+  // Without an `error` listener, the first connection error would terminate the process.
   return redis.on('error', () => {}).connect();
 };
 
