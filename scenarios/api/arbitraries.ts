@@ -4,8 +4,9 @@
  *     fc.assert(fc.property(scenarios({ durationMs: 20_000 }), fc.nat(1000), (scenario, seed) =>
  *       runScenario(scenario, seed).ledger.bugs === 0), { numRuns: 20 });
  *
- * Every generated topology is valid, and its plan can be applied to it. They shrink to fewer nodes, and to fewer and
- * earlier steps. The same fast-check seed gives the same scenario. Requires fast-check 4 to be installed.
+ * Every generated topology is valid, and its plan can be applied to it. fast-check shrinks topologies to fewer nodes,
+ * and plans to fewer and earlier steps. The same fast-check seed gives the same scenario. Requires fast-check 4 to be
+ * installed.
  */
 import fc from 'fast-check';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';

@@ -18,7 +18,9 @@ import { type FilePath, isPath, urlOf } from './paths.ts';
 import { realServers } from '../node/binary/realServers.ts';
 import { testedBinaries } from '../node/binary/selfTest.ts';
 
-/** Real servers that run in place of the engine, on Linux. See docs/guides/binaries.md. */
+/**
+ * Options that run real server binaries in place of Faultline's built-in server, on Linux. See docs/guides/binaries.md.
+ */
 export interface BinaryOptions {
   /** A Redis or Valkey server, or several as `--binary` takes them: `PATH`, `NAME=PATH` or `VERSION=PATH`. */
   readonly binary?: string | readonly string[];

@@ -1,8 +1,9 @@
 /**
  * Runs a scenario with many seeds, for a test.
  *
- * Each worker thread loads the custom invariants and workloads itself. Functions cannot be sent to a worker, so if any
- * is passed, all runs use the calling thread and `notes` reports that. A property always runs in the calling thread.
+ * Each worker thread loads the custom invariants and workloads from their files. If any is passed as a function, it
+ * cannot be sent to a worker, so all runs use the calling thread and the result's `notes` report that. The `property`
+ * option always runs in the calling thread.
  *
  * Invariant: results are in the order of their seeds, whatever the number of workers.
  */
@@ -53,8 +54,9 @@ export interface ExploreOptions extends CustomCode {
   /** The number of seeds to run, starting at seed 1, or a list of seeds. */
   readonly seeds: number | readonly number[];
   /**
-   * Inspects the report of each run. The run fails if it throws, returns `false`, or returns a description of what is
-   * wrong. It may be asynchronous, and may be the path of a module that exports it as `property`.
+   * A check on the report of each run. The run fails if this function throws, returns `false`, or returns a description
+   * of what is wrong. The function may be asynchronous. You can also pass the path of a module that exports it as
+   * `property`.
    */
   readonly property?: AnyProperty | FilePath;
   /** Number of worker threads. Default: the number of cores. */
@@ -78,7 +80,10 @@ export interface Exploration {
   readonly notes: readonly string[];
 }
 
-/** Thrown by `expectHolds`. The message is a report of the first failures; `cause` is the first error that a property threw. */
+/**
+ * Thrown by `expectHolds`. Its message reports the first failures. Its `cause` is the first error that a property
+ * threw.
+ */
 export class FoundFailure extends Error {
   override readonly name = 'FoundFailure';
   readonly exploration: Exploration;
@@ -117,7 +122,8 @@ export const explore = async (options: ExploreOptions): Promise<Exploration> => 
   const { checks = [], workloads = [], saveTo = SAVE_DIRECTORY_DEFAULT } = options;
   const chosen = chosenScenario(options);
   const seeds = seedsOf(options.seeds);
-  // The plan may refer to a custom workload by name, so it can be checked now only if there is none.
+  // The plan may refer to a custom workload by name. Those are not loaded yet, so validate the scenario now only if
+  // there are no custom workloads.
   if (workloads.length === 0) checkScenario(chosen);
   const property = await propertyOf(options);
   const code = await loadCode(options);
@@ -176,8 +182,8 @@ const EXPLORATION = predicateField(
 );
 
 /**
- * Throws `FoundFailure` unless every run passed and each `sometimes` assertion was true in at least one run. The message
- * has the seed, the plan, what failed, and the command that reproduces it.
+ * Throws `FoundFailure` unless every run passed and each `sometimes` assertion was true in at least one run. The
+ * message has the seed, the plan, what failed, and the command that reproduces it.
  */
 export const expectHolds = (exploration: Exploration): void => {
   checkArgument('expectHolds', 'exploration', exploration, EXPLORATION);

@@ -39,9 +39,8 @@ const OPTIONS: FieldDescriptions<FindCausesOptions> = {
 
 /**
  * Runs a scenario, and finds the steps and settings that its data loss, downtime, lost redundancy and violated
- * invariants depend on, like `faultline run --why`. The seed is 1 by default. A run that is not built in is saved
- * (see `saveTo`). Rejects with `ScenarioError` if the
- * arguments are invalid.
+ * invariants depend on, like `faultline run --why`. The seed is 1 by default. Unless the scenario is built in, the run
+ * is saved to a file (see `saveTo`). Rejects with `ScenarioError` if the arguments are invalid.
  */
 export const findCauses = async (
   source: ScenarioSource,

@@ -22,7 +22,9 @@ import { type FilePath, isPath, pathOf } from './paths.ts';
 /** Options for `checkDeployment` on Node.js. */
 export interface NodeCheckOptions
   extends Omit<CheckDeploymentOptions, 'apps' | 'services' | 'place' | 'info'>, BinaryOptions {
-  /** Saved output of `redis-cli INFO`, from which the size is taken: paths, or names and texts. */
+  /**
+   * Saved output of `redis-cli INFO`, from which the dataset size is taken. Each item is a path or `{ file, text }`.
+   */
   readonly info?: readonly (FilePath | DeploymentFile)[];
   /** A placement file, which assigns processes to machines and zones: its path, or its name and text. */
   readonly place?: FilePath | NonNullable<CheckDeploymentOptions['place']>;

@@ -18,10 +18,16 @@ import { customModuleFlags } from '../node/runner/savedModules.ts';
 /** Where runs are saved by default. */
 export const SAVE_DIRECTORY_DEFAULT = 'faultline-failures';
 
-/** Whether a run can be saved. A workload passed as a function cannot be, and the replay would differ without it. */
+/**
+ * Whether a run can be saved for replay. It cannot if a workload was passed as a function: functions cannot be saved,
+ * and the replay would differ without that workload.
+ */
 export const canBeSaved = ({ given: { workloads = [] } }: LoadedCode): boolean => !workloads.some(isFunction);
 
-/** Writes the run into `directory`, which it creates, and returns the replay command. `result` includes the property's verdict. */
+/**
+ * Saves the run in `directory`, creating it if necessary, and returns the replay command. `result` must already include
+ * any failure that the test's `property` reported.
+ */
 export const saveSeed = (
   directory: string,
   scenario: ExpandedScenario,

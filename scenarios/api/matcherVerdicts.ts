@@ -75,8 +75,8 @@ const casesOf = (result: MatchableResult, quantity: Bound<unknown>['quantity']):
       seed,
       quantities: quantitiesOf(outcome),
     }));
-  // Skip faults whose results are copied from an equivalent fault. Like `--require`, ignore the downtime from losing
-  // the Docker host that all containers share, since no failover could help.
+  // Skip faults whose results are copied from an equivalent fault. Like `--require`, also ignore the downtime from
+  // losing the Docker host that all containers share, since no failover could help.
   return result.report.faults
     .filter(({ sameAs, isSharedHost }) => sameAs === undefined && (quantity !== 'downtime' || isSharedHost !== true))
     .map(({ cell, seed, outcome }) => ({ name: cell, seed, quantities: outcome }));
@@ -90,8 +90,8 @@ const gapIn = ({ report: { unserved, outcome } }: DeploymentCheck): string | nul
 };
 
 /**
- * Returns a message if the deployment has unmodelled parts that were not accepted, as `--require` does. Unmodelled
- * storage affects only data loss.
+ * Returns a message if the deployment has parts that are not modelled and that the `accept` option does not list. As
+ * with `--require`, unmodelled storage counts only if `quantity` is data loss.
  */
 const omittedIn = (check: DeploymentCheck, quantity: Bound<unknown>['quantity']): string | null => {
   const accepted = originOf(check)?.accepted ?? [];
@@ -188,7 +188,8 @@ const checkHolds = (check: DeploymentCheck): Verdict => {
   );
   const rowLines = (): readonly string[] => {
     if (row === undefined) return [];
-    // Use the seed in the problem's message, if any: the table row's worst run may not have had that problem.
+    // Use the seed in the problem's message, if it has one. `row.seed` is the run with the worst loss or downtime,
+    // which may not have had that problem.
     const seed = Number(
       row.problemPhrases?.flatMap((phrase) => (typeof phrase === 'string' ? [] : [phrase.values['seed']]))[0] ??
         row.seed,

@@ -1,5 +1,5 @@
 /**
- * Matchers for Vitest and Jest (`faultline/matchers`), for the results of `runScenario`, `explore` and `checkDeployment`:
+ * Vitest and Jest matchers (`faultline/matchers`) for the results of `runScenario`, `explore` and `checkDeployment`:
  *
  *     expect.extend(matchers);
  *     expect(await explore({ scenario: 'sentinel/primary-killed', seeds: 10 })).toRecoverWithin('10s');
@@ -83,7 +83,8 @@ const matcher = (
     if (!takesTime && expected.length > 0) throw new ScenarioError(said`${name}: takes no arguments`);
     const { isMet, lines } = judge(resultOf(name, received), takesTime ? msOf(name, expected[0]) : 0);
     const call = `expect(result)${isNot ? '.not' : ''}.${name}(${takesTime ? `'${String(expected[0])}'` : ''})`;
-    // The test runner inverts `pass` under `.not`, so `isNot` makes an unmeasured result fail either way.
+    // `isMet` is null if the value was not measured. Returning `isNot` then fails the assertion both with and without
+    // `.not`, because the test runner inverts `pass` under `.not`.
     return { pass: isMet ?? isNot, message: () => [call, '', ...lines()].join('\n') };
   };
 

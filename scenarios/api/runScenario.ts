@@ -53,7 +53,7 @@ import { isPath, pathOf } from './paths.ts';
 import { type ScenarioSource, builtInName, scenarioOf } from './scenarioOf.ts';
 import { checkBinaryNames } from '../node/binary/binaries.ts';
 
-/** Options for `runScenario` that may name applications and modules. */
+/** Options for `runScenario`, including applications and custom code that must be loaded from files. */
 export interface SingleRunOptions extends Omit<RunOptions, keyof CustomCode | 'realServers'>, CustomCode {}
 
 const OBJECT = predicateField(said`an object`, isObject);
@@ -71,7 +71,10 @@ const OPTIONS: FieldDescriptions<SingleRunOptions> = {
   onEnd: FUNCTION,
 };
 
-/** Runs a scenario once, and returns its report. The seed is 1 by default. Throws `ScenarioError` if the arguments are invalid. */
+/**
+ * Runs a scenario once, and returns its report. The seed is 1 by default. Throws `ScenarioError` if the arguments are
+ * invalid.
+ */
 export function runScenario(scenario: ScenarioSource, seed?: number, options?: RunOptions & BinaryOptions): RunReport;
 /** Runs a scenario once with applications or modules. These must be loaded first, so await the report. */
 export function runScenario(

@@ -1,7 +1,7 @@
 /**
- * `faultline/test`: tests that use ordinary Redis clients in simulated time. See docs/guides/scenarios.md. Importing it
- * replaces Node.js's timers, sockets and randomness with versions that behave differently only inside the body of
- * `simulate`.
+ * `faultline/test`: tests that use ordinary Redis clients in simulated time. See docs/guides/scenarios.md. Importing
+ * this module replaces Node.js's timers, sockets and randomness. The replacements are simulated inside the body of
+ * `simulate`, and behave as usual everywhere else.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import type { VersionName } from '../../engine/versions.ts';
@@ -40,7 +40,10 @@ export type {
 
 /** Options for `simulate`. */
 export interface SimulateOptions extends BinaryOptions {
-  /** `standalone`, `replication`, `sentinel`, `cluster`, `managed`, a deployment file, a topology or a scenario. Default: `sentinel`. */
+  /**
+   * The deployment to simulate: `standalone`, `replication`, `sentinel`, `cluster`, `managed`, a deployment file, a
+   * topology or a scenario. Default: `sentinel`.
+   */
   readonly deployment?: UpTarget;
   /** The version that the servers behave as. Default: that of the deployment, or `redis-7.0`. */
   readonly version?: VersionName;

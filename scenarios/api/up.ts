@@ -25,7 +25,10 @@ import { type ScenarioSource, scenarioOf } from './scenarioOf.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { unknownName } from '../../sim/text/nearest.ts';
 
-/** `standalone`, `replication`, `sentinel`, `cluster` or `managed`; a topology or the path of a deployment file; or a scenario. */
+/**
+ * The deployment to start: a built-in layout (`standalone`, `replication`, `sentinel`, `cluster` or `managed`), a
+ * topology, the path of a deployment file, or a scenario.
+ */
 export type UpTarget =
   | Shape
   | Topology
@@ -47,8 +50,8 @@ const OPTIONS: FieldDescriptions<UpOptions> = {
 };
 
 /**
- * Resolves the target of `up` or `simulate` to a scenario. `change` is applied before the availability probes are set
- * up. Throws a `ScenarioError` that names `caller` or the file.
+ * Resolves the target of `up` or `simulate` to a scenario. `change` edits the topology, before the clients that measure
+ * downtime (availability probes) are set up for it. Throws a `ScenarioError` that names `caller` or the file.
  */
 export const scenarioAt = (
   caller: string,
@@ -71,9 +74,9 @@ export const scenarioAt = (
 };
 
 /**
- * Starts a simulated deployment on free ports of 127.0.0.1, at the pace of the real clock, and resolves when it is ready
- * for a failover. It runs on this thread, so it serves only while the event loop turns. End it with `stop` or `close`.
- * Rejects with `ScenarioError` or `ConfigError` if the input is invalid.
+ * Starts a simulated deployment on free ports of 127.0.0.1, at the pace of the real clock, and resolves when it is
+ * ready for a failover. It runs on this thread, so it serves clients only while the event loop is not blocked. End it
+ * with `stop` or `close`. Rejects with `ScenarioError` or `ConfigError` if the input is invalid.
  *
  *     const redis = await up('sentinel');
  *     // connect with redis.env.REDIS_SENTINELS and redis.env.REDIS_SENTINEL_NAME
