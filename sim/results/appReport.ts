@@ -11,7 +11,7 @@ export interface AppTrafficReport {
   readonly unanswered: number;
   /** Number of unanswered commands that the client library is known to have retried. */
   readonly sentAgain: number;
-  /** The length of the application's outages in the run's outcome. One that did not end counts until the run ends. */
+  /** The total length of the application's outages. An outage that never ended counts until the end of the run. */
   readonly outageMs: number;
 }
 
@@ -28,19 +28,21 @@ export interface AppCallsReport {
   readonly longestMs: number;
 }
 
-/** An application's jobs: those of Bull, BullMQ, Celery, RQ and plain list queues, and the entries of consumer groups. */
+/**
+ * An application's jobs: those of Bull, BullMQ, Celery, RQ and plain list queues, and the entries of consumer groups.
+ */
 export interface AppJobsReport {
   /** Number of jobs that the application enqueued and that were acknowledged. */
   readonly added: number;
   /**
-   * Number of jobs that the application dequeued. `runTwice` counts those that had already been delivered for the same
-   * attempt.
+   * Number of jobs that the application dequeued. `runTwice` counts repeated deliveries of the same attempt at a job.
+   * When the queue retries a failed job, that is a new attempt.
    */
   readonly run: number;
   readonly runTwice: number;
   /**
-   * Number of lost jobs: those that the application enqueued and that disappeared before delivery, plus those that it
-   * dequeued from a list with a command whose reply never arrived.
+   * Number of lost jobs. A job is lost if the application enqueued it and it disappeared before delivery. It is also
+   * lost if the application popped it from a list, but the reply never arrived.
    */
   readonly lost: number;
   /**
@@ -61,7 +63,9 @@ export interface AppStreamsReport {
   /** Number of added entries that no consumer received. `lost` counts those that are also no longer in the stream. */
   readonly neverProcessed: number;
   readonly lost: number;
-  /** Number of entries that the application received. `processedTwice` counts those that the group had received before. */
+  /**
+   * Number of entries that the application received. `processedTwice` counts those that the group had received before.
+   */
   readonly processed: number;
   readonly processedTwice: number;
   /** Number of entries that are pending for the application at the end of the run, as in XPENDING. */
@@ -92,8 +96,8 @@ export interface AppLocksReport {
   /** Total time during which the locks counted in `conflicts` had two holders. */
   readonly conflictMs: number;
   /**
-   * Lower bounds for `conflicts` and `conflictMs`, present if those are only upper bounds. That happens when a lock's
-   * release was never observed, so it is unknown when its holder stopped using it.
+   * Lower bounds for `conflicts` and `conflictMs`. Present if some lock's release was never observed, so it is unknown
+   * when its holder stopped using it. The two fields above are then upper bounds.
    */
   readonly atLeast?: { readonly conflicts: number; readonly conflictMs: number };
 }
@@ -109,7 +113,10 @@ export interface OutageSource {
   readonly error?: string;
 }
 
-/** A piece of work that was declared with `--progress`, or whose results the application reported itself. */
+/**
+ * An operation whose successes measure an application's downtime. The user selects it with a `--progress` pattern such
+ * as `SET order:*`, or the application reports its results itself.
+ */
 export interface AppProgress {
   /** The `--progress` pattern, or the name under which the application reported the work. */
   readonly work: string;
@@ -147,12 +154,13 @@ export interface AppReport extends AppTrafficReport {
    */
   readonly progress?: readonly AppProgress[];
   /**
-   * A warning that the operations that measure progress have recovered, but others of the application have not, or may
-   * not have.
+   * A warning that some of the application's other operations have not recovered, or may not have, although the
+   * operations in `progress` did recover.
    */
   readonly otherWork?: Statement;
   /**
-   * Suggested `--progress` patterns for the application's most frequent commands. Present only if no work was declared.
+   * Suggested `--progress` patterns for the application's most frequent commands. Present only if no operation has been
+   * chosen to measure its progress.
    */
   readonly suggestedProgress?: readonly string[];
   /** The application's exits with a non-zero status. Absent if there were none. */
@@ -170,7 +178,8 @@ export interface AppReport extends AppTrafficReport {
   readonly writes?: { readonly acknowledged: number; readonly lost: number };
   /**
    * Number of retried commands for which both the original and the retry were executed and are reflected in the data.
-   * Absent if that is not known: an unrecognised client library may have retried a command that the application repeats.
+   * Absent if that is not known: with an unrecognised client library, a retry looks like the application sending the
+   * same command again.
    */
   readonly executedTwice?: number;
   /** Present only if the application uses a recognised client library: ioredis, node-redis or a fork of one. */

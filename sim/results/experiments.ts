@@ -1,4 +1,7 @@
-/** The results of the experiments of `--why`, which `sim/why` runs. */
+/**
+ * The result types of `--why`, which finds the causes of a run's problems by experiment: it reruns the scenario with
+ * changes. `sim/why` runs the experiments.
+ */
 import type { Statement } from './outcome.ts';
 import type { Wording } from '../text/phrase.ts';
 
@@ -62,8 +65,8 @@ export interface Causes {
   /** The changes to the scenario that were tried, but did not clearly help with every seed. */
   readonly tried: readonly ChangeReport[];
   /**
-   * The changes to the scenario whose effect is unknown: they could not be run, the limit of runs was reached, or the
-   * problem that they reduced occurs with too few seeds.
+   * The changes to the scenario whose effect is unknown. Such a change could not be run, or the limit of runs was
+   * reached first. Or it reduced a problem that so few seeds show that the improvement may be luck.
    */
   readonly undecided: readonly ChangeReport[];
   /** The number of experimental reruns. `runsMax` is the limit. */
@@ -83,14 +86,17 @@ export type Harm =
   | { readonly kind: 'loss' | 'downtime' | 'redundancy' }
   | { readonly kind: 'invariant'; readonly name: string };
 
-/** The results of one run that experiments compare. */
+/** The measurements of one run that `--why` compares between the original run and its reruns with changes. */
 export interface RunObservation {
   readonly traceHash: string;
   readonly acknowledged: number;
   readonly lost: number;
   /** Whether all data of a primary is lost. */
   readonly isTotalLoss: boolean;
-  /** The time in which writes of the availability probes were lost, which the ledger does not count. */
+  /**
+   * For how long the writes of the availability probes (clients that measure downtime) were acknowledged and then lost.
+   * `lost` does not count these writes.
+   */
   readonly probesLostMs: number;
   /** Acknowledged writes that could not be read back. */
   readonly unverified: number;
@@ -103,7 +109,10 @@ export interface RunObservation {
   readonly downtimeMs: number | null;
   /** Whether the downtime never ended. */
   readonly isEndless: boolean;
-  /** Whether the downtime is a single outage in which writes failed, rather than several, or writes that were lost later. */
+  /**
+   * Whether the downtime is a single outage in which writes failed. False if there were several outages, or if it
+   * includes a second or more in which writes were acknowledged and later lost.
+   */
   readonly isOneOutage: boolean;
   /** Whether a replica was promoted. Absent in reports of earlier versions. */
   readonly hasFailover?: boolean;
@@ -114,8 +123,8 @@ export interface RunObservation {
   /** Whether clients were served before the first fault. */
   readonly wasServed: boolean;
   /**
-   * The number of plan steps that had no target, were refused or did not finish, plus the recorded applications whose
-   * replay could not continue.
+   * The number of things that did not go as planned: plan steps that had no target, were refused or did not finish, and
+   * recorded applications whose replay could not continue.
    */
   readonly misses: number;
 }

@@ -136,7 +136,7 @@ export interface ExplanationStep {
 export interface RunExplanation {
   /** The explanation's steps, sorted by time. The last step states the outcome. */
   readonly steps: readonly ExplanationStep[];
-  /** The chain of at most seven steps that led to the outcome, as indexes. */
+  /** The indexes in `steps` of the chain of at most seven steps that led to the outcome. */
   readonly why: readonly number[];
   /**
    * The causes of data loss, downtime and lost redundancy. Absent in older reports, and if only a trace is available.
@@ -162,8 +162,8 @@ export interface RunAccount {
   /** The run's outcome, with the most severe problem first. Empty if only a trace of the run is available. */
   readonly headline: readonly HeadLine[];
   /**
-   * For each kind of problem, such as data loss, the indexes of the steps with the faults that may have caused it. Only
-   * `--why` shows which did.
+   * For each kind of problem, such as data loss, the indexes of the explanation steps that report the faults that may
+   * have caused it. Only the reruns of `--why` can show which fault really did.
    */
   readonly faults: Readonly<Record<HarmName, readonly number[]>>;
   readonly setup: Statement;
@@ -183,7 +183,7 @@ export interface Accounts {
 
 export type HeadLine = SummaryLine<HarmName>;
 
-/** Something that kept the deployment from recovering, and when it did. */
+/** A condition that kept the deployment from recovering, and the period in which it applied. */
 export interface Blocker extends Statement {
   readonly fromMs: number;
   readonly toMs: number;
@@ -191,7 +191,10 @@ export interface Blocker extends Statement {
 
 /** Why clients could not write. */
 export interface DowntimeAccount {
-  /** Sentences on what blocked recovery, or else on the phases of the downtime. `null` if that was not determined. */
+  /**
+   * Sentences on what blocked recovery or, if nothing did, on the phases of the downtime. `null` if the cause was not
+   * determined.
+   */
   readonly cause: Statement | null;
   /** The phases of the downtime, whose lengths add up to it. Empty if the downtime never ended. */
   readonly phases: readonly Phase[];

@@ -15,7 +15,10 @@ export type MetricName =
   | 'violated'
   | 'downtimeMs';
 
-/** The `check` field of a failure for each metric that can be out of bounds. Unlisted metrics use their name. */
+/**
+ * The name that a saved failure has in its `check` field when a metric is out of bounds. A metric that is not listed
+ * here is saved under its own name.
+ */
 export const RELEASED_METRIC_NAMES: Readonly<Partial<Record<MetricName, string>>> = {
   acknowledged: 'writes acknowledged',
   lost: 'lost writes',

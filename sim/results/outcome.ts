@@ -49,9 +49,12 @@ export interface DataLoss {
    * met. `null` if it is unbounded.
    */
   readonly rpoMs: number | null;
-  /** The longest loss that `min-replicas-max-lag` allows with the worst timing, in ms. Set if it ended this loss. */
+  /**
+   * The longest period of lost writes that `min-replicas-max-lag` allows with the worst timing, in ms. Set only if that
+   * setting ended this loss, by making the primary reject writes.
+   */
   readonly allowedMs?: number;
-  /** Set for the extent `snapshot` if no snapshot had any of the data yet in this run, so that all of it was lost. */
+  /** Set if `extent` is `snapshot` but no snapshot contained any of the run's data yet, so all of the data was lost. */
   readonly isUnsaved?: true;
   /** The server that acknowledged the lost writes, or `null` if none were lost. */
   readonly node: string | null;
@@ -124,7 +127,7 @@ export type Redundancy =
       readonly missing: readonly string[];
     };
 
-/** Something that a start script has done in a run, and that is not modelled. */
+/** An action of a user's start script that the simulation does not model, found during a run. */
 export interface RunOmission extends Omission {
   readonly phrase: Phrase;
 }
@@ -146,8 +149,8 @@ export interface Scope {
   readonly failoverDelayMs?: number;
   readonly machines: number;
   /**
-   * How many of a run's `machines` are containers with no specified host, if several are. `check` counts their shared
-   * Docker host instead.
+   * How many of `machines` are containers whose host is not specified. Set only if there are several. `check` does not
+   * set it, and counts their shared Docker host as one machine instead.
    */
   readonly containers?: number;
   readonly zones: number;
@@ -155,10 +158,13 @@ export interface Scope {
   readonly operationsPerSecond: number;
   /** Set if the only clients were outside the simulation. */
   readonly isOutsideOnly?: true;
-  /** The things that are not modelled: first those found by the importer, then those met by start scripts in a run. */
+  /**
+   * The parts of the deployment that are not modelled: first those found in its files, then those found while its start
+   * scripts ran.
+   */
   readonly omissions: readonly (Omission | RunOmission)[];
   /**
-   * Behaviour of these versions, and settings, that the result depends on and that are not modelled, by their names in
+   * The server behaviours and settings that the result depends on, but that are not modelled. They are named as in
    * docs/reference/versions.md. Absent if there are none.
    */
   readonly unmodelled?: readonly string[];
@@ -166,7 +172,10 @@ export interface Scope {
   readonly size?: { readonly data: number; readonly writeRate: number; readonly keys: number; readonly speeds: Speeds };
 }
 
-/** The cause that interrupts a long sync or load at a declared data size: a Redis limit, or the platform. */
+/**
+ * Why a long sync or load of a large dataset was interrupted: a Redis limit (`outputBuffer`, `timeout`), or the
+ * platform's memory limit, Kubernetes probe or grace period.
+ */
 export type SizeCause = 'outputBuffer' | 'timeout' | 'memory' | 'probe' | 'grace';
 
 /** A server that lost its link during a full sync, or that the platform terminated. */
@@ -197,7 +206,10 @@ export interface SyncsAtSize {
   readonly loops: readonly SyncLoop[];
   /** The servers that were still loading or syncing at the end, other than the servers in `loops`. */
   readonly unfinished: readonly string[];
-  /** How often a replica was promoted, or a plan step stopped another server, before the replica's full sync ended. */
+  /**
+   * How often a replica's full sync was still in progress when that replica was promoted, or when a plan step stopped
+   * another server.
+   */
   readonly stopsDuringSync: number;
 }
 
@@ -205,7 +217,7 @@ export interface SyncsAtSize {
 export interface SizeOutcome extends SyncsAtSize {
   /** When the recovery phase began. Time in which a server loads or syncs is added to the scenario's duration. */
   readonly durationMs: number;
-  /** Set if the dataset could not be stored before the plan began. The run then fails. */
+  /** Why the servers could not be filled with the declared dataset before the plan began. If set, the run fails. */
   readonly unfilled?: Statement;
 }
 

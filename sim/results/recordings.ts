@@ -16,8 +16,8 @@ export type RecordedHostCall =
   | readonly ['cancel' | 'close' | 'shutdown' | 'reset' | 'pause' | 'resume', connection: number]
   | readonly ['say', line: string]
   /**
-   * A call to a client library. `part` is a command whose result arrives with its transaction's, and `whole` has its
-   * own result.
+   * A call to a client library. `part` marks a command inside a transaction, whose result arrives with the
+   * transaction's result. `whole` marks a call that gets its own result.
    */
   | readonly ['call' | 'whole' | 'part', command: string]
   | readonly ['retried', call: number, command: string]
@@ -61,8 +61,8 @@ export interface OutsideSpec {
   /** The client's socket operations, in chronological order. */
   readonly arrivals: readonly Arrival[];
   /**
-   * For each socket operation in `arrivals`, a hash of all that the client had received by then. A replay stops where
-   * the hash differs. Without this list, all operations are replayed whatever the replies are.
+   * For each socket operation in `arrivals`, a hash of everything that the client had received by then. A replay stops
+   * at the first operation whose hash differs. Without this list, all operations are replayed whatever the replies are.
    */
   readonly heard?: readonly number[];
   /** The fast-forwarded periods, which do not count as the client's downtime. */
