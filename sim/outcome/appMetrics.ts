@@ -39,7 +39,7 @@ export interface AppMetric {
   /** The metric's title in tables. */
   readonly title: Phrase;
   readonly isMs: boolean;
-  /** The metric's normal value. A table omits the metric if no column exceeds this. */
+  /** The metric's normal value. A table omits the metric's row if none of the row's values exceeds this one. */
   readonly usual: number;
   of(app: AppReport): AppValue;
 }
@@ -136,7 +136,10 @@ export const APP_METRICS: readonly AppMetric[] = [
 /** The value of each metric in one column of a table. */
 export type Column = (figure: AppMetric) => AppValue;
 
-/** Returns the metrics that are worth a row in these columns, with their values. */
+/**
+ * Returns the metrics to show in a table with these columns, and their values. A metric is shown if one of its values
+ * is unmeasured or exceeds the metric's `usual` value.
+ */
 export const visibleAppMetrics = (
   columns: readonly Column[],
 ): readonly { readonly figure: AppMetric; readonly values: readonly AppValue[] }[] =>

@@ -1,4 +1,7 @@
-/** Computes an application's downtime from the work that it has declared, or else from its observed attempts. */
+/**
+ * Computes an application's downtime. If the user has named the operations that show progress, as with `--progress`,
+ * only those operations count. Otherwise the downtime comes from all of the application's failed or waiting requests.
+ */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { AppRun } from '../app/appRun.ts';
 import { type AppRequestFailure, commandText } from '../app/appRequestFailures.ts';
@@ -94,8 +97,9 @@ const servedBy = (
 };
 
 /**
- * Returns the command and server behind each outage of an application. That is a call that hung for most of the outage,
- * or else the first failed request. An outage that began with lost writes is not blamed on a failed request.
+ * Returns the command and server to blame for each of an application's longest outages. A call that hung for most of
+ * the outage is blamed first. Without such a call, the first failed request is blamed, unless the outage began with
+ * lost writes.
  */
 const sourcesOf = (
   { outages, discarded }: ServiceRecord,
@@ -126,7 +130,7 @@ const sourcesOf = (
       }) ?? {};
     const sourceOn = (server: string, command: string | null): readonly OutageSource[] => {
       const last = own.findLast((candidate) => candidate.server === server);
-      // An error explains the outage only if it lasted for most of it.
+      // Report the server's error only if requests to that server kept failing for most of the outage.
       const isLasting =
         last !== undefined && 2 * (last.atMicros / MICROS_PER_MS - fromMs) + LATE_MS > lengthOf([span], span);
       return [{ fromMs, command, server, ...(isLasting && last.error !== undefined && { error: last.error }) }];
@@ -138,7 +142,10 @@ const sourcesOf = (
   });
 };
 
-/** Returns why an application's downtime cannot be measured, whatever its work is. Returns null if it can. */
+/**
+ * Returns why an application's downtime cannot be measured at all, for example because none of its requests succeeded.
+ * Returns null if there is no such reason.
+ */
 const whyUnmeasurable = ({ world }: FinishedRun, app: AppRun): Phrase | null => {
   const { untrackedFromMs } = world.applications;
   const { lastServedMs, isListening } = app.activity();
@@ -159,8 +166,8 @@ export const appService = (ended: FinishedRun, app: AppRun): AppService => {
     unmeasured: unseen ?? (isEndless(service) ? null : doubt),
     unservedMs: lengthWithin(service.unserved, 0, reachability.endMs),
   });
-  // Ignore the operations that measure progress if this instance never ran them. Another instance, such as a lock's
-  // holder, may do so.
+  // Ignore a `--progress` operation that this application instance never ran. Another instance may be the one that runs
+  // it, for example because that instance holds a lock.
   const works = app.isRecordingOver ? [] : app.declared.filter(({ isMatched }) => isMatched);
   const observed = new ObservedWork(ended, app, circumstances, reachability);
   const all = ended.world.history.operations.filter(({ client }) => client === app.name);

@@ -1,9 +1,10 @@
 /**
  * The downtime of each group of clients, and of the deployment.
  *
- * A zone's availability probes measure the downtime for the clients in that zone. A client whose availability differs
- * forms its own group, and so does each application instance. The deployment's downtime is that of the most affected
- * group, excluding groups that a fault isolated.
+ * An availability probe is a client that writes and reads at short intervals. The probes in a zone measure the downtime
+ * for the clients in that zone, and form one group with them. A client that had more downtime than the probes forms its
+ * own group, and so does each application instance. The deployment's downtime is that of the most affected group,
+ * excluding groups that a fault isolated.
  */
 import { type Phrase, phrase } from '../text/phrase.ts';
 import { said } from '../../engine/index.ts';
@@ -36,7 +37,7 @@ export interface ZonedService extends ServiceRecord {
 }
 
 export interface ClientService extends ZonedService {
-  /** When the client sent its first write. `toMs` is the time of its last write. */
+  /** When the client sent its first write (`fromMs`) and its last write (`toMs`). */
   readonly fromMs: number;
   readonly toMs: number;
   /** When the workload stops the client, if it sets a time. */
@@ -67,11 +68,17 @@ export interface AvailabilityEvidence {
   readonly partitions: readonly PartitionSpan[];
   /** Machines and processes that a fault hit. */
   readonly targets: ReadonlySet<string>;
-  /** The times at which a serving server was killed in a restart loop that continues beyond the run. */
+  /**
+   * The times at which a server was killed while it served clients. Empty unless some server is in a sync or load loop
+   * that would continue after the run.
+   */
   readonly loopKillsMs?: readonly number[];
   /** The periods in which a managed service's endpoint pointed to no working primary. */
   readonly interruptions?: readonly Span[] | undefined;
-  /** When the recovery phase began, and when it ended. */
+  /**
+   * When the remaining faults were ended so that the deployment could recover (`repairMs`), and when the time allowed
+   * for that recovery was over (`endMs`).
+   */
   readonly repairMs: number;
   readonly endMs: number;
 }
@@ -141,8 +148,9 @@ export const availabilityOf = ({
 };
 
 /**
- * Marks a client's downtime as not measured if it stopped during an outage. The exception is a client that ran until
- * the recovery phase, if availability probes (`isWatched`) show when service returned.
+ * Marks a client's downtime as not measured if the client stopped during an outage, since it never saw the outage end.
+ * The downtime stays measured if the client ran until the faults were ended (`repairMs`) and availability probes kept
+ * watching the service after that (`isWatched`).
  */
 const unlessStopped = (group: SidedGroup, client: ClientService, repairMs: number, isWatched: boolean): SidedGroup => {
   const { name, untilMs = Infinity } = client;
@@ -153,8 +161,8 @@ const unlessStopped = (group: SidedGroup, client: ClientService, repairMs: numbe
 };
 
 /**
- * Marks the last outage as endless if a restart loop caused several, since the server will be killed again after the
- * run.
+ * If a restart loop caused two or more outages, marks the last of them as endless. The server would be killed again
+ * after the run. `killsMs` lists the times at which the loop killed a server.
  */
 const withEndlessLoop = (outages: readonly Span[], killsMs: readonly number[]): readonly Span[] => {
   const caused = outages.filter((span) =>
@@ -219,8 +227,8 @@ export const downtimeOf = (outages: readonly Span[], repairMs: number): Downtime
 };
 
 /**
- * Returns the side of the network partitions that has the most client groups from `voters`. A tie goes to the side with
- * less downtime.
+ * Returns the majority side of the network partitions: the side with the most client groups from `voters`. A tie goes
+ * to the side with less downtime.
  */
 const mainSide = (groups: readonly SidedGroup[], voters: readonly SidedGroup[]): string | undefined => {
   const sides = groupBy(voters, ({ side }) => side).map((members) => {
@@ -235,7 +243,10 @@ const mainSide = (groups: readonly SidedGroup[], voters: readonly SidedGroup[]):
   return sides.sort((left, right) => right.size - left.size || compareSeverity(left.severity, right.severity))[0]?.side;
 };
 
-/** Returns whether a client ends stuck on a replica, so that the availability probes' recovery does not apply to it. */
+/**
+ * Returns whether a client is still failing at the end because its fixed address leads to a replica. The availability
+ * probes use other addresses, so their recovery does not show that this client recovered.
+ */
 const isStranded = ({ hasMetReplica, hasOwnAddress = false, outages }: ClientService): boolean =>
   hasMetReplica && hasOwnAddress && outages.at(-1)?.toMs === null;
 
@@ -248,14 +259,14 @@ const matchesZone = (client: ClientService, zone: SidedGroup | undefined): boole
   if (client.hasMetReplica && ownMs > 0 && zone.outages.length === 0) return false;
   const excessMs =
     lengthWithin(unionOf([...outages, ...zone.outages]), fromMs, toMs) - lengthWithin(zone.outages, fromMs, toMs);
-  // A client that uses only unaffected shards is better off than its zone, and adds nothing to the result.
+  // A client without downtime, such as one that uses only unaffected shards, needs no group of its own.
   return ownMs === 0 || excessMs <= (LATE_MS + resolutionMs) * Math.max(1, zone.outages.length);
 };
 
 /**
- * Estimates the end of a client's open outage, since clients stop when the recovery phase begins and probes do not. An
- * outage shared with the zone ends when the zone's does. If a partition separates the client from its zone, the outage
- * lasts until the partition ends.
+ * Estimates the end of an outage that was still in progress when the client stopped. Clients stop when the faults are
+ * ended, but availability probes keep running. If the probes in the client's zone had the same outage, it ends when
+ * theirs does. If a partition separates the client from those probes, the outage lasts until the partition ends.
  */
 const withEstimatedEnd = (
   client: ClientService,
@@ -274,8 +285,9 @@ const withEstimatedEnd = (
 };
 
 /**
- * Returns the longest time for which any zone's probe writes were discarded, or 0 if that was brief. Unlike clients,
- * availability probes also write in the recovery phase.
+ * Returns the longest time for which the writes of a zone's availability probes were acknowledged but later discarded.
+ * Returns 0 if that time is below `LATE_MS`. Probes can lose writes when no client does, because they keep writing
+ * after the clients have stopped.
  */
 export const probesLostMs = ({ groups, endMs }: Availability): number => {
   const lengths = groups

@@ -58,7 +58,10 @@ export interface LossEvidence {
   readonly isIrregular?: boolean;
 }
 
-/** A snapshot that is overdue by this much has failed. Redis retries a failed save after 5 s. */
+/**
+ * If a snapshot is overdue by more than this, the server's saves are assumed to fail. Redis retries a failed save after
+ * 5 s.
+ */
 const OVERDUE_MS = 5000;
 
 const NOTHING_LOST: DataLoss = { extent: 'none', writes: 0, losses: 0, spanMs: 0, rpoMs: 0, node: null, clients: [] };
@@ -93,7 +96,10 @@ export const dataLossOf = (evidence: LossEvidence): Measurement<DataLoss> => {
   return measured({ ...loss, ...atSizeOf(loss, evidence.topology) });
 };
 
-/** Estimates a loss at the declared data size. Evicted and scattered losses have no period to estimate from. */
+/**
+ * Estimates how much would be lost at the data size and write rate that the user declared. There is no estimate for
+ * evicted or scattered writes, because they do not cover one continuous period.
+ */
 const atSizeOf = ({ extent, rpoMs, spanMs }: DataLoss, topology: Topology): Pick<DataLoss, 'atSize'> => {
   const model = sizeModelIn(topology);
   if (model === null || extent === 'evicted' || extent === 'scattered') return {};
@@ -151,17 +157,18 @@ const lossOf = (
   const writesPerMs =
     episode.length / spanMs + (model === null ? 0 : model.writeBytesPerSecond / model.writeBytes / MS_PER_SECOND);
   const isAll = shard.every(({ lost, acknowledgedMs }) => lost !== null || acknowledgedMs > last.acknowledgedMs);
-  // Decide whether the loss is a rollback to the last snapshot. If every write was lost, the cause for the oldest write
-  // decides.
+  // Decide whether the loss is a rollback to the last snapshot. If the shard lost every write up to this point, look
+  // only at why the oldest write was lost.
   const isSinceSave = isAll ? isRolledBack(first) : episode.some(isRolledBack);
   const snapshotMs = spec !== undefined && isSinceSave ? snapshotIntervalMs(spec, writesPerMs) : null;
-  // Allow for two saves: the interval begins when a save ends, and a snapshot is as old as the start of its save.
+  // Add the duration of two saves. The save interval begins only when the previous save has ended, and a snapshot holds
+  // the data from the moment at which its save began.
   const savesMs = model === null ? 0 : Math.ceil(2 * sizeTimesOf(model, 1, true).saveMs);
   // With a declared data size, a snapshot is saved before the run, so the data is never entirely unsaved.
   const unsaved = isAll && model === null ? ({ isUnsaved: true } as const) : {};
   if (snapshotMs !== null) {
-    // In a rolling update, the old pod keeps accepting writes after the new pod has read the snapshot. Allow the
-    // observed loss period for that.
+    // In a rolling update, the old pod keeps accepting writes after the new pod has read the snapshot. Those writes are
+    // lost too, so add the observed length of the loss to the expected window.
     const overlapMs = causeOf(last.lost) === 'cause.succeeded' ? spanMs : 0;
     const dueMs = snapshotMs + savesMs + overlapMs;
     // If the server's saves fail, the loss is unbounded.
@@ -186,7 +193,8 @@ const lossOf = (
     during.find((span) => separates(span, machine, last.shard?.process.machine.name ?? '')) ??
     during.find(isUnawareOfFailover);
   const rpoMs = evidence.isIrregular === true ? spanMs : windowMs(episode, last, shard, evidence);
-  // Occasional writes after the partition do not show what would have happened to writes during it.
+  // If clients write only occasionally, a write lost after the partition does not prove that writes during the
+  // partition would have been lost too.
   const isLater = evidence.isIrregular === true && last.sentMs > (partition?.toMs ?? Infinity);
   if (partition === undefined || isLater) return { ...known, extent: 'recent', rpoMs };
   // If the primary accepted writes until the partition ended, a longer partition loses more.
@@ -202,8 +210,9 @@ export const LAG_EXCESS_SECONDS = 2;
 const MAX_LAG_DEFAULT = 10;
 
 /**
- * Returns the worst-case loss window that `min-replicas-max-lag` allows, if that setting ended the loss. Other seeds
- * would not show it, because outside a cluster all servers' timers start together.
+ * Returns the worst-case loss window that `min-replicas-max-lag` allows, if that setting made the primary stop
+ * accepting writes. The value is calculated because runs with other seeds would not reach the worst case: outside a
+ * cluster, the timers of all simulated servers start together.
  */
 const lagAllowance = (spec: ProcessSpec | undefined, rpoMs: number): Pick<DataLoss, 'allowedMs'> => {
   if (spec === undefined || Number(directiveOf(spec, 'min-replicas-to-write')?.[0] ?? 0) === 0) return {};
@@ -273,7 +282,8 @@ const isFlushed = ({ lost }: AcknowledgedWrite): boolean =>
   causeOf(lost) === 'cause.removed' && /^flush/i.test(String(lost?.phrase?.values['command']));
 
 /**
- * Returns whether a write was lost because the deployment continued from the disk of a server that had not saved it.
+ * Returns whether a write was lost in a rollback: the server that executed the write had not saved it, and the data was
+ * later loaded from that server's disk.
  */
 const isRolledBack = ({ lost, executed, shard }: AcknowledgedWrite): boolean =>
   lost !== null &&
@@ -298,7 +308,7 @@ const hasDiskOf = (process: SimProcess | null, owner: SimProcess): boolean => {
   return chain.has(owner);
 };
 
-/** Whether the server that lost the writes kept others from the same period. */
+/** Whether some write survived although it was made between the first and last lost writes, on the same primary. */
 const hasSurvivorsInside = (episode: readonly AcknowledgedWrite[], shard: readonly AcknowledgedWrite[]): boolean => {
   const [first, last] = [episode[0], episode.at(-1)] as [AcknowledgedWrite, AcknowledgedWrite];
   return shard.some(
@@ -315,7 +325,7 @@ const hasSurvivorsInside = (episode: readonly AcknowledgedWrite[], shard: readon
  */
 const snapshotIntervalMs = (spec: ProcessSpec, writesPerMs: number): number | null => {
   if (directiveOf(spec, 'appendonly')?.[0] === 'yes') return null;
-  // A save point is due when more than its whole seconds have passed.
+  // Redis compares whole seconds with `>`, so `save 60 1` triggers only after 61 s.
   const intervals = savePointsOf(spec).map(({ seconds, changes }) =>
     Math.max((seconds + 1) * MS_PER_SECOND, changes / writesPerMs),
   );

@@ -34,8 +34,11 @@ const sameWorkInAllApps = ({ world }: FinishedRun, { title }: DeclaredWork): rea
   world.applications.apps.flatMap(({ declared }) => declared.filter((other) => other.title === title));
 
 /**
- * Returns a message if a `--progress` pattern matched no command, or else null. Throws `ApplicationError` instead if an
- * application had time to work before the first fault. An interactive run may be one of several, so it never throws.
+ * Returns a message if a `--progress` pattern matched no command, or else null.
+ *
+ * If an application was already being served well before the first fault, the pattern is probably wrong, so this throws
+ * `ApplicationError`. It never throws in an interactive run, which may be only one of several runs that use the
+ * pattern.
  */
 export const whyUnmatched = (ended: FinishedRun, app: AppRun): Phrase | null => {
   const { apps } = ended.world.applications;
@@ -74,7 +77,10 @@ export const declaredWorkDowntime = (
     .flatMap((other) => (other === work ? [] : other.successes))
     .sort((left, right) => left - right);
   const failures = [...(work.isReported ? app.activity().failures : work.failures.all)];
-  /** Returns when the connection that carried a success next failed or lost its server, if that was by `toMs`. */
+  /**
+   * Takes the connection on which success number `index` occurred, and returns when it next failed or lost its server.
+   * Returns undefined if that did not happen by `toMs`.
+   */
   const brokenAt = (index: number, toMs: number): number | undefined => {
     const [connection, fromMs = 0] = [carriers[index]?.connection, successes[index]];
     if (connection === undefined) return undefined;

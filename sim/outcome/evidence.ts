@@ -19,7 +19,10 @@ export interface FinishedRun {
   readonly partitions: readonly PartitionSpan[];
   /** When the first step of the plan took effect; Infinity if none did. */
   readonly firstStepMs: number;
-  /** When the built-in and outside clients stopped, and the recovery phase began. */
+  /**
+   * When the built-in clients and the clients outside the simulation stopped. The recovery phase begins then: the time
+   * that the deployment gets to recover before its data is read back.
+   */
   readonly clientsEndMs: number;
   /** When the recovery phase ended. */
   readonly endMs: number;
@@ -64,10 +67,13 @@ const livingOwner = (world: FinishedWorld, key: Bytes): NodeView | null => {
   return owner?.isAlive === true ? owner : null;
 };
 
-/** Returns the final primary for the write's key if its replication history lacks the write, or else null. */
+/**
+ * Checks a write against the primary that serves its key at the end of the run. Returns that primary if its replication
+ * history lacks the write, or else null.
+ */
 const primaryWithout = ({ world, serving }: FinishedRun, write: ExecutedWrite): NodeView | null => {
   const { key } = write.operation;
-  // The final read covers only the clients' slots, and an availability probe may use another slot.
+  // `serving` knows only the slots that the clients used, and an availability probe may use another slot.
   const primary = serving.of(key) ?? livingOwner(world, key);
   return primary === null ||
     primary.id === null ||
@@ -89,7 +95,8 @@ export const probedWrites = (ended: FinishedRun): readonly ProbedWrite[] => {
 };
 
 /**
- * Returns the last replication ID of a write's history. A primary changes its ID when it creates or frees its backlog.
+ * Returns the last replication ID that the primary used for the history that contains `write`. The ID may differ from
+ * the write's own, because a primary changes its ID when it creates or frees its backlog.
  */
 const lastIdOf = ({ world }: FinishedRun, { id, executedBy }: ExecutedWrite): Bytes =>
   world.observers.ledger.positions.changes(executedBy).reduce((last, { what, fromId, toId }) => {

@@ -1,4 +1,4 @@
-/** The parts of a simulated world that are read, after its run, to compute the outcome. `sim/run/world.ts` has them. */
+/** The parts of a simulation that are read after its run to compute the outcome. See `sim/run/world.ts`. */
 import type { ExpandedScenario } from '../scenario.ts';
 import type { Kernel } from '../time/kernel.ts';
 import type { History } from '../client/history.ts';

@@ -1,5 +1,5 @@
 /**
- * Records the state of each data node over time, and so when all replicas were in sync.
+ * Records the state of each data node over time. The record shows when all replicas were in sync.
  *
  * Invariant: recording schedules no event and uses no random number, so it does not affect the trace.
  */
@@ -37,9 +37,11 @@ export class NodeLog {
   readonly crashed: Map<string, number> = new Map();
   private readonly nodes: readonly NodeSamples[];
   private readonly isCut: (left: NodeView, right: NodeView) => boolean;
-  /** The expected number of replicas: the most that were configured, or in sync at the same time. */
+  /**
+   * The expected number of replicas. It starts at the configured number, and rises if more are ever in sync at once.
+   */
   private replicas: number;
-  /** Whether rolling updates add pods for a while, which do not raise the number of replicas. */
+  /** Whether rolling updates add temporary pods. If so, extra replicas do not raise the expected number of replicas. */
   private readonly hasSurge: boolean;
   private readonly isCluster: boolean;
   private inSync = 0;

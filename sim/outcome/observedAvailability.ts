@@ -1,9 +1,10 @@
 /**
- * Computes the downtime of a run on real servers, as defined in `availability.ts`, from the evidence available there. A
- * simulated run is measured in the same way when the two are compared.
+ * Computes the downtime of a run on real Redis servers, as defined in `availability.ts`, from what the clients
+ * observed. A simulated run is measured in the same way when it is compared with a real one.
  *
- * Only the final read shows that a write was discarded, and it cannot show that for a probe or an overwritten register.
- * A period of discarded writes therefore counts only if a client added members to a set during it.
+ * On real servers, a discarded write is found only by reading the data back at the end. That does not work for a key
+ * that is overwritten later, such as the key of an availability probe. A period of discarded writes therefore counts
+ * only if a client added members to a set during that period.
  */
 import { keySlot } from '../../engine/index.ts';
 import { describeOperation } from '../client/history.ts';

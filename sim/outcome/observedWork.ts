@@ -1,9 +1,10 @@
 /**
- * Computes the downtime of an application that has declared no work: the time in which its attempts failed or waited.
- * If that evidence is insufficient, it reports the reason.
+ * Computes an application's downtime when the user has not named the operations that show progress (`--progress`). The
+ * downtime is then the time in which the application's requests failed or waited. If the requests do not show whether
+ * the application recovered, the reason is reported instead.
  *
- * Invariant: an outage is endless only if an attempt still fails or waits. An inference can mark the downtime as not
- * measured, but never changes its value.
+ * Invariant: an outage is endless only if a request still fails or waits at the end. Indirect signs, such as a regular
+ * command that stopped, can mark the downtime as not measured, but never change its value.
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { AppRun } from '../app/appRun.ts';
@@ -30,8 +31,8 @@ const WRITING_MS = 5000;
 const IDLE_MS = 5000;
 
 /**
- * Extends the reason why downtime was not measured with `--progress` patterns to try: `pattern` for the commands that
- * stopped, and `other` for those that continued.
+ * Adds suggested `--progress` patterns to a message that says why downtime was not measured. `pattern` matches the
+ * commands that the application stopped sending, and `other` matches commands that it kept sending.
  */
 const withSuggestedPatterns = (reason: Phrase, pattern: string, other?: string): Phrase =>
   phrase(other === undefined ? 'unmeasured.undeclared' : 'unmeasured.undeclaredOrOther', {
@@ -130,8 +131,8 @@ export class ObservedWork {
   }
 
   /**
-   * Returns why an external client's downtime is unreliable, if the client may just have been idle after the recovery.
-   * Otherwise null.
+   * Returns why the downtime of a client outside the simulation is unreliable, or null. It is unreliable if the client
+   * sent nothing for a long time after a failure, since the service may have recovered during that silence.
    */
   private whyQuiet(): Phrase | null {
     const { app, circumstances } = this;
@@ -200,11 +201,12 @@ export class ObservedWork {
     const { app, circumstances } = this;
     const { commands, unheardMs, lastServedMs, isLastLate } = this.activity;
     const troubles = unionOf([...outages, ...unheardMs.map((atMs) => ({ fromMs: atMs, toMs: atMs }))]);
-    // A test may stay idle after a success. A late reply is not a success, since the client may have given up on it.
+    // A client outside the simulation, such as a test, may go idle, so expect no work after its last success. A late
+    // reply does not count as such a success, since the client may have given up waiting for it.
     const untilMs = app.isOutside && !isLastLate ? (lastServedMs ?? 0) : circumstances.endMs;
     const { works } = app;
-    // Expect the most recent operation to recur until the client disconnects: its last success may be only a queued
-    // call that the client had given up on.
+    // Expect the operation that succeeded last to be repeated until the client disconnects. Its last success does not
+    // prove recovery: it may have been a queued call that the client had already given up on.
     const stayedMs = Math.max(untilMs, Math.min(app.leftMs, circumstances.endMs));
     const idle = [...outages, ...circumstances.skipped];
     const overdueIn = (successes: readonly number[]): Overdue | undefined =>
@@ -245,7 +247,7 @@ export class ObservedWork {
       return firstStepMs !== Infinity && lastServedMs <= firstStepMs
         ? phrase('unmeasured.appSilent', { app, at: instant(firstStepMs) })
         : phrase('unmeasured.appStopped', { app, at: instant(sinceMs) });
-    // A test often ends by reading its data back. That it does so from a primary shows that it has recovered.
+    // A test often ends by reading its data back. If its last request went to a primary, it has recovered.
     if (isOutside && world.views.some(({ name, role }) => name === lastNode && role === 'primary')) return null;
     const lastWrite = world.history.operations.findLast(({ client, outcome }) => client === app && outcome === 'ok');
     const wroteMs = lastWrite === undefined ? -Infinity : (lastWrite.completedAt ?? 0) / MICROS_PER_MS;

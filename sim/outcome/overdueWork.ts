@@ -1,6 +1,6 @@
 /**
- * Finds application work that was regular until an outage, but not after it. Traffic cannot distinguish failed work
- * from finished work, so a match only marks the downtime as not measured.
+ * Finds operations that an application ran regularly until an outage, but not after it. The traffic does not show
+ * whether such an operation broke or was simply finished, so the downtime is only marked as not measured.
  */
 import { GAP_MS } from '../app/workRecord.ts';
 import type { Span } from '../results/outcome.ts';
@@ -31,8 +31,8 @@ const pausesOf = (successes: readonly number[], isAfterOutage: (atMs: number) =>
     const [before = 0, last = 0] = slow.slice(-2);
     const isFast = count >= REGULAR.count && spanMs >= REGULAR.ms;
     const intervalMs = isFast ? spanMs / (count - 1) : Math.abs(before - last) < last * STEADY ? last : null;
-    // If the last success was right after an outage, it may be just a queued call, so keep the deadline of the previous
-    // pause.
+    // A final success right after an outage may be just a queued call that was sent late. Expect the operation to recur
+    // within the same deadline as in the previous pause.
     const earlierMs = toMs === null && isAfterOutage(fromMs) ? pauses.at(-1)?.dueMs : undefined;
     const dueMs = intervalMs === null ? earlierMs : Math.max(2 * intervalMs, LATE_MS);
     if (dueMs !== undefined && (toMs ?? Infinity) - fromMs > dueMs) pauses.push({ fromMs, toMs, dueMs });

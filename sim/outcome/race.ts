@@ -1,7 +1,8 @@
 /**
- * Finds out whether the outcome of a run depended on the order of two events: see `Race`.
+ * Finds out whether the outcome of a run may have depended on the order of a server's restart and a failover.
  *
- * Invariant: a race shows only that another order could do harm. Only further runs can show actual harm.
+ * Invariant: a race means only that the other order could lose data or add downtime. Only further runs can show that it
+ * does.
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { PositionChange } from '../verify/ledger/positionLog.ts';
@@ -9,10 +10,16 @@ import { isClusterNode } from '../topology/topology.ts';
 import type { FinishedRun } from './evidence.ts';
 import type { Race } from '../results/outcome.ts';
 
-/** The order of two events can change if they are this close: a full sync waits 5 s, and sentinels poll every 10 s. */
+/**
+ * Two events that are closer than this could also occur in the other order, because a full sync waits 5 s before it
+ * starts, and sentinels poll every 10 s.
+ */
 const CLOSE_MS = 10_000;
 
-/** Returns a race between a server's return and a failover, preferring a race about data. Null if the run had none. */
+/**
+ * Returns a race between a server's restart and a failover, or null if the run had none. If there are several, it
+ * prefers one in which the server restarted without its latest data.
+ */
 export const raceIn = ({ world: { views, observers, nodeLog, scenario }, firstStepMs }: FinishedRun): Race | null => {
   if (views.length < 2) return null;
   const logs = views.map((view) => ({ node: view.name, changes: observers.ledger.positions.changes(view) }));
@@ -34,8 +41,8 @@ export const raceIn = ({ world: { views, observers, nodeLog, scenario }, firstSt
       }
       const synced = changes.slice(index).find((later) => reasonOf(later)?.endsWith('-sync'));
       const untilMs = synced === undefined ? Infinity : msOf(synced);
-      // A restarted primary always counts as racing the failover, because a split vote can delay the failover by
-      // minutes.
+      // If a primary restarts without its latest data, that is a race however far away the failover is. A split vote
+      // can delay a failover by minutes.
       const isRace =
         (failsOver && isEndOfPrimary(end) && atMs < scenario.durationMs) ||
         handovers.some((change) => msOf(change) > atMs - CLOSE_MS && msOf(change) < untilMs + CLOSE_MS);

@@ -1,6 +1,7 @@
 /**
- * Computes the legacy fields of released JSON documents that resemble the downtime but are defined differently. Their
- * values must not change, and are derived only here. New code uses `availability.ts`.
+ * Computes JSON fields such as `unavailableMs`, which resemble the downtime but are defined differently. Released
+ * versions publish these fields, so their values must not change. They are derived only here. New code uses
+ * `availability.ts`.
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { ProbeRecord } from '../client/probe.ts';
@@ -73,8 +74,8 @@ export interface RowMetrics {
 }
 
 /**
- * Computes the outage fields of a row of `check` for the time from `fromMs` to `toMs`. `waitingClient` has no timeout,
- * and is reported separately.
+ * Computes the outage fields for one fault in the results of `faultline check`, for the time from `fromMs` to `toMs`.
+ * `waitingClient` names a client that has no timeout. Its outage is reported separately, as `waitingOutageMs`.
  */
 export const rowMetricsOf = (
   { downtime, groups }: Availability,

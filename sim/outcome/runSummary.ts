@@ -205,7 +205,10 @@ const crashLines = ({ apps = [] }: SummarySource): readonly Line[] =>
     }),
   );
 
-/** Returns a warning that an application's crash does not fail the run. Failed assertions do, and get no warning. */
+/**
+ * Returns a warning that the run can pass although an application crashed. A crash from a failed assertion gets no
+ * warning, because it does fail the run.
+ */
 const crashAdvice = ({ apps = [] }: SummarySource): readonly Line[] =>
   apps.some(({ crashes = [] }) => crashes.some(({ error }) => error?.includes('AssertionError') !== true))
     ? [line('applications', 'warning', phrase('summary.crashPasses'))]
@@ -218,7 +221,10 @@ const otherWorkLines = ({ apps = [] }: SummarySource): readonly Line[] =>
       : [line('applications', 'warning', phrase('summary.otherWork', { app, reason: otherWork.phrase }))],
   );
 
-/** Returns the lines that qualify a downtime measured without declared work, and suggest a `--progress` pattern. */
+/**
+ * Returns summary lines that suggest a `--progress` pattern for applications that have none. Without a pattern, the
+ * downtime is based only on the requests that failed or waited.
+ */
 const progressLines = ({ groups }: Availability, { apps = [], strikes }: SummarySource): readonly Line[] => {
   const open = apps.flatMap(({ name, suggestedProgress: [pattern] = [], isOutageEndless }) => {
     const { downtime } = groups.find((group) => group.kind === 'application' && group.name === name) ?? {};
@@ -276,8 +282,8 @@ export const downtimeLine = (
 };
 
 /**
- * Returns the line on the downtime that applications add to a managed service's failover. Unmeasured groups are
- * omitted, since the downtime line already gives the reason.
+ * Returns the summary line for the time that applications stayed down beyond a managed service's own failover. Client
+ * groups whose downtime was not measured are omitted, since the main downtime line already says why.
  */
 const beyondDelayLines = (availability: Availability): readonly Line[] => {
   const groups = availability.groups.flatMap(({ beyondDelay, ...group }) =>

@@ -1,6 +1,7 @@
 /**
- * Derives the outages of availability probes and clients from the replies that they got. A `WriteEvidence` reports whether an
- * acknowledged write survived: the simulation knows that exactly, and a run on real servers from its final read.
+ * Derives the outages of availability probes and clients from the replies that they got. A `WriteEvidence` reports
+ * whether an acknowledged write survived. A simulation knows that exactly. A run on real servers finds it out by
+ * reading the data back at the end.
  */
 import type { Bytes } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -102,7 +103,8 @@ const probeService = (evidence: WriteEvidence, probe: ProbeRecord): ZonedService
     [attempts],
     first === undefined ? undefined : first / MICROS_PER_MS,
   );
-  // A probe stops shortly before the run ends, so a period of discarded writes that includes its last write stays open.
+  // A probe stops shortly before the run ends. If its last write was discarded, that period of discarded writes gets no
+  // end time.
   const lastMs = probe.write.openSince === null ? attempts.at(-1)?.discardedMs : undefined;
   const discarded = service.discarded.map((span) => (span.toMs === lastMs ? { ...span, toMs: null } : span));
   return { zone: probe.spec.zone, ...service, discarded };
@@ -126,7 +128,11 @@ export const attemptsOf = (
 /** The time within which a starting client should reach a deployment that already serves other clients. */
 const START_MS_MAX = 5000;
 
-/** Returns when a client's startup ended: at its first success, unless it kept failing while the probes were served. */
+/**
+ * Returns when a client's startup ended, which is normally at its first success. If the client kept failing for longer
+ * than `START_MS_MAX` while the availability probes were served, those failures are downtime. Its startup then ends at
+ * the moment at which it could first have been served.
+ */
 const startedMs = ({ probes }: WriteEvidence, firstSentMs: number, firstServedMs: number): number => {
   const probedMs = Math.max(
     ...probes.map(({ acknowledged }) => (acknowledged.completedAt[0] ?? Infinity) / MICROS_PER_MS),

@@ -37,7 +37,7 @@ const PACE_COUNT = 5;
 /** A client counts as idle during a pause of more than this many of its usual intervals. */
 const IDLE_INTERVALS = 5;
 
-/** Returns the longest pause between two attempts for which the client does not count as idle. */
+/** Returns how long a client may pause between two attempts before it counts as idle. */
 const pauseMsOf = (attempts: readonly Attempt[]): number => {
   if (attempts.length < PACE_COUNT) return LATE_MS;
   const intervals = attempts.slice(1).map(({ sentMs }, index) => sentMs - (attempts[index]?.sentMs ?? 0));
@@ -65,7 +65,10 @@ const discardedSeries = (attempts: readonly Attempt[]): readonly (Span & { reado
   return series;
 };
 
-/** Returns the span of each series of discarded writes. Idle time ends a series, and long waits are excluded. */
+/**
+ * Returns the span of each series of discarded writes. A series ends when the client becomes idle. If a write waited
+ * longer than `LATE_MS` for its reply, it counts only from the reply.
+ */
 export const discardedSpans = (attempts: readonly Attempt[]): readonly Span[] =>
   discardedSeries(
     attempts.map((attempt) =>

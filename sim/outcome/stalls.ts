@@ -57,7 +57,7 @@ const unreachableIn = (wait: AppWait, reachability: ReachabilityHistory): readon
     return span.toMs - span.fromMs > LATE_MS ? [{ ...span, toMs: isOpen ? null : span.toMs }] : [];
   });
 
-/** Returns whether the server of a blocking command or subscription was unreachable when that ended, or still is. */
+/** Returns whether a blocking command or subscription ended, or is still open, while its server was unreachable. */
 export const isStalled = (wait: AppWait, reachability: ReachabilityHistory): boolean =>
   unreachableIn(wait, reachability).some(({ toMs }) => toMs === null || toMs === wait.toMs);
 

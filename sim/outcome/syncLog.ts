@@ -1,6 +1,6 @@
 /**
- * Tracks the work that takes long at a declared data size: full syncs and loading. It records what interrupted that
- * work, and which servers are caught in a retry loop.
+ * Tracks full syncs and the loading of data files, which take long when the user declares a large dataset. It records
+ * what interrupted them, and which servers are caught in a retry loop.
  *
  * Invariant: tracking does not affect the run. An interruption by an injected fault is not recorded.
  */
@@ -22,7 +22,8 @@ interface SyncState {
   /** The causes of the server's interrupted syncs and loads, since it last served or was in sync. */
   failures: SizeCause[];
   /**
-   * Whether the replication link has failed since the last handshake. This avoids counting one failure at both ends.
+   * Whether the replication link has failed since the last handshake. The primary and the replica may both report the
+   * same failure, and this flag makes it count only once.
    */
   isCut: boolean;
   /** The server's replication offset at the previous sample. */
@@ -108,7 +109,7 @@ export class SyncLog {
     node.isUnsynced = false;
   }
 
-  /** Returns whether some server is loading or syncing, and may still finish. */
+  /** Samples the state of every server. Returns whether any of them is still loading or syncing, and may yet finish. */
   sample(nowMs: number): boolean {
     for (const node of this.nodes.values()) this.sampleNode(node, nowMs);
     for (const node of this.nodes.values()) node.offset = node.view.offset;

@@ -1,6 +1,7 @@
 /**
- * Lists the unmodelled behaviour that a finished run depends on: differences between versions
- * (`engine/changes/unmodelled.ts`), and settings (`engine/server/config/settingEffects.ts`).
+ * Lists the Redis behaviour that the simulator does not model, but that could have affected a finished run. It covers
+ * differences between versions (`engine/changes/unmodelled.ts`) and the effects of settings
+ * (`engine/server/config/settingEffects.ts`).
  */
 import { type Circumstance, UNMODELLED, type VersionName, unmodelledSettings } from '../../engine/index.ts';
 import type { FinishedWorld } from './finishedWorld.ts';
@@ -11,8 +12,8 @@ import type { SummarySource } from './runSummary.ts';
 type Words = readonly string[];
 
 /**
- * Maps a kind of plan step to its situation, such as a slot move. It selects the unmodelled version differences to warn
- * about.
+ * Maps a kind of plan step to the situation that it creates, such as a slot move. A run warns about an unmodelled
+ * difference between Redis versions only if the situations in which that difference matters have occurred.
  */
 const STEP_CIRCUMSTANCES: Readonly<Record<string, Circumstance>> = {
   moveSlots: 'slot move',
@@ -23,10 +24,7 @@ const STEP_CIRCUMSTANCES: Readonly<Record<string, Circumstance>> = {
   power: 'power loss',
 };
 
-/**
- * Maps a command in a plan to its situation, such as a manual failover. It selects the unmodelled version differences
- * to warn about.
- */
+/** Like `STEP_CIRCUMSTANCES`, but for the Redis commands that a plan sends. */
 const COMMAND_CIRCUMSTANCES: Readonly<Record<string, Circumstance>> = {
   failover: 'manual failover',
   'cluster failover': 'manual failover',

@@ -1,4 +1,4 @@
-/** The outages of one piece of an application's work: from its failed attempts, and from the gaps between its successes. */
+/** Finds the outages of one application operation, from its failed attempts and the gaps between its successes. */
 import { type FailureStreak, GAP_MS, type WorkRecord, mergeFailureStreaks } from '../app/workRecord.ts';
 import type { Span } from '../results/outcome.ts';
 import { LATE_MS, endOf, lengthWithin } from './spans.ts';
@@ -98,8 +98,10 @@ export interface Gaps {
   /** The outages, each with the index of the preceding success. The last has no end if the work has not resumed. */
   readonly spans: readonly (Span & { readonly index: number })[];
   /**
-   * Set if it is unclear whether an outage followed the success at `atMs`. The operation was not due again (`notDue`),
-   * stopped for no known reason (`stopped`), or is irregular and had an unexplained gap (`paused`).
+   * Set if it is unclear whether an outage followed the success at `atMs`. `kind` gives the reason:
+   * - `notDue`: the observation ended before the operation was due again.
+   * - `stopped`: the operation stopped for no known reason.
+   * - `paused`: the operation is irregular, and had a long gap that no fault explains.
    */
   readonly doubt?: { readonly kind: 'notDue' | 'stopped' | 'paused'; readonly atMs: number };
   /** A gap between two successes that is longer than this is an outage, even if no fault explains it. */
@@ -131,8 +133,8 @@ export const gapsOf = (
 ): Gaps => {
   const usual = usualGaps(times, circumstances);
   const longestMs = usual.reduce((most, ms) => Math.max(most, ms), 0);
-  // A rare operation may succeed only once before the first fault. The time from then to the fault is the only hint of
-  // its interval.
+  // A rare operation may succeed only once before the first fault. The time from that success to the fault is then the
+  // only hint of how often the operation runs.
   const beforeMs =
     circumstances.firstStepMs === Infinity ? undefined : times.findLast((atMs) => atMs <= circumstances.firstStepMs);
   const idleMs = beforeMs === undefined ? 0 : elapsedMs(circumstances, beforeMs, circumstances.firstStepMs);
@@ -150,8 +152,8 @@ export const gapsOf = (
     const nextMs = Math.min(ownMs ?? Infinity, takenOverAt(lastMs, overdueMs) ?? Infinity);
     const toMs = Math.min(nextMs, circumstances.endMs);
     const lengthMs = elapsedMs(circumstances, lastMs, toMs);
-    // If the operation never resumed, look for a cause only until it was next due. A later fault cannot have stopped
-    // it.
+    // If the operation never resumed, look for a cause only up to the time at which its next success was due. A fault
+    // after that time cannot be the reason why it stopped.
     const dueMs = nextMs === Infinity ? Math.min(toMs, lastMs + longestMs + LATE_MS) : toMs;
     const [troubleMs, disturbedMs] = [
       troubleAt(index, dueMs),
