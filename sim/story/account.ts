@@ -1,7 +1,8 @@
 /**
  * Builds the narrative of a run that every report renders: its outcome, its setup, its events and their reasons.
  *
- * Invariant: each event restates a step of the explanation, and each fault that is named is an event.
+ * Invariant: each event of the narrative restates one step of the run's full explanation. Each fault that the narrative
+ * names as a cause also appears among its events.
  */
 import { assert } from '../../engine/core/errors.ts';
 import { groupBy } from '../groupBy.ts';
@@ -31,8 +32,8 @@ const SAME_MS = 100;
  */
 const BONUS = { harm: 200, cause: 100 } as const;
 /**
- * The kinds of explanation step that are shown with their detail, because the title alone says too little. Steps that
- * blocked recovery always are.
+ * The kinds of explanation step that are shown with their detail text, because the title alone says too little. A step
+ * that blocked recovery is always shown with its detail text.
  */
 const DETAILED: Parameters<typeof isOneOf>[1] = [
   ...(['clockJump', 'wrongName', 'bitRot', 'upgrade', 'moveSlots', 'fixSlots', 'scale', 'recreate'] as const),
@@ -124,8 +125,9 @@ const eventsOf = (runHistory: RunHistory, steps: readonly DraftStep[], harms: Ru
   );
   // A node that marks the cluster down causes no loss, but explains why an isolated primary stops losing writes.
   const firstFenced = steps.find((step) => isOneOf(step, ['clusterDown']));
-  // Rank two kinds of event last, since the data loss is reported anyway: a lost write from before the faults, and an
-  // outage in which writes were only discarded.
+  // Rank two kinds of event last, because they only repeat the data loss that is reported anyway. One is the
+  // acknowledgement, before any fault, of a write that is later lost. The other is an outage in which writes did not
+  // fail, but were acknowledged and later discarded.
   const redundant = [
     runHistory.last(['doomed'], justBefore(disturbedMs(runHistory))),
     ...harms.outages.flatMap(({ group, step }) => (failedMs(runHistory, group) < LATE_MS ? [step] : [])),

@@ -1,6 +1,7 @@
 /**
- * Determines which lost writes a node had. The ledger explains only the copies that existed when a write was
- * acknowledged. The nodes' replication positions also show the copies that were made later.
+ * Determines which of the lost writes a node once had. The write ledger explains only what happened on the nodes that
+ * had a write when it was acknowledged. This class uses replication positions, so it also finds the nodes that received
+ * the write later.
  */
 import type { Bytes } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -20,7 +21,10 @@ export class Copies {
     this.tree = tree;
   }
 
-  /** Returns a test for whether a node had a write before `atMs`, and lost it in its sync or restart at that time. */
+  /**
+   * Returns a predicate that is true for the writes that `node` had before `atMs`, and dropped in a sync or restart at
+   * that time.
+   */
   droppedAt(node: string, atMs: number): (write: LostWrite) => boolean {
     const view = this.views.find(({ name }) => name === node);
     const changes = view === undefined ? [] : this.positions.changes(view);
@@ -32,7 +36,7 @@ export class Copies {
       !this.has(after?.toId ?? null, after?.toOffset ?? 0, write);
   }
 
-  /** Tests whether a node has a write at the end. */
+  /** Returns a predicate that is true for the writes that `node` still has at the end of the run. */
   keptBy(node: string): (write: LostWrite) => boolean {
     const view = this.views.find(({ name }) => name === node);
     return (write) => this.has(view?.id ?? null, view?.offset ?? 0, write);

@@ -40,34 +40,38 @@ const ON_DISK: Readonly<Partial<Record<LossRule, Symptom['is']>>> = {
   'rule.everysecPower': 'unwritten',
 };
 
-/** Replication lags by less than this without any fault. */
+/** Without a fault, the replication lag stays below this value. */
 const LAG_MS_MIN = 10;
 
 export const isPromotion = ({ fate }: CauseStep): boolean => fate === 'promoted';
 
 const lossKindOf = ({ fate = 'unexplained' }: CauseStep): LossKind => FATES[fate] ?? 'removed';
 
-/** Returns the ledger's record of what happened to the last copy of a lost write. */
+/** Returns the write ledger's record of what happened to a lost write on the last node that had it. */
 export const lastCopyOf = ({ chain }: LostWrite): CauseStep | undefined =>
   chain
     .filter((step) => !isPromotion(step))
     .reduce<CauseStep | undefined>((last, step) => (step.atMs >= (last?.atMs ?? 0) ? step : last), undefined);
 
-/** Whether a replica still had the write when the run ended, and discarded it when stopped servers were started. */
+/**
+ * Whether a replica still had the write when the run ended, and discarded it only afterwards, when the simulator
+ * started the stopped servers to read their data.
+ */
 const isAfterRun = ({ endMs }: RunHistory, write: LostWrite): boolean => {
   const copy = lastCopyOf(write);
   return copy !== undefined && copy.atMs > endMs && lossKindOf(copy) === 'discarded';
 };
 
 /**
- * Returns the node responsible for removing a copy of a lost write. For an eviction that is the primary, since a
- * replica only repeats it.
+ * Returns the node that caused a write to be removed from a server. For an eviction this is the primary, since a
+ * replica only applies the primary's deletion.
  */
 const actorOf = ({ node, by = node }: CauseStep): string => by;
 
 /**
- * Returns the key by which lost copies of writes are grouped into one explanation step: the node, the kind of loss, and
- * its time. Evictions and deletions use their reason instead of the time.
+ * Returns a grouping key for the record of how one node lost a write. Records with the same key become one explanation
+ * step. The key consists of the node, the kind of loss and its time. For evictions and deletions, the reason replaces
+ * the time.
  */
 const keyOf = (copy: CauseStep): string =>
   `${actorOf(copy)} ${lossKindOf(copy)} ${lossKindOf(copy) === 'removed' ? copy.ruleId : copy.atMs}`;
@@ -128,7 +132,10 @@ const doomedStep = (write: LostWrite, lost: number): DraftStep => {
   });
 };
 
-/** Counts the lost writes that a node lost in the same way as `copy`, even if another node kept them for longer. */
+/**
+ * Counts the lost writes that `copy.node` lost in the event that `copy` describes. This includes writes that another
+ * node kept for longer.
+ */
 const countAt = ({ report, copies }: RunHistory, copy: CauseStep): number => {
   const [key, fate] = [keyOf(copy), lossKindOf(copy)];
   const had = fate === 'stranded' ? copies?.keptBy(copy.node) : copies?.droppedAt(copy.node, copy.atMs);
@@ -142,11 +149,17 @@ const countAt = ({ report, copies }: RunHistory, copy: CauseStep): number => {
   ).length;
 };
 
-/** Returns the time just before a node's last full sync began. A large dataset is flushed long before the load ends. */
+/**
+ * Returns the time just before a node's last full sync began. The end of the sync would be too late: a node flushes its
+ * old data long before it has finished loading a large dataset.
+ */
 const beforeSync = (runHistory: RunHistory, node: string, atMs: number): number =>
   justBefore(runHistory.all('syncBegan').findLast((began) => began.node === node && began.atMs <= atMs)?.atMs ?? atMs);
 
-/** Returns the acknowledging server's copy, if that server discarded the same writes just before `last.node` did. */
+/**
+ * Checks whether the server that acknowledged `write` discarded the same writes just before `last.node` did. If so,
+ * returns the record of that server's loss.
+ */
 const discardedByAuthor = (
   runHistory: RunHistory,
   last: CauseStep,
@@ -171,8 +184,8 @@ const loss = (runHistory: RunHistory, copy: CauseStep, write: LostWrite, writes:
   const restart = runHistory
     .all('role')
     .find((role) => role.node === node && role.change === 'started' && role.atMs >= atMs);
-  // The count of discarded writes is only a minimum if some lost writes were executed by no primary, since it is
-  // unknown which node had those.
+  // If a lost write was not executed by any primary, it is unknown which node had it. The number of writes that this
+  // node discarded is then only a lower bound.
   const isMinimum = runHistory.report.ledger.lostWrites.some(
     (candidate) => candidate.position === null && candidate.acknowledgedMs < atMs,
   );
@@ -229,7 +242,7 @@ const causesOfLoss = (runHistory: RunHistory, write: LostWrite): readonly (Draft
   ];
 };
 
-/** Returns the steps that caused the loss of one copy of a write. */
+/** Returns the explanation steps for why one node lost a write. `step` is the write ledger's record for that node. */
 const causesOfCopyLoss = (
   runHistory: RunHistory,
   write: LostWrite,
@@ -276,7 +289,10 @@ const causesOfCopyLoss = (
   }
 };
 
-/** Returns the steps that explain why the promoted replica had not received a write while its primary could send it. */
+/**
+ * Returns the steps that explain why a write did not reach the replica that was later promoted, although the old
+ * primary had enough time to send it.
+ */
 const causesOfLag = (
   runHistory: RunHistory,
   { node, acknowledgedMs: atMs, chain }: LostWrite,
@@ -302,10 +318,16 @@ const causesOfLag = (
   ];
 };
 
-/** Invariants whose violation the outcome reports as downtime, or that only sum up others. */
+/**
+ * The invariants that get no explanation step. Their violation is already reported as downtime, or only summarises the
+ * violations of other invariants.
+ */
 const REPORTED_ELSEWHERE: readonly string[] = ['service-restored', 'stall-is-excusable'];
 
-/** Returns the violations that clients' calls demonstrate. Lock, queue and counter violations precede ordering ones. */
+/**
+ * Returns the violated invariants that have client calls as evidence, such as a stale read. Violations of locks, queues
+ * and counters come first, and linearizability comes last.
+ */
 export const anomaliesOf = (verdicts: readonly VerdictReport[]): readonly VerdictReport[] => {
   const rankOf = ({ name }: VerdictReport): number =>
     /^(?:lock|queue|counter)-/.test(name) ? 0 : name === 'linearizable' ? 2 : 1;
@@ -314,7 +336,7 @@ export const anomaliesOf = (verdicts: readonly VerdictReport[]): readonly Verdic
     .sort((left, right) => rankOf(left) - rankOf(right));
 };
 
-/** Adds a step for each violated invariant. Returns the steps of the violations that clients' calls demonstrate. */
+/** Adds a step for each violated invariant. Returns the steps of those that have client calls as evidence. */
 export const addViolationSteps = (runHistory: RunHistory): readonly DraftStep[] => {
   const violated = runHistory.report.verdicts.filter(
     ({ verdict, name }) => verdict === 'violated' && !REPORTED_ELSEWHERE.includes(name),

@@ -65,8 +65,8 @@ export const explainDowntime = (runHistory: RunHistory, outage: ExplainedOutage)
 };
 
 /**
- * Returns the obstacles to recovery during an outage, such as a missing quorum, longest first. A proof that recovery
- * was impossible counts as lasting for the whole outage.
+ * Returns the obstacles to recovery during an outage, such as a missing quorum, longest first. If the run proved that
+ * the deployment could not recover, the reason given by that proof is listed as an obstacle for the whole outage.
  */
 const blockersOf = (runHistory: RunHistory, outage: ExplainedOutage): readonly Blocker[] => {
   const { span, step: end } = outage;
@@ -105,7 +105,7 @@ const allDown = (runHistory: RunHistory, { fromMs }: Span): Phrase | null => {
   return dataNodes.length === 1 ? phrase('why.noReplica') : null;
 };
 
-/** Returns an explanation if the clients kept getting OK from a node whose writes were lost, until they stopped. */
+/** Returns an explanation if, right up to the time they stopped, the clients got OK for writes that were then lost. */
 const strayWrites = ({ clientsEndMs, report }: RunHistory, { discarded }: ClientGroup): Phrase | null => {
   // The availability probes keep writing after the clients have stopped.
   const isLasting = discarded.some((span) => span.fromMs < clientsEndMs && endOf(span) >= clientsEndMs - LATE_MS);
@@ -114,7 +114,8 @@ const strayWrites = ({ clientsEndMs, report }: RunHistory, { discarded }: Client
 };
 
 /**
- * Returns an explanation if all clients connect to one fixed node, which is down or a replica while another is primary.
+ * Returns an explanation if all clients of the group connect to one fixed node, and that node is down or a replica at
+ * the end while another node is the primary.
  */
 const fixedAddress = (runHistory: RunHistory, { members }: ClientGroup): Phrase | null => {
   const { clients, probes } = runHistory.scenario.workload;
@@ -140,8 +141,8 @@ const rejections = (runHistory: RunHistory, { group, span }: ExplainedOutage): P
 };
 
 /**
- * Returns the error code that accounts for over a third of the clients' failures, or null. A third suffices because
- * each such error causes a second failure while the client reconnects.
+ * Returns the error code that accounts for over a third of the clients' failures, or null. The threshold is only a
+ * third because each error reply is followed by a second failure while the client reconnects.
  */
 export const usualError = (clients: readonly Pick<ClientReport, 'errors'>[]): string | null => {
   const errors = clients.flatMap((client) => Object.entries(client.errors));

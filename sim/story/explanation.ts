@@ -1,4 +1,7 @@
-/** Explains a finished run: collects its steps, links each to its causes, and finds the chain that led to the outcome. */
+/**
+ * Explains a finished run as a sequence of steps. Links each step to its causes, and finds the chain of steps that led
+ * to the outcome.
+ */
 import { assert } from '../../engine/core/errors.ts';
 import { worstGroup } from '../outcome/availability.ts';
 import { lengthWithin } from '../outcome/spans.ts';
@@ -21,7 +24,7 @@ import type { DraftStep } from './step.ts';
 import { stepPhrases } from './stepWords.ts';
 import { whyOf } from './why.ts';
 
-/** The report with its `explanation`, and with the causes in its summary. */
+/** Returns the report with an `explanation` added. Its summary gains lines on what caused the outcome. */
 export const withExplanation = (scenario: ExpandedScenario, records: RunRecords, report: RunReport): RunReport => {
   const runHistory = new RunHistory(scenario, records, report);
   const results = addSteps(runHistory);

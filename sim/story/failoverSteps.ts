@@ -1,7 +1,8 @@
 /**
  * Builds the explanation steps for how a failover came about (timeout, quorum, votes), and for what blocked a failover.
  *
- * A step that claims that something did not happen is built only for periods whose events were all recorded.
+ * The event log can fill up. A step that says that something did not happen, such as "no quorum was reached", is
+ * therefore built only for a period in which all events were recorded.
  */
 import { TILT_MS } from '../fault/effects.ts';
 import { LATE_MS } from '../outcome/spans.ts';
@@ -192,7 +193,7 @@ const addBlocker = (
       causes,
     }),
   );
-  // A failed attempt blocks until the next election is won, or no failover is needed any more.
+  // A failed attempt counts as blocking the failover until an election is won, or the primary is no longer marked down.
   const ends = [
     ...runHistory.all('elected'),
     ...runHistory.all('cleared').filter((one) => (other ?? one.other) === one.other),
@@ -212,7 +213,8 @@ const suspected = (runHistory: RunHistory, suspicion: Suspicion): DraftStep =>
     const code = runHistory.isCluster ? 'suspected.pfail' : timeoutMs === undefined ? 'suspected.unfit' : 'suspected';
     const timeout = timeoutMs === undefined ? {} : { timeoutMs };
     const waitedMs = timeoutMs ?? nodeTimeouts(runHistory.scenario.topology).get(node) ?? 0;
-    // The primary stopped replying within one ping interval of the start of the timeout.
+    // Search for the fault around the time at which the timeout began to run. The primary stopped replying within one
+    // ping interval of that time.
     const began = { sinceMs: atMs - waitedMs - TICK_MS, atMs: Math.min(atMs, atMs - waitedMs + LATE_MS + TICK_MS) };
     const causes =
       code === 'suspected.unfit'
@@ -248,7 +250,8 @@ const confirmed = (runHistory: RunHistory, verdict: Verdict): DraftStep =>
     const start = runHistory
       .all('role')
       .findLast((one) => one.node === node && one.change === 'started' && one.atMs <= atMs);
-    // Until a starting primary has evaluated the cluster's state, it assumes that there is one primary.
+    // A primary that has just started assumes that the cluster has only one primary, until it first evaluates the
+    // cluster's state. Its count of agreeing primaries is then misleading, so omit the count.
     const isUncounted = kind === 'failed' && of === 1 && atMs - (start?.atMs ?? 0) < STAGE_MS;
     const counts = agreeing === undefined || of === undefined || isUncounted ? null : { agreeing, of };
     const isReplaced = verdict.kind === 'failed' && verdict.isReplaced === true;
@@ -362,7 +365,10 @@ const addStall = (runHistory: RunHistory, { other, suspicions, toMs: lastMs }: S
   else if (promotion === undefined) confirmed(runHistory, verdict);
 };
 
-/** Adds a step for a sentinel's failover delay after ODOWN, if nothing else explains why no failover starts. */
+/**
+ * Adds a step that says that a sentinel postponed the failover after ODOWN. The step is added only if nothing else
+ * explains why no failover started.
+ */
 const addDelayed = (runHistory: RunHistory, verdict: Verdict, toMs: number): void => {
   const { other, atMs } = verdict;
   const cause = confirmed(runHistory, verdict);
@@ -390,7 +396,8 @@ const addUnconfirmed = (runHistory: RunHistory, first: Suspicion, toMs: number):
   const isOver = [...runHistory.all('cleared').filter((one) => one.other === other), ...runHistory.all('ended')].some(
     (one) => one.node === node && one.atMs >= first.atMs && one.atMs <= atMs,
   );
-  // A cluster's minority marks healthy primaries PFAIL. That blocks no failover that is needed.
+  // Nodes on the minority side of a partition mark healthy primaries PFAIL. Those primaries need no failover, so the
+  // missing quorum is not reported as an obstacle.
   const isNeeded = !runHistory.isCluster || isGone(runHistory, other, atMs);
   if (toMs <= atMs || isOver || !isNeeded) return void suspected(runHistory, first);
   const needs = quorum === undefined ? {} : { quorum };
@@ -450,7 +457,8 @@ const addUnreplaced = (runHistory: RunHistory, verdict: Verdict, toMs: number): 
   const stale = runHistory.all('tooOld').find((one) => isOfReplica(one) && !triesLater(one));
   const candidate = runHistory.all('candidate').find(isOfReplica);
   const steps: DraftStep[] = [];
-  // A node that fails just after its promotion can be replaced by the other replicas of its predecessor.
+  // A node that fails just after its promotion has no replicas yet, but the other replicas of the primary that it
+  // replaced can still take over.
   const former = runHistory.predecessorOf(other, atMs);
   if (replicas.length === 0 && (former === null || runHistory.replicasOf(former, atMs).length === 0)) {
     const none = addBlocker(

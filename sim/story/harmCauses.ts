@@ -1,6 +1,6 @@
 /**
- * The machine-readable causes of a run's data loss, downtime and lost redundancy. `check` shows them, and the summary
- * has a line for each.
+ * Returns the machine-readable causes of a run's data loss, downtime and lost redundancy. `faultline check` shows these
+ * causes, and the run's summary has a line for each.
  */
 import { type SummaryLine, statement } from '../results/outcome.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
@@ -20,7 +20,7 @@ export const harmCausesOf = ({ report }: RunHistory, { downtime, unsynced }: Run
   };
 };
 
-/** The lines of the summary with the topic `cause`. */
+/** Returns the summary lines that say what caused the data loss, the downtime and any other damage. */
 export const causeLinesOf = (
   { report }: RunHistory,
   { faults, downtime, unsynced, violated }: RunHarms,

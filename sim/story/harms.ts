@@ -18,7 +18,10 @@ export interface RunHarms extends Results {
   /** The explanation steps that report damage, such as data loss or downtime, and all steps that led to them. */
   readonly steps: ReadonlySet<DraftStep>;
   readonly downtime: DowntimeExplanation | undefined;
-  /** Why a running replica is not in sync at the end; null if that was not determined. */
+  /**
+   * Why a running replica is out of sync at the end. Null if the reason is unknown, and undefined if there is no such
+   * replica to explain.
+   */
   readonly unsynced: Phrase | null | undefined;
   readonly violated: VerdictReport | undefined;
 }
@@ -32,8 +35,8 @@ export const harmsOf = (runHistory: RunHistory, results: Results): RunHarms => {
   const down = runHistory.missing.flatMap((node) =>
     runHistory.isUp(node, runHistory.endMs) ? [] : causesOfExit(runHistory, node, runHistory.endMs),
   );
-  // Explain the outages of the most affected client group, or those of other groups if it had none. If its worst outage
-  // never ends, explain only that.
+  // Explain the outages of the most affected client group. If that group had none, explain those of the other groups.
+  // If that group's worst outage never ends, explain only that outage.
   const ends = (own[0]?.span.toMs === null ? own.slice(0, 1) : own.length > 0 ? own : outages)
     .filter((outage) => isAfterFault(runHistory, outage))
     .map(({ step }) => step);

@@ -16,14 +16,17 @@ import type { DraftStep } from './step.ts';
 import { namesPhrase, stepPhrases } from './stepWords.ts';
 import type { HeadLine } from '../results/explanation.ts';
 
-/** A headline sentence without its full stop. If `isHarm` is set, the faults that caused it are appended. */
+/**
+ * A headline sentence without its full stop. `isHarm` marks a sentence that reports damage, such as data loss. The
+ * faults that caused the damage are appended to such a sentence.
+ */
 interface HeadlineClause extends Pick<HeadLine, 'topic' | 'tone'> {
   readonly claim: Phrase;
   readonly isHarm?: true;
   readonly isKnown?: false;
 }
 
-/** The maximum number of faults named in a sentence. With more, it names the first and counts the rest. */
+/** The maximum number of faults that a sentence names. If there are more, it names the first and counts the rest. */
 const NAMED_MAX = 3;
 const CLAIMED_ELSEWHERE: readonly string[] = [ASSERTIONS_CHECK, APPS_CHECK, 'clients-served', 'service-restored'];
 
@@ -162,7 +165,10 @@ const outageClaim = (runHistory: RunHistory, { group, span, step }: ExplainedOut
   return { topic: 'downtime', tone: 'warning', claim };
 };
 
-/** Returns the sentence for a built-in invariant that fails the run. Downtime and client anomalies have their own. */
+/**
+ * Returns the headline sentence for a built-in invariant whose violation fails the run. Violations that mean downtime,
+ * or that have client calls as evidence, are skipped here because other sentences report them.
+ */
 const failureClaims = ({ report }: RunHistory): readonly HeadlineClause[] => {
   const { name, phrase: found, evidence = [] } = leadingViolation(report) ?? {};
   const isBuiltIn = CHECKS.some((row) => row.name === name);
@@ -182,7 +188,8 @@ const violationClaims = ({ violated, anomalies }: RunHarms): readonly HeadlineCl
 };
 
 /**
- * Returns the sentence on missing replicas. It is omitted after an endless outage: no replica syncs without a primary.
+ * Returns the headline sentence on replicas that are down or out of sync at the end. The sentence is omitted if the
+ * outage never ended, because no replica can sync without a primary.
  */
 const redundancyClaims = (runHistory: RunHistory, { outages }: RunHarms): readonly HeadlineClause[] => {
   const { missing, endMs } = runHistory;

@@ -1,4 +1,7 @@
-/** Attributes every lost write to a cause, using the write ledger's loss classes and rules. */
+/**
+ * Attributes every lost write to a cause. It uses the reasons that the write ledger recorded for each loss, such as
+ * `rule.memoryOnly` for a write that never reached the disk.
+ */
 import { groupBy } from '../groupBy.ts';
 import { statement } from '../results/outcome.ts';
 import { worstOf } from '../outcome/severity.ts';
@@ -16,7 +19,10 @@ const ON_DISK: Readonly<Partial<Record<LossRule, Phrase>>> = {
   'rule.everysecPower': phrase('because.everysec'),
   'rule.noSync': phrase('because.noSync'),
 };
-/** The loss rules for writes whose server was replaced by another node. They share a remedy, so they are grouped. */
+/**
+ * The reasons for losing a write because its primary was replaced by another node. They all have the same remedy, so
+ * they are reported as one cause.
+ */
 const REPLACEMENT_RULES: readonly (LossRule | undefined)[] = [
   'rule.asynchronous',
   'rule.notTold',
@@ -41,8 +47,9 @@ export const lossAccountOf = (report: RunReport): LossAccount | undefined => {
 };
 
 /**
- * Returns the event that sealed a write's loss: a replica was promoted without it or lost it, or else the server that
- * executed it lost it.
+ * Returns the event that made the loss of a write final. Usually a replica was promoted without the write, or the
+ * promoted replica lost it in a crash. Without a promotion, it is usually the event in which the server that executed
+ * the write lost it.
  */
 const decisiveStep = ({ node, chain }: LostWrite): CauseStep | undefined => {
   const promotion = chain.find(isPromotion);

@@ -1,4 +1,4 @@
-/** Records, in order, the few domain events of a run from which its explanation is built. */
+/** Records, in order, the few events from which a run's explanation is built, such as role changes and elections. */
 import { type DomainEvent, REFUSALS } from '../events/domainEvent.ts';
 
 const MILESTONES_MAX = 20_000;

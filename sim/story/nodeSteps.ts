@@ -23,7 +23,7 @@ const WEIGHT = {
 } as const;
 /** A command that changes a node's role takes effect within this time. */
 const ORDER_MS = 1000;
-/** A server exits within this time of a write that its disk has refused. */
+/** If a failed disk write makes a server exit, the exit follows within this time. */
 const CRASH_MS = 5000;
 /** An elected sentinel promotes its chosen replica within this time. */
 const FAILOVER_MS = 60_000;
@@ -91,7 +91,8 @@ export const addPlatformSteps = (runHistory: RunHistory): void => {
 const addEndpointSteps = (runHistory: RunHistory): void => {
   for (const { fromMs, toMs, former, primary: node } of runHistory.report.managed?.interruptions ?? []) {
     if (toMs === null || node === null || node === former) continue;
-    // The service moves the endpoint just after the promotion, so give both the promotion's time.
+    // The managed service moves its endpoint just after the promotion. Give this step the time of the promotion, so
+    // that both appear at the same instant.
     const { atMs: sinceMs = 0 } = runHistory.roleAt(node, toMs) ?? {};
     runHistory.add(
       draft({ atMs: toMs - sinceMs <= ORDER_MS ? sinceMs : toMs }, 'endpointMoved', WEIGHT.promoted, {
@@ -224,7 +225,10 @@ const promoted = (runHistory: RunHistory, role: Role, old: string | null): Draft
   });
 };
 
-/** Whether a cluster's replica has changed from one primary to another that never had a role in the same shard. */
+/**
+ * Whether this role change moved a cluster replica to another shard. It did if the replication history of the nodes
+ * shows no connection between the replica's old primary and its new one.
+ */
 const hasLeftShard = (runHistory: RunHistory, { node, atMs, primary, change }: Role): boolean => {
   const former = runHistory.roleAt(node, justBefore(atMs))?.primary ?? null;
   const hasFollowed = (one: string, other: string): boolean =>
@@ -288,7 +292,10 @@ const demoted = (runHistory: RunHistory, role: Role): DraftStep => {
   });
 };
 
-/** Returns the steps that made a replica sync: a role change of it or its primary, or else a fault between the two. */
+/**
+ * Returns the steps that made a replica sync. The cause is a restart or role change of the replica or its primary. If
+ * there was none, it is a fault that broke their replication link.
+ */
 export const causesOfSync = (runHistory: RunHistory, node: string, atMs: number): readonly DraftStep[] => {
   const sinceMs = runHistory.all('synced').findLast((one) => one.node === node && one.atMs < atMs)?.atMs ?? 0;
   const primary = runHistory.lastRoleAt(node, atMs)?.primary ?? node;

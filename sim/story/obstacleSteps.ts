@@ -65,7 +65,8 @@ const addSentinelRefusals = (runHistory: RunHistory): void => {
       facts: [{ is: 'refusedPing', node, other, error }],
       causes: stepsBehind(runHistory, { is: 'refusing', nodes: [other], atMs }),
     });
-    // Sentinels that never had a valid reply know no replicas, even after the primary has gone.
+    // A sentinel that never got a valid reply from the primary has not discovered its replicas. That keeps blocking a
+    // failover even after the primary has gone.
     const isFromStart = runHistory.all('replicaFound').every((found) => found.node !== node);
     addBlocker(runHistory, step, isFromStart ? runHistory.endMs : lastMs);
   }
@@ -211,7 +212,8 @@ export const addUnsyncedSteps = (runHistory: RunHistory): void => {
 };
 
 /**
- * Estimates the output buffer that a full sync needs, from the assumed speeds. Null if a fault may have changed them.
+ * Estimates the replica output buffer that a full sync needs, from the disk and network speeds that the simulation
+ * assumes. Returns null if a fault may have changed those speeds.
  */
 const bufferNeeded = (runHistory: RunHistory): DraftStep['values'] | null => {
   const model = sizeModelIn(runHistory.scenario.topology);
@@ -225,7 +227,8 @@ const bufferNeeded = (runHistory: RunHistory): DraftStep['values'] | null => {
 };
 
 /**
- * Adds the steps for a replica's first full sync from `fromMs` on that overflowed the buffer or left its data flushed.
+ * Adds the steps for a replica's first failed full sync at or after `fromMs`. A sync counts as failed if it overflowed
+ * the primary's output buffer, or if the replica had already flushed its own data for it.
  */
 const failedSync = (runHistory: RunHistory, node: string, fromMs: number): readonly DraftStep[] | undefined => {
   const overflow = runHistory.all('overflowed').find(({ other, atMs }) => other === node && atMs >= fromMs);

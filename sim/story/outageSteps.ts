@@ -1,4 +1,7 @@
-/** Builds the explanation steps for each client group's outages, with their faults, blockers and repairs. */
+/**
+ * Builds the explanation steps for each client group's outages: what started an outage, what delayed the recovery, and
+ * what ended the outage.
+ */
 import { worstGroup } from '../outcome/availability.ts';
 import { type DowntimePart, downtimeParts } from '../outcome/downtimeParts.ts';
 import type { ClientGroup, Span } from '../results/outcome.ts';
@@ -17,7 +20,7 @@ import { type Fault, endsOf, faultsBehind, faultsOf, isFailing } from './symptom
 const WEIGHT = { stuck: 95, served: 78, further: 48, begun: 28 } as const;
 /** The maximum number of a group's outages that become explanation steps. The longest are chosen. */
 const OUTAGES_MAX = 6;
-/** Clients find a repaired deployment within this time. */
+/** Clients are assumed to reconnect within this time after the servers work again. */
 export const RECOVERY_MS = 15_000;
 /** The client errors that mean only that there was no reply. */
 const SILENCES: readonly string[] = ['timeout', 'disconnected'];
@@ -78,7 +81,10 @@ export const workOf = ({ report }: RunHistory, { name }: ClientGroup): Record<'w
   return worst && { work: worst.work, app: name };
 };
 
-/** Whether an application has not recovered although the deployment serves. Its other work may well succeed. */
+/**
+ * Whether an application's outage never ends although the built-in clients and availability probes are served. Some of
+ * the application's other requests may still succeed.
+ */
 export const isPartlyStuck = ({ report }: RunHistory, group: ClientGroup): boolean => {
   const isEndless = ({ outages }: ClientGroup): boolean => outages.at(-1)?.toMs === null;
   const builtIn = report.outcome?.availability.groups.filter(({ kind }) => kind !== 'application') ?? [];
@@ -86,8 +92,8 @@ export const isPartlyStuck = ({ report }: RunHistory, group: ClientGroup): boole
 };
 
 /**
- * Returns the servers that a group writes to, up or not. At the start of an application's outage, only the server of
- * the failing connection counts.
+ * Returns the servers that a client group writes to at `atMs`, whether or not they are running. At the start of an
+ * application's outage, only the server of the failing connection counts.
  */
 const serversOf = (runHistory: RunHistory, group: ClientGroup, span: Span, atMs: number): readonly string[] => {
   const { clients, probes } = runHistory.scenario.workload;
@@ -106,7 +112,8 @@ const serversOf = (runHistory: RunHistory, group: ClientGroup, span: Span, atMs:
 };
 
 /**
- * Returns the faults that began an outage, and the faults that prolonged it after those ended or a failover happened.
+ * Returns the faults that began an outage. Also returns the faults that kept the outage going after the first faults
+ * had ended, or after a failover.
  */
 export const faultPeriodsOf = (runHistory: RunHistory, group: ClientGroup, span: Span): readonly FaultPeriod[] => {
   const holds: FaultPeriod[] = [];
@@ -121,7 +128,8 @@ export const faultPeriodsOf = (runHistory: RunHistory, group: ClientGroup, span:
       nodes,
       // The primaries of a cluster must also reach each other.
       peers: [...group.members, ...runHistory.proxies, ...(runHistory.isCluster ? nodes : [])],
-      // A client notices a fault with its next write, or has sent one just before it.
+      // Search on both sides of the outage's start. The first write to fail is either the first one after the fault, or
+      // one that was sent just before the fault.
       sinceMs: isFirst ? fromMs - LATE_MS : fromMs + 1,
       atMs: fromMs + LATE_MS,
     });
@@ -165,7 +173,10 @@ const clientsOf = (
   );
 };
 
-/** Returns whether an outage began after one of its faults. A fault during the outage does not explain its start. */
+/**
+ * Returns whether one of the faults linked to an outage was injected before the outage began. A fault that came only
+ * during the outage does not explain its start.
+ */
 export const isAfterFault = (runHistory: RunHistory, { span, step }: ExplainedOutage): boolean =>
   faultsOf(runHistory, [step]).some((fault) => fault.step.atMs <= span.fromMs + LATE_MS);
 
@@ -178,7 +189,10 @@ export const partValues = (group: ClientGroup, fromMs: number, toMs: number): Re
   return { down: duration(down), lost: duration(lost) };
 };
 
-/** Returns whether an outage affects all clients. Clients that the ledger does not track are in no group. */
+/**
+ * Returns whether an outage affects all clients. This ignores clients whose writes the write ledger does not track,
+ * such as queue clients, because they belong to no client group.
+ */
 export const isEveryone = (runHistory: RunHistory, group: ClientGroup, span: Span): boolean => {
   const { groups = [] } = runHistory.report.outcome?.availability ?? {};
   const clientsIn = ({ members }: ClientGroup): number =>
@@ -254,8 +268,8 @@ const causesOf = (
   );
   const faults = [...known, ...holds.map(({ fault }) => fault)];
   const isOfFault = ({ causes }: DraftStep): boolean => faults.some(({ step }) => causes.includes(step));
-  // If nothing blocked the failover, only a later DNS or proxy change can have ended the outage, not a restart or a
-  // fault's end.
+  // After a failover that nothing blocked, the outage did not wait for a restart or for the fault to end. In that case,
+  // only a later DNS or proxy change is listed as having ended the outage.
   const isHindered = promotions.every((promotion) => blockers.some((step) => step.atMs < promotion.atMs));
   const repair = runHistory.latest(
     atMs,

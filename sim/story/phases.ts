@@ -1,5 +1,6 @@
 /**
- * Splits a downtime into phases, using the explanation steps that fall within its outages.
+ * Splits a downtime into phases, such as detection, election and promotion. The phases are derived from the explanation
+ * steps that fall within the outages.
  *
  * Invariant: the phases add up to the downtime. Time that no step accounts for is `undetermined`.
  */
@@ -28,7 +29,7 @@ interface Period {
   readonly detailMsMin?: number;
 }
 
-/** Clients find a repaired deployment within this time, unless something else is wrong. */
+/** Clients reconnect within this time after the servers work again, unless something else is wrong. */
 const CLIENT_MS_MAX = 5000;
 /** The minimum delay before a cluster replica starts its election. */
 const ELECTION_DELAY_MS = 500;
@@ -99,7 +100,8 @@ const split = (span: Span, periods: readonly Period[]): readonly Period[] => {
 };
 
 /**
- * Returns the periods spent in a managed service's failover delay, except where the primary returned before its end.
+ * Returns the periods spent waiting for a managed service's failover delay. An interruption is skipped if the primary
+ * came back before that delay was over.
  */
 const endpointPeriods = ({ report: { managed } }: RunHistory): readonly Period[] =>
   (managed?.interruptions ?? []).flatMap(({ fromMs, toMs }): readonly Period[] => {
@@ -164,7 +166,8 @@ const detectionPeriods = (
   const verdicts = [...runHistory.all('agreed'), ...runHistory.all('failed')]
     .filter(isOfOld)
     .sort((left, right) => left.atMs - right.atMs);
-  // In a cluster only the candidate's view counts, and a scheduled election proceeds even if FAIL is cleared.
+  // In a cluster, a cleared FAIL flag counts only on the replica that was elected. Even there it counts only before the
+  // election was scheduled, because a scheduled election proceeds anyway.
   const withdrawals = runHistory
     .all('cleared')
     .filter(({ node, atMs }) => !runHistory.isCluster || (node === successor && atMs < electedMs - ELECTION_DELAY_MS));
@@ -261,7 +264,6 @@ const serverPeriods = (runHistory: RunHistory): readonly Period[] => {
         ? step.atMs
         : runHistory.all('role').find((one) => one.node === node && one.isPrimary && one.atMs > step.atMs)?.atMs;
     const endedMs = runHistory.all('ended').find((one) => one.node === node && one.atMs >= lastMs)?.atMs ?? Infinity;
-    // Rejections are recorded only once a second, so the period may last that much beyond `lastMs`.
     if (fromMs === undefined || fromMs > lastMs) return [];
     const away = runHistory
       .all('ended')
@@ -275,6 +277,7 @@ const serverPeriods = (runHistory: RunHistory): readonly Period[] => {
             ]
           : [],
       );
+    // Rejections are recorded only once a second, so the period may last a second beyond `lastMs`.
     return without([{ fromMs, toMs: Math.min(lastMs + LATE_MS, endedMs) }], away).map((span) => ({
       name: 'rejected',
       fromMs: span.fromMs,
@@ -327,8 +330,8 @@ const memoryPeriods = (runHistory: RunHistory): readonly Period[] => {
 };
 
 /**
- * Returns the periods in which a fault delayed a group's writes or stopped a proxy. Downed data nodes have other
- * phases.
+ * Returns the periods in which a fault delayed a client group's writes or stopped a proxy. The time for which a data
+ * node was down is not included, because `serverPeriods` covers it.
  */
 const faultPeriods = (runHistory: RunHistory, group: ClientGroup, span: Span): readonly Period[] =>
   faultPeriodsOf(runHistory, group, span).flatMap(
@@ -344,7 +347,10 @@ const faultPeriods = (runHistory: RunHistory, group: ClientGroup, span: Span): r
     },
   );
 
-/** Returns the downtime attributed to the client: just after the last repair, and while other clients were served. */
+/**
+ * Returns the periods of an outage that are attributed to the client instead of the servers. These are the short time
+ * in which the client reconnects after the servers work again, and any time in which other clients were already served.
+ */
 const clientPeriods = (
   runHistory: RunHistory,
   group: ClientGroup,

@@ -1,6 +1,7 @@
 /**
- * Rewrites an explanation step's detail as a plain sentence, if its values are a terse message or names from a built-in
- * workload. The step keeps the exact values, for programs and as evidence.
+ * Replaces the detail text of an explanation step with a plainer sentence. This is done where the normal text would
+ * quote a terse message, or a key or value that a built-in client generated. The step still keeps the exact values, for
+ * programs that read the report and as evidence.
  */
 import { ENGLISH, type Phrase, type PhraseTable, phrase } from '../text/phrase.ts';
 import { duration } from '../text/formatValues.ts';

@@ -129,7 +129,7 @@ const untilMsOf = (runHistory: RunHistory, one: Injected, about: readonly string
   const { entry, does, atMs, lastsMs, endedMs, delayMs = 0 } = one;
   if (lastsMs !== undefined) return atMs + lastsMs;
   if (does === 'stops') {
-    // An action that has finished stopped only the processes that were down by then.
+    // If an operator's action has finished, only the processes that were down by its end count as stopped by it.
     const lastMs = isFault(one) || entry.do === 'command' ? Infinity : (endedMs ?? Infinity);
     return Math.max(endedMs ?? atMs, ...about.map((node) => runHistory.backMs(node, atMs, lastMs)));
   }
@@ -229,7 +229,10 @@ const NOUNS: Readonly<Partial<Record<EffectKind, `story.fault.${'link' | 'cut' |
   damages: 'story.fault.disk',
 };
 
-/** Adds the explanation step for a fault's end, unless that is a data node's restart, which has its own step. */
+/**
+ * Adds the explanation step for the end of a fault. A fault that stopped a data node gets none, because the node's
+ * restart has its own step.
+ */
 const addEnd = (runHistory: RunHistory, one: Injected, began: DraftStep, injected: readonly Injected[]): void => {
   const { entry, does, planIndex, atMs: sinceMs, endedMs: atMs = Infinity } = one;
   if (!isFault(one) || atMs <= sinceMs || atMs >= runHistory.endMs) return;

@@ -35,7 +35,7 @@ export class RunHistory {
   /** The data nodes that are down or out of sync at the end. */
   readonly missing: readonly string[];
   readonly isCluster: boolean;
-  /** When the clients stopped, and the recovery phase began. */
+  /** When the clients stopped. The rest of the run is time for the deployment to recover. */
   readonly clientsEndMs: number;
   /** The end of the run. `knownMs` is the end of the recorded events, which is earlier if their log became full. */
   readonly endMs: number;
@@ -118,7 +118,8 @@ export class RunHistory {
   }
 
   /**
-   * Returns a replica's primary at `atMs`. If its primary's DNS name was repointed, that takes effect on reconnecting.
+   * Returns a replica's primary at `atMs`. If the plan pointed the primary's DNS name at another node, that node counts
+   * as the primary only once the replica has reconnected.
    */
   primaryOf({ node, primary, address, atMs: sinceMs }: EventOf<'role'>, atMs: number): string | null {
     const point = this.report.strikes.findLast(
@@ -175,7 +176,7 @@ export class RunHistory {
     return this.latest(atMs, (step) => isOneOf(step, codes) && matches(step));
   }
 
-  /** The promotion that replaced a node, unless that node has been promoted since. */
+  /** Returns the promotion in which another node replaced `node`. Undefined if `node` has been promoted since. */
   replacementOf(node: string, atMs: number): DraftStep | undefined {
     const last = this.last(['promoted'], atMs, ({ about }) => about.includes(node));
     return last?.about[0] === node ? undefined : last;

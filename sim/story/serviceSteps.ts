@@ -128,7 +128,10 @@ const addUnnoticed = (runHistory: RunHistory, loading: DraftStep, { node: other,
   );
 };
 
-/** The explanation steps for a run's losses, anomalies and outages. Each list has the most important first. */
+/**
+ * The explanation steps for a run's lost writes, anomalies and outages. An anomaly is a violated invariant that has
+ * client calls as evidence, such as a stale read. Each list has the most important step first.
+ */
 export interface Results {
   readonly losses: readonly DraftStep[];
   readonly anomalies: readonly DraftStep[];
@@ -196,7 +199,8 @@ export const ending = (runHistory: RunHistory, results: Results): DraftStep => {
     runHistory.last(['promoted'], runHistory.endMs) ??
     runHistory.latest(runHistory.endMs, ({ part }) => part === 'blocker') ??
     runHistory.last(['ask', 'moved', 'migrating'], runHistory.endMs);
-  // Writes that went down with a server are finally lost only when another server replaces it without them.
+  // The writes of a crashed server are lost for good only when another server takes over without them. Include such
+  // later causes too.
   const sealed = harm?.causes.filter(({ atMs, code }) => atMs > harm.atMs && code !== 'back.rival') ?? [];
   return draft({ atMs: runHistory.endMs }, code, WEIGHT.always, {
     tone: endingTone(runHistory, results),

@@ -36,6 +36,6 @@ export const draft = (
 /** The last microsecond before a time. */
 export const justBefore = (atMs: number): number => atMs - 0.001;
 
-/** The error with which the step's node rejects requests; undefined for other steps. */
+/** Returns the error reply if the step is about a node that rejects requests, or else undefined. */
 export const rejectionOf = ({ part, facts }: DraftStep): string | undefined =>
   part === 'blocker' ? facts.find((fact) => fact.is === 'replied')?.error : undefined;

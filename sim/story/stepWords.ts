@@ -1,6 +1,6 @@
 /**
- * Renders an explanation step as messages: a title, a detail or reason, and for a fault, a clause that names it as a
- * cause.
+ * Renders an explanation step as three messages: a title, a detail or reason, and a clause. The clause exists for
+ * faults, so that another sentence can name the fault as a cause.
  */
 import { type Phrase, type Wording, joinMessages, phrase } from '../text/phrase.ts';
 import { duration } from '../text/formatValues.ts';

@@ -1,8 +1,10 @@
 /**
- * Decides which faults explain a symptom. No other code links an explanation step to a fault.
+ * Decides which faults explain a symptom, such as a node that stopped replying. No other code links an explanation step
+ * to a fault.
  *
- * Invariant: a fault is returned only if it was in effect, hit that node or link, has an effect that produces the
- * symptom, and was large enough for it. `test/gate/story` checks that harmless steps change no cause.
+ * Invariant: a fault is returned only if it was active at the time and hit the affected node or link. It must also be
+ * of a kind that can produce the symptom, and be long or large enough to do so. `test/gate/story` checks that adding
+ * harmless plan steps does not change the reported causes.
  */
 import type { Effect, EffectKind } from '../fault/effects.ts';
 import { LATE_MS } from '../outcome/spans.ts';
@@ -13,7 +15,7 @@ import { type DraftStep, justBefore } from './step.ts';
 export interface Fault extends Effect {
   readonly step: DraftStep;
   readonly untilMs: number;
-  /** Whether this is an injected fault or stops a process, as opposed to any other action of an operator. */
+  /** True for an injected fault, and for an operator's action that stops or stalls a process. */
   readonly isFault?: boolean;
   /** The names of the affected processes and machines. */
   readonly nodes: readonly string[];
@@ -88,7 +90,7 @@ export interface Symptom {
   readonly needsMs?: number;
 }
 
-/** The fault effects whose impact depends on how long they delay things. */
+/** The fault effects that explain a symptom only if the delay that they cause is long enough. */
 export const DELAYING_EFFECTS: readonly EffectKind[] = [
   'stalls',
   'cuts',

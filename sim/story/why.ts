@@ -1,4 +1,7 @@
-/** Builds the short causal chain from a trigger to an explanation step. The terminal and the web UI both show it. */
+/**
+ * Builds a short chain of causes, from the initial fault to an explanation step. The terminal and the web UI both show
+ * this chain.
+ */
 import { groupBy } from '../groupBy.ts';
 import type { ExplanationStep } from '../results/explanation.ts';
 
@@ -25,15 +28,15 @@ const withoutRepeats = (steps: readonly ExplanationStep[], indexes: readonly num
 /** How many of the initial faults get priority when a chain of causes is shortened. */
 const TRIGGERS_MAX = 2;
 /**
- * An obstacle to recovery of at most this importance only prolongs downtime, so it is dropped first when a data loss is
- * explained.
+ * The `weight` up to which an obstacle to recovery counts as minor. A minor obstacle only prolongs the downtime, so it
+ * is the first to be dropped from a chain that explains a data loss.
  */
 const MAJOR = 60;
 
 /**
- * Returns the indexes of the causal chain that ends with a step. If there are too many causes, it keeps the first
- * triggers, the blockers, and then the most important events. A run's last step is a summary, so it is not part of its
- * own chain.
+ * Returns the indexes of the steps that led to the step at `index`, followed by `index` itself. If there are too many,
+ * it prefers the initial faults, then the obstacles to recovery, and then the most important other events. A run's last
+ * step is only a summary, so that step is left out of its own chain.
  */
 export const whyOf = (steps: readonly ExplanationStep[], index: number): readonly number[] => {
   const own = index === steps.length - 1 ? [] : [index];
