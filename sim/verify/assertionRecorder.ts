@@ -1,6 +1,7 @@
 /**
- * The assertions available to user code: `always` must hold on every call, and `sometimes` must hold at least once in a
- * campaign, to show that the case was tested. They follow the rules of the same assertions in Antithesis.
+ * The assertions available to user code. `always` must hold on every call. `sometimes` must hold at least once in a
+ * campaign (a series of runs with different seeds), which shows that the case was tested. Both follow the rules of the
+ * assertions of the same name in Antithesis.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';

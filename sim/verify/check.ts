@@ -17,7 +17,7 @@ export interface FinalState {
   readonly views: readonly NodeView[];
   /** The sentinels, sorted by name. */
   readonly sentinels: readonly SentinelView[];
-  /** When the recovery phase began. */
+  /** When the recovery phase began: the time after the last fault has ended, in which the deployment can recover. */
   readonly settledFrom: Micros;
   /** The cluster nodes, sorted by name. */
   readonly clusterNodes: readonly ClusterView[];
@@ -48,7 +48,7 @@ export interface CheckResult {
   readonly detail: string;
   /** The `detail` text in localisable form. Absent for custom invariants. */
   readonly phrase?: Phrase;
-  /** Number of comparisons made. Shows whether a campaign exercised the invariant at all. */
+  /** The number of cases that the invariant checked. It shows whether the runs exercised the invariant at all. */
   readonly comparisons?: number;
   /** The trace event ID of the invariant's first violation. */
   readonly event?: CauseId;
@@ -86,8 +86,9 @@ export interface HistoryCheck extends Check {
 }
 
 /**
- * Records that a violated invariant has disproved an assumption about the servers' behaviour. The assumption can then
- * no longer justify a lost write. See `disprovedAssumptions.ts`.
+ * Records that a violated invariant has disproved an assumption about the servers, such as that WAIT counts only
+ * replicas that have the write. The assumption can then no longer be used to classify a lost write as expected. See
+ * `disprovedAssumptions.ts`.
  */
 export interface DisprovedAssumption {
   /** The check that was violated. */

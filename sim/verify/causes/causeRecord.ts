@@ -17,7 +17,8 @@ export interface CauseRecord {
   readonly parent: number;
   readonly node: string;
   /**
-   * The stage of a failover that this record represents. The causes of a decision always have a lower rank. Faults and
+   * The stage of a failover that this record represents, as a number that rises from detection to the switch of primary
+   * (see `RANK`). The causes of a decision always have a lower rank than the decision. Injected faults and operator
    * actions have rank 0.
    */
   readonly rank: number;

@@ -1,10 +1,12 @@
 /**
- * Finds the causes of a cluster node's decision, beyond those in its instrumentation event. PFAIL is caused by whatever
- * silenced the peer, FAIL by other nodes' PFAIL, a received FAIL by its sender's FAIL, a vote by its request, and an
- * election win by its votes.
+ * Finds the causes of a cluster node's decision that the node does not report itself:
+ * - Marking a peer PFAIL is caused by whatever kept that peer from replying.
+ * - Marking a peer FAIL is caused by the PFAIL marks that the nodes had set on it.
+ * - Accepting a FAIL message is caused by the sender's own FAIL mark.
+ * - A vote is caused by the request for it, and an election win by its votes.
  *
- * Invariant: records are keyed by cluster node ID, so they survive that node's restart. The PFAIL and FAIL marks that a
- * process has set on other nodes are discarded when it exits.
+ * Invariant: a record about a node is keyed by its cluster node ID, so the record survives a restart of that node. When
+ * a process exits, the PFAIL and FAIL marks that it had set on other nodes are discarded.
  */
 import { type Bytes, CLUSTER_BY_HAND, type CauseId, type ClusterNote, type Note } from '../../../engine/index.ts';
 import type { DisruptionLog } from './disruptionLog.ts';

@@ -1,7 +1,7 @@
 /**
- * Collects the decisions of a run and their causes. When a node finds a peer unresponsive, it reports the last message
- * that it received from the peer. This module adds what blocked the next message: a later fault, action or process
- * exit.
+ * Collects the decisions that nodes make in a run, such as marking a peer down, and their causes. When a node finds a
+ * peer unresponsive, it reports only the last message that it received from the peer. This module adds what blocked the
+ * next message: a later fault, operator action or process exit.
  *
  * Invariant: the records are the same whether or not a trace is written.
  */
@@ -33,7 +33,10 @@ export class DecisionLog implements CauseRecords {
     this.cluster = new ClusterCauses(world);
   }
 
-  /** Returns an instrumentation event's causes, extended with those found here. Empty if there are none to add. */
+  /**
+   * Returns the causes that `note` itself lists, plus the faults and earlier decisions that this log finds behind it.
+   * Returns an empty list if the log finds nothing to add.
+   */
   because(process: SimProcess, note: Note): readonly CauseId[] {
     switch (note.kind) {
       case 'sentinel':

@@ -57,7 +57,7 @@ export class DisruptionLog {
     this.changes.lastAt = at;
   }
 
-  /** Returns the last fault injected before the given time, for use as `since` in `whySilent`. */
+  /** Returns the event ID of the last fault injected before `at`, for use as `since` in `whySilent`. */
   lastBefore(at: number): CauseId {
     return this.entries.findLast((entry) => entry.at < at)?.event ?? NO_CAUSE;
   }
@@ -67,9 +67,9 @@ export class DisruptionLog {
   }
 
   /**
-   * Explains why `observer` has received no message from `observed` since the record `since`. Returns every fault
-   * between them that was injected after that record, is still active, or ended after it. Packets in flight still
-   * arrive after an injection, so a fault injected before `since` can be the cause.
+   * Explains why `observer` has received no message from `observed` since the trace event `since`. Returns every fault
+   * on either process or on the path between them that was active at some time after that event. This includes faults
+   * injected before `since`, because packets that were already in flight still arrive after a fault begins.
    */
   whySilent(observer: SimProcess, observed: SimProcess, since: CauseId): readonly Disruption[] {
     return this.entries.filter(

@@ -1,9 +1,9 @@
 /**
  * The invariants that account for every lock hold, queue element and counter increment.
  *
- * - `lock-mutual-exclusion`: no two clients consider themselves holders of one lock at the same time. A hold lasts from
- *   the reply until the client requests the release, or until its lease, counted from the request, expires. No fencing
- *   is assumed.
+ * - `lock-mutual-exclusion`: no two clients consider themselves holders of one lock at the same time. A client holds a
+ *   lock from the reply that grants it until the client requests the release, or until the lease expires. The lease is
+ *   counted from when the client sent its request. No fencing is assumed.
  * - `queue-no-loss`: every acknowledged element was delivered, ends up in the queue or a consumer's processing list, or
  *   may have been taken by a pop whose reply was lost.
  * - `queue-no-duplicates`: no element is delivered twice, or is still in the queue after its delivery.

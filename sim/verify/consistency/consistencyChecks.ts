@@ -1,6 +1,6 @@
 /**
- * The consistency checks by name. They run only if the scenario names them: few of them survive an asynchronous
- * failover, and that alone must not make a run fail.
+ * Creates the consistency checks by name. A check runs only if the scenario names it. A failover with asynchronous
+ * replication violates most of these checks, and that alone must not make a run fail.
  */
 import { History } from '../../client/history.ts';
 import type { HistoryCheck } from '../check.ts';

@@ -1,7 +1,7 @@
 /**
- * Decides linearizability without a search, in the time of a sort, if all values are unique. Workloads write unique
- * values, so this covers all registers and sets, and all queues except a few with unanswered pops.
- * `test/simulation/linearizability.test.ts` compares the results with a brute-force search.
+ * Decides linearizability in O(n log n) time, without a search, if all written values are unique. Workloads write
+ * unique values, so this covers all registers and sets. It also covers all queues, except a few in which a pop got no
+ * reply. `test/simulation/linearizability.test.ts` compares the results with a brute-force search.
  */
 import type { Call } from '../../client/call.ts';
 import { decideQueue } from './fifoQueue.ts';

@@ -3,9 +3,10 @@
  * element is popped before its push, or twice; two elements are popped in the wrong order; a pop finds the queue empty
  * when it cannot have been. Elements that remain at the end count as popped last, in order.
  *
- * A missing element may have been taken by a pop that got no reply. Its deadline is the first known pop of any element
- * pushed after it. Unanswered pops are assigned earliest deadline first; if that fails, no assignment works. Only
- * histories with both empty replies and unanswered pops need a search.
+ * An element that no call returned may have been taken by a pop that got no reply. Such an element has a deadline: it
+ * must have left the queue before the first known pop of any element that was pushed after it. The unanswered pops are
+ * matched with these elements, earliest deadline first. If that matching fails, every other matching fails too. A
+ * search is needed only if a history has both unanswered pops and pops that found the queue empty.
  *
  * Invariant: the calls returned as a counterexample are not linearizable even on their own.
  * Source: Henzinger, Sezgin and Vafeiadis, "Aspect-Oriented Linearizability Proofs" (2013), for the patterns.
@@ -165,7 +166,7 @@ const findReordering = (taken: readonly Element[]): readonly Call[] | null => {
 
 /**
  * Matches each element that vanished from the queue with a pop that got no reply and may have taken it. Returns a
- * counterexample if there are too few such pops in time.
+ * counterexample if too few such pops were sent early enough.
  */
 const assign = (
   elements: readonly Element[],

@@ -1,7 +1,8 @@
 /**
- * Decides the linearizability of grow-only sets without a search. Of any two reads, one must contain the other, so
- * reads can be sorted by size and each add placed between two of them. This divides the calls into ordered blocks. A
- * violation is a call that completed before a call of an earlier block began.
+ * Decides the linearizability of grow-only sets without a search. Of any two reads, one must contain all members of the
+ * other. The reads can therefore be sorted by size, and each add placed just before the first read that saw its member.
+ * This divides the calls into blocks that must take effect in order. The history is not linearizable if a call
+ * completed before a call of an earlier block began.
  *
  * Invariant: the calls returned as a counterexample are not linearizable even on their own.
  */

@@ -11,8 +11,8 @@ import { grouped } from './model.ts';
 import { elementOf, itemsOf, valueWritten } from './models.ts';
 
 /**
- * Returns the first value that no client wrote (`problem`) and the number of keys checked (`compared`). Skips keys that
- * the ledger tracks or that the plan changed.
+ * Returns the first value that no client wrote (`problem`) and the number of keys checked (`compared`). Skips the keys
+ * whose writes the write ledger tracks one by one, and the keys that a plan step changed (`isChanged`).
  */
 export const inventedValues = (
   history: History,

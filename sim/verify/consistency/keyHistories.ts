@@ -1,6 +1,7 @@
 /**
- * Collects all calls to each key in one format for the consistency checks: ledger-tracked writes, other workloads'
- * calls, readers' reads and the final read.
+ * Collects all calls to each key in one format for the consistency checks. The calls come from the writes that the
+ * write ledger tracks, from other workloads, from `reader` clients, and from the read of all keys at the end of the
+ * run.
  */
 import { type Bytes, type Micros, NO_CAUSE, micros } from '../../../engine/index.ts';
 import type { Call, CallResult, DataModel } from '../../client/call.ts';
@@ -11,7 +12,7 @@ import type { ClientSpec } from '../../scenario.ts';
 import type { FinalReadResult } from '../ledger/finalRead.ts';
 import { itemsOf } from './models.ts';
 
-/** The client name under which the final read is recorded. */
+/** The client name under which the read of all keys at the end of the run is recorded. */
 export const FINAL_READER = 'reader';
 
 export interface KeyHistory {

@@ -6,8 +6,9 @@
  *     judge(registerModel, calls)    // { verdict: 'illegal', refutation: [write a, write b, read a], … }
  *
  * Invariant: the verdict depends neither on the order in which calls are given nor on the machine's speed.
- * `fastPaths.ts` decides without a search, `search.ts` searches, `refute.ts` finds the calls to show, `models.ts` has
- * the kinds of keys.
+ *
+ * `fastPaths.ts` decides the common cases without a search, and `search.ts` handles the rest. `refute.ts` shrinks a
+ * counterexample, and `models.ts` defines the behaviour of each data type.
  */
 import type { Call } from '../../client/call.ts';
 import { decideFast } from './fastPaths.ts';

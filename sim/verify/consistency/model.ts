@@ -1,6 +1,6 @@
 /**
- * What the linearizability checker must know of a kind of key: its state, what each call does to the state, and which
- * calls can be left out. The five kinds are in `models.ts`.
+ * Describes a data type, such as a register or a queue, to the linearizability checker: its state, what each call does
+ * to the state, and which calls can be ignored. The five models are in `models.ts`.
  *
  * Invariant: removing calls with `essential` or `without` keeps a linearizable history linearizable. So if the
  * remaining calls are not linearizable, neither is the whole history.
@@ -10,7 +10,10 @@ import type { Call, DataModel } from '../../client/call.ts';
 export interface Model {
   readonly name: DataModel;
   readonly initial: string;
-  /** Returns the state after the call, or null if its reply is impossible in this state. Open calls have no reply. */
+  /**
+   * Returns the state after the call, or null if the call's reply is impossible in this state. A call whose outcome is
+   * unknown has no reply to check.
+   */
   step(state: string, call: Call): string | null;
   /**
    * Drops calls that were not executed, and unanswered calls that change nothing or whose effect was never observed.

@@ -161,7 +161,8 @@ const NEVER = 4_503_599_627_370_496;
 const leftAt = (calls: readonly Call[]): ((push: Call) => Span | null) => {
   const spans = new Map<Bytes, Span>();
   const isAnyOpen = calls.some((call) => call.what === 'pop' && isOpen(call));
-  // Ignore the final read if a pop is unanswered, because that pop may have taken any element that the read saw.
+  // Ignore the final read if a pop is unanswered. That pop may take effect at any time, so it may have taken any
+  // element that the read saw.
   const last = isAnyOpen ? undefined : calls.findLast((call) => call.what === 'read' && isOk(call));
   itemsOf(last?.result ?? null).forEach((item, index) =>
     spans.set(item, { start: IN_THE_END + index, end: IN_THE_END + index }),
@@ -215,8 +216,8 @@ const isRefused = ({ what, result, outcome }: Call): boolean =>
   what === 'acquire' && outcome === 'ok' && result === null;
 
 /**
- * The model of a lock, which is held until its release or until its lease may have expired. The clock that measures the
- * lease is unknown, so any time during a call is allowed.
+ * The model of a lock, which is held until its release or until its lease may have expired. It is unknown when exactly
+ * the server started or checked the lease, so the model allows any time between a call's request and its reply.
  */
 export const lockModel: Model = {
   ...plain,
@@ -233,7 +234,8 @@ export const lockModel: Model = {
     return `${call.argument ?? NONE}${LINE}${call.invokedAt + call.leaseMs * MICROS_PER_MS}`;
   },
   essential: (calls) => calls.filter(mayMatter),
-  // While a refused acquire remains, keep the successful ones. Otherwise a free lock would seem to be refused.
+  // Keep all successful acquires as long as the history has a refused one. Without them, the refusal would look like a
+  // violation, because the lock would appear to be free.
   without: (calls, victims) => {
     const left = calls.filter((call) => !(victims.has(call) && isRefused(call)));
     if (left.some(isRefused)) return left;

@@ -2,10 +2,12 @@
  * Searches for an order of one key's calls in which all replies are correct. A completed call takes effect at one
  * instant between its invocation and its reply. An open (unanswered) call takes effect at any later instant, or never.
  *
- * The search is depth-first over pairs of applied calls and state, and visits each pair once. The applied set is stored
- * as the first unapplied call, the few later calls that are applied, and the open calls used. Two shortcuts are safe: a
- * valid call that does not change the state is applied immediately, and equivalent open calls are applied in invocation
- * order.
+ * The search is depth-first. A search state is the set of calls applied so far together with the resulting value, and
+ * each state is visited once. The set is stored compactly: the first unapplied call, the few later calls that are
+ * already applied, and the open calls that were used.
+ *
+ * Two shortcuts are safe. A valid call that does not change the value is applied immediately, and open calls with the
+ * same effect are applied in invocation order.
  *
  * Invariant: the budget counts steps, never time; the order in which calls are given does not matter. Sources: Wing
  * and Gong, "Testing and Verifying Concurrent Objects" (1993); Lowe, "Testing for Linearizability" (2017).

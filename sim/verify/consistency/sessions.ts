@@ -9,8 +9,8 @@
  * - `writes-follow-reads`: a client that has seen a write never reads the value that its writer had read before, or
  *   anything older.
  *
- * Source: Terry et al., "Session Guarantees for Weakly Consistent Replicated Data" (1994); the last two as far as a
- * client sees them.
+ * Source: Terry et al., "Session Guarantees for Weakly Consistent Replicated Data" (1994). The last two guarantees are
+ * checked only as far as a client can observe them.
  */
 import { type Call, describeResult } from '../../client/call.ts';
 import type { History } from '../../client/history.ts';

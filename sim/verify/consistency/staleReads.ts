@@ -133,7 +133,8 @@ export const staleness = (judged: readonly JudgedRead[]): StalenessReport => {
 };
 
 /**
- * The invariant that no read was stale. It counts only if the scenario lists it, as replication does not promise it.
+ * The invariant that no read was stale. A violation fails the run only if the scenario lists this invariant, because
+ * asynchronous replication does not promise fresh reads.
  */
 export class FreshReads implements Check {
   readonly name = 'fresh-reads';

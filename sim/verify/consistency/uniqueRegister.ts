@@ -1,8 +1,10 @@
 /**
- * Decides the linearizability of registers with unique values without a search. A write and the reads of its value form
- * a cluster. A compare-and-set makes two clusters adjacent, and adjacent clusters form a chain. Of any two chains, one
- * must entirely precede the other, which is impossible if each has a call that completed before a call of the other
- * began. If there is no such pair and each chain is internally in order, the history is linearizable.
+ * Decides the linearizability of registers with unique values without a search.
+ *
+ * A write and the reads of its value form a group. A compare-and-set puts its own group directly after the group of the
+ * value that it replaced, and groups that are linked in this way form a chain. Of any two chains, one must entirely
+ * precede the other. That is impossible if each chain has a call that completed before a call of the other began. If no
+ * two chains conflict in this way, and the calls within each chain are in order, the history is linearizable.
  *
  * Invariant: the calls returned as a counterexample are not linearizable even on their own.
  * Source: Gibbons and Korach, "Testing Shared Memories" (1997), for registers whose reads identify the write they saw.
@@ -18,7 +20,10 @@ const INITIAL = '';
 interface Chain {
   /** The call that wrote each value, or null for the initial value. */
   readonly makers: readonly (Call | null)[];
-  /** The call on this chain's values that completed first, with its value's index. `begun` is the call invoked last. */
+  /**
+   * Among the calls that wrote or read this chain's values, `over` completed first and `begun` was invoked last. Each
+   * comes with the index of its value in the chain.
+   */
   readonly over: IndexedCall | null;
   readonly begun: IndexedCall | null;
 }

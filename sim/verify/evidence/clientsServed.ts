@@ -29,8 +29,9 @@ const requestsOf = ({
 ];
 
 /**
- * Evaluates `clients-served`. `firstFaultMs` is Infinity if there was no fault. `probed` is whether a probe was served,
- * which counts only without other clients. `why` returns the reason for the lack of service, if known.
+ * Evaluates `clients-served`. `firstFaultMs` is Infinity if there was no fault. `probed` is whether an availability
+ * probe was served, which is enough only if no other client recorded a request. `why` returns the reason for the lack
+ * of service, if known.
  */
 export const clientsServed = (
   history: Requests,

@@ -8,7 +8,10 @@ import type { DefectName } from '../excuses/defects.ts';
 
 type Server = Pick<SimProcess, 'name' | 'software'>;
 
-/** A result that omits the violations caused by a known defect. `withExcuses` decides whether they are tolerated. */
+/**
+ * An invariant's result without the violations that match a known server defect. `known` holds the defect and the
+ * complete result. `withExcuses` later decides whether those violations are tolerated.
+ */
 export interface ExcusableResult extends CheckResult {
   readonly known?: {
     readonly defect: DefectName;
@@ -61,8 +64,8 @@ export class DefectViolations {
 }
 
 /**
- * Returns the server if a power loss may have undone its save of a file, or else null. That requires a power loss and a
- * restart since `sinceMicros`, and a lost file rename in its directory.
+ * Returns `process` if a power loss may have undone its last save of a file, or else null. That is possible if the
+ * machine lost power and the process restarted after `sinceMicros`, and a file rename in its directory was lost.
  */
 export const ifSaveUndone = (process: SimProcess, sinceMicros: number): SimProcess | null =>
   process.startedAt > sinceMicros &&

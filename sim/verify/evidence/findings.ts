@@ -23,8 +23,9 @@ export const findingsIn = (message: Wording): readonly Wording[] =>
     : [message];
 
 /**
- * The constant part of a server's log line. An assertion keeps its file and expression, but not its line number, which
- * changes between builds. Other lines lose what they quote, their numbers and the advice to run a repair tool.
+ * Returns the part of a server's log line that is the same in every run. For a failed assertion, it keeps the file and
+ * the expression, and removes the line number, which changes between builds. From other lines, it removes quoted text,
+ * numbers and the advice to run a repair tool.
  */
 const patternOf = (line: string): string => {
   if (ASSERTION.test(line)) return line.replace(ASSERTION, '$1 $2');

@@ -1,4 +1,7 @@
-/** Builds the evidence for a lost write: its execution, its acknowledgement, its copies and how each was lost. */
+/**
+ * Builds the evidence for a lost write: where it was executed, when it was acknowledged, which nodes had it, and how
+ * each of them lost it.
+ */
 import { operationText } from '../../client/operationText.ts';
 import type { CauseStep, EvidenceEvent, LostWrite, ViolationReport } from '../../report.ts';
 import { type Phrase, phrase, renderMessage } from '../../text/phrase.ts';

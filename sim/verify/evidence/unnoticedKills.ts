@@ -5,8 +5,8 @@ import type { Expectations } from '../../scenario.ts';
 import type { NodeView } from '../views/nodeView.ts';
 
 /**
- * The invariants about failovers. If a scenario expects a verdict for any of them, a kill that causes no failover is
- * not reported as a failure.
+ * The invariants about failovers. Normally a run fails if killing a primary causes no failover. It does not fail for
+ * that reason if the scenario expects a verdict for one of these invariants.
  */
 const ABOUT_FAILOVERS: readonly string[] = [
   'one-vote-per-epoch',

@@ -25,12 +25,15 @@ import { type StalledWorld, clockWentBack } from './stalledWorld.ts';
 import { newerSnapshots } from './versionExcuse.ts';
 import { dataAgeLimitMs } from '../watch/configuredChecks.ts';
 
-/** The time allowed for an election, in node timeouts: two to detect the failure and four until a retry. */
+/**
+ * The time allowed for an election, in multiples of `cluster-node-timeout`: two to detect the failure, and four until
+ * the election is retried.
+ */
 const ELECTION_TIMEOUTS = 6;
 
 /**
- * Returns why a cluster's violation of `check` was unavoidable, or null. `config-epochs-unique` is never excused,
- * because two running primaries always converge on different epochs.
+ * Returns why a cluster's violation of the invariant `check` was unavoidable, or null. A violation of
+ * `config-epochs-unique` is always avoidable, because two running primaries always converge on different epochs.
  */
 export const clusterExcuse = (check: string, world: StalledWorld, state: FinalState): Wording | null =>
   check === 'config-epochs-unique'
@@ -53,7 +56,7 @@ const ownersOf = (clusterNodes: readonly ClusterView[]): readonly ClusterView[] 
   const living = clusterNodes.filter((view) => view.isAlive && view.slotOwners.size > 0);
   const assigned = ({ slotOwners }: ClusterView): number => [...slotOwners.values()].reduce((sum, one) => sum + one, 0);
   // Prefer the slot map with the most assigned slots, since a node with gaps has missed an update. On a tie, prefer the
-  // node that imports fewer slots, since it ignores updates for them.
+  // node that is importing fewer slots, because a node ignores updates for the slots that it imports.
   const [witness] = living.sort(
     (left, right) => assigned(right) - assigned(left) || left.importing.length - right.importing.length,
   );
@@ -119,8 +122,9 @@ const outdatedWin = (world: StalledWorld, { clusterNodes }: FinalState): Wording
 };
 
 /**
- * Explains an outage caused by an interrupted import. A node ignores claims for a slot that it is importing, so it
- * never learns if the source is replaced. With `cluster-require-full-coverage` it then stops serving its own slots.
+ * Explains an outage caused by an interrupted slot import. A node ignores ownership claims for a slot that it is
+ * importing, so it never learns that the slot's source node was replaced. With `cluster-require-full-coverage`, the
+ * importing node then stops serving its own slots too.
  */
 const stillImporting = (check: string, { defects }: StalledWorld, { clusterNodes }: FinalState): Wording | null => {
   const living = clusterNodes.filter(({ isAlive }) => isAlive);
@@ -140,9 +144,10 @@ const stillImporting = (check: string, { defects }: StalledWorld, { clusterNodes
 };
 
 /**
- * Explains a slot left unowned by two simultaneous migrations in opposite directions. The target takes the slot, then
- * receives a stale claim from the source, which has a newer epoch from the other migration. The target gives the slot
- * back, and the source is then ordered to give it up. No node claims it after that, and Redis does not recover.
+ * Explains a slot left without an owner by two simultaneous migrations in opposite directions. The target takes the
+ * slot. It then receives an outdated claim to the slot from the source, whose epoch is higher because of the other
+ * migration. The target therefore gives the slot back, and the source is then ordered to give the slot up. No node
+ * claims the slot after that, and Redis does not recover.
  */
 const unclaimed = ({ clusterNodes }: FinalState): Phrase | null => {
   const living = clusterNodes.filter(({ isAlive }) => isAlive);
@@ -183,7 +188,8 @@ const leftMigrating = ({ strikes, refusals }: StalledWorld, { clusterNodes }: Fi
 /** Explains an outage in which a node was promoted while being removed, so the others forgot it and its slots. */
 const removedOwner = ({ strikes, claimants }: StalledWorld, { clusterNodes }: FinalState): Phrase | null => {
   const removed = strikes.flatMap(({ entry, targets = [] }) => (entry.do === 'removeNode' ? targets : []));
-  // Another node may have claimed the same slots later, without the removed node learning of it.
+  // Also use each node's own slot map. Another node may have claimed the removed node's slots later, without the
+  // removed node learning of it.
   const ownersByOwnMap = clusterNodes.filter(({ id, slotOwners }) => id !== null && slotOwners.has(id));
   const owner = [...claimants(), ...ownersByOwnMap].find(({ name }) => removed.includes(name));
   return owner === undefined ? null : phrase('stall.removedOwner', { node: owner.name });

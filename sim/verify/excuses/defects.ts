@@ -67,8 +67,8 @@ export class DefectTracker {
   }
 
   /**
-   * Returns whether the defect is tolerated on any of these servers, and if so adds it to the report. Call this only
-   * once its symptom is proven.
+   * Returns whether the defect is tolerated on any of these servers, and if so adds the defect to the report. Call this
+   * only when the run has definitely shown the defect's symptom.
    */
   excuses(name: DefectName, ...processes: readonly Pick<SimProcess, 'name' | 'software'>[]): boolean {
     const affected = processes.filter((process) => this.wouldExcuse(name, process));

@@ -1,6 +1,6 @@
 /**
- * Determines why sentinels cannot promote a data node, from the replicas listed in their configuration files and the
- * age of its data when its primary went down. Source: sentinelSelectSlave of Redis 7.0.
+ * Determines why sentinels cannot promote a data node. It looks at whether the sentinels' configuration files list the
+ * node, and at how old the node's data was when its primary went down. Source: sentinelSelectSlave of Redis 7.0.
  */
 import { commandText } from '../../schema/commandWords.ts';
 import { type Bytes, SENTINEL_DIRECTIVE, bytes } from '../../../engine/index.ts';
@@ -71,7 +71,10 @@ const unknownAddress = (
   return isKnown ? null : phrase('stall.unknownAddress', { node: view.name, address: view.process.machine.address });
 };
 
-/** Explains a node forgotten by SENTINEL RESET, after which a sentinel learns only of a running primary's replicas. */
+/**
+ * Explains a node that a sentinel forgot through SENTINEL RESET. After a reset, a sentinel rediscovers only the
+ * replicas of a running primary.
+ */
 export const forgottenByReset = (
   world: StalledWorld,
   { views, sentinels, settledFrom }: Pick<FinalState, 'views' | 'sentinels' | 'settledFrom'>,

@@ -1,7 +1,8 @@
 /**
- * Decides whether a stall (no service or no agreement after the recovery phase) was unavoidable. The proof, called an
- * excuse, comes from the final state: which processes are permanently down, which roles were set manually, and how many
- * votes were needed. A stall without a proof is a violation.
+ * Decides whether a stall was unavoidable. A stall means that the deployment does not serve, or that its nodes still
+ * disagree, after the faults have ended and it has had time to recover. The proof, called an excuse, comes from the
+ * final state: which processes are permanently down, which roles were set manually, and how many votes were needed. A
+ * stall without a proof is a violation.
  *
  * Invariant: every proof names the processes concerned. A merely likely reason is not enough.
  */
@@ -33,12 +34,15 @@ import type { NodeView } from '../views/nodeView.ts';
 import { versionExcuse } from './versionExcuse.ts';
 
 /**
- * How long after the last fault a backward clock jump must still delay a server's timers to justify a late recovery.
- * The recovery deadlines already allow for shorter delays.
+ * A clock that was set back justifies a late recovery only if it still delays a server's timers this long after the
+ * last fault. The recovery deadlines already allow for shorter delays.
  */
 const DELAY_MS_MIN = 5000;
 
-/** The `rdb-key-save-delay` from which a save counts as slow. A few dozen keys then outlast a short `repl-timeout`. */
+/**
+ * The lowest `rdb-key-save-delay` at which a save counts as slow. At this delay, saving a few dozen keys takes longer
+ * than a short `repl-timeout`.
+ */
 const SLOW_SAVE_MICROS = 100_000;
 
 /** The invariants that depend on the servers' timers having fired by the end of the run. */
@@ -63,14 +67,16 @@ export interface NamedResult extends ExcusableResult {
   /** Whether this is a `sometimes` assertion, which needs to hold in only one run of a campaign. */
   readonly isSometimes?: true;
   /**
-   * The servers that this check found to fail at every start, and why. The resulting outages are not further failures.
+   * The servers that this invariant found to fail at every start, each with the reason. They count as permanently down,
+   * so the outages that they cause are not reported as additional failures.
    */
   readonly failingStarts?: ReadonlyMap<SimProcess, Phrase>;
 }
 
 /**
- * Looks for a proof that each liveness violation was unavoidable, and adds the result `stall-is-excusable`. If the
- * scenario lists that invariant, a proven violation becomes `not exercised`; otherwise it stays `violated`.
+ * Looks for a proof that each liveness violation was unavoidable, and adds a result for the invariant
+ * `stall-is-excusable`. `isAsked` is whether the scenario lists that invariant. If it does, a violation that was proven
+ * unavoidable gets the verdict `not exercised`. Otherwise its verdict stays `violated`.
  */
 export const withExcuses = (
   found: readonly NamedResult[],
@@ -123,8 +129,8 @@ export const withExcuses = (
 };
 
 /**
- * Decides whether the violations that match a known Redis defect count. They are ignored only if the defect is
- * tolerated on every server that shows them; otherwise they are added to the result.
+ * Applies the known Redis defects to an invariant's result. Violations that match a defect are ignored only if that
+ * defect is tolerated on every server that shows them. Otherwise they are added to the result.
  */
 const withKnownDefect = ({ known, ...result }: NamedResult, { defects }: StalledWorld): NamedResult => {
   if (known === undefined) return result;

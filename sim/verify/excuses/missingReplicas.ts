@@ -1,7 +1,8 @@
 /**
  * Explains why replicas do not replicate from the primary that sentinels chose, and why that primary may then refuse
- * writes. Sentinels leave another node's replica alone for `failover-timeout` (default: three minutes), during which it
- * does not count towards `min-replicas-to-write`.
+ * writes. If a replica replicates from the wrong node, sentinels wait for `failover-timeout` (default: three minutes)
+ * before they reconfigure it. Until then, the replica does not count towards the chosen primary's
+ * `min-replicas-to-write`.
  *
  * Source: sentinelRefreshInstanceInfo in sentinel.c of Redis 7.0.
  */

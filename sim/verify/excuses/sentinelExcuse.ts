@@ -1,7 +1,7 @@
 /**
- * Proves why sentinels could not restore service: too few remain, the remaining ones are in TILT, no replica can be
- * promoted, the chosen replica is out of memory, or they are waiting after a recent attempt. The primary must also be
- * unable to recover automatically, since otherwise no failover was needed.
+ * Proves why sentinels could not restore service. The reasons are: too few sentinels remain, the remaining ones are in
+ * TILT, no replica can be promoted, the chosen replica is out of memory, or the sentinels must wait after a recent
+ * failover attempt. The primary must also be unable to recover automatically, since otherwise no failover was needed.
  *
  * Source: Redis 7.0 sentinel.c, sentinelGetLeader, sentinelSelectSlave and sentinelStartFailoverIfNeeded, for what a
  * failover needs.
@@ -49,8 +49,9 @@ const resetAsLeader = ({ sentinels }: FinalState): Phrase | null => {
 };
 
 /**
- * Explains a node that sentinels lost through a wrong DNS answer. A sentinel resolves a name when it adds the node, and
- * keeps the address while it responds. It then monitors the wrong node, and misses the right one and its replicas.
+ * Explains a node that sentinels lost through a wrong DNS reply. A sentinel resolves a node's name when it adds the
+ * node, and keeps that address as long as a server responds there. After a wrong reply, it therefore monitors the wrong
+ * node, and misses the right node and its replicas.
  */
 export const misledByDns = (
   check: string,
@@ -70,11 +71,15 @@ export const misledByDns = (
 };
 
 /**
- * Explains running sentinels that report two different primaries with the same config epoch, which only a higher epoch
- * would resolve. Redis can reach this state with one leader per epoch. While leader A waits for its replicas, it learns
- * of a newer failover back to the primary that it is replacing. A already has that address, so it adopts only the
- * epoch. At `failover-timeout` it switches to its own choice, under that epoch. Other invariants detect real double
- * votes and double leaders. Source: sentinelProcessHelloMessage, sentinelFailoverDetectEnd.
+ * Explains running sentinels that report two different primaries with the same config epoch. Only a higher epoch would
+ * resolve that. Redis can reach this state even with one leader per epoch:
+ * 1. Leader A has promoted a replica, and is waiting for the other replicas to be reconfigured.
+ * 2. A learns of a newer failover back to the primary that A is replacing.
+ * 3. A still has that primary's address, so it adopts only the newer epoch.
+ * 4. At `failover-timeout`, A switches to the replica that it promoted, but keeps the newer epoch.
+ *
+ * Other invariants detect real double votes and double leaders.
+ * Source: sentinelProcessHelloMessage, sentinelFailoverDetectEnd.
  */
 const dividedEpoch = ({ defects }: StalledWorld, { sentinels }: FinalState): Wording | null => {
   const living = sentinels.filter((view) => view.isAlive);
@@ -178,7 +183,7 @@ const failsOverBlindly = (world: StalledWorld, { sentinels }: FinalState): Phras
 /** How long a failover counts as recent: sentinels need up to this time to turn the old primary into a replica. */
 const RECENT_MS = 20_000;
 
-/** Returns a reason if too few sentinels can act, counting those in TILT and those whose clock went back as unable. */
+/** Returns a reason if too few sentinels can act. A sentinel cannot act if it is in TILT or its clock was set back. */
 const tilted = (world: StalledWorld, { sentinels }: FinalState): Phrase | null => {
   const idle = (view: SentinelView): Phrase | null =>
     view.isTilted ? phrase('stall.tilt', { node: view.name }) : clockWentBack(world, view);

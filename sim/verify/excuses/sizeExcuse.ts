@@ -1,4 +1,7 @@
-/** Explains a failure to recover at a declared dataset size, where every sync or load is interrupted. */
+/**
+ * Explains a failure to recover in which the dataset, at the size that the user declared, is so large that every sync
+ * or load is interrupted.
+ */
 import { type Wording, joinMessages } from '../../text/phrase.ts';
 import { loopPhrase } from '../../results/outcomeText.ts';
 import type { FinalState } from '../check.ts';

@@ -32,14 +32,14 @@ export interface StalledWorld {
   readonly nowMs: number;
   /** When a fault or an action last began or ended. */
   readonly changedMs: number;
-  /** Servers that never finish loading or syncing at the declared size. */
+  /** The servers that never finish loading or syncing, given the dataset size that the user declared. */
   readonly loops?: readonly SyncLoop[];
 }
 
 /**
- * Returns a reason if the server is stuck after a failed AOF fsync. It refuses writes and replies MISCONF to PING until
- * an fsync succeeds. But it fsyncs only when there is something to write, and a rewrite does not help, so the state can
- * be permanent.
+ * Returns a reason if the server is stuck after a failed AOF fsync. The server refuses writes and replies MISCONF to
+ * PING until an fsync succeeds. That may never happen: the server fsyncs only when it has something to write, and an
+ * AOF rewrite does not clear the error.
  * Source: flushAppendOnlyFile and writeCommandsDeniedByDiskError of Redis 7.0; compared with redis-server 7.0.15 on a
  * failing disk.
  */

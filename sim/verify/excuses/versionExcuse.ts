@@ -14,8 +14,8 @@ export const versionOf = ({ topology }: Pick<StalledWorld, 'topology'>, { name, 
 /** Returns the version mismatches that explain a violation, or null if some node is behind for another reason. */
 export const versionExcuse = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   if (check !== 'convergence' && check !== 'one-writable-primary' && check !== SYNCS_CHECK) return null;
-  // Without a serving primary, every node counts as out of sync. Repeated syncs, however, can come only from
-  // disconnected replicas, so consider only those.
+  // Without a serving primary, every node would count as out of sync. For the `syncs-end` invariant, consider only the
+  // disconnected replicas, because only they can be syncing repeatedly.
   const isBehind = (view: NodeView): boolean =>
     check === SYNCS_CHECK && state.serving.primaries.length === 0
       ? view.role === 'replica' && view.sync !== 'connected'

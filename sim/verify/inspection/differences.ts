@@ -1,8 +1,9 @@
 /**
- * Compares a dataset with a copy of it, and reports the differences. Keys and hash fields that are about to expire by
- * either clock are not compared.
+ * Compares a dataset with a copy of it, such as a replica's, and reports the differences. Keys and hash fields are not
+ * compared if they are about to expire by the clock of either server.
  *
- * Invariant: a result's first statement names the aspect and the type but no key, because failures are grouped by it.
+ * Invariant: the first sentence of a result says what differs and in which Redis type, but names no key. Failed runs
+ * are grouped by that sentence, so it must not vary with the key.
  */
 import { formatToken } from '../../client/history.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';

@@ -94,7 +94,8 @@ export function* compareSentinelLists(
       for (const { name: other, process } of expected) {
         const count = listed.filter((candidate) => candidate === process).length;
         if (count === 0) differences.push(phrase('list.noMember', { node: sentinel.name, other }));
-        // Allow duplicates after disk damage: a node that lost its configuration announces its IP instead of its name.
+        // Allow duplicates after disk damage. A node that lost its configuration announces its IP address instead of
+        // its host name, so a sentinel lists it under both.
         else if (count > 1 && !process.machine.disk.isDamaged)
           differences.push(phrase('list.twice', { node: sentinel.name, other, count }));
       }

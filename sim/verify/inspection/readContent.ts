@@ -1,5 +1,5 @@
 /**
- * How the content of each type is read, in a form that does not depend on its encoding or on the node.
+ * Reads the content of each Redis type, in a form that does not depend on the value's encoding or on the node.
  *
  * Consumer and delivery times, consumers without pending entries, and a vector set's graph are ignored, because servers
  * do not replicate them. DUMP is not used, since equal values can have different dumps.

@@ -1,9 +1,9 @@
 /**
  * Invariant `replica-data-matches`: at the end, a replica that is in sync with its primary has the same data.
  *
- * The two are read one after the other, so a difference counts only if a second read shows it too. Not compared:
- * replicas that are writable or evict on their own, and the keys of a slot that the primary is importing, which the
- * replicas of Redis 8.8 do not list.
+ * The primary and the replica are read one after the other, so a difference counts only if a second read shows it too.
+ * Replicas that are writable or evict on their own are not compared. Nor are the keys of a slot that the primary is
+ * importing, because the replicas of Redis 8.8 do not list them.
  */
 import { type Bytes, keySlot } from '../../../engine/index.ts';
 import { type AdminScript, sleepFor } from '../../client/cluster/clusterAdmin.ts';
@@ -61,7 +61,10 @@ const defectOf = ({ primary, replica }: ComparedReplica, { aspect }: Difference)
   return aspect === 'expiry' ? 'relativeExpiry' : null;
 };
 
-/** Builds the result of `replica-data-matches`. `nodes` are all data nodes, since data may have passed through any. */
+/**
+ * Builds the result of `replica-data-matches`. `nodes` must list all data nodes, because the data may have passed
+ * through any of them, and a known defect of any of them can explain a difference.
+ */
 export const replicaDataMatches = (
   compared: readonly ComparedReplica[],
   nodes: readonly NodeView[],

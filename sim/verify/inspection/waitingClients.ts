@@ -1,10 +1,11 @@
 /**
- * Invariant `no-stuck-clients`: after recovery, no client still waits for something that has happened.
+ * Invariant `no-stuck-clients`: after recovery, no client is still blocked on a condition that is already met, such as
+ * a BLPOP on a list that has elements.
  *
- * The check examines the closed-loop `commands` clients that a server lists as blocked. A connection that died
- * unnoticed is not the server's fault. A client counts as stuck only if the reason still holds some seconds later and
- * the server is not paused. Only the server knows which ID `$` resolved to, so such a read is not compared with the
- * stream's entries.
+ * The check examines the clients of kind `commands` that wait for each reply before they send more. It covers only
+ * those that a server lists as blocked, because a connection that died unnoticed is not the server's fault. A client
+ * counts as stuck only if its condition is still met some seconds later and the server is not paused. A stream read
+ * that starts at `$` is not compared with the stream's entries, because only the server knows which ID `$` stood for.
  */
 import { type Bytes, ErrorReply, INFO_REPLICATION, keySlot } from '../../../engine/index.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';

@@ -1,6 +1,6 @@
 /**
- * Invariant: a cluster replica is elected only with the votes of a majority of the primaries that it knows. Both its
- * own count and the votes that the primaries reported must reach that majority.
+ * Invariant: a cluster replica is elected only with the votes of a majority of the primaries that it knows. Two counts
+ * must reach that majority: the votes that the replica counted, and the votes that the primaries reported casting.
  *
  * A manual takeover needs no votes, and its `leader` event is marked as forced. A replica that promotes itself again
  * with the same votes shows a known Redis defect: see `electionWins.ts`.

@@ -1,8 +1,9 @@
 /**
  * Invariant: two nodes at the same replication ID and offset have the same data, compared by digest. A node that
- * continues under a new ID keeps its data. Not compared: nodes that skipped part of the stream for lack of memory, any
- * data under those nodes' IDs, and a node that has just loaded the snapshot of a FLUSHALL or of a node emptied by
- * CLUSTER RESET.
+ * continues under a new ID keeps its data. The following are not compared:
+ * - a node that skipped part of the replication stream for lack of memory;
+ * - any data under a replication ID that such a node used as a primary;
+ * - a node that has just loaded a snapshot saved by FLUSHALL, or by a node that CLUSTER RESET had emptied.
  */
 import {
   type Bytes,
@@ -137,7 +138,8 @@ export class EqualOffsetEqualData implements Check {
       if (leads) this.divergedIds.add(note.id);
       return;
     }
-    // A primary drops expired keys while loading, and only afterwards replicates their deletions one by one.
+    // A primary drops expired keys while loading, and only afterwards replicates their deletions one by one. Its
+    // digests from that instant do not match their offsets, so keep only the last one.
     if (note.kind === 'history' && note.reason === 'load') this.loadedAt.set(view, view.process.kernel.now);
     else if (leads && this.loadedAt.get(view) === view.process.kernel.now && note.kind === 'stream')
       this.histories.delete(note.id);

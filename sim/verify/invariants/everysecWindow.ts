@@ -1,11 +1,13 @@
 /**
  * Invariant: with `appendfsync everysec`, a power loss loses only writes acknowledged within a window before it.
  *
- * The window is two seconds plus four times the disk's slowest fsync. The two seconds allow for an fsync that starts at
- * the first of ten ticks in a new second, and may have to wait for a running fsync. The four fsyncs are the running
- * one, the one for the write, and two that block the process when a rewrite begins and writes its manifest. Not
- * checked: paused or slowed nodes, machines whose clock was changed, and disks that ignore fsync. While writes fail,
- * Redis does not fsync earlier writes either.
+ * The window is two seconds plus four times the disk's slowest fsync. Two seconds are needed because an fsync starts
+ * only at the first timer tick of a new second (there are ten ticks a second), and may have to wait for a running
+ * fsync. The four fsyncs are the one that is already running, the one for the write, and two that block the process
+ * when an AOF rewrite begins and writes its manifest.
+ *
+ * Not checked: paused or slowed nodes, machines whose clock was changed, and disks that ignore fsync. Nor is a node
+ * checked while its AOF writes fail, because Redis then does not fsync its earlier writes either.
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
 import type { History, Operation } from '../../client/history.ts';

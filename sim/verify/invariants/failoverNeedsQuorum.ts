@@ -11,7 +11,10 @@ import { observe, observeVote, observeWin } from '../evidence/observations.ts';
 
 /** What one sentinel knows of one primary. */
 interface OdownState {
-  /** The old primary in the first `+switch-master` since ODOWN. The event is logged even if the switch fails on DNS. */
+  /**
+   * The old primary that the sentinel named in its first `+switch-master` event since ODOWN. A sentinel logs that event
+   * even if the switch then fails because of a DNS error.
+   */
   left?: Bytes | null | undefined;
   /** The number of sentinels that agree that the primary is down, or null if it is not ODOWN. */
   agreeing: number | null;

@@ -60,7 +60,10 @@ export class HistoryPrefix implements Check {
     this.origins.set(id, observe(view, what));
   }
 
-  /** What the primary has produced from the offset `from` on, and what the replica has applied there. */
+  /**
+   * Returns the evidence for a mismatch in the replication stream: what the primary produced from the offset `from` on,
+   * and what the replica applied at the same offsets.
+   */
   private observeStreams(
     view: NodeView,
     { id, offset: to, chunk }: StreamNote,

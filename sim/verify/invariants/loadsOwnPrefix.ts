@@ -1,8 +1,8 @@
 /**
- * Invariant: however a process ended, its next start loads one of the node's own earlier states, with the data that it
- * had then. Data is compared only for AOFs, since a primary drops expired keys when it loads a snapshot. A snapshot
- * received in a full sync counts as the node's own, as does its predecessor's volume in a rolling update. Disks that
- * corrupt files or ignore fsync are not checked.
+ * Invariant: however a process ended, its next start loads one of the node's own earlier states, with the data that the
+ * node had then. Data is compared only for AOFs, since a primary drops expired keys when it loads a snapshot. A
+ * snapshot received in a full sync counts as one of the node's own states. So do the files that a pod inherits from the
+ * pod that it replaces in a rolling update. Disks that corrupt files or ignore fsync are not checked.
  */
 import type { Bytes, CauseId, HistoryNote, Note } from '../../../engine/index.ts';
 import { bytes } from '../../../engine/index.ts';

@@ -3,7 +3,8 @@
  * attached. A replica is attached from when the primary grants it a sync until the primary drops it. Redis counts only
  * replicas with a recent ACK. Instrumentation events do not show ACKs, so this check is weaker than Redis's rule.
  *
- * An unblocked command runs without a second check of the limit, so only non-blocking commands are checked.
+ * Only non-blocking commands are checked, because Redis does not check `min-replicas-to-write` again when it unblocks a
+ * command.
  * Source: processCommand, refreshGoodSlavesCount in Redis 7.0.
  */
 import type { CauseId, Note } from '../../../engine/index.ts';

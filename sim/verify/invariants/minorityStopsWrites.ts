@@ -1,13 +1,15 @@
 /**
- * Invariant: a primary that cannot reach a majority of the primaries stops taking writes after one and a half node
- * timeouts and two ticks of its timer. That is the latest: it sends a ping half a timeout after the last pong, and
- * waits a whole timeout for the answer. In a one-way partition, gossip that still arrives counts as a pong. It can
- * arrive for one more timeout, until the other nodes have closed their links.
+ * Invariant: a primary that cannot reach a majority of the primaries stops accepting writes within one and a half node
+ * timeouts plus two ticks of its timer. This is the worst case: the primary sends a ping half a timeout after the last
+ * pong, and waits a whole timeout for the reply. A one-way partition adds one more timeout. Gossip that still arrives
+ * counts as a pong, and keeps arriving until the other nodes have closed their links.
  *
  * Reachability is computed from the state of processes, machines and links. Not checked: primaries that were paused or
- * slowed (including by their disk), or whose clock was changed. The timer restarts when the primary or a node that it
- * reaches starts, because loading nodes.conf counts as a pong from every other node, and the node gossips that. Source:
- * clusterCron, clusterLoadConfig and clusterUpdateState in cluster.c of Redis 7.0.
+ * slowed (including by their disk), or whose clock was changed.
+ *
+ * The time limit is counted anew when the primary, or a node that it can reach, restarts. A starting node treats
+ * loading nodes.conf as a pong from every other node, and spreads those pong times by gossip.
+ * Source: clusterCron, clusterLoadConfig and clusterUpdateState in cluster.c of Redis 7.0.
  */
 import { type Bytes, type CauseId, type Note, lower } from '../../../engine/index.ts';
 import type { DisruptionLog } from '../causes/disruptionLog.ts';

@@ -1,6 +1,7 @@
 /**
- * Compares the ledger with the final read: each set must hold exactly the surviving writes, and each register the last
- * of them. A difference means that the ledger's model of replication is wrong, or that the engine lost data without an
+ * Compares the write ledger, which records which writes should have survived, with the data that is read back at the
+ * end of the run. Each set must hold exactly the surviving writes, and each register the last of them. A difference
+ * means that the ledger's model of replication is wrong, or that the engine lost data without reporting it in an
  * instrumentation event.
  *
  * A request that timed out may still be in flight, and be executed after the final read was sent. Such a write may be

@@ -62,8 +62,8 @@ export class NewestClaimStays implements Check {
   }
 
   /**
-   * Called when a node exits. Forgets its slot claims that no other node has accepted, since they may not have reached
-   * nodes.conf. If they did, the node claims the slots again when it restarts.
+   * Called when a node exits. Forgets the node's slot claims that no other node has accepted, since the node may not
+   * have saved them in nodes.conf. If it did save them, it claims the slots again when it restarts.
    */
   ended(node: NodeView): void {
     for (const [slot, claim] of this.claims.entries())

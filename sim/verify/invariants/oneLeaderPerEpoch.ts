@@ -1,8 +1,9 @@
 /**
  * Invariant: in each epoch, at most one sentinel is elected to lead a primary's failover. Forced failovers need no
- * election and are not checked. Nor are three cases in which Redis does elect two leaders: a sentinel that does not
- * know all the others needs a smaller majority; a sentinel whose current epoch has advanced counts votes from another
- * epoch; and a sentinel whose entrypoint discarded its saved votes can vote again.
+ * election and are not checked. Three cases in which Redis does elect two leaders are not checked either:
+ * - A sentinel that does not know all the others needs a smaller majority.
+ * - A sentinel whose current epoch has advanced counts votes from another epoch.
+ * - A sentinel whose entrypoint discarded its saved votes can vote again.
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';

@@ -1,11 +1,12 @@
 /**
- * Invariant: in each config epoch, at most one node claims a slot for itself. Not counted:
- * - Other nodes' slot maps. A node that was paused reads gossip from several epochs, and may briefly associate old
- *   slots with a new epoch.
- * - Epoch 0, which was neither won in an election nor set.
- * - Migrated slots. Both ends of a migration may take the same epoch, since there is no vote.
- * - The epoch in which a node takes migrated slots. Its own replica may be elected in the same epoch.
- * - An epoch that one node created for itself, if the other node also created it or was elected in it.
+ * Invariant: in each config epoch, at most one node claims a slot for itself. These cases are not violations:
+ * - What a node's slot map says about other nodes. A node that was paused reads gossip from several epochs, and may
+ *   briefly associate old slots with a new epoch.
+ * - Claims in epoch 0, which was neither won in an election nor set.
+ * - Claims to migrated slots. Both ends of a migration may take the same epoch, since there is no vote.
+ * - Claims in an epoch in which a node takes migrated slots. That node's own replica may be elected in the same epoch.
+ * - Claims in an epoch that one node reached by raising its own epoch without an election. The other node may have
+ *   raised its epoch to the same value, or been elected in that epoch.
  */
 import { type Bytes, type CauseId, type Note, SLOTS, type SlotsNote } from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
@@ -33,20 +34,23 @@ export class OneOwnerPerSlotEpoch implements Check {
   private readonly holders: (Bytes | undefined)[] = new Array<Bytes | undefined>(SLOTS).fill(undefined);
   private readonly moved: Set<number> = new Set();
   /**
-   * The `nodeId epoch` pairs in which a node took another node's slots by migration. `voted` has the other takeovers.
+   * The `nodeId epoch` pairs in which a node took another node's slots by migration. `voted` holds the pairs in which a
+   * node took them in another way, such as a failover.
    */
   private readonly unvoted: Set<string> = new Set();
   private readonly voted: Set<string> = new Set();
   /**
-   * The `nodeId epoch` pairs in which a node raised its own epoch without an election. `elected` has the elections won.
+   * The `nodeId epoch` pairs in which a node raised its own epoch without an election. `elected` holds the pairs in
+   * which a node won an election.
    */
   private readonly created: Set<string> = new Set();
   private readonly elected: Set<string> = new Set();
   /** The current epoch of each node, by node ID. */
   private readonly currentEpochs: Map<Bytes, number> = new Map();
   /**
-   * Cases in which two nodes claimed a slot in the same epoch. They are evaluated at the end of the run, because a
-   * migration that permits the conflict is reported only after the new epoch.
+   * Cases in which two nodes claimed a slot in the same epoch. They are evaluated only at the end of the run. A slot
+   * migration can make such a conflict legitimate, and a node reports the migration only after it reports its new
+   * epoch.
    */
   private readonly disputes: {
     readonly claims: readonly string[];

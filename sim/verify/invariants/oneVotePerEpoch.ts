@@ -1,7 +1,7 @@
 /**
  * Invariant: a sentinel votes once per epoch for each primary, even across restarts, because the vote is saved before
- * it is sent. Tracking restarts if a primary is removed and monitored again, or if the sentinel's entrypoint discards
- * its saved votes.
+ * it is sent. The check forgets a sentinel's earlier votes if the primary is removed and monitored again, or if the
+ * sentinel's entrypoint discards the saved votes.
  */
 import { type Bytes, type CauseId, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';

@@ -13,8 +13,8 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /**
  * The time that sentinels may take to correct wrong roles: 15 s to reopen a dead connection, 10 s until the next INFO,
- * 8 s before a stale primary is demoted, and then the sync. It does not cover a new failover, which may start up to
- * twice `failover-timeout` (3 minutes each) after the last.
+ * 8 s before a stale primary is demoted, and then that node's sync. This does not allow for another failover, which may
+ * have to wait for twice `failover-timeout` (6 minutes by default) after the previous one.
  */
 export const ROLE_CORRECTION_MS_MAX = 60_000;
 

@@ -1,7 +1,7 @@
 /**
- * Invariant: a replica of a cluster asks for votes only while its data are fresh: its link to the primary has been down
- * for at most repl-ping-replica-period, one node timeout, and `cluster-replica-validity-factor` node timeouts. A manual
- * failover does not need fresh data.
+ * Invariant: a cluster replica requests votes only while its data is fresh. The data is fresh if the link to the
+ * primary has been down for at most `repl-ping-replica-period` plus (`cluster-replica-validity-factor` + 1) node
+ * timeouts. A manual failover does not need fresh data.
  *
  * Redis counts this time in whole seconds, so one second more is allowed. Source: clusterHandleSlaveFailover in
  * cluster.c of Redis 7.0.

@@ -1,7 +1,7 @@
 /**
- * Liveness with a deadline, for scenarios that list these checks:
+ * Liveness invariants with a deadline. They are evaluated only if the scenario lists them:
  *
- *   recovers-in-time   no outage ends later than the deadline; one that never ends is for `service-restored`
+ *   recovers-in-time   no outage ends after the deadline (`service-restored` reports an outage that never ends)
  *   syncs-end          after the deadline, no replica synchronises more than once
  *
  * The deadline is the end of the faults plus `recoveryMsOf`.

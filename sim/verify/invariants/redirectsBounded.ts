@@ -7,8 +7,9 @@ import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations, resultOf } from '../check.ts';
 
 /**
- * The longest legal chain: MOVED by a node with an old map, MOVED by the successor of its replica, ASK while the slot
- * is being moved, and the same again if the move ends meanwhile. Client libraries commonly give up after 5 or 16.
+ * The most consecutive redirections that are legitimate. A node with an old slot map replies MOVED. The node that it
+ * points to has been replaced in a failover, and replies MOVED too. The slot is being migrated, so its owner replies
+ * ASK. More redirections follow if the migration ends meanwhile. Client libraries commonly give up after 5 or 16.
  */
 const REDIRECTS_IN_A_ROW_MAX = 5;
 

@@ -9,8 +9,8 @@ import { type SentinelView, primaryReportedBy, watchedNames } from '../views/sen
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /**
- * The time that a sentinel may need to learn of a change: 15 s to drop a dead connection, 1 s until it reconnects and 2
- * s until the next hello, and the same again for the other sentinel.
+ * The time that a sentinel may need to learn of a new primary. It takes 15 s to drop a dead connection, 1 s to
+ * reconnect, and 2 s until the next hello message. The sentinel that sends the message may need the same time again.
  */
 export const PROPAGATION_MS_MAX = 40_000;
 

@@ -1,12 +1,12 @@
 /**
- * Invariant: while a node runs, the config epoch of each slot's owner in its slot map never decreases. Exceptions: an
- * operator may set any owner (SETSLOT and similar commands ignore epochs); an unowned slot may get any owner, as may a
- * slot assigned without a migration (`forcedSlots.ts`); and a replica that wins the same election again takes the slots
- * with that election's epoch (`electionWins.ts`).
+ * Invariant: while a node runs, the config epoch of each slot's owner in its slot map never decreases. Exceptions:
+ * - An operator may set any owner, because SETSLOT and similar commands ignore epochs.
+ * - An unowned slot may get any owner. So may a slot that was assigned without a migration (`forcedSlots.ts`).
+ * - A replica that wins the same election again takes the slots with that election's epoch (`electionWins.ts`).
  *
- * Instrumentation events give the owner's epoch at the time of the change, and it may have grown since. The compared
- * value is thus a lower bound, so a reported violation is certain. Source: clusterUpdateSlotsConfigWith in cluster.c of
- * Redis 7.0.
+ * A node reports a slot owner's epoch only when the slot changes owner, and the epoch may have grown since. The check
+ * compares with that reported epoch, so it can miss a violation but never reports a false one.
+ * Source: clusterUpdateSlotsConfigWith in cluster.c of Redis 7.0.
  */
 import { type Bytes, type CauseId, type Note, SLOTS } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';

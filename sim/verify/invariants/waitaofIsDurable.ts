@@ -1,6 +1,7 @@
 /**
- * Invariant: a write for which WAITAOF has counted a node is in that node's data after its next start, however the
- * process ended. The reply does not name replicas, so they are judged only if it counts all that have the write.
+ * Invariant: if WAITAOF counted a node for a write, that node still has the write after its next start, however its
+ * process ended. WAITAOF does not say which replicas it counted. Replicas are therefore checked only if the count
+ * covers all replicas that have the write.
  *
  * Not checked: a node that has since done a full sync, disabled its AOF or lost its directory, and a disk that ignores
  * fsync or corrupts data.

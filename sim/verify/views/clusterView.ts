@@ -23,7 +23,10 @@ export class ClusterView {
    * The epoch of the node's last election win, if that win reused the votes of an earlier election. Otherwise `null`.
    */
   reusedEpoch: number | null = null;
-  /** The order, from 1, in which commands such as CLUSTER SETSLOT set each slot's owner. 0 for all other slots. */
+  /**
+   * For each slot whose owner was set by a command such as CLUSTER SETSLOT, a sequence number that starts at 1 and
+   * gives the order of those changes. 0 for all other slots.
+   */
   private readonly commandRanks: Uint32Array = new Uint32Array(SLOTS);
   private commands = 0;
   private readonly wins: ElectionWins = new ElectionWins();
@@ -53,7 +56,10 @@ export class ClusterView {
     return own < SLOTS && this.owned.size === Math.min(own, 1);
   }
 
-  /** The nodes that own slots in this node's slot map. These nodes vote and count towards a majority. */
+  /**
+   * The number of slots of each owner in this node's slot map, by node ID. These owners vote in elections and count
+   * towards a majority.
+   */
   get slotOwners(): ReadonlyMap<Bytes, number> {
     return this.owned;
   }

@@ -1,8 +1,9 @@
 /**
- * Tracks the last election that each cluster node won. A replica keeps an election's votes for two node timeouts. If it
- * becomes a replica again within that time and a failover may start, it wins immediately with the same votes and the
- * same, outdated epoch. The other nodes ignore its claim, and it steps down when the newer owner claims the slots
- * again. If that owner is dead, it never steps down.
+ * Tracks the last election that each cluster node won, to recognise a known Redis defect. An elected replica keeps the
+ * election's votes for two node timeouts. If the node becomes a replica again within that time and may start a
+ * failover, it wins immediately with the same votes and the same, outdated epoch. The other nodes ignore its claim to
+ * the slots. It steps down when the owner with the newer epoch claims the slots again, and never steps down if that
+ * owner is dead.
  *
  * Source: clusterHandleSlaveFailover in cluster.c of Redis 7.0, which resets the votes only when it schedules another
  * election.

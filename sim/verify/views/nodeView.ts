@@ -1,4 +1,7 @@
-/** The state of each data node according to its instrumentation events. Used by targets, the ledger and invariants. */
+/**
+ * The state of each data node, as derived from the instrumentation events that the node reports. It is used to choose
+ * the targets of faults, to track writes, and by the invariants.
+ */
 import type {
   Bytes,
   CauseId,
@@ -115,8 +118,8 @@ export class NodeView {
   }
 
   /**
-   * Returns when this node, or the node it copied its data from, skipped this write or deleted its key. Returns `null`
-   * if nothing of the write is missing up to the node's position.
+   * Returns the record of how the node came to lack this write: it skipped the write or evicted its key, or it copied
+   * its data from a node that had done so. Returns `null` if none of that happened.
    */
   leftOut(write: KeyedWrite): SkippedData | null {
     if (this.lacking.size === 0) return null;

@@ -24,7 +24,10 @@ export interface MonitoredPrimary {
   /** When the primary was marked SDOWN, in simulated microseconds. `null` if it is not SDOWN. */
   sdownAt: number | null;
   isOdown: boolean;
-  /** The number of known sentinels, including this one, at its last count. 0 if it has never counted. */
+  /**
+   * The number of sentinels that this one knew, including itself, when it last set or cleared SDOWN on the primary or
+   * lost an election. 0 if none of that has happened.
+   */
   known: number;
   /** Whether the sentinel has started a failover that has neither ended nor been aborted. */
   isFailingOver: boolean;

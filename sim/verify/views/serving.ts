@@ -1,6 +1,7 @@
 /**
- * The nodes that serve after the recovery phase: the primary that clients are directed to, or in a cluster each slot's
- * primary. The final read determines them, for use by the ledger and the liveness invariants.
+ * The nodes that serve clients at the end of a run: the primary that clients are directed to, or in a cluster each
+ * slot's primary. They are the nodes that reply when the data is read back. The write ledger and the liveness
+ * invariants use them.
  *
  * Invariant: a node counts as serving only if it replied as a primary and has its data in memory.
  */

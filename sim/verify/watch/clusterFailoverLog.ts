@@ -132,7 +132,8 @@ export class ClusterFailoverLog {
   private elected(event: EventOf<'elected'>): void {
     const isRepeated = (this.memberNamed(event.node)?.reusedEpoch ?? null) !== null;
     if (event.isForced) this.began(event, true);
-    // A win with reused votes has no election, so record the failover's start here. Without a FAIL mark, it is manual.
+    // A replica that wins with the votes of an earlier election holds no new one, so record the failover's start here.
+    // The failover counts as manual if the replica has not marked its primary FAIL.
     else if (isRepeated) this.began(event, this.failed.get(event.address)?.has(event.node) !== true);
     const attempt = this.open(event.node);
     if (attempt === undefined) return;
@@ -142,7 +143,10 @@ export class ClusterFailoverLog {
     attempt.reusesVotes = isRepeated;
   }
 
-  /** Marks a failover as complete when its replica is promoted. Waiting for slots would miss shards that have none. */
+  /**
+   * Marks a failover as complete when its replica is promoted. It does not wait until the replica takes the slots,
+   * because a shard may have no slots.
+   */
   private promoted({ node, change, atMs }: EventOf<'role'>): void {
     const attempt = this.open(node);
     if (change === 'promoted' && attempt?.isElected === true) this.succeeded(attempt, [], atMs);

@@ -33,7 +33,7 @@ export interface ClusteredWorld {
   now(): number;
 }
 
-/** The fsync duration from which a server counts as blocked: its timers then run late, as if it were paused. */
+/** A server whose fsync takes at least this long counts as blocked. Its timers then run late, as if it were paused. */
 const BLOCKING_SYNC_MICROS = 100_000;
 
 export class ClusterWatch {

@@ -40,7 +40,10 @@ const MANIFEST_REJECTED = /FATAL AOF MANIFEST/;
 const REJECTIONS: readonly RegExp[] = [DATA_REJECTED, CUT_OFF, TAIL_REJECTED, CONFIG_REJECTED, NODES_REJECTED];
 /** A frame of a stack trace that names its function. */
 const FRAME = /\((\w+)[\w.]*\+0x[0-9a-f]+\)/;
-/** A restarting server is assumed to be failing again until it has run twice as long as its failed start, plus this. */
+/**
+ * A server that is restarting after a failed start still counts as down for a while: twice the time that the failed
+ * start ran, plus this margin.
+ */
 const START_SLACK_MS = 1000;
 
 interface Exit {
