@@ -33,7 +33,7 @@ export const SENTINEL_ROLES: readonly TargetRow[] = (
   [
     ['a sentinel', 'the first running sentinel by name'],
     ['sentinel N', 'the Nth running sentinel by name'],
-    ['the sentinel leader', 'the most recently elected running sentinel'],
+    ['the sentinel leader', 'the most recently elected sentinel, if it is running'],
     ['a voter', 'the first running sentinel that is not the leader'],
     ['the sentinels', 'all running sentinels'],
     ['a minority of the sentinels', 'the largest minority of the deployed sentinels, excluding any that are down'],

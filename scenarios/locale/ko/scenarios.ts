@@ -62,7 +62,7 @@ export const scenariosKorean: Readonly<Record<string, string>> = {
   'the node that a client or a sentinel sees as the primary': '클라이언트나 센티널이 프라이머리로 아는 노드',
   'the first running sentinel by name': '살아 있는 센티널 중 이름순으로 첫 번째',
   'the Nth running sentinel by name': '살아 있는 센티널 중 이름순으로 N번째',
-  'the most recently elected running sentinel': '마지막으로 선출된 살아 있는 센티널',
+  'the most recently elected sentinel, if it is running': '마지막으로 선출된 센티널(실행 중일 때만)',
   'the first running sentinel that is not the leader': '리더가 아닌 살아 있는 첫 번째 센티널',
   'all running sentinels': '살아 있는 모든 센티널',
   'the largest minority of the deployed sentinels, excluding any that are down':

@@ -26,7 +26,7 @@ export const scenarioPage = (): string =>
     ...EXAMPLES.slice(0, 1).flatMap(example),
     'Each step of the `plan` says when it happens, which [fault](#faults) or [action](#actions) to `do`, and to which [target](#targets). With `$schema`, an editor completes and checks the [fields](#fields). In TypeScript, `defineScenario` and `definePlan` take the same format.',
     '## Faults',
-    'Faults are caused by the environment. Each is cleared after `forMs`, or when the plan ends.',
+    'Faults are caused by the environment. Each is cleared after `forMs`, or when the plan ends. If two faults of one kind overlap on one target, such as two pauses, the first to end can clear both.',
     ...KINDS.filter(({ isFault }) => isFault).map(kindText),
     '## Targets',
     'A target is a process name, a machine name or a role. A role is resolved when the step runs. `replica`, `sentinel` and the like need no article. `primary` is short for `the current primary`, except in the `inject` and `heal` of `up`, where it is `the primary`. In a partition, one group can be `["the others"]`.',
