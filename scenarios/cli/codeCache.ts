@@ -1,9 +1,10 @@
 /**
- * Keeps V8's compiled form of the command's large files in the user's cache folder. Only Node 20 needs it: later releases
- * have a cache of their own, which `bin/built.js` enables.
+ * Caches V8's compiled code for the large files of the `faultline` command, in the user's cache folder. Only Node 20
+ * needs this. Later releases have a compile cache of their own, which `bin/built.js` enables.
  *
- * Invariant: V8 trusts cached code, so a cache entry is used only if its checksum matches the entry's bytes, the
- * source, its path and this Node.js. An entry is created before its code runs, so it contains no user data.
+ * Invariant: V8 trusts cached code, so a cache entry is used only if its checksum is correct. The checksum covers the
+ * entry's bytes, the source file's content and path, and the Node.js version and architecture. An entry is created
+ * before its code runs, so it contains no user data.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -19,7 +20,9 @@ const CHECKSUM_BYTES = 32;
 /** Matches the bundler's hash in a file name. Cache entries omit it, so a new build overwrites the old entries. */
 const BUILD_SUFFIX = /-[\w-]{8}\.cjs$/;
 
-/** Compiles a CommonJS module to a script that returns its function. */
+/**
+ * Compiles a CommonJS module, using the cache in `folder`. Running the script returns the module's wrapper function.
+ */
 export const compileCached = (folder: string, filename: string, source: Buffer): Script => {
   // Put V8's cache version tag in the file name: it depends on V8's flags, which differ between subcommands.
   const path = join(folder, `${basename(filename).replace(BUILD_SUFFIX, '')}-${cachedDataVersionTag()}`);
@@ -38,7 +41,7 @@ export const compileCached = (folder: string, filename: string, source: Buffer):
   return script;
 };
 
-/** Enables the code cache for the files in the folder of `program` that this thread loads from now on. */
+/** Enables the code cache on this thread. It applies to the files in `program`'s folder that are loaded from now on. */
 export const useCodeCache = (program: string): void => {
   const folder = attempt(() => join(cacheFolder(), 'code'));
   if (folder === undefined || !claimFolder(dirname(folder)) || !claimFolder(folder)) return;

@@ -51,8 +51,8 @@ const reportError = async (error: unknown, argv: readonly string[]): Promise<num
 };
 
 /**
- * Dispatches the command. `server` skips the modules of the other commands, which take several times as long to load as
- * the rest of its start-up.
+ * Dispatches the command. `faultline server` does not load the modules of the other commands, because loading them
+ * takes several times as long as starting the server.
  */
 const command = async (given: readonly string[]): Promise<number> => {
   const argv =

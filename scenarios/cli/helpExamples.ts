@@ -128,7 +128,7 @@ export const CHECK_EXAMPLES = (): string =>
     translate`Exit status: 0 passed; 1 an unmet requirement, a finding that --fail-on selects, a regression, or a deployment that could not be checked; 2 invalid usage or unreadable input.`,
   );
 
-/** The examples of the commands whose help has no other closing text, by command. */
+/** The examples for the commands that have no `…_EXAMPLES` function of their own, keyed by command name. */
 export const SHORT_EXAMPLES = (): Readonly<Record<string, string>> => ({
   view: examples([['faultline view faultline-failures/FILE.json', translate`Open a saved failure in the web UI`]]),
   replay: examples([['faultline replay faultline-failures/FILE.json', translate`Replay a saved failure exactly`]]),

@@ -96,7 +96,8 @@ const WITH_EXCUSES: readonly string[] = ['run', 'explore', 'shrink'];
 export const runProgram = async (argv: readonly string[]): Promise<number> => {
   const [first] = argv;
   if (first !== undefined && !first.startsWith('-') && !COMMAND_NAMES.includes(first)) throw unknownCommand(first);
-  // `run` sets the V8 flags after its modules load, because changed flags invalidate Node.js's built-in code cache.
+  // `run` calls `tuneCompiler` later, once its modules have loaded. Changing V8's flags now would invalidate Node.js's
+  // built-in code cache.
   if (first !== 'run') tuneCompiler(first === 'check' && !argv.some((word) => /^--(?:seeds|pair)/.test(word)));
   let status = 0;
   const program = buildProgram((result) => {
@@ -181,7 +182,10 @@ export const buildProgram = (finish: (status: number) => void, argv: readonly st
   return program;
 };
 
-/** Maps renamed flags to their old forms, which still work. Commands read the value under the old name. */
+/**
+ * Maps the name of each renamed flag to its old form, which still works. Commands read the value under the old name:
+ * for example, `--inject-bug` arrives as `flags.plant`.
+ */
 export const RENAMED_FLAGS: Readonly<Record<string, string>> = {
   mocks: '--stand-ins <file>',
   'inject-bug': '--plant <names>',

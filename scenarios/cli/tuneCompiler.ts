@@ -1,7 +1,7 @@
 /**
  * Tunes V8's compiler for simulations, which consist of hundreds of small functions with no hot spot. By default V8
- * interprets each function for a long time and then inlines heavily. A campaign of a few dozen runs then spends a third
- * of its CPU time compiling, separately in each worker and on the cores that the workers need.
+ * interprets each function for a long time and then inlines heavily. A few dozen runs then spend a third of their CPU
+ * time compiling. Each worker compiles the same code again, and the compiler competes with the workers for cores.
  *
  * Invariant: these V8 flags affect no simulation result.
  */
@@ -9,7 +9,10 @@ import { setFlagsFromString } from 'node:v8';
 
 /** Compile every function with the baseline compiler immediately, and lower the inlining budget from V8's 920. */
 const FLAGS: readonly string[] = ['--always-sparkplug', '--max-inlined-bytecode-size-cumulative=400'];
-/** Extra V8 flags that save another 5 % with a few dozen runs per thread, but cost 10 % with hundreds (measured). */
+/**
+ * Extra V8 flags for short jobs. They save another 5 % of CPU time if each thread does a few dozen runs, but cost 10 %
+ * if it does hundreds (measured).
+ */
 const FEW_RUNS_FLAGS: readonly string[] = ['--max-inlined-bytecode-size-cumulative=150', '--no-turbo-loop-peeling'];
 /**
  * The last Node.js version to tune. From Node 24, V8 has a mid-tier compiler and is a sixth faster untuned (measured).
@@ -18,7 +21,7 @@ const NODE_MAX = 22;
 
 /**
  * Sets the V8 flags for this process and all its workers. The library must not call this, because it runs in the user's
- * process. A campaign of 24 runs uses a fifth less CPU time, and a long one is no slower (measured).
+ * process. With these flags, 24 runs use a fifth less CPU time, and longer jobs are no slower (measured).
  */
 export const tuneCompiler = (hasFewRuns: boolean = false): void => {
   if (Number.parseInt(process.versions.node, 10) > NODE_MAX) return;

@@ -1,8 +1,9 @@
 /**
- * `faultline claims`: tests each common claim about Redis, and prints its verdict, the evidence and the command
- * that reproduces it. It can also write the documentation page, or compare that page with a new run.
+ * `faultline claims`: tests each common claim about Redis, and prints its verdict, the evidence and the command that
+ * reproduces it. `--page` writes the results as a Markdown page, and `--check` compares such a page with the current
+ * results.
  *
- * The exit status is 1 if a verdict differs from the expected verdict, or if the page differs from the run.
+ * The exit status is 1 if a verdict differs from the expected verdict, or if `--check` finds a difference.
  */
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';

@@ -1,5 +1,6 @@
 /**
- * The cluster's availability table as text: a line for each deployment and order, a column for each number of failures.
+ * Formats the Redis Cluster table of `faultline quorum`. Each row is a cluster layout and an order in which its
+ * primaries fail. Each column is a number of failed primaries.
  */
 import type { ClusterRow } from '../../catalog/quorum/clusterTable.ts';
 import { localize, translate } from '../../node/io/language.ts';

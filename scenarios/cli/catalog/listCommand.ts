@@ -8,7 +8,9 @@ import { checkList, targetList } from './languageLists.ts';
 import { styleFor, table } from '../../node/io/tables.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 
-/** Returns the URLs of the public reports, if the scenario reproduces an incident. */
+/**
+ * If the scenario called `name` reproduces a real incident, returns the URLs of the public reports of that incident.
+ */
 const reportsOf = (name: string): { readonly reports?: readonly string[] } => {
   const incident = incidents.find(({ scenario }) => scenario.name === name);
   return incident === undefined ? {} : { reports: incident.reports };
@@ -21,7 +23,7 @@ export interface ListFlags {
   readonly checks?: boolean;
 }
 
-/** The lists other than that of scenarios, keyed by the flag that selects each. */
+/** The lists that `list` can print instead of the scenarios, keyed by the flag that selects each. */
 const LISTS = { faults: faultList, targets: targetList, checks: checkList } as const;
 
 /** Prints the selected list. Throws `ConfigError` if several lists are requested. */

@@ -1,6 +1,6 @@
 /**
- * `faultline new`: writes a working scenario or test for the user to edit. JSON has no comments, so the file refers to
- * the schema, from which editors describe each field.
+ * `faultline new`: writes a working scenario or test for the user to edit. JSON has no comments, so a scenario file
+ * refers to its JSON Schema, which lets an editor show a description of each field.
  */
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -19,7 +19,8 @@ import { largestService } from '../../check/importedScenario.ts';
 import { isTestFile, starterTest } from './starterTest.ts';
 
 /**
- * Creates the scenario or test file. Throws `ConfigError` or `ScenarioError` without creating or overwriting a file.
+ * Creates the scenario or test file. Never overwrites a file, and writes nothing if it throws `ConfigError` or
+ * `ScenarioError`.
  */
 export const newCommand = (name: string, deployment?: string): number => {
   if (isTestFile(name)) return newTest(name, deployment);
@@ -104,7 +105,10 @@ const withoutDeployment = (): object => {
   };
 };
 
-/** Returns the default scenario for a deployment file, leaving the clients' connection settings to be inferred. */
+/**
+ * Returns the default scenario for a deployment file. Its clients have no connection settings, because those are
+ * inferred when the scenario is loaded.
+ */
 const onDeployment = (path: string): object => {
   const { teaches, workload, plan, durationMs, settlingMs, expects } = scenarioFor(topologyIn(path));
   const clients = workload.clients.map(({ name, kind, keys, zone }) => ({

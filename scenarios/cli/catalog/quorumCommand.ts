@@ -1,6 +1,6 @@
 /**
- * `faultline quorum`: runs every cell of the availability tables and prints them. The exit status is 1 if a run
- * contradicts the result that the voting rules predict.
+ * `faultline quorum`: simulates how many sentinels or cluster primaries can fail before failover stops working, and
+ * prints the results as tables. The exit status is 1 if a run contradicts the result that the voting rules predict.
  */
 import { availableParallelism } from 'node:os';
 import { ConfigError } from '../../../engine/core/errors.ts';
@@ -38,7 +38,8 @@ export interface QuorumFlags {
 }
 
 /**
- * The default number of seeds for a table case whose result changes if one node more or fewer fails. Others get one.
+ * The default number of seeds for a borderline case: one whose result changes if one node more or fewer fails. Every
+ * other case gets one seed.
  */
 const BORDER_SEEDS = { sentinel: 3, cluster: 2 } as const;
 const SEEDS_MAX = 100_000;

@@ -1,5 +1,6 @@
 /**
- * The availability table as text for a terminal: a line for each quorum, a column for each number of failed sentinels.
+ * Formats the Sentinel table of `faultline quorum`. Each row is a number of sentinels and a quorum. Each column is a
+ * number of failed sentinels.
  */
 import { PREMISES } from '../../catalog/quorum/cells.ts';
 import type { QuorumReport, QuorumRow } from '../../catalog/quorum/table.ts';

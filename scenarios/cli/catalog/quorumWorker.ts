@@ -1,4 +1,6 @@
-/** A worker thread of the availability tables: gets a cell and a seed, and replies with that run. */
+/**
+ * A worker thread of `faultline quorum`: receives a table cell and a seed, simulates them and replies with the result.
+ */
 import { parentPort } from 'node:worker_threads';
 import { type ClusterCellRun, runClusterCell } from '../../catalog/quorum/clusterCellRun.ts';
 import type { ClusterCell } from '../../catalog/quorum/clusterCells.ts';

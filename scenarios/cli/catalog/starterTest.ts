@@ -1,4 +1,7 @@
-/** Generates the passing starter test that `faultline new NAME.test.ts` writes, for the project's test runner. */
+/**
+ * Generates the example test that `faultline new NAME.test.ts` writes. The test passes as written, and uses the
+ * project's test runner (Vitest or Jest).
+ */
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { quoteArgument } from '../../../sim/text/command.ts';
@@ -39,7 +42,10 @@ const bodyFor = (topology: Topology): readonly string[] => {
   ];
 };
 
-/** Builds the starter test. `deployment` is the value of its `deployment` option, which resolves to `topology`. */
+/**
+ * Builds the example test. `deployment` is the `deployment` option that the test passes to `simulate`, and `topology`
+ * is that deployment, already loaded.
+ */
 export const starterTest = (path: string, deployment: string, topology: Topology): Starter => {
   const has = (name: string): boolean => isInstalled(name, resolve(dirname(path)));
   const isJest = has('jest') && !has('vitest');

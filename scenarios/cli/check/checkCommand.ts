@@ -1,6 +1,6 @@
 /**
  * `faultline check`: reads files and flags, calls `checkDeployment`, and prints and writes its result. The exit status
- * is 1 if the result fails the gate (`../ci/gate.ts`).
+ * is 1 if the check fails, which `../ci/gate.ts` decides.
  */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -147,8 +147,8 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
 };
 
 /**
- * Loads the deployment. If it cannot start, that is reported as a result, except that `--show` and `--upgrade-to`
- * throw.
+ * Loads the deployment. If the deployment cannot start, returns a report of that in `unstarted`. With `--show` or
+ * `--upgrade-to`, throws the error instead.
  */
 const load = (
   deployment: DeploymentSources,
@@ -174,7 +174,8 @@ const unstartedCheck = ({ topology, report }: Unstarted, require: string | undef
 });
 
 /**
- * Returns the load options that the files cannot specify: hosts, supervision, DNS, and nearby files that were not read.
+ * Returns the load options that do not come from the deployment's files: whether each container has its own host,
+ * whether a supervisor restarts servers, the DNS timing, and the nearby files that were not read.
  */
 const environmentOf = ({ flags, paths }: CheckSettings): LoadOptions => ({
   spread: flags.spread === true,
@@ -206,8 +207,8 @@ const print = (
 };
 
 /**
- * Rebuilds the command line with the files and typed flags that determine a run. The configuration file supplies the
- * rest.
+ * Builds the `check` command that repeats these runs. It has the deployment's files and those flags from the user's
+ * command line that affect a run. Settings from `faultline.yaml` are not repeated as flags.
  */
 const commandLine = (settings: CheckSettings, given: CheckFlags, own: CustomModules, topology: Topology): string =>
   [
@@ -240,7 +241,8 @@ const rejectUnsupportedHtml = ({ apps = [], binaries }: CustomModules): void => 
 };
 
 /**
- * Rejects `--require` if an ignored service may be a sentinel, since the runs would then show nothing about failovers.
+ * Rejects `--require` if a service that is not simulated may be a sentinel. Without that sentinel, the runs would not
+ * show how the real deployment fails over.
  */
 const rejectUnknownSentinel = ({ name, leftOut = [] }: Topology): void => {
   const sentinel = leftOut.find(({ kind }) => kind === 'sentinel');

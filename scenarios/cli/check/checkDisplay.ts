@@ -1,6 +1,6 @@
 /**
  * The progress display of `check` on standard error. A terminal shows the faults measured so far above a progress bar;
- * both are erased before the report. A log gets a line for each completed fault.
+ * both are erased before the report. If standard error is not a terminal, it gets one line for each completed fault.
  */
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { CheckProgress } from '../../check/faultTable.ts';
@@ -20,7 +20,7 @@ const REDRAW_MS_MIN = 100;
  * The largest fraction of time spent on drawing. A table of thousands of pairs is slow, so it is redrawn less often.
  */
 const DRAWING_SHARE_MAX = 0.03;
-/** The number of extra runs that the progress bar allows for, since results can add runs to those planned. */
+/** The number of unplanned runs that the progress bar leaves room for, since a result can call for further runs. */
 const RUNS_UNPLANNED = 20;
 /** The number of initial runs that always trigger a redraw, so that the first rows appear promptly. */
 const FIRST_RUNS = 5;
@@ -52,7 +52,7 @@ export class CheckDisplay implements RunsProgress {
 
   readonly onProgress = (progress: CheckProgress): void => {
     const { row, phase, topology } = progress;
-    // Ignore the progress of other topologies: `--fix` also runs the table of the fixed files.
+    // Show only the results for the user's own deployment. With `--fix`, the faults also run on the fixed deployment.
     if (topology === this.topology) this.latest = progress;
     this.isOnFindings ||= phase === 'findings';
     if (this.logsRows && row !== undefined)
@@ -63,8 +63,8 @@ export class CheckDisplay implements RunsProgress {
     const { live, latest, stream } = this;
     const startedAt = performance.now();
     this.log.update(done);
-    // The number of planned runs can grow, so advance the bar by a share of what is left; it then never moves back.
-    // Skip the first, fault-free run, when no total is known yet.
+    // The number of planned runs can grow, so `done / planned` could move the bar backwards. Instead, each run fills a
+    // fraction of the bar's empty part. Skip the first run, which has no fault: no total is known at that point.
     if (done > 1) this.share += (1 - this.share) / (planned - done + RUNS_UNPLANNED);
     if (live === null || (done > FIRST_RUNS && startedAt < this.drawsAt)) return;
     if (latest !== null) this.table = harmTable(styleFor(stream), latest.report(), this.topology);

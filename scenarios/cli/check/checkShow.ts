@@ -6,7 +6,7 @@ import { parseRunFlags } from '../options/options.ts';
 import type { CustomModules } from '../../node/runner/customModules.ts';
 import { runInputs } from '../run/runCommand.ts';
 
-/** Runs and reports one scenario for `check --show`. `again` is the command line without `--show`. */
+/** Runs and reports one scenario for `check --show`. `repeatCommand` is the command line without `--show`. */
 export const showRun = (
   scenario: ResolvedScenario,
   name: string,

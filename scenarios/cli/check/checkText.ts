@@ -110,7 +110,9 @@ const inherentText = (style: Style, { inherent = [] }: CheckReport): string =>
     .join('\n');
 
 const QUALIFYING: readonly CheckTopic[] = ['coverage', 'omissions'];
-/** Summary topics that the fault table has no column for. They exist only with applications or dataset size options. */
+/**
+ * Summary topics that the fault table has no column for. They appear only with `--app` or a size flag like `--data`.
+ */
 const BEYOND_TABLE: readonly CheckTopic[] = ['applications', 'size'];
 
 const summaryText = (style: Style, { outcome }: CheckReport, isWanted: (topic: CheckTopic) => boolean): string =>
@@ -153,7 +155,9 @@ const totalLines = ({ report: { faults }, findings }: PrintableCheck): readonly 
     : [`${plural(findings.length, 'finding')}: ${findings.map(({ id }) => id).join(', ')}`]),
 ];
 
-/** Returns the lines that report the result of the requirements and any violated invariants. */
+/**
+ * Returns the lines that report whether the requirements of `--require` are met, and which invariants were violated.
+ */
 const reasonLines = (style: Style, { report: { faults }, required }: PrintableCheck): readonly string[] => [
   ...(required === null
     ? []
@@ -168,7 +172,10 @@ const reasonLines = (style: Style, { report: { faults }, required }: PrintableCh
   ),
 ];
 
-/** Returns the commands that replay the worst run for each harmful or unmeasured verdict. */
+/**
+ * Returns the commands that replay the worst runs: one for each verdict that means data loss, manual recovery, downtime
+ * for as long as the fault lasts, or a result that was not measured.
+ */
 const worstRunsText = (style: Style, rows: readonly CheckRow[], show: (cell: string) => string): string => {
   const shown = (['loses data', 'needs a hand', 'down meanwhile', 'not measured'] as const).flatMap((verdict) =>
     rows

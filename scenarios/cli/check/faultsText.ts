@@ -1,4 +1,7 @@
-/** The table of faults in the terminal: the worst first, with one row for interchangeable faults. */
+/**
+ * Formats the table of faults for the terminal, the worst first. Interchangeable faults, such as killing either of two
+ * identical replicas, share one row.
+ */
 import { groupBy } from '../../../sim/groupBy.ts';
 import { PER_CENT } from '../../../engine/core/units.ts';
 import {
@@ -45,8 +48,8 @@ export const countsText = (rows: readonly CheckRow[]): string =>
   }).join(', ')}`;
 
 /**
- * Returns the tables of single faults and of fault pairs. Without `hasLegend`, only their symbols (`~`, `@`, `+N`) are
- * explained.
+ * Returns the tables of single faults and of fault pairs. With `hasLegend`, a full legend follows them. Otherwise only
+ * the symbols in the tables (`~`, `@`, `+N`) are explained.
  */
 export const faultsText = (style: Style, report: CheckReport, hasLegend: boolean): readonly string[] => {
   const { faults, seeds } = report;
@@ -77,7 +80,7 @@ export const faultsText = (style: Style, report: CheckReport, hasLegend: boolean
 export const rowLine = (colours: Colours, row: CheckRow): string =>
   translate`${row.cell}: ${verdictText(colours, row)}; data loss ${lossText(row)}; downtime ${downtimeText(row)} (${plural(row.runs, 'run')})`;
 
-/** The minimum number of harmless faults that are collapsed into one summary line. */
+/** If a table has at least this many harmless faults, one summary line replaces their rows. */
 const FOLDED_MIN = 4;
 
 const section = (style: Style, title: string, rows: readonly CheckRow[], order: typeof byHarm): string => {
@@ -124,7 +127,10 @@ const section = (style: Style, title: string, rows: readonly CheckRow[], order: 
   ].join('\n');
 };
 
-/** Returns a line with the effects on the application that the table has no column for, if there are any. */
+/**
+ * Returns a line that lists a fault's effects on the application, such as lost jobs, for which the table has no column.
+ * Returns no line if there are none.
+ */
 const harmLines = (style: Style, { cell, app }: CheckRow): readonly string[] => {
   const harms = harmPhrases({ ...app?.harms, duplicates: 0 });
   return harms.length === 0 ? [] : [indent(wrap(style, `${cell}: ${localize(joinMessages(harms, 'list'))}`, 2))];
@@ -141,7 +147,10 @@ const appTexts = ({ app }: Pick<CheckRow, 'app'>): readonly string[] => {
   ];
 };
 
-/** Whether a fault had no effect on the clients that it did not isolate, and all replicas ended up in sync. */
+/**
+ * Whether a fault was harmless: all replicas ended up in sync, and no client was affected. Clients that the fault
+ * itself partitioned from the servers do not count.
+ */
 const isHarmless = (row: CheckRow): boolean => {
   const { readOutageMs, app, problems, outcome } = row;
   return (

@@ -12,7 +12,10 @@ const FAULTS_MAX = 8;
 export const findingsText = (style: Style, findings: readonly Finding[], locate: FindingLocator): string =>
   `${style.colours.bold(translate`Findings (each reproduced in a run)`)}\n${findings.map((finding) => findingText(style, finding, locate)).join('\n\n')}`;
 
-/** Returns a line for each fix that `--fix` does not write because it is rejected or must be made manually. */
+/**
+ * Returns a line for each fix that `--fix` does not write, because the check rejected the fix or the user must make it
+ * manually.
+ */
 export const unwrittenLines = (findings: readonly Finding[]): readonly string[] =>
   findings.flatMap(({ id, mend, phrases = {} }) =>
     mend?.decision?.kind === 'rejected'

@@ -17,7 +17,7 @@ import type { WrittenFixFiles } from '../ci/printableCheck.ts';
 
 /** The paths that `--fix` needs in order to write its results. */
 export interface FixTargets {
-  /** The placement file; null if there is none. */
+  /** The `--place` file, which assigns processes to machines and zones; null if there is none. */
   readonly place: string | null;
   readonly patch: string;
 }
@@ -85,8 +85,8 @@ export const writeFixed = (
     patched.map((one) => ({ ...one, file: pathFrom(base, one.file) })),
     CONTEXT,
   );
-  // `git apply` ignores text before the diff. It is indented so that no name from the user's files looks like a diff
-  // line.
+  // `git apply` ignores text before the diff, so the rollout steps go there. They are indented, so that no name from
+  // the user's files can look like a line of the diff.
   const preamble = `Fixes: ${[...fixed.included, ...(result.requirementSearch?.added.length ? ['--require'] : [])].join(', ')}\n${fixText(styleFor({}), rolloutText(fixed.rollout), 2)}`;
   const patch = { path: targets.patch, text: `${preamble}\n\n${diff.replace(/\n$/, '')}` };
   writeTextFiles(patched.length === 0 ? copies : [...copies, patch]);
@@ -109,8 +109,8 @@ const realPath = (path: string): string =>
   existsSync(path) ? realpathSync(path) : join(realpathSync(dirname(path)), basename(path));
 
 /**
- * Returns the directory for `git apply`, which rejects paths outside it: the current directory if it contains all the
- * files, otherwise their closest common ancestor.
+ * Returns the directory in which to run `git apply`, which rejects paths outside that directory. This is the current
+ * directory if it contains all the files, and otherwise their closest common ancestor.
  */
 const patchBaseDirectory = (files: readonly string[]): string => {
   const hasAll = (directory: string): boolean =>

@@ -1,6 +1,6 @@
 /**
- * The default report of `faultline check`: the outcome, a short table, the findings with their locations, deduplicated
- * cautions, the assumptions, and the commands to run next.
+ * The default report of `faultline check`: the outcome, a short table of faults, the findings with their locations,
+ * cautions about deploying the fixes, the assumptions, and the commands to run next.
  */
 import { isRoutine } from '../../../sim/importers/warnings.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
@@ -18,9 +18,15 @@ import { locationsText, severityText } from './findingsText.ts';
 import { shortTable } from './shortTable.ts';
 
 const WIDTH = 100;
-/** The target length of the report, in lines. To fit, later findings are compacted to one paragraph each. */
+/**
+ * The target length of the report, in lines. If the report is longer, findings are shortened to one paragraph each,
+ * starting with the last.
+ */
 const LINES_MAX = 40;
-/** The maximum number of warnings shown; the rest are counted. Warnings of unmodelled parts are always shown. */
+/**
+ * The maximum number of warnings shown; the rest are counted. A warning that a part of the deployment is not simulated
+ * is always shown.
+ */
 const WARNINGS_MAX = 3;
 const LOCATIONS_MAX = 4;
 
@@ -119,7 +125,7 @@ const warningLines = (style: Style, { warnings, outcome: { scope }, phrases = {}
     .slice(0, WARNINGS_MAX);
   const left = others.length - shown.length + unmodelledPhrases(scope).length;
   return [
-    // All pods of a set have the same warnings, so show each warning once.
+    // All pods of a Kubernetes workload have the same warnings, so show each warning once.
     ...groupBy([...omissions, ...shown], (text) => text.replace(/: pod \S+:/, '')).map(([text]) =>
       localizeLine(text, phrases),
     ),

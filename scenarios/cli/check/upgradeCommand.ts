@@ -24,7 +24,10 @@ import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 import type { CustomModules } from '../../node/runner/customModules.ts';
 import { CheckDisplay } from './checkDisplay.ts';
 
-/** The default number of seeds per upgrade case. It is low because runs are long and vary little between seeds. */
+/**
+ * The default number of seeds for each row of the upgrade table. It is low because these runs are long and vary little
+ * between seeds.
+ */
 const SEEDS_DEFAULT = 3;
 
 /** Runs the upgrade check and returns the exit status. `again` is the command line without `--show`. */

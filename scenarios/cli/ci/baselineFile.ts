@@ -1,6 +1,6 @@
 /**
- * Reads the baseline: a report that `check --json` wrote, with this version or a released one. Only what a comparison
- * needs is validated and kept.
+ * Reads the baseline: an earlier report of `check --json`, with which the current check is compared. Any release of
+ * Faultline may have written it. Only the fields that the comparison needs are validated and kept.
  */
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
@@ -31,9 +31,14 @@ import type { CheckInputs } from '../documents/baselineDocument.ts';
 export interface Baseline {
   readonly file: string;
   readonly report: CheckReport;
-  /** Whether the report predates the `outcome` field. Such reports have fewer fault kinds and omit `--only`. */
+  /**
+   * Whether the report is from a release that had no `outcome` field. Such a release tested fewer kinds of fault, and
+   * did not record whether `--only` was used.
+   */
   readonly isOlder: boolean;
-  /** Whether the deployment is unchanged, but the release that wrote the baseline modelled less of it. */
+  /**
+   * Whether the deployment is unchanged, but this release simulates details of it that the baseline's release ignored.
+   */
   readonly isRemodelled?: boolean;
   /** The IDs of the findings in the baseline's deployment files. */
   readonly findings: readonly string[];
@@ -77,7 +82,10 @@ const isRemodelled = ({ inputs, outcome }: BaselineDocument, topology: Topology)
   return [topology, earlier].some((candidate) => fingerprintOf(candidate, LATER_FIELDS) === inputs.fingerprint);
 };
 
-/** Returns the inputs of a finished check, which its report stores for use as a baseline. */
+/**
+ * Returns what a finished check tested, such as the deployment's hash and the first seed. The JSON report stores this,
+ * so that a later check can use the report as its baseline.
+ */
 export const inputsOf = (
   { topology, report }: Pick<DeploymentCheck, 'topology' | 'report'>,
   { firstSeed = 1, findings, apps = [] }: CheckDeploymentOptions,
@@ -99,8 +107,9 @@ export const inputsOf = (
 const words = (all: string): readonly string[] => all.trim().split(/\s+/);
 
 /**
- * The IDs of the findings that early releases could detect, since their reports do not list them. `FIRST_RULES` are
- * from the first release; `SECOND_RULES` came with the release that added the JSON field `gist`.
+ * The IDs of the findings that early releases could detect. They are listed here because the reports of those releases
+ * do not list them. `FIRST_RULES` are from the first release; `SECOND_RULES` came with the release that added the JSON
+ * field `gist`.
  */
 const FIRST_RULES = words(`
   cluster-without-replicas cluster-without-spare-majority down-after-too-long down-after-too-short empty-password
@@ -218,7 +227,10 @@ export const parseBaseline = (file: string, json: string, topology: Topology): B
   };
 };
 
-/** Drops the messages stored in a row's outcome, which are not validated. Unmeasured values get a fixed reason. */
+/**
+ * Removes the messages from a baseline row's outcome, because they have not been validated. If the data loss or
+ * downtime was not measured, a fixed message replaces the stored reason.
+ */
 const withoutStoredMessages = (row: CheckRow): CheckRow => {
   const { data, downtime } = row.outcome;
   const unknown = notMeasured(phrase('unmeasured.older'));

@@ -16,7 +16,7 @@ import { markdownText } from './markdownText.ts';
 import { sarifText } from './sarifText.ts';
 import { STDIN_NAME } from './standardInput.ts';
 
-/** Throws `ConfigError` for an output that cannot be written, or that would replace one of `inputs` or another output. */
+/** Throws `ConfigError` if an output cannot be written, or would replace one of `inputs` or another output. */
 export const checkReportPaths = (options: CheckOptions, inputs: readonly string[]): void => {
   const taken = inputs.map((path) => resolve(path));
   for (const name of ['html', 'junit', 'sarif', 'markdown'] as const) {
@@ -60,8 +60,9 @@ export const annotationsOf = (diagnostics: readonly Diagnostic[]): readonly stri
   });
 
 /**
- * The JUnit file of a check: a case for the requirements, one for each fault and one for each finding. Accepted
- * findings and faults that were not run are skipped. A case fails only if it fails the check.
+ * Renders a check as JUnit XML, with one test case for the requirements, one for each fault and one for each finding.
+ * Findings that the user accepted, and faults that were not run, are marked as skipped. A test case fails only if its
+ * problem makes the whole check fail.
  */
 export const checkJunitText = (
   { report: { topology, outcome, faults, leftOut = [], unserved }, required, show }: PrintableCheck,

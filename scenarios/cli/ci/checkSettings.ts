@@ -54,13 +54,13 @@ export const checkSettings = (named: readonly string[], given: CheckFlags): Chec
   return { config, paths, flags: { ...flags, env }, chosen: notice === null ? null : escapeControls(notice) };
 };
 
-/** Replaces each folder by the deployment in it. Throws `ConfigError`. */
+/** Replaces each folder among the paths with the deployment files found in that folder. Throws `ConfigError`. */
 export const withFoldersSearched = ({ files, overrides }: DeploymentPaths): DeploymentPaths => {
   const found = files.map((path): DeploymentPaths =>
     isFolder(path) ? findDeployment(path) : { files: [path], overrides: [] },
   );
   const early = found.slice(0, -1).find((paths) => paths.overrides.length > 0);
-  // Compose override files apply only to the last project, so reject a folder with one in an earlier position.
+  // Compose override files apply only to the last project, so a folder that has one must be the last argument.
   if (early !== undefined)
     throw new ConfigError(said`${pathArguments(early)}: a folder with an override file must be the last argument`);
   return {
@@ -124,7 +124,10 @@ export const readDeployment = async ({ files, overrides }: DeploymentPaths): Pro
   );
 };
 
-/** Reads the placement from its own file or the configuration file; `null` if there is none. Throws `ScenarioError`. */
+/**
+ * Reads the placement, which assigns processes to machines and zones. It comes from the `--place` file, or else from
+ * `faultline.yaml`. Returns `null` if there is none. Throws `ScenarioError`.
+ */
 export const readPlacement = ({
   config,
   flags: { place },

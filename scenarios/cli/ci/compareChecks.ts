@@ -1,8 +1,8 @@
 /**
  * Compares a check with its baseline: faults, findings and requirements.
  *
- * Invariant: every fault of either report is compared, or listed with the reason why it is not. A deployment that
- * has not changed does not regress because of other seeds.
+ * Invariant: every fault in either report is compared, or is listed with the reason why it could not be. If the
+ * deployment is unchanged, a result that differs only because of different seeds is not a regression.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
@@ -90,7 +90,7 @@ const compareKnown = (baseline: Baseline, present: CurrentCheck): BaselineCompar
   };
 };
 
-/** Whether the same deployment was run with other seeds, or with faults of another length. */
+/** Whether the current check ran the baseline's unchanged deployment, but with different seeds or fault durations. */
 const isResampled = ({ inputs, report }: Baseline, present: CurrentCheck): boolean => {
   const runs = new Map(report.faults.map((row) => [row.cell, row.runs]));
   return (
@@ -125,8 +125,8 @@ const compareFaults = (
   const counterpartOf = (row: CheckRow): EarlierRows | null => {
     const same = earlier.get(row.cell);
     if (same !== undefined) return worstRows([same]);
-    // Early releases tested fewer faults, so absence from their report proves nothing. Against such a baseline, a fault
-    // is new only if one of the same kind has disappeared, as after a rename.
+    // Early releases tested fewer faults, so a fault may be missing from an old baseline although it was possible then.
+    // Such a fault counts as added only if another of the same kind has disappeared, as when a node is renamed.
     const isNew =
       skipReasonOf(then, row) === null && (!isOlder || (removedKinds.has(faultKindOf(row)) && !row.isSharedHost));
     return isNew ? (worstOfKind.get(faultKindOf(row)) ?? null) : null;
@@ -135,7 +135,8 @@ const compareFaults = (
   const changes = rows.flatMap(({ row, counterpart }) => {
     const isNew = !earlier.has(row.cell);
     const name = isNew ? said`${row.cell} (new, against the worst of its kind)` : row.cell;
-    // A new fault is compared with the baseline's worst fault of that kind, so being milder is not an improvement.
+    // A fault that the baseline lacks, such as the kill of an added node, is compared with the baseline's worst fault
+    // of the same kind. Doing better than that worst case is not an improvement, so it is not reported as one.
     return (counterpart === null ? [] : rowChanges(counterpart, row, name))
       .filter(({ direction }) => !isNew || direction !== 'better')
       .map((one) => ({ ...one, cell: row.cell }));
@@ -193,15 +194,16 @@ const sizeGaps = (then: Scope['size'], now: Scope['size']): readonly ComparisonG
 };
 
 /**
- * Whether the loss or downtime that a new finding explains was already in the baseline, so that it is no regression.
+ * Whether a finding that the baseline lacks only explains data loss or downtime that the baseline already had. Such a
+ * finding is not a regression.
  */
 const isOldHarm = (
   { covers = [] }: Finding,
   { report, inputs }: Baseline,
   { regressions }: PartialComparison,
 ): boolean => {
-  // Releases up to 0.10 could miss a finding, so do not require its faults in the baseline: `--only` may have omitted
-  // them.
+  // Normally the baseline must contain one of the faults that the finding explains. Skip that test for a baseline from
+  // release 0.10 or earlier: those releases could miss a finding, and `--only` may have excluded its faults.
   const mayOverlook = isOfEarlierRules(inputs);
   return (
     covers.some((name) => mayOverlook || report.faults.some(({ cell }) => cell === name)) &&
@@ -248,8 +250,8 @@ const compareFindings = (
 };
 
 /**
- * Whether any fault in the report breaks the single requirement `part`, such as `rto<=15s`. If the requirements include
- * `survives`, such as `survives=1machine`, only those faults count.
+ * Whether any fault in the report breaks the single requirement `part`, such as `rto<=15s`. A `survives` requirement
+ * limits which faults count: with `survives=1machine`, only the failures of one machine do.
  */
 const breaks = (report: CheckReport, part: string, { survives }: Requirements): boolean => {
   const faults = report.faults.filter(

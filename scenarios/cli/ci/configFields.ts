@@ -1,4 +1,7 @@
-/** The keys of `faultline.yaml`. This description yields both its validation and `faultline.schema.json`. */
+/**
+ * Describes the keys of `faultline.yaml`. The description is used to validate that file and to generate
+ * `faultline.schema.json`.
+ */
 import { VERSION_NAMES } from '../../../engine/index.ts';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';

@@ -18,7 +18,10 @@ export interface ConfigFile {
   readonly values: Config;
   /** Returns the line number of a key such as `accept.findings[0].id`, or else of its closest enclosing key. */
   readonly lineOf: (key: string) => number;
-  /** The inline `placement` as the text of a placement file that keeps the line numbers of `file`, or null. */
+  /**
+   * The `placement` map of this file, as the text of a standalone `--place` file. Each key stays on its original line,
+   * so that errors cite the right line of `file`. Null if `placement` is absent or is a path.
+   */
   readonly placementText: string | null;
 }
 

@@ -14,7 +14,7 @@ import { fixWords } from '../../check/findings/fixText.ts';
 
 /** A problem of a check. */
 export interface Diagnostic {
-  /** The id of a finding, or a key of `OTHER_RULES`. */
+  /** The kind of problem: the ID of a finding, or a key of `OTHER_RULES`. */
   readonly rule: string;
   /** Distinguishes this problem from others of the same rule. Does not depend on line numbers or measurements. */
   readonly subject: string;
@@ -24,11 +24,11 @@ export interface Diagnostic {
   readonly locations: readonly [Location, ...Location[]];
   /** Whether this problem fails the check. */
   readonly fails: boolean;
-  /** The finding and its evaluation, if this problem is a finding. */
+  /** If this problem is a finding: the finding, its severity, and whether the user has accepted it. */
   readonly judged?: JudgedFinding;
 }
 
-/** The rules that are not findings, and what they mean. */
+/** The kinds of problem other than findings, each with its description. SARIF calls a kind of problem a rule. */
 export const OTHER_RULES = {
   unserved: 'The deployment serves no clients, even without a fault',
   requirement: 'The deployment does not meet its requirements',
@@ -46,7 +46,7 @@ export interface DiagnosticSources {
   readonly root: string;
 }
 
-/** A message of a finding, in English. */
+/** Returns the English text of `line`, which is one of the finding's messages. */
 export const findingTextInEnglish = ({ phrases = {} }: Finding, line: string): string =>
   renderMessage((Object.hasOwn(phrases, line) ? phrases[line] : undefined) ?? line);
 

@@ -1,5 +1,6 @@
 /**
- * Finds the deployment among the files of one folder. Candidates in subfolders are only listed by name.
+ * Finds the deployment among the files of one folder. Files in subfolders that appear to describe Redis are reported to
+ * the user, but never chosen.
  *
  * Invariant: if the folder has several deployments, none is chosen. The copies that `--fix` writes are ignored.
  * Source: compose-go, the default names of a project's file and of its override file, in order of preference.
@@ -53,8 +54,8 @@ export const pathArguments = ({ files, overrides }: DeploymentPaths): string =>
   [...files.map(quoteArgument), ...overrides.map((path) => `-f ${quoteArgument(path)}`)].join(' ');
 
 /**
- * Returns a file that `docker compose` would read but that is not among the paths: a file listed in `COMPOSE_FILE`, or
- * the default override file.
+ * Returns a file that `docker compose` would read, but that is not in `files` or `overrides`. That is a file listed in
+ * `COMPOSE_FILE`, or a default override file such as `compose.override.yaml`.
  */
 export const unreadOverride = ({ files, overrides }: DeploymentPaths): string | undefined => {
   const [file = '', ...others] = [...files, ...overrides];

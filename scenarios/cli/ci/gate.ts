@@ -1,6 +1,7 @@
 /**
- * Decides whether a check passes: from its requirements, the severity of its findings, the accepted findings and the
- * baseline. The terminal and every CI format render this decision.
+ * Decides whether a check passes. The decision depends on the requirements, the severity of the findings, the findings
+ * that the user accepted, and the baseline (an earlier report to compare with). The terminal output and every CI format
+ * render this decision.
  *
  * Invariant: a check cannot pass if runs that the decision needs were skipped. With a baseline, problems that the
  * baseline already had do not fail the check.
@@ -86,8 +87,9 @@ export const judgeCheck = (result: DeploymentCheck, asked: CheckDeploymentOption
     .map((finding): JudgedFinding => {
       const { id, severity = severityOf(id) } = finding;
       const reason = acceptances.find((acceptance) => acceptance.id === id)?.reason ?? null;
-      // A finding normally fails only if it is new since the baseline. If the baseline could have looked for it but did
-      // not, that is unknown, so its severity decides.
+      // With a baseline, a finding fails the check only if the comparison reports it as a regression. There is one
+      // exception: the baseline's release could detect the finding, but that check did not look for it. Nothing then
+      // shows whether the finding is new, so `--fail-on` decides, as it does without a baseline.
       const isCovered =
         baseline !== null &&
         (baseline.findings.includes(id) || baseline.inputs.rules.includes(id) || !baseline.inputs.known.includes(id));
@@ -132,7 +134,7 @@ export const judgeCheck = (result: DeploymentCheck, asked: CheckDeploymentOption
   };
 };
 
-/** Whether this fault case already violated an invariant in the baseline. */
+/** Whether the fault named `cell` already violated an invariant in the baseline. */
 const wasViolatedInBaseline = (cell: string, comparison: BaselineComparison | null): boolean =>
   comparison !== null &&
   !comparison.regressions.some(({ kind, subject }) => kind === 'invariant' && subject === cell) &&
@@ -175,12 +177,12 @@ const missingEvidence = (
   ];
 };
 
-/** The fields that the decision adds to the JSON report, or replaces in it. */
+/** Returns the fields that the pass or fail decision adds to the JSON report, or replaces in it. */
 export const gateJson = ({ findings }: DeploymentCheck, gate: GateDecision): GateResults => ({
   findings: findings.map((finding) => {
     const reason = gate.findings.find((candidate) => candidate.finding === finding)?.accepted ?? null;
-    // `afterMends` (the problem appears only after other fixes) is always false now, and kept for JSON compatibility.
-    // Such problems are listed in `mend.folded`.
+    // `afterMends` is always false, and exists only for JSON compatibility. A problem that appears only after a fix is
+    // listed in that fix's `mend.folded`.
     return { afterMends: false, ...finding, ...(reason === null ? {} : { accepted: { reason } }) };
   }),
   inputs: gate.inputs,

@@ -1,4 +1,4 @@
-/** Builds the opening summary of a report, with the CI gate's pass or fail decision as its verdict. */
+/** Builds the summary at the top of the `check` report. Its verdict is the pass or fail decision of `gate.ts`. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { joinMessages } from '../../../sim/text/phrase.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';

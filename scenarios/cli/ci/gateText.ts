@@ -1,4 +1,4 @@
-/** The last lines of `check`: accepted findings, the comparison with the baseline, and why the check passes or fails. */
+/** The last lines of `check`: accepted findings, the comparison with the baseline, and why it passes or fails. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { PER_CENT } from '../../../engine/core/units.ts';
 import type { Statement } from '../../../sim/results/outcome.ts';
@@ -11,7 +11,7 @@ import type { GateDecision } from './gate.ts';
 
 const CHANGES_MAX = 12;
 
-/** Explains why unmet requirements do not fail the check. */
+/** The message for unmet requirements that do not fail the check, because the baseline did not meet them either. */
 export const UNMET_AS_BEFORE: Said = said`The deployment of the baseline does not meet these requirements either`;
 
 /** Describes how many faults were compared with the baseline, and with what tolerance. */
@@ -29,11 +29,13 @@ const verdictSentence = ({ ok, reasons, comparison, failOn }: GateDecision): Sai
 };
 
 /**
- * Formats the pass or fail decision. Returns '' if only the requirements decide, as the report already ends with them.
+ * Formats the pass or fail decision. Returns '' if the decision depends only on `--require`, because the report already
+ * ends with that result.
  */
 export const gateText = (style: Style, gate: GateDecision): string => {
   const { comparison, failOn, findings, unused } = gate;
-  // Prevent GitHub workflow commands: wrapping can move `::` to the start of a line, and `##[` works anywhere.
+  // Keep GitHub Actions from reading the user's text as a workflow command. GitHub runs a line that starts with `::`,
+  // which wrapping can produce, and it runs `##[` anywhere in a line.
   const line = (text: string): string =>
     escapeControls(wrap(style, escapeControls(text).replace(/\s+/g, ' ').replaceAll('##[', '## ['), 2));
   const changes = (title: string, tone: 'good' | 'bad', all: readonly Statement[]): readonly string[] =>

@@ -91,7 +91,7 @@ const sourceLines = (source: InstallSource | null, workflow: string): readonly s
   }
 };
 
-/** Returns the path of the JSON Schema in the project's `node_modules`, which is the same for the whole team. */
+/** Returns the path of the JSON Schema in the project's `node_modules`. That path works in every checkout. */
 const schemaPath = (): string => {
   const installed = foldersAbove().map((folder) => join(folder, SCHEMA));
   const path = shownPath(installed.find((one) => existsSync(one)) ?? SCHEMA);

@@ -40,12 +40,15 @@ failOn: high
 const workingIn = (folder: string): string =>
   folder === '' ? '' : `\n        working-directory: ${JSON.stringify(folder)}`;
 
-/** The npm prefix where the workflow installs Faultline, independent of the project's language and package manager. */
+/**
+ * The npm prefix where the workflow installs Faultline. It is outside the project, so it works with any language and
+ * package manager.
+ */
 const PREFIX = '$RUNNER_TEMP/faultline';
 
 /**
- * Returns the workflow step that installs Faultline. In an npm project, the step reads the source from
- * `package-lock.json`, so an upgrade needs no edit of the workflow.
+ * Returns the workflow step that installs Faultline. In an npm project, the step reads Faultline's URL or path from
+ * `package-lock.json`, so the user can upgrade Faultline without editing the workflow.
  */
 const installStep = (source: InstallSource | null): string => {
   const install = `npm install --prefix "${PREFIX}" --no-audit --no-fund`;

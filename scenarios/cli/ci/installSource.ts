@@ -1,6 +1,6 @@
 /**
- * Where a project gets Faultline from, and whether a CI runner can get it there too. It reads the files of npm, pnpm
- * and Yarn, and contacts no host.
+ * Finds out where a project installs Faultline from, and whether a CI runner can install it from there too. This module
+ * reads the files of npm, pnpm and Yarn, and contacts no host.
  *
  * Invariant: returned URLs never contain credentials.
  */
@@ -65,7 +65,7 @@ const pinned = (declared: string, folders: readonly string[]): string => {
   const [commit] = folders
     .flatMap((folder) => ['pnpm-lock.yaml', 'yarn.lock'].map((name) => join(folder, name)))
     .flatMap((lock) => (existsSync(lock) ? (COMMIT.exec(readTextFile(lock))?.[1] ?? []) : []));
-  // Add the `git+` prefix, which Yarn does not need because it recognises git URLs by their ending.
+  // npm needs the `git+` prefix. A Yarn project may lack it, because Yarn recognises git URLs by their ending.
   const spec = declared.replace(/^(?=https?:|ssh:)/, 'git+');
   return commit === undefined ? spec : `${spec.replace(/#.*/s, '')}#${commit}`;
 };

@@ -10,7 +10,10 @@ import { UNEXPLAINED } from '../../check/findings/unexplained.ts';
 /** The IDs of all findings and the names of all invariants of this release. */
 export const KNOWN_NOW: readonly string[] = [...FINDING_RULES.map(({ id }) => id), ...CHECKS.map(({ name }) => name)];
 
-/** The finding IDs and invariant names of 0.9.0, the last release whose reports do not list them. */
+/**
+ * The finding IDs and invariant names that release 0.9.0 knows. They are assumed for a baseline from that release or an
+ * earlier one, because those reports do not list them.
+ */
 export const KNOWN_BEFORE: readonly string[] = `
   backlog-too-small cluster-without-replicas cluster-without-spare-majority disruption-budget-too-wide
   down-after-too-long down-after-too-short empty-password failover-timeout-too-long forgotten-sentinels
@@ -32,12 +35,16 @@ export const KNOWN_BEFORE: readonly string[] = `
   .trim()
   .split(/\s+/);
 
-/** Whether a baseline was written by release 0.10 or earlier, which could leave a harmful fault without a finding. */
+/**
+ * Whether a baseline was written by release 0.10 or earlier. Those releases could report data loss or downtime for a
+ * fault without raising a finding for it.
+ */
 export const isOfEarlierRules = ({ known = KNOWN_BEFORE }: { readonly known?: readonly string[] }): boolean =>
   !known.includes(UNEXPLAINED.loss.id);
 
 /**
- * Whether all of a fault's problems are violations of invariants that the baseline's release lacked (not in `known`).
+ * Whether a fault has problems, and all of them are violations of invariants that the baseline's release did not have.
+ * `known` lists the invariants that it did have.
  */
 export const violatesOnlyUnknown = ({ problemPhrases = [] }: CheckRow, known: readonly string[]): boolean =>
   problemPhrases.length > 0 &&

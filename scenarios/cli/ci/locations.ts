@@ -1,6 +1,7 @@
 /**
- * Maps a finding to a file and line. A finding's `where` names a file, and a Compose service or a pod in it. The line
- * is that of the relevant setting if the file has it, and otherwise the start of the service or workload.
+ * Maps a finding to a file and line. A finding's `where` names a file, and a Compose service or a pod in it. The result
+ * is the line of the setting that the finding is about. If the file lacks that setting, the result is the first line of
+ * the service or workload.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
@@ -13,7 +14,10 @@ export interface Location {
   readonly line: number;
 }
 
-/** Maps finding IDs to a pattern for the relevant setting, as a directive, environment variable or chart value. */
+/**
+ * Maps finding IDs to a pattern for the setting that the finding is about. The setting may be written as a Redis
+ * directive, an environment variable or a Helm chart value.
+ */
 const SETTINGS: readonly (readonly [rule: RegExp, setting: RegExp])[] = [
   [/^quorum-/, /quorum|sentinel\s+monitor/i],
   [/^down-after-/, /down.?after/i],
@@ -47,7 +51,7 @@ interface Section extends DeploymentFile {
 const ORIGIN = /^(.*?)(?:: (?:services\.(\S+)|pod (\S+)))?$/s;
 const WORKLOAD = /^(?:StatefulSet|Deployment|Pod|Redis\w*|HelmRelease|Application|HelmChart)$/;
 
-/** Resolves the origin strings of findings and processes to a file and line. */
+/** Resolves the origin of a finding or process, such as `compose.yaml: services.redis`, to a file and line. */
 export class Locator {
   private readonly files: readonly DeploymentFile[];
   private readonly read: ReadText;
@@ -105,8 +109,8 @@ export class Locator {
   }
 
   /**
-   * Returns the sections to search for a pod's settings: its workload's manifest and then the whole file, or else all
-   * chart values files in reverse order.
+   * Returns the sections to search for a pod's settings, in order. For Kubernetes manifests, these are the manifest of
+   * the pod's workload and then the whole file. For Helm values, they are all the values files, the last one first.
    */
   private podSections(named: DeploymentFile, pod: string | undefined): readonly Section[] {
     const whole = (file: DeploymentFile): Section => ({ ...file, from: 1, to: Infinity });

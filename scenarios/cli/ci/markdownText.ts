@@ -24,7 +24,7 @@ const escaped = (text: string): string =>
     .replace(/[\\`*_[\]<>|~&$#@]|:(?=\/\/|[\w+-]+:)|(?<=www)\./gi, '\\$&')
     .replace(/(?<=^\d+)[.)](?= |$)|^[-+=](?=.)/, '\\$&');
 
-/** A code block whose fence is longer than any in the text. */
+/** Wraps text in a code block. The fence is longer than any run of backticks in the text, so the text cannot end it. */
 const fenced = (text: string, language: string): string => {
   const fence = '`'.repeat(Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
   return `${fence}${language}\n${escapeControls(text)}\n${fence}`;

@@ -8,11 +8,11 @@ export interface PrintableCheck extends DeploymentCheck {
   readonly opening: readonly OpeningLine[];
   /** The files that `--fix` wrote. */
   readonly written: WrittenFixFiles;
-  /** Returns the command that shows a run of a fault case. The caller appends `--seed`. */
+  /** Returns the command that shows a run of the fault named `cell`. The caller appends `--seed`. */
   readonly show: (cell: string) => string;
   /** The command that checks the same deployment. */
   readonly again: string;
-  /** Whether an option that decides the exit status was given, or the check has failed. */
+  /** Whether `--require`, `--fail-on` or a baseline decides the exit status. Also true if the check has failed. */
   readonly isGated: boolean;
   readonly locate: FindingLocator;
 }

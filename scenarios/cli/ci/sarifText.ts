@@ -21,8 +21,9 @@ const levelOf = ({ fails, severity, judged }: Diagnostic): string =>
   fails ? 'error' : severity === 'low' || (judged?.accepted ?? null) !== null ? 'note' : 'warning';
 
 /**
- * Returns stable fingerprints for an alert. Code scanning reads only `primaryLocationLineHash`. Without it, the upload
- * hashes the text at the location, and an edit there reopens a dismissed alert.
+ * Returns stable fingerprints for an alert. GitHub code scanning reads only `primaryLocationLineHash`. If that is
+ * missing, GitHub's upload action hashes the text at the alert's location, so editing that text would reopen a
+ * dismissed alert.
  */
 const fingerprintsOf = ({ rule, subject, locations: [{ file }] }: Diagnostic): object => {
   const hash = createHash('sha256')

@@ -108,7 +108,7 @@ export const builtInServerPrograms = (): Programs => {
 const lengthSeconds = ({ durationMs, settlingMs }: Input['scenario']): number =>
   Math.ceil((durationMs + settlingMs) / MS_PER_SECOND);
 
-/** One comparison for each input, in their order. */
+/** Runs every input in the simulation and on real processes. Returns one comparison for each input, in order. */
 const compareInputs = async (
   inputs: readonly Input[],
   options: CompareOptions,

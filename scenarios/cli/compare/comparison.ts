@@ -2,10 +2,11 @@
  * Compares the verdicts, metrics and event order of many runs of one scenario across environments, such as the
  * simulation and real Redis.
  *
- * A verdict differs if an environment produces one that the first environment never did. `not observable` is ignored,
- * and `not exercised` counts as `holds`. A metric differs if its medians are further apart than both the relative and
- * the absolute tolerance. An event order differs if two events always occur in opposite orders in the two environments,
- * or if an event occurs in every run of one environment and in no run of the other.
+ * The first environment is the reference. An invariant's verdict differs if another environment produces a verdict that
+ * the reference never did. `not observable` is ignored, and `not exercised` counts as `holds`. A metric differs if its
+ * medians are further apart than both the relative and the absolute tolerance. An event order differs if two events
+ * always occur in opposite orders in the two environments, or if an event occurs in every run of one environment and in
+ * no run of the other.
  */
 import type { Tolerance, Verdict } from '../../../sim/scenario.ts';
 import type { ComparedMetrics } from '../../node/real/comparedMetrics.ts';
@@ -25,7 +26,7 @@ export interface MeasuredRun {
   readonly figures: ComparedMetrics;
   /** The plan steps that this environment could not perform. */
   readonly notDone: readonly string[];
-  /** The things that the run should have tested but did not. Only simulated runs report them. */
+  /** Messages about what the run failed to test, such as a plan step that never ran. Only simulated runs have them. */
   readonly untested?: readonly string[];
 }
 
@@ -133,7 +134,8 @@ export const compareEnvironments = (
 };
 
 /**
- * Keeps only the runs that have a given metric. Drops environments with no such run, except the first (the reference).
+ * Keeps only the runs whose results include a metric, as `isIn` decides. An environment with no such run is dropped,
+ * unless it is the first one, with which the others are compared.
  */
 const withMetric = (
   columns: readonly EnvironmentRuns[],
@@ -242,8 +244,8 @@ export const isWithin = (
 const NORMAL_95 = 1.96;
 
 /**
- * Returns the margin of error of the median at 95 % confidence, from order statistics. With few runs, the bounds are
- * the minimum and the maximum.
+ * Returns the margin of error of the median at 95 % confidence, from order statistics. With few runs, the confidence
+ * interval reaches from the smallest value to the largest.
  */
 const uncertainty = (values: readonly number[]): number => {
   const count = values.length;

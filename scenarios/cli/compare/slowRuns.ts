@@ -1,7 +1,7 @@
 /**
  * Compares how often runs have a long outage in each environment. This suits scenarios in which a failed election makes
- * some runs much slower, so that the median says little. Two proportions differ if Fisher's exact test (two-sided) is
- * significant at the 5 % level.
+ * some runs much slower, so that the median says little. Two environments differ in their proportion of slow runs if
+ * Fisher's exact test (two-sided) is significant at the 5 % level.
  */
 import type { SlowCount, SlowRuns } from '../documents/compareDocument.ts';
 

@@ -3,7 +3,7 @@ import type { Statement } from '../../../sim/results/outcome.ts';
 import type { TOLERANCE } from '../../check/rowChanges.ts';
 import { type RowChange } from '../../check/rowChanges.ts';
 
-/** The inputs of a check, for later comparisons. */
+/** What a check tested. A later check needs this to use the report as its baseline. */
 export interface CheckInputs {
   /** A hash of the simulated deployment that ignores its file names, or `null` if applications ran. */
   readonly fingerprint: string | null;
@@ -14,14 +14,16 @@ export interface CheckInputs {
   readonly known: readonly string[];
 }
 
-/** A regression or an improvement. Its text continues "This change …". */
+/**
+ * A regression or an improvement. Its text completes the sentence "This change …", as in "adds the finding no-volume".
+ */
 export interface BaselineChange extends Statement {
   readonly kind: RowChange['kind'] | 'finding' | 'requirement' | 'unserved';
   /** The name of the fault, the id of the finding, or the requirement. */
   readonly subject: string;
 }
 
-/** Faults or findings that could not be compared with their own earlier result. */
+/** A note on faults or findings that could not be compared directly with their own result in the baseline. */
 export interface ComparisonGap extends Statement {
   readonly kind:
     | 'added'

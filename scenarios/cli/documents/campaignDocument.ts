@@ -38,10 +38,14 @@ export interface CampaignReport {
   readonly ok: boolean;
   /** The number of lost writes per run. */
   readonly lost: Distribution;
-  /** The distribution of the runs' `unavailableMs`. For downtime, see `downtimeMs` in `figures`. */
+  /**
+   * The distribution of how long writes failed in the least affected zone. This is not the downtime, which is
+   * `downtimeMs` in `figures`.
+   */
   readonly unavailableMs: Distribution;
   /**
-   * The number of runs that lost acknowledged writes, and of runs whose `lost` or `downtimeMs` is only a lower bound.
+   * Counts of runs. `lostData` counts the runs that lost acknowledged writes. The other fields count the runs whose
+   * `lost` or `downtimeMs` is only a lower bound, by reason.
    */
   readonly outcomes: Readonly<Record<'lostData' | Caveat, number>>;
   /** The seeds of the failed runs. */
@@ -56,11 +60,9 @@ export interface CampaignReport {
   readonly sometimes?: readonly SometimesRow[];
   /** The `sometimes` assertions that were true in no run. */
   readonly neverTrue?: readonly string[];
-  /**
-   * The number of lost writes, in all runs, that Redis's expected behaviour does not explain, and that indicate a bug.
-   */
+  /** The number of lost writes in all runs that Redis's expected behaviour does not explain. Each indicates a bug. */
   readonly bugs: number;
-  /** Violations that are expected unavailability, grouped by reason. */
+  /** The violations that did not fail a run, grouped by reason: unavoidable outages and known server bugs. */
   readonly excuses: readonly ExcuseGroup[];
   /** The simulated time of all runs. */
   readonly virtualMs: number;
@@ -71,8 +73,8 @@ export interface CampaignReport {
 }
 
 /**
- * The results for one value of the `--vary` setting, over all application instances and seeds. Times are medians over
- * the seeds, for the most affected instance.
+ * The results for one value of the `--vary` setting, over all application instances and seeds. For a duration, each
+ * seed contributes the value of its most affected instance, and the row has the median of those values.
  */
 export interface VariedRow {
   readonly value: string;
@@ -84,19 +86,21 @@ export interface VariedRow {
   readonly unanswered: number;
   readonly sentAgain: number;
   /**
-   * The application's outage time. An outage that never ended counts until the end of the run; prefer `appDowntime`.
+   * The application's outage time. An outage that never ended is counted up to the end of the run. Prefer
+   * `appDowntime`, which shows that there was no recovery.
    */
   readonly outageMs: number;
   /**
-   * The downtime of the most affected instance: the median over the seeds, or the worst result if that has no measured
-   * duration. Absent without applications.
+   * The downtime of the most affected application instance, as the median over the seeds. If the worst seed has no
+   * duration, for example because the application never recovered, this is that seed's result instead. Absent without
+   * applications.
    */
   readonly appDowntime?: Measurement<Downtime>;
-  /** The downtime of the runs as a whole, aggregated over the seeds like `appDowntime`. */
+  /** The overall downtime of a run, aggregated over the seeds like `appDowntime`. */
   readonly downtime: Measurement<Downtime>;
   /** With `--require`: the number of runs that did not meet the requirements. */
   readonly unmetRuns?: number;
-  /** When versions or delays are compared: the metrics of the runs, by name. */
+  /** With `--vary as=…` or `--vary failover-delay=…`: the metrics of the runs, by name. */
   readonly run?: Readonly<Record<string, number>>;
   /** When versions are compared: the settings that this version ignores. */
   readonly warnings?: readonly string[];
@@ -117,7 +121,7 @@ export interface RunsPart extends ShardHeader {
   readonly runs: readonly ShardRun[];
 }
 
-/** The fields that identify a shard and the search that it belongs to. */
+/** The fields that identify a shard (one part of a search split with `--shard`) and the search that it belongs to. */
 export interface ShardHeader extends Shard {
   readonly build: string;
   /** The first seed of the search. `seeds` is the total number of runs across all shards. */
@@ -125,7 +129,7 @@ export interface ShardHeader extends Shard {
   readonly seeds: number;
   /** A hash of the other settings that all shards must share. */
   readonly search: string;
-  /** The custom code and the binaries, if the report lists them. */
+  /** Hashes of the user's modules and the server binaries that the shard ran with, if the report lists them. */
   readonly own?: readonly CustomCodeHash[];
 }
 

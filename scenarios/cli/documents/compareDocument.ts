@@ -13,9 +13,12 @@ export interface MetricRow {
   readonly unit: 'ms' | '%';
   /** The distribution in each environment, or `null` if no run measured the metric. */
   readonly spreads: Readonly<Record<string, MetricDistribution | null>>;
-  /** The difference between each environment's median and that of the first. */
+  /** For each environment after the first, its median minus the median of the first environment. */
   readonly differences: Readonly<Record<string, number>>;
-  /** For each other environment, the percentile of its median among the runs of the first environment. */
+  /**
+   * For each environment after the first, the percentage of the first environment's runs that are at or below this
+   * environment's median.
+   */
   readonly ranks: Readonly<Record<string, number>>;
   /** The smallest difference between medians that this number of runs can detect. */
   readonly smallestShown: Readonly<Record<string, number>>;
@@ -65,6 +68,6 @@ export interface SlowRuns {
   readonly aboveMs: number;
   /** The slow runs in each environment. */
   readonly counts: Readonly<Record<string, SlowCount>>;
-  /** Whether the percentage of slow runs in some environment differs from that in the first. */
+  /** Whether some environment has a significantly different percentage of slow runs than the first environment. */
   readonly differs: boolean;
 }

@@ -19,11 +19,11 @@ export interface FailedRow extends FailureClass, Detail {
   readonly runs: number;
   readonly seeds: readonly number[];
   /**
-   * The path of the minimised run. `null` with `--no-shrink`, or if the run only missed an expectation that applies to
-   * its exact plan.
+   * The path of the shrunk run. `null` if the run was not shrunk: for example with `--no-shrink`, or if the failure did
+   * not recur when the generated steps were rerun as a fixed plan.
    */
   readonly shrunk: string | null;
-  /** The path of the shrunk run, or else of the run as it was found. */
+  /** The path of the shrunk run, or of the original failing run if it was not shrunk. */
   readonly file: string;
   /** The path of the generated test. */
   readonly test: string;
@@ -35,11 +35,14 @@ export interface FailedRow extends FailureClass, Detail {
   readonly clients: number;
   readonly shrinkRuns: number;
   readonly steps: readonly ShrinkStep[];
-  /** What the steps of the shrunk plan caused. */
+  /** The effect of each step of the shrunk plan: the first log line that differs in a run without that step. */
   readonly consequences: readonly Consequence[];
   /** The command that replays the failure. */
   readonly replay: string;
-  /** With `--against`: the result of comparing this failure with the base binary, which shows why it counts. */
+  /**
+   * With `--against`: why this failure fails the search. Either it is new, because the `--against` binary does not have
+   * it, or the two binaries could not be compared.
+   */
   readonly comparison?: BaseComparison;
 }
 
@@ -50,7 +53,10 @@ export interface WorstRow extends RunImpact {
   readonly unavailableMs: number;
   readonly entries: number;
   readonly signature: string;
-  /** How unusual the run is: the number of runs in the search that showed its least common behaviour. */
+  /**
+   * How unusual the run is; lower is rarer. Of all the behaviours that the run showed, take the least common one: this
+   * is the number of runs in the search that showed it.
+   */
   readonly rarity: number;
   readonly replay: string;
 }
@@ -69,7 +75,7 @@ export interface ExploreReport extends SearchReach {
   /** Whether no run failed, and each `sometimes` assertion was true in some run. */
   readonly ok: boolean;
   /**
-   * The number of failed runs. With `--against`, a run does not count if all its failures also occur on the base
+   * The number of failed runs. With `--against`, a run does not count if all its failures also occur on the `--against`
    * binary.
    */
   readonly failedRuns: number;
@@ -77,26 +83,27 @@ export interface ExploreReport extends SearchReach {
   readonly failed: readonly FailedRow[];
   /** The crashes, rejected files and differences in data that were seen only after another failure of the same run. */
   readonly laterFailures?: readonly ExcuseGroup[];
-  /** With `--against`: the failures that also occur on the base binary. They do not fail the search. */
+  /** With `--against`: the failures that also occur on the `--against` binary. They do not fail the search. */
   readonly alreadyInBase?: readonly ExcuseGroup[];
   /** The most extreme run for each search goal: most data lost, longest downtime and rarest behaviour. */
   readonly worst: Readonly<Record<Objective, WorstRow | null>>;
   /** The coverage points, faults, invariants and `sometimes` assertions that no run reached. */
   readonly notExercised: readonly NotExercised[];
-  /** Unmodelled server behaviour that any run depends on. Absent if there is none. */
+  /** Server behaviour that is not simulated, but that could affect the result of some run. Absent if there is none. */
   readonly unmodelled?: readonly string[];
   /** The `sometimes` assertions. Absent if there are none. */
   readonly sometimes?: readonly Pick<SometimesRow, 'name' | 'runs'>[];
   /** The `sometimes` assertions that were true in no run. */
   readonly neverTrue?: readonly string[];
-  /** Violations that are expected unavailability, grouped by reason. */
+  /** The violations that did not fail a run, grouped by reason: unavoidable outages and known server bugs. */
   readonly excuses: readonly ExcuseGroup[];
   /** The number of lost writes per run. */
   readonly lost: Distribution;
   /** How long the least affected zone had no write acknowledged. */
   readonly unavailableMs: Distribution;
   /**
-   * The downtime per run, excluding runs resumed from an earlier release's state file. Absent if no run measured it.
+   * The downtime per run. Runs that `--resume` loaded from an earlier release's state file are excluded. Absent if no
+   * run measured its downtime.
    */
   readonly downtimeMs?: Distribution;
   readonly failoverMs: Distribution;
@@ -104,9 +111,7 @@ export interface ExploreReport extends SearchReach {
   readonly caveats: Readonly<Record<Caveat, number>>;
   /** The number of distinct behaviours (run signatures) that the search saw. */
   readonly signatures: number;
-  /**
-   * The number of lost writes, in all runs, that Redis's expected behaviour does not explain, and that indicate a bug.
-   */
+  /** The number of lost writes in all runs that Redis's expected behaviour does not explain. Each indicates a bug. */
   readonly bugs: number;
   /** The simulated time of all runs. */
   readonly virtualMs: number;
@@ -125,7 +130,7 @@ export interface ShardPart extends ShardHeader {
   readonly run: SavedRun;
   /** Whether the scenario came from the `--resume` file, and differs from the one that `target` loads now. */
   readonly isStored?: boolean;
-  /** The state of the search, as far as `merge` needs it. */
+  /** The parts of the search's state that `merge` needs. */
   readonly state: CampaignState;
   /** The shrunk run for each group of failures. */
   readonly shrunk: readonly (ShrunkFailure | null)[];

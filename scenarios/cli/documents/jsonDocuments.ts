@@ -1,4 +1,4 @@
-/** What each command prints with `--json`. `docs/reference/json.md` is generated from these types and their comments. */
+/** What each command prints with `--json`. These types and their comments generate `docs/reference/json.md`. */
 import type { CheckRow as InvariantRow } from '../../../sim/verify/checkRows.ts';
 import type { Consequence } from '../../../sim/explore/consequences.ts';
 import type { FailureClass } from '../../../sim/explore/failureClass.ts';
@@ -45,8 +45,8 @@ export interface CheckResults extends Omit<CheckReport, 'faults'> {
   /** The result of `--require`, or `null` without it. */
   readonly required: Judgement | null;
   /**
-   * The search for settings that meet the requirements. Present with `--fix` and `--require`, if the fixes of the
-   * findings leave a requirement unmet.
+   * The result of searching for settings that meet the requirements. Present with `--fix` and `--require`, if a
+   * requirement is still unmet after the findings are fixed.
    */
   readonly requirementSearch?: RequirementSearch;
   /** The result of `--fix`. Present if a fix can be applied safely. */
@@ -116,8 +116,8 @@ export interface JsonDocuments {
   /** The fields of [`run`](#run), measured on real processes, and additional fields. */
   readonly 'run --world real': Omit<RealReport, keyof RunReport>;
   /**
-   * The fields of [`run`](#run), and `replayed`. A run that ends in the error for which it was saved has only
-   * `scenario`, `seed`, `ok`, `failures` and `replayed`.
+   * The fields of [`run`](#run), and `replayed`. If the saved failure was an exception and the replay throws it again,
+   * the document has only `scenario`, `seed`, `ok`, `failures` and `replayed`.
    */
   readonly replay: {
     /** The comparison with the saved run. */
@@ -126,7 +126,10 @@ export interface JsonDocuments {
       readonly hashAsSaved: boolean;
       /** Present only if the server binaries differ from those of the saved run. */
       readonly binariesAsSaved?: boolean;
-      /** Whether the saved failure occurred again; `null` if none was saved, or if its custom code was not loaded. */
+      /**
+       * Whether the saved failure occurred again. `null` if the saved run had no failure, or if the user's code that
+       * detects the failure was not loaded.
+       */
       readonly failsAsSaved: boolean | null;
     };
   };
@@ -145,7 +148,7 @@ export interface JsonDocuments {
       readonly entriesFound: number;
       /** The command that replays the shrunk run. */
       readonly replay: string;
-      /** What the steps of the plan caused. */
+      /** The effect of each step of the plan: the first log line that differs in a run without that step. */
       readonly consequences: readonly Consequence[];
     };
   /** The document of `explore` or of `run --seeds`, whichever wrote the shards. */
@@ -169,7 +172,7 @@ export interface JsonDocuments {
   };
   /** The incidents that logs show, and their timeline. */
   readonly explain: LogReport & {
-    /** With `--scenario`: the run of the inferred scenario. */
+    /** With `--scenario`: the result of running the scenario that was inferred from the logs. */
     readonly scenario?: Reproduction &
       Replayable & {
         /** The path of the scenario file. */
@@ -180,7 +183,10 @@ export interface JsonDocuments {
         readonly leftOut: readonly Statement[];
         /** The faults in the logged incidents that no scenario can simulate. */
         readonly unsimulated: readonly Statement[];
-        /** With `--why`, if the run reproduces the logs: the experiments. */
+        /**
+         * With `--why`: the results of rerunning with changed settings and faults. Absent unless the scenario's run
+         * reproduces the logs.
+         */
         readonly causes?: Causes;
       };
   };
@@ -243,7 +249,7 @@ export interface JsonDocuments {
     | { readonly event: LiveEvent }
     | {
         readonly result: Pick<LiveResult, 'ok' | 'usedRuns' | 'reportedRun' | 'requirement' | 'report'> & {
-          /** The exit status of the command, or 0 without one. */
+          /** The exit status of the user's command after `--`, or 0 if there is no such command. */
           readonly commandStatus: number;
         };
       };

@@ -30,7 +30,9 @@ export interface ExplainFlags {
   readonly quiet?: boolean;
 }
 
-/** The maximum length of the arguments repeated in the suggested command, so that it fits in a terminal. */
+/**
+ * The suggested next command repeats the user's arguments only up to this length, so that it fits on a terminal line.
+ */
 const ARGUMENTS_LENGTH_MAX = 39;
 
 const windowOf = (flags: ExplainFlags): TimeWindow =>

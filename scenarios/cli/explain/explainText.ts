@@ -33,8 +33,9 @@ const TIME_WIDTH = 10;
 const GAP = '  ';
 const EVIDENCE_WIDTH_MAX = 32;
 /**
- * Report sizes, largest first. The first that fits the line limit is used. `rows` limits the lists of other incidents
- * and of unexplained lines.
+ * Limits on how many items the short report shows, the most generous first. The report uses the first set of limits
+ * that keeps it within its maximum number of lines. `rows` limits the lists of other incidents and of unexplained
+ * lines.
  */
 const SIZES = [
   { events: 10, rows: 5, messages: 3 },
@@ -65,8 +66,8 @@ const linesOf = (style: Style, text: string, width: number): readonly string[] =
   wrapAnsi(wrap({ ...style, width: width + GAP.length }, text), width, { hard: true }).split('\n');
 
 /**
- * Formats rows with a column of log citations. The short report cites one log line per row. A citation that is too wide
- * for the column goes on its own line.
+ * Formats rows with a last column that cites their evidence: the file and line number of log lines. The short report
+ * cites one log line per row. A citation that is too wide for the column goes on its own line.
  */
 const tableText = (
   { style, folder, size }: Layout,

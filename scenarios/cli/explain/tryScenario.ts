@@ -1,4 +1,7 @@
-/** `explain --scenario`: writes the scenario of an incident, runs it, and with `--why` experiments on it. */
+/**
+ * `explain --scenario`: writes a scenario that repeats a logged incident, and runs it. With `--why`, reruns it with
+ * changes to find the settings that would have helped.
+ */
 import { basename } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -37,7 +40,10 @@ const outageDurationOf = ({ fromMs, toMs, outage }: IncidentFindings): number =>
     ? 0
     : (outage.ended?.latestMs ?? outage.ended?.earliestMs ?? toMs) - (outage.began.latestMs ?? fromMs);
 
-/** Infers a scenario from the longest outage that can be simulated, or else from a full sync loop. */
+/**
+ * Infers a scenario from the longest logged outage that can be simulated. If there is none, uses an incident in which a
+ * replica's output buffer overflowed during a full sync. Returns null if the logs show neither.
+ */
 const scenarioOf = (analysis: LogAnalysis, name: string): InferredScenario | null => {
   const { history, primaries, report } = analysis;
   const [found] = primaries

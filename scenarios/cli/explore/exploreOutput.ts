@@ -17,7 +17,10 @@ export interface SearchThroughput {
   readonly runs: number;
 }
 
-/** Prints the search reports and returns the exit status. `pace` is null if the runs were executed elsewhere. */
+/**
+ * Prints the search reports and returns the exit status. `pace` is null for `merge`, which reports runs that other
+ * processes executed.
+ */
 export const printExplored = async (
   explored: readonly FinishedCampaign[],
   options: Search,

@@ -108,7 +108,7 @@ const failedRow = async (
 ): Promise<FailedRow> => {
   const { check, smallest: run } = group;
   const said = pickDetail(run);
-  // For an error in custom code, keep the detail from the search, which includes the error's location.
+  // If the user's code threw, keep the message from the search rather than from shrinking: it has the error's location.
   const saved =
     shrunk !== null
       ? { ...shrunk, ...(check === INTERNAL_CHECK ? said : {}) }
@@ -146,8 +146,9 @@ const failedRow = async (
 };
 
 /**
- * Returns the worst run for an objective, with its replay command. The run is saved to a file if the seed alone cannot
- * reproduce it, as with a plan made by the search, a stored scenario or injected bugs.
+ * Returns the worst run for a search goal (`objective`), with its replay command. The run is saved to a file if the
+ * seed alone cannot reproduce it: for example if the search mutated its plan, its scenario came from the `--resume`
+ * file, or bugs were injected.
  */
 const worstRow = async (
   { input, state }: FinishedCampaign,

@@ -1,10 +1,10 @@
 /**
- * Runs the campaigns of `faultline explore` on worker threads. Rounds continue until the seeds or the time budget run
- * out, and the state is saved after each round. Then one run of each failure group is shrunk. The budget covers both
- * phases.
+ * Runs the campaigns of `faultline explore` on worker threads. A campaign is the search of one scenario, and runs in
+ * batches called rounds. Rounds continue until the seeds or the time budget run out, and the state is saved after each
+ * round. Then one run is shrunk for each kind of failure. The budget covers both searching and shrinking.
  *
- * Invariant: the state file is always consistent. For an unfinished round it holds the state before that round and the
- * results so far, so a resumed search finds the same as an uninterrupted one. Wall time decides only when a search
+ * Invariant: the `--resume` file is always consistent. For an unfinished round it holds the state before that round and
+ * the results so far, so a resumed search finds the same as an uninterrupted one. Wall time decides only when a search
  * ends, never what it runs.
  */
 import { Campaign, type CampaignSetup } from '../../../sim/explore/campaign.ts';
@@ -167,8 +167,8 @@ export class CampaignRunner {
           this.progress.update(++done, failed);
         },
         isOver: () => budget.isSearchOver(failed > 0) || (this.options.stopsAtFirst && firstFailure < round.length),
-        // With `--against`, let running jobs outlast the time limit. New failures take longest to compare with the base
-        // binary, so a cut-off would drop exactly those.
+        // With `--against`, let running jobs finish after the time limit. A failure that the `--against` binary does
+        // not have takes longest to confirm, so a hard deadline would drop exactly the failures that matter.
         endsAt: this.options.own.base === undefined ? budget.hardDeadline : null,
         needsOne: runs === 0,
       },

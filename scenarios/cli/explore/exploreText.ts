@@ -165,7 +165,8 @@ const failureText = (
     ...consequenceLines(row.consequences).map((line) => indent(wrap(style, line, 2))),
     indent(translate`test: ${row.test}`),
     indent(translate`reproduce: ${row.replay}`),
-    // Do not suggest `shrink` with `--against`: it could reduce the run to a failure that the base binary has too.
+    // With `--against`, do not suggest `shrink`. It could reduce the run to a failure that the `--against` binary has
+    // too.
     ...(row.shrunk === null && comparison === undefined
       ? [indent(translate`shrink: ${shrinkLine(row.replay, apps)}`)]
       : []),

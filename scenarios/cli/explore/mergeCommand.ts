@@ -1,6 +1,6 @@
 /**
  * `faultline merge`: combines the reports of a search that was split with `--shard` into the report of an unsplit
- * search. It simulates only if a failing run that this report shows has not been shrunk by any shard.
+ * search. It runs simulations only to shrink a failing run that the merged report shows but that no shard has shrunk.
  */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -151,7 +151,10 @@ const mergeAll = async (searches: readonly Shards[], search: Search): Promise<re
   }
 };
 
-/** Returns a shard's shrunk version of the merged group's smallest run, or null if no shard shrank that run. */
+/**
+ * Finds the shard that has already shrunk `group.smallest`, the smallest run with this failure, and returns its result.
+ * Returns null if no shard shrank that run.
+ */
 const shrunkIn = (shards: Shards, group: FailureGroup): ShrunkFailure | null => {
   for (const { state, shrunk } of shards) {
     const index = state.groups.findIndex(

@@ -1,4 +1,7 @@
-/** Reports how many commands and node states a search reached. With `--verbose`, it lists those that were missed. */
+/**
+ * Reports the coverage of a search: how many write commands changed data, and how many combinations of a node's state
+ * and a plan step occurred. With `--verbose`, also lists the commands and combinations that were missed.
+ */
 import type { Reached, SearchReach } from '../../../sim/explore/reach.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
 import { translate } from '../../node/io/language.ts';

@@ -59,7 +59,10 @@ const setupOf = (
   ...(machines === 1 ? {} : { roundRuns: ROUND_RUNS * machines }),
 });
 
-/** Returns the options outside `CampaignSetup` that affect a search's results, for use in its digest. */
+/**
+ * Returns the options that affect a search's results but are not in `CampaignSetup`. They go into the digest by which
+ * `--resume` recognises the same search.
+ */
 const decisiveFlags = ({
   planted,
   modules,

@@ -21,7 +21,8 @@ const hashOf = (value: unknown): string =>
 const ESCAPED = /\$\$\{?\w+/g;
 
 /**
- * Hashes a search's inputs. `flags` are all flags that affect it, and `shell` the variables available to the import.
+ * Hashes a search's inputs. `flags` holds all flags that affect the search. `shell` holds the variables that the
+ * deployment files can refer to.
  */
 export const sourcesOf = (
   { scenario: { topology }, argument, texts = new Map() }: Input,
@@ -52,8 +53,9 @@ export const sourcesOf = (
 };
 
 /**
- * Returns the first input file or shell variable that changed since a search was saved, or `null`. A file that was read
- * only then or only now is ignored, since that reflects a change in Faultline's importer, not a user's edit.
+ * Returns the first input file or shell variable that changed since a search was saved, or `null`. A file that only one
+ * of the two searches read is ignored: that difference comes from a change in Faultline's importer, not from a user's
+ * edit.
  */
 export const changedSource = (before: SearchSources, now: SearchSources): Sentence | null => {
   const earlier = new Map(before.files.map(({ file, hash }) => [file, hash]));

@@ -89,7 +89,7 @@ const readShrunk = (value: unknown, path: string, { timers }: SavedRun): ShrunkF
   return { ...shrunk, scenario: inOrderOf(shrunk.scenario, scenario as ExpandedScenario) };
 };
 
-/** Reorders the fields of `value` to match `given`, so that `merge` writes byte-identical files to the shard's. */
+/** Reorders the fields of `value` to match `given`, so that `merge` writes exactly the same bytes as the shard did. */
 const inOrderOf = <Value>(given: unknown, value: Value): Value => {
   if (typeof value !== 'object' || value === null || typeof given !== 'object' || given === null) return value;
   const fieldOf = (name: string): unknown => (given as Readonly<Record<string, unknown>>)[name];

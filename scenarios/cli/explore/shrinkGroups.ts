@@ -1,4 +1,4 @@
-/** Shrinks one run of each group of failures, on the workers of a search. */
+/** Shrinks one run for each kind of failure that a search found, using the search's workers. */
 import type { CampaignState, FailureGroup } from '../../../sim/explore/campaignState.ts';
 import { pickFailureClass } from '../../../sim/explore/failureClass.ts';
 import type { Budget } from '../../node/io/budget.ts';
@@ -12,8 +12,8 @@ const SHRUNK_GROUPS_MAX = 12;
 export interface ExploredFailure {
   readonly group: FailureGroup;
   /**
-   * The minimised run. Null if shrinking was skipped or timed out, or the failed expectation applies only to the exact
-   * plan.
+   * The shrunk run. Null if shrinking was skipped or timed out, or if the failure did not recur when the generated
+   * steps were rerun as a fixed plan.
    */
   readonly shrunk: ShrunkFailure | null;
 }

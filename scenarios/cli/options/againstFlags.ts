@@ -1,4 +1,7 @@
-/** Parses `--against` and `--against-module`: the base binary with which a search compares its failures. */
+/**
+ * Parses `--against` and `--against-module`. They name the base binary: a reference build of the server on which a
+ * search reruns its failures, to find out whether they are new in `--binary`.
+ */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { type Binaries, readBinaries } from '../../node/binary/binaries.ts';
@@ -12,7 +15,7 @@ export interface AgainstFlags {
   readonly againstModule?: readonly string[];
 }
 
-/** Runs the `--binary` reader for the base binary, and rewrites its errors to name `--against` instead. */
+/** Calls `read`, which is written for `--binary`, and rewrites its error messages to name `--against` instead. */
 const asBase = (read: () => Binaries): Binaries => {
   try {
     return read();
@@ -31,8 +34,8 @@ const usageOf = ({ servers }: Binaries): string =>
 
 /**
  * Returns the reference binaries given with `--against`, or `{}` without that flag. Throws `ConfigError` if they are
- * unusable. No server or module defaults to that of `--binary`: a new bug in it would then occur on both sides, and be
- * dismissed as already known.
+ * unusable. The reference never borrows a server or module from `--binary`. If it did, a new bug in that server or
+ * module would occur in both builds, and be dismissed as already known.
  */
 export const baseOf = (
   flags: AgainstFlags & BinaryFlags & { readonly queue?: string },

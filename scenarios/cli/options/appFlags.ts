@@ -129,7 +129,8 @@ const deployedApp = async (
     restart,
     ...(zone === null ? {} : { zone }),
   });
-  // The service's variables, except those whose values came from `--env`, which the replay command must pass again.
+  // Keep only the variables that the deployment file itself sets for the service. Those whose values came from `--env`
+  // are left out, because the replay command must pass them again.
   const inFile = Object.entries(environment).filter(
     ([name, value]) => env[name] !== value || choice.variables?.[name] !== value,
   );
@@ -144,8 +145,9 @@ export const servicesIn = (apps: readonly AppSpec[]): readonly string[] =>
   apps.flatMap(({ service }) => service?.name ?? []);
 
 /**
- * Assigns each service application that has no zone to its host's zone, or else to the first machine's. Also records
- * which of the applications' variables hold the deployment's passwords.
+ * Gives a zone to each application that replaces a service and has no zone yet. It gets the zone of the service's host,
+ * or the zone of the first machine if that host is unknown. Also records which of the applications' variables hold the
+ * deployment's passwords.
  */
 export const assignAppZones = (topology: Topology, apps: readonly AppSpec[]): readonly AppSpec[] =>
   withSecretNames(apps, [topology]).map((app) => {

@@ -140,7 +140,10 @@ export const parseCheckFlags = (flags: CheckFlags): CheckOptions => {
   };
 };
 
-/** Rejects CI gate flags that are invalid or would have no effect, since an ignored gate would always pass. */
+/**
+ * Rejects CI flags such as `--fail-on` and `--baseline` if they are invalid or would have no effect. Silently ignoring
+ * such a flag would let the CI job always pass.
+ */
 const checkGateFlags = (flags: CheckFlags): void => {
   const { failOn, baseline, sarif, markdown, github, headroom, finding, show, upgradeTo } = flags;
   if (failOn !== undefined && !FAIL_ON.includes(failOn))

@@ -1,4 +1,4 @@
-/** `--failover-delay`: the time after which a managed service's endpoint moves. */
+/** `--failover-delay`: how long a managed Redis service takes to point its endpoint at the new primary. */
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { withFailoverDelay } from '../../../sim/topology/managed.ts';
 import { parseDnsTime } from './dnsFlags.ts';

@@ -25,7 +25,10 @@ export interface DeploymentFlags extends SizeFlags {
   readonly excuses?: boolean;
 }
 
-/** Reads the independent `files`, then the `-f` files, which override those before them. Throws `ScenarioError`. */
+/**
+ * Reads `files`, and then the files given with `-f`. Each `-f` file overrides the files before it, whereas `files` do
+ * not override each other. Throws `ScenarioError`.
+ */
 export const deploymentFiles = (
   files: readonly string[],
   { file: together = [] }: DeploymentFlags,
@@ -40,7 +43,10 @@ export const deploymentFiles = (
 export const versionChoice = ({ as }: { readonly as?: string | undefined }): Pick<DeploymentChoice, 'as'> =>
   as === undefined ? {} : { as: versionNamed('--as', as) };
 
-/** Returns the import options. Variables come from the shell, as with Compose, and `--env`. Throws `ConfigError`. */
+/**
+ * Returns the options for importing a deployment. Its variables come from the shell, as with Compose, and `--env`
+ * overrides them. Throws `ConfigError`.
+ */
 export const choiceOf = ({ env = [], profile = [], as, chart }: DeploymentFlags): DeploymentChoice => ({
   ...versionChoice({ as }),
   ...(chart === undefined ? {} : { chart }),

@@ -67,8 +67,8 @@ export interface ExploreCommandOptions {
   /** The address of the Redis queue that distributes runs to remote workers, or null to run locally. */
   readonly queue: string | null;
   /**
-   * The value of `--machines`, which multiplies the runs per search round. It changes the results even of a local
-   * search.
+   * The value of `--machines`, which multiplies the number of runs in each round of the search. It therefore changes
+   * the results even if the search runs on one machine.
    */
   readonly machines: number;
 }

@@ -54,21 +54,24 @@ export interface Input {
   readonly planted: readonly string[];
   /** How the saved run failed, or null if it passed or the input is not a saved run. */
   readonly failure: FailureClass | null;
-  /** The command that repeats the run, without `--seed`. Set only if a plain `faultline run TARGET` would not. */
+  /** The command that repeats the run, without `--seed`. Absent if a plain `faultline run TARGET` repeats it. */
   readonly again?: string;
   /** The custom modules to run the scenario with, if any. */
   readonly own?: CustomModules;
   /** The paths of the applications that the saved run was recorded with. */
   readonly appFiles?: readonly string[];
-  /** The reason why the saved run's result cannot be evaluated with the given modules, if any. */
+  /** Set if the saved run needs a custom invariant or property that was not loaded. Explains how to load it. */
   readonly unjudged?: Sentence | null;
   /** Whether the run was saved with a real server binary, but `--binary` is not given now. */
   readonly lacksBinary?: boolean;
-  /** The texts of the input file and of the files that its import looked for, by name. Unreadable files map to null. */
+  /**
+   * The texts of the input file and of the other files that the importer tried to read, by name. Unreadable files map
+   * to null.
+   */
   readonly texts?: ReadonlyMap<string, string | null>;
-  /** The source files of the scenario, under the paths that reports show. */
+  /** The files that the scenario was loaded from, each named by the path that reports show. */
   readonly files?: readonly DeploymentFile[];
-  /** Whether the scenario comes from a saved search state, and differs from the one that `argument` loads now. */
+  /** Whether the scenario comes from the `--resume` file, and differs from the one that `argument` loads now. */
   readonly isStored?: boolean;
 }
 

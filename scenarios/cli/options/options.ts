@@ -46,7 +46,7 @@ export interface RunFlags extends AppFlags, BinaryFlags {
 
 export interface RunOptions {
   readonly seed: number;
-  /** Number of runs of a campaign; null for a single run. */
+  /** The value of `--seeds`: how many seeds to run. Null for a single run. */
   readonly seeds: number | null;
   readonly shard: Shard;
   readonly workers: number;
@@ -67,7 +67,10 @@ export interface RunOptions {
   readonly gate: RunGate | null;
   /** Whether `--why` was given: find the causes of loss or downtime by rerunning with changed settings and faults. */
   readonly why: boolean;
-  /** The IDs given with `--change`: changes from `--why`, such as a removed setting, to apply before the run. */
+  /**
+   * The IDs given with `--change`. Each names a change that `--why` tries, such as removing a setting. These changes
+   * are applied before the run.
+   */
   readonly changes: readonly string[];
   readonly json: boolean;
   readonly quiet: boolean;

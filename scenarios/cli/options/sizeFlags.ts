@@ -18,7 +18,9 @@ export interface SizeFlags {
 
 const FLAGS = { data: '--data', writeRate: '--write-rate', keys: '--keys', speeds: '--speeds' } as const;
 
-/** The flag that sets a field of the size, such as `--speeds disk`. */
+/**
+ * Returns the flag that sets a field of the size, for error messages. For example, `speeds.disk` gives `--speeds disk`.
+ */
 const sizeFlagOf = (field: string): string => {
   const [name = '', ...rest] = field.split('.');
   return [Object.entries(FLAGS).find(([known]) => known === name)?.[1] ?? name, ...rest].join(' ');

@@ -1,4 +1,7 @@
-/** Formats application metrics as table rows. The columns are instances in a run report, or the values of `--vary`. */
+/**
+ * Formats application metrics as table rows. Each column is an application instance or, with `--vary`, one value of the
+ * varied setting.
+ */
 import { localize, translate } from '../../node/io/language.ts';
 import { grouped, seconds } from '../../node/io/tables.ts';
 import {

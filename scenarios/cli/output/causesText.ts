@@ -1,6 +1,6 @@
 /**
- * Formats the result of `--why`: a table of the changes tried with their metrics and, with `--verbose`, the commands
- * that repeat them.
+ * Formats the result of `--why`, which reruns a scenario with changed settings or faults. Each such change is an
+ * experiment. The table shows the data loss and downtime of each, and `--verbose` adds the commands that repeat them.
  */
 import type { RunReport } from '../../../sim/report.ts';
 import { duration, listPhrase } from '../../../sim/text/formatValues.ts';
@@ -40,8 +40,8 @@ const rowOf = (changes: readonly ChangeReport[], run: RunObservation, price: str
 ];
 
 /**
- * Formats the table of `--why` experiments, with the changes that the user can make first. Rows beyond `linesMax` are
- * only counted.
+ * Formats the table of `--why` experiments. Changes that the user can make come first. If the table would be longer
+ * than `linesMax` lines, its last rows are replaced with a count.
  */
 export const causesTable = (style: Style, { explanation }: RunReport, causes: Causes, linesMax: number): string => {
   const { original, harms, experiments, tried, undecided, runs } = causes;
@@ -51,7 +51,8 @@ export const causesTable = (style: Style, { explanation }: RunReport, causes: Ca
     faults.map((index) => steps[index]?.planIndexes ?? []);
   const removes = ({ planIndexes = [] }: ChangeReport, fault: readonly number[]): boolean =>
     fault.some((index) => planIndexes.includes(index));
-  // Hide experiments that just remove the only responsible fault, because their result is obvious.
+  // If a single fault caused the loss, downtime or violation, removing that fault obviously helps. Hide such
+  // experiments.
   const isObvious = (experiment: Experiment): boolean =>
     experiment.reduces.every(({ kind }) => {
       const [fault, ...others] = planIndexesOf(account?.faults[kind === 'invariant' ? 'violation' : kind] ?? []);
@@ -117,7 +118,7 @@ export const causeLines = ({ harms, experiments, undecided, runs }: Causes): rea
           : []),
       ];
 
-/** The commands that repeat the experiments, and the names of all other changes. */
+/** Returns the commands that repeat the helpful experiments, and the `--change` names of the other changes tried. */
 export const causeDetails = (style: Style, { experiments, tried, undecided }: Causes): string => {
   const names = (changes: readonly ChangeReport[]): string => escapeControls(changes.map(({ id }) => id).join(', '));
   const seeds = [...new Set(experiments.flatMap((experiment) => experiment.seeds))].sort((left, right) => left - right);

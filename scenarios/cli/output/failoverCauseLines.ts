@@ -1,6 +1,6 @@
 /**
- * Formats the chain of events that led a failover attempt to a promotion or stopped it. The web UI shows the same
- * chain.
+ * Formats the chain of events that explains why a failover attempt promoted a replica, or why it failed. The web UI
+ * shows the same chain.
  */
 import type { RunExplanation } from '../../../sim/results/explanation.ts';
 import { stepPhrases } from '../../../sim/story/stepWords.ts';

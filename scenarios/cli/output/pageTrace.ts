@@ -1,6 +1,7 @@
 /**
- * Records a run for the web UI when a browser cannot replay it, because it needs real servers or custom modules. The
- * trace has decoded messages, with the scenario and report in its header. `viz/model/traceFile.ts` reads it.
+ * Records the event trace of a run for the web UI. This is for runs that a browser cannot replay, because they need
+ * real servers or custom modules. Network messages in the trace are decoded, and its header holds the scenario and the
+ * report. `viz/model/traceFile.ts` reads the trace.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';

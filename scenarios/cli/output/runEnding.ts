@@ -44,8 +44,8 @@ export const harmOf = ({ data, availability: { groups } }: RunOutcome): readonly
 };
 
 /**
- * Whether the scenario has an expectation that a run can fail: a verdict other than `any`, or a bound other than `{
- * min: 0 }`.
+ * Whether the scenario has an expectation that a run can fail. The verdict `any` and the bound `{ min: 0 }` do not
+ * count, because every run meets them.
  */
 const isExpecting = ({ verdicts, ...bounds }: ResolvedScenario['expects']): boolean =>
   Object.values(verdicts).some((verdict) => verdict !== 'any') ||
@@ -68,7 +68,7 @@ const otherVersionNote = ({ name, topology }: ResolvedScenario): readonly string
 
 const verdictText = ({ expects, workload }: ResolvedScenario, report: RunReport): string => {
   const { ok, apps = [], verdicts, ledger } = report;
-  // An interactive run has no expectations.
+  // An interactive run, such as one of `faultline up`, has no expectations.
   if (!ok || workload.outside !== undefined) return '';
   const ofApps = apps.reduce((sum, { writes }) => sum + (writes?.lost ?? 0), 0);
   if (isExpecting(expects))

@@ -1,6 +1,6 @@
 /**
- * Formats a run report: the account of what happened, the experiments of `--why`, the limitations and the next
- * commands. `verbose` adds the summary and the tables of `runTables.ts`.
+ * Formats a run report: a short explanation of what happened, the results of `--why`, the simulation's limits, and the
+ * commands to run next. `verbose` adds the summary and the tables of `runTables.ts`.
  *
  * Invariant: to keep the report within `LINES_MAX`, only the event list and the timeline chart are shortened. Failures,
  * unmodelled parts and the simulation's assumptions are always printed.

@@ -1,6 +1,6 @@
 /**
- * The tables of a verbose report: the deployment, the injected faults, the ledger, downtime, the nodes at the end, and
- * the invariants.
+ * The tables of a verbose report: the deployment, the injected faults, the acknowledged and lost writes, downtime, the
+ * final state of the nodes, and the invariants.
  */
 import { rateRange } from '../../../sim/client/rates.ts';
 import { isWithin } from '../../../sim/run/judge.ts';
@@ -41,7 +41,8 @@ export const runTables = (style: Style, scenario: ResolvedScenario, report: RunR
 const title = (style: Style, text: string): string => style.colours.bold(text);
 
 /**
- * Returns a line for runs with real server binaries: the notes about Redis versions apply only to simulated servers.
+ * Returns a line for runs that use `--binary`. It says that the report's notes about Redis versions apply only to the
+ * simulated servers, not to the real ones.
  */
 export const binaryNote = (style: Style): string =>
   indent(style.colours.dim(`- ${translate`Notes on versions apply only to the servers that the engine runs.`}`));

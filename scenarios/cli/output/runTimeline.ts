@@ -1,4 +1,7 @@
-/** A run drawn in the terminal: a lane for each data node that changes, and one for each group of clients. */
+/**
+ * Draws a run as a timeline chart in the terminal, with a row for each data node that changes state and a row for each
+ * group of clients.
+ */
 import stringWidth from 'string-width';
 import type { ClientGroup, NodeHistory, NodeState, Span } from '../../../sim/results/outcome.ts';
 import { endOf } from '../../../sim/outcome/spans.ts';
@@ -14,7 +17,7 @@ const GROUPS_MAX = 4;
 const LABEL_MAX = 24;
 /** The minimum number of columns between two ticks of the time axis. */
 const TICK_COLUMNS_MIN = 10;
-/** The timeline's length as a multiple of the time of the last change, which leaves a margin at the end. */
+/** Leaves a margin at the end of the timeline: if the last change is at 100 s, the timeline ends at 115 s. */
 const MARGIN = 1.15;
 
 type LaneState = NodeState | 'served' | 'discarded';
@@ -89,7 +92,8 @@ export const timelineText = (
     ...nodes.map(({ states }) => states.at(-1)?.fromMs ?? 0),
     ...groups.map(({ outages }) => outages.at(-1)).map((span) => (span === undefined ? 0 : endOf(span))),
   );
-  // If servers were restarted to read the data back, end the chart before that: node states are not recorded then.
+  // The simulator may restart servers at the end to read their data back. End the chart before those restarts, because
+  // node states are not recorded from then on.
   const endMs = outcome !== undefined && outcome.restarted.length > 0 ? outcome.availability.endMs : virtualMs;
   const columnMs =
     (stepTimes.length === 0 ? endMs : Math.min(endMs, Math.max(MS_PER_SECOND, lastMs * MARGIN))) / columns;

@@ -9,8 +9,8 @@ export interface CampaignRuns {
 }
 
 /**
- * The metric columns that come first in the CSV. `downtimeMs` is added near the end, so that older columns keep their
- * position.
+ * The metric columns that come first in the CSV. `downtimeMs` goes near the end instead, so that the other columns stay
+ * at the positions that existing readers of the file expect.
  */
 const FIRST = METRICS.map(({ name }) => name).filter((name) => name !== 'downtimeMs');
 const HEAD: readonly string[] = [

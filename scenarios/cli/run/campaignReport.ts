@@ -23,7 +23,7 @@ const FAILED_SHOWN_MAX = 10;
 
 /**
  * Builds the report of a campaign. `isWhole` is false if `runs` are only one `--shard` of the seeds. A `sometimes`
- * assertion that was never true is then no failure, since it may be true in another shard.
+ * assertion must be true in at least one run, but it does not fail a single shard, since it may be true in another.
  */
 export const campaignReport = (
   scenario: string,

@@ -67,7 +67,9 @@ export const replayCommand = async (path: string, flags: RunFlags): Promise<numb
   return outputs.finish(ok && other?.isFailure !== true ? 0 : 1);
 };
 
-/** Reruns the saved run. If it throws the same error that it was saved for, prints that error and returns null. */
+/**
+ * Reruns the saved run. If the saved failure was an exception and the run throws it again, prints it and returns null.
+ */
 const runAgain = async (
   input: Input,
   { seed, failure }: SavedRun,
@@ -110,8 +112,9 @@ const failureLine = (saved: FailureClass, failures: readonly FailureClass[]): st
 };
 
 /**
- * Explains a trace hash that differs from the saved one, by running once more. If both new runs agree, the build or
- * input has changed. Otherwise the run is not deterministic, which is a failure.
+ * Explains a trace hash that differs from the saved one, by running once more. If the replay and this extra run have
+ * the same hash, Faultline or the input has changed since the run was saved. Otherwise the run is not deterministic,
+ * which is a failure.
  */
 const explainTraceMismatch = async (
   { scenario, planted, own = NO_CUSTOM_MODULES }: Input,

@@ -59,7 +59,7 @@ export interface Outcome<Json = unknown> {
   readonly json: Json;
 }
 
-/** Runs every target in turn; with `--json` prints one document: the report, or a list where several were named. */
+/** Runs every target in turn. With `--json`, prints the target's report, or an array of reports for several targets. */
 export const runCommand = async (targets: readonly string[], flags: RunFlags): Promise<number> => {
   const real = binariesOf(flags);
   if (flags.world !== undefined && flags.world !== 'virtual') {
@@ -254,7 +254,9 @@ const changedInput = async (
   };
 };
 
-/** Builds the saved run for a file in `directory`. A generated plan is saved as the steps that the seed produced. */
+/**
+ * Builds the saved run to write into `directory`. A random plan is saved as the concrete steps that the seed generated.
+ */
 const savedOf = (
   { scenario, planted, test, own = NO_CUSTOM_MODULES }: Input,
   report: RunReport,

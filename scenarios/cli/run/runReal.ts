@@ -102,8 +102,9 @@ export const runReal = async (targets: readonly string[], flags: RealFlags): Pro
 };
 
 /**
- * Calls `run`, first replacing the scenario's password placeholders with the real passwords if there are applications,
- * which send the real ones. The passwords are then redacted from the report.
+ * Calls `run` with the scenario. Scenarios hold placeholders instead of passwords, but the user's applications send the
+ * real passwords. So if there are applications, the scenario gets the real passwords for the run, and they are redacted
+ * from the report afterwards.
  */
 const withRealPasswords = async (
   scenario: Input['scenario'],

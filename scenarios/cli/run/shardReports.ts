@@ -104,7 +104,8 @@ const inOrder = <Part extends ShardHeader>(shards: readonly LoadedShard<Part>[])
 const SHARDS_MAX = 99_999;
 
 /**
- * Validates a report's `shard` field: the fields of `ShardHeader`, the required fields in `more`, and any in `optional`.
+ * Validates a report's `shard` field. It must have the fields of `ShardHeader` and those in `more`, and may have those
+ * in `optional`.
  */
 export const readShard = <Part extends ShardHeader>(
   value: unknown,

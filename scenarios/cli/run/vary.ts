@@ -42,7 +42,7 @@ import type { VariedRow } from '../documents/campaignDocument.ts';
 
 export interface Variation {
   readonly name: string;
-  /** Returns the input's scenario for a value. Absent if `name` is an environment variable. */
+  /** Returns the input's scenario with the setting changed to `value`. Absent if `name` is an environment variable. */
   readonly apply?: (input: Input, value: string) => ResolvedScenario;
   readonly values: readonly string[];
 }
@@ -171,7 +171,10 @@ const caveatsOf = (
   unmodelled: [...new Set(reports.flatMap(({ outcome }) => outcome?.scope.unmodelled ?? []))],
 });
 
-/** Returns one line for each distinct warning, prefixed with the values that it applies to unless it applies to all. */
+/**
+ * Returns one line for each distinct warning. If a warning applies to only some of the `--vary` values, its line starts
+ * with those values.
+ */
 const caveatLines = (rows: readonly VariedRow[]): readonly string[] => {
   const values = new Map<string, string[]>();
   for (const { value, warnings = [], unmodelled = [], appDowntime } of rows) {

@@ -8,7 +8,10 @@ import type { Input } from '../options/inputs.ts';
 import type { RunOptions } from '../options/options.ts';
 import { type Progress, progressBar } from '../output/progress.ts';
 
-/** The number of events that this thread can simulate while a new worker warms up to full speed (measured). */
+/**
+ * The number of events that this thread can simulate in the time that a new worker needs to reach full speed
+ * (measured). Batches of reruns with fewer events run on this thread.
+ */
 const WARM_UP_EVENTS = 400_000;
 
 export const causesOf = async (

@@ -1,4 +1,4 @@
-/** `faultline inject`: sends one step to the control API of a running `faultline up`. */
+/** `faultline inject`: sends one fault or operator action to the control API of a running `faultline up`. */
 import { request } from 'node:http';
 import { text as readText } from 'node:stream/consumers';
 import { ConfigError } from '../../../engine/core/errors.ts';
@@ -42,8 +42,9 @@ const valueOf = (type: string | undefined, text: string): PlanValue => {
 };
 
 /**
- * Builds a plan step from the arguments of `inject`. `NAME=value` arguments are parameters. The others are the groups
- * of a `partition`, the target and arguments of a `command`, or else the target.
+ * Builds a plan step from the arguments of `inject`. `NAME=value` arguments are parameters. The other arguments name
+ * the target, with two exceptions. For `partition`, they are the groups. For `command`, they are the target and then
+ * the Redis command.
  */
 const stepOf = (kind: string, args: readonly string[], forMs?: number): Step => {
   const takes = findKind(kind)?.takes ?? {};

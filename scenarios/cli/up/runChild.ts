@@ -19,8 +19,9 @@ const CONNECTION_VARIABLES = /^REDIS_(?:URL|HOST|PORT|NODES|SENTINELS|SENTINEL_N
  * Runs the command, forwards `signals` to it and returns its exit status. Rejects with `ConfigError` if it cannot
  * start.
  *
- * The command gets its own process group, so that its leftover children can be killed. This is skipped if stdin is a
- * terminal: the command could then not read it, and Ctrl-C reaches the children anyway.
+ * The command gets its own process group, so that its leftover children can be killed. If stdin is a terminal, the
+ * command stays in this process's group: a separate group could not read from the terminal, and Ctrl-C reaches the
+ * children anyway.
  */
 export const runChild = async (
   live: LiveDeployment,
@@ -46,7 +47,8 @@ export const runChild = async (
     killing ??= setTimeout(() => send('SIGKILL'), GRACE_MS).unref();
   };
   const kill = (): void => send('SIGKILL');
-  // Install the handlers first, or a signal could terminate this process and leave the command running.
+  // Install the handlers before starting the command. Otherwise a signal could terminate this process and leave the
+  // command running.
   for (const signal of signals) process.on(signal, interrupt);
   // On Windows, Node's own spawn cannot start scripts such as npm.cmd.
   const child = crossSpawn(program, args, {
@@ -75,7 +77,8 @@ export const runChild = async (
 };
 
 /**
- * A shell script that kills the command once its stdin closes, which happens when this process dies, even by SIGKILL.
+ * A shell script that waits for its own stdin to close, and then kills the user's command. That stdin is a pipe from
+ * this process, so it closes when this process dies, even by SIGKILL.
  */
 const GUARD = `trap '' INT HUP TERM; read -r _; kill -TERM "$0" && sleep ${GRACE_MS / 1000} && kill -KILL "$0"`;
 

@@ -21,8 +21,8 @@ import { displayFor } from './upDisplay.ts';
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
- * Runs `up`; `command` is the arguments after `--`. Returns the command's exit status if it failed, otherwise 1 if the
- * run does not pass, and otherwise 0.
+ * Runs `up`; `command` is the arguments after `--`. If that command fails, returns its exit status. Otherwise returns 0
+ * if the simulated run passes, and 1 if it does not.
  */
 export const upCommand = async (
   target: string | undefined,

@@ -132,7 +132,10 @@ const roleText = ({ kind, state, role, primary, isInSync }: ServerState): string
   return escapeControls(state === 'paused' ? translate`${text} (paused)` : text);
 };
 
-/** The table of servers below the events. A terminal redraws it; elsewhere it is printed again when a role changes. */
+/**
+ * The table of servers that `up` shows below the events. In a terminal, the table is redrawn in place. In a file or
+ * pipe, it is printed again whenever a server's role changes.
+ */
 class ServerTable {
   private readonly live: LiveDeployment;
   private readonly style: Style;

@@ -1,6 +1,6 @@
 /**
- * Replays a saved run that needs real servers or custom modules, for `faultline view`. These are loaded only if the
- * command line names them.
+ * Replays a saved run that needs real servers or custom modules, for `faultline view`. Server binaries and modules are
+ * loaded only if the command line names them, never because the saved run does.
  */
 import { basename } from 'node:path';
 import { localize, translate } from '../../node/io/language.ts';

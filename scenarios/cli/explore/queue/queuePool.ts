@@ -178,7 +178,8 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
   }
 
   /**
-   * Called at the deadline. Fails the round if it has no result and no worker is connected, instead of waiting forever.
+   * Called when the time budget ends. If the round has no result yet and no worker is connected, fails the round, which
+   * would otherwise wait forever.
    */
   private onDeadline(round: JobBatch): void {
     if (this.machines === 0 && round.isEmpty)
@@ -207,7 +208,8 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
       round?.fail(new ConfigError(said`${overdue}; with --resume FILE, a search continues from its last round`));
     if (!this.isWritable) return;
     await this.announceSearch();
-    // Events can be lost, and so can all data in Redis. After a silent interval, re-add the jobs and poll for results.
+    // BullMQ events can be lost, and Redis can lose all its data. So if no result has arrived since the last heartbeat,
+    // add the pending jobs again and poll for their results.
     if (round !== null && this.round === round && this.isQuiet) await this.enqueue(round, jobs);
     this.isQuiet = true;
     round?.resolveIfOver();

@@ -47,7 +47,8 @@ export const parseRedisAddress = (text: string, flag: string): RedisAddress => {
   }
   const port = url.port === '' ? REDIS_PORT : Number(url.port);
   const host = url.hostname.replace(/^\[|\]$/g, '');
-  // Some endpoints route by the server name (SNI), which ioredis does not send by default. It cannot be an IP address.
+  // Some endpoints route by the TLS server name (SNI), which ioredis does not send by default. SNI does not allow an IP
+  // address as the name.
   const tls = isIP(host) === 0 ? { servername: host } : {};
   return {
     shown: `${url.protocol}//${url.hostname}:${port}${database === '' ? '' : `/${database}`}`,
@@ -102,10 +103,16 @@ export const connectTo = async ({ shown, options }: RedisAddress): Promise<Redis
   return client;
 };
 
-/** Tests that the server accepts writes. Like a search, it uses keys in different slots, so a cluster rejects it. */
+/**
+ * Tests that the server accepts writes. The two keys are in different slots, like the keys of a search, so that Redis
+ * Cluster fails this test.
+ */
 const tryWrite = (client: Redis): Promise<number> => client.del(`${PREFIX}:writable`, `${PREFIX}:unsharded`);
 
-/** Whether the connection was lost in the middle of a pipeline, whose other commands ioredis does not repeat. */
+/**
+ * Whether `error` means that the connection was lost in the middle of a pipeline. ioredis does not retry the rest of
+ * such a pipeline.
+ */
 export const isAborted = (error: unknown): boolean => error instanceof Error && error.name === 'AbortError';
 
 /** Converts a Redis error reply to a `ConfigError` that names the server. Returns other errors unchanged. */

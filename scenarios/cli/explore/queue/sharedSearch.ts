@@ -7,7 +7,8 @@
  *     faultline:refused:QUEUE     rejected workers, until the search has reported them to its user
  *
  * Invariant: code and binaries are never sent through Redis. Each machine loads its own copy, and both sides compare
- * hashes. Each build and set of custom code has its own queue, so mismatched workers never get its jobs.
+ * hashes. Each combination of Faultline build and custom code has its own queue, so a worker never gets a job that
+ * needs different code.
  */
 import { createHash } from 'node:crypto';
 import type { Redis } from 'ioredis';
@@ -125,7 +126,10 @@ export const publish = async (client: Redis, text: string): Promise<void> => {
   await client.set(`${PREFIX}:setup:${setupName(text)}`, text, 'EX', KEPT_SECONDS);
 };
 
-/** Fetches a setup and attaches the worker's custom code. Rejects with `ScenarioError` if it is expired or unusable. */
+/**
+ * Fetches a search's setup (its scenarios and settings) from Redis, and adds this worker's custom code. Rejects with
+ * `ScenarioError` if the setup has expired or is unusable.
+ */
 export const fetchSetup = async (client: Redis, name: string, own: CustomModules): Promise<SeedSetup> => {
   const text = await client.get(`${PREFIX}:setup:${name}`);
   if (text === null) throw new ScenarioError(said`the search has expired after a day of inactivity`);
@@ -152,5 +156,5 @@ export const fetchSetup = async (client: Redis, name: string, own: CustomModules
 
 const APP = like({ code: '', settings: { name: '', instances: 0, zone: '', env: {}, restart: '' } });
 
-/** The prefix of the failure reason of a job that threw an `ApplicationError`. */
+/** If a job throws an `ApplicationError`, its BullMQ failure reason starts with this prefix. */
 export const APPLICATION_ERROR_PREFIX = 'application: ';
