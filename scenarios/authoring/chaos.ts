@@ -1,7 +1,7 @@
 /**
  * Settings shared by the chaos scenarios, in which each seed generates its own plan (`sim/fault/expandPlan.ts`). For
- * any plan, no guarantee may be broken and every loss must be explained. If service or agreement is missing at the end,
- * it must be provably impossible.
+ * any plan, no guarantee may be broken and every loss must be explained. If the deployment is still unavailable at the
+ * end, or its nodes still disagree, the simulator must prove that it could not have recovered.
  */
 import type { Scenario, Verdict } from '../../sim/scenario.ts';
 

@@ -1,7 +1,9 @@
 /**
- * Builds a chaos scenario for a user's deployment, with suitable clients and a random plan for each seed.
+ * Builds a chaos scenario for a user's deployment. The scenario has clients that suit the deployment, and each seed
+ * generates its own random faults.
  *
- * Invariant: the scenario expects only what must hold on any deployment, whatever loss its configuration allows.
+ * Invariant: the scenario expects only what must hold on every deployment. It does not fail on data loss that the
+ * deployment's configuration allows.
  */
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';

@@ -23,7 +23,10 @@ export const formatArgument = (value: unknown): Sentence => {
   return typeof value === 'function' ? said`a function` : formatValue(value);
 };
 
-/** Returns a field that accepts the values for which `fits` is true. Its error reads "must be", followed by `what`. */
+/**
+ * Returns a schema field that accepts the values for which `fits` is true. `what` completes the error message: "a
+ * function" gives "must be a function, not 3".
+ */
 export const predicateField = (what: Sentence, fits: (value: unknown) => boolean): Field =>
   generated('', (value, path) => {
     if (fits(value)) return value;
@@ -47,7 +50,7 @@ export const integer = (min: number): Field =>
 export const FLAG: Parameter = flag('');
 export const FUNCTION: Field = predicateField(said`a function`, (value) => typeof value === 'function');
 
-/** Environment variables. Their values may be secrets, so messages do not quote them. */
+/** The schema of an object of environment variables. The values may be secrets, so error messages do not quote them. */
 export const VARIABLES: Field = generated('', (value, path) => {
   const wrong = isObject(value) ? Object.keys(value).find((name) => typeof value[name] !== 'string') : null;
   if (wrong === undefined) return value;

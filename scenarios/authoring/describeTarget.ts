@@ -3,7 +3,7 @@ import { commandText } from '../../sim/schema/commandWords.ts';
 import type { PlanEntry } from '../../sim/scenario.ts';
 
 /**
- * Describes a step's target, parameters and duration. The callbacks format a duration (`formatDuration`), a role or name
+ * Describes a step's target, parameters and duration. Callbacks format a duration (`formatDuration`), a role or name
  * (`formatTarget`) and a partition's number of groups (`formatGroups`).
  */
 export const describeTarget = (

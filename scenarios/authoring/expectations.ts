@@ -25,7 +25,10 @@ export const serviceHolds: Readonly<Record<string, Verdict>> = {
   'stall-is-excusable': 'holds',
 };
 
-/** The expected verdict for a scenario in which no client makes writes that the write ledger tracks. */
+/**
+ * The expected verdict for a scenario with no writes to check for loss. The write ledger, which records acknowledged
+ * writes, then stays empty.
+ */
 export const noLedger = { 'ledger-no-bugs': 'not exercised' } as const;
 
 /**

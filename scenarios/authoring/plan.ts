@@ -96,10 +96,10 @@ export const lossy = (when: PlanTime, from: string, to: string, percent: number,
 export const clog = (when: PlanTime, from: string, to: string, delayMs: number, forMs?: number): PlanEntry =>
   entry(when, 'clog', { forMs, with: { from, to, delayMs } });
 
-/** Ends all faults and starts the servers that are down, like the method `heal` of `simulate` and `up`. */
+/** Ends all faults and starts the servers that are down. The `heal()` method of `simulate` and `up` does the same. */
 export const repair = (when: PlanTime): PlanEntry => entry(when, 'repair', {});
 
-/** Ends all partitions, added latency and packet loss. Other faults need `repair`. */
+/** Ends all partitions, added latency and packet loss. To end other faults too, use `repair`. */
 export const heal = (when: PlanTime): PlanEntry => entry(when, 'heal', {});
 
 /** Powers on the target's machine and starts its processes. */
@@ -156,7 +156,10 @@ export const moveSlots = (
   options: ClusterToolOptions & { readonly atomic?: boolean } = {},
 ): PlanEntry => entry(when, 'moveSlots', { target, with: { to, slots, ...options } });
 
-/** Closes slots left open by a migration, like `redis-cli --cluster fix`. The target is contacted first. */
+/**
+ * Closes slots left open by a migration, like `redis-cli --cluster fix`. The target is the first node that the tool
+ * contacts.
+ */
 export const fixSlots = (
   when: PlanTime,
   target: string,
@@ -174,13 +177,17 @@ export const addNode = (when: PlanTime, target: string, member: string, follows?
 export const moveReplica = (when: PlanTime, target: string, to: string): PlanEntry =>
   entry(when, 'moveReplica', { target, with: { to } });
 
-/** Removes the target from the cluster. Its slots are first moved to `to`, if given; then all other nodes forget it. */
+/**
+ * Removes the target from the cluster. If `to` is given, the target's slots first move to that node. Then all other
+ * nodes forget the target.
+ */
 export const removeNode = (when: PlanTime, target: string, to?: string, options: ClusterToolOptions = {}): PlanEntry =>
   entry(when, 'removeNode', { target, with: { ...(to === undefined ? {} : { to }), ...options } });
 
 /**
- * The time at which `moveSlots`, `fixSlots` or a similar action completes the named step for the nth time. The steps of
- * an atomic `moveSlots` are the states that CLUSTER GETSLOTMIGRATIONS shows on the source.
+ * Returns a trigger time for a plan step: `delayMs` after `moveSlots`, `fixSlots` or a similar action has completed its
+ * step named `step` for the `nth` time. The steps of an atomic `moveSlots` are the states that CLUSTER
+ * GETSLOTMIGRATIONS shows on the source.
  */
 export const afterStep = (step: string, nth: number = 1, delayMs: number = 0): PlanTime => ({
   after: { kind: 'note.step', fields: { step } },
@@ -216,9 +223,9 @@ export type ClientOptions = Locator & {
   readonly lock?: LockSpec;
   /** A hash tag added to all keys, so that they map to one cluster slot. */
   readonly hashTag?: string;
-  /** For a reader, servers to query in rotation instead of `server`. */
+  /** For a `reader` client, the servers to query in rotation instead of `server`. */
   readonly servers?: readonly string[];
-  /** For a reader with `sentinel`, where to read from. Default: `primary`. */
+  /** For a `reader` client that uses `sentinel`, which servers it reads from. Default: `primary`. */
   readonly readsFrom?: 'primary' | 'replicas';
 };
 
@@ -233,8 +240,8 @@ export const client = (name: string, kind: WorkloadKind, options: ClientOptions)
 });
 
 /**
- * Creates a workload of three clients (two add to sets, one writes registers) and an availability probe. All use the
- * same locator and zone.
+ * Creates a workload of three clients (two add to sets, one writes registers) and an availability probe. All of them
+ * run in `zone`, and find their server as `locator` specifies.
  */
 export const threeClientsAt = (locator: Locator, zone: string): WorkloadSpec => ({
   clients: [

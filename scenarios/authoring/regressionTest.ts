@@ -1,7 +1,7 @@
 /**
  * Generates a readable Vitest regression test from a failure. The test contains the deployment, workload and plan as
- * plain data, the seed, the user's custom modules and the assertion. It passes once the failure is fixed, and cannot
- * pass without those modules.
+ * plain data, the seed, the user's custom modules and the assertion. The test passes once the failure is fixed. It
+ * imports the custom modules, so it cannot pass without them.
  */
 import type { FailureClass } from '../../sim/explore/failureClass.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
@@ -27,7 +27,7 @@ export interface RegressionTest extends FailureClass {
   /** The custom modules that the run used, as paths relative to the test file. */
   readonly own: OwnNames;
   readonly apps: readonly TestedApp[];
-  /** The real servers, in the form that the `binary` option takes. */
+  /** The real Redis or Valkey binaries that the run used, in the form that the `binary` option takes. */
   readonly binary?: readonly string[];
   readonly binaryModules?: readonly string[];
 }

@@ -1,4 +1,7 @@
-/** Loads the topology of a scenario. This is separate from the scenario list because it depends on the importers. */
+/**
+ * Loads the topology of a scenario. This module is separate from the list of built-in scenarios, because it depends on
+ * the importers of deployment files.
+ */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { Expectations, PlanEntry, ResolvedScenario, Scenario, WorkloadSpec } from '../../sim/scenario.ts';
@@ -17,8 +20,9 @@ import { withSize } from '../../sim/topology/size.ts';
 import { validateWritten } from '../../sim/validate/validateScenario.ts';
 
 /**
- * Replaces the scenario's deployment file name with the imported topology. The servers run as Redis 7.0, which the
- * built-in scenarios are written for, regardless of their images. Pass `as` to use another version.
+ * Replaces the scenario's deployment file name with the imported topology. The servers run as Redis 7.0 regardless of
+ * their container images, because the built-in scenarios are written for that version. Pass `as` to use another
+ * version.
  *
  * Throws `ScenarioError` if the file cannot be used.
  */
@@ -40,7 +44,7 @@ const importTopology = (file: string, readText: ReadText, choice: DeploymentChoi
   );
 };
 
-/** The deployment file that a scenario names, before it is validated; null if it names none. */
+/** Returns the name of the deployment file that an unvalidated scenario refers to, or null if it refers to none. */
 export const deploymentFileOf = (value: unknown): string | null => {
   const topology = hasField(value, 'topology') ? (value as { readonly topology: unknown }).topology : null;
   const file = hasField(topology, 'file') ? (topology as { readonly file: unknown }).file : null;

@@ -1,6 +1,7 @@
 /**
- * A saved run holds everything that `faultline replay` and the web UI need to reproduce a run exactly, its trace hash,
- * and how it failed, if it did. It is plain JSON and may be untrusted, so it is validated like any scenario.
+ * A saved run holds everything that `faultline replay` and the web UI need to reproduce a run exactly. It also holds
+ * the hash of the run's event trace, and the run's failure, if any. A saved run is plain JSON and may be untrusted, so
+ * it is validated like any scenario.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
@@ -33,11 +34,11 @@ export interface OwnNames {
   readonly workloads?: readonly string[];
   readonly property?: string | null;
   /**
-   * The paths of the user's applications. A replay uses recordings of them, so the files are needed only if the run is
-   * changed.
+   * The paths of the user's applications. A replay plays back recordings of the applications, so it needs these files
+   * only if the run is changed.
    */
   readonly apps?: readonly string[];
-  /** The real servers and their modules. */
+  /** The real Redis or Valkey binaries that the run used, and the server modules that they loaded. */
   readonly binaries?: readonly SavedBinary[];
 }
 
@@ -52,7 +53,7 @@ export interface SavedBinary {
 
 /** A call such as `sim.kill(…)` that a `simulate` test made, or that test's failure. */
 export interface TestStep {
-  /** The machine that made the call. */
+  /** The simulated machine on which the test's code made the call. */
   readonly machine: string;
   /** The simulated start time of the call, in microseconds. `to` is its end time. */
   readonly from: number;
@@ -77,13 +78,13 @@ export interface SavedTest {
 
 /** Optional fields of a saved run. */
 export interface SavedExtras {
-  /** The user modules that the run used, which are needed to evaluate it. */
+  /** The user's modules that the run used. A replay needs them to decide whether the run passes. */
   readonly own?: OwnNames;
   /** How the run failed when it was saved. */
   readonly failure?: FailureClass;
   /** Bugs that were injected into the engine. */
   readonly planted?: readonly string[];
-  /** The test of `simulate` that made the run. */
+  /** If a `simulate` test produced the run, the calls that the test made. */
   readonly test?: SavedTest;
 }
 
@@ -96,7 +97,10 @@ export interface SavedRun extends SavedExtras {
    * on a `kill` is ignored, as it was when they were saved.
    */
   readonly killsLast?: true;
-  /** Whether cluster nodes' timers had random phases (`spread`) or not (`aligned`). Absent means `aligned`. */
+  /**
+   * Whether the timers of the cluster nodes started at random offsets (`spread`) or in step (`aligned`). Absent means
+   * `aligned`.
+   */
   readonly timers?: Timers;
   /** The seed of the run. */
   readonly seed: number;
@@ -136,7 +140,7 @@ export const saveRun = (
 const isLastingKill = ({ do: name, forMs, mayMiss }: PlanEntry): boolean =>
   name === 'kill' && forMs !== undefined && mayMiss !== true;
 
-/** Serialises a saved run for writing to a file. The JSON is indented, except for recordings. */
+/** Serialises a saved run as indented JSON. Each array of an application's recorded activity stays on one line. */
 export const savedRunText = (saved: SavedRun): string => {
   const recordings: string[] = [];
   const json = JSON.stringify(

@@ -191,14 +191,17 @@ const checkDirectivesOf = (
     throw new ScenarioError(said`${name}: directivesOf refers to unknown process '${unknown}'`);
 };
 
-/** Creates a machine. `indexInKind` is its index among the data nodes or the sentinels, and `index` among all machines. */
+/**
+ * Creates a machine. `indexInKind` is its index among the data nodes or among the sentinels. `index` is its index among
+ * all machines.
+ */
 const machineOf = ({ zones }: SentinelPlan, name: string, indexInKind: number, index: number): MachineSpec => ({
   name,
   zone: zones?.[indexInKind % zones.length] ?? ZONE,
   address: addressAt(index),
 });
 
-/** The index of the primary that the data node at `index` belongs to. */
+/** Returns the index of the primary of the data node at `index`. For a primary, that is its own index. */
 const primaryIndex = ({ replicas }: SentinelPlan, index: number): number => index - (index % (1 + replicas));
 
 const nodeDirectives = (plan: SentinelPlan, node: string, index: number): Directives => {
