@@ -1,9 +1,9 @@
 /**
- * Errors for deployments whose files were parsed, but whose real server, image or start script would exit. `check`
- * reports this as a result, whereas any other `ScenarioError` means that the input cannot be read.
+ * Errors for deployments whose files were parsed, but whose real server, image or start script would exit.
+ * `faultline check` reports such an error as a result. Any other `ScenarioError` means that the input cannot be read.
  *
  * Throw `cannotStart(place, mainFile, { why, output, fix })`, or `reader.cannotStart(place, { why, output, fix })`, and
- * only if the real program is known to exit. A limit of an importer, or a file that was not passed, is a plain error.
+ * only if the real program is known to exit. Throw a plain error for an importer limit or a file that was not passed.
  */
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { type SourceLocation, asLine, locatedError } from './sourceLocation.ts';
@@ -73,8 +73,8 @@ export interface CannotStart {
 }
 
 /**
- * Converts a `CannotStartError` to a plain error, for cases where something unknown to the importer may prevent the
- * exit.
+ * Converts a `CannotStartError` to a plain error. Use it when the real program may start after all, for example because
+ * of a file or variable that the importer cannot see.
  */
 export const asPlainImportError = ({ failure: { why, output }, warnings }: CannotStartError): ImportError =>
   new ImportError(output === undefined ? why : said`${why}: ${output}`, warnings);

@@ -2,9 +2,9 @@
  * Chooses the simulated version of each server: from its image tag, or the version that the user selects for all
  * servers.
  *
- * Invariant: with `redis-7.0` for all servers, the topology is byte-identical to that of releases without version
- * support.
- * Source: the tags of the images; a tag with only a major version means its last minor one, and `latest` the newest.
+ * Invariant: if `redis-7.0` is selected for all servers, the topology is byte-identical to the one from Faultline
+ * releases that simulate only that version.
+ * Source: the images' tags. A tag with only a major version means its last minor release; `latest` means the newest.
  */
 import { VERSION_NAMES, type VersionName } from '../../engine/index.ts';
 import { type Said, type Sentence, said } from '../../engine/core/said.ts';
@@ -61,7 +61,7 @@ const tagOf = ({ product, tag }: TaggedImage, without: readonly VersionName[] = 
 /** The supported version that is nearest to an image. */
 export const nearestVersion = (image: TaggedImage): VersionName => tagOf(image)?.version ?? NEWEST[image.product];
 
-/** Whether the tag follows new releases: it names no version, or only the newest major one. */
+/** Whether an image tag moves to new releases: the tag has no version (`latest`), or only the newest major (`8`). */
 export const isFloating = (image: TaggedImage): boolean =>
   tagOf(image) === undefined || (nearestVersion(image) === NEWEST[image.product] && !/^\d+\.\d/.test(image.tag));
 

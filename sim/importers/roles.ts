@@ -18,8 +18,8 @@ export const isSpare = ({ machines }: Topology, { machine }: ProcessSpec): boole
   machines.some(({ name, pod }) => name === machine && pod?.isSpare === true);
 
 /**
- * Returns the initial primary or, of several, the one that sentinels monitor. Returns null for a cluster or if it is
- * ambiguous.
+ * Returns the initial primary. If there are several primaries, returns the one that sentinels monitor. Returns null for
+ * a cluster, or if no single primary can be chosen.
  */
 export const primaryOf = (topology: Topology): ProcessSpec | null => {
   if (topology.cluster !== undefined) return null;

@@ -1,6 +1,6 @@
 /**
- * Splits a deployment into its services. A primary, its replicas and their sentinels are one service; a file may have
- * several without any connection, such as a cache and a queue. A cluster is one service.
+ * Splits a deployment into independent Redis services. A primary, its replicas and their sentinels are one service, and
+ * so is a cluster. A file may have several unconnected services, such as a cache and a queue.
  */
 import { type ProcessSpec, type Topology, directiveOf } from '../topology/topology.ts';
 import { withoutUnusedProxies } from '../topology/proxies.ts';
@@ -21,7 +21,10 @@ export const dataNodeAt = (
         machines.some((candidate) => candidate.name === machine && candidate.address === host)),
   ) ?? null;
 
-/** The services of a deployment in the order of their primaries; if there is only one, the deployment itself. */
+/**
+ * Returns one topology per independent Redis service (a primary with its replicas and sentinels), in the order of the
+ * primaries. A deployment with only one service is returned unchanged.
+ */
 export const servicesOf = (topology: Topology): readonly Topology[] => {
   const { cluster, processes } = topology;
   const primaries = processes.filter(

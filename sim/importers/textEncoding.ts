@@ -4,8 +4,8 @@
 const SNIFF_BYTES = 64;
 
 /**
- * Returns the encoding to pass to `TextDecoder`. Other encodings are read as UTF-8, since they mostly differ only in
- * comments.
+ * Returns the encoding to pass to `TextDecoder`. Any file that is not UTF-16 is read as UTF-8, even if it is in
+ * Latin-1, for example. Non-ASCII characters mostly appear only in comments.
  */
 export const encodingOf = (bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' => {
   const [first, second] = bytes;

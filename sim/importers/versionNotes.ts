@@ -1,6 +1,6 @@
 /**
- * Known differences between the versions of a deployment's images and Redis 7.0.15, one line per version. They are
- * reported when a deployment is simulated as 7.0.15 regardless of its images.
+ * Known differences between Redis 7.0.15 and other server versions, one line per version. They are reported when a
+ * deployment is simulated as 7.0.15 regardless of the versions of its images.
  *
  * A tag with only a major version means its last minor one.
  *
@@ -87,7 +87,7 @@ const ROWS: readonly Row[] = [
   },
 ];
 
-/** How older releases differ from `redis-6.2`, which has the fixes of 6.2.7 and later. */
+/** How older Redis releases differ from the simulated `redis-6.2`, which behaves like 6.2.7 and later. */
 const BEFORE_6_2_7: readonly Row[] = [
   {
     product: 'redis',

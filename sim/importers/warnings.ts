@@ -1,6 +1,6 @@
 /**
- * Collects an importer's warnings, without duplicates, and its remarks on the model, in English and in translatable
- * form.
+ * Collects an importer's warnings, without duplicates, and its notes on how the deployment is simulated. Both are kept
+ * in English and in translatable form.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Sentence, Said, said } from '../../engine/core/said.ts';
@@ -37,7 +37,7 @@ export class ImportError extends ScenarioError {
 
 const RECORDED_MAX = 10;
 
-/** Calls `load`, and adds the warnings so far to its `ScenarioError`. */
+/** Calls `load`. If `load` throws a `ScenarioError`, attaches the warnings collected so far to that error. */
 export const withWarningsOnError = <Result>(warnings: () => readonly Sentence[], load: () => Result): Result => {
   try {
     return load();

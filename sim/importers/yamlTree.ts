@@ -185,9 +185,9 @@ const refuseBroken = ({ errors: [problem] }: Document.Parsed, lines: LineCounter
 };
 
 /**
- * Refuses text that is nested too deeply: the library is recursive, and a stack overflow could end the whole process.
- * Only the text is looked at, so this is a little too strict: brackets inside quotes count too, and a line may be
- * indented by `COLUMN_MAX` at most.
+ * Rejects text that is nested too deeply, because the YAML library is recursive and a stack overflow could crash the
+ * process. The check runs on the unparsed text, so it is slightly too strict: brackets inside quotes count too, and no
+ * line may be indented by more than `COLUMN_MAX`.
  */
 const boundDepth = (text: string, file: string): void => {
   let brackets = 0;

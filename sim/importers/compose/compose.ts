@@ -1,6 +1,6 @@
 /**
- * Imports a Docker Compose file: text in, topology out. It reads no files itself, so that browser and command line can
- * share it; files that the text refers to come through a reader.
+ * Converts the text of a Docker Compose file to a topology. This module reads no files itself, so that it works in both
+ * the browser and the CLI. The caller passes a function that reads the files that the Compose file refers to.
  *
  * Invariant: the same text gives the same topology, with addresses numbered in file order. Input that cannot be
  * modelled raises a one-line `ScenarioError`, `file:line: key: message`. Assumptions and ignored input produce
@@ -139,8 +139,8 @@ const deployProject = (
 const PORT_MAX = 65_535;
 
 /**
- * Returns whether the data nodes' ports are published or internal. Left unset on the host's network, where `bind`
- * decides.
+ * Returns whether the data nodes' ports are published or internal. Returns neither if no port is published and a node
+ * uses the host's or another service's network. On the host's network, `bind` decides who can connect.
  */
 const exposureOf = (nodes: readonly ComposeNode[]): Pick<Topology, 'exposure'> => {
   const data = nodes.filter(({ kind }) => kind !== 'sentinel');
@@ -230,7 +230,8 @@ export const readNodes = (
     (service) => service.profiles.length > 0 && !service.profiles.some(({ text }) => isChosen(text)),
   );
   const started = services.filter((service) => !dormant.includes(service));
-  // Warn about services of inactive profiles, unless no service starts: that error already names the profile.
+  // Warn about services of inactive profiles. Skip this if no service starts, because the import then fails with an
+  // error that names the profile.
   for (const { name, profiles: own } of started.length === 0 ? [] : dormant)
     for (const profile of own.slice(0, 1))
       reader.warnAt(profile, said`${name} belongs to the profile '${profile.text}' and is not started`);
@@ -356,8 +357,9 @@ const readBuilt = (
 };
 
 /**
- * Returns the entrypoint that reruns a node's start script in the simulation. If any simulated node listens on its
- * published host port, omits the script with a warning, because it would connect to the container port.
+ * Returns the `entrypoint` field that reruns a node's start script in the simulation. If any node is simulated on its
+ * published host port, the script is omitted with a warning. The script would connect to that node's container port,
+ * where nothing listens in the simulation.
  */
 const scriptOf = (
   reader: ComposeReader,
@@ -382,8 +384,8 @@ const deploy = (reader: ComposeReader, node: ComposeNode, nodes: readonly Compos
     const { configFile, persistentData } = node.sentinel;
     return { kind: 'sentinel', directives: watchDirectives(reader, node, nodes), configFile, persistentData };
   }
-  // In a cluster, nodes.conf and everything that the node rewrote stay in the container; the entrypoint only sets its
-  // own directives again.
+  // A cluster node's container keeps nodes.conf and the configuration that the node rewrote. On a restart, the image's
+  // entrypoint sets only its own directives again.
   const { directives, configFile, entrypoint, persistentData, dataDirectory } = isClusterMember(node)
     ? node.cluster
     : {

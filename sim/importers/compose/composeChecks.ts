@@ -93,8 +93,8 @@ export const checkNames = (reader: ComposeReader, nodes: readonly ComposeNode[])
 
 /**
  * Returns a warning if ports are published but no address is announced. Sentinels and cluster nodes then give clients
- * container addresses, which are unreachable from outside Docker. Simulated clients are inside, so a run cannot show
- * this.
+ * container addresses, which are unreachable from outside Docker. A run cannot show this problem, because simulated
+ * clients are inside the Docker network.
  */
 export const announceNotes = (
   nodes: readonly ComposeNode[],

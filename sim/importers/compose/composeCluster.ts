@@ -67,8 +67,8 @@ export const clusterOf = (
 };
 
 /**
- * Returns the setup when no service creates the cluster, assuming that an operator runs redis-cli. Throws for Bitnami's
- * image, whose nodes wait for a creator.
+ * Returns the cluster setup to assume when no service creates the cluster: an operator runs redis-cli to create it.
+ * Throws for Bitnami's image, whose nodes wait for a service that sets `REDIS_CLUSTER_CREATOR`.
  */
 const assumedClusterSetup = (
   reader: ComposeReader,

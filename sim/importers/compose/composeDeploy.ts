@@ -1,6 +1,6 @@
 /**
- * How many containers a service has, where they run, and their restart policy: `deploy`, and older keys with the same
- * meaning.
+ * Reads a Compose service's number of containers, placement and restart policy. They come from `deploy`, or from older
+ * keys with the same meaning, such as `scale` and `restart`.
  *
  * Source: compose-spec, "Compose Deploy Specification".
  */

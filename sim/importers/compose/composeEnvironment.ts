@@ -14,7 +14,7 @@ import { isSecretName } from '../../secrets/secretNames.ts';
 import { neededPasswords } from '../images/bitnamiVariables.ts';
 import { omitted } from '../omitted.ts';
 
-/** The image and mounts of a container, which determine the password variables that it reads. */
+/** A container's image and mounts. They determine which password variables the container reads. */
 interface Container {
   readonly image: LocatedText;
   readonly mounts: readonly Mount[];

@@ -4,7 +4,7 @@
  * Invariant: the result contains no `extends`. Values from another file get the line number of the `extends` key,
  * because messages refer to the imported file.
  * Source: compose-spec, "extends": paths are relative to the file that they are in. If several mounts have the same
- * target, the last one counts, wherever it comes from (`composeMounts.ts`).
+ * target, the last mount wins, whichever of the two services declares it (`composeMounts.ts`).
  */
 import { said } from '../../../engine/core/said.ts';
 import { type LocatedText, resolveFromFile } from '../sourceLocation.ts';

@@ -23,7 +23,7 @@ export interface IgnoredService {
   readonly name: string;
   /** The Redis process that this ignored service may run, or null if it certainly does not run Redis. */
   readonly leftOut: LeftOut | null;
-  /** The line and image name for a pending warning that the service is ignored. */
+  /** The service's line and image name. Set if the warning that the service is ignored has yet to be issued. */
   readonly note?: { readonly line: number; readonly runs: string };
 }
 

@@ -1,7 +1,7 @@
 /**
- * Assigns the containers of a Compose file to machines. Each gets its own machine, as it appears from inside the
- * network, unless it shares another container's network. Labels and constraints determine which containers share a
- * host.
+ * Assigns the containers of a Compose file to simulated machines. A container has its own address, so it gets its own
+ * machine, unless it shares another container's network. Labels and placement constraints determine which containers
+ * share a physical host.
  *
  * Invariant: containers on one machine have one address, one zone, and different ports; a file that contradicts this
  * is an error. Addresses in the file are kept, the others are numbered in the file's order.
@@ -84,8 +84,8 @@ const resolveHostZones = (
 };
 
 /**
- * The machine of the container. `network_mode: service:NAME` is followed once, as Compose does. Containers that
- * announce the same address are on the same host.
+ * Returns the name of a container's machine. `network_mode: service:NAME` gives the machine of that service; as in
+ * Compose, such references cannot be chained. Containers that announce the same address share a machine.
  */
 const machineName = (
   reader: ComposeReader,

@@ -50,7 +50,7 @@ export type ComposeNode = (ComposeDataNode | SentinelNode | ComposeClusterNode) 
   readonly script?: StartScript;
 };
 
-/** A service without a node, which runs redis-cli to create the cluster. */
+/** A Compose service that runs no Redis server, but runs redis-cli to create the cluster. */
 export interface ClusterTool {
   readonly kind: 'tool';
   readonly service: ComposeService;
@@ -100,8 +100,8 @@ const warnOfCopy = (
 };
 
 /**
- * Whether a container that seems unable to start should not be reported as such. Files or variables that the importer
- * cannot see may let it start, or the service may have zero replicas.
+ * Whether to suppress the result "cannot start" for a container that seems to fail at start-up. That is the case if
+ * files or variables that the importer cannot see may let it start, or if the service has zero replicas.
  */
 const mayStart = (
   reader: ComposeReader,

@@ -1,6 +1,6 @@
 /**
- * Finds the primary of every replica and sentinel in a Compose file: the one that is named, or the only one that there
- * is.
+ * Finds the primary of every replica and sentinel in a Compose file. It is the host that their settings name or, if
+ * they name none, the file's only primary.
  *
  * Invariant: contradictions (a replication loop, a wrong port, a password that the primary would reject) are import
  * errors. Otherwise the deployment would run but never work.
@@ -193,7 +193,10 @@ export const checkPort = (
   }
 };
 
-/** Validates the password used to connect to a primary. Credentials of non-default users are tested only by the run. */
+/**
+ * Validates the password that a replica or sentinel uses for its primary. Credentials of a non-default ACL user are not
+ * checked here; wrong ones show up when the simulation runs.
+ */
 export const checkPassword = (
   reader: ComposeReader,
   keys: PrimarySettingLocations,

@@ -1,5 +1,5 @@
 /**
- * The files, variables and profiles that `docker compose` is given, as one tree.
+ * Merges the files of a Compose project into one YAML tree, given the variables and profiles of `docker compose`.
  *
  * Invariant: each later file's line numbers are offset by a multiple of `FILE_LINES`, so that `ComposeReader` can find
  * the file from a line number.
@@ -60,7 +60,8 @@ export const readProject = (project: ComposeProject, read: ReadText): ReadProjec
 };
 
 /**
- * Merges the projects into one if their networks show that they share a Docker host. Otherwise returns them unchanged.
+ * Merges several Compose projects into one if their networks show that they share a Docker host. Otherwise returns the
+ * projects unchanged.
  */
 export const joinedByNetwork = (projects: readonly ComposeProject[], read: ReadText): readonly ComposeProject[] => {
   const [first, ...others] = projects;

@@ -50,7 +50,7 @@ export interface ProxyServices {
   readonly found: readonly (Configured & { readonly service: ComposeService })[];
 }
 
-/** Reads the configuration of a container or pod. Throws `ScenarioError` if it is not in the files. */
+/** Reads the haproxy.cfg of a container or pod. Throws `ScenarioError` if the deployment does not supply that file. */
 export const configOf = (reader: ComposeReader, service: ComposeService, read: ReadText): Configured => {
   const at = { file: reader.file, ...reader.locate({ line: service.line, key: service.path, text: '' }) };
   const command = [service.entrypoint, service.command].flatMap((argv) => argv?.words ?? []).join(' ');
@@ -114,7 +114,8 @@ const CONFIGURING = /^(?:image|build|entrypoint|command|environment|env_file|vol
 const OTHER_PORTS: readonly number[] = [80, 443, 3306, 5432, 5672, 1883, 27_017];
 
 /**
- * Whether a proxy's configuration shows that it does not serve Redis. The rest of the service need not be read then.
+ * Whether an HAProxy service's configuration shows that it does not proxy Redis. If so, the service's other keys need
+ * not be read.
  */
 const isUnrelated = (
   reader: ComposeReader,

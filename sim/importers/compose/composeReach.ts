@@ -79,8 +79,8 @@ export const containersAt = ({ service }: ComposeNode, host: string): readonly s
   );
 
 /**
- * Whether `asking` reaches `other` at `host` and `port`, through a shared loopback or at the address that `other`
- * announces.
+ * Whether the service `asking` reaches the node `other` when it connects to `host` and `port`. It does so if they share
+ * a loopback interface and `host` is a loopback address, or if `other` announces that address and port.
  */
 export const isAtHost = (asking: ComposeService, other: ComposeNode, host: string, port: number | null): boolean => {
   if (isLoopback(host)) return loopbackOf(asking) === loopbackOf(other.service) && port === portOf(other);
@@ -129,8 +129,8 @@ export const nodeAt = (
 };
 
 /**
- * Marks a node as reachable if only protected mode blocked it, and its version (before Redis 7) does not apply
- * protected mode when `bind` is set.
+ * Marks a node as reachable if protected mode was the only obstacle and does not apply in the node's version. Before
+ * Redis 7, setting `bind` turns protected mode off.
  */
 export const reachableByVersion = (node: ComposeNode, versions: ImageVersions): ComposeNode =>
   node.kind === 'redis' &&

@@ -51,7 +51,7 @@ export class ComposeReader {
   private readonly read: ReadText;
   /** The variables that the user passes from the shell or with `--env`. */
   private readonly userVariables: ComposeVariables;
-  /** For each Compose file in `files`, the first file of its project, next to which `.env` is read. */
+  /** For each Compose file in `files`, the first file of its project. `.env` is read from that file's directory. */
   private readonly roots: readonly string[];
   /** The variables of each `.env` file read so far, keyed by the first Compose file of its project. */
   private readonly variables: Map<string, ComposeVariables> = new Map();

@@ -1,8 +1,8 @@
 /**
- * The sentinels of a Compose file: their primaries, and whether the services' settings fit together.
+ * Resolves the primary of each sentinel in a Compose file, and checks that their settings are consistent.
  *
- * Invariant: settings with which sentinels could never work are an error. If they work but can never agree, that is
- * a warning only, since people may want to see such a deployment fail.
+ * Invariant: settings with which sentinels could never work are an error. Sentinels that run but can never reach their
+ * quorum cause only a warning, since users may want to see such a deployment fail.
  */
 import { said } from '../../../engine/core/said.ts';
 import { isAddress } from '../../topology/addresses.ts';
@@ -31,7 +31,8 @@ export const watchDirectives = (
     checkPassword(reader, sentinel.keys, watch, primary, 'sentinel auth-pass');
     checkReachable(reader, node, primary, said`which it monitors`);
     if (!sentinel.resolvesNames && !isAddress(hostName)) {
-      // A sentinel.conf without `resolve-hostnames` was rejected earlier, so suggest the Bitnami variable as the fix.
+      // Only Bitnami's image gets here: a user's sentinel.conf without `resolve-hostnames` was rejected earlier. So
+      // suggest Bitnami's variable as the fix.
       throw reader.cannotStart(sentinel.resolvesNamesAt, {
         why: said`the primary is specified by hostname (${hostName}), but the sentinel does not resolve hostnames`,
         output: UNRESOLVED,

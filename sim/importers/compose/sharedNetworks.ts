@@ -45,8 +45,8 @@ const networksOf = (own: ReadTree, all: readonly ReadTree[]): ReadonlyMap<string
   const stated = all.filter((tree) => tree !== own).flatMap((tree) => keysOf(tree).map((key) => statedName(tree, key)));
   const directory = own.file.split('/').at(-2)?.replace(/^\.+$/, '') ?? '';
   const project = (textAt(own.tree, 'name') || directory).toLowerCase().replace(/[^\w-]/g, '');
-  // Find another project's reference to this network as `PROJECT_KEY`. If this project's name is unknown, as for a file
-  // in the current directory, accept any prefix.
+  // Docker names a network `PROJECT_KEY`, so look for that name in the other projects. If this project's name is
+  // unknown, as for a file in the current directory, accept any prefix before `_KEY`.
   const prefixed = (key: string): string =>
     stated.find((name) => (project === '' ? name?.endsWith(`_${key}`) === true : name === `${project}_${key}`)) ??
     `${own.file}: ${key}`;
@@ -70,8 +70,9 @@ const claimsOf = ({ reader, tree }: ReadTree): readonly string[] => [
 ];
 
 /**
- * Whether several Compose projects run on one Docker host: shared networks connect them all, and no names or ports
- * clash. A clash suggests copies of one file for different hosts, which would also name the same network.
+ * Whether several Compose projects run on one Docker host. They do if shared networks connect them all, and no names or
+ * ports clash. Projects that clash are probably copies of one file for different hosts, although they use the same
+ * network name.
  */
 export const shareHost = (projects: readonly ReadTree[]): boolean => {
   const networks = projects.map((project) => [...networksOf(project, projects).values()]);

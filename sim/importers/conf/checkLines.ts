@@ -31,7 +31,7 @@ import { asPlainImportError, cannotStart } from '../cannotStart.ts';
 import { type TaggedImage, isFloating, isNewer, nearestVersion } from '../imageVersions.ts';
 import { BAD_DIRECTIVE, NOT_A_SENTINEL, PLACEHOLDER, isLeftToModules, rejectedLine } from './serverExits.ts';
 
-/** The maximum length of an argument and the maximum number of arguments per line, as limited by saved runs. */
+/** The maximum length of an argument, and the maximum number of arguments per line. A saved run cannot hold more. */
 const WORD_MAX = 400;
 const WORDS_MAX = 64;
 
@@ -132,8 +132,8 @@ const isKept = (
     warn(ignoredDirective(place, name));
     return false;
   }
-  // Only some server versions accept this line. Once the version is known, `withKnownDirectives` drops it or this
-  // warning.
+  // Only some server versions accept this line, so keep it and warn provisionally. Once the version is known,
+  // `withKnownDirectives` removes either the line or the warning.
   warn(ignoredDirective(place, name));
   return true;
 };

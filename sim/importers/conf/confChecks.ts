@@ -1,6 +1,6 @@
 /**
- * Checks whether servers from several configuration files can work together. If one would refuse another, that is an
- * error; if they would only work badly, it is a warning.
+ * Checks whether servers from several configuration files can work together. It is an error if one server would refuse
+ * another's connection. Settings that would merely work badly cause a warning.
  *
  * Source: networking.c (acceptCommonHandler) of Redis 7.0 for protected mode.
  */
@@ -97,7 +97,8 @@ export const checkReference = (
 };
 
 /**
- * Checks the password that a replica or sentinel uses for its primary. Non-default users are tested only by the run.
+ * Checks the password that a replica or sentinel uses for its primary. Credentials of a non-default ACL user are not
+ * checked here; wrong ones show up when the simulation runs.
  */
 const checkPassword = (
   { file, lines }: ConfServer,

@@ -97,8 +97,8 @@ const groupOf = (groups: readonly Group[], server: ConfServer): Group => {
 };
 
 /**
- * Puts a server on the same machine as the server that it refers to by a loopback address, if the port identifies only
- * one.
+ * Handles references to a loopback address, such as `replicaof 127.0.0.1 6380`. If exactly one other server listens on
+ * that port, the two servers are put on the same machine.
  */
 const joinByLoopback = (servers: readonly ConfServer[], groups: Group[]): void => {
   for (const server of servers) {

@@ -1,9 +1,9 @@
 /**
- * haproxy.cfg files that are given with redis.conf files. Each is a proxy on a machine of its own, unless it reaches its
- * servers over the loopback.
+ * Imports haproxy.cfg files that are passed together with redis.conf files. Each becomes a proxy on its own machine,
+ * unless it reaches its servers over the loopback interface.
  *
- * Invariant: an address that no redis.conf declares resolves, with a warning, to the next server with that port that
- * haproxy.cfg does not already list.
+ * Invariant: if haproxy.cfg has an address that no redis.conf declares, the importer guesses the server and warns. It
+ * picks the first server that has the same port and that no other address in haproxy.cfg refers to.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { readProxyConfig } from '../../proxy/readConfig.ts';

@@ -32,7 +32,7 @@ export interface ConfServer {
   readonly container: HostedContainer | null;
 }
 
-/** A server's container, which a Compose file starts on a machine of its own. */
+/** The container of a server, in a deployment that has one Compose file per machine. */
 export interface HostedContainer
   extends Pick<ProcessSpec, 'configFile' | 'persistentData' | 'restart' | 'version'>, ContainerSupervision {
   readonly machine: string;

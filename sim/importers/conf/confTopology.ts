@@ -3,9 +3,9 @@
  * files determine the primary of each replica and sentinel.
  *
  * Invariant: every `replicaof` and `sentinel monitor` leads to a server whose file was given. If real servers would
- * refuse each other (a wrong password, protected mode), that is an error. Other servers that a sentinel had found, but
- * whose files were not given, are left out with a warning. If all are on one machine, 127.0.0.1 becomes that machine's
- * address, so that clients on other machines find it.
+ * refuse each other (a wrong password, protected mode), that is an error. A sentinel's `known-*` lines are ignored,
+ * with a warning, if they name servers whose files were not given. If all servers are on one machine, 127.0.0.1 is
+ * replaced by that machine's address, so that clients on other machines can connect.
  *
  * Source: redis.conf and sentinel.conf of Redis 7.0; networking.c (acceptCommonHandler) for protected mode.
  */

@@ -1,6 +1,6 @@
 /**
- * A data node that is configured by lines only (a mounted file, or options of a command): its role, port and passwords,
- * and whether others can connect to it.
+ * Describes a data node that is configured only by redis.conf directives, from a mounted file or command-line options.
+ * The result has its role, port and passwords, and whether other containers can connect to it.
  */
 import { said } from '../../../engine/core/said.ts';
 import { REDIS_PORT, isAddress, isLoopback } from '../../topology/addresses.ts';

@@ -1,4 +1,6 @@
-/** A simulated server has only its data directory, so a `cluster-config-file` with a path is moved there. */
+/**
+ * Moves a `cluster-config-file` with a path into the data directory, the only directory that a simulated server has.
+ */
 import { said } from '../../../engine/core/said.ts';
 import { NODES_SETTING, withNodesFileInData } from '../../topology/lostFiles.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../topology/topology.ts';

@@ -20,6 +20,9 @@ export const withLoopbackReplaced = (address: string, directives: Directives): D
     .filter(([name]) => name !== 'bind')
     .map((words) => words.map((word, index) => (index > 0 && isLoopback(word) ? address : word)));
 
-/** Like `withLoopbackReplaced`, but also removes `protected-mode`, which would never refuse the real clients on the loopback. */
+/**
+ * Like `withLoopbackReplaced`, but also removes `protected-mode`. It never refuses the real clients, which connect over
+ * the loopback interface, but it would refuse the simulated clients.
+ */
 export const withRemoteAccess = (address: string, directives: Directives): Directives =>
   withLoopbackReplaced(address, directives).filter(([name]) => name !== 'protected-mode');

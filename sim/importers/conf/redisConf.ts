@@ -158,8 +158,8 @@ export const lastLine = (lines: readonly ConfLine[], name: string): ConfLine | n
   lines.findLast(({ words }) => words[0] === name) ?? null;
 
 /**
- * Returns the client port, or `tls-port` if `port` is 0, or null if `port` is not set. Throws `errorAt(…)` if both are
- * 0.
+ * Returns the port for clients: `port`, or `tls-port` if `port` is 0. Returns null if `port` is not set, and throws
+ * `errorAt(…)` if both ports are 0.
  */
 export const clientPort = (
   lines: readonly ConfLine[],

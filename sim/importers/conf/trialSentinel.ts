@@ -1,6 +1,6 @@
 /**
- * Tests a sentinel's configuration by starting a sentinel with it, on a Host that does nothing. So the engine itself
- * decides what is refused, and with which message.
+ * Validates a sentinel's configuration by starting a sentinel with it, on a `Host` that does nothing. This way the
+ * engine itself decides which lines are rejected, and with which message.
  */
 import { type Directive, type Host, type VersionName, NO_CAUSE, bytes, startSentinel } from '../../../engine/index.ts';
 

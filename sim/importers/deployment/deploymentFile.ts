@@ -22,7 +22,7 @@ export interface DeploymentChoice {
   readonly variables?: Readonly<Record<string, string>>;
   /** Compose profiles whose services are also started. */
   readonly profiles?: readonly string[];
-  /** The Helm chart that the values are for, as `NAME` or `NAME@VERSION`. Default: the chart that the files identify. */
+  /** The Helm chart that the values are for, as `NAME` or `NAME@VERSION`. Default: detected from the files. */
   readonly chart?: string;
   /** Run all servers as this version. Default: the version of each server's image. */
   readonly as?: VersionName;
@@ -33,7 +33,7 @@ export interface DeploymentChoice {
    */
   readonly newest?: VersionName;
   /**
-   * Images of `redis-6.2` or `valkey-8.1`, if listed, run as `redis-7.0` or `valkey-8`, as in earlier releases.
+   * Versions not to simulate. If listed, `redis-6.2` is replaced by `redis-7.0`, and `valkey-8.1` by `valkey-8`.
    *
    * @deprecated Use `as` to choose a version.
    */

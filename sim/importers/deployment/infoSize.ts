@@ -86,8 +86,8 @@ const growthOf = (infos: readonly Info[], counter: string): readonly number[] =>
   });
 
 /**
- * Returns the write rate from the best available INFO field, and its source, or null. `others` holds all outputs of the
- * shard.
+ * Estimates the write rate from the best available INFO field. Returns the rate in bytes per second and a description
+ * of its source, or null. `others` holds all INFO outputs of the shard.
  */
 const rateOf = (info: Info, others: readonly Info[]): readonly [number, Said] | null => {
   // Without a backlog, `master_repl_offset` either does not advance or counts the commands in the AOF.

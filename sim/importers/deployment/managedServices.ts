@@ -30,8 +30,8 @@ type Argument = (...names: readonly string[]) => string | null | undefined;
 interface Service {
   readonly provider: string;
   /**
-   * Derives the node layout from the resource's arguments, or is a message that explains why nothing similar can be
-   * simulated.
+   * A function that derives the node layout from the resource's arguments. If nothing like this service can be
+   * simulated, it is instead a message that explains why.
    */
   readonly shape: ((argument: Argument) => NodeLayout) | Sentence;
 }

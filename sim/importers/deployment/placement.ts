@@ -1,6 +1,6 @@
 /**
- * Applies a placement file, which assigns processes to machines and machines to zones where the deployment files do
- * not.
+ * Applies a placement file. It assigns processes to machines and machines to zones, which deployment files often leave
+ * unspecified.
  *
  *     machines: { m1: [redis-main, redis-sentinel-1], m2: [redis-replica-1, redis-sentinel-2] }
  *     zones: { zone-a: [m1], zone-b: [m2] }

@@ -55,8 +55,8 @@ const setIn = (pods: readonly PodKeys[], words: readonly string[]): boolean => {
 };
 
 /**
- * Sets a directive in a Bitnami chart. For each kind of pod, `sections` names the values sections with its
- * configuration and its flags.
+ * Sets a directive in a Bitnami chart. `sections` has one pair per kind of pod: the values section with that pod's
+ * configuration text, and the section with its `extraFlags`.
  */
 const setBitnamiDirective = (
   values: ValuesEdit,

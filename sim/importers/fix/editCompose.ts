@@ -22,8 +22,8 @@ import type { ProcessSpec, Topology } from '../../topology/topology.ts';
 const PASSWORD = `\${${PASSWORD_VARIABLE}:?}`;
 
 /**
- * Applies a fix to the services, and returns false if that is impossible. Roles come from `topology`, or else from each
- * service's command.
+ * Applies a fix to the services, and returns false if that is impossible. `topology` shows which services are data
+ * nodes and which are sentinels. Without it, each service's command decides.
  */
 export const editCompose = (
   services: readonly EditableService[],
@@ -181,8 +181,8 @@ const addSentinels = (
 };
 
 /**
- * Mounts a named volume on the data directory. An existing volume there is kept, unless it is shared through a YAML
- * anchor.
+ * Mounts a named volume on the data directory. An existing volume there is kept, unless it is another service's data
+ * volume, inherited through a YAML anchor.
  */
 const addVolume = (service: EditableService, given: string | undefined): boolean => {
   const { name, image, own, document } = service;

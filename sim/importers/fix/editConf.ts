@@ -40,7 +40,7 @@ export const editSentinelConf = (text: string, fix: Fix): string => {
     .reduce((before, name) => withSentinelLine(before, name, fix), changed);
 };
 
-/** Matches a numeric argument in a sentinel directive, or a script's substitute for it, such as `${QUORUM}`. */
+/** Matches a numeric argument in a sentinel directive, or a variable in its place, such as `${QUORUM}`. */
 const NUMBER = String.raw`(?:\d+|\$+\{[^}]*\}|\$+\(\w+\)|\$+\w+|[A-Z_]{2,})`;
 
 const outsideComments = (text: string, change: (line: string) => string): string =>
@@ -69,8 +69,8 @@ export const sentinelNames = (text: string, option: string): readonly string[] =
   );
 
 /**
- * Adds a fix's sentinel option below this primary's `sentinel monitor` directive, if that directive is alone on its
- * line.
+ * Adds the option that a fix sets, such as `down-after-milliseconds`, below the `sentinel monitor` directive of the
+ * primary `name`. Does nothing unless that directive is alone on its line.
  */
 export const withSentinelLine = (text: string, name: string, fix: Fix): string => {
   const option = sentinelOptionOf(fix);

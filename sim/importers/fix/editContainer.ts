@@ -1,6 +1,6 @@
 /**
- * Changes the settings of the server in a container, whether Compose or Kubernetes describes it: in its command, its
- * start scripts, its variables, or the files that the deployment contains for it.
+ * Edits the server settings of a Compose or Kubernetes container. The settings may be in its command, its start
+ * scripts, its variables, or configuration files that are embedded in the deployment files.
  */
 import type { KnownImage } from '../images/images.ts';
 import { TOOL_PROGRAM, withServerProgram } from '../../shell/programs.ts';
@@ -230,8 +230,8 @@ const SENTINEL_VARIABLES: Readonly<Partial<Record<Fix['kind'], string>>> = {
 };
 
 /**
- * Changes a sentinel's quorum or an option. `primaries` lists the monitored names, in case its configuration file is
- * unavailable.
+ * Changes a sentinel's quorum or one of its options. `primaries` lists the names of the monitored primaries, which are
+ * needed if the sentinel's configuration file is unavailable.
  */
 export const editSentinel = (container: EditableContainer, fix: Fix, primaries: readonly string[]): boolean => {
   const option = sentinelOptionOf(fix);

@@ -29,15 +29,15 @@ import { takesEffect } from './takesEffect.ts';
 import { ValuesEdit } from './valuesEdit.ts';
 import { YamlEdit } from './yamlEdit.ts';
 
-/** The imported topology and the reader of referenced files. Fewer fixes are possible without them. */
+/** The imported topology, and the reader for files that the deployment refers to. Some fixes need them. */
 export interface ImportContext {
   readonly topology?: Topology;
   readonly read?: ReadText | undefined;
 }
 
 /**
- * Returns the deployment files with the fix applied, or null if it is impossible or already present. Fixes that move
- * servers between machines use `placementText` instead. `chart` is the files' Helm chart, as in `--chart`.
+ * Returns the deployment files with the fix applied, or null if the fix is impossible or already present. For a fix
+ * that moves servers between machines, use `placementText` instead. `chart` is the files' Helm chart, as in `--chart`.
  */
 export const editFiles = (
   files: readonly DeploymentFile[],
@@ -69,7 +69,7 @@ export const editFiles = (
 
 const LINE_END = /\r\n|\r|\n/g;
 
-/** Restores the byte-order mark of the original, and the ending of each of its lines. */
+/** Gives the edited `text` the byte-order mark and the line endings of `original`. */
 const restoreLineEndings = (original: string, text: string): string => {
   const mark = original.startsWith('\uFEFF') ? '\uFEFF' : '';
   if (!original.includes('\r')) return mark + text;

@@ -29,8 +29,8 @@ const setTimeouts = (values: ValuesEdit, fix: Extract<Fix, { kind: 'downAfter' |
   });
 
 /**
- * Sets the memory limit. Setting `resources` disables Bitnami's preset, so the preset's other values are written
- * explicitly.
+ * Sets the memory limit. Setting `resources` disables Bitnami's `resourcesPreset`, so the preset's other requests and
+ * limits are written explicitly.
  */
 const setMemory = (values: ValuesEdit, section: string, bytes: number): boolean =>
   Object.entries({ ...presetResources(values.reader, section, 'nano'), 'limits.memory': memoryQuantity(bytes) }).every(

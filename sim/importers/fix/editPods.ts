@@ -1,4 +1,6 @@
-/** Makes changes in a StatefulSet, a Deployment or a Pod, in the ConfigMaps that it mounts, and in its disruption budget. */
+/**
+ * Applies fixes to a StatefulSet, Deployment or Pod, to the ConfigMaps that it mounts, and to its disruption budget.
+ */
 import { knownImage } from '../images/images.ts';
 import { runsRedis } from '../kubernetes/podServers.ts';
 import { isSelected, labelsIn } from '../kubernetes/workloads.ts';

@@ -17,8 +17,8 @@ export type Fix =
   /** The number of replicas of the primary. */
   | { readonly kind: 'replicas'; readonly count: number }
   /**
-   * Makes servers restart after they exit: by a restart policy, or with `isSupervisor` by a supervisor outside
-   * containers.
+   * Makes servers restart after they exit. Containers get a restart policy. If `isSupervisor` is set, the servers are
+   * not in containers and get a supervisor such as systemd.
    */
   | { readonly kind: 'restart'; readonly isSupervisor?: true }
   /**
@@ -27,8 +27,8 @@ export type Fix =
    */
   | { readonly kind: 'volume'; readonly mount?: string; readonly directory?: string }
   /**
-   * Makes the servers require a password, taken from a variable or a Kubernetes Secret. `password` is a placeholder for
-   * files that can refer to neither.
+   * Makes the servers require a password, taken from a variable or a Kubernetes Secret. `password` is a placeholder
+   * value for files that can use neither, such as redis.conf.
    */
   | { readonly kind: 'password'; readonly password: string }
   /** Gives each data node its own `requirepass` as `masterauth`. */
@@ -91,8 +91,8 @@ export const sentinelOptionOf = (fix: Fix): { readonly name: string; readonly va
 };
 
 /**
- * Whether the directive `words` would replace `line`. Output buffer limits match per client class, and sentinel lines
- * per option and primary.
+ * Whether setting the directive `words` would override the configuration line `line`. Output buffer limits must also
+ * have the same client class, and `sentinel` lines the same option and primary.
  */
 export const replaces = (words: readonly string[], line: string): boolean => {
   const [name = '', ...values] = line.trim().replace(/["']/g, '').split(/\s+/);

@@ -5,7 +5,8 @@ import { type Fix, describeFix } from './fix.ts';
 const NAMED_MAX = 3;
 
 /**
- * Joins fixes into one instruction. If there are many and a diff is shown, it names the first and refers to the diff.
+ * Joins fixes into one instruction. If there are many fixes and the report shows a diff, the instruction names only the
+ * first fix and refers to the diff for the rest.
  */
 export const instructionOfFixes = (fixes: readonly Fix[], hasDiff: boolean = false): Sentence =>
   hasDiff && fixes.length > NAMED_MAX

@@ -1,6 +1,6 @@
 /**
- * Verifies that edited files import as the fixed topology. An editor may miss a server, or another file may override
- * the edit.
+ * Verifies that a fix is really in effect after the edited files are imported again. The edit may have missed a server,
+ * or another file may override it.
  */
 import { configName } from '../../../engine/index.ts';
 import type { ProcessSpec, Topology } from '../../topology/topology.ts';

@@ -42,14 +42,14 @@ export class ValuesEdit {
   }
 
   /**
-   * Like `set`, but changes a value from a YAML anchor at the anchor. Used for configuration text and lists of
-   * settings.
+   * Like `set`, but if the value comes from a YAML alias, edits the anchor that the alias refers to. Used for
+   * configuration text and lists of settings.
    */
   rewrite(path: string, value: string | readonly string[]): boolean {
     return this.change(path, value, (place, spelled) => place.rewrite([], spelled));
   }
 
-  /** Sets a value unless the user has one. */
+  /** Sets a value, unless the user's values already set it. */
   setDefault(path: string, value: unknown): boolean {
     return this.reader.text(path, '') !== '' || this.set(path, value);
   }

@@ -75,8 +75,8 @@ const withEdit = ({ deployment, topology }: LoadedDeployment, fix: Fix, load: Lo
 };
 
 /**
- * Applies the fixes in order. Returns null if any is impossible, so that a partial change is never evaluated as the
- * whole.
+ * Applies the fixes in order. Returns null if any fix is impossible, so that the caller never tests only some of the
+ * fixes and reports the result for all of them.
  */
 export const withFixes = (start: LoadedDeployment, fixes: readonly Fix[], load: Load): LoadedDeployment | null =>
   fixes.reduce<LoadedDeployment | null>((loaded, fix) => loaded && withFix(loaded, fix, load), start);
@@ -85,8 +85,8 @@ export const withFixes = (start: LoadedDeployment, fixes: readonly Fix[], load: 
 export const newPlaceFile = (first: string): string => first.replace(/[^/\\]*$/, 'place.yaml');
 
 /**
- * Lists the files that differ between two deployments. `placeFile` is the existing placement-only file, or null if
- * there is none.
+ * Lists the files that differ between two deployments. `placeFile` is the name of the user's placement file
+ * (`--place`). It is null if there is no placement, or if the placement is only part of a larger file.
  */
 export const changedFiles = (
   before: DeploymentSources,

@@ -1,8 +1,8 @@
 /**
  * Reads and changes a part of a YAML text by paths. Only the lines of a changed value differ afterwards.
  *
- * Invariant: a change is made only if the new text parses to the wanted value. A collection that is reached through
- * an alias or a merge key is changed at its anchor, and so for all that share it.
+ * Invariant: a change is made only if the new text parses to the wanted value. A collection that is reached through an
+ * alias or a merge key is changed at its anchor, so every other alias of that anchor changes too.
  */
 import {
   type Document,
@@ -122,7 +122,7 @@ export class YamlEdit {
     return this.put([...this.root, ...path], value, false);
   }
 
-  /** Like `set`, but a value that comes from an anchor is changed at the anchor. */
+  /** Like `set`, but if the value comes from a YAML alias or merge key, edits the anchor that it refers to. */
   rewrite(path: YamlPath, value: unknown): boolean {
     return this.put([...this.root, ...path], value, true);
   }
@@ -258,8 +258,8 @@ interface Located {
 }
 
 /**
- * Finds the deepest existing YAML node on a path. Aliases along the path are followed, but an alias at the last key
- * only if `isAtAnchor` is set. If `child` is given, that entry of the node is located instead.
+ * Finds the deepest existing YAML node on a path. Aliases along the path are followed. An alias at the last key is
+ * followed only if `isAtAnchor` is set. If `child` is given, the result is that entry of the node.
  */
 const locate = (text: string, [index, ...path]: YamlPath, isAtAnchor: boolean, child?: string | number): Located => {
   const document = [...parseAllDocuments(text, { version: '1.2', uniqueKeys: false })].filter(

@@ -1,8 +1,8 @@
 /**
- * The smallest changes of a YAML text that replace, add or remove one node. New nodes are laid out like their
+ * Computes the smallest text edits that replace, add or remove one YAML node. New nodes are formatted like their
  * neighbours.
  *
- * Invariant: the text outside the node is kept. Results are candidates, which the caller must parse.
+ * Invariant: the text outside the node is kept. A result may be wrong, so the caller must parse it to verify it.
  */
 import {
   type Node,
@@ -151,7 +151,8 @@ export const removal = (text: string, parent: Collection, item: Pair | Node): st
   if (items.length === 1) return spliced(text, startOf(parent), end, isMap(parent) ? '{}' : '  []');
   const blanks = keepsBlankLines(text, previous) ? blankLinesAt(text, to) : 0;
   if ((isMap(parent) ? /^ *$/ : /^ *- +$/).test(before)) return spliced(text, from, to + blanks + 1, '');
-  // The removed item follows an outer list's dash, as in `- a: 1`. Move the next item up, unless a comment precedes it.
+  // The removed item shares its line with an outer list's dash, as in `- a: 1`. Move the next item up to that dash,
+  // unless a comment precedes the next item.
   const gap = /^[^\n]*\s*/.exec(text.slice(end))?.[0] ?? '';
   if (text[end + gap.length] === '#') return spliced(text, text.slice(0, startOf(parent)).trimEnd().length, to, '');
   return spliced(text, startOf(parent), end + gap.length, '');

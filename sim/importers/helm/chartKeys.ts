@@ -177,7 +177,7 @@ export const refuseOtherChart = (values: Values, map: YamlMap, path: string): vo
  */
 const TOPOLOGY_KEY =
   /^(?:mode|deployment(?:Mode|Type)|replication|replicaCount|nodes|shards|ha|highAvailability|sentinels)$/;
-/** Keys that users of Bitnami's chart often put at the top by mistake. */
+/** Keys that users of Bitnami's chart often put at the top level of the values by mistake. */
 const MISPLACED: readonly string[] = [
   'persistence',
   'resources',

@@ -2,9 +2,9 @@
  * CloudPirates' charts `redis` and `valkey`: one StatefulSet with a standalone server, a primary and its replicas, a
  * sentinel beside each of them, or a cluster (`redis` only).
  *
- * Invariant: an init container writes the server's configuration when a pod is created. With sentinels it asks them for
- * the primary; if none replies, the first pod is the primary. A sentinel's configuration is rewritten at every start.
- * Outside a cluster, the AOF is off unless the values enable it.
+ * Invariant: an init container writes the server's configuration when a pod is created. If there are sentinels, it asks
+ * them for the primary; if none replies, the first pod is the primary. A sentinel's configuration is rewritten at every
+ * start. Outside a cluster, the AOF is off unless the values enable it.
  *
  * Source: CloudPirates-io/helm-charts, `redis` and `valkey`: `values.yaml`, `statefulset.yaml`, `configmap.yaml`,
  * `prestop-configmap.yaml` and `job.yaml`, read for their behaviour.

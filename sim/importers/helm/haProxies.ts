@@ -1,9 +1,9 @@
 /**
  * The HAProxy pods of the chart redis-ha, behind one Service.
  *
- * Invariant: a connection goes to the first pod that reports the primary role and that two sentinels name, whatever
- * the quorum. If there is none, connections are balanced over all pods that report the role. Established connections stay
- * where they are.
+ * Invariant: HAProxy sends a new connection to the first pod that reports the primary role and that at least two
+ * sentinels report as the primary, whatever the quorum. If there is no such pod, connections are balanced over all pods
+ * that report the primary role. Established connections are not moved.
  *
  * Source: DandyDeveloper/charts, redis-ha 4.39: `values.yaml`, `_configs.tpl` and `redis-haproxy-deployment.yaml`, read
  * for their behaviour.
@@ -28,7 +28,7 @@ type Lines = readonly (readonly string[])[];
 
 const TAG = '3.3.10';
 const HEALTH_PORT = 8888;
-/** The chart asks the sentinels at this port, whatever `sentinel.port` is. */
+/** The chart's HAProxy queries the sentinels on this port, whatever `sentinel.port` is. */
 const SENTINEL_PORT = 26_379;
 const GRACE_MS = 30_000;
 const FALL_MAX = 1000;

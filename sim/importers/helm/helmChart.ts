@@ -1,6 +1,6 @@
 /**
  * Finds the values of a Redis chart in a release's values, at the top level or as a subchart under any name. The chart
- * is identified by the user's choice, the release, or else the keys.
+ * is identified by `--chart`, else by the chart that the release names, else by the keys in the values.
  *
  * Source: Helm's documentation of values files and subcharts.
  */
@@ -22,7 +22,7 @@ export interface Chart {
   readonly name: string;
   /** Whether the chart is only a guess, because no key in the values points to any chart. */
   readonly isGuessed: boolean;
-  /** Whether the chart is assumed, because neither its name nor a key unique to it identifies it. */
+  /** Whether the chart is assumed: the input does not name it, and the values have no key that only this chart has. */
   readonly isAssumed: boolean;
   /** The version or range that is installed; '' if it is unknown. */
   readonly version: string;
@@ -256,8 +256,8 @@ type ChartIdentity = Pick<Chart, 'kind' | 'isGuessed' | 'isAssumed'> & Partial<P
 const assumed = (kind: ChartKind, isGuessed: boolean = false): ChartIdentity => ({ kind, isGuessed, isAssumed: true });
 
 /**
- * Identifies the subchart under the top-level key `name`. Returns null for a section of a chart, or for an unrelated
- * chart.
+ * Identifies the Redis subchart under the top-level key `name`. Returns null if the key is an ordinary section of a
+ * chart's values, such as `metrics`, or holds an unrelated chart.
  */
 const identifySubchart = (name: string, entry: YamlEntry): ChartIdentity | null => {
   const { value } = entry;

@@ -108,8 +108,8 @@ const probeOf = (
 };
 
 /**
- * Returns the settings shared by the pods of a set. `budget` is the maximum number of unavailable pods, or null for no
- * limit.
+ * Returns the settings shared by all pods of a StatefulSet or Deployment. `budget` is the maximum number of unavailable
+ * pods, or null for no limit.
  */
 export const podOf = (
   set: string,
@@ -157,8 +157,8 @@ export const budgetOf = (reader: HelmReader, path: string, count: number, otherw
 };
 
 /**
- * Reads the preStop hook. Custom lifecycle hooks at `path` replace `builtInHook`, the chart's built-in hook (null if it has
- * none).
+ * Reads a container's preStop hook. Custom lifecycle hooks at `path` replace `builtInHook`, which is the chart's own
+ * hook or null.
  */
 export const preStopOf = (
   reader: HelmReader,

@@ -28,7 +28,7 @@ export class HelmReader {
   private readonly defaults: ReadonlyMap<string, string>;
   private readonly gathered: Warnings = new Warnings();
 
-  /** `defaults` holds chart defaults by path. They override the defaults that callers pass to `text`. */
+  /** `defaults` holds the chart's default values by path. They take precedence over `otherwise` in `text`. */
   constructor(place: ChartLocation, defaults: Readonly<Record<string, string>> = {}) {
     this.defaults = new Map(Object.entries(defaults));
     this.file = place.values.file;
@@ -51,7 +51,7 @@ export class HelmReader {
     return isShared ? spelled : [this.place.rootPath, spelled].filter((part) => part !== '').join('.');
   }
 
-  /** Adds a warning about the Helm value at `path`. If the value is not set, it points to the nearest parent key. */
+  /** Warns about the Helm value at `path`. If the value is not set, the warning cites its nearest parent key. */
   warn(path: string, message: Sentence): void {
     this.note(said`${formatLocation(this.locate(path), this.file)}: ${message}`);
   }
@@ -120,7 +120,8 @@ export class HelmReader {
   }
 
   /**
-   * Returns the chart's top-level keys that are not in `known`, under either their Redis or their chart-specific names.
+   * Returns the top-level keys of the chart's values that are not in `known`. A key also counts as known under this
+   * chart's own spelling, as given by `ChartLocation.spelled`.
    */
   keysBesides(known: readonly string[]): readonly string[] {
     const { root, spelled } = this.place;

@@ -2,7 +2,7 @@
  * Models Bitnami's `redis` chart without sentinels: one primary and, with `architecture: replication`, replicas that
  * connect to it by name. No replica is ever promoted.
  *
- * Invariant: the pods have no configuration file, so CONFIG REWRITE is refused and every start is like the first.
+ * Invariant: the pods have no configuration file, so CONFIG REWRITE is refused and restarts use the initial settings.
  *
  * Source: bitnami/charts, bitnami/redis: README, `start-master.sh` and `start-replica.sh` of
  * `templates/scripts-configmap.yaml`, read for their behaviour.

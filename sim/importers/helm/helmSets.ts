@@ -5,7 +5,7 @@ import { sharedFiles } from '../images/dataDirectory.ts';
 import type { Chart } from './helmChart.ts';
 import type { HelmReader } from './helmReader.ts';
 
-/** Whether the chart's multi-pod set uses the pod management policy `OrderedReady`. */
+/** Whether the chart's StatefulSet with several pods uses the pod management policy `OrderedReady`. */
 export const hasOrderedPods = (reader: HelmReader, { kind }: Chart): boolean => {
   const isOrdered = (path: string, usual = ''): boolean => reader.text(path, usual) !== 'Parallel';
   if (kind === 'cluster') return isOrdered('redis.podManagementPolicy', 'Parallel');

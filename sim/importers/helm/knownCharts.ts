@@ -153,12 +153,15 @@ export const differsFromModelled = ({ modelled }: KnownChart, version: string): 
 };
 
 /**
- * The Helm charts that get the image tag of the modelled chart version if the user gives no version. Other charts are
- * assumed to run the newest server release.
+ * The Helm charts whose default image tag is known even if the user gives no chart version: it is the tag of the
+ * modelled chart version. Other charts are then assumed to run the newest server release.
  */
 const WITH_OWN_IMAGE: readonly ChartKind[] = ['older', 'ha', 'cloudPirates', 'valkey', 'valkey1'];
 
-/** Overrides of default Helm values, for charts that are read by another chart's importer. Keyed by `KIND PRODUCT`. */
+/**
+ * Default Helm values that differ from those that the importer assumes. For example, Bitnami's `valkey` chart shares
+ * the importer of its `redis` chart, but has another primary name. Keyed by `KIND PRODUCT`.
+ */
 const OWN_DEFAULTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'redis valkey': { 'sentinel.masterSet': 'myprimary' },
   'valkey1 valkey': { deploymentStrategy: 'Recreate' },

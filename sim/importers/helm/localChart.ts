@@ -1,6 +1,6 @@
 /**
- * A chart that a release installs from a folder of its repository: a copy of a supported chart, or a chart that depends
- * on one.
+ * Reads a chart that a release installs from a folder in a source repository. It may be a copy of a supported chart, or
+ * a chart that depends on one.
  *
  * Source: Helm's documentation, "The Chart.yaml File" and "Chart Dependencies".
  */

@@ -78,7 +78,7 @@ export const olderPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'mac
       if (!hasSentinels) {
         const primary = index === 0 ? null : `${pods[0]?.pod}.${name}-headless.${shared.cluster}`;
         const server = dataNode(reader, shared, set, pod, primary);
-        // Without sentinels, even the headless service leads only to ready pods.
+        // Without sentinels, even the headless Service resolves only to ready pods.
         return [
           {
             ...server,

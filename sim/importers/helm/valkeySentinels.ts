@@ -1,9 +1,9 @@
 /**
- * Sentinel in the Valkey project's chart: a StatefulSet of its own, and what that changes in the servers' pods.
+ * Models Sentinel in the Valkey project's chart: the sentinels' own StatefulSet, and the changes to the server pods.
  *
- * Invariant: a starting server asks the sentinels for the primary, then the other servers, and then keeps its last
- * role. A primary that restarts waits until a healthy replica is promoted. A primary that is terminated hands over by a
- * coordinated failover.
+ * Invariant: a starting server asks the sentinels for the primary. If that fails, it asks the other servers, and if
+ * that fails too, it keeps its last role. A primary that restarts waits until a healthy replica is promoted. A primary
+ * that is terminated first requests a coordinated failover.
  *
  * Source: valkey-io/valkey-helm, `valkey` 1.0: README, `UPGRADE.md`, `docs/internals.md` and the checks in
  * `_helpers.tpl`, read for their behaviour.
@@ -116,8 +116,8 @@ const monitored = (
       ask: { ...ask, servers: { places, waitMs: 0 }, keepsRole: true, failoverWaitMs },
       waitForPrimaryMs: 0,
     },
-    // A restarted primary waits for a failover. In the real chart, that wait survives restarts by the startup probe,
-    // which is modelled by allowing the probe more failures.
+    // A restarted primary waits for a failover. In the real chart, that wait continues even if the startup probe
+    // restarts the container. The simulation gets the same effect by allowing the probe more failures.
     ...(startup === undefined
       ? {}
       : {

@@ -129,7 +129,7 @@ export const readBitnamiRedis = (reader: ComposeReader, service: ComposeService,
       ...disabledCommands(variables),
       ...[...overrides, ...flags].map(({ words }) => words),
     ],
-    // The entrypoint writes the environment's settings into the container's own file, which outlives the process.
+    // The entrypoint writes the settings from the environment into the container's redis.conf, which survives restarts.
     configFile: 'set',
     waitForPrimaryMs: role === 'replica' ? WAIT_FOR_PRIMARY_MS : 0,
     keys: primaryKeys(service),

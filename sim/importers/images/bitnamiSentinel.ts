@@ -1,7 +1,7 @@
 /**
- * What the entrypoint of the Bitnami Redis Sentinel image does with a container's environment. It writes the
- * configuration file at the first start only; later starts use the file as the sentinel has left it, and ignore the
- * environment.
+ * Models how the entrypoint of the Bitnami Redis Sentinel image turns environment variables into a configuration. It
+ * writes the configuration file at the first start only. Later starts use the file as the sentinel has left it, and
+ * ignore the environment.
  *
  * Invariant: a variable that would change the sentinel, and is not modelled, is an error or a warning; it is never
  * ignored silently. `composeSentinels.ts` compares the settings with those of the data nodes.

@@ -67,8 +67,8 @@ export const bitnamiStart = (
     throw reader.errorAt(at, said`starts its own server after the image's setup, which is not supported; call run.sh`);
   const edited = [...started.written.keys()].find((path) => /^(?:\/opt)?\/bitnami\/.*\.conf$/.test(path));
   if (edited !== undefined) reader.warnAt(at, omitted('script', said`its changes to ${edited} are not applied`));
-  // Bitnami's entrypoint runs the setup before the user's command, so exported variables reach the setup only under a
-  // custom entrypoint.
+  // Bitnami's own entrypoint runs the setup before the user's command, so the setup cannot see variables that the
+  // command exports. It sees them only if the user replaces the entrypoint.
   const isEarly = !OWN_ENTRYPOINT.test(service.entrypoint.words[0] ?? '');
   const exported = [...started.variables]
     .filter(([name]) => READ_BY_SETUP.test(name) && (isEarly || name.endsWith('_EXTRA_FLAGS')))

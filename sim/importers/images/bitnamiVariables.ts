@@ -155,7 +155,10 @@ export const primaryKeys = (service: ComposeService): PrimarySettingLocations =>
   password: { line: service.line, key: variableKey(service, 'REDIS_MASTER_PASSWORD') },
 });
 
-/** The arguments after `run.sh`, which go to the server. `bitnamiStart` has reduced the command to this form. */
+/**
+ * Returns the arguments after `run.sh`, which go to the server. Expects a command that `bitnamiStart` has reduced to
+ * `run.sh ARGS…`.
+ */
 export const commandFlags = ({ command }: ComposeService): LocatedText | null =>
   command === null ? null : { ...command.at, text: command.words.slice(1).join(' ') };
 

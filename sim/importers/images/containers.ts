@@ -50,7 +50,8 @@ export interface DataContainer {
   readonly persistentData: boolean;
   readonly dataDirectory?: DataDirectory;
   /**
-   * An identifier that is equal for containers that write the same data files. Null or absent if the files are private.
+   * Identifies the node's data files: two containers that write the same files have the same value. Null or absent if
+   * no other container can write these files.
    */
   readonly dataFiles?: string | null;
 }

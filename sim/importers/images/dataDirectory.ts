@@ -1,6 +1,6 @@
 /**
- * Whether a container's data directory outlives it, and warnings for what the simulation does not model of that
- * directory.
+ * Determines whether a container's data directory outlives the container, and warns about storage that the simulation
+ * does not model accurately.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
@@ -26,8 +26,8 @@ export interface Storage {
 }
 
 /**
- * Finds the storage of a directory. `contains` tests whether a mount target contains it; `declared` lists the base
- * image's volumes.
+ * Finds the storage behind a container's directory. `contains` tests whether a mount target contains that directory.
+ * `declared` lists the base image's volumes.
  */
 export const storageOf = (
   { mounts, builtVolumes = [] }: ComposeService,
@@ -112,8 +112,8 @@ export const bitnamiData = (
 });
 
 /**
- * Returns which event deletes nodes.conf: a container restart, a container replacement, or none. Returns nothing if it
- * is stored with the data in `directory`. `declared` lists the image's volumes.
+ * Returns which event deletes nodes.conf: a container restart, a container replacement, or none. Omits the field if
+ * nodes.conf is stored with the data in `directory`. `declared` lists the image's volumes.
  */
 export const nodesFileOf = (
   service: ComposeService,

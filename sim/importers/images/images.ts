@@ -1,5 +1,5 @@
 /**
- * Recognises the known images by name, whatever registry, mirror or digest is around it.
+ * Recognises the supported images by name, regardless of registry, mirror or digest.
  *
  * Invariant: an unknown image that serves the Redis protocol is an error, since the deployment would behave differently
  * without it. Any other image, such as an application or exporter, is ignored with a warning.
@@ -41,7 +41,7 @@ export const knownImage = (image: string): KnownImage | null => {
   // Official images appear as `redis`, `library/redis`, `registry.example:5000/library/redis` or
   // `mirror.example/redis`.
   const isLibrary = owner === 'library' || /[.:]/.test(owner) || owner === 'localhost' || owner === 'docker';
-  // The modules of Redis Stack and of Valkey's bundle are not modelled; their servers are the same.
+  // Redis Stack and valkey-bundle are treated as plain Redis and Valkey. Their modules are not modelled.
   if (/^redis-stack(?:-server)?$/.test(last))
     return {
       kind: 'official',
@@ -83,7 +83,7 @@ export const shellOf = (image: string): ImageShell | undefined => {
 const STACK_LAST = '7.4';
 
 /**
- * Matches the names of Redis-compatible servers. `NAME_QUALIFIERS` matches the words that image names often add to them.
+ * Matches the names of Redis-compatible servers. `NAME_QUALIFIERS` matches words that image names often add to them.
  */
 const SERVERS =
   /^(?:redis|valkey|keydb|dragonfly(?:db)?|kvrocks|garnet|redict|rejson|redisearch|redismod|redisgraph|redistimeseries)\d*$/;

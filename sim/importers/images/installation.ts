@@ -1,7 +1,8 @@
 /**
  * Simulates the first start of a deployment whose start scripts query other containers. Containers without such a
- * script start first, the others in order, and standalone sentinels after the data nodes. A container that fails or
- * keeps waiting is retried after the others have started, as its restart policy or wait loop would do.
+ * script start first, and the others follow in order. Sentinels on their own machines start after the data nodes. A
+ * container that fails or keeps waiting is retried after the others have started, as its restart policy or wait loop
+ * would do.
  *
  * Invariant: a container whose script cannot be rerun on restarts gets a warning that the script is not modelled
  * (omission `script`).
@@ -77,7 +78,8 @@ export class Installation {
   }
 
   /**
-   * Adds a container and interprets its start command. If that queries other containers, it is deferred to `finish`.
+   * Adds a container and interprets its start command. A command that queries other containers is deferred until
+   * `finish` is called.
    */
   add(member: InstallationMember): void {
     this.members.push(member);
@@ -131,7 +133,7 @@ export class Installation {
     } catch (error) {
       if (error instanceof Stalled) return error;
       if (!(error instanceof ScenarioError)) throw error;
-      // The script may have failed only because it queried a server whose file was not passed.
+      // The script may have failed only because it queried a server whose manifest the user did not pass.
       const outside = start.asksServer ? neighbours.hosts.find(({ kind }) => kind === 'outside') : undefined;
       return outside === undefined || !member.isPod
         ? error
@@ -188,8 +190,8 @@ export class Installation {
       this.lookedUp.add(name);
       const found = named(name);
       if (found.length === 0 && !hosts.some((host) => host.name === name)) {
-        // Names that resemble a pod's do not resolve: `redis-3.redis` in a set of three, or `redis-0` without its
-        // domain.
+        // A name that resembles an existing pod's name is assumed not to exist, rather than to be an external host.
+        // Examples are `redis-3.redis` in a set of three, and `redis-0` without its domain.
         const isAbsent =
           name === '' || all.some(({ machine }) => [machine.name, ...machine.names].some((one) => isAlike(one, name)));
         if (isAbsent && !all.some(({ machine }) => machine.name === name)) return [];

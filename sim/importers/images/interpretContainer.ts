@@ -43,8 +43,8 @@ const templateOf = (service: ComposeService, program: string): Template => {
 };
 
 /**
- * Whether a mount may contain files that the importer cannot list: from the host, another Compose service or an
- * external Secret. A pod's own volumes, recognised by having `subPath`, are fully known.
+ * Whether a mount may contain files that the importer cannot list, because they come from the host, another Compose
+ * service or an external Secret. A pod's own volumes are fully known; only their mounts have the `subPath` field.
  */
 const isUnlisted = ({ hostPath, volume, subPath, target }: Mount): boolean =>
   hostPath !== null || (volume !== null && subPath === undefined && target !== '/data');

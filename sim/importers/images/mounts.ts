@@ -50,8 +50,8 @@ export interface MountedFile {
 }
 
 /**
- * Returns the mounted file at `path`, or null. `place` is the location to cite if it cannot be read. `isFirst` means
- * the container's first start, when volumes are empty and files may be missing.
+ * Returns the mounted file at `path`, or null. `place` is the location to cite if the file cannot be read. Set
+ * `isFirst` for the container's first start, when volumes are empty and files may be missing.
  */
 export const findMounted = (
   reader: ComposeReader,
@@ -124,7 +124,7 @@ export const textOrNull = (file: string, read: ReadText): string | null => {
   }
 };
 
-/** The text of a file that is mounted alone; null for a directory, and for a file that cannot be read. */
+/** Returns the text of a single-file mount. Returns null for a directory, or if the file cannot be read. */
 export const mountedText = (reader: ComposeReader, { content, hostPath }: Mount, read: ReadText): string | null =>
   content ?? (hostPath === null ? null : textOrNull(resolveFromFile(reader.file, hostPath), read));
 

@@ -1,7 +1,7 @@
 /**
- * What a container of the official images `redis` and `valkey/valkey` runs: the server, with a mounted configuration
- * file and the options of its command. These images do not use the environment. Neither does a Bitnami image whose
- * command bypasses its setup, so that is read here too.
+ * Determines what a container of the official `redis` or `valkey/valkey` image runs: the server, with a mounted
+ * configuration file and the options of its command. These images take no settings from the environment. A Bitnami
+ * image whose command bypasses its setup script behaves the same way, so it is read here too.
  *
  * Invariant: the image turns protected mode off, has its data in /data, and does not wait for other containers.
  * /data is an anonymous volume only if the tag names Redis 7.4 or older, whichever version is simulated. Changes that
@@ -72,7 +72,10 @@ const IMAGE_DEFAULTS: Directives = Object.freeze([['protected-mode', 'no']]);
  */
 export const alwaysResolves = ({ product, tag }: Pick<KnownImage, 'product' | 'tag'>): boolean =>
   /^redis:(?:[2-5]|6\.0)(?:\.|$|-)/.test(`${product}:${tag}`);
-/** Matches images that declare a volume at /data. Redis 8 and Valkey removed it, but from which tags on is unknown. */
+/**
+ * Matches images that declare a volume at /data. Redis 8 and Valkey dropped that volume, but it is unknown in which
+ * tags, so none of their tags match.
+ */
 const WITH_VOLUME = /^redis:[2-7](?:\.|$|-)/;
 const DATA_DIRECTORY = '/data';
 /** Directories that exist in the image, and in which start scripts may put files. */
@@ -231,7 +234,8 @@ export const startsDirectly = ({ entrypoint, command }: ComposeService): boolean
   );
 
 /**
- * Matches directories that distribution packages create and name in their redis.conf. They do not exist in the images.
+ * Matches directories that the Redis packages of Linux distributions create and use in their redis.conf, such as
+ * /var/lib/redis. They do not exist in the official images.
  */
 const PACKAGE_DIRECTORY = /^\/(?:var\/(?:lib|log)|etc|opt|srv|usr\/local\/\w+)\/(?:redis|valkey)/;
 
@@ -286,7 +290,7 @@ const configurationOf = (
   const { at, configPath, written, writtenBy, options } = command;
   const findIncluded: FindIncluded = (included) => {
     const path = resolveFromFile(`${DATA_DIRECTORY}/`, included);
-    // A copy of an inline file starts with the empty lines that preserve its line numbers, so strip them.
+    // The importer pads inline files with leading empty lines to keep their line numbers. Strip them from this copy.
     const text = written.get(path)?.text.replace(/^\n+/, '');
     return text === undefined ? findMounted(reader, service.mounts, path, read, at) : { file: path, text, writtenBy };
   };

@@ -126,7 +126,7 @@ const parseServerArgv = (reader: ComposeReader, started: StartedServer, service:
   return { ...started, kind: 'server', isSentinel, configPath, options: options.map((line) => ({ words: line, at })) };
 };
 
-/** Up to Redis 7.0.0, every argument with two dashes begins an option. */
+/** Matches images up to Redis 7.0.0, in which every argument that starts with `--` begins a new option. */
 const WITH_OLD_ARGUMENTS = /^redis:(?:[2-6]|7\.0\.0)(?:\.|$|-)/;
 
 const readArguments = (reader: ComposeReader, service: ComposeService, { at, words }: LocatedArgv): ServerArguments => {

@@ -1,8 +1,8 @@
 /**
  * The settings that an operator applies to running servers with CONFIG SET, one line at a time.
  *
- * Source: spotahome/redis-operator, `checker.go` and `client.go`: an error ends the pass before the sentinels are
- * pointed at the primary. OT-CONTAINER-KIT/redis-operator: an error ends the pass, which is repeated.
+ * Source: spotahome/redis-operator, `checker.go` and `client.go`: a rejected setting aborts the reconcile loop before
+ * the sentinels are pointed at the primary. OT-CONTAINER-KIT/redis-operator: it aborts the loop, which is then retried.
  */
 import { bytes } from '../../../engine/core/bytes.ts';
 import { said } from '../../../engine/core/said.ts';

@@ -46,8 +46,8 @@ export const serviceHosts = (objects: KubernetesObjects, workloads: readonly Wor
   });
 
 /**
- * Returns the host entries of Services that select this pod by name. A Service's address never changes, so it is
- * modelled as a fixed pod address.
+ * Returns the host entries of Services that select only this pod, by its name. A Service's address never changes, so
+ * the simulation gives the pod a fixed address instead.
  */
 export const podServiceHosts = (
   objects: KubernetesObjects,

@@ -99,8 +99,8 @@ export class KubernetesObjects {
   }
 
   /**
-   * Returns a stored value for use in a variable or setting. Strips, with a warning, the newline that `echo word |
-   * base64` adds to a Secret, since no configuration file can hold it.
+   * Returns a ConfigMap or Secret value for use in a variable or setting. `echo word | base64` adds a newline to a
+   * Secret's value. That newline is stripped with a warning, since no configuration file can hold it.
    */
   valueOf(kind: ConfigObjectKind, name: string, key: string, { text, line }: ConfigObjectValue): string {
     const value = /^[^\r\n]*(?=[\r\n]+$)/.exec(text)?.[0];

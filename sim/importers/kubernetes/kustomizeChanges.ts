@@ -2,7 +2,7 @@
  * What a `kustomization.yaml` changes in its manifests. `images`, `replicas` and `namespace` are applied. Patches and
  * other transformers are not.
  *
- * Invariant: a change that is not applied and may reach Redis is an error, which names the command that applies it.
+ * Invariant: an unapplied change that may affect Redis is an error, which suggests the `kubectl kustomize` command.
  * Source: Kustomize, "The Kustomization File".
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
@@ -178,7 +178,8 @@ const targetsOf = (file: string, key: string, item: YamlValue, read: ReadText): 
 
 const isTarget = ({ kind, name, tree }: Manifest, target: Target): boolean => {
   const labels = labelsIn(entryAt(tree, 'metadata', 'labels')?.value);
-  // Only a conflicting label value excludes the manifest from a patch, since a kustomization may add missing labels.
+  // A label selector excludes the manifest only if a label has a different value. A missing label does not exclude it,
+  // since a kustomization may add that label.
   const isExcluded = target.labels.split(',').some((term) => {
     const [, label = '', value] = /^\s*([\w./-]+)==?([\w.-]+)\s*$/.exec(term) ?? [];
     return labels.has(label) && labels.get(label) !== value;
@@ -221,8 +222,8 @@ const hasRedis = ({ kind, tree }: Manifest): boolean => {
 };
 
 /**
- * Returns the IDs of the objects that run Redis, the objects that they reference by name, and those that select their
- * pods.
+ * Returns the IDs of the objects that belong to Redis: those that run it, the ConfigMaps, Secrets and other objects
+ * that they refer to by name, and the Services and disruption budgets that select their pods.
  */
 const redisObjects = (manifests: readonly Manifest[]): ReadonlySet<string> => {
   const owners = manifests.filter(hasRedis);

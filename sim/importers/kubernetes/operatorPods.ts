@@ -57,8 +57,8 @@ export const withService = (
 };
 
 /**
- * Reads the probes of OT-CONTAINER-KIT's pods at `path`. A probe without a handler only changes the default probe's
- * timing.
+ * Reads the probes of pods that OT-CONTAINER-KIT's operator creates; `path` locates their settings. A probe without a
+ * handler, such as `exec`, only changes the timing of the operator's default probe.
  */
 export const pongProbes = (
   objects: KubernetesObjects,

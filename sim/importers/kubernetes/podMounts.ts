@@ -215,8 +215,8 @@ const HOLDERS: readonly { readonly field: string; readonly named: string; readon
 ];
 
 /**
- * Returns the storage class of a pod's claims, and whether they are shareable. A claim not in the files is assumed
- * `ReadWriteOnce`.
+ * Returns the storage class of a pod's volume claims, and whether several nodes can mount them all. A claim that is not
+ * in the files is assumed to be `ReadWriteOnce`.
  */
 export const claimsOf = (
   { manifests }: KubernetesObjects,

@@ -1,8 +1,8 @@
 /**
  * The containers of pods that run HAProxy, with haproxy.cfg in a ConfigMap or Secret.
  *
- * Source: Kubernetes, "Service": a cluster IP stays the same when its pods are replaced, whereas a headless Service gives
- * the addresses of the pods themselves.
+ * Source: Kubernetes, "Service": a cluster IP stays the same when its pods are replaced, whereas a headless Service
+ * resolves to the addresses of the pods themselves.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';

@@ -1,8 +1,8 @@
 /**
  * Reads how long a pod stays bound to a node that is unreachable from the control plane.
  *
- * Source: Kubernetes, "Taints and Tolerations": a toleration without seconds holds for ever, and the default of 300 s is
- * added only to pods that have none for the taint.
+ * Source: Kubernetes, "Taints and Tolerations": a toleration without `tolerationSeconds` never expires. The default of
+ * 300 s applies only to pods that have no toleration for the unreachable taint.
  */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { Pod } from '../../topology/platform.ts';

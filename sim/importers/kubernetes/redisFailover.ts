@@ -5,8 +5,8 @@
  * Invariant: the directives describe a deployment that the operator has already set up. `sim/operators` models server
  * restarts and the operator's response.
  * Source: spotahome/redis-operator, `generator.go`, `checker.go`, `heal.go`, `client.go` and `defaults.go`, read for
- * their behaviour. The operator uses SENTINEL MONITOR, which discards the file's settings, so options that the resource
- * omits have Sentinel's defaults.
+ * their behaviour. The operator runs SENTINEL MONITOR, which discards the settings in sentinel.conf. So options that
+ * the resource omits have Sentinel's defaults.
  */
 import { said } from '../../../engine/core/said.ts';
 import {

@@ -151,8 +151,8 @@ export const serverLines = (
 };
 
 /**
- * Builds the sentinel pods. `isEmbedded` means that they are defined inside the `RedisReplication`, which uses different
- * field names.
+ * Builds the sentinel pods. `isEmbedded` means that they are defined inside the `RedisReplication`, which uses
+ * different field names.
  */
 const sentinelsOf = (
   objects: KubernetesObjects,

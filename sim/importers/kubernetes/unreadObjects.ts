@@ -38,7 +38,7 @@ export const warnOfUnreadObjects = (
   const warn = (at: SourceLocation, message: Said): void => reader.warnAt({ ...at, key: inPod(at.key) }, message);
   for (const manifest of own) {
     warnOfProbePorts(manifest.tree, serversOf(manifest), warn);
-    // Check the namespace for service mesh injection only if the pod has no such label, since the pod's label wins.
+    // Check the namespace for service mesh injection only if the pod does not set it, since the pod's setting wins.
     const namespaceObject = manifests.find(({ kind, name }) => kind === 'Namespace' && name === namespace);
     if (!warnOfMesh(templateOf(manifest.tree), warn) && namespaceObject !== undefined)
       warnOfMesh(namespaceObject.tree, warn);

@@ -80,8 +80,8 @@ export const labelsIn = (value: YamlValue | undefined): ReadonlyMap<string, stri
   );
 
 /**
- * Whether a selector chooses pods with these labels: a map of labels, as services have it, or `matchLabels` and
- * `matchExpressions`.
+ * Whether a selector matches pods with these labels. The selector may be a plain map of labels, as in a Service, or
+ * have `matchLabels` and `matchExpressions`.
  */
 export const isSelected = (selector: YamlValue | undefined, labels: ReadonlyMap<string, string>): boolean => {
   const expressions = itemsAt(selector, 'matchExpressions');

@@ -1,4 +1,4 @@
-/** Adds the instances of HAProxy that an importer has found to the deployment's servers. */
+/** Adds the HAProxy instances that an importer has found to a deployment. */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { ServerConfig } from '../../proxy/proxyConfig.ts';
 import { readProxyConfig } from '../../proxy/readConfig.ts';

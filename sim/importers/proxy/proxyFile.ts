@@ -1,5 +1,5 @@
 /**
- * Reduces haproxy.cfg to the sections that lead to the deployment's servers.
+ * Reduces haproxy.cfg to the sections that route connections to the deployment's Redis servers.
  *
  * Invariant: anything dropped from the kept sections either has no effect on Redis connections, or is reported as not
  * modelled. Warnings quote keywords and server addresses, but no other values.

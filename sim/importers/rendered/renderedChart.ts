@@ -37,7 +37,8 @@ export const importRendered = (objects: KubernetesObjects, versions: ImageVersio
     const read = chart === null ? null : readerOf(chart.name, set);
     if (chart === null || read === null) continue;
     const values = new RenderedValues(objects, set);
-    // When imitating earlier Faultline releases, read the image tag only for Bitnami's `redis` and `valkey` charts.
+    // A legacy import, which imitates earlier Faultline releases, reads the image tag only for Bitnami's `redis` and
+    // `valkey` charts.
     if (!versions.isLegacyImport || read === readBitnamiValues) putTag(values, set);
     read(objects, set, values);
     const found = chartOfRelease(values.merged(), chart);
@@ -181,8 +182,8 @@ export const putProbesAndResources = (
     if (probe === null) continue;
     for (const [key, otherwise] of PROBE_KEYS)
       values.put(`${path}.${key}`, Number(textAt(probe.value, key) || otherwise), probe.line);
-    // Recover the timeout in the Helm values: some charts pass it to the probe's script, and add 1 s for
-    // `timeoutSeconds`.
+    // Recover the timeout that the Helm values had. Some charts pass it as an argument to the probe's script, and set
+    // the probe's `timeoutSeconds` to one second more.
     const timeout = Number(textAt(probe.value, 'timeoutSeconds') || 1);
     const ofCommand = Number(/\.sh (\d+)$/.exec(textsOf(itemsAt(probe.value, 'exec', 'command')))?.[1] ?? timeout);
     values.put(

@@ -39,8 +39,8 @@ export class RenderedValues {
   }
 
   /**
-   * Pairs Helm values with their source file, converting line numbers counted across all manifests to lines of that
-   * file.
+   * Pairs Helm values with their source file. Their line numbers count across all manifest files, so they are converted
+   * to line numbers within that file.
    */
   private partOf(tree: YamlMap): ValuesLayer {
     const { file = this.set.file, line } = this.reader.locate<SourceLocation>({ line: tree.line, key: '' });

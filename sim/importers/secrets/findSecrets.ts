@@ -1,6 +1,6 @@
 /**
- * Finds secrets in variables and in the raw text of deployment files. A file that cannot be imported has no topology to
- * take them from, and a file may hold secrets that no server uses.
+ * Finds secrets in variables and in the raw text of deployment files. The topology's passwords are not enough: a file
+ * that cannot be imported has no topology, and a file may hold secrets that no server uses.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { fromBase64 } from '../../topology/base64.ts';
@@ -12,7 +12,7 @@ import { isSecretName } from '../../secrets/secretNames.ts';
 const VALUE = String.raw`(?:"((?:\\.|[^"\\\n]){1,400})"|'([^'\n]{1,400})'|["']?([^\s"']{1,400}))`;
 /** A pattern for the separator between two command arguments, which may be items of a YAML list. */
 const GAP = String.raw`["']?(?:,[ \t]*|[ \t]*\r?\n[ \t]*-[ \t]+|[ \t]+)`;
-/** A pattern for password directives. It allows misspellings, because error messages quote exactly those lines. */
+/** A pattern for password directives. It also matches misspelt ones, because error messages quote misspelt lines. */
 const DIRECTIVE = String.raw`\b(?:requ[\w-]{0,8}pas\w{0,8}|(?:mast|prim)\w{1,4}-?auth|key-file-pass|sentinel-pass)`;
 
 const AFTER_WORD = new RegExp(
@@ -72,7 +72,8 @@ const assignedIn = (text: string): readonly (readonly [name: string, value: stri
   [...text.matchAll(ASSIGNED)].map(([, name = '', ...groups]) => [name, valueIn(groups)]);
 
 /**
- * Returns an entry's value and those that a duplicate key overrode, since an overridden password is still in the file.
+ * Returns a YAML entry's value and, if its key is repeated, the earlier values too. An overridden password is still in
+ * the file.
  */
 const valuesOf = (entry: YamlEntry | null): readonly YamlValue[] =>
   entry === null ? [] : [...(entry.replaced ?? []), entry.value];
@@ -113,8 +114,8 @@ export const secretsInFiles = (
       ...passwordsInText(text),
       ...[...text.matchAll(REST_OF_LINE)].map(([, rest = '']) => rest.trim()),
     ]),
-    // Lower-case YAML keys such as `secret` and `auth` usually refer to other objects, so only upper-case ones count as
-    // secrets.
+    // Lower-case YAML keys such as `secret` and `auth` usually name other objects. So unless a key contains "pass", its
+    // value counts as a secret only if the key is in upper case.
     ...assigned
       .filter(([name]) => isSecretName(name) && (/pass/i.test(name) ? !/key$/i.test(name) : !/[a-z]/.test(name)))
       .map(([, value]) => value),

@@ -47,7 +47,8 @@ export class SourceTexts {
       return load();
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
-      // Also search the error's own quotations for passwords: one that a start script computed appears in no file.
+      // Also look for passwords in the text that the error quotes. A password that a start script computed is in no
+      // file.
       const redactor = this.redactor(null, quotationsIn(error.said).flatMap(passwordsInText));
       if (error instanceof ImportError) throw error.reworded((sentence) => redactor.sentence(sentence), error.warnings);
       const redacted = redactor.sentence(error.said);

@@ -27,8 +27,8 @@ const atLine = (line: number, message: StartupExit['why']): Said => said`line ${
 const fragmentAt = (line: number): Said => atLine(line, said`the rest of a command runs as a command of its own`);
 
 /**
- * Describes the exit caused by a syntax error. Returns null if the importer may be at fault, or the server starts
- * before that line.
+ * Describes the container's exit because of a syntax error in its start script. Returns null if the error may be a
+ * limit of the importer's parser, or if the server starts before the faulty line.
  */
 export const syntaxExit = ({ syntax, line, said: message }: ShellProblem): StartupExit | null => {
   if (syntax === null || STARTS.test(syntax.before) || !STARTS.test(syntax.rest)) return null;

@@ -1,6 +1,6 @@
 /**
- * Collects the files and variables that a container's scripts may read, to store them in a topology. This includes
- * those that the scripts only mention, since another branch may use them.
+ * Collects the files and variables that a container's scripts may read, to store them in a topology. Files and
+ * variables that a script only mentions are included, since a restart may take a branch that reads them.
  *
  * Invariant: data files, keys and certificates are never collected.
  */

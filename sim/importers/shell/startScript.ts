@@ -15,8 +15,8 @@ export class DiffersLater extends ShellProblem {}
 const SERVER_WRITE_MARKER = '# written by the server\n';
 
 /**
- * Interprets a start command, assuming that peers are running. Adds each script read to `scripts`, even if it throws
- * `ShellProblem`.
+ * Interprets a start command, assuming that peers are running. Every script that is read is added to `scripts`, even if
+ * this function then throws `ShellProblem`.
  */
 export const interpretStart = (
   words: readonly string[],

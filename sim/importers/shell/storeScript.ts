@@ -1,8 +1,8 @@
 /**
  * Builds a topology's `StartScript` from the containers of a first start, replacing passwords with placeholder tokens.
  *
- * Invariant: the stored script has been run, and has given the same configuration as the original. A script that
- * computes a password fails that test, and is not stored.
+ * Invariant: a script is stored only if it gives the same configuration with the tokens as with the real passwords. A
+ * script that computes a password fails that test.
  */
 import { utf8 } from '../../../engine/core/bytes.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
@@ -48,8 +48,8 @@ const GAP = '\u2028';
 const NO_DATA = { list: () => [], read: () => null, write: () => {}, remove: () => {} };
 
 /**
- * Returns the script with its passwords replaced by tokens, or null if they cannot be isolated or the script is too
- * large.
+ * Returns the start script with its passwords replaced by placeholder tokens. Returns null if the passwords cannot be
+ * replaced without changing the script's result, or if the script is too large.
  */
 export const storeScript = (original: Original): StartScript | null => {
   const { init, main, lines } = original;
@@ -82,12 +82,14 @@ export const storeScript = (original: Original): StartScript | null => {
     const hide = passwordRedactor(secrets, passwords, words, hidesValues);
     return verified(original, containers.map(hide), passwords);
   };
-  // First try without redacting every value that equals a password: `HOST=redis` may match the password by coincidence.
+  // Some values equal a password by coincidence, as in `HOST=redis`. So first try leaving such values, then try
+  // redacting them too.
   for (const hidesValues of [false, true]) {
     const whole = tried(all, hidesValues);
     if (whole !== null) return whole;
   }
-  // Redacting everything broke the script. Redact the known passwords, then each suspected one that leaves it working.
+  // Redacting every suspected password broke the script. Redact the passwords that are known to be used, then add each
+  // suspected one if the script still works.
   const certain = all.filter(([password]) => used.has(password));
   for (const hidesValues of [false, true]) {
     if (tried(certain, hidesValues) === null || all.length > GUESSES_MAX) continue;
@@ -140,8 +142,8 @@ const passwordRedactor = (
 };
 
 /**
- * Runs the redacted script, and returns it with the results of its first start, or null if they differ from the
- * original's.
+ * Runs the redacted start script to verify it. Returns the script with the results of its first start, or null if those
+ * differ from the results with the real passwords.
  */
 const verified = (
   original: Original,

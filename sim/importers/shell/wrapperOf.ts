@@ -1,6 +1,6 @@
 /**
- * Determines how a container's PID 1 behaves if it is not the server, by running its start script with a stop signal
- * and with a server crash.
+ * Determines how a start script behaves when it, and not the server, is the container's PID 1. The script is run twice:
+ * once with a stop signal, and once with a server crash.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -25,8 +25,8 @@ const UNKNOWN_CRASH = omitted(
 );
 
 /**
- * Returns how the script handles a stop and a server crash, or null if it acts like the server alone. `containerOf`
- * creates the container for each trial. Throws `CannotStartError`.
+ * Returns how a start script handles a stop signal and a server crash. Returns null if the container behaves as if the
+ * server were PID 1. `containerOf` creates the container for each test run. Throws `CannotStartError`.
  */
 export const wrapperOf = (
   reader: ComposeReader,

@@ -1,5 +1,5 @@
 /**
- * Classifies the values that no importer has read: harmless, able to change the results, or unknown.
+ * Classifies the YAML values that the importers ignore: harmless, able to change a run's results, or unknown.
  *
  * A pattern is a sequence of keys, such as `lifecycle.postStart`. It matches anywhere in a path, and covers all nested
  * keys. A leading `/` anchors it at the top level, a trailing `$` at a scalar value, and `*` matches any characters
@@ -212,8 +212,8 @@ const harmlessRow = matcherOf(HARMLESS_KEYS);
 const decisiveRow = matcherOf(DECISIVE_KEYS);
 
 /**
- * The effect of ignoring a YAML key on import. A `decisive` key may change a run's results; a `decisiveWithPeers` key
- * only with several servers.
+ * The effect of ignoring a YAML key on import. A `decisive` key may change a run's results. A `decisiveWithPeers` key
+ * may do so only if there are several servers.
  */
 export type KeyEffect = 'harmless' | 'unknown' | 'decisiveWithPeers' | 'decisive';
 

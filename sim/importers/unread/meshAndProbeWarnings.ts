@@ -47,8 +47,8 @@ const portsOf = (server: ProcessSpec): readonly number[] => [
 ];
 
 /**
- * Warns about TCP probes in `tree` whose port none of `servers` listens on. Port names from a chart or operator are
- * trusted.
+ * Warns about TCP probes in `tree` whose port none of `servers` listens on. A named port in Helm values or an
+ * operator's resource is assumed to be correct.
  */
 export const warnOfProbePorts = (tree: YamlValue, servers: readonly ProcessSpec[], warn: Warn): void => {
   const listening = servers.flatMap(portsOf).filter((port) => port > 0);

@@ -1,5 +1,5 @@
 /**
- * The keys of a server, its pod or its chart that an import has not read, and the warnings that name them.
+ * Finds the YAML keys of a server, its pod or its chart that the importer did not read, and warns about them.
  *
  * Invariant: each value is read, empty, harmless according to `keyTable.ts`, or named in a warning.
  */
