@@ -16,6 +16,7 @@ import { NO_SERVING_PRIMARY } from '../verify/views/serving.ts';
 import type { DomainEvent } from '../events/domainEvent.ts';
 import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
 import type { ResolvedScenario } from '../scenario.ts';
+import { downAfterMsOf } from '../topology/topology.ts';
 import { World } from '../run/world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
@@ -39,10 +40,10 @@ export interface FailoverQuestion {
 }
 
 /**
- * How long to wait for a first failover attempt. Reaching ODOWN takes only `down-after-milliseconds` and a few queries,
- * so a first attempt cannot begin later than this.
+ * How long to wait for a first failover attempt once `down-after-milliseconds` has passed. Reaching ODOWN then takes
+ * only a few queries, so a first attempt cannot begin later than this.
  */
-const NO_TRY_MS = 15_000;
+const NO_TRY_MS = 12_000;
 /** The time after SDOWN by which a sentinel has queried the others, which it does once a second. */
 const QUERY_SETTLE_MS = 3000;
 /** The length of one round of failover attempts, which ends when its election has timed out. */
@@ -59,7 +60,8 @@ export const observeFailover = ({ scenario, strikeMs, triesMax }: FailoverQuesti
     kernel,
     observers: { tree, watch, events },
   } = world;
-  const observed = new FailoverObserver(() => kernel.now / MICROS_PER_MS, strikeMs, triesMax);
+  const firstTryMsMax = downAfterMsOf(scenario.topology) + NO_TRY_MS;
+  const observed = new FailoverObserver(() => kernel.now / MICROS_PER_MS, strikeMs, firstTryMsMax, triesMax);
   events.subscribe((event) => observed.add(event));
   world.start();
   kernel.runUntil(micros(strikeMs * MICROS_PER_MS));
@@ -102,11 +104,13 @@ class FailoverObserver {
   private replicas = 0;
   private readonly nowMs: () => number;
   private readonly strikeMs: number;
+  private readonly firstTryMsMax: number;
   private readonly triesMax: number;
 
-  constructor(nowMs: () => number, faultMs: number, triesMax: number) {
+  constructor(nowMs: () => number, faultMs: number, firstTryMsMax: number, triesMax: number) {
     this.nowMs = nowMs;
     this.strikeMs = faultMs;
+    this.firstTryMsMax = firstTryMsMax;
     this.triesMax = triesMax;
   }
 
@@ -138,7 +142,7 @@ class FailoverObserver {
     if (this.failoverMs !== null || this.votes >= living) return true;
     const nowMs = this.nowMs();
     const asked = [...this.suspicions.values()].filter((atMs) => nowMs - atMs > QUERY_SETTLE_MS).length;
-    if (this.tries === 0) return (asked >= living && !this.odown) || nowMs - this.strikeMs > NO_TRY_MS;
+    if (this.tries === 0) return (asked >= living && !this.odown) || nowMs - this.strikeMs > this.firstTryMsMax;
     return this.tries >= this.triesMax && nowMs - this.lastTryMs > ROUND_MS;
   }
 }
