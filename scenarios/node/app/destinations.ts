@@ -29,7 +29,9 @@ export type ConnectionRoute =
 /** The origin of connections: an application, or a client machine of a `simulate` script (`isScript`). */
 type Connector = Pick<AppSpec, 'name' | 'env' | 'service'> & { readonly isScript?: true };
 
-/** The environment variables for a single server. With Sentinel or Cluster, `MULTI_SERVER_VARIABLES` are set instead. */
+/**
+ * The environment variables for a single server. With Sentinel or Cluster, `MULTI_SERVER_VARIABLES` are set instead.
+ */
 const SINGLE_SERVER_VARIABLES: readonly string[] = ['REDIS_URL', 'REDIS_HOST', 'REDIS_PORT'];
 const MULTI_SERVER_VARIABLES: readonly string[] = ['REDIS_SENTINELS', 'REDIS_NODES'];
 /** Matches the errors that applications typically throw when they get no Redis address. */
@@ -112,8 +114,8 @@ export class Destinations {
   }
 
   /**
-   * Returns an error message for a host name that failed to resolve, or `null` if the name may be valid at another time
-   * in the run.
+   * Returns an error message for a host name that failed to resolve. Returns `null` if the failure may be temporary:
+   * the deployment has that name, or the application may have learnt it from a server.
    */
   unresolved(name: string, port: number): Said | null {
     const { machines } = this.topology;
@@ -143,7 +145,10 @@ export class Destinations {
     return other === undefined ? only : undefined;
   }
 
-  /** Returns the arguments of the directives that set addresses which servers may announce to clients. */
+  /**
+   * Returns the arguments of address directives such as `replica-announce-ip` and `sentinel monitor`. Servers may
+   * announce these addresses to clients.
+   */
   private announced(): readonly string[] {
     return this.topology.processes
       .flatMap(({ directives }) => directives)

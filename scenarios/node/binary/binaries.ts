@@ -25,7 +25,7 @@ export interface ProgramFile {
 export interface ServerFile extends ProgramFile {
   /** The process name or version that this binary is used for, or '' if it is the default for all other servers. */
   readonly name: string;
-  /** The modelled version that is closest to this binary. Set once the binary has been test-run. */
+  /** The closest Redis or Valkey version that Faultline models. Set once the binary has passed its self-test. */
   readonly version?: VersionName;
 }
 

@@ -22,8 +22,9 @@ export const versionNameOf = ({ product, number }: Software): VersionName =>
   ) ?? (product === 'valkey' ? 'redis-7.2' : 'redis-6.2');
 
 /**
- * Passes the binaries' versions and commands to the scenario's plan generator. Servers start as the version of
- * `--binary PATH`, or else as the oldest of `--binary VERSION=PATH`.
+ * Passes the binaries' versions and commands to the scenario's generator of random deployments. Servers start with the
+ * version of the default binary (`--binary PATH`). If there is no default, they start with the oldest version given as
+ * `--binary VERSION=PATH`.
  */
 export const withBinaryVersions = (scenario: ResolvedScenario, binaries: Binaries | undefined): ResolvedScenario => {
   const generator = scenario.plan as PlanGenerator;

@@ -12,7 +12,8 @@ import { type Channel, FRAME_MAX, FrameCodec, int32s } from './kernel/wire.ts';
 import { builtTools } from './toolchain.ts';
 
 /**
- * The size of the shim's first frame: a header and one call. Other output is a message from the launcher or the binary.
+ * The size in bytes of the first message from the shim library in a server: a header and one system call. Any other
+ * first output is an error message from the launcher or the binary.
  */
 const FIRST_FRAME = 72;
 const MESSAGE_MAX = 300;

@@ -96,7 +96,8 @@ class RealServers implements BinaryRun {
       start.directives.findLast((directive) => directive.name === name)?.values[0];
     const guest = new Guest(host, {
       channel,
-      // Use PID 1 in every container, as in production. This matters because old servers seed randomness with the PID.
+      // Use PID 1 in every container, as in production. The PID matters because old Redis versions seed their random
+      // numbers with it.
       pid: process.isContainer ? 1 : host.pid,
       witness: this.observerFor(start, output),
       isCrashing: () => output.hasCrashReport,

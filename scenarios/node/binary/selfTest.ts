@@ -1,4 +1,7 @@
-/** Tests a binary before use: two runs of one seed must be identical, and its writes must be trackable. */
+/**
+ * Tests a server binary before use. Two runs with the same seed must be identical, and Faultline must be able to track
+ * the server's writes and replication offsets.
+ */
 import { parseLogLine } from '../../../engine/core/logLine.ts';
 import { ConfigError, said, type VersionName } from '../../../engine/index.ts';
 import { runScenario } from '../../../sim/run/run.ts';

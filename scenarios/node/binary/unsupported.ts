@@ -1,6 +1,6 @@
 /**
- * Detects scenario features that real server binaries cannot run, or for which they cannot provide the report's
- * evidence.
+ * Detects the scenario features that `--binary` does not support. Either a real server cannot run them, or Faultline
+ * could not observe enough of the server to report on the run.
  */
 import { type MarkName, type Said, said } from '../../../engine/index.ts';
 import type { EventPattern, ExpandedScenario, PlanEntry } from '../../../sim/scenario.ts';

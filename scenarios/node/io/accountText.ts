@@ -1,4 +1,7 @@
-/** Formats a run's account (its headline, events and causes) as text, for the CLI, the matchers and the control API. */
+/**
+ * Formats the summary of a run (its headline, events and causes) as text, for the CLI, the test matchers and the
+ * control API.
+ */
 import stringWidth from 'string-width';
 import type { AccountEvent, RunAccount } from '../../../sim/results/explanation.ts';
 import { instant } from '../../../sim/text/formatValues.ts';
@@ -12,7 +15,8 @@ const QUOTED_LINES_MAX = 24;
 
 export interface AccountLayout {
   /**
-   * The line limit. The least important events are hidden until the text fits. Without it, minor events are shown too.
+   * The line limit. The least important events are hidden until the text fits. If there is no limit, all events are
+   * shown, including minor ones.
    */
   readonly linesMax?: number;
   /** A timeline chart to show below the events, if it fits without hiding any of them. */

@@ -1,10 +1,12 @@
 /**
- * The wall-time budget of a search. It decides when a search ends, never what it runs.
+ * The wall-time budget of a search for failing seeds. The budget decides only when the search ends, not which runs it
+ * tries.
  *
  *     |---- search ----------------------------------|-- shrink --|
  *     0                                      SEARCH_SHARE       budget
  *
- * A search without failures uses the whole budget. Once a run has failed, the last part is reserved for shrinking.
+ * A search without failures uses the whole budget. Once a run has failed, the last part of the budget is reserved for
+ * shrinking that run to a minimal set of faults.
  */
 const SEARCH_SHARE = 0.7;
 /** How long active runs may continue after the budget ends, before they are abandoned. */

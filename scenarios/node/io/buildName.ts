@@ -1,5 +1,6 @@
 /**
- * Identifies this build of Faultline. Machines that share a search need the same build, or a seed gives different runs.
+ * Identifies this build of Faultline. Machines that work together on a search for failures need the same build, because
+ * the same seed can give different runs in different builds.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync } from 'node:fs';

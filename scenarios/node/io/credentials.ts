@@ -1,8 +1,8 @@
 /** Keeps the user names and passwords of URLs out of error messages. */
 
 /**
- * Captures a URL's credentials up to the last `@`, since a password may contain one, and its query, which some clients
- * also take a password from.
+ * Captures a URL's credentials and its query. The credentials extend to the last `@`, since a password may contain one.
+ * The query is captured because some clients accept a password there.
  */
 const CREDENTIALS = /(?:^|:)\/\/(.+@)?[^?]*(?:\?(.+))?/s;
 

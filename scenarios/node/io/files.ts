@@ -44,7 +44,8 @@ export const readTextFile = (path: string, bytesMax: number = FILE_BYTES_MAX): s
 };
 
 /**
- * Returns a reader for a scenario's deployment files within `directory`. Bare names fall back to the bundled examples.
+ * Returns a reader for a scenario's deployment files, which must be in or below `directory`. A plain file name that is
+ * not found there is looked up among the bundled examples.
  */
 export const readerIn =
   (directory: string | null): ReadText =>

@@ -54,7 +54,10 @@ const parseLanguage = (text: string, place: string): Language => {
   return found;
 };
 
-/** Whether the output language is English. Untranslatable text, such as failure patterns, is shown only then. */
+/**
+ * Whether the output language is English. Text that has no translation, such as failure patterns, is shown only in
+ * English output.
+ */
 export const isEnglish = (): boolean => table === LABELS;
 
 /** A template tag that translates an inline English message into the output language. */
@@ -62,7 +65,8 @@ export const translate = (parts: TemplateStringsArray, ...values: readonly SaidV
   renderMessage(said(parts, ...values), table);
 
 /**
- * Renders a message in the output language. Without a `phrase`, translates the fixed text `english`, such as a state.
+ * Renders the message `phrase` in the output language. If `phrase` is undefined, translates the fixed text `english`
+ * instead, such as a table heading.
  */
 export const localize = (phrase: Wording | undefined, english: string = ''): string =>
   escapeControls(phrase === undefined ? (table[english] ?? english) : renderMessage(phrase, table));
@@ -71,7 +75,8 @@ export const localize = (phrase: Wording | undefined, english: string = ''): str
 const CONTROL_CHARACTERS = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g;
 
 /**
- * Escapes untrusted text, so that terminals ignore its control characters and CI systems its `::` or `##[` commands.
+ * Escapes untrusted text, so that terminals do not act on its control characters, and CI systems do not run lines that
+ * start with `::` or `##[` as commands.
  */
 export const escapeControls = (text: string): string =>
   text
@@ -91,7 +96,7 @@ export const targetText = (entry: PlanEntry): string =>
     (groups) => translate`${groups} groups`,
   );
 
-/** Returns a scenario's `teaches` description in the output language. */
+/** Returns a scenario's description (its `teaches` field) in the output language. */
 export const teachesText = ({ name, teaches }: Pick<ResolvedScenario, 'name' | 'teaches'>): string =>
   table[`teaches.${name}`] ?? localize(undefined, teaches);
 

@@ -32,7 +32,10 @@ interface OutputTarget {
   readonly path: string;
   /** The mode of the existing file, or null if there is none yet. */
   readonly mode: number | null;
-  /** Whether the output is a device or a pipe. Paths such as `/dev/stdout` always count, whatever they point to. */
+  /**
+   * Whether the output is a device or a pipe. Also true for any path under `/dev` or `/proc`, such as `/dev/stdout`,
+   * even if it leads to a regular file.
+   */
   readonly isStream: boolean;
 }
 

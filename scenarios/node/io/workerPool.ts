@@ -7,9 +7,15 @@
 import { Worker } from 'node:worker_threads';
 import { revivedError } from '../../../sim/app/applicationError.ts';
 
-/** The size of each worker's young generation. Most objects die young, so a larger one is a tenth faster (measured). */
+/**
+ * The size of the young generation in each worker's heap. Most objects die young, so this larger size makes runs about
+ * 10% faster (measured).
+ */
 const YOUNG_GENERATION_MB = 64;
-/** Limits each worker's address space for machine code. V8's default of 512 MB aborts if `ulimit -v` refuses it. */
+/**
+ * Limits each worker's address space for machine code. With V8's default of 512 MB, the process aborts if `ulimit -v`
+ * does not allow that much.
+ */
 const CODE_RANGE_MB = 64;
 
 export interface PoolOptions {

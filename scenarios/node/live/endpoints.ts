@@ -1,4 +1,7 @@
-/** Lists the endpoints that outside clients can connect to, and maps announced addresses to them. */
+/**
+ * Lists the simulated endpoints that real clients of `faultline up` can connect to, and maps the addresses that servers
+ * announce to these endpoints.
+ */
 import { type Bytes, ScenarioError, bytes } from '../../../engine/index.ts';
 import { parseServerName } from '../../../sim/client/redisClient.ts';
 import type { World } from '../../../sim/run/world.ts';
@@ -53,8 +56,8 @@ export const simulatedAddressOf = (world: World, { kind, name, port }: Endpoint)
 
 /**
  * Returns the endpoint for an address in a reply, such as MOVED, from the server `announcer`. A loopback address means
- * that server's machine, or else a published port. It is never passed on as it is, because the user's real Redis may
- * listen there.
+ * that server's machine or, if no server there has the port, a port that a container publishes. A loopback address is
+ * never passed to the client unchanged, because the user's real Redis may listen there.
  */
 export const endpointAt = (
   world: World,

@@ -16,7 +16,8 @@ export class Judgements {
   }
 
   /**
-   * Stores a report's results. Returns its number for `judge`, and the downtime that requirements are checked against.
+   * Stores a report's results. Returns the number that identifies the report in `judge`, and the downtime that
+   * requirements such as `rto<=10s` are checked against.
    */
   add(report: RunReport): { readonly number: number; readonly downtime: Measurement<Downtime> } {
     const evidence = evidenceOf((this.kept.at(-1)?.number ?? 0) + 1, report);

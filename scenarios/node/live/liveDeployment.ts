@@ -1,5 +1,5 @@
 /**
- * A simulated deployment on real ports, at the pace of the real clock: what `faultline up` and `up()` run.
+ * Runs a simulated deployment on real ports, at the pace of the real clock, for `faultline up` and `up()`.
  *
  * Invariant: a live deployment listens only on 127.0.0.1, and nothing that a client sends reaches the real network or
  * disk. After `stop` or `close`, no port, thread or timer is left.
@@ -42,7 +42,9 @@ import { Faults, type NamedStep, withCurrentPrimary } from './faults.ts';
 /** How an outside client reaches the deployment. */
 export interface ClientAccess {
   readonly name: string;
-  /** The variables that locate Redis, such as `REDIS_SENTINELS`. A password is a placeholder that the servers accept. */
+  /**
+   * The variables that locate Redis, such as `REDIS_SENTINELS`. A password is a placeholder that the servers accept.
+   */
   readonly env: Readonly<Record<string, string>>;
   /** The `127.0.0.1:port` of each server, by its name. */
   readonly addresses: Readonly<Record<string, string>>;
@@ -79,7 +81,9 @@ interface CurrentRun {
 export class LiveDeployment extends Faults {
   /** Called for each event. The callback must not call the deployment's methods. */
   onEvent: ((event: LiveEvent) => void) | null = null;
-  /** Resolves when the deployment no longer serves: to null after `stop` or `close`, or else to the error that ended it. */
+  /**
+   * Resolves when the deployment no longer serves: to null after `stop` or `close`, or else to the error that ended it.
+   */
   readonly ended: Promise<Error | null>;
   /** Checks requirements against the reports that the control API has returned. */
   readonly judgements: Judgements;
@@ -96,8 +100,8 @@ export class LiveDeployment extends Faults {
   private resets = 0;
 
   private constructor(scenario: ResolvedScenario, options: UpOptions) {
-    // For backward compatibility, `heal('primary')`, which is the step `repair`, is not redirected to the current
-    // primary.
+    // Faults treat the target `primary` as the current primary. For backward compatibility, `heal` (the step `repair`)
+    // does not.
     super((step) => this.inject(step.do === 'repair' ? step : withCurrentPrimary(this.run, step)));
     this.options = options;
     this.scenario = openScenario(scenario, { ...options, progress: [options.progress ?? []].flat() });
@@ -270,9 +274,9 @@ export class LiveDeployment extends Faults {
   }
 
   /**
-   * Returns the recorded input that a caller lacks to replay this deployment. `known` is the run number from its
-   * previous call. If there has been no reset since, only input after `afterMicros` is returned; otherwise all of the
-   * new run.
+   * Returns the recorded steps and client input that a caller still needs to replay this deployment. `known` is the run
+   * number that the caller's previous call returned. If the deployment has been reset since then, returns all input of
+   * the new run. Otherwise returns only the input after `afterMicros`.
    */
   recordingAfter(known: number | undefined, afterMicros: number = 0): RecordingPart {
     const { run } = this.serving();
@@ -326,8 +330,8 @@ export class LiveDeployment extends Faults {
     const { seed = 1, holdsPlan = false } = this.options;
     const { run, atMicros } = warmRun(this.scenario, seed, this.options);
     const pacer = new Pacer(run, { advanced: () => this.poll(current), failed: (error) => this.fail(error) });
-    // Pause until a client connects only if writes already succeed. A deployment paused during start-up would never
-    // accept one.
+    // Pause the simulation until the first client connects, but only if the deployment already accepts writes. If it
+    // were paused during start-up, it would never accept a connection.
     const isHeld = holdsPlan && run.world.plan.length > 0 && run.world.probes.some(({ write }) => write.successes > 0);
     const current: CurrentRun = { run, pacer, waits: new Waits(run), lookedAt: 0, heapCheckedAt: 0, isHeld };
     run.events.onEvent = (event) => this.onEvent?.(event);

@@ -14,14 +14,11 @@ import type { UpOptions } from './upOptions.ts';
 
 /** What the `stop` method of `LiveDeployment` returns. */
 export interface LiveResult {
-  /** Whether a client connected, each pattern of `progress` matched, and the requirement, if any, is met. */
+  /** True if a client connected, each `progress` pattern matched a command, and `require` (if given) is met. */
   readonly ok: boolean;
   /** The number of runs in which a client connected. Each reset begins a run. */
   readonly usedRuns: number;
-  /**
-   * Which run `report` describes, counted from 1, where each reset begins a run: the first that fails `require`, or
-   * else the last.
-   */
+  /** The number of the run that `report` describes. Runs are counted from 1, and each reset begins a new one. */
   readonly reportedRun: number;
   /** The report of the first run that failed `require`, or else of the last run. Each reset begins a run. */
   readonly report: RunReport;
@@ -54,7 +51,8 @@ export class LiveResults {
   private readonly unmatched: Set<string>;
   private usedRuns = 0;
   /**
-   * The latest run in which a client connected. Its report is built only once another such run ends, or at `finish`.
+   * The latest run in which a client connected. Its report is built only when the next run with a client has ended, or
+   * when `finish` is called.
    */
   private latest: InteractiveRun | null = null;
   private failed: Reported | null = null;

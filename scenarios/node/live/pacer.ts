@@ -1,8 +1,9 @@
 /**
  * Advances an interactive run at the pace of the real clock.
  *
- * Invariant: simulated time is at most `AHEAD_MICROS` ahead of real time. If it falls behind, it catches up in steps
- * between which other work is done, so a stalled machine delays all servers alike and causes no failover.
+ * Invariant: simulated time is at most `AHEAD_MICROS` ahead of real time. If it falls behind, it catches up in steps,
+ * and real I/O is handled between them. A stall of the real machine therefore delays all simulated servers equally, and
+ * causes no failover.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { InteractiveRun } from '../../../sim/index.ts';
@@ -11,8 +12,8 @@ import type { InteractiveRun } from '../../../sim/index.ts';
 const AHEAD_MICROS = 100;
 const STEP_MICROS_MAX = 250_000;
 /**
- * After a client request, the pacer polls for a simulation event that is due within this time, because timers have only
- * millisecond resolution.
+ * If a simulation event is due within this time after a client request, the pacer waits for it with `setImmediate`
+ * instead of a timer. Timers have only millisecond resolution.
  */
 const POLLED_MICROS = 200;
 /** The idle time after which events are fired in batches, to save wake-ups. */

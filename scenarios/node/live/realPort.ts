@@ -1,8 +1,8 @@
 /**
  * A port of 127.0.0.1 that accepts, refuses or ignores connections, as the simulated server behind it would.
  *
- * Invariant: the port keeps one connection to itself open, so that the OS does not assign it to another program while
- * nothing listens.
+ * Invariant: one dummy connection to the port always stays open, so that the OS does not assign the port to another
+ * program while nothing listens on it.
  */
 import { once } from 'node:events';
 import { type AddressInfo, type Server, type Socket, connect, createServer } from 'node:net';

@@ -10,8 +10,9 @@ import { BYTES_PER_MIB } from '../../../engine/core/units.ts';
 import type { Translator } from './translator.ts';
 
 /**
- * The limit on unread replies across all connections. Above it, connections with more than `PER_CONNECTION_BYTES` unread are
- * paused. Libraries write a whole pipeline before they read, so a small limit would deadlock them.
+ * The limit on the reply bytes that clients have not yet read, across all connections. Above it, each connection with
+ * more than `PER_CONNECTION_BYTES` unread is paused. Client libraries write a whole pipeline before they read, so a
+ * small limit would deadlock them.
  */
 const UNREAD_BYTES_MAX = 64 * BYTES_PER_MIB;
 const PER_CONNECTION_BYTES = 64 * 1024;

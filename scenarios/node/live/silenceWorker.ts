@@ -1,6 +1,7 @@
 /**
- * A thread that listens on ports but never accepts a connection. Node.js accepts in its event loop, so this thread
- * never returns to it: it waits for requests with `Atomics.wait`, and listening and closing need only microtasks.
+ * A thread that listens on ports but never accepts a connection. Node.js accepts connections in its event loop, so this
+ * thread never returns to the event loop. It waits for requests with `Atomics.wait`, and needs only microtasks to open
+ * and close a listener.
  */
 import { once } from 'node:events';
 import { type Server, createServer } from 'node:net';
@@ -13,7 +14,8 @@ export interface SilenceRequest {
 
 export interface SilenceData {
   /**
-   * The port that delivers requests to the thread and returns whether each succeeded. Its first reply signals start-up.
+   * The channel on which the thread receives requests and replies whether each succeeded. The thread's first message
+   * signals that it has started.
    */
   readonly channel: MessagePort;
   /** A shared counter that is incremented with each request, to wake the thread. */

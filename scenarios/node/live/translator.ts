@@ -1,6 +1,6 @@
 /**
- * Address translation for one connection. It pairs replies with their requests, and changes only redirections, a
- * sentinel's events, and the replies of commands that announce servers.
+ * Translates between simulated and real server addresses on one client connection. It pairs replies with their
+ * requests, and changes only redirections, a sentinel's events, and the replies that contain server addresses.
  *
  * Invariant: keys, values and messages of data nodes pass unchanged, whatever they contain.
  */

@@ -25,8 +25,8 @@ export interface WarmRun {
 }
 
 /**
- * Runs the deployment's start-up at full speed, with clocks set back so that they show the real time once it is ready.
- * Throws `ScenarioError` if it cannot be set up.
+ * Runs the deployment's start-up at full speed. The servers' clocks start in the past, so that they show the real time
+ * when the start-up is complete. Throws `ScenarioError` if the deployment cannot be set up.
  */
 export const warmRun = (scenario: ResolvedScenario, seed: number, options: InteractiveOptions): WarmRun => {
   const limitMs = warmUpLimitMs(scenario, seed);

@@ -26,7 +26,8 @@ export const cleanUpRun = async (id: string): Promise<readonly string[]> => {
   };
   // Repeat, because a command that was still running when the run was stopped may have created another namespace.
   for (let round = 0; round < ROUNDS_MAX; round++) {
-    // Reverse order puts the `-w` namespace first, which holds the process that starts all the others.
+    // Sort in reverse, so that the namespace ending in `-w` comes first. It holds the process that starts all the run's
+    // other processes.
     const namespaces = entries(NAMESPACES)
       .filter((name) => belongsToRun(id, name))
       .sort()

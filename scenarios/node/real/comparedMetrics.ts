@@ -12,7 +12,7 @@ export interface ComparedMetrics extends Partial<DowntimeLengths> {
   readonly lost: number;
   /** The percentage of acknowledged writes that were lost. */
   readonly lostPercent: number;
-  /** How long the least affected zone had no write acknowledged. */
+  /** The time without an acknowledged write, in the zone where that time was shortest. */
   readonly unavailableMs: number;
   /** The time from the first fault until a new primary was announced, or `null` if none was. */
   readonly failoverMs: number | null;

@@ -75,7 +75,10 @@ export const envOf = ({ service, env }: AppSpec, { topology }: ExpandedScenario)
   ...env,
 });
 
-/** Writes a program that imports the entry file, with a hook that gives Node the bundle as the text of that file. */
+/**
+ * Writes a program that imports the entry file, and returns the program's path. A module hook makes Node load `bundle`
+ * in place of the entry file's contents.
+ */
 const esProgramIn = (directory: string, file: string, bundle: string): string => {
   const [url, source] = [pathToFileURL(realpathSync(file)).href, bundle].map((text) => JSON.stringify(text));
   const place = join(directory, 'program.mjs');

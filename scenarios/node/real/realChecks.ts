@@ -1,7 +1,7 @@
 /**
- * The invariants that can be verified on real processes. They use only the client history, the final read, the nodes'
- * final replies and the logs, and each declares which of these it needs. Any other invariant that a scenario names is
- * reported as `not observable`, never as holding.
+ * The invariants that can be verified on real processes. They use only the clients' operations, the data read back
+ * after the run, the nodes' final replies and the logs. Each invariant declares which of these it needs. Any other
+ * invariant that a scenario names is reported as `not observable`, never as holding.
  */
 import { SENTINEL_EVENT } from '../../../engine/index.ts';
 import type { History } from '../../../sim/client/history.ts';
@@ -212,8 +212,8 @@ export interface JudgedCheck extends CheckResult {
 }
 
 /**
- * Returns the sources of information, such as `logs`, that each invariant needs. One that cannot be verified on real
- * servers needs `notes`: the simulator's instrumentation events.
+ * Returns the sources of information, such as `logs`, that each invariant needs. An invariant that cannot be verified
+ * on real servers is listed as needing `notes`, the internal events that servers report only in the simulation.
  */
 export const needsOf = (judged: readonly JudgedCheck[]): Readonly<Record<string, readonly ObservationSource[]>> =>
   Object.fromEntries(

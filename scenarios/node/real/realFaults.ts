@@ -41,7 +41,7 @@ export interface RealFaultDependencies {
   processes(target: string): readonly RealProcess[] | null;
   /** Resolves a target to processes, including applications as well as servers. */
   everyProcess(target: string): readonly SupervisedProcess[] | null;
-  /** Resolves a target to machine names. A client's machine has only a name, so `machine` does not return it. */
+  /** Resolves a target to machine names. These can include clients, for which `machine(name)` returns undefined. */
   machineNames(target: string): readonly string[] | null;
   machine(name: string): RealMachineState | undefined;
   /** All machines and clients. */
@@ -70,7 +70,10 @@ const simulatedOnly: RealFaultHandler = (_parts, entry) => ({
   notDone: `'${entry.do}' is supported only in the simulation`,
 });
 
-/** Returns whether the step is an environment fault, which ends when the recovery phase starts. */
+/**
+ * Returns whether the step is a fault rather than an operator's action. Faults are ended before the run's final phase,
+ * in which the deployment recovers.
+ */
 export const endsWithSettling = (entry: PlanEntry): boolean => findKind(entry.do)?.isFault === true;
 
 export const isHealed = (entry: PlanEntry): boolean => findKind(entry.do)?.isHealed === true;

@@ -1,6 +1,7 @@
 /**
- * The Host for the simulator's own programs (clients, probes, entrypoints) in a real run. It is a `NodeHost` with its
- * own address, and it resolves names from the run's DNS records instead of the system's.
+ * Provides sockets and timers to the simulator's own programs (clients, availability probes, entrypoints) in a real
+ * run. It is a `NodeHost` with its own address, and it resolves names from the run's DNS records instead of the
+ * system's.
  */
 import type {
   Bytes,
@@ -18,7 +19,7 @@ import { NodeHost } from '../../../engine/node/nodeHost.ts';
 import type { DnsLookupResult } from './net/dnsRecords.ts';
 
 export interface RealHostOptions {
-  /** The source address of connections, by which the switch identifies their owner. */
+  /** The source address of the program's connections, by which the run's network identifies the program. */
   readonly address: string;
   /** Returns a name's current addresses and the delay of the lookup. An unknown name has no addresses. */
   lookUp(name: string): DnsLookupResult;

@@ -82,7 +82,7 @@ export class RealPlan {
     this.world.onToolStep = (tool, note) => this.onToolStep(tool, note);
   }
 
-  /** Starts the recovery phase: cancels pending steps and ends the environment faults. */
+  /** Starts the final phase, in which the deployment recovers: cancels pending steps and ends all active faults. */
   settle(): void {
     this.isSettled = true;
     for (const timer of this.timers) clearTimeout(timer);
@@ -193,7 +193,10 @@ export class RealPlan {
 /** Returns whether events that match the pattern are observable in a real run. */
 const isObservable = (pattern: EventPattern): boolean => pattern.kind === STEP || eventFor(pattern) !== null;
 
-/** Returns the log event that corresponds to an instrumentation event, or null if there is none. */
+/**
+ * Returns the server log event that corresponds to a scenario's event pattern, such as `+elected-leader` for
+ * `note.leader`. Returns null if servers do not log that event.
+ */
 const eventFor = ({ kind, fields }: EventPattern): string | null => {
   switch (kind) {
     case 'failover':

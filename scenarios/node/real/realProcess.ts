@@ -141,7 +141,7 @@ export class RealProcess extends SupervisedProcess {
       },
       config: () => this.read(this.spec.kind === 'sentinel' ? 'sentinel.conf' : 'redis.conf'),
       recorded: (name) => addressOf(name, false),
-      // A script must reach nothing but the machines of the run. Its loopback is its own machine.
+      // A start script may reach only the machines of the run. A loopback address means the script's own machine.
       reach: (other) => (isOfRun(other) ? other : isLoopback(other) ? address : null),
       omitted: (message) => this.omissions.add(String(message)),
       initialised: () => {},

@@ -51,9 +51,9 @@ export interface RealReport extends RunReport {
   /** A description of which data the disks keep after a power loss. */
   readonly disks: string;
   readonly figures: ComparedMetrics;
-  /** The downtime, as far as clients and the final read show it. */
+  /** The downtime, as far as it can be determined from the clients and from reading the data back after the run. */
   readonly availability: Availability;
-  /** The longest time for which machine load stalled the run's network switch and clients. */
+  /** The longest stall of the process that runs the network and the clients, caused by load on the real machine. */
   readonly stallMs: number;
   /** The sources of information that each invariant needs, by invariant name. */
   readonly needs: ReturnType<typeof needsOf>;
@@ -207,8 +207,8 @@ const LOSSES: readonly string[] = ['lost', 'waitedLost'] satisfies readonly Metr
 
 /**
  * Checks a real run's metrics against the scenario's bounds. If a key was overwritten, its final value cannot show
- * whether the earlier write was lost. Overwritten writes may therefore count towards an expected minimum of lost
- * writes.
+ * whether the earlier write was lost. So if the scenario expects a minimum number of lost writes, overwritten writes
+ * may count towards that minimum.
  */
 const boundsOfReal = (run: MetricSource, expects: Expectations): readonly BoundReport[] =>
   boundsOf(run, expects)

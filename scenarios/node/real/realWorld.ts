@@ -1,6 +1,6 @@
 /**
- * The environment of a real run: the machines, the simulator's clients on real sockets, and the observations of both.
- * It runs in the run's main network namespace, which holds the switch.
+ * The environment of a real run: the machines, the simulator's clients on real sockets, and what has been observed
+ * about them. It runs in the run's main network namespace, which also holds the switch that connects the machines.
  *
  * Invariant: the times of clients, faults and logs are monotonic microseconds since all servers first responded.
  * Earlier log lines have time 0. Server start-up is not part of a scenario, because it varies from ten milliseconds to
@@ -212,7 +212,10 @@ export class RealWorld {
     return this.answers.get(process.name) ?? null;
   }
 
-  /** Returns the objects that faults act on, based on the last known node states. `refreshNodeStates` refreshes those states. */
+  /**
+   * Returns the processes, machines and network that faults act on. Targets such as `the primary` are resolved from the
+   * node states that `refreshNodeStates` last fetched.
+   */
   faultDependencies(): RealFaultDependencies {
     const known = this.roster();
     return {

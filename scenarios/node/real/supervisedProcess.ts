@@ -57,7 +57,7 @@ export abstract class SupervisedProcess {
   readonly name: string;
   readonly machine: RealMachine;
   readonly keepsData: boolean;
-  /** The container's own time between SIGTERM and SIGKILL, or `null` if the default applies. */
+  /** The container's configured grace period between SIGTERM and SIGKILL, or `null` if the default applies. */
   readonly graceMs: number | null;
   starts = 0;
   /** Whether the last start was that of a new pod or a rebooted machine, rather than only a container restart. */

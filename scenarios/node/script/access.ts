@@ -1,4 +1,6 @@
-/** The connection details that a script's clients use. Passwords are placeholders that the servers accept. */
+/**
+ * The connection details for the clients in a `simulate()` test. Passwords are placeholders that the servers accept.
+ */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { parseServerName } from '../../../sim/client/redisClient.ts';
 import { allProcesses } from '../../../sim/topology/proxies.ts';

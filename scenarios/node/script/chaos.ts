@@ -1,8 +1,8 @@
 /**
  * Generates the random faults of `sim.chaos`, using the chaos plan generator.
  *
- * Invariant: a fault and its delay depend only on the seed, the fault's number and the arguments. Shrinking can
- * therefore omit faults without changing the others.
+ * Invariant: a fault and its delay depend only on the seed, the fault's sequence number and the arguments of
+ * `sim.chaos`. Shrinking a failure can therefore omit faults without changing the others.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -25,8 +25,8 @@ import type { ChaosKind, ChaosOptions } from './simulation.ts';
 
 const KINDS_DEFAULT: readonly ChaosKind[] = ['kill', 'power', 'pause', 'partition', 'clog', 'reset'];
 /**
- * The kinds of random fault that `sim.chaos` can inject. The other kinds are timed by counting events from the start of
- * the run, or change the deployment permanently.
+ * The kinds of random fault that `sim.chaos` can inject. The generator's other kinds are excluded, because they change
+ * the deployment permanently or are triggered by counting events from the start of the run.
  */
 const ROWS = CHAOS_ROWS.filter(
   (row) => FAULT_ROWS.includes(row) || ['sentinelFailover', 'clusterFailover'].includes(row.name),
@@ -90,7 +90,7 @@ export class Chaos {
   private scheduleFault(number: number, rows: readonly ChaosRow[], planContext: PlanContext): number {
     const random = this.loop.run.world.kernel.streams.named(`chaos/${number}`);
     const entries = random.pick(rows).draw(random, planContext);
-    // Add a random offset: faults at round times would always hit a task's timers in the same phase.
+    // Add a random offset. Faults at round times would always occur at the same point in a task's periodic timers.
     const shiftMicros = random.below(FIRST_MS * MICROS_PER_MS);
     const ends = entries.map((entry) => {
       const atMs = 'atMs' in entry.when ? entry.when.atMs : 0;

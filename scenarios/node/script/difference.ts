@@ -1,5 +1,6 @@
 /**
- * Finds where two runs of one seed diverge. The simulation is deterministic, so the cause is an action of the script.
+ * Finds where two runs of a `simulate()` test with the same seed diverge. The simulation is deterministic, so the cause
+ * must be an action of the test.
  */
 import { MICROS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { Arrival } from '../../../sim/results/recordings.ts';
@@ -43,7 +44,7 @@ const quote = (action: Action | undefined, other: Action | undefined): string =>
   return `at ${atMicros / MICROS_PER_SECOND} s, ${excerpt.slice(0, 2 * QUOTED_MAX)}${excerpt.length > 2 * QUOTED_MAX ? '…' : ''}`;
 };
 
-/** Returns the first differing action as it appears in each run, or null if the script behaved identically. */
+/** Returns the first action that differs, as it appears in each run, or null if the test behaved identically. */
 export const firstDifference = (one: ExpandedScenario, other: ExpandedScenario): readonly [string, string] | null => {
   const [first, second] = [actionsOf(one), actionsOf(other)];
   for (let index = 0; index < Math.max(first.length, second.length); index++) {

@@ -3,8 +3,8 @@
  * test's callbacks, or advances the simulation until one is due. The resulting ticks and microtasks run before the next
  * iteration.
  *
- * Invariant: simulated time does not advance while the script has work to do, or while it waits for a module or a file.
- * The script's timers are not events of the run, so a recording replays without them.
+ * Invariant: simulated time does not advance while the script (the test's code) has work to do, or while it waits for a
+ * module or a file. The script's timers are not simulation events, so a recording of the run replays without them.
  */
 import timers from 'node:timers';
 import { ScenarioError } from '../../../engine/core/errors.ts';
@@ -48,7 +48,7 @@ export class EventLoop {
   isInTurn = false;
   /** The number of `require` calls on the stack. */
   requireDepth = 0;
-  /** Whether the script's output is dropped, because an earlier run of its seed has printed it. */
+  /** Whether the test's output is dropped, because an earlier run with the same seed has already printed it. */
   readonly isSilent: boolean;
   private readonly queue = new EventQueue();
   private readonly waiters: Waiter[] = [];

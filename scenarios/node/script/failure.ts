@@ -1,4 +1,7 @@
-/** Turns a failed seed into the error of the test: runs it again, shrinks its random faults, saves it and explains it. */
+/**
+ * Builds the error for a `simulate()` test that failed with one seed. It reruns the seed, finds the random faults that
+ * the failure needs, saves a recording, and explains the run.
+ */
 import { inspect } from 'node:util';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
@@ -27,7 +30,7 @@ import { quotedEvidence } from '../io/evidenceText.ts';
 export interface FailureSetup extends ScriptSetup {
   /** The directory for the recording, or null. */
   readonly saveTo: string | null;
-  /** The binaries, which a replay needs too. */
+  /** The real server binaries of the run, if any. A replay of the recording needs them too. */
   readonly modules: CustomModules;
 }
 
@@ -40,8 +43,8 @@ const FLAG_NOTES = [
 const timeText = (ms: number): string => renderMessage(instant(ms));
 
 /**
- * Returns a key that is equal for runs that fail in the same way: at the same location in the test, or else with the
- * same message apart from numbers.
+ * Returns a key that is equal for runs that fail in the same way. The key is the violated invariant, or the error's
+ * location in the test. An error without a location is identified by its message, ignoring numbers.
  */
 const signatureOf = ({ failure, report }: ScriptResult): string | null => {
   if (failure === null) return null;
@@ -119,8 +122,8 @@ const shrinkLines = (
 const saveLines = ({ saveTo, modules, servers }: FailureSetup, result: ScriptResult): readonly string[] => {
   const { recording, report, failure, steps, endedMicros } = result;
   if (saveTo === null || recording === null) return [];
-  // `faultline replay` cannot rerun the test's assertions, so save their failure as one that it reports as not
-  // evaluated.
+  // `faultline replay` cannot rerun the test's assertions. A failed assertion is therefore saved as a property without
+  // code, which a replay reports as not evaluated.
   const isOwn = failure?.isInvariant !== true;
   const test = steps.save(endedMicros, isOwn ? { text: messageOf(failure?.error), origin: failure?.error } : null);
   const message = thrownText(test.failure?.text.split('\n\n')[0]);

@@ -1,6 +1,7 @@
 /**
- * A connection of a script, which a client may still hold after the run. Its commands then get an error reply: silence
- * would hang the test, and a closed connection would make the client reconnect.
+ * Wraps a connection opened in a `simulate()` test body, which a client may still hold after the run. Commands sent
+ * after the run get an error reply. Not replying would hang the test, and closing the connection would make the client
+ * reconnect.
  */
 import { ProtocolError } from '../../../engine/core/errors.ts';
 import {

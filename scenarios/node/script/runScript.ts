@@ -1,4 +1,4 @@
-/** Runs a script with one seed, and checks the run's invariants. */
+/** Runs a script (a `simulate()` test body) with one seed, and checks the run's invariants. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import {
   type ExpandedScenario,
@@ -23,11 +23,14 @@ import type { Simulation } from './simulation.ts';
 import { BODY_MACHINE, Tasks } from './tasks.ts';
 import { TestSteps } from './testSteps.ts';
 
-/** The length of the recovery phase for a healthy deployment, which only has to replicate and fsync the last writes. */
+/**
+ * How long a healthy deployment keeps running after the test body ends, before its data is checked. It only has to
+ * replicate and fsync the last writes.
+ */
 const HEALTHY_SETTLING_MS = 3000;
 
 export interface ScriptSetup {
-  /** A scenario for an interactive run. Its first outside client is the machine that runs the test body. */
+  /** The scenario to run. The first client in its `workload.outside` is the machine that runs the test body. */
   readonly scenario: ResolvedScenario;
   readonly body: (sim: Simulation) => unknown;
   readonly limitMs: number;
@@ -100,7 +103,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   const replay = (): RunReport => {
     checkTracked(run);
     const report = runScenario(run.recording() as ExpandedScenario, run.world.kernel.seed, setup.servers);
-    // A failing matcher needs no reproduction lines, because the test's error already includes them.
+    // A failing matcher need not explain how to reproduce the run, because the test's error already does.
     return withOrigin({ ...report, replay: `FAULTLINE_SEED=${report.seed}` }, { reproduce: () => [] });
   };
   const steps = new TestSteps(() => run.nowMicros, redactor);

@@ -198,8 +198,9 @@ export class Script extends Faults implements Simulation {
   }
 
   /**
-   * Settles like `work`, but not while the caller is paused, and never if it has been killed. An error gets the stack of
-   * the caller, since its own often begins at a timer.
+   * Returns a promise with the result of `work`. It does not settle while the calling process is paused, and never
+   * settles if that process has been killed. An error gets the caller's stack, since the error's own stack often begins
+   * at a timer.
    */
   #await<Result>(text: string, work: (caller: ScriptProcess) => Promise<Result>): Promise<Result> {
     const origin = new Error();

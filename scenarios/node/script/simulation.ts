@@ -67,8 +67,8 @@ export interface Simulation extends Faults {
   /** Injects any step. Commands and changes to a cluster resolve when they are complete, and reject if they fail. */
   inject(step: TypedStep): Promise<StrikeReport>;
   /**
-   * Injects `count` random faults, about one every 3 s. Resolves when they have ended and the deployment is healthy, or
-   * a minute after they have ended.
+   * Injects `count` random faults, about one every 3 s. After they have ended, waits up to a minute for the deployment
+   * to be healthy, and then resolves.
    */
   chaos(count: number, options?: ChaosOptions): Promise<void>;
   /**

@@ -1,4 +1,4 @@
-/** Runs a script's test body and its spawned tasks on their machines. */
+/** Runs a `simulate()` test body and its `sim.spawn` tasks on their simulated machines. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { SimProcess } from '../../../sim/machine/simProcess.ts';
 import { runOutsideScript } from './context.ts';
@@ -17,8 +17,8 @@ export class Tasks {
   }
 
   /**
-   * Starts a task, once its machine has power. Calls `ended` with its result, or with null if it is killed. If it throws,
-   * the script fails instead.
+   * Starts a task, once its machine has power. Calls `ended` with the task's result, or with null if the task is
+   * killed. If the task throws, the test fails instead.
    */
   start<Result>(machine: string, task: () => Result, ended: (result: { value: Awaited<Result> } | null) => void): void {
     const { loop } = this;

@@ -1,5 +1,6 @@
 /**
- * Records the calls of `sim` for the timeline. Stacks are formatted and source files are read only for a failure.
+ * Records a test's calls of `sim` methods, for the timeline of a saved run. Stacks are formatted and source files are
+ * read only if the test fails.
  *
  * Invariant: a saved step never contains a secret of the run, or a password literal from the test's source.
  */

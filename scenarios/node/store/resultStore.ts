@@ -35,7 +35,7 @@ const FILE_NAME = /^[0-9a-f]{64}/;
 
 const checksumOf = (key: string, body: Buffer): Buffer => createHash('sha256').update(key).update(body).digest();
 
-/** Deletes the least recently used files that exceed the limit. */
+/** Deletes the least recently used files in a subfolder until the rest fit within `SUBFOLDER_BYTES_MAX`. */
 const evict = (subfolder: string): void => {
   const files = readdirSync(subfolder)
     .filter((name) => FILE_NAME.test(name))

@@ -1,5 +1,5 @@
 /**
- * A pool that takes results from the store, and passes only the other jobs to its workers.
+ * A job pool that returns cached results from the on-disk `ResultStore`, and passes only uncached jobs to its workers.
  *
  * Invariant: a key covers all of a worker's inputs: the built code, the setup and the whole job. A result is stored as
  * soon as it arrives. Nothing is stored for a job that throws or is abandoned.

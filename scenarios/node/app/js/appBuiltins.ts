@@ -185,7 +185,8 @@ export const builtinsOf = (deps: BuiltinDependencies): ((name: string) => unknow
 };
 
 /**
- * Returns a stub for an unsupported module. Only calls throw, since libraries often load modules that they never use.
+ * Returns a stub for an unsupported module. The stub throws only when one of its functions is called, since libraries
+ * often load modules that they never use.
  */
 const unsupportedModule = (module: string, refuse: SocketDependencies['refuse']): unknown =>
   new Proxy(

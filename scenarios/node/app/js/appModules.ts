@@ -46,8 +46,8 @@ export const insidePath = (name: string): string =>
 type Transports = (load: (name: string) => unknown) => Readonly<Record<string, unknown>>;
 
 /**
- * Maps each module that the pino logger uses for worker threads to the packages that get a thread-free replacement when
- * they import it.
+ * The modules that the pino logger needs for its worker threads, each with the packages that import it. Only those
+ * packages get a thread-free replacement for the module.
  */
 const THREAD_MODULE_USERS: ReadonlyMap<string, readonly string[]> = new Map([
   ['thread-stream', ['pino']],
@@ -85,7 +85,7 @@ export class AppModules {
     return this.modules.get(path)?.exports;
   }
 
-  /** Runs an entry module. `done` gets its exports, immediately unless it has a top-level `await`. */
+  /** Runs an entry module and passes its exports to `done`. With a top-level `await`, `done` is called later. */
   start(entry: AppModule, done: (exports: unknown) => void): void {
     const compiled = this.compile(entry);
     if (compiled.es === null) {
@@ -138,7 +138,10 @@ export class AppModules {
     return Object.assign(require, { resolve, cache: {}, main: undefined });
   }
 
-  /** Returns the loader for a mock, a built-in module or a Faultline replacement, or null if `name` must be a file. */
+  /**
+   * Returns a loader if `name` is a mock, a built-in module, or a replacement for one of pino's thread modules. Returns
+   * null if the module must be loaded from a file.
+   */
   private provided(name: string, path: string): (() => unknown) | null {
     const plain = plainName(name);
     if (this.standIns.has(plain)) return () => this.standIns.get(plain);

@@ -60,8 +60,8 @@ const secured =
   };
 
 /**
- * Builds the `dns.resolve*` functions, which clients use to find hosted services such as `mongodb+srv:`. They abort the
- * run, because a client would catch an ordinary error.
+ * Builds the `dns.resolve*` functions, which clients use to find hosted services such as `mongodb+srv:`. They are
+ * unsupported, and abort the run instead of throwing, because the client library would catch an ordinary error.
  */
 export const recordsOf = ({ realm, abort }: SocketDependencies): Readonly<Record<string, unknown>> =>
   Object.fromEntries(

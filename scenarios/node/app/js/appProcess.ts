@@ -119,8 +119,8 @@ export class AppProcess {
   }
 
   /**
-   * Loads the user's mocks module, installs its mocks and calls `done`. The imports that load with that module are not
-   * mocked.
+   * Loads the user's mocks module, installs its mocks and calls `done`. The mocks module's own imports are not mocked,
+   * because they load before the mocks are installed.
    */
   private installMocks(modules: AppModules, done: (standIns: AppMocks) => void): void {
     const { standIns: module } = this.life.spec;

@@ -1,6 +1,6 @@
 /**
- * Which variables of an application hold secrets, and what is written to files in their place. The application itself
- * gets the real values.
+ * Finds the secrets in an application's environment variables, and replaces them with placeholders in saved files. The
+ * application itself gets the real values.
  */
 import type { ResolvedScenario } from '../../../../sim/scenario.ts';
 import { secretsInVariable } from '../../../../sim/importers/secrets/findSecrets.ts';
@@ -13,14 +13,14 @@ import type { AppSpec } from '../appSpec.ts';
 type Variables = Readonly<Record<string, string>>;
 
 /**
- * The minimum length at which an environment variable's value counts as secret for being a substring of a password.
+ * An environment variable counts as secret if its value is part of a password and has at least this many characters.
  * Shorter matches are likely coincidences.
  */
 const PART_LENGTH_MIN = 6;
 
 /**
- * Whether a variable holds a secret: by its name, by its form, or because it has a password of one of these
- * deployments.
+ * Whether an environment variable holds a secret. It does if its name or value looks like a secret, or if the value
+ * matches a password of one of the deployments in `topologies`.
  */
 export const holdsSecret = (name: string, value: string, topologies: readonly Topology[]): boolean =>
   secretsInVariable(name, value).some((secret) => !isPlaceholder(secret)) ||
@@ -48,7 +48,10 @@ export const withSecretNames = (apps: readonly AppSpec[], topologies: readonly T
 export const isSecretOf = ({ env, secretNames = [] }: AppSpec, name: string): boolean =>
   secretNames.includes(name) || holdsSecret(name, env[name] ?? '', []);
 
-/** Returns the secrets in an application's environment variables, apart from the deployment's passwords. */
+/**
+ * Returns the secrets in an application's environment variables: the values that look like secrets or come from
+ * Kubernetes Secrets. It does not search for the deployment's passwords.
+ */
 export const secretsOf = ({ env, service }: Pick<AppSpec, 'env' | 'service'>): readonly string[] =>
   Object.entries(env).flatMap(([name, value]) => [
     ...secretsInVariable(name, value),
@@ -79,8 +82,8 @@ export const redactedEnv = (app: AppSpec, scenarios: readonly ResolvedScenario[]
   );
   return Object.fromEntries(
     Object.entries(app.env).map(([name, value]) => {
-      // Keep a value such as `redis` in REDIS_HOST, which matches the password by coincidence. The application needs
-      // it.
+      // Keep a value that equals a password only by coincidence, such as `redis` in REDIS_HOST. The application needs
+      // the value.
       const isChance =
         !isSecretName(name) && passwords.includes(value) && new Redactor([value], names).text(value) === value;
       if (isChance || !isSecretOf(marked, name)) return [name, value];

@@ -8,7 +8,7 @@ import { MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../../../engine/core/unit
 /** Node's maximum timer delay. As in Node, a delay that is out of range becomes 1 ms. */
 const DELAY_MS_MAX = 2_147_483_647;
 
-/** The result of `process.hrtime(since)` at this time of the monotonic clock. */
+/** Returns the result of `process.hrtime(since)` when the monotonic clock reads `nowMicros`. */
 export const hrtimeOf = (nowMicros: number, since: readonly [number, number] = [0, 0]): readonly [number, number] => {
   const micros = nowMicros - since[0] * MICROS_PER_SECOND - since[1] / NANOS_PER_MICRO;
   return [Math.floor(micros / MICROS_PER_SECOND), Math.round((micros % MICROS_PER_SECOND) * NANOS_PER_MICRO)];

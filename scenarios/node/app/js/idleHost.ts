@@ -1,10 +1,13 @@
-/** An inert host whose timers and connections never fire. It is used to read a user module's exports before a run. */
+/**
+ * A stub `AppHost` whose timers never fire and whose connections never open. It is used to read a user module's exports
+ * before a run.
+ */
 import { type Timer, micros, unixMs } from '../../../../engine/index.ts';
 import type { AppHost } from '../../../../sim/app/appHost.ts';
 
 const nothing = (): void => {};
 
-/** Creates an inert host that passes printed lines to `log`. */
+/** Creates a stub `AppHost` that does nothing except pass printed lines to `log`. */
 export const idleHost = (log: (line: string) => void): AppHost => ({
   pid: 1,
   wallMs: () => unixMs(0),

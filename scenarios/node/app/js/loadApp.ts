@@ -44,7 +44,8 @@ export interface AppOptions {
    */
   readonly watchdogMs?: number;
   /**
-   * By how many megabytes memory may grow during a run. Default: half of Node's heap limit, and 512 in one callback.
+   * The limit on memory growth, in megabytes. Default: half of Node's heap limit for a whole run, and 512 for a single
+   * callback.
    */
   readonly watchdogMemoryMb?: number;
 }
@@ -118,7 +119,7 @@ const loadMocks = async (path: string): Promise<AppModule> => {
   return bundleOf(path, file);
 };
 
-/** Bundles a module with Vite if it needs that. The packages in `replaced` are mocked, so they stay external. */
+/** Bundles a TypeScript or ES module with Vite. The packages in `replaced` are mocked, so they are not bundled. */
 const bundleOf = async (
   path: string,
   file: string,

@@ -1,6 +1,6 @@
 /**
- * The members of `process` that describe resources, the user and the build of Node. They are the same in every run: code
- * takes no simulated time, so it uses no CPU.
+ * The members of a simulated application's `process` that describe resource usage, the OS user and the Node.js build.
+ * They are the same in every run. CPU usage is always 0, because running code takes no simulated time.
  */
 
 const RESOURCES = [

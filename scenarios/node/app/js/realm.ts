@@ -1,10 +1,10 @@
 /**
- * The JavaScript realm of one application process: a `vm` context with its own globals and microtask queue. Node drains
- * its main queue only after the whole run. This queue is drained within the event that called the application, so no
- * simulated time passes.
+ * The JavaScript realm of one application process: a `vm` context with its own globals and microtask queue. Node would
+ * drain its main microtask queue only after the whole run. The realm's queue is drained within the simulation event
+ * that called the application, so no simulated time passes.
  *
- * Invariant: `enter` returns only when no ticks or microtasks are left. All Host callbacks reach the application
- * through `enter`.
+ * Invariant: `enter` returns only when no ticks or microtasks are left. All timer and network callbacks reach the
+ * application through `enter`.
  */
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
 import { type Context, Script, constants, createContext, runInContext } from 'node:vm';
@@ -26,8 +26,8 @@ export class Realm {
   /** Whether AsyncLocalStorage is in use, so that timers and ticks must preserve their async context. */
   keepsStores = false;
   /**
-   * The number of pending timers, connections and DNS lookups. Unlike in Node, reaching 0 ends the process only after a
-   * signal.
+   * The number of pending timers, connections and DNS lookups. Node exits when none is left, but a simulated process
+   * does so only after it has received a signal.
    */
   waiting = 0;
   /** Called whenever all pending ticks and microtasks have run. */

@@ -20,8 +20,8 @@ export const isFaultlineFile = (place: string): boolean => {
 };
 
 /**
- * Returns the stack frames of an error, or else of its cause, that are in the user's files, innermost first: `program
- * (work.mjs:3:9)`. `original` maps a position back to its source.
+ * Returns an error's stack frames in the user's files, innermost first, in the form `program (work.mjs:3:9)`. If there
+ * are none, uses the error's `cause`. `original` maps a position back to its source.
  */
 export const userFrames = (
   error: unknown,

@@ -24,7 +24,10 @@ export const liveBytes = (): number => {
   return usedBytes();
 };
 
-/** Obtains V8's `gc` function. `--expose-gc` affects every new context, so it is reset before applications see `gc`. */
+/**
+ * Obtains V8's `gc` function. `--expose-gc` affects every new context, so the flag is turned off again to hide `gc`
+ * from applications.
+ */
 const exposedCollector = (): (() => void) => {
   const exposed = runInNewContext('globalThis.gc') as (() => void) | undefined;
   if (exposed !== undefined) return exposed;

@@ -29,7 +29,7 @@ export interface Slice {
   sample(isLate: boolean): boolean;
 }
 
-/** The mask that wraps the counter of work slices around, before it overflows its 32-bit cell in shared memory. */
+/** The mask that makes the counter of work slices wrap around before it overflows its 32-bit cell in shared memory. */
 const SLICE_MASK = 0x3fff_ffff;
 
 export class Sampler {

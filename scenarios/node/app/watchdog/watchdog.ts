@@ -2,8 +2,9 @@
  * Ends a run whose application never yields or exhausts memory.
  *
  * Simulation events run in slices of `SLICE_MS` of real time. The `Sampler` terminates a slice whose CPU time exceeds
- * the limit plus `SLICE_MS`, which proves that a single event exceeded the limit. A starved or suspended process uses
- * no CPU time, so it is not stopped. Memory is measured between slices, and by the `Sampler` during a long event.
+ * the limit plus `SLICE_MS`. Only a single event that is over the limit can make a slice take that long. A starved or
+ * suspended process uses no CPU time, so it is not stopped. Memory is measured between slices, and by the `Sampler`
+ * during a long event.
  *
  * Invariant: the watchdog changes no event. A run either ends with an `ApplicationError` or is unaffected.
  */
@@ -31,7 +32,7 @@ const SLICE_MS = 100;
  * every application callback.
  */
 const EVENTS_PER_READING = 256;
-/** The fraction of the memory limit by which usage may grow after a forced garbage collection before the next one. */
+/** After a forced garbage collection, memory must grow by this fraction of its limit before another is forced. */
 const HEADROOM = 0.125;
 
 /** The application process whose code is currently running. */
@@ -60,7 +61,7 @@ export class Watchdog implements EventGuard {
   private frames: readonly string[] = [];
   private isFull = false;
 
-  /** Adds an application to watch, and raises the limits to the application's if those are higher. */
+  /** Adds an application to watch. If its CPU or memory limit is higher than the watchdog's, the higher one applies. */
   add(spec: AppSpec): this {
     const { name, watchdogMs = WATCHDOG_MS_DEFAULT, watchdogMemoryMb } = spec;
     this.names.add(name);

@@ -1,7 +1,7 @@
 /**
- * Chooses value templates for the arguments of generated commands. COMMAND DOCS gives only rough types, so the
- * argument's name decides where possible: a `string` may have to be a stream ID, and an `integer` an expiry time. Each
- * kind has few values, so that one command finds what another has written.
+ * Chooses value templates for the arguments of generated commands. COMMAND DOCS gives only rough types: a `string` may
+ * have to be a stream ID, and an `integer` an expiry time. Values are therefore chosen by the argument's name where
+ * possible. Each kind of argument has only a few values, so that one command finds what another has written.
  */
 import type { ArgumentDoc, CommandDoc } from './commandDocs.ts';
 

@@ -1,5 +1,6 @@
 /**
- * Generates command templates for a `commands` client from the documentation of a write command.
+ * Generates command templates from the COMMAND DOCS entry of a write command. Simulated clients of the kind `commands`
+ * fill in the templates and send them.
  *
  * The generated templates are deterministic and follow the command's grammar. The server may still reject some, since
  * COMMAND DOCS does not describe which options exclude each other.
@@ -12,7 +13,7 @@ import type { ArgumentDoc, CommandDoc } from './commandDocs.ts';
 
 const FORMS_PER_COMMAND = 24;
 
-/** Maps COMMAND DOCS groups to the key type names of the built-in command lists, where the two differ. */
+/** Maps COMMAND DOCS groups to the key placeholders of command templates, such as `<zset>`, where the names differ. */
 const KEY_TYPES: Readonly<Record<string, string>> = {
   generic: 'key',
   server: 'key',

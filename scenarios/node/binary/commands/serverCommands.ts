@@ -37,7 +37,10 @@ const commandsOf = (server: ServerFile, modules: Binaries['modules']): readonly 
   return known.get(key) ?? [];
 };
 
-/** Returns the commands and forms that all the binaries support. Returns none if any binary lacks COMMAND DOCS. */
+/**
+ * Returns the write commands that all the binaries support, each with the command templates (`forms`) that they have in
+ * common. Returns none if any binary lacks COMMAND DOCS.
+ */
 export const serverCommandsOf = ({ servers, modules }: Binaries): readonly ServerCommand[] =>
   servers
     .map((server) => commandsOf(server, modules))

@@ -63,8 +63,9 @@ class RegularFile extends OpenFile {
   }
 
   /**
-   * Returns what the system call shim in the server may assume about this file. It may treat writes as successful
-   * without asking, unless the disk has a size limit or a running fsync would block them.
+   * Returns what the system call shim in the server may assume about this file. The shim may report a write as
+   * successful without asking the simulator. That is not allowed if the disk has a size limit, or if a running fsync
+   * would block the write.
    */
   override promises(): number {
     const isSure =
@@ -80,8 +81,8 @@ class RegularFile extends OpenFile {
   }
 
   /**
-   * Writes at the current position. The simulated disk only appends, so an overwrite truncates and re-appends. It is
-   * made durable immediately, so that a power loss cannot leave an empty file.
+   * Writes at the current position. The simulated disk can only append, so an overwrite truncates the file and appends
+   * the new contents. An overwrite is made durable immediately, so that a power loss cannot leave the file empty.
    */
   override write(chunk: Bytes, task: Task): number {
     const { file } = this;
@@ -133,7 +134,8 @@ class RandomDevice extends OpenFile {
 }
 
 /**
- * Discards writes to the configured `logfile`, which a server may open before it reads the setting that overrides it.
+ * A dummy for the user's configured `logfile`, which discards writes. Faultline overrides that setting, but a server
+ * may open the file before it reads the override.
  */
 class UnusedLog extends OpenFile {
   override write(chunk: Bytes): number {

@@ -39,7 +39,7 @@ export interface GuestOptions extends Pick<System, 'address' | 'directory' | 'di
   /** The paths of the modules that the server may load. */
   readonly modules: readonly string[];
   readonly paths: ConfiguredPaths;
-  /** Charges simulated CPU time to the server. A slow machine multiplies it. */
+  /** Charges simulated CPU time to the server. The time is multiplied while a `slow` fault affects the server. */
   work(nanos: number): void;
   /** Whether the server is writing a crash report. With corrupt memory, it may die or spin before it finishes. */
   isCrashing?(): boolean;
@@ -62,11 +62,11 @@ export class Guest implements System {
   private readonly handlers: Handlers;
   private timer: { readonly handle: Timer; readonly atMicros: number } | null = null;
   /**
-   * The latest monotonic time that the server may have read. It is never given an earlier time, even if its machine's
-   * clock runs slow.
+   * The latest monotonic time that the server may have read. The server is never given an earlier time, even if its
+   * machine's clock runs slow.
    */
   private shownMicros = 0;
-  /** The server's last known replication ID. The shim sends it only when it changes. */
+  /** The server's last known replication ID. The shim library in the server sends it only when it changes. */
   private replicationId: Bytes = EMPTY;
   /**
    * The thread to resume first, and the result of its system call, if the last `run` stopped at its limit

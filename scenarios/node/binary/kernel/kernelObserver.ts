@@ -1,6 +1,7 @@
 /**
- * The observer interface through which the simulated kernel reports a real server's actions. Reports are derived from
- * these callbacks alone, so observing never changes a run.
+ * The observer interface through which the simulated kernel reports a real server's actions. The server's
+ * instrumentation events are derived from these callbacks alone. They need no commands, so observing never changes a
+ * run.
  */
 import type { Bytes, Connection } from '../../../../engine/index.ts';
 import type { Task } from './task.ts';

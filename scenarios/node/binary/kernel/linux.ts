@@ -1,6 +1,9 @@
 /** The x86-64 Linux constants that the simulated kernel uses: system call numbers, errno values, flags and signals. */
 
-/** System call numbers. Those from 1000 up are the shim's own calls, defined in `shim.h`. */
+/**
+ * System call numbers. Those from 1000 up are not Linux calls, but messages from the shim, the library that intercepts
+ * the server's system calls. `shim.h` defines them.
+ */
 export const CALL = {
   read: 0,
   write: 1,

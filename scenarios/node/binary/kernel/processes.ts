@@ -60,7 +60,8 @@ const futex = ({ host, threads }: System, call: Syscall, thread: Thread): Syscal
       .filter((candidate) => candidate.task === thread.task && candidate.futex === call.long(0))
       .slice(0, call.int(2));
     for (const one of woken) one.futex = null;
-    // Return 0, not the number of threads woken, as the shim does when it answers by itself. C libraries ignore it.
+    // Return 0 instead of the number of threads woken, to match the shim library when it answers this call locally. C
+    // libraries ignore the result.
     return 0;
   }
   if (operation !== FUTEX.wait && operation !== FUTEX.waitUntil) return ERROR.notImplemented;

@@ -110,7 +110,8 @@ export class Socket extends OpenFile implements ConnectionHandlers {
   }
 
   /**
-   * Starts to connect. An unbound socket gets its local address, loopback or the machine's `ownAddress`, immediately.
+   * Starts to connect. An unbound socket gets its local address immediately: 127.0.0.1 for a loopback destination, and
+   * otherwise `ownAddress`, the machine's address.
    */
   connect({ address, port }: SocketAddress, ownAddress: string): void {
     const options = {

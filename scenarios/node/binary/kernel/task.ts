@@ -21,7 +21,10 @@ export abstract class OpenFile {
     return 0;
   }
 
-  /** Returns the `PROMISE` bits, which tell the shim what it may assume about the file without asking the simulator. */
+  /**
+   * Returns the `PROMISE` bits. They tell the shim library in the server which system calls on this file it can answer
+   * without asking the simulator.
+   */
   promises(): number {
     return this.isBlocking ? PROMISE.isOpen : PROMISE.isOpen | PROMISE.isNonBlocking;
   }

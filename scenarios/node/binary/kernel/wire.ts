@@ -19,7 +19,10 @@ const ARGUMENT_WORDS = 8;
 const CALL_HEADER = 64;
 const REPLY_HEADER = 48;
 const INPUT_HEADER = 16;
-/** The amount of socket input sent to the shim in advance, which is as much as a server reads in one call. */
+/**
+ * The maximum number of a socket's unread bytes that are sent to the shim before the server asks for them. A server
+ * reads this much in one call.
+ */
 const AHEAD_BYTES = 16 * 1024;
 /**
  * The number of free file descriptors, after the last open one, that each reply lists. The shim library in the server
@@ -108,8 +111,8 @@ export interface Output {
 }
 
 /**
- * A socket's unread input. Its start is sent to the shim in advance, so that the server can read it without a round
- * trip.
+ * A socket's unread input. The first `AHEAD_BYTES` are sent to the shim in advance, so that the server can read them
+ * without a round trip to the simulator.
  */
 export interface Unread {
   readonly fd: number;

@@ -1,5 +1,6 @@
 /**
- * Derives a real node's cluster events: slots and epochs from `nodes.conf`, decisions from its log, votes from the bus.
+ * Derives a real cluster node's instrumentation events. Slots and epochs come from `nodes.conf`, failover decisions
+ * from the node's log, and votes from its cluster bus connections.
  */
 import { mark } from '../../../../engine/core/marks.ts';
 import {
@@ -21,7 +22,8 @@ import type { LogMessageHandlers } from '../../../../sim/events/logMessages.ts';
 const BUS = { signature: 'RCmb', length: 4, type: 12, epoch: 20, sender: 40, size: 80, vote: 6 } as const;
 const SETS_SLOTS = /^(?:addslots|delslots|setslot|flushslots|reset|forget)/i;
 /**
- * Matches Valkey's log line on deleting keys in a slot that it does not own, at start-up as a primary or on promotion.
+ * Matches the line that Valkey logs when it deletes the keys of a slot that it does not own. It does so when it starts
+ * as a primary or is promoted.
  */
 const DROPS_SLOT = /^I (?:have keys for|am importing keys from .* to) slot (\d+), .*Deleting keys in the slot/;
 
@@ -61,8 +63,8 @@ export class ClusterNode {
   private owners: readonly (Bytes | null)[] = new Array<null>(SLOTS).fill(null);
   private readonly assigned: Set<number> = new Set();
   /**
-   * The slot owners that Valkey has logged for SETSLOT but not yet saved. It replicates the command, and may write
-   * `nodes.conf` later.
+   * The slot owners that Valkey has logged for CLUSTER SETSLOT but not yet saved. Valkey replicates that command, and
+   * may write `nodes.conf` only later.
    */
   private readonly pendingOwners: Map<number, string> = new Map();
   /** The members' slot ranges as one string, to detect when `owners` needs updating. */
@@ -105,8 +107,8 @@ export class ClusterNode {
   }
 
   /**
-   * Reports slot deletions found in a log line. They are deferred until the node has a replication position
-   * (`isLoaded`).
+   * Reports the slots whose keys the node deletes, according to a log line. The report needs a replication offset, so
+   * it waits until the node has loaded its data (`isLoaded`).
    */
   logged(message: string, isLoaded: boolean): void {
     const slot = DROPS_SLOT.exec(message)?.[1];
@@ -141,7 +143,10 @@ export class ClusterNode {
     this.isChanged ||= path === this.path;
   }
 
-  /** Rereads `nodes.conf` if it changed. The server saves before it waits for events, so the file is complete now. */
+  /**
+   * Called when the server is about to wait for events. Rereads `nodes.conf` if it has changed. The server saves the
+   * file before it waits, so the file is complete.
+   */
   idle(): void {
     if (this.isChanged) this.read();
     this.isCommanded = false;

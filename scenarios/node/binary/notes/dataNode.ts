@@ -133,8 +133,8 @@ export class DataNode implements KernelObserver {
   idle(): void {
     this.writes.idle();
     this.migrations.finished();
-    // Report no data change midway through a dual-channel sync: the snapshot is loaded, but the replication ID is still
-    // the old one.
+    // Do not report a new replication ID or dataset midway through a dual-channel sync. At that point the snapshot is
+    // loaded, but the replication ID is still the old one.
     if (this.awaited.size === 0 || this.awaited.has('loaded')) {
       if (this.isFlushed) this.history.changed('emptied');
       this.isFlushed = false;
@@ -304,7 +304,8 @@ export class DataNode implements KernelObserver {
   }
 
   /**
-   * Reports a replica output buffer overflow, if the configured limits explain it. The log does not state the limit.
+   * Reports that a replica's output buffer overflowed at `held` bytes. The log does not state the limit, so it is taken
+   * from the configuration. Reports nothing if `held` is below the configured limits.
    */
   private overflowed(held: number): void {
     const [hard = 0, soft = 0] = this.bufferLimits.map((word) => parseMemory(bytes(word)) ?? 0);
@@ -321,8 +322,8 @@ export class DataNode implements KernelObserver {
   }
 
   /**
-   * Reports an attempt to connect to a primary. A repeat means that the previous attempt failed, for the last logged
-   * reason.
+   * Reports an attempt to connect to a primary. If the primary is the same as before, the previous attempt has failed,
+   * and the last log message is reported as the reason.
    */
   private connecting(primary: string): void {
     const isSame = this.role?.[1] === primary;

@@ -24,8 +24,8 @@ const STEPS_KEPT = 4096;
 const GETACK_BYTES = 37;
 
 /**
- * Returns how many bytes of an increase in the replication offset may be writes: all, or all but a trailing `REPLCONF
- * GETACK`.
+ * Returns the two possible numbers of write bytes in an increase of the replication offset: the whole increase, or the
+ * increase without a trailing `REPLCONF GETACK`.
  */
 export const writeBytesOf = ({ bytes }: StreamAdvance): readonly number[] => [bytes, bytes - GETACK_BYTES];
 

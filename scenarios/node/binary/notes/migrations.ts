@@ -46,8 +46,8 @@ export class Migrations {
   }
 
   /**
-   * Reports the migrated keys as deleted. Called once MIGRATE has replied, the offset has advanced, or the server is
-   * idle.
+   * Reports the migrated keys as deleted from this server. Called when MIGRATE replies, when the replication offset
+   * advances, and when the server goes idle.
    */
   finished(): void {
     const { accepted } = this;

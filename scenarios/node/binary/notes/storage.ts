@@ -1,5 +1,6 @@
 /**
- * Tracks which replication positions a real server's snapshots and AOFs contain, from its position when it wrote them.
+ * Tracks up to which replication ID and offset a real server's RDB and AOF files contain data. Each file gets the ID
+ * and offset that the server had when it wrote the file.
  */
 import { mark } from '../../../../engine/core/marks.ts';
 import { type Bytes, type Host, type LoggedNote, replOffset } from '../../../../engine/index.ts';
@@ -58,8 +59,8 @@ export class Storage {
   }
 
   /**
-   * Records a data file opened for loading. Its position is looked up later, as the server may truncate an incomplete
-   * AOF.
+   * Records a data file that the server has opened for loading. The file's replication position is looked up later,
+   * because the server may first truncate an incomplete AOF.
    */
   opened(path: Bytes): void {
     const inode = this.directory.find(path);
@@ -76,9 +77,9 @@ export class Storage {
   }
 
   /**
-   * Records the replication offsets of the data in `chunk`, which the server has appended to an RDB or AOF file. AOF
-   * commands are matched to the replication stream, or failing that to the clients' `requests`. Returns the stream
-   * matches, or null if the file is not the live AOF.
+   * Records the replication offsets of the data in `chunk`, which the server has appended to an RDB or AOF file. The
+   * offset of each AOF command is found by matching it to the replication stream. If nothing matches, the offsets come
+   * from the clients' `requests`. Returns the matches with the stream, or null if the file is not the live AOF.
    */
   appended(
     path: Bytes,
@@ -100,7 +101,8 @@ export class Storage {
     const streamed = isLog ? this.positionsWithin(chunk, sizes.at(-1)?.place ?? null) : [];
     for (const extent of isLog && streamed.length === 0 ? requests() : streamed)
       sizes.push({ place: extent.place, size: inode.size - chunk.length + extent.size });
-    // A received snapshot shrinks when the replica cuts off its EOF marker, so use size 0: valid at any file length.
+    // Record size 0 for a snapshot received from the primary, so that the record is valid at any file length. The file
+    // shrinks when the replica removes its EOF marker.
     sizes.push({ size: RECEIVED_SNAPSHOT.test(path) ? 0 : inode.size, place });
     this.contents.set(inode, sizes);
     return isLog ? streamed : null;
@@ -134,8 +136,8 @@ export class Storage {
   }
 
   /**
-   * Records a finished AOF rewrite before Redis 7. The new file has all writes since the fork, even any the old one
-   * lacked.
+   * Records a finished AOF rewrite on a server older than Redis 7. The new AOF contains all writes since the fork, even
+   * those that were missing from the old AOF.
    */
   private replacedAof(inode: Inode): void {
     const { place } = this.history;

@@ -1,6 +1,6 @@
 /**
- * Detects the writes that a real server executes. A write command counts as executed when it gets a reply other than an
- * error or nil, or when it appears in the AOF before that.
+ * Detects the writes that a real server executes. A write command counts as executed as soon as it appears in the AOF,
+ * or gets a reply other than an error or nil.
  */
 import { mark } from '../../../../engine/core/marks.ts';
 import { dataCommands } from '../../../../engine/server/dataCommands.ts';
@@ -55,7 +55,10 @@ export class Writes {
   private readonly host: Host;
   private readonly history: History;
   private readonly keys: Set<Bytes>;
-  /** The writes read since the server's last system call. Unless blocked, they have run by its next system call. */
+  /**
+   * The write commands that the server has read since its last system call. The server executes them before its next
+   * system call, unless they are blocked.
+   */
   private fresh: Request[] = [];
   private isFull = false;
   /** The writes not yet confirmed by a reply or by the AOF, each with the function that reports it. */
@@ -86,7 +89,10 @@ export class Writes {
     for (const request of this.unproven.keys()) request.place = null;
   }
 
-  /** Called on an AOF write. Assigns positions to the delayed requests in `chunk`, which have just been executed. */
+  /**
+   * Called when the server writes `chunk` to the AOF. A request in it that was blocked or paused has just been
+   * executed, so it gets the current replication position.
+   */
   appending(chunk: Bytes): void {
     for (const request of this.unproven.keys())
       if (request.place === null && chunk.includes(encodeCommand(request.argv))) request.place = this.history.wrote();

@@ -37,8 +37,8 @@ export const frameEnds = (datagram: Buffer): FrameEnds | null => {
 };
 
 /**
- * Rewrites a datagram in place for the machine with the VXLAN identifier `vni`. All machines share one MAC address to
- * avoid ARP, so the source MAC is changed: a VXLAN device drops frames from its own address as echoes.
+ * Rewrites a datagram in place for the machine with the VXLAN identifier `vni`. It also changes the source MAC address.
+ * All machines share one MAC address to avoid ARP, and a VXLAN device drops frames from its own address as echoes.
  */
 export const readdress = (datagram: Buffer, vni: number): void => {
   datagram.writeUIntBE(vni, VNI_AT, 3);

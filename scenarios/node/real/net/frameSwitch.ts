@@ -45,7 +45,10 @@ export class FrameSwitch {
   private readonly rules: LinkRules;
   private readonly stations: Map<number, Station> = new Map();
   private readonly queues: Map<string, Queue> = new Map();
-  /** The links whose connections must be reset, each with the connections opened since the fault, which are exempt. */
+  /**
+   * The links whose connections a fault must reset. Each link maps to the connections that were opened after the fault,
+   * which are not reset.
+   */
   private readonly pendingResets: Map<string, Set<string>> = new Map();
   private readonly socket: Socket = createSocket('udp4');
   passed = 0;

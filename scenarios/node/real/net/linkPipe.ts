@@ -1,9 +1,9 @@
 /**
  * One direction of a proxied connection. Delays data according to the link's faults, and holds it during a partition.
  *
- * Data that a link drops is retransmitted as in TCP: after 200 ms, then with a doubling timeout (a connection attempt
- * after 1 s, 3 s, 7 s). After a partition, data therefore arrives with the next retransmission. Each chunk is lost and
- * retransmitted independently, but holds up the chunks after it.
+ * Data that a link drops is retransmitted as in TCP: after 200 ms, and then with a doubling timeout. A connection
+ * attempt is repeated after 1 s, 3 s, 7 s and so on. After a partition, data therefore arrives with the next
+ * retransmission. Each chunk is lost and retransmitted independently, but holds up the chunks after it.
  *
  * Invariant: data is delivered unchanged and in order. A sender that gets too far ahead is paused.
  */

@@ -54,8 +54,8 @@ export const publicAddressesOf = ({ topology, plan }: ExpandedScenario, block: n
 };
 
 /**
- * Returns a deep copy of `data` with IP addresses replaced according to `others`. Used on scenarios, and in reverse on
- * reports.
+ * Returns a deep copy of `data` with IP addresses replaced according to `others`. It gives a scenario loopback
+ * addresses before the run, and restores the original addresses in the report.
  */
 export const withAddresses = <Data extends object>(data: Data, others: ReadonlyMap<string, string>): Data => {
   const replaced = (value: unknown): unknown => {

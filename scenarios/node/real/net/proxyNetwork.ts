@@ -216,7 +216,7 @@ export class ProxyNetwork implements WorldNetwork {
     return proxyPort;
   }
 
-  /** Opens a proxy port once the server behind it accepts connections, so that they are refused until then. */
+  /** Opens a proxy port once the server behind it is listening. Until then, connections to the port are refused. */
   private openWhenListening(proxyPort: ProxyPort, hasEnded: () => boolean): void {
     const isOver = (): boolean => this.isClosed || hasEnded() || this.rules.isSilent(proxyPort.machine.name);
     if (isOver()) return;
@@ -271,8 +271,8 @@ export class ProxyNetwork implements WorldNetwork {
   }
 
   /**
-   * Identifies the source of a connection, and the address that the server should see: for a machine, its public one.
-   * Returns null if the source is not part of this run.
+   * Identifies the machine or client that opened a connection, and the source address that the server should see. For a
+   * machine, that is its public address. Returns null if the source is not part of this run.
    */
   private callerOf(caller: Socket): { readonly from: LinkEnd; readonly localAddress: string } | null {
     const { remoteAddress = '', remotePort = 0, localAddress = '', localPort = 0 } = caller;

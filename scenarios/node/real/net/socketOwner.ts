@@ -1,6 +1,7 @@
 /**
- * Finds the process that owns a loopback connection whose source address identifies no machine. Servers leave the
- * source of some connections, such as those of MIGRATE, to the kernel. For the user's own processes this needs no root.
+ * Finds the process that owns a loopback connection whose source address identifies no machine. This is needed because
+ * servers let the kernel choose the source address of some connections, such as those of MIGRATE. The lookup needs no
+ * root for the user's own processes.
  *
  * Source: proc(5), /proc/net/tcp and /proc/PID/fd.
  */

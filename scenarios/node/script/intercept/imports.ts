@@ -1,6 +1,7 @@
 /**
- * Tracks `import()` in a script. It cannot be replaced, and it may wait for a thread or another process, which no hook
- * reveals. However, its promise can be recognised by the function that creates it.
+ * Tracks `import()` calls in a `simulate()` test body. `import()` cannot be replaced, and it may wait for a thread or
+ * another process without any async hook showing that. However, its promise can be recognised by the function that
+ * creates the promise.
  *
  * Invariant: the code after each `import()` resumes in its own event loop iteration, in call order, whether or not the
  * module was cached.
@@ -18,12 +19,15 @@ const IMPORTER =
 
 const isImporter = (site: NodeJS.CallSite): boolean => IMPORTER.test(`${site.getFunctionName()} ${site.getFileName()}`);
 
-/** Makes `await promise` and `promise.then` follow another promise. */
+/** Makes `await promise` and `promise.then` use the result of `other` instead. */
 export const divert = (promise: Promise<unknown>, other: Promise<unknown>): void =>
   // oxlint-disable-next-line unicorn/no-thenable
   void Object.assign(promise, { constructor: undefined, then: other.then.bind(other) });
 
-/** Tracks a promise if it comes from `import()`. Must be called from `hook` for each new promise without a parent. */
+/**
+ * Tracks a promise if it comes from `import()`. `hook` is the V8 promise hook, which must call this function for each
+ * new promise that has no parent promise.
+ */
 export const watchImport = (
   process: ScriptProcess,
   promise: Promise<unknown>,

@@ -1,6 +1,6 @@
 /**
- * Replaces the Node.js functions that must be simulated for a script. They are never restored, because a client can
- * outlive its run.
+ * Replaces the Node.js functions that must be simulated in a script, that is, in a `simulate()` test body. The
+ * originals are never restored, because a Redis client can outlive the run that created it.
  */
 import { syncBuiltinESMExports } from 'node:module';
 import { interceptNetwork } from './network.ts';

@@ -1,5 +1,5 @@
 /**
- * Redirects a script's sockets to the simulated network.
+ * Redirects the sockets of a script (a `simulate()` test body) to the simulated network.
  *
  * Invariant: a script never uses a real socket, and other code never connects a real socket to a simulated address.
  */

@@ -16,8 +16,8 @@ const FILE_REQUEST = /^(?:FSREQ|FILEHANDLECLOSEREQ)/;
 const TIMER = /^(?:Timeout|Immediate)$/;
 const HANDLE = /^(?:WORKER|FSEVENTWRAP|STATWATCHER)$/;
 /**
- * Matches the resource types of thread pool jobs. Synchronous calls create them too, so they count only when they call
- * back.
+ * Matches the async resource types of thread pool jobs. Synchronous calls create these resources too, so a job fails
+ * the test only when it calls back.
  */
 const JOB = /^(?:ZLIB|[A-Z\d]+REQUEST)$/;
 
@@ -69,7 +69,10 @@ const resourceHook = createHook({ init: onResource, before: () => void completio
 let stopPromiseHook: (() => void) | null = null;
 let scripts = 0;
 
-/** Runs a script with the async hooks enabled. They slow down all promises, so they are on only while a script runs. */
+/**
+ * Runs a test body with the async hooks enabled. The hooks slow down all promises, so they are on only while a test
+ * body runs.
+ */
 export const watchRealWork = async (runScript: () => Promise<void>): Promise<void> => {
   if (scripts++ === 0) {
     resourceHook.enable();

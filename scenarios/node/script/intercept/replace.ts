@@ -1,4 +1,7 @@
-/** Replaces a Node.js function with a proxy that behaves differently in a script, and normally elsewhere. */
+/**
+ * Replaces a Node.js function with a proxy that behaves differently in a script (a `simulate()` test body), and
+ * normally elsewhere.
+ */
 import { runInThisContext } from 'node:vm';
 import { currentProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';

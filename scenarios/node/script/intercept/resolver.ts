@@ -1,6 +1,7 @@
 /**
- * Redirects a script's DNS lookups to the simulation. A library may keep a `node:dns` function from before Faultline
- * was loaded, as ioredis does with `lookup`, so the guard is in the binding that all these functions use.
+ * Redirects the DNS lookups of a script (a `simulate()` test body) to the simulation. A library may keep a `node:dns`
+ * function from before Faultline was loaded, as ioredis does with `lookup`. Lookups are therefore also intercepted in
+ * Node's internal `cares_wrap` binding, which all these functions use.
  *
  * Invariant: a script never queries a real resolver, and other code never sends a simulated name to a real resolver.
  */

@@ -1,4 +1,4 @@
-/** Intercepts a script's randomness, file access, output and uncaught errors. */
+/** Intercepts the randomness, file access, output and uncaught errors of a script (a `simulate()` test body). */
 import childProcess from 'node:child_process';
 import crypto from 'node:crypto';
 import fs from 'node:fs';
@@ -60,8 +60,8 @@ const interceptThreadPool = (): void => {
 };
 
 /**
- * Forbids a function in a script, except while a module loads: a loader may compile in a child process and write a
- * cache.
+ * Makes a function fail the test if the test body calls it. The call is allowed while a module loads, because a module
+ * loader may compile in a child process and write a cache.
  */
 const refuse = (owner: object, name: string, ...refusal: Parameters<ScriptProcess['refuse']>): void =>
   intercept(owner, name, (script, { args, real }) =>

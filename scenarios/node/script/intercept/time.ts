@@ -1,4 +1,4 @@
-/** Redirects a script's clocks and timers to simulated time. */
+/** Redirects the clocks and timers of a script (a `simulate()` test body) to simulated time. */
 import { createRequire } from 'node:module';
 import { performance as nodePerformance } from 'node:perf_hooks';
 import timers from 'node:timers';

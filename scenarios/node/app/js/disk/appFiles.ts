@@ -21,7 +21,8 @@ interface Streams {
 }
 
 /**
- * The functions whose callback also gets the buffer, mapped to the name of the byte count in their promise's result.
+ * The `fs` functions that return both a byte count and the buffer. Each maps to the name of the count in its promise's
+ * result, as in `{ bytesRead, buffer }`.
  */
 const COUNTS: Readonly<Record<string, string>> = { read: 'bytesRead', write: 'bytesWritten', writev: 'bytesWritten' };
 /** The `fs` functions that become `FileHandle` methods, without a leading `f`: `fstat` becomes `stat`. */

@@ -50,7 +50,8 @@ export class LoadProblems {
   }
 
   /**
-   * Creates the error for an unresolved import. Node's error, `cause`, is rewritten because it names a dummy importer.
+   * Creates the error for an unresolved import. `cause` is Node's own error. Its message is rewritten, because it names
+   * a dummy file as the importer instead of the real one.
    */
   unresolved(name: string, importSite: ImportSite, by: 'require' | 'import', cause: unknown): Error {
     const { code = '', message } = cause as NodeJS.ErrnoException;
@@ -117,7 +118,10 @@ export class LoadProblems {
     return error;
   }
 
-  /** Returns the `file:line` of an import. For a call, that is the innermost stack frame in the user's own files. */
+  /**
+   * Returns the `file:line` of an import. For a `require()` or `import()` call, the location is the innermost stack
+   * frame in the user's own files.
+   */
   private locationOf(error: Error, { path, line }: ImportSite): string {
     if (line === undefined) return /([^(]+:\d+):\d+\)?$/.exec(userFrames(error)[0] ?? '')?.[1] ?? shownPath(path);
     const place = this.sources.original({ path, line, column: 1 });

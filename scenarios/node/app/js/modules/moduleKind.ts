@@ -12,7 +12,8 @@ interface Package {
 }
 
 /**
- * The `exports` conditions that `require` matches. Unlike Node's, they omit `module-sync`, which selects ES modules.
+ * The package.json `exports` conditions that `require` matches. Node also matches `module-sync`, which is omitted here
+ * because it selects ES modules.
  */
 const REQUIRE_CONDITIONS: readonly string[] = ['node', 'require', 'default'];
 const IMPORT_CONDITIONS: readonly string[] = ['node', 'import', 'module-sync', 'default'];
@@ -70,7 +71,8 @@ export const resolveImport = (directory: string, name: string): string => {
 };
 
 /**
- * Finds the package `name`: the package that contains `directory` if it has that name, or else the nearest installed.
+ * Finds the package `name`. If `directory` is inside a package of that name, returns that package. Otherwise returns
+ * the nearest one in `node_modules`.
  */
 const packageNamed = (directory: string, name: string): ReturnType<typeof findPackage> => {
   const own = findPackage(directory, () => true);

@@ -2,11 +2,12 @@
  * Wraps a module's source in a function. A run cannot use Node's own ES modules: in `vm` they need a flag, and they are
  * linked asynchronously.
  *
- * An ES module becomes a generator. Its first step hoists the declarations and hands over the exports, and its second
- * runs the body. Imports are the properties of a `with` scope, so they are live and no identifier is rewritten.
+ * An ES module becomes a generator function. The first `next()` hoists the declarations and registers the exports, and
+ * the second runs the module's body. Imports are the properties of a `with` scope, so they stay live bindings and no
+ * identifier is rewritten.
  *
- * Invariant: wrapping keeps line numbers, and columns apart from a prefix of `HEAD_LENGTH` on the first line. Stacks,
- * source maps and breakpoints therefore need no extra mapping.
+ * Invariant: wrapping keeps all line and column numbers, except that the first line is shifted by `HEAD_LENGTH`
+ * columns. Stacks, source maps and breakpoints therefore need no extra mapping.
  */
 import {
   type AnyNode,
@@ -21,7 +22,10 @@ import {
 /** The fixed length of the wrapper code that is prepended to the first line of every module. */
 export const HEAD_LENGTH = 160;
 
-/** The identifier that replaces the keyword in `import(…)` and `import.meta`. Its equal length preserves columns. */
+/**
+ * The identifier that replaces the keyword in `import(…)` and `import.meta`. It is as long as `import`, so column
+ * numbers do not change.
+ */
 const IMPORT = '$mport';
 const DEFAULT = '$efault';
 /** Frequently used globals that are bound locally, because looking up a global through `with` is slow. */
