@@ -1,7 +1,8 @@
 /**
- * The client that gives a deployment its declared data size. During the warm-up it stores the dataset as grains of
- * ballast: tiny values that each represent many bytes. It then overwrites one key of each shard ten times a second,
- * with a grain that represents the writes of that interval. The write ledger does not track its writes.
+ * The client that gives a deployment its declared data size. During the warm-up it stores the dataset as grains. A
+ * grain is a tiny placeholder value that the simulator counts as many bytes. It then overwrites one key of each shard
+ * ten times a second, with a grain that represents the writes of that interval. The write ledger does not track its
+ * writes.
  */
 import {
   type Bytes,
@@ -31,7 +32,7 @@ const GRAINS = 512;
 const SHARD_GRAINS_MIN = 64;
 /**
  * The longest time allowed for transferring one grain, a tiny value that represents many bytes. No data arrives until
- * the whole grain does, so a longer transfer would look like a dead replication link.
+ * the whole grain does, so a replica would mistake a longer transfer for a dead replication link.
  */
 const GRAIN_SECONDS_MAX = 4;
 const GRAIN_SECONDS_FROM_SOCKET = 0.5;

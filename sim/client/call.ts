@@ -1,6 +1,7 @@
 /**
  * One call of a client as the consistency checkers see it: the request, its key, the reply, and the times of both.
- * `sim/verify/consistency/keyHistories.ts` also converts the ledger's operations and readers' GETs to calls.
+ * `sim/verify/consistency/keyHistories.ts` also creates calls, from the writes that the write ledger tracks and from
+ * the GETs of reader clients.
  *
  * Invariant: `failed` means that Redis guarantees that the call was not executed. A call without a reply stays
  * `unknown`.
@@ -17,7 +18,7 @@ export type DataModel = 'register' | 'set' | 'queue' | 'counter' | 'lock';
  *
  * - `read`: returns the value or `null`, all members of a set, or all elements of a queue, head first.
  * - `write`: sets the value to the argument.
- * - `cas`: sets the value to the argument if there has been no write since the result was read.
+ * - `cas`: reads the value (the result), then sets it to the argument unless the key was written in between.
  * - `add`: adds the argument as a member.
  * - `push`: appends the argument.
  * - `pop`: returns the first element, or `null` if there was none.
@@ -42,7 +43,7 @@ export type CallKind =
 export type CallResult = Bytes | readonly Bytes[] | null;
 
 export interface Call {
-  /** The zero-based index in the history. */
+  /** The call's zero-based index in `History.calls`. */
   readonly index: number;
   readonly client: string;
   /** The number of the client connection used, starting at 1. 0 if the client had not connected yet. */
@@ -60,11 +61,11 @@ export interface Call {
    * The value that the call returned. For `cas`, it is the value read first, and is set before the outcome is known.
    */
   result: CallResult;
-  /** The event that delivered the reply. */
+  /** The ID of the trace event that delivered the reply. */
   completedBy: CauseId;
 }
 
-/** The request part of a call. All other fields are derived from it or from the reply. */
+/** The fields of a `Call` that describe the request. The other fields are filled in when the call is recorded. */
 export type CallRequest = Pick<Call, 'key' | 'model' | 'what' | 'argument'> & { readonly leaseMs?: number };
 
 const PADDING = /\.+$/;

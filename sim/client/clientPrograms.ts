@@ -14,7 +14,10 @@ import { type Recorder, isWriter, workloadClient } from './workload.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { RequestThinning } from './requestThinning.ts';
 
-/** Availability probes stop this long before the recovery phase ends, so that the nodes can converge. */
+/**
+ * Availability probes stop writing this long before the recovery phase ends, so that their last writes can reach all
+ * replicas.
+ */
 const QUIET_MS = 2000;
 
 export interface ClientProgram {
@@ -31,9 +34,12 @@ export interface ClientProgramContext {
   now(): number;
   /** The seed for the clients' random choices. */
   readonly seed?: number;
-  /** The request-skipping state of each client and probe that skips requests in quiet periods, by name. */
+  /**
+   * Some clients and probes skip requests while nothing is happening, to speed up the run. This maps the name of each
+   * to the object that decides which requests it skips.
+   */
   readonly paces?: ReadonlyMap<string, RequestThinning> | undefined;
-  /** Returns the offset within the first second at which a client starts. */
+  /** Returns how long a client waits before its first request. The delay is random, to stagger the clients. */
   phaseMs(client: ClientSpec): number;
 }
 
@@ -47,7 +53,7 @@ type Phases = Pick<ExpandedScenario, 'durationMs' | 'settlingMs'>;
 export const probesEndMicros = ({ durationMs, settlingMs }: Phases): number =>
   (durationMs + Math.max(0, settlingMs - QUIET_MS)) * MICROS_PER_MS;
 
-/** Creates the `Recorder` for clients that stop when the fault plan ends. */
+/** Creates a `Recorder` that makes its clients stop at the end of the workload phase (`durationMs`). */
 export const recorderOf = (phases: Phases, parts: Omit<Recorder, 'stopAtMicros'>): Recorder => ({
   ...parts,
   get stopAtMicros(): number {

@@ -2,7 +2,10 @@
 import { ErrorCounts } from './errorCounts.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-/** A gap between two replies counts as downtime only if it exceeds both this value and two of the client's periods. */
+/**
+ * A gap between two replies counts as downtime only if it is longer than this value, and also longer than twice the
+ * interval between the client's operations.
+ */
 const PAUSE_MS_MIN = 500;
 
 /** The names of client-side errors, which do not come from a server. */

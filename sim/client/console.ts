@@ -1,6 +1,6 @@
 /**
  * A console that sends commands to one server over its own connection and collects the replies. It is used to inspect a
- * disposable copy of a simulation. The commands of a plan go through `operator.ts` instead.
+ * disposable copy of a simulation. Commands that are part of a scenario's plan are sent by `operator.ts` instead.
  */
 import { type Host, type Reply, utf8 } from '../../engine/index.ts';
 import { authGreetings } from './greetings.ts';

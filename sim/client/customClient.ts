@@ -29,8 +29,8 @@ import { assertNotPromise } from './synchronous.ts';
 
 export interface OwnClientOptions {
   /**
-   * The server to connect to, in the format used for scenario clients: `{ sentinel: … }`, `{ cluster: … }` or `{
-   * server: 'host:port' }`. Default: the method that matches the deployment.
+   * How the client finds its server, in the format used for scenario clients: `{ sentinel: … }`, `{ cluster: … }` or
+   * `{ server: 'host:port' }`. Default: derived from the deployment, such as through its sentinels if it has any.
    */
   readonly to?: Locator;
   /** Request timeout in simulated ms. Default: 1000. */

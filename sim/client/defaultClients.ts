@@ -54,7 +54,7 @@ export const clusterLocator = (topology: Topology): Locator => {
   return password === undefined || password === null ? { cluster } : { cluster, password };
 };
 
-/** The number of keys of a default cluster client, so that it writes to all slot ranges. */
+/** The number of keys that a default cluster client uses. It needs many, so that its writes reach every shard. */
 const KEYS = 12;
 
 /**

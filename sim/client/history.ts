@@ -2,9 +2,10 @@
  * The history of client requests and their replies, which the write ledger and the checkers use.
  *
  * An operation is `ok` if it got a successful reply, `failed` if it got an error or was never sent, and `unknown` if
- * the connection was lost before the reply. Each writes a unique value (its token), which identifies it in replication
- * streams. Reads are stored separately, because they change nothing and the ledger does not need them. So are the calls
- * of workloads that the ledger does not track, which other checkers verify.
+ * the connection was lost before the reply. Each operation writes a unique value (its token), which identifies it in
+ * replication streams. Reads are stored separately, because they change nothing and the ledger does not need them.
+ * Workloads that the ledger does not track, such as queues and locks, are stored as calls. The consistency checkers
+ * verify those.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { assert } from '../../engine/core/errors.ts';
@@ -16,7 +17,7 @@ import { ClientRecord } from './clientRecord.ts';
 export type OperationOutcome = 'pending' | 'ok' | 'failed' | 'unknown';
 
 export interface Operation {
-  /** The zero-based index in the history. */
+  /** The operation's zero-based index in `History.operations`. */
   readonly index: number;
   readonly client: string;
   /**
@@ -32,13 +33,13 @@ export interface Operation {
   readonly invokedAt: Micros;
   completedAt: Micros | null;
   outcome: OperationOutcome;
-  /** The event that delivered the reply. */
+  /** The ID of the trace event that delivered the reply. */
   completedBy: CauseId;
   /** The reply to WAIT, or `null` if there is none. */
   acknowledgedBy: number | null;
   /** When the reply to WAIT arrived. */
   waitedAt?: Micros;
-  /** Whether the reply to WAITAOF counted the primary's own AOF. Absent without such a reply. */
+  /** Whether WAITAOF reported that the primary had fsynced the write to its own AOF. Absent without a WAITAOF reply. */
   isOnDisk?: boolean;
 }
 
@@ -73,7 +74,7 @@ export const formatToken = (token: Bytes): string => token.slice(0, TOKEN_SHOWN_
 export const describeOperation = ({ kind, key, token }: Operation): string =>
   kind === 'command' ? formatToken(token) : `${kind} ${key} ${formatToken(token)}`;
 
-/** The commands that a `commands` client has sent together. */
+/** A batch of commands that a client of the `commands` workload has sent together, such as one transaction. */
 export interface OpenCommands {
   /** When the commands were sent, in simulated microseconds. */
   readonly sentAt: number;
@@ -86,8 +87,8 @@ export interface OpenCommands {
 /** The requests of one application. Used to identify the request that a node has executed. */
 export interface AppRequestIndex {
   /**
-   * Looks up a request by the application's port and the request number on that connection. Returns `null` if it is not
-   * tracked.
+   * Looks up a request that a node has executed. `port` is the application's end of the connection, and `request` is
+   * the request's number on that connection. Returns `null` if the request is not tracked.
    */
   executed(port: number, request: number, argv: readonly Bytes[], cause: CauseId): Operation | null;
   /** Called when a proxy relays the connection from `port` to a data node. `server` is null if the node is unknown. */
@@ -107,7 +108,7 @@ export class History {
   readonly operations: Operation[] = [];
   readonly reads: Read[] = [];
   readonly calls: Call[] = [];
-  /** The members of `calls` that belong to the final read at the end of the run. */
+  /** The members of `calls` that were made to read the data back at the end of the run. */
   readonly finalReads: Set<Call> = new Set();
   /** Application requests, keyed by machine address. */
   readonly requests: Map<Bytes, AppRequestIndex> = new Map();

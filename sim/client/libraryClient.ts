@@ -3,8 +3,8 @@
  * abandons a request: requests wait while there is no connection, and those without a reply are resent on the next
  * connection, so they may be executed twice.
  *
- * `ioredis` stays with its primary until the connection breaks. `node-redis` subscribes to a sentinel, and sends
- * nothing between the primary's `+sdown` and the following `+switch-master`.
+ * `ioredis` stays connected to the old primary until the connection breaks. `node-redis` subscribes to a sentinel, and
+ * sends nothing between the primary's `+sdown` and the following `+switch-master`.
  */
 import { type Bytes, type Host, type Timer, ms } from '../../engine/index.ts';
 import type { ClientLibrary } from '../scenario.ts';

@@ -30,8 +30,8 @@ export const locatedClient = (
 };
 
 /**
- * Returns connection settings that look up the current primary. A one-time Sentinel lookup (`sentinelOnce`) becomes a
- * lookup on every connection, and the subscription to `+switch-master` is disabled.
+ * Returns a copy of a client's connection settings that never reuses a cached primary address. A one-time Sentinel
+ * lookup (`sentinelOnce`) becomes a lookup on every connection. The copy does not subscribe to `+switch-master`.
  */
 export const freshLocator = (locator: Locator): Locator => {
   const { password } = locator;

@@ -12,7 +12,7 @@ export class OperationClient implements ServerClient {
   private readonly timer: Timer | null;
   private error: string | null = null;
 
-  /** The connection for `key` is closed after `timeoutMs`. A timeout of 0 means none. */
+  /** If the operation takes longer than `timeoutMs`, the connection that serves `key` is closed. 0 means no timeout. */
   constructor(host: Host, client: ServerClient, key: Bytes, timeoutMs: number) {
     this.host = host;
     this.client = client;

@@ -1,6 +1,6 @@
 /**
- * Formats a built-in client's operation as the Redis command that it sent. Reports and traces store the workload's name
- * for it instead.
+ * Formats a built-in client's operation as the Redis command that it sent. Reports and traces store the operation under
+ * its workload's name, such as `setAdd` for SADD.
  */
 
 const COMMANDS: Readonly<Record<string, string>> = {
@@ -12,8 +12,8 @@ const COMMANDS: Readonly<Record<string, string>> = {
 };
 
 /**
- * `setAdd set:C1 C1:7` becomes `SADD set:C1 C1:7`, and an application's numbered request `1: set a b` becomes `SET a b`.
- * Anything else stays as it is, such as the read of a whole queue or set.
+ * Formats an operation as a Redis command: `setAdd set:C1 C1:7` becomes `SADD set:C1 C1:7`. An application's numbered
+ * request `1: set a b` becomes `SET a b`. Other text is unchanged, such as the read of a whole queue or set.
  */
 export const operationText = (operation: string): string =>
   /^\d+: /.test(operation)

@@ -1,6 +1,6 @@
 /**
- * The operator's client: sends one command of the plan to one server, over a new connection. It uses the simulated
- * network like any other client, so it can fail.
+ * The client that acts as a human operator: it sends one command of a scenario's plan to one server, over a new
+ * connection. It uses the simulated network like any other client, so it can fail.
  */
 import { type Bytes, ErrorReply, type Host, type Reply, Status } from '../../engine/index.ts';
 import { type Wording, phrase } from '../text/phrase.ts';
@@ -44,11 +44,11 @@ export class Operator {
   /**
    * Sends one command to a server. Must be called from within the event loop of the operator's simulated process.
    *
-   * `done` receives one line: the server's reply, or the reason why there is none. An error counts as a refusal. So
-   * does a missing reply, unless the command sends none on success.
+   * `done` receives one line: the server's reply, or the reason why there is none. `isRefused` is true after an error
+   * reply. It is also true if no reply came, except for commands that do not reply on success, such as SHUTDOWN.
    *
-   * `connectMs` is the time allowed for the command to reach the server; 0 waits for as long as the kernel retries. Use
-   * the return value to cancel the request, after which no reply is reported.
+   * `connectMs` is the time allowed for the command to reach the server; 0 waits for as long as the kernel retries.
+   * Returns a function that cancels the request, after which `done` is not called.
    */
   run(
     { address, port, password }: OperatedServer,

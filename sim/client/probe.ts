@@ -80,8 +80,8 @@ export interface ProbeRecord {
   readonly write: OutageTracker;
   readonly read: OutageTracker;
   /**
-   * The writes that were acknowledged in time, stored in columns because a long run has millions. `values` holds the
-   * numbers written.
+   * The probe's writes that were acknowledged before their timeout. They are stored as parallel arrays, because a long
+   * run has millions. `values` holds the numbers written.
    */
   readonly acknowledged: Readonly<Record<'values' | 'invokedAt' | 'completedAt', number[]>>;
 }

@@ -18,7 +18,10 @@ export const rateAt = ({ operationsPerSecond, rates = [] }: Rated, atMs: number)
   return rate;
 };
 
-/** Returns the delay from an operation at `atMs` to the next. It is shortened so as not to overshoot a rate change. */
+/**
+ * Returns the delay from an operation at `atMs` to the next. If the rate changes before then, the next operation is
+ * moved forward to the time of that change.
+ */
 export const periodMs = (spec: Rated, atMs: number): number => {
   if (spec.rates === undefined) return periodOf(spec.operationsPerSecond);
   const change = spec.rates.find((rate) => rate.atMs > atMs);

@@ -1,8 +1,8 @@
 /**
  * A reader client: sends GETs for the keys that `register` clients write, at a fixed rate, to its servers in turn, with
- * one connection each. A read that times out closes its connection. Without a connection, a read fails unsent and
- * starts a new connection attempt. With `readsFrom: 'replicas'`, the servers are the replicas that sentinels list, and
- * a read fails unsent only if none is connected.
+ * one connection each. A read that times out closes its connection. If there is no connection, the read fails without
+ * being sent, and the client tries to reconnect. With `readsFrom: 'replicas'`, the servers are the replicas that
+ * sentinels list, and a read fails in this way only if no replica is connected.
  *
  * The reader stays connected to a server that rejects a read, because it is meant to read from that particular server.
  */

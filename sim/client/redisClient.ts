@@ -62,8 +62,8 @@ export class RedisClient implements ConnectionHandlers {
   private generation = 0;
 
   /**
-   * `connectTimeoutMs` limits the time from `open` until all greetings are accepted. 0 waits for as long as the kernel
-   * retries.
+   * `greetings` are handshake commands, such as AUTH. `connectTimeoutMs` limits the time from `open` until all their
+   * replies are accepted. 0 waits for as long as the kernel retries.
    */
   constructor(
     host: ClientHost,

@@ -1,4 +1,4 @@
-/** The replication section of INFO, as hooks and operators read it. */
+/** Parses the replication section of INFO, for simulated preStop hooks and Kubernetes operators. */
 import { type Bytes, INFO_REPLICATION, type Reply, bytes, roleOfWord } from '../../engine/index.ts';
 
 /** A data node's role and replication links, as reported by INFO. */

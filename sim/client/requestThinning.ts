@@ -1,6 +1,6 @@
 /**
- * Decides which requests a simulated client skips while the deployment is undisturbed. `sim/run/thinning.ts` determines
- * when skipping is allowed.
+ * Decides which requests a simulated client skips while the deployment is undisturbed, to speed up the run.
+ * `sim/run/thinning.ts` determines when skipping is allowed.
  */
 import { MICROS_PER_SECOND } from '../../engine/core/units.ts';
 
@@ -8,7 +8,10 @@ import { MICROS_PER_SECOND } from '../../engine/core/units.ts';
 const FULL_RATE_MICROS = 1.5 * MICROS_PER_SECOND;
 
 export class RequestThinning {
-  /** Maps the time of the last request before a run of skipped requests to the time of the first request after it. */
+  /**
+   * The gaps that skipping has left. Each entry maps the time of the last request before a gap to the time of the first
+   * request after it.
+   */
   readonly pauses: Map<number, number> = new Map();
   /** The times of the skipped requests. */
   readonly leftOut: number[] = [];
@@ -27,7 +30,10 @@ export class RequestThinning {
     this.isCalm = isCalm;
   }
 
-  /** Returns whether to skip the request due now. `isServed` means that the client is connected and last succeeded. */
+  /**
+   * Returns whether to skip the request due now. `isServed` means that the client is connected and that its last
+   * request succeeded.
+   */
   skips(now: number, isServed: boolean): boolean {
     if (!isServed) this.lastFailedAt = now;
     this.wasSurprised ||= !isServed && this.isSampling;

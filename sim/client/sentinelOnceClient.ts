@@ -1,7 +1,7 @@
 /**
  * A client that misuses Sentinel: it asks for the primary once, at start-up, and never updates the address. After a
- * failover, that address may have no server, a replica that rejects writes, or an old primary without replicas whose
- * writes will be lost.
+ * failover, the server at that address may be down, or may be a replica that rejects writes. It may also still act as a
+ * primary, without replicas, so that its writes will be lost.
  */
 import type { Bytes, Host } from '../../engine/index.ts';
 import type { SentinelService } from '../topology/sentinelService.ts';

@@ -1,7 +1,7 @@
 /**
  * The interface of a client's connection to its server, however the server is located. Workloads, probes and readers
- * use it. This file has the simplest implementation: a fixed name, resolved on each attempt. `locate.ts` selects among
- * all of them.
+ * use it. This file has the simplest implementation: a fixed name, resolved on each attempt. `locate.ts` chooses the
+ * implementation for a client.
  */
 import { type Bytes, type Host, bytes } from '../../engine/index.ts';
 import {

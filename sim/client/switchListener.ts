@@ -1,7 +1,7 @@
 /**
- * Subscribes to one sentinel's `+switch-master` messages. If that sentinel disconnects or stops replying, it moves to
- * the next. Messages published in between are lost, so they only speed up a client, which must also find its primary
- * without them.
+ * Subscribes to one sentinel's `+switch-master` messages. If that sentinel disconnects or stops replying, the listener
+ * moves to the next sentinel, and misses the messages published in between. The messages therefore only help a client
+ * to switch sooner. The client must also be able to find its primary without them.
  *
  *   stopped --start--> listening --lost--> waiting --SENTINEL_RETRY_MS--> listening (to the next sentinel)
  *   listening, waiting --stop--> stopped
@@ -15,7 +15,7 @@ import { authGreetings, subscribeGreeting } from './greetings.ts';
 import { RedisClient, type ServerName, parseServerName } from './redisClient.ts';
 import { SENTINEL_RETRY_MS, SENTINEL_TIMEOUT_MS, readServer } from './sentinels.ts';
 
-/** The interval between PINGs to the subscribed sentinel, which must reply before the next is due. */
+/** The interval between PINGs to the subscribed sentinel. The sentinel must reply before the next PING is due. */
 export const LISTENER_PING_PERIOD_MS = 3000;
 
 const SWITCH: Bytes = bytes(SENTINEL_EVENT.switchPrimary);

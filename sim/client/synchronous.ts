@@ -1,4 +1,7 @@
-/** Rejects promises from custom code. A run is synchronous, so code after an `await` would run after the verdict. */
+/**
+ * Rejects promises from custom code. A run is synchronous, so code after an `await` would execute only once the run has
+ * ended.
+ */
 import { type Host, ScenarioError, said } from '../../engine/index.ts';
 
 export const isThenable = <Value>(value: Value | PromiseLike<Value>): value is PromiseLike<Value> =>

@@ -1,7 +1,8 @@
 /**
  * The client loop shared by all workloads. An open loop sends at a fixed rate, and a closed loop sends after the
- * previous reply. An operation that times out closes its connection. Without a connection, operations fail unsent, and
- * each starts a new connection attempt. The classes in `work/` decide what to send and interpret the replies.
+ * previous reply. An operation that times out closes its connection. If there is no connection, an operation fails
+ * without being sent, and the client tries to reconnect. The classes in `work/` decide what to send and interpret the
+ * replies.
  */
 import { type Bytes, type Host, ms } from '../../engine/index.ts';
 import { type ClientRecord, DISCONNECTED } from './clientRecord.ts';

@@ -1,6 +1,6 @@
 /**
  * Moves slots with Valkey's CLUSTER MIGRATESLOTS, and polls the source until the migration has finished. The nodes do
- * the work, so it continues if this program dies.
+ * the work, so the migration continues if this program dies.
  */
 import { type Reply } from '../../../engine/index.ts';
 import { type Wording, phrase } from '../../text/phrase.ts';

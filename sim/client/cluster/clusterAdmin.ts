@@ -2,8 +2,8 @@
  * Runs an operator's redis-cli cluster procedures on a Host. Each procedure is a script: a generator that yields steps
  * and receives their replies. A step is a command to one node over the network, or a pause.
  *
- * Invariant: steps run one at a time, and a script ends exactly once, with a message that gives its outcome. If its
- * process is killed, the cluster stays as the completed steps left it.
+ * Invariant: steps run one at a time, and a script ends exactly once, with a message that gives its outcome. If the
+ * process that runs a script is killed, the cluster stays as the completed steps left it.
  * Source: clusterManagerLoadInfoFromNode and CLUSTER_MANAGER_COMMAND in redis-cli.c of Redis 7.0, read for their
  * behaviour.
  */
@@ -186,7 +186,7 @@ export interface AdminClusterView {
   readonly agrees: boolean;
 }
 
-/** Asks one node for the members, and then each member for its own slots. */
+/** Reads the list of the cluster's nodes from the node `first`, and then asks each node for its own slots. */
 export function* loadCluster(first: Bytes): AdminScript<AdminClusterView | AdminFailure> {
   const reply = yield* ask(first, 'CLUSTER', 'NODES');
   if (reply instanceof AdminFailure) return reply;

@@ -5,9 +5,12 @@
  *   idle --open--> asking --slot map received--> open --close--> idle
  *   asking --no node has a slot map--> waiting --CLUSTER_RETRY_MS--> asking
  *
- *   request: waiting --connected--> sent --reply--> over          sent --connection lost--> over, without a reply
- *            sent --MOVED, ASK--> waiting (immediately)           sent --TRYAGAIN, CLUSTERDOWN, LOADING--> waiting (later)
- *            waiting --connection refused or lost--> waiting      waiting --CLUSTER_TRIES_MAX--> over, with the last error
+ *   request: waiting --connected--> sent --reply--> over
+ *            sent --connection lost--> over, without a reply
+ *            sent --MOVED, ASK--> waiting (immediately)
+ *            sent --TRYAGAIN, CLUSTERDOWN, LOADING--> waiting (later)
+ *            waiting --connection refused or lost--> waiting
+ *            waiting --CLUSTER_TRIES_MAX--> over, with the last error
  *
  * Invariant: a request ends once; a request that ends with an error was not executed.
  * Source: Redis Cluster specification, "MOVED Redirection", "ASK redirection". The limits are the defaults of ioredis.
@@ -28,9 +31,12 @@ import { type Greeting, RedisClient, type ReplyCallback, type ServerName, parseS
 import type { Sender, ServerClient, ServerClientEvents } from '../serverClient.ts';
 import { SlotMap, formatServerName } from './slotMap.ts';
 
-/** How often a request is sent, or postponed because no node is known for it, before the client gives up. */
+/**
+ * The maximum number of attempts for one request. An attempt also counts if the request could not be sent, because no
+ * node is known for its slot.
+ */
 export const CLUSTER_TRIES_MAX = 16;
-/** Pause before a request is repeated after a temporary error, and before the map is asked for again. */
+/** The delay before a request is retried after a temporary error, and before the slot map is fetched again. */
 export const CLUSTER_RETRY_MS = 100;
 
 const ASKING: Bytes = bytes('ASKING');
@@ -139,8 +145,8 @@ export class ClusterClient implements ServerClient {
   }
 
   /**
-   * Sends a command directly after the last request, following it to whichever node serves it. `answer` receives only
-   * this command's reply.
+   * Sends a command, such as WAIT, directly after the last request. If that request is redirected or retried, the
+   * command is sent again behind it. `answer` receives only this command's reply.
    */
   sendBehind(argv: readonly Bytes[], answer: ReplyCallback): void {
     const { last } = this;
@@ -289,7 +295,7 @@ export class ClusterClient implements ServerClient {
     });
   }
 
-  /** Updates the slot map after MOVED or CLUSTERDOWN, which mean that it has the wrong owner for the slot, or none. */
+  /** Updates the slot map after MOVED or CLUSTERDOWN. These errors mean that the map's entry for the slot is stale. */
   private learn({ slot }: Request, { text }: ErrorReply): void {
     const [word, , endpoint] = text.split(' ');
     const server = word === 'MOVED' ? parseServerName(endpoint ?? '') : null;

@@ -26,7 +26,7 @@ export interface ClusterCreation {
   readonly meetsAll?: boolean;
   /** Called when every node reports `cluster_state:ok`. */
   created(): void;
-  /** Called whenever creation has to wait, with a message that names a node that is not ready and its reply. */
+  /** Called whenever creation has to wait for a node. The message names that node and quotes its reply. */
   waits?(what: Phrase): void;
 }
 
@@ -142,8 +142,8 @@ class ClusterCreator {
   }
 
   /**
-   * Makes the primaries MEET every node again, to announce their slots. A node ignores the slots of a sender that it
-   * does not know yet, and may get no further message from it for several timeouts.
+   * Makes the primaries MEET every node again, to announce their slots. This is needed because a node ignores the slots
+   * in a message from an unknown sender. The sender's next message may not come for several node timeouts.
    */
   private announce(met: number): void {
     const { nodes, parts } = this.creation;

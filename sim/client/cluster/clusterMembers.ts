@@ -23,8 +23,8 @@ export interface ClusterNodeInfo {
 }
 
 /**
- * Parses a CLUSTER NODES reply. `queriedNode` is used as the replying node's address, which the node itself does not know
- * until it has met another.
+ * Parses a CLUSTER NODES reply. `queriedNode` is used as the replying node's address, because a node does not know its
+ * own address until it has met another node.
  */
 export const readMembers = (text: string, queriedNode: Bytes): readonly ClusterNodeInfo[] =>
   text

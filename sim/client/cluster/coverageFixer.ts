@@ -20,7 +20,10 @@ import { type MoveOptions, moveSlot } from './resharder.ts';
  */
 const SLOTS_A_SECOND = 1024;
 
-/** Makes a node the slot's owner, and bumps its epoch so that the others accept that. `closes` adds SETSLOT STABLE. */
+/**
+ * Makes a node the slot's owner, and bumps its config epoch so that the other nodes accept the new owner. If `closes`
+ * is set, also sends SETSLOT STABLE.
+ */
 export function* makeOwner(
   { place }: ClusterNodeInfo,
   slot: number,

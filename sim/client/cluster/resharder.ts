@@ -54,7 +54,8 @@ export interface SlotMove {
   readonly others: readonly ClusterNodeInfo[];
   /**
    * How the slot is migrated. `reshard` is a normal migration. `cold` transfers only the keys, without SETSLOT. `fixes`
-   * may also assign the target a slot that the source sees as unowned.
+   * is for `--cluster fix`: if MIGRATE fails and the source knows no owner of the slot, the slot is assigned to the
+   * target and MIGRATE is retried.
    */
   readonly mode: 'reshard' | 'fixes' | 'cold';
 }

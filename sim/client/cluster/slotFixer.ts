@@ -4,7 +4,8 @@
  *
  *   case 1  one node migrating, one importing: finish the migration
  *   case 2  some importing, none migrating: move all keys to the owner, and close the slot
- *   case 3  one migrating, several importing without keys: as case 1 if one is the target, else close everywhere
+ *   case 3  one migrating, several importing without keys: if the migration's target is among them, finish the
+ *           migration; otherwise close the slot on all these nodes
  *   case 4  one migrating, none importing: close the slot, if that node owns it or has no keys in it
  *
  * Every node with keys in the slot is a candidate owner. If there are several, the one with the most keys is first made
@@ -23,7 +24,7 @@ import { coverSlots, makeOwner, withMostKeys } from './coverageFixer.ts';
 import { type MoveOptions, moveSlot } from './resharder.ts';
 
 export interface SlotFix {
-  /** The first node to ask. */
+  /** The node from which the list of the cluster's nodes is read, as `address:port`. */
   readonly first: Bytes;
   readonly options: MoveOptions;
   /** Whether to continue if a primary is unreachable (`--cluster-fix-with-unreachable-masters`). */

@@ -21,7 +21,10 @@ export class SlotMap {
   private readonly host: Host;
   private readonly greetings: readonly Greeting[];
   private readonly seeds: readonly ServerName[];
-  /** For each slot: the index of its owner in `servers`. Whole ranges are set at once when the map is renewed. */
+  /**
+   * For each slot: the index of its owner in `servers`. A typed array lets a refresh fill a whole range of slots in one
+   * call.
+   */
   private readonly owners: Uint16Array = new Uint16Array(SLOTS);
   /** The slot owners that `owners` refers to. Index 0 is null, for slots without an owner. */
   private servers: (ServerName | null)[] = [null];

@@ -23,7 +23,9 @@ import {
 const SEPARATOR = ' ; ';
 const KEYS_DEFAULT = 2;
 const REPLIES_KEPT = 3;
-/** With `countsChanges`, one operation in this many is checked for whether it changed data. */
+/**
+ * If the client sets `countsChanges`, one operation in this many is wrapped in INFO calls to see if it changed data.
+ */
 const MEASURED_ONE_IN = 4;
 const CHOICES = 0x7fff_ffff;
 

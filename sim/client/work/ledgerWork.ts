@@ -62,8 +62,7 @@ class LedgerOperation implements WorkloadOperation {
     const argv = [bytes(kind === 'setAdd' ? 'SADD' : 'SET'), this.key, this.operation.token];
     if (ttlMs !== undefined) argv.push(bytes('PX'), bytes(String(ttlMs)));
     client.send(argv, (reply) => over(endOf(reply)));
-    // The server reads nothing more from this connection until WAIT is over, so later writes may run into their time
-    // limit.
+    // The server reads nothing more from this connection until WAIT is over, so later writes may time out.
     if (wait !== undefined) {
       const words = [...(wait.onDisk === true ? ['WAITAOF', 1] : ['WAIT']), wait.replicas, wait.timeoutMs];
       sendBehind(

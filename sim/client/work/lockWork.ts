@@ -1,7 +1,7 @@
 /**
  * The `lock` workload: acquires a lock with SET NX PX and a token, holds it, then releases it with WATCH, GET, MULTI,
- * DEL and EXEC. The client assumes that it holds the lock from the reply until it sends the release, or until its lease
- * expires by its own clock, counted from the request.
+ * DEL and EXEC. The client assumes that it holds the lock from the reply to SET until it sends the release or the lease
+ * expires. It measures the lease on its own clock, from the moment it sent SET.
  */
 import { type Bytes, type Reply, bytes } from '../../../engine/index.ts';
 import type { LockSpec } from '../../scenario.ts';

@@ -1,7 +1,7 @@
 /**
  * The `multiKey` workload: writes one value to all keys of a group, with MSET or MULTI, and reads them with MGET. The
- * checkers treat a group as one register. A read of differing values saw a partial write, and counts as a value that no
- * client wrote.
+ * consistency checkers treat a group as a single value (a register). If MGET returns differing values, it has seen a
+ * partial write. That result counts as a value that no client wrote.
  */
 import { type Bytes, type Reply, bytes } from '../../../engine/index.ts';
 import { type ServerClient, pinnedTo } from '../serverClient.ts';
@@ -79,7 +79,10 @@ const valuesOf = (reply: Reply): Bytes | null =>
     Array.isArray(reply) ? (reply as readonly Reply[]).map((item) => (typeof item === 'string' ? item : null)) : [],
   );
 
-/** The value if all keys have the same one; otherwise all values joined, which equals no written value. */
+/**
+ * Returns the value that all keys of a group share. If their values differ, returns them joined with ` + `, which
+ * matches no value that a client wrote.
+ */
 export const oneValue = (values: readonly (Bytes | null)[]): Bytes | null => {
   const [first = null] = values;
   return values.every((value) => value === first)

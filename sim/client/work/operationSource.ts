@@ -21,7 +21,10 @@ export interface Recorder {
   readonly seed?: number;
 }
 
-/** The outcome of an operation. `refused` means that it was not executed, and the server would reject the next too. */
+/**
+ * The outcome of an operation. `refused` means that it was not executed, and that the server would also reject the next
+ * operation, as after READONLY.
+ */
 export type OperationResult = 'ok' | 'failed' | 'refused' | 'unknown';
 
 /** One operation of a workload, ready to be sent. Its invocation has already been recorded. */
@@ -40,7 +43,10 @@ export interface OperationSource {
   skip?(): void;
 }
 
-/** Error codes that mean that nothing was executed, and that the server is the wrong one or cannot serve now. */
+/**
+ * Error codes after which the client should look for another server: nothing was executed, and this server is not the
+ * right one or cannot serve requests now.
+ */
 const REFUSALS: ReadonlySet<string> = new Set([
   'READONLY',
   'LOADING',

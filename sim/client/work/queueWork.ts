@@ -1,7 +1,7 @@
 /**
- * The `queue` workload: a producer pushes unique elements. A consumer takes them with LPOP or BLPOP, which lose an
- * element if the reply is lost, or with LMOVE to its own processing list. Elements found there after a lost reply are
- * redelivered, so delivery is at least once, not exactly once.
+ * The `queue` workload: a producer pushes unique elements. A consumer takes them with LPOP, BLPOP or LMOVE. With LPOP
+ * and BLPOP, an element is lost if the reply is lost. LMOVE moves the element to the consumer's own processing list,
+ * from which it is redelivered after a lost reply. LMOVE therefore delivers at least once, not exactly once.
  */
 import { type Bytes, type Reply, bytes } from '../../../engine/index.ts';
 import type { ClientSpec, QueueSpec } from '../../scenario.ts';
@@ -24,7 +24,9 @@ export class QueueWork implements OperationSource {
   private readonly takesBy: QueueSpec['takesBy'] | null;
   private readonly blockSeconds: Bytes;
   private sent = 0;
-  /** Whether a BLPOP or LMOVE consumer has an operation in progress. Such consumers run one at a time. */
+  /**
+   * Whether a BLPOP or LMOVE consumer has an operation in progress. Such a consumer runs only one operation at a time.
+   */
   private isBusy = false;
   /** The queues whose processing list may hold an element for this consumer, because a reply was lost. */
   private readonly inDoubt: Set<Bytes> = new Set();
