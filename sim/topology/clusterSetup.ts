@@ -18,7 +18,7 @@ import {
   passwordOf,
 } from './topology.ts';
 
-/** redis-cli refuses to create smaller clusters: they would have no majority after a failure. */
+/** The fewest primaries with which redis-cli creates a cluster. With fewer, one failure would leave no majority. */
 export const CLUSTER_PRIMARIES_MIN = 3;
 /** Redis's default for `cluster-node-timeout`. */
 const NODE_TIMEOUT_MS_DEFAULT = 15_000;
@@ -28,8 +28,9 @@ export const clusterRolesOf = ({ cluster }: Topology): readonly ClusterPart[] =>
   cluster === undefined ? [] : (cluster.parts ?? assignClusterRoles(cluster.create.length, cluster.replicas));
 
 /**
- * Adds explicit roles if cluster nodes share a machine, because redis-cli would otherwise reassign replicas. Throws
- * `ScenarioError` if the replicas could not authenticate with their primaries.
+ * Lists each node's role explicitly (`parts`) if cluster nodes share a machine. Without explicit roles, redis-cli would
+ * assign the replicas differently, to keep them off their primary's machine. Throws `ScenarioError` if the replicas
+ * could not authenticate with their primaries.
  */
 export const withClusterRoles = (cluster: ClusterSetup, processes: readonly ProcessSpec[]): ClusterSetup => {
   const withoutPrimaryAuth = processes.find(

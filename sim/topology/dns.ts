@@ -1,10 +1,10 @@
 /**
  * Topology data about DNS: caching, and the names of Docker containers.
  *
- * Docker's embedded DNS server knows a container's names only while it runs. It forwards a name that it does not know to
- * the host's resolver, which may take seconds to deny it. It does not forward from an internal network, nor a name
- * without a dot if the container sets `ndots`. Source: Docker, "Networking overview"; libnetwork's resolver, read for
- * its behaviour.
+ * Docker's embedded DNS server knows a container's names only while it runs. It forwards an unknown name to the host's
+ * resolver, which may take seconds to report that the name does not exist. Nothing is forwarded from an internal
+ * network. If the container sets `ndots`, names without a dot are not forwarded either. Source: Docker, "Networking
+ * overview"; libnetwork's resolver, read for its behaviour.
  */
 import { type ObjectField, list, object } from '../schema/field.ts';
 import { text, whole } from '../schema/parameters.ts';
@@ -28,7 +28,10 @@ const FORWARDED = ['all', 'dotted', 'none'] as const;
 export interface DockerDns {
   /** The names in the container's `/etc/hosts` (`extra_hosts`), which resolve without DNS. */
   readonly hosts?: readonly string[];
-  /** The unknown names that Docker forwards to the host's resolver; it denies others immediately. Default: `all`. */
+  /**
+   * Which unknown names Docker forwards to the host's resolver. Lookups of other unknown names fail immediately.
+   * Default: `all`.
+   */
   readonly forwards?: (typeof FORWARDED)[number];
 }
 
@@ -66,7 +69,10 @@ export const DOCKER_DNS: ObjectField = object<DockerDns>(
 export const resolverOf = ({ processes }: Topology, { machine }: ProcessSpec): DockerDns =>
   Object.assign({}, ...processes.filter((process) => process.machine === machine).map(({ dockerDns }) => dockerDns));
 
-/** Returns the names that resolve directly to a process's address. The other names of a pod are Services. */
+/**
+ * Returns the names that resolve directly to a process's address. For a pod, this excludes the names of Kubernetes
+ * Services.
+ */
 export const ownNamesOf = (
   { machines }: Topology,
   { name, aliases, machine, services = [] }: ProcessSpec,

@@ -26,7 +26,7 @@ export const lineOf = (
   start: DirectiveArgs,
 ): DirectiveArgs | undefined => directives.findLast((words) => beginsWith(words, start));
 
-/** Sets a directive. An existing directive is replaced in position, since some directives must precede others. */
+/** Sets a directive. An existing directive is replaced on the same line, since some directives must precede others. */
 export const withDirective = (process: ProcessSpec, start: DirectiveArgs, values: DirectiveArgs): ProcessSpec =>
   editLines(process, (lines) => {
     const index = lines.findLastIndex((words) => beginsWith(words, start));

@@ -113,7 +113,7 @@ const checkDistinct = (
 
 /**
  * Returns the machines that a topology implies without listing them: one for each process or proxy without a `machine`.
- * If it lists no machines at all, also those that its processes name.
+ * If the topology has no `machines` list, the result also includes every machine that a `machine` field names.
  */
 const impliedMachines = ({ machines, processes, proxies = [] }: WrittenTopology): readonly WrittenMachine[] => {
   const known = new Set((machines ?? []).map(({ name }) => name));
@@ -270,8 +270,8 @@ const monitorDirectives = (
   });
 
 /**
- * Validates a cluster setup. Nodes may share a machine only if their roles are explicit, because redis-cli would
- * otherwise reassign replicas.
+ * Validates a cluster setup. Nodes may share a machine only if `parts` lists their roles. Without that, redis-cli would
+ * assign the replicas differently, to keep them off their primary's machine.
  */
 const checkCluster = (
   cluster: ClusterSetup,

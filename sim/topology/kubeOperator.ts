@@ -29,7 +29,8 @@ export interface KubeOperator {
   /** The name of the operator's process and machine, which faults can target. */
   readonly name: string;
   /**
-   * The Service that selects the pods which the operator has labelled as primary. It is an alias of the first primary.
+   * The name of the Service that selects the pods which the operator has labelled as primary. It must be one of the
+   * initial primary's `aliases`.
    */
   readonly primaryService?: string;
   /**
@@ -148,8 +149,8 @@ const containerOf = (
   if (resource === 'RedisCluster') return { ...file, preStop: { failover: { script: 'cluster' } } };
   const entrypoint = { ask: null, waitForPrimaryMs: 0, follows: isFailover ? `127.0.0.1:${process.port}` : null };
   if (service === undefined || resource === 'RedisSentinel') return { ...file, entrypoint };
-  // The preStop hook knows only its own server's password, so it can log in to the sentinels only if theirs is the
-  // same.
+  // The preStop hook knows only its own server's password, so it can log in to the sentinels only if they have the same
+  // password.
   const { password } = service;
   const sentinelAccess = {
     sentinels: service.sentinels,

@@ -22,7 +22,7 @@ export interface LostFiles {
 
 /**
  * Returns the files lost in a restart or replacement, or null if all are kept. `keepsData` is true if the data is on a
- * persistent volume, which a new revision may have changed.
+ * persistent volume. It may differ from `spec.persistentData`, because an update can add or remove the volume.
  */
 export const lostFiles = (
   spec: ProcessSpec | null,

@@ -3,7 +3,8 @@
  * waits until they resolve, and replaces old addresses in nodes.conf. This lets a cluster survive when all its
  * containers change address simultaneously.
  *
- * Invariant: only the addresses recorded at this node's last start are replaced, not any that it has learnt since.
+ * Invariant: an address in nodes.conf is replaced only if the entrypoint recorded it at this node's last start.
+ * Addresses that the node has learnt since then are left unchanged.
  * Source: bitnami/containers, `librediscluster.sh` (redis_cluster_update_ips) and `libnet.sh` (wait_for_dns_lookup),
  * read for their behaviour.
  */
@@ -26,7 +27,7 @@ export interface EntrypointContainer {
   serverConf?(): Bytes | null;
   /** Resolves a container's name, or returns null. With `whileRunning`, only names of running containers resolve. */
   addressOf(name: string, whileRunning: boolean): Bytes | null;
-  /** Returns the given `host:port` endpoints to which a platform Service currently routes connections. */
+  /** Filters `host:port` endpoints, keeping those to which a Kubernetes Service currently routes connections. */
   routedEndpoints(endpoints: readonly string[]): readonly string[];
 }
 

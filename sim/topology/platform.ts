@@ -56,7 +56,10 @@ export interface HealthProbe {
   readonly everyMs: number;
   /** The timeout for all commands together. */
   readonly timeoutMs: number;
-  /** Number of consecutive failures after which the probe counts as failed. `successes` is the same for success. */
+  /**
+   * Number of consecutive failures after which the probe counts as failed. It counts as passed after `successes`
+   * consecutive successes.
+   */
   readonly failures: number;
   readonly successes: number;
 }
@@ -65,7 +68,7 @@ export interface HealthProbe {
 export const probeFailureDelayMs = ({ everyMs, timeoutMs, failures }: HealthProbe): number =>
   (failures - 1) * Math.max(everyMs, timeoutMs) + timeoutMs;
 
-/** The Kubernetes probes of a container. The others do not run until `startup` has succeeded. */
+/** The Kubernetes probes of a container. The liveness and readiness probes wait until `startup` has succeeded. */
 export interface HealthProbes {
   readonly startup?: HealthProbe;
   /** The liveness probe. A container that fails it is terminated and then restarted according to its restart policy. */
@@ -76,7 +79,7 @@ export interface HealthProbes {
   readonly readiness?: HealthProbe;
 }
 
-/** A hook that fails over to another server if the primary is in the container's pod. */
+/** A preStop hook that requests or awaits a Sentinel failover if the primary is in the pod that is being stopped. */
 export interface HandOver {
   /** The port of the sentinel in the same pod. `primaryName` is the name under which it monitors the primary. */
   readonly sentinelPort: number;
@@ -98,8 +101,8 @@ export interface HandOver {
   /** How long the hook sleeps after it has requested the failover and waited for it. */
   readonly lingerMs?: number;
   /**
-   * Whether the hook checks the role of its own server and waits for its demotion. Default: it relies on the sentinel's
-   * reply.
+   * Whether the hook checks the role of its own server and waits for its demotion. Default: the hook waits until the
+   * sentinel reports another primary.
    */
   readonly awaitsDemotion?: boolean;
 }
@@ -118,8 +121,8 @@ export interface Sidecar {
 export const FAILOVER_SCRIPTS = ['sleep', 'demotion', 'cluster'] as const;
 
 /**
- * The preStop hook of an operator's pod, which requests a failover if its server is a primary. It does not pause
- * writes.
+ * The preStop hook that a Kubernetes operator gives its pods. It requests a failover if the pod's server is a primary,
+ * and does not pause writes.
  */
 export interface FailoverHook {
   /**
@@ -128,7 +131,10 @@ export interface FailoverHook {
    * - `cluster`: CLUSTER FAILOVER on the most advanced replica.
    */
   readonly script: (typeof FAILOVER_SCRIPTS)[number];
-  /** The `host:port` of the sentinels behind the Service that the hook queries, with `primaryName` and `password`. */
+  /**
+   * The `host:port` of each sentinel behind the Service that the hook queries. `primaryName` is the name under which
+   * they monitor the primary, and `password` is their password.
+   */
   readonly sentinels?: readonly string[];
   readonly primaryName?: string;
   readonly password?: string;
@@ -158,7 +164,7 @@ export interface PodUpdate {
   readonly partition?: number;
   /** How many new pods may run in addition to the old ones. Default: 0, so that an old pod is terminated first. */
   readonly surgeMax?: number;
-  /** How many pods may be unavailable during a rolling update. Default: 0 with a surge, otherwise 1. */
+  /** How many pods may be unavailable during a rolling update. Default: 0 if `surgeMax` is above 0, otherwise 1. */
   readonly unavailableMax?: number;
   /** How long a new pod must be ready before the update continues. Default: 0. */
   readonly minReadyMs?: number;
@@ -166,7 +172,7 @@ export interface PodUpdate {
 
 /** The settings of a machine that is a Kubernetes pod. */
 export interface Pod {
-  /** The StatefulSet or Deployment that the pod belongs to. Ordinals follow the order of the machines. */
+  /** The StatefulSet or Deployment that the pod belongs to. Pods get their ordinals in the order of `machines`. */
   readonly set: string;
   /** The termination grace period of the pod's containers, including their hooks. */
   readonly graceMs: number;
@@ -182,7 +188,7 @@ export interface Pod {
    * host.
    */
   readonly mayShare?: boolean;
-  /** Whether the pod can run only on its host, so that `check` does not drain its node. */
+  /** Whether the pod can run on only one Kubernetes node. If so, `faultline check` does not drain that node. */
   readonly isPinned?: boolean;
   /** Whether the pod exists only after a scale-up, or as an extra pod of a rolling update (`maxSurge`). */
   readonly isSpare?: boolean;
@@ -196,11 +202,17 @@ export interface Pod {
   readonly isOrdered?: boolean;
   /** How long the pod stays on a lost node before it is evicted (`tolerationSeconds`). Default: five minutes. */
   readonly toleratesMs?: number;
-  /** Whether the pod's volume attaches to one node at a time, so that no replacement starts while that node is lost. */
+  /**
+   * Whether the pod's volume attaches to only one Kubernetes node at a time. If so, no replacement pod starts while the
+   * pod's node is unreachable.
+   */
   readonly holdsVolume?: boolean;
 }
 
-/** The time without heartbeats after which a node is lost and its pods are not ready (`node-monitor-grace-period`). */
+/**
+ * The time without heartbeats after which Kubernetes considers a node lost, and marks its pods as not ready
+ * (`node-monitor-grace-period`).
+ */
 export const NODE_LOST_MS = 50_000;
 const TOLERATES_MS_DEFAULT = 300_000;
 

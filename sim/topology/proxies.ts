@@ -24,7 +24,7 @@ export const serversAt = (
   return processes.filter((process) => process.port === port && matchingMachines.has(process.machine));
 };
 
-/** Returns the backends behind the port on which the proxy accepts writes. */
+/** Returns the HAProxy backends that can receive connections made to the proxy's write port (`port`). */
 export const writeBackendsOf = ({ directives, port }: ProcessSpec): readonly Section[] => {
   const config = readProxyConfig(directives);
   return config.frontends

@@ -1,4 +1,7 @@
-/** Validates messages from an untrusted file. They are only ever displayed, and their size and depth are bounded. */
+/**
+ * Validates translatable messages (`Phrase`) from an untrusted file. They are only ever displayed, and their size and
+ * depth are bounded.
+ */
 import type { Phrase } from '../text/phrase.ts';
 import { ANYTHING, TEXT, entries, record } from '../schema/stored.ts';
 import { readAs } from '../schema/readField.ts';

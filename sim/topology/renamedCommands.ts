@@ -14,7 +14,7 @@ const FAILOVER_COMMANDS: readonly string[] = [
 
 export interface RenamedCommand {
   readonly command: string;
-  /** The command's new name, which is a secret. Empty if the command is disabled. */
+  /** The command's new name, which must be treated as a secret. Empty if the command is disabled. */
   readonly to: string;
   readonly nodes: readonly ProcessSpec[];
 }

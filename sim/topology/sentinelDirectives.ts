@@ -80,8 +80,8 @@ export const monitoredServer = (directives: Directives): { readonly host: string
 };
 
 /**
- * Points `sentinel monitor` at `host:port`. If a `known-replica` line has that address, the line gets the old primary's
- * address instead.
+ * Points `sentinel monitor` at `host:port`. If that server was listed as a `known-replica`, the old primary takes its
+ * place in that line.
  */
 export const withMonitored = (directives: Directives, host: string, port: number): Directives => {
   const old = monitoredServer(directives);

@@ -1,6 +1,6 @@
 /**
  * Finds the addresses of a deployment's sentinels and the primary names that they monitor, for use by clients. Both are
- * read from the directives, so imported and built deployments work alike.
+ * read from the directives, so this works for deployments imported from files as well as for those built in code.
  */
 import { type ProcessSpec, type Topology, passwordOf } from './topology.ts';
 

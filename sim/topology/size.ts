@@ -1,4 +1,4 @@
-/** The declared size of a deployment, the speeds of its machines, and the times that follow from them. */
+/** The declared dataset size of a deployment, the speeds of its machines, and the save and sync times they imply. */
 import { BYTES_PER_MIB, MS_PER_SECOND } from '../../engine/core/units.ts';
 import { copiedBytes } from '../../engine/index.ts';
 import { clusterRolesOf } from './clusterSetup.ts';

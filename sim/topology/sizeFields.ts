@@ -13,7 +13,10 @@ import {
 import { number, text, whole } from '../schema/parameters.ts';
 import { type DatasetSize, SPEED_NAMES, type SpeedName } from './size.ts';
 
-/** A number of bytes, or of bytes a second, or a text such as `20GB` or `30MB/s`. A GB is 1024 MB, as in Redis. */
+/**
+ * A size or a rate: either a number (bytes, or bytes per second) or a string such as `20GB` or `30MB/s`. A GB is 1024
+ * MB, as in Redis.
+ */
 export type Amount = number | string;
 
 /** A dataset size and write rate; see `DatasetSize`. */
@@ -131,7 +134,10 @@ const SIZE_FIELDS: FieldDescriptions<WrittenSize> = {
   speeds: object('Speeds', 'the network, disk and CPU speeds of each server, each as a rate such as 200MB/s', SPEEDS),
 };
 
-/** The schema of a size whose missing fields come from elsewhere, such as INFO. It leaves amounts unparsed. */
+/**
+ * The schema of a dataset size in which every field is optional, because another source, such as a server's INFO
+ * output, supplies the rest. Amounts such as `20GB` are left unparsed.
+ */
 export const PARTIAL_SIZE: ObjectField = object<Partial<WrittenSize>>('Size', 'the dataset size and write rate', {
   ...SIZE_FIELDS,
   data: DATA,

@@ -1,7 +1,7 @@
 /**
  * Adds spare pods, which do not exist at the start of a run, each with its own name, address and ID. They are used when
- * a set is scaled up, and when a Deployment starts a new pod while the old one still exists (in a rolling update or
- * after an eviction).
+ * a StatefulSet or Deployment is scaled up, and when a Deployment starts a new pod while the old one still exists (in a
+ * rolling update or after an eviction).
  *
  * Source: Kubernetes, "StatefulSets: ordinal index", "Scale a StatefulSet" and "Deployments: max surge".
  */
@@ -14,8 +14,8 @@ import { allProcesses } from './proxies.ts';
 import { without } from './editProcess.ts';
 
 /**
- * Adds `count` pods that a later scale-up of `set` can start. Changes nothing if the set has no pods, or if their names
- * do not end in a number, as `redis-2` does.
+ * Adds `count` pods that a later scale-up of `set` can start. The existing pods must have numbered names, such as
+ * `redis-2`. If they do not, or if the set has no pods, nothing is added.
  */
 export const withSparePods = (topology: Topology, set: string, count: number): Topology => {
   const pods = topology.machines.filter(({ pod }) => pod?.set === set);
@@ -135,7 +135,7 @@ const copyProcess = (process: ProcessSpec, from: MachineSpec, to: MachineSpec): 
     aliases: aliases.map(renamed),
     origin: renamed(process.origin),
     directives: directivesIn(process, to, renamed),
-    // When the new pod asks for the primary at startup, it also asks the sentinel of the original pod.
+    // At startup, the new pod asks sentinels for the primary. Add the sentinel of the copied pod to that list.
     ...(entrypoint === undefined || ask === null
       ? {}
       : {
@@ -147,7 +147,10 @@ const copyProcess = (process: ProcessSpec, from: MachineSpec, to: MachineSpec): 
   };
 };
 
-/** Returns the `host:port` of this pod's sentinel, in the form that the other sentinels have: DNS name or address. */
+/**
+ * Returns the `host:port` of this pod's sentinel. The host is a DNS name or an IP address, whichever the given list of
+ * other sentinels uses.
+ */
 const sentinelEndpointIn = ({ name, address }: MachineSpec, [other = '']: readonly string[]): string => {
   const [host = '', port = ''] = other.split(':');
   return `${isAddress(host) ? address : name + host.slice(host.indexOf('.'))}:${port}`;

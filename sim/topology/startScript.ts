@@ -37,7 +37,7 @@ export type ImageShell = (typeof IMAGE_SHELLS)[number];
 
 /** A container that runs a script. */
 export interface ScriptContainer {
-  /** The key of the container's command in the deployment file, for use in messages. */
+  /** The key under which the deployment file defines the container's command, for use in messages. */
   readonly key: string;
   readonly command: readonly string[];
   /** The image's `/bin/sh`. Absent if the image is unknown. */
@@ -91,7 +91,7 @@ export interface StartScript {
   /** The container's host name. `fullName` also includes the domain. */
   readonly ownName: string;
   readonly fullName: string;
-  /** The server that the image's own entrypoint starts. */
+  /** The server program that the image's own entrypoint starts, such as `redis-server`. */
   readonly program: string;
   /** The path of the server's data directory. */
   readonly dataPath: string;
@@ -115,7 +115,8 @@ export const addressToken = (name: string): string => `<faultline:address:${name
 export const ADDRESS_TOKEN: RegExp = /<faultline:address:([^>]+)>/g;
 
 /**
- * Returns the placeholder for a password. Scripts treat it as text; it is substituted only when it reaches a server.
+ * Returns the placeholder for a password. Scripts handle the placeholder as ordinary text. The real password replaces
+ * it only in what a script passes to a server.
  */
 export const secretToken = (index: number): string => `FaultlineSecret${index}X`;
 

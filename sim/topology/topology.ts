@@ -12,7 +12,7 @@ import type { HealthProbes, Pod, PreStop, RestartDelays, Sidecar, Wrapper } from
 import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT } from './sentinelDirectives.ts';
 import type { StartScript } from './startScript.ts';
 
-/** The version of a process that does not set `version`. */
+/** The Redis version that is simulated for a process that does not set `version`. */
 export const VERSION_DEFAULT: VersionName = 'redis-7.0';
 
 /** A machine or pod, with its own power, clock, disk and address. */
@@ -85,13 +85,16 @@ export interface AskSentinels {
   readonly service?: AskedService;
   /** The data nodes that are asked for their role if no sentinel replies. The first primary among them is used. */
   readonly servers?: AskedServers;
-  /** Whether a data node keeps the role of its last start if it learns of no primary. */
+  /** Whether a data node keeps the role in its existing configuration file if the entrypoint finds no primary. */
   readonly keepsRole?: boolean;
-  /** How long a data node that the sentinels report as the primary waits for them to promote a healthy replica. */
+  /**
+   * How long the entrypoint waits for a failover to a healthy replica if the sentinels still report the restarting node
+   * as the primary.
+   */
   readonly failoverWaitMs?: number;
   /**
-   * Run the init script of the chart redis-ha instead, which forces a failover if the primary does not reply. It runs once
-   * for a pod, and has its own attempts and pauses.
+   * Whether the entrypoint is the init script of the redis-ha Helm chart, which forces a failover if the primary does
+   * not reply. The script runs once per pod, and has its own retry counts and pauses.
    */
   readonly forcesFailover?: boolean;
 }
@@ -127,8 +130,8 @@ export interface Entrypoint {
   readonly nodes?: NodeNames;
   /**
    * The primary that a data node replicates from after a restart, as `host:port`, or `null` for none. Use it when the
-   * primary in `directives` represents a one-off command, such as one sent by an operator. Default: the primary in
-   * `directives`.
+   * `replicaof` in `directives` is not really in the node's configuration, but represents a REPLICAOF command that was
+   * sent once, such as by a Kubernetes operator. Default: the primary in `directives`.
    */
   readonly follows?: string | null;
   /** The user's own start script. It replaces the other fields and `configFile`. */
@@ -175,7 +178,10 @@ export interface ProcessSpec {
   readonly persistentData: boolean;
   /** The data directory, if it is not on a persistent volume. By default, it survives restarts and reboots. */
   readonly dataDirectory?: DataDirectory;
-  /** When a cluster node loses its nodes.conf: at each restart, with its container or pod, or never. Default: with its data. */
+  /**
+   * When a cluster node loses its nodes.conf: at every restart, only when its container or pod is replaced, or never.
+   * Default: whenever the node loses its data.
+   */
   readonly nodesFileLostAt?: 'restart' | 'replacement' | 'never';
   /**
    * Whether this is the main process of a container, which stops when the process exits. If absent or `false`, a child
@@ -190,7 +196,10 @@ export interface ProcessSpec {
   readonly origin: string;
   /** The Redis or Valkey version. A plan action can change it. Default: Redis 7.0. */
   readonly version?: VersionName;
-  /** Whether this sentinel looks a name up only once, as before Redis 6.2. It applies while it runs as `redis-6.2`. */
+  /**
+   * Whether this sentinel resolves each hostname only once, as versions before Redis 6.2 do. This applies only while
+   * the sentinel's version is `redis-6.2`.
+   */
   readonly resolvesOnce?: boolean;
   /** The container's memory limit, in bytes. A server that exceeds it is killed. Default: no limit. */
   readonly memoryBytesMax?: number;
@@ -200,10 +209,11 @@ export interface ProcessSpec {
   readonly preStop?: PreStop;
   readonly sidecar?: Sidecar;
   /**
-   * The time between SIGTERM and SIGKILL when the container is stopped (`stop_grace_period`). Pods use `Pod.graceMs`.
+   * The time between SIGTERM and SIGKILL when the container is stopped (`stop_grace_period`). In a pod, it overrides
+   * `Pod.graceMs`.
    */
   readonly graceMs?: number;
-  /** The aliases that are platform services. They route to the pod only while it is ready. */
+  /** The names in `aliases` that are Kubernetes Services. They route to the pod only while it is ready. */
   readonly services?: readonly string[];
   /** The definition that takes effect when the process's container or pod is next replaced. Default: no change. */
   readonly next?: Revision;
@@ -224,12 +234,12 @@ export interface SubstitutedImage {
   readonly version: VersionName;
 }
 
-/** The changed definition of a process. */
+/** The new settings that a process gets when its container or pod is replaced, as in a rolling update. */
 export interface Revision extends Pick<
   ProcessSpec,
   'directives' | 'entrypoint' | 'configFile' | 'persistentData' | 'wrapper'
 > {
-  /** Whether the first container with this definition has an empty data directory, such as a new volume. */
+  /** Whether the first container with these settings starts with an empty data directory, as on a new volume. */
   readonly startsEmpty: boolean;
 }
 
@@ -258,8 +268,8 @@ export interface SlotRange {
 }
 
 /**
- * A service that the importer ignored but that may run Redis. Nodes or sentinels that seem to be missing from the
- * deployment may therefore exist.
+ * A service that the importer ignored but that may run Redis. If the imported deployment seems to lack a data node or a
+ * sentinel, this service may be it.
  */
 export interface LeftOut {
   readonly name: string;
@@ -360,20 +370,24 @@ export interface Topology {
   readonly chartAssumed?: 'chart' | 'version';
   /**
    * Machines that are containers of one Compose project and have no specified host. Runs treat each as a separate host.
-   * `check` also takes down all those in a zone together, as a single Docker host.
+   * `faultline check` also tests a fault in which those in one zone go down together, as if they shared one Docker
+   * host.
    */
   readonly unplaced?: readonly string[];
   /**
    * Whether the servers accept only clients on their own machine. If so, `check` never separates clients from servers.
    */
   readonly isLocal?: boolean;
-  /** Whether a Compose project publishes a server on all interfaces of its host, or keeps all in its networks. */
+  /**
+   * Whether a Compose project publishes a data node's port on all interfaces of its host (`published`) or does not
+   * (`internal`).
+   */
   readonly exposure?: 'published' | 'internal';
   /** The ports at which an application alongside the deployment reaches servers as `localhost`. */
   readonly published?: readonly PublishedPort[];
   /**
-   * Notes on the model that apply to any file: the simulated Redis version and how it differs from the version of the
-   * images.
+   * General notes for the user that are not about a particular input file, such as how the simulated Redis version
+   * differs from the version of the images.
    */
   readonly notes?: readonly string[];
   /** Localisable forms of the name, warnings and notes, keyed by their English text. */

@@ -2,8 +2,8 @@
  * Validates and expands the proxies of a scenario file. A proxy that has only a name forwards connections to the data
  * node that reports `role:master`.
  *
- * Invariant: a haproxy.cfg line that cannot be simulated is rejected, because for a scenario file there is no warning
- * that would show that it was ignored.
+ * Invariant: a haproxy.cfg line that cannot be simulated is rejected. Reading a scenario file produces no warnings, so
+ * the user would not notice if the line were ignored.
  */
 import { type Role, roleWord } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
