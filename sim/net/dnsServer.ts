@@ -31,7 +31,7 @@ export class DnsServer {
   silences = 0;
   /** The TTL that the topology sets, or `null`. */
   readonly ttlMicros: number | null;
-  /** Extra delay for the answer that a name does not exist. */
+  /** The extra time that a lookup takes if the name does not exist. */
   readonly unknownNameMicros: number;
   /** Names whose connections are spread over their addresses at random, as by a Service. */
   readonly balanced: Set<string> = new Set();
@@ -49,7 +49,10 @@ export class DnsServer {
     this.unknownNameMicros = unknownNameMs * MICROS_PER_MS;
   }
 
-  /** Leaves the address that `withdrawn` returns out of the answers for a name. `find` still returns it. */
+  /**
+   * Hides an address from lookups of `name`, as while a container is stopped. `withdrawn` is called for each answer,
+   * and returns the address to hide, or null. `find` still returns the hidden address.
+   */
   withdrawWhile(name: Bytes, withdrawn: () => Bytes | null): void {
     this.withdrawals.set(name, [...(this.withdrawals.get(name) ?? []), withdrawn]);
   }
@@ -131,7 +134,7 @@ export class DnsServer {
   }
 }
 
-/** Whether a lookup of this name waits for the host's resolver while no container has the name. */
+/** Whether Docker forwards a lookup of this name to the host's resolver when no running container has the name. */
 export const isForwarded = ({ hosts = [], forwards = 'all' }: DockerDns, name: string): boolean =>
   !hosts.includes(name) && (forwards === 'all' || (forwards === 'dotted' && name.includes('.')));
 

@@ -36,8 +36,8 @@ import { FIN, Segment } from './segment.ts';
 import type { SimSocket } from './simSocket.ts';
 
 /**
- * The offset in the connection's random number sequence for retransmissions, so that they do not reuse the numbers of
- * first sends.
+ * Retransmissions take their random latency and loss from this offset in the connection's random sequence, so that they
+ * do not reuse the values of first transmissions.
  */
 const RETRANSMIT_DRAWS = 0x20000000;
 const HASTEN_DRAWS = 0x28000000;
@@ -60,9 +60,15 @@ export class Flow {
   private fresh: Bytes = EMPTY;
   private readonly pending: ChunkList = new ChunkList();
   private unread = 0;
-  /** The time from which ballast (simulated data volume) takes space and time. Infinity if no size is declared. */
+  /**
+   * The time from which ballast (simulated data volume) takes up buffer space and transmission time. Infinity if the
+   * scenario declares no dataset size.
+   */
   private readonly ballastFrom: number;
-  /** The bytes of ballast (simulated data volume) in `fresh` and `pending`. `unreadBallast` has those in `unread`. */
+  /**
+   * The bytes of ballast (simulated data volume) that are written but not yet sent. `unreadBallast` counts those that
+   * are sent but not yet read.
+   */
   private queuedBallast = 0;
   private unreadBallast = 0;
   /** Bytes that were delivered but whose acknowledgement was lost. */
@@ -292,7 +298,10 @@ export class Flow {
     return RECEIVE_BUFFER_BYTES - this.unread - this.unreadBallast;
   }
 
-  /** Frees the window space of a sent chunk. Ballast (simulated data volume) sent during the warm-up took none. */
+  /**
+   * Frees the space that a sent chunk took up in the receive window. Ballast (simulated data volume) that was sent
+   * during the warm-up took up no space, so the count is kept from going below zero.
+   */
   private release(chunk: Bytes): void {
     this.unread -= chunk.length;
     if (this.unreadBallast > 0) this.unreadBallast = Math.max(0, this.unreadBallast - this.ballastSpace(chunk));
@@ -308,8 +317,8 @@ export class Flow {
   }
 
   /**
-   * Returns the transmission time of `chunk`. The declared data size that it represents counts only while a fault
-   * limits the bandwidth.
+   * Returns the transmission time of `chunk`. If the chunk has placeholders for a large dataset, their simulated size
+   * is added only while a fault limits the link's bandwidth.
    */
   private lineMicros(chunk: Bytes): number {
     const isLimited = this.unreadBallast > 0 && this.link.bandwidthBytesPerMs < BANDWIDTH_BYTES_PER_MS;
@@ -362,7 +371,9 @@ export class Flow {
     this.kernel.schedule(segment, micros(this.lastArrival));
   }
 
-  /** A lost segment blocks all segments sent after it. */
+  /**
+   * Handles a segment that cannot be delivered. All later segments are merged into it, and are retransmitted with it.
+   */
   private stallAtArrival(segment: Segment, reason: string): void {
     for (let behind = this.firstOnWire; behind !== null; behind = behind.next) {
       this.kernel.cancel(behind);
@@ -442,7 +453,7 @@ export class Flow {
     this.kernel.schedule(this.windowUpdate, micros(at));
   }
 
-  /** Sends a RST to `target`. It is never retransmitted. `way` is the stream in the same direction. */
+  /** Sends a RST to `target`. The RST is never retransmitted. `way` is the stream that flows towards `target`. */
   private sendReset(target: SimSocket, way: Flow, departure: Micros): void {
     if (this.link.cuts > 0) return this.observeDrop(0, 'rst');
     const latency = this.link.latencyMicros(nextDraw(this.draws, RESET_DRAW));

@@ -32,8 +32,8 @@ export const SYN_LINEAR_RETRIES = 4;
 export const SYN_RETRIES_MAX: number = SYN_LINEAR_RETRIES + 6;
 
 /**
- * Keepalive: unanswered probes until the connection is given up. They are a third of the idle time apart, as Redis sets
- * it.
+ * The number of unanswered keepalive probes after which a connection times out. As in Redis, the interval between
+ * probes is a third of the keepalive idle time.
  */
 export const KEEPALIVE_PROBES_MAX = 3;
 

@@ -39,7 +39,7 @@ export class NetStack {
   readonly card: Bandwidth | null;
   address: Bytes;
   isUp = true;
-  /** Number of power losses. Segments of connections opened before the last one get a RST. */
+  /** Number of power losses. The machine replies with a RST on connections opened before the last power loss. */
   boot = 0;
   /** Open sockets, in creation order. */
   readonly sockets: Set<SimSocket> = new Set();
@@ -139,7 +139,7 @@ export class NetStack {
     return socket;
   }
 
-  /** Returns the open connections that the owner's program knows about. */
+  /** Returns the open connections of a process, excluding those that it has not accepted yet. */
   openConnections(owner: Owner): readonly SimSocket[] {
     return [...this.sockets].filter((socket) => socket.owner === owner && socket.isOpen);
   }

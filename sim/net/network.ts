@@ -1,8 +1,8 @@
 /**
  * The simulated network: the machines' network stacks, the links between them, DNS and link faults.
  *
- * Every fault returns, or takes, the function that ends it. So overlapping faults can be ended one by one, in any
- * order.
+ * Each lasting fault returns an object with a method that ends it, such as `heal` or `undo`. Overlapping faults can
+ * therefore be ended one by one, in any order.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { ScenarioError, assert } from '../../engine/core/errors.ts';

@@ -28,7 +28,10 @@ export interface Owner {
    * Returns whether a child process also holds the connection. If so, the peer sees it close only when the child exits.
    */
   isHeldByChild(socket: SimSocket): boolean;
-  /** Whether, after a read, other pending work runs before the process sees that the connection has closed. */
+  /**
+   * Whether the process handles a connection's close in a later event loop iteration than its last data, so that other
+   * pending work runs in between.
+   */
   readonly defersClose: boolean;
   /** Marks the socket to be flushed when the current event loop iteration ends. */
   touch(socket: SimSocket): void;

@@ -1,4 +1,4 @@
-/** A TCP segment in flight, which is also the event of its arrival. */
+/** A TCP segment in flight. The same object is the simulation event that fires when the segment arrives. */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import type { TraceDetail } from '../time/traceEvent.ts';
 import { KIND } from '../time/kinds.ts';

@@ -2,7 +2,8 @@
  * One end of a connection, as its kernel and its program see it.
  *
  *     opening --(SYN answered)--> open --(close, reset, exit)--> closed        no callback follows
- *        |                         +---(FIN read, RST, gave up)--> closed       onClose was called; a peer that waits for it gets a FIN
+ *        |                         +---(FIN read, RST, gave up)--> closed       onClose was called; a peer that has
+ *        |                                                                      half-closed gets a FIN in return
  *        +--(refused, timeout, cancel)--> closed                               `opened` got the error
  *
  * As on Linux, a lost connection (RST or timeout) still delivers the data that arrived earlier, and accepts no more. If
@@ -11,9 +12,9 @@
  * If a child process also holds the socket, `close` only detaches the program. The peer sees the connection close when
  * the child exits.
  *
- * Invariant: callbacks run only in a turn of the owner, data is delivered before the close that follows it, and no
- * callback runs after `closed`. Data that arrives while the owner is busy, paused or not reading waits in the receive
- * buffer.
+ * Invariant: callbacks run only in the event loop of the owning process, data is delivered before the close that
+ * follows it, and no callback runs after `closed`. Data that arrives while the process is busy, paused or not reading
+ * waits in the receive buffer.
  */
 import { type Bytes, EMPTY, join } from '../../engine/core/bytes.ts';
 import { type CauseId, MICROS_PER_MS, type Micros, type Ms, NO_CAUSE, micros } from '../../engine/core/units.ts';

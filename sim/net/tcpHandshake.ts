@@ -18,8 +18,8 @@ import { SimSocket } from './simSocket.ts';
 
 const ROUTER_MICROS = 200;
 /**
- * The offset in the connection's random number sequence for SYNs, so that they do not reuse the numbers of data
- * segments.
+ * SYNs take their random latency and loss from this offset in the connection's random sequence, so that they do not
+ * reuse the values of data segments.
  */
 const SYN_DRAWS = 0x10000000;
 const ANSWER_DRAWS = 0x11000000;
@@ -27,8 +27,8 @@ const ANSWER_DRAWS = 0x11000000;
 export class TcpHandshake {
   readonly socket: SimSocket;
   /**
-   * Identifies the connection for random values. Derived from the source, the destination address and the number of
-   * earlier connections to it.
+   * The number that seeds this connection's random latency and loss. It is derived from the connecting process's name,
+   * the destination address, and how often the process has connected to that address before.
    */
   readonly connection: number;
   private readonly keepAliveMicros: number;
