@@ -1,9 +1,9 @@
 /**
  * The disk of one machine: its data directories, the time that syncs take, the kernel's write-back, and faults.
  *
- * One sync runs after the other. A write to a file that is being synced waits for the end of the sync, as the kernel
- * locks those pages. Faults are plain fields that a plan sets and clears (`sim/fault/diskKinds.ts`). A stuck disk
- * finishes its syncs, in their order, when it is no longer stuck.
+ * Only one sync runs at a time. A write to a file that is being synced waits for the end of the sync, as the kernel
+ * locks those pages. Faults are plain fields that a plan sets and clears (`sim/fault/diskKinds.ts`). While the disk
+ * hangs, no sync completes. Waiting syncs complete in order when it recovers.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { hashText, mix32 } from '../../engine/core/hash.ts';
@@ -80,7 +80,7 @@ export class Disk {
   private freeAt = 0;
   private stuckSyncs: SimEvent[] = [];
   private stuckWaiters: (() => void)[] = [];
-  /** Number of power losses. Syncs started before the last one never complete. */
+  /** Number of power losses. Syncs started before the last power loss never complete. */
   boot = 0;
 
   constructor(kernel: Kernel, node: number, name: string) {
@@ -258,7 +258,10 @@ export class Disk {
     return true;
   }
 
-  /** Schedules the first periodic write-back at or after `from`. Each boot has a random phase. */
+  /**
+   * Schedules the first periodic write-back at or after `from`. The period's offset is random, and changes with each
+   * boot.
+   */
   private writeBackFrom(from: number): void {
     const phase = mix32(drawHash(this.kernel.seedLanes, this.hash, 0, this.boot)) >>> 0;
     const wait = (WRITE_BACK_PERIOD_MICROS - ((from + phase) % WRITE_BACK_PERIOD_MICROS)) % WRITE_BACK_PERIOD_MICROS;

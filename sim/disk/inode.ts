@@ -27,7 +27,10 @@ export class Inode {
   /** Number of syncs in progress. `syncEndsAt` is when the last of them completes, unless the disk hangs. */
   syncsRunning = 0;
   syncEndsAt = 0;
-  /** End offsets of the non-durable writes, oldest first, each with its disk-wide sequence number. */
+  /**
+   * The writes that are not durable yet, oldest first. Each has its end offset in this file, and its sequence number
+   * among all writes to the disk.
+   */
   pending: { readonly end: number; readonly order: number }[] = [];
   private unwritten: Range[] = [];
 

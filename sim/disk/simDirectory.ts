@@ -2,9 +2,9 @@
  * The entries of one data directory, both as programs see them and as they would be on disk after a power loss.
  *
  * Directory changes are kept in order, like a journal, until the directory is synced or the kernel writes back. A power
- * loss keeps a random prefix of them: an unsynced rename can be undone, but only together with all later changes.
- * Written bytes also keep their order across files, so a prefix of all unsynced writes survives. As in journalling file
- * systems, syncing a new file also makes its creation durable, but not a rename.
+ * loss keeps these changes up to a random point: an unsynced rename can be undone, but only together with all later
+ * changes. Unsynced writes are also ordered, across all files, and also survive up to a random point. As in journalling
+ * file systems, syncing a new file also makes its creation durable, but not a rename.
  */
 import { type Bytes, EMPTY, bytes, compare } from '../../engine/core/bytes.ts';
 import { hashText } from '../../engine/core/hash.ts';
@@ -152,7 +152,8 @@ export class SimDirectory {
   }
 
   /**
-   * Applies a power loss. If `hasLied` is set (fsync was ignored), a rename does not flush the file's contents either.
+   * Applies a power loss. A surviving rename over an existing file normally makes the renamed file's contents durable.
+   * That does not happen if `hasLied` is set, which means that the disk ignores fsync.
    */
   losePower(random: RandomStream, isOutOfOrder: boolean, undoesNames = false, hasLied = false): void {
     // Consume this random number even if `undoesNames` makes it unnecessary, so that later random values stay the same.
