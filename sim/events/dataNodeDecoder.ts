@@ -37,7 +37,9 @@ interface NodeState {
   /** The node's last cluster node ID. `hasId` is whether it has reported one since it last started. */
   id: string | null;
   hasId: boolean;
-  /** The output buffer overflow of a replica that this node is about to disconnect, if any. */
+  /**
+   * Set when a replica's output buffer has overflowed, until this node disconnects the replica and so identifies it.
+   */
   overflow: Overflow | null;
 }
 

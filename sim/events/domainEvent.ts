@@ -1,10 +1,11 @@
 /**
  * Domain events: what servers do in a failover, in the terms of Redis's own logs. Explanations, failover reports,
- * interactive runs and the web UI read them. Invariants read the engine's instrumentation events instead, to stay
- * independent.
+ * interactive runs and the web UI read them. Invariants read the engine's raw instrumentation events instead, so that
+ * their verdicts do not depend on this decoding.
  *
- * These types do not depend on the engine. Real servers log most of the events, but not rejected requests, obstacles to
- * a failover, redirections, slot assignments or whether they started empty.
+ * These types do not depend on the engine. Most of the events can also be read from the logs of real servers. Those
+ * logs do not show rejected requests, obstacles to a failover, redirections, slot assignments, or whether a server
+ * started empty.
  */
 import type { Phrase } from '../text/phrase.ts';
 
@@ -89,8 +90,8 @@ type DetectionEventBody = EventPeer &
   );
 
 /**
- * Failover events. The peer is the primary being replaced, except in `selected` (the chosen replica) and `announced`
- * (the new primary).
+ * Failover events. The node in `other` and `address` is the primary being replaced, except in `selected` (the chosen
+ * replica) and `announced` (the new primary).
  */
 type FailoverEventBody =
   | { readonly kind: 'voted'; readonly epoch: number; readonly voter: string; readonly candidate: string }
@@ -157,7 +158,7 @@ export interface Origin {
   /** The process that acted. */
   readonly node: string;
   readonly atMs: number;
-  /** The number of the record from which the event was decoded. */
+  /** The ID of the trace record from which the event was decoded, or the line number if it was read from a log. */
   readonly event: number;
 }
 

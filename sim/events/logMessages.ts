@@ -146,8 +146,9 @@ const anyOf = (entries: typeof ENTRIES): RegExp =>
   new RegExp(anchored(entries.map(([, source]) => source).join('|')).source.replace(CAPTURE, '(?:'));
 
 /**
- * Matches any known message, which most log lines are not. `GROUPS` then identifies it in two levels of tests, which is
- * faster than trying ninety patterns in turn.
+ * Matches any known message, so that the many other log lines are ruled out in one test. `GROUPS` identifies a known
+ * message in two steps: first its group of ten patterns, then its pattern. That is faster than trying about ninety
+ * patterns in turn.
  */
 const ANY: RegExp = anyOf(ENTRIES);
 const GROUPS: readonly (readonly [RegExp, readonly (readonly [MessageName, RegExp])[]])[] = Array.from(

@@ -57,7 +57,7 @@ export class NoteDecoder {
     this.emit(origin, [{ ...rest, ...this.peerAt(instance) }]);
   }
 
-  /** Emits a proxy's routing change. `endpoints` lists the addresses of the servers that may get its next connection. */
+  /** Emits a proxy's routing change. `endpoints` lists the servers that may get its next connection. */
   routed(origin: Origin, endpoints: Bytes | null): void {
     const servers = (endpoints?.split(BETWEEN_SERVERS) ?? []).map((endpoint) => this.peerAt(endpoint as Bytes).other);
     this.emit(origin, [{ kind: 'routed', servers }]);

@@ -3,7 +3,7 @@ import { type Bytes, INSTANCE_WORD, type Note, SENTINEL_EVENT, type SentinelNote
 import { elected, voted } from './dataNodeDecoder.ts';
 import type { DomainEventBody, EventPeer } from './domainEvent.ts';
 
-/** Maps the sentinel events that carry no data except their instance to domain event kinds. */
+/** The domain event kind for each sentinel event whose only data is the server that it concerns. */
 export const PLAIN_EVENTS: Readonly<
   Record<string, 'agreementEnded' | 'noGoodReplica' | 'timedOut' | 'switched' | 'failoverEnded'>
 > = {
@@ -79,7 +79,8 @@ export class SentinelDecoder {
   }
 
   private ofEvent(watch: Watch, { event, instance, detail, tally }: SentinelNote): DomainEventBody | null {
-    // Keep using the primary's process name even if it no longer has the address that the sentinel monitors.
+    // If the primary's process has moved to another address, the monitored address matches no process. Keep using the
+    // process name that was found for it earlier.
     const peer = (): EventPeer => {
       const found = instance === null ? UNKNOWN_PEER : this.peerAt(instance);
       const isOwn = instance === null || (found.other === instance && watch.primary?.address === instance);
