@@ -1,11 +1,12 @@
 /**
- * The reconcile loop of OT-CONTAINER-KIT's RedisCluster. Every 10 s, and when a pod changes, it reads CLUSTER NODES of
- * the first leader, once all pods are ready. It introduces failed nodes at the current address of their pod, and sends
- * CLUSTER REPLICATE to replicas that have failed or lost their link. It never forgets a node, so it does nothing more
- * once a pod has rejoined with a new ID.
+ * The reconcile loop of OT-CONTAINER-KIT's RedisCluster. A pass runs every 10 s, and when a pod changes. If all pods
+ * are ready, the operator reads CLUSTER NODES from the first pod. It sends CLUSTER MEET with the current pod address of
+ * each failed node, and sends CLUSTER REPLICATE to replicas that have failed or lost their link. It never sends CLUSTER
+ * FORGET. Once a pod has rejoined with a new ID, the cluster therefore lists more nodes than there are pods, and the
+ * operator does nothing more.
  *
- * Source, read for its behaviour and not run: OT-CONTAINER-KIT/redis-operator at 5dd04e17, the controller `rediscluster`
- * and `k8sutils/redis.go`.
+ * Source, read for its behaviour and not run: OT-CONTAINER-KIT/redis-operator at 5dd04e17, the controller
+ * `rediscluster` and `k8sutils/redis.go`.
  */
 import { said } from '../../engine/core/said.ts';
 import { type AdminScript, sleepFor, textOf } from '../client/cluster/clusterAdmin.ts';
@@ -58,7 +59,10 @@ function* membersOf(first: ListedPod): AdminScript<readonly ClusterNodeInfo[]> {
   return readMembers(textOf(yield* send(first, 'CLUSTER', 'NODES')).replaceAll('fail?', 'fail'), first.place);
 }
 
-/** Finds a cluster node's pod. The operator uses the announced host name, which servers before Redis 7 do not have. */
+/**
+ * Finds a cluster node's pod. The operator matches by the node's announced host name, so it finds no pod for servers
+ * before Redis 7, which announce none.
+ */
 const podOf = (managed: ManagedResource, { place }: ClusterNodeInfo): ListedPod | undefined =>
   managed
     .list('redis')

@@ -2,13 +2,13 @@
  * The reconcile loop of a RedisFailover. Every 30 s:
  *
  * 1. It stops if a pod is pending or terminating, or if several servers are primaries.
- * 2. Without a primary it promotes the oldest pod, whatever data that has, if the sentinels cannot elect one.
+ * 2. If there is no primary and the sentinels cannot elect one, it promotes the oldest pod, regardless of its data.
  * 3. It sets the role labels, attaches the replicas and applies the settings.
  * 4. If all replicas are in sync, it deletes one outdated pod, the primary last.
- * 5. It points the sentinels at the primary, and resets those whose counts are wrong.
+ * 5. It points the sentinels at the primary, and resets those that count the wrong number of replicas or sentinels.
  *
- * Source, read for its behaviour and not run: spotahome/redis-operator at 632aa3da, `checker.go`, `service/check.go` and
- * `service/heal.go`.
+ * Source, read for its behaviour and not run: spotahome/redis-operator at 632aa3da, `checker.go`, `service/check.go`
+ * and `service/heal.go`.
  */
 import { type Said, said } from '../../engine/core/said.ts';
 import type { AdminScript } from '../client/cluster/clusterAdmin.ts';
@@ -89,7 +89,10 @@ function* promoteAndLabel(managed: ManagedResource, pod: ListedPod, why: Said): 
   return true;
 }
 
-/** Returns whether no pod replicates from a wrong address. Sets the role labels up to the first pod that does. */
+/**
+ * Returns whether every replica replicates from `primary`. Also sets each pod's role label, but stops after the first
+ * pod that replicates from another address.
+ */
 function* allReplicateFrom(
   managed: ManagedResource,
   nodes: readonly ListedPod[],

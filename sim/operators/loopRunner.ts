@@ -42,8 +42,8 @@ export class LoopRunner {
   private watched: string | undefined;
   private retryMs = RETRY_MS_MIN;
   /**
-   * The start of the last reconcile pass, in simulated microseconds, if it found nothing to do. Infinity if no pass is
-   * scheduled.
+   * When the last reconcile pass began, in simulated microseconds, provided that the pass found nothing to do.
+   * -Infinity if the loop is not idle, and Infinity if no pass is scheduled.
    */
   private idleSince = -Infinity;
 

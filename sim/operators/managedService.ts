@@ -6,8 +6,9 @@
  *     interrupted --that node is a working primary again--> serving
  *     interrupted --the delay is over, and the most advanced reachable node is promoted--> serving
  *
- * If no node is reachable after the delay, the controller restarts the endpoint's node. While serving, it restarts
- * nodes that have been down for the delay, and makes all other nodes replicas of the endpoint's node.
+ * If no node is reachable after the delay, the controller restarts the endpoint's node. In the state `serving`, it
+ * restarts nodes that have been down for as long as the delay, and makes all other nodes replicas of the endpoint's
+ * node.
  *
  * Invariant: the endpoint moves no sooner than the delay after an interruption began.
  */
@@ -115,7 +116,10 @@ export class ManagedService {
     if (nowMs >= dueMs && !(isHandingOver && this.isReachable(served))) this.replace();
   }
 
-  /** Returns the time of a change that was just detected: the time of a recent plan step, or else now. */
+  /**
+   * Returns when the endpoint went down or came back, for a change that this poll has detected. If a plan step has just
+   * run, it is assumed to be the cause, and its time is returned. Otherwise the result is the current time.
+   */
   private changedMs(): number {
     const stepMs = this.world.changedAt() / MICROS_PER_MS;
     const last = this.interruptions.at(-1);

@@ -57,7 +57,8 @@ export interface Loop {
   /** Whether the loop runs no pass until something changes. */
   readonly isIdleAtFirst?: boolean;
   /**
-   * Whether passes begin at a fixed rate. If not, the delay counts from a pass's end, and errors are retried sooner.
+   * Whether passes begin at a fixed rate. If not, `afterMs` counts from the end of a pass, and a failed pass is retried
+   * with exponential backoff.
    */
   readonly hasFixedRate?: boolean;
 }
@@ -73,7 +74,7 @@ export class ManagedResource {
   recordedPrimary: string;
   private readonly servers: readonly Server[];
   private readonly record: ActionRecorder;
-  /** The names of the primary's Service. */
+  /** The DNS names of the Service that selects the pods labelled as primary. */
   private readonly labelled: readonly string[];
 
   constructor(operator: KubeOperator, pods: Pods, servers: readonly Server[], record: ActionRecorder) {

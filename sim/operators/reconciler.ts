@@ -1,8 +1,9 @@
 /**
  * A Kubernetes operator in a run: the program of its process, and the record of what it did.
  *
- * Invariant: a deployment begins as its operator has set it up, and the first pass falls at a random point of the
- * period. After a restart the operator waits for its leader lease, and then makes a pass of every loop.
+ * Invariant: a run begins with the deployment already set up by its operator. The first reconcile pass comes at a
+ * random point of the reconcile interval. A restarted operator waits for its old leader lease to expire, and then runs
+ * one pass of every loop.
  */
 import type { Host } from '../../engine/index.ts';
 import { type Said, said } from '../../engine/core/said.ts';

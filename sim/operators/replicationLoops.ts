@@ -1,14 +1,15 @@
 /**
  * The reconcile loops of OT-CONTAINER-KIT's RedisReplication and RedisSentinel. The operator never promotes a replica:
- * every server starts as a primary, and it makes all but one of them replicas.
+ * every server starts as a primary, and the operator makes all but one of them replicas.
  *
- * | it finds                                      | it does                                                          |
- * |-----------------------------------------------|------------------------------------------------------------------|
- * | embedded sentinels, and a pod is not ready    | nothing                                                          |
- * | a server's pod is not ready                   | only labels                                                      |
- * | several primaries                             | keeps the first with a connected replica                         |
- * | only primaries                                | keeps the last recorded one, even if it is empty; or by offset   |
- * | a primary without replicas, and no sentinels  | attaches all others to it                                        |
+ * What a pass of a RedisReplication does depends on what the operator finds:
+ *
+ * - The resource has embedded sentinels, and any pod is not ready: it does nothing.
+ * - A server's pod is not ready: it only updates the role labels.
+ * - Several servers are primaries: it keeps the first one that has a connected replica.
+ * - All servers are primaries: it keeps the primary recorded in the resource's status, even if that server is empty. If
+ *   none is recorded, it keeps the server with the highest replication offset.
+ * - The only primary has no replicas, and there are no embedded sentinels: it attaches all other servers to it.
  *
  * A RedisSentinel is not reconciled periodically. After a change of its pods or of the RedisReplication, the operator
  * waits for the servers, and then resets every sentinel.

@@ -18,7 +18,8 @@ export const primaryNameOf = (sentinel: ListedPod): string => optionOf(sentinel,
 
 /**
  * Makes the sentinel monitor the primary, unless it already does. The sentinel forgets its epoch, settings, replicas
- * and peers. Without a primary, it rejects the empty address and is left monitoring nothing.
+ * and peers. If `primary` is undefined, the operator sends an empty address. The sentinel rejects that, and is left
+ * monitoring nothing.
  */
 export function* monitor(
   managed: ManagedResource,

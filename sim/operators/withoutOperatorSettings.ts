@@ -1,6 +1,7 @@
 /**
  * Derives the configuration with which an operator-managed server restarts. The topology's directives include the
- * operator's changes. A restarted server has only those of the image and the ConfigMap, until the next reconcile pass.
+ * operator's changes. A restarted server has only the directives of the image and the ConfigMap, until the next
+ * reconcile pass.
  *
  * Source, read for its behaviour and not run: `generator.go` of spotahome/redis-operator; `bootstrap/sentinel` of
  * OT-CONTAINER-KIT/redis-operator.
@@ -23,7 +24,7 @@ export const withoutOperatorSettings = (
   if (spec.kind === 'redis') {
     const lines = applied.map((words) => words.join(' '));
     const texts = spec.directives.map((words) => words.join(' '));
-    // Only the last identical line is the operator's. An earlier copy comes from the image.
+    // If a line appears several times, only the last copy is the operator's. Earlier copies come from the image.
     const isApplied = (text: string, index: number): boolean =>
       lines.includes(text) && texts.lastIndexOf(text) === index;
     return { ...spec, directives: spec.directives.filter((words, index) => !isApplied(words.join(' '), index)) };
