@@ -1,7 +1,7 @@
 /**
- * A backend: chooses the server for a new connection. The first `use-server` rule that matches and whose server is UP
- * decides. Otherwise connections are balanced over all servers that are UP, even if several claim to be the primary.
- * Backup servers count only while no other is UP.
+ * An HAProxy backend, which chooses the server for a new connection. It follows the first `use-server` rule that
+ * matches and whose server is UP. Otherwise connections are balanced over all servers that are UP, even if several
+ * claim to be the primary. Backup servers are used only while no other server is UP.
  *
  * Source: HAProxy 2.6 configuration manual, "balance", "use-server", "backup", "nbsrv" and "srv_is_up".
  */

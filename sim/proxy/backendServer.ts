@@ -4,7 +4,7 @@
  *     UP --`fall` failed checks in a row--> DOWN --`rise` passed checks in a row--> UP
  *
  * Invariant: at startup, and when its name resolves again, a server is UP, and its first failed check takes it DOWN.
- * The interval counts from the end of the previous check.
+ * The check interval counts from the end of the previous check.
  * DOWN leaves established sessions alone, unless `on-marked-down` is set.
  *
  * Source: HAProxy 2.6 configuration manual, "check", "inter", "rise" and "fall"; `test/realtime/haproxy.test.ts`.
@@ -18,7 +18,10 @@ export class BackendServer {
   readonly sessions: Set<{ close(): void }> = new Set();
   /** The server's IP address, or null if its name does not resolve. */
   address: Bytes | null = null;
-  /** The sequence number of the backend's last choice of this server. `streak` counts its consecutive choices. */
+  /**
+   * The server's round-robin state. `streak` counts the connections that it has received in its current turn, up to its
+   * weight. `chosenAt` is the sequence number of its last completed turn.
+   */
   chosenAt = 0;
   streak = 0;
   private readonly host: Host;

@@ -87,7 +87,10 @@ const OPTIONS: ReadonlyMap<string, (value: string) => Change> = new Map<string, 
   ['maxconn', (value) => (isAmple(value) ? {} : null)],
 ]);
 
-/** Server options that have no effect in the simulation. A connection uses TLS if its server does. */
+/**
+ * Server options that have no effect in the simulation. This includes the TLS options, because a simulated connection
+ * uses TLS whenever its server does.
+ */
 const HARMLESS_FLAG = /^(?:(?:no-)?(?:check-)?ssl|tfo|non-stick|(?:no|force)-(?:ssl|tls)[\w-]+)$/;
 const HARMLESS_OPTION =
   /^(?:id|cookie|minconn|maxqueue|verify|verifyhost|ca-file|crt|(?:check-)?sni|ciphers|ciphersuites|ssl-m(?:in|ax)-ver|resolve-prefer|pool-[\w-]+)$/;
@@ -138,7 +141,10 @@ export const checkStep = ([action, ...words]: readonly string[]): CheckStep | nu
 
 const CHOICES_MAX = 4;
 
-/** Compiles a regular expression only if it is fast: at most one repetition, not of a group, and few alternatives. */
+/**
+ * Compiles a regular expression, or returns null if matching it could be slow. It may have only a few alternatives and
+ * at most one repetition (`*`, `+` or `{}`), which must not repeat a group.
+ */
 const simplePattern = (text: string): RegExp | null => {
   const plain = text.replace(/\\[^\d]/g, 'x');
   const times = (signs: RegExp): number => plain.match(signs)?.length ?? 0;

@@ -2,8 +2,8 @@
  * HAProxy in TCP mode, as a program on the Host. It knows nothing of Redis: health checks decide which servers get new
  * connections.
  *
- * The proxy reports, in an instrumentation event of the kind `belief`, which servers may get the next connection to its
- * write port.
+ * The proxy reports which servers may get the next connection to its write port. It does so with an instrumentation
+ * event of the kind `belief`.
  */
 import {
   type Bytes,

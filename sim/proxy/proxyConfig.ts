@@ -9,7 +9,10 @@ export type CheckStep =
       readonly kind: 'expect';
       readonly pattern: string | RegExp;
       readonly isNegated: boolean;
-      /** The number of bytes after which a mismatch is final. If null, it is final only when the server closes. */
+      /**
+       * The number of reply bytes after which the step stops waiting for the pattern (`min-recv`). If null, the step
+       * waits until the server closes the connection.
+       */
       readonly bytesMin: number | null;
     };
 

@@ -2,7 +2,7 @@
  * Reads the lines of haproxy.cfg.
  *
  * Invariant: each line is modelled, known to have no effect on Redis connections, or reported as not modelled. Nothing
- * is thrown; the caller decides what a report means.
+ * is thrown: the caller decides whether a line that is not modelled is a warning or an error.
  *
  * Source: HAProxy 2.6 configuration manual, "Proxies" and "Server IP address resolution using DNS".
  */
@@ -28,7 +28,7 @@ export interface ParsedProxyLine {
   readonly section: Section | null;
   /** The line's tokens that are modelled and have an effect. Empty if there are none. */
   readonly kept: Words;
-  /** The keywords that are not modelled, or whose values are not. Never a value, which may be a secret. */
+  /** The keywords that are not modelled, or that have an unsupported value. Values are omitted: they may be secrets. */
   readonly unmodelled: Words;
 }
 
@@ -149,7 +149,8 @@ const joinedSends = (lines: readonly Words[]): readonly Words[] => {
 };
 
 /**
- * Returns the `defaults` section named by `from`, or else the latest. `defaults` itself inherits only through `from`.
+ * Returns the `defaults` section that a new section inherits from: the one named by `from NAME` in its header, or else
+ * the latest one. A `defaults` section inherits only if its header has `from NAME`.
  */
 const inherited = (sections: readonly Section[], words: Words): Section | undefined => {
   const from = words.at(-2) === 'from' ? words.at(-1) : undefined;
@@ -232,7 +233,10 @@ const optionOf = (name: string | undefined, isOn: boolean): Partial<Section> | n
     : null;
 };
 
-/** Returns the number of tokens before the options of a server line. The last of them is the address, if it has one. */
+/**
+ * Returns the number of tokens before the options of a server line. For `server` and `server-template`, the last of
+ * these tokens is the address.
+ */
 export const serverWords = (keyword: string | undefined): number =>
   keyword === 'server' ? 3 : keyword === 'server-template' ? 4 : 1;
 

@@ -1,6 +1,6 @@
 /**
- * Gives the servers of a backend their addresses. Without `resolvers`, a name is resolved once, at startup: a server that
- * gets another address later stays DOWN.
+ * Gives the servers of a backend their addresses. Without `resolvers`, a name is resolved once, at startup. A server
+ * that gets another address later then stays DOWN.
  *
  * Source: HAProxy 2.6 configuration manual, "init-addr" and "Server IP address resolution using DNS".
  */
