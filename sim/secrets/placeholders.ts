@@ -1,6 +1,6 @@
 /**
- * Replaces the passwords of a deployment with placeholders when it is loaded, so that nothing made from it can contain
- * them.
+ * Replaces the passwords of a deployment with placeholders when it is loaded, so that no report, trace or saved file
+ * can contain the passwords.
  *
  * Invariant: a placeholder depends only on the order in which passwords first appear. Two passwords share a placeholder
  * exactly if they are equal. The real values stay in `topology.redacted`, which is a `Map` so that it reaches worker
@@ -35,7 +35,10 @@ export class Placeholders {
     for (const [placeholder, password] of real) this.bind(placeholder, password);
   }
 
-  /** Continues the placeholder numbering of a running scenario or topology. Its plain-text passwords stay unchanged. */
+  /**
+   * Creates a mapping that starts with the topology's existing placeholders. Passwords that `whole` (the topology or
+   * its scenario) still has in plain text are never replaced.
+   */
   static of(topology: Topology, whole: object = topology): Placeholders {
     return new Placeholders(realPasswords(topology), passwordsOf(whole));
   }

@@ -3,9 +3,13 @@
  *
  * Invariant: a secret that could be an ordinary word or number is replaced only where the text calls it a password.
  *
- *   distinctive   12 characters or more, or 8 with different kinds    everywhere, also URL-encoded, escaped, in Base64 and in hex
- *   word-like     shorter                                              as a whole word, and its encodings as whole words
- *   weak          common, a name in the deployment, or very short      after `requirepass`, `password=`, `AUTH` and the like
+ * Where a secret is replaced depends on its strength:
+ *
+ * - `distinctive`: 12 characters or more, or at least 8 that mix letters with other characters. It is replaced
+ *   everywhere, also when URL-encoded, escaped, in Base64 or in hex.
+ * - `word`: shorter than that. The secret and its encodings are replaced only as whole words.
+ * - `weak`: a common word, a name in the deployment, or very short. It is replaced only after `requirepass`,
+ *   `password=`, `AUTH` and the like.
  */
 import { bytes, isBytes, toHex, utf8 } from '../../engine/core/bytes.ts';
 import type { Phrase } from '../../engine/core/message.ts';
@@ -40,7 +44,8 @@ const WORD_BEFORE = /(?<!%[0-9A-Fa-f]?|\\)\w$|\w[./-]$/;
 const WORD_AFTER = /^(?:\w|[./-]\w)/;
 
 /**
- * The minimum lengths at which parts of a secret are recognised: one of its lines, or its start in a truncated quote.
+ * The minimum length at which one line of a multi-line secret is redacted on its own. `START_LENGTH_MIN` is the minimum
+ * length at which the start of a secret is redacted in a truncated quote.
  */
 const LINE_LENGTH_MIN = 16;
 const START_LENGTH_MIN = 6;
@@ -48,8 +53,8 @@ const START_LENGTH_MIN = 6;
 type Strength = 'distinctive' | 'word' | 'weak';
 
 /**
- * Returns the names of a deployment's servers. In free text, a password that equals a name is indistinguishable from
- * it.
+ * Returns the names of a deployment's servers. A `Redactor` needs them, because in free text it cannot tell a server's
+ * name from a password that is spelled the same.
  */
 export const namesIn = ({ processes, proxies = [] }: Topology): readonly string[] =>
   [...processes, ...proxies].flatMap(({ name, machine, aliases }) => [name, machine, ...aliases]);
@@ -95,7 +100,10 @@ export class Redactor {
     );
   }
 
-  /** Replaces the registered secrets in a text. Short or common secrets are replaced only in a matching context. */
+  /**
+   * Replaces the registered secrets in a text. A short secret is replaced only as a whole word. A very short or common
+   * one must also follow text such as `password=`.
+   */
   known(text: string, replacement: string): string {
     return this.sorted().reduce(
       (rest, [form, strength]) =>
@@ -205,7 +213,10 @@ const encodings = (secret: string, asPart: boolean): readonly string[] => {
   ];
 };
 
-/** Returns the Base64 digits that depend only on `raw`, when `shift` other bytes precede it in a group of three. */
+/**
+ * Returns how `raw` appears inside a longer Base64 text, if it starts at offset `shift` (0 to 2) of a three-byte group.
+ * Digits that also depend on the neighbouring bytes are left out.
+ */
 const base64Within = (raw: string, shift: number): string =>
   toBase64(bytes('\0'.repeat(shift) + raw)).slice(
     Math.ceil((shift * 4) / 3),

@@ -12,7 +12,10 @@ export const isSecretName = (name: string): boolean => {
   return SECRET_NAME.test(words) && !OTHER_NAME.test(words);
 };
 
-/** Whether a key of a Secret, or the file or variable that gets its value, is likely to hold a password. */
+/**
+ * Returns whether a name suggests a password. The name is that of a key in a Kubernetes Secret, or of the file or
+ * environment variable that gets the key's value.
+ */
 export const mayNamePassword = (name: string): boolean =>
   !/\.(?:conf|acl|sh|env)$|_FILE$|^ALLOW_/.test(name) && (isSecretName(name) || /pass|[^a-z]pwd/i.test(name));
 
