@@ -1,6 +1,6 @@
 /**
- * The files of a container whose script runs in a simulation: those of the deployment, those that earlier starts have
- * left, and the server's data files.
+ * The files that a start script sees in its simulated container: the files that the deployment provides, the files that
+ * earlier starts have written, and the server's data files.
  */
 import { type ContainerFiles, type StartFile, isWithin } from '../shell/shellFiles.ts';
 import type { ScriptContainer, ScriptVolume, StartScript } from '../topology/startScript.ts';

@@ -111,8 +111,8 @@ const openLink = (
   const decoder = new ReplyDecoder();
   let waiting: ((reply: Reply | undefined) => void) | null = null;
   let isClosed = false;
-  // Pass a buffered reply to the waiting command. It may have arrived earlier: a server in protected mode sends its
-  // error unprompted.
+  // Pass a buffered reply to the waiting command. The reply may have arrived before the command was sent: a server in
+  // protected mode sends its error unprompted.
   const deliver = (): void => {
     const answer = waiting;
     if (answer === null) return;

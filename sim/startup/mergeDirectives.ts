@@ -5,7 +5,7 @@
 import { configName } from '../../engine/index.ts';
 import type { Lines } from './serverLines.ts';
 
-/** The directives whose first argument names their subject, so that they may appear once per subject. */
+/** The directives that may appear several times, each with a different first argument, such as one `user` per name. */
 const KEYED_BY_FIRST_ARGUMENT: readonly string[] = [
   'user',
   'rename-command',
@@ -26,8 +26,8 @@ const byKey = (lines: Lines): ReadonlyMap<string, Lines> => {
 };
 
 /**
- * Updates a process's directives (`own`) with whatever its start script generates differently `now` than at the `first`
- * start.
+ * Compares the directives that a start script generates `now` with those that it generated at the `first` start, and
+ * applies the differences to the process's directives (`own`).
  */
 export const mergeDirectives = (own: Lines, first: Lines, now: Lines): Lines => {
   const [ofOwn, ofFirst, ofNow] = [byKey(own), byKey(first), byKey(now)];

@@ -1,6 +1,7 @@
 /**
- * One start of a process that has a start script: the init containers if the pod is new, then the container's command,
- * then the server with the configuration that they have made. The first start uses the results that the importer found.
+ * Performs one start of a process that has a start script. It runs the init containers if the pod is new, then the
+ * container's command, and then starts the server with the configuration that these scripts produced. The first start
+ * runs no scripts: it reuses the results from when the importer ran them.
  *
  * Invariant: anything that cannot be interpreted is reported as not modelled. If the server's command then stays
  * unknown, the server starts with the topology's directives. `start` is called at most once.
@@ -117,7 +118,7 @@ export class ScriptedStart {
     this.launch(this.script.server.map((word) => this.fillPlaceholders(word)));
   }
 
-  /** Writes the files that the container has written at its first start. */
+  /** Recreates the files that the container's script wrote at its first start. */
   private restore({ container, files }: StoredContainer): void {
     for (const { path, text = '' } of container.written) files.changed(path, this.fillPlaceholders(text));
   }
@@ -229,7 +230,10 @@ export class ScriptedStart {
       });
   }
 
-  /** Replaces Service IPs with their names, and /etc/hosts names with their addresses. The simulation has neither. */
+  /**
+   * Replaces Service IPs with their names, and /etc/hosts names with their addresses. Only start scripts know these IPs
+   * and names, so a simulated server could not connect to them.
+   */
   private withHosts(lines: Lines): Lines {
     const { hosts } = this.script;
     const serviceAt = (word: string): string | undefined =>
@@ -249,8 +253,8 @@ export class ScriptedStart {
   }
 
   /**
-   * Drops new directives that a real server may accept but the engine does not. Invalid lines stay, and stop the
-   * server.
+   * Drops the directives that the script has added and that a real server may accept, but the simulated server does
+   * not. Lines that no version accepts are kept, so that the server fails to start.
    */
   private modelled(lines: Lines): Lines {
     const { directives, version = VERSION_DEFAULT } = this.spec;

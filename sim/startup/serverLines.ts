@@ -53,7 +53,7 @@ export const serverArguments = (
       // `--sentinel` alone chooses the mode; with a value it is a directive.
       .filter((words) => !['', 'sentinel'].includes(words.join().toLowerCase()))
       .map(([name = '', ...values]) => canonical(name, isOld ? values : splitAgain(name, values)))
-      // In an old server, `--save` without a value removes only the default save points.
+      // Up to Redis 7.0.0, `--save` without a value removes only the default save points, not earlier `--save` ones.
       .filter((words, index, all) => words.join() !== 'save' || all.findIndex(([name]) => name === 'save') === index)
       .map((words) => (words.join() === 'save' ? ['save', ''] : words)),
     stray: args[0]?.startsWith('--') === false ? args[0] : null,

@@ -1,4 +1,7 @@
-/** Runs the containers of a stored start script. The importer does this too, to verify what it has stored. */
+/**
+ * Runs a container's start script as it is stored in the topology. The importer also uses this module, to verify that
+ * the stored script works.
+ */
 import { ShellRun, type ShellRunResult } from '../shell/shellRun.ts';
 import type { Coroutine, ScriptEnvironment } from '../shell/scriptEnvironment.ts';
 import { OWN_ADDRESS, OWN_INDEX, type ScriptContainer, withSecrets } from '../topology/startScript.ts';
@@ -27,7 +30,10 @@ export class StoredContainer {
     this.files = new KeptFiles(container, context);
   }
 
-  /** Fills this pod's ordinal and address into a text. A pod's successor has the same ordinal. */
+  /**
+   * Replaces the placeholders for this pod's ordinal and address in a text. A replacement pod, such as `redis-1-new`,
+   * has the ordinal of the pod that it replaces.
+   */
   fillPlaceholders(text: string): string {
     const { machine, address } = this.context;
     return text.replaceAll(OWN_INDEX, /-(\d+)(?:-new\d*)?$/.exec(machine)?.[1] ?? '0').replaceAll(OWN_ADDRESS, address);
