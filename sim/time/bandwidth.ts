@@ -1,7 +1,7 @@
 /**
- * The bandwidth of a network card or a disk, for simulating a declared data size. Snapshots queue behind each other.
- * Writes wait only for other writes, and delay snapshots, since real writes would interleave with a snapshot's
- * transfer.
+ * The bandwidth of a network card or a disk, for simulating a declared data size. There are two queues: one for
+ * snapshots, and one for the data of write commands. Writes never wait for a snapshot, but they delay it. This
+ * approximates a real device, which interleaves the two.
  */
 import { type Bytes, ballastBytes } from '../../engine/index.ts';
 import { MICROS_PER_SECOND } from '../../engine/core/units.ts';

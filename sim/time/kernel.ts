@@ -15,8 +15,8 @@
  * (a dropped segment, an instrumentation event, an injected fault), call `observe`.
  *
  * Invariants: events fire in (time, sequence) order, and time never goes backwards. Every fired event and every
- * observation gets the next ID and is mixed into the hash, whether or not a trace is written. A sink sees the same
- * records as the hash, and cannot change the run.
+ * observation gets the next ID and is mixed into the hash, whether or not a trace is written. A trace sink receives
+ * exactly the records that are hashed, and cannot change the run.
  */
 import { assert } from '../../engine/core/errors.ts';
 import { type Lanes, lanesHex, mix32, rollText } from '../../engine/core/hash.ts';
@@ -49,7 +49,7 @@ export class Kernel {
   afterEvent: (() => void) | null = null;
   now: Micros = micros(0);
   readonly seed: number;
-  /** The seed as two integers, for hash-based random values. */
+  /** The seed as two 32-bit integers, for the random values that are computed by hashing (see `drawHash.ts`). */
   readonly seedLanes: Readonly<Lanes>;
   readonly streams: RandomStreams;
   /**
@@ -176,8 +176,8 @@ export class Kernel {
   }
 
   /**
-   * Makes the earlier event `cause` the cause of what happens next. Used for deferred work, such as the input of a busy
-   * process.
+   * Records the earlier event `cause` as the cause of what happens next. Used for deferred work, such as input that a
+   * process reads late because it was busy when the input arrived.
    */
   resumeCause(cause: CauseId): void {
     assert(cause <= this.lastId, 'a cause is in the future');
@@ -238,9 +238,7 @@ export class Kernel {
     this.current = NO_CAUSE;
   }
 
-  /**
-   * Mixes one record into the hash. Written as a single expression because this is the hottest line of the simulator.
-   */
+  /** Mixes one record into the hash. The arithmetic is written inline because this is the simulator's hottest code. */
   private record(kind: number, node: number, a: number, b: number): CauseId {
     const lanes = this.lanes;
     const time = this.now;

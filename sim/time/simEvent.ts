@@ -1,6 +1,6 @@
 /**
  * An event at a point in virtual time. Common kinds (segments, timers, callbacks) are subclasses that override `fire`
- * and keep their data in fields. All others are a `ClosureEvent` with a closure. There are few subclasses because the kernel
+ * and keep their data in fields. All other kinds use `ClosureEvent`. There are few subclasses because the kernel
  * reads the fields of all of them, and V8 keeps a property access fast only for up to four classes.
  *
  * An event is in the queue at most once. A fired event may be scheduled again. A cancelled event may not, because it
@@ -31,8 +31,8 @@ export abstract class SimEvent {
   declare state: number;
 
   /**
-   * Fields are declared and then assigned rather than initialised as class fields. With many subclasses, V8 would spend
-   * more time defining fields than on the rest of an event.
+   * Fields are declared and then assigned rather than initialised as class fields. With class fields and many
+   * subclasses, V8 would spend more time creating an event than processing it.
    */
   constructor(kind: number, node: number, a: number, b: number) {
     this.time = micros(0);

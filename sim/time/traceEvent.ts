@@ -71,6 +71,6 @@ export interface TraceSink {
   watch?(gauge: Gauge): void;
   /** Receives a gauge for each new process, with which the sink can poll its data and files. */
   watchData?(gauge: DataGauge): void;
-  /** Receives the replication position of each write that the ledger counts as acknowledged. */
+  /** Receives the replication ID and offset of each tracked write that a server acknowledged to its client. */
   acknowledge?(id: string, offset: number): void;
 }
