@@ -1,6 +1,6 @@
 /**
  * Splits one direction of a connection into frames for display: RESP values, inline commands and snapshots. Unlike the
- * engine's parsers it accepts any bytes, flattens nested values, and keeps only the start of long ones.
+ * engine's parsers, it accepts any bytes, flattens nested values, and keeps only the start of a long value.
  */
 
 export interface Frame {
