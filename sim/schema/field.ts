@@ -30,7 +30,7 @@ export interface MapField extends FieldBase {
 
 export interface ObjectField extends FieldBase {
   readonly type: 'object';
-  /** The name of the object's type, and of its section in the reference. */
+  /** The name of the object's type, and of its section in the generated scenario reference. */
   readonly name: string;
   /** A general description of this type of object, independent of the field that holds it. */
   readonly is: string;
@@ -81,7 +81,7 @@ export interface ValidationContext {
   reject(name: string, what: Sentence): void;
 }
 
-/** A description for every field of a type. Omitting a field is a compile error. */
+/** Maps every property of `Type` to its schema (`Field`). Omitting a property is a compile error. */
 export type FieldDescriptions<Type> = { readonly [Name in keyof Type]-?: Field };
 
 export const list = (says: string, max: number, of: Field, min: number = 0): ListField => ({

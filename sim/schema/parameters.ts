@@ -1,6 +1,7 @@
 /**
- * Describes the scalar values of a scenario, such as the parameters of faults. Validation, its error messages, the web
- * UI's menu, the JSON Schema, the types and the reference all use these descriptions.
+ * Describes the scalar values of a scenario, such as the parameters of faults. Validation and its error messages use
+ * these descriptions. The web UI's menu, the JSON Schema, the TypeScript types and the scenario reference are generated
+ * from them.
  */
 import { isBytes } from '../../engine/core/bytes.ts';
 import { Said, type Sentence, said } from '../../engine/core/said.ts';
@@ -66,8 +67,8 @@ export interface Parameter extends FieldBase {
   /** For a string, the allowed values. */
   readonly oneOf?: readonly string[];
   /**
-   * Set if an unknown value is reported by the code that uses it, with the closest match, instead of by schema
-   * validation.
+   * Set if schema validation accepts values that are not in `oneOf`. The code that uses the value then reports an
+   * unknown one, and suggests the closest match.
    */
   readonly isLookedUp?: true;
   /** Set for text that Faultline generated, which may have any length and any characters. */

@@ -2,8 +2,8 @@
  * Validates unknown JSON against field descriptions. Each problem is recorded with its path, the value that was found
  * and the values that are allowed.
  *
- * Invariant: the result is rebuilt from the described fields, so it contains nothing unchecked except in an open
- * object. A value that contains a problem becomes `undefined`.
+ * Invariant: the result is rebuilt from the described fields, so it contains no unchecked data. The exception is an
+ * object that allows unknown fields (`isOpen`). A value that contains a problem becomes `undefined`.
  */
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { describeParameter, unmetExpectation } from './parameters.ts';
@@ -60,7 +60,7 @@ const rejectValue = (
   what: Sentence = describeField(field),
 ): undefined => problems.add(path, said`must be ${what}, not ${formatValue(value)}`) as undefined;
 
-/** Reads a whole value. Throws one `ScenarioError` with everything that is wrong. */
+/** Validates a value against its schema, and returns the result. Throws one `ScenarioError` that lists all problems. */
 export const readAs = <Value>(field: Field, value: unknown, path: string): Value => {
   const problems = new Problems();
   const read = readField(field, value, path, { problems, isSaved: false });

@@ -34,8 +34,8 @@ export const record = (required: SchemaFields, optional: SchemaFields = {}): Obj
   });
 
 /**
- * An object with the fields of `model` and their types, and with `required` and `optional` as in `record`. Other fields
- * are kept.
+ * Describes an object by example: it must have every field of `model`, with a value of the same type. `required` and
+ * `optional` add fields, as in `record`. Unknown fields are allowed, and are kept.
  */
 export const like = (model: object, required: SchemaFields = {}, optional: SchemaFields = {}): ObjectField => ({
   ...record(
