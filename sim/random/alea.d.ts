@@ -1,4 +1,6 @@
-/** The one function of `seedrandom` that the simulator uses; its own types cover only the main entry. */
+/**
+ * Types for the one function of `seedrandom` that the simulator uses. The package's types cover only its main entry.
+ */
 declare module 'seedrandom/lib/alea.js' {
   interface AleaGenerator {
     /** Returns a random multiple of 2^-32 in [0, 1). */

@@ -2,8 +2,9 @@
  * Random values that depend on an object's identity rather than on the order of calls, such as the latency and loss of
  * a TCP segment, or the duration of an fsync.
  *
- * Each random value is a hash of an identity, so removing a message, a fault or a client leaves all other values
- * unchanged. Shrinking and A/B comparisons rely on that.
+ * Each value is a hash of the seed and of numbers that identify the object, such as its link, connection and segment
+ * number. So removing a message, a fault or a client leaves all other values unchanged. Shrinking a failed run and
+ * comparing two variants of a run rely on that.
  */
 import { type Lanes, mix32 } from '../../engine/core/hash.ts';
 
@@ -12,8 +13,8 @@ export const drawHash = (seed: Readonly<Lanes>, link: number, connection: number
   nextDraw(flowDraw(seed, link, connection), segment);
 
 /**
- * Computes the per-connection part of the hash from which a TCP segment's random latency and loss are derived, so that
- * it can be cached.
+ * Computes the part of `drawHash` that is the same for all segments of a TCP connection, so that the connection can
+ * cache it. `nextDraw` derives each segment's random value from it.
  */
 export const flowDraw = (seed: Readonly<Lanes>, link: number, connection: number): number =>
   mix32(mix32(mix32(seed.lo ^ 0x3c6ef372) ^ seed.hi ^ link) + Math.imul(connection, 0x9e3779b1));

@@ -2,8 +2,8 @@
  * Probability distributions as integer quantile tables. They need no logarithms or exponentials, so every JavaScript
  * engine generates the same values.
  *
- * A table lists a quantity at the quantiles 0/n, 1/n, … n/n. A random 16-bit value falls between two of them, and is
- * interpolated in integers. The tables are based on rough measurements.
+ * A table lists a quantity at the quantiles 0/n, 1/n, … n/n. A random 16-bit value selects a point between two entries,
+ * and the result is interpolated with integer arithmetic. The tables are based on rough measurements.
  */
 import { assert } from '../../engine/core/errors.ts';
 
