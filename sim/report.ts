@@ -26,7 +26,7 @@ export interface ExcusedDefect {
 export type * from './results/appReport.ts';
 
 /**
- * What became of one copy of a lost write:
+ * What became of one server's copy of a lost write:
  *
  * - `died`: it was lost with the memory of its process.
  * - `discarded`: another node's data replaced it.
@@ -34,12 +34,13 @@ export type * from './results/appReport.ts';
  * - `moved`: MIGRATE gave it to another node.
  * - `taken`: a command, or a move of the key or slot, removed it.
  * - `evicted`: it was deleted or rejected for lack of memory.
- * - `promoted`: the node was promoted without it.
+ * - `promoted`: the node was promoted before it had the write.
  */
 export type CopyFate = 'died' | 'discarded' | 'kept' | 'moved' | 'taken' | 'evicted' | 'promoted' | 'unexplained';
 
 /**
- * One step in the explanation of a lost write: what happened to one copy, and the rule under which that is expected.
+ * One step in the explanation of a lost write: what happened to one server's copy of the write, and which rule of
+ * Redis's behaviour makes that loss expected.
  */
 export interface CauseStep {
   /** The server that held this copy of the lost write. */
@@ -63,8 +64,8 @@ export interface CauseStep {
   /** The primary that evicted the key. */
   readonly by?: string;
   /**
-   * When the node restarted without the write. Set only if the loss is `unexplained` and the disk should have kept the
-   * write.
+   * When the node restarted without the write. Set only if the loss is `unexplained`, and the node's disk should have
+   * kept the write.
    */
   readonly restartedMs?: number;
   /**
@@ -84,7 +85,10 @@ export interface LostWrite {
   readonly node?: string;
   /** The ID of the trace event that delivered the reply. */
   readonly acknowledgedEvent?: number;
-  /** When the write was executed, the ID of that trace event, and the other servers that had a copy at some time. */
+  /**
+   * The write's execution: `atMs` is its time, and `event` is its trace event ID. `copies` names the other servers that
+   * had the write at some point.
+   */
   readonly execution?: { readonly atMs: number; readonly event: number; readonly copies: readonly string[] };
   /** The replication position at which the write was executed, as `id:offset`. `null` if no node executed it. */
   readonly position: string | null;
@@ -96,7 +100,7 @@ export interface LostWrite {
   readonly cause: string;
   /** `cause` in localisable form. */
   readonly phrase?: Phrase;
-  /** What happened to each copy of the write. */
+  /** What happened to the write on each server that had a copy of it. */
   readonly chain: readonly CauseStep[];
 }
 
@@ -179,11 +183,11 @@ export interface VerdictReport {
   readonly verdict: Verdict;
   /** The expected verdict, or `null` if the scenario does not list the invariant. */
   readonly expected: Verdict | null;
-  /** What was compared, or how the invariant was violated. */
+  /** A description of what the invariant checked, or of how it was violated. */
   readonly detail: string;
   /** `detail` in localisable form. Absent for custom invariants. */
   readonly phrase?: Phrase;
-  /** The reason why the outage that violated the invariant was unavoidable, if it was. */
+  /** Set if the invariant was violated by an outage that was unavoidable. It explains why. */
   readonly excuse?: string;
   /** `excuse` in localisable form. */
   readonly excusePhrase?: Phrase;
@@ -236,7 +240,10 @@ export interface StrikeReport {
   readonly doneMs?: number;
   /** Set if the step got an error or no reply, and so had no effect. */
   readonly refused?: true;
-  /** The reply to a `command`: a text of one character per byte, a number, null, `{ error }`, or a list of these. */
+  /**
+   * The server's reply to a `command` step: a string with one character per byte, a number, null, `{ error }`, or a
+   * list of these.
+   */
   readonly reply?: unknown;
 }
 
@@ -318,13 +325,13 @@ export interface ClusterFailoverReport {
   readonly switchedMs: number | null;
   readonly gapMs: number | null;
   /**
-   * Set if the replica won with the votes and epoch of its previous election, as happens in Redis within two node
-   * timeouts of that election.
+   * Set if the replica won by reusing the votes and epoch of its previous election. Redis does this if the previous
+   * election was less than two node timeouts ago.
    */
   readonly reusesVotes?: true;
   /**
-   * Present only with `reusesVotes`: when the replica gave up the slots because its epoch was outdated, or `null` if it
-   * did not.
+   * When the replica gave up the slots again because its reused epoch was outdated, or `null` if it kept them. Present
+   * only with `reusesVotes`.
    */
   readonly steppedDownMs?: number | null;
   /**
@@ -356,8 +363,8 @@ export interface ZoneOutage {
 }
 
 /**
- * How stale the values seen by readers were. A read is stale if a newer write to its register was acknowledged before
- * the read was sent. Its staleness is the time since the first such acknowledgement.
+ * How stale the values seen by readers were. A read is stale if it returns an old value, although a newer write to its
+ * key was acknowledged before the read was sent. Its staleness is the time since the first such acknowledgement.
  */
 export interface StalenessReport {
   /** Number of reads that returned a value written by the workload, or no value. */
@@ -398,7 +405,10 @@ export interface RunReport {
   readonly timers?: Timers;
   /** The version of the `random` scenario generator that produced the run. Absent for version 1. */
   readonly drawnByVersion?: number;
-  /** The commands that clients with `countsChanges` saw changing data, by the server's own count. */
+  /**
+   * The commands that changed data, according to the server's `rdb_changes_since_last_save`. Only clients with
+   * `countsChanges` measure this.
+   */
   readonly changedData?: readonly string[];
   /** The simulated length of the run. */
   readonly virtualMs: number;
@@ -425,7 +435,8 @@ export interface RunReport {
   /** The full syncs and partial resyncs. */
   readonly syncs: SyncsReport;
   /**
-   * How long writes were rejected or got no reply in the least affected zone. This is not the downtime: see `outcome`.
+   * How long writes were rejected or got no reply in the least affected zone. The run's downtime is defined
+   * differently, and is in `outcome`.
    */
   readonly unavailableMs: number;
   /** The downtime in each zone. */

@@ -38,7 +38,10 @@ export type AwaitedState =
  * ms.
  */
 export type PlanTime =
-  /** A fixed time, plus a random delay of up to `jitterMs`. All steps with jitter in a run are shifted together. */
+  /**
+   * A fixed time, plus a random delay of up to `jitterMs`. In one run, every step is delayed by the same fraction of
+   * its own `jitterMs`.
+   */
   | { readonly atMs: number; readonly jitterMs?: number }
   /** From `atMs` on, the step waits until a node is in this state, and then for `delayMs`. */
   | { readonly atMs: number; readonly waitsFor: AwaitedState; readonly delayMs?: number }
@@ -52,15 +55,16 @@ export interface PlanEntry {
   readonly do: string;
   readonly target?: string;
   /**
-   * How long the fault lasts, in simulated ms. Default: until another step or the recovery phase ends it. Not accepted
-   * by steps that have no duration. On a `kill`, the process stays down for this long and then restarts.
+   * How long the fault lasts, in simulated ms. Default: until another step ends the fault, or the recovery phase
+   * begins. Steps that have no duration reject this field. On a `kill`, the process stays down for this long and then
+   * restarts.
    */
   readonly forMs?: number;
   /** Parameters of the fault or action, keyed by name. */
   readonly with?: Readonly<Record<string, PlanValue>>;
   /**
-   * Allow the step to match no target, be refused or never run, which a generated plan cannot rule out. Without this
-   * flag, such a step fails the run.
+   * Allow the step to match no target, be refused or never run. Without this flag, such a step fails the run. Generated
+   * plans need it, because the generator cannot know the servers' state when a step runs.
    */
   readonly mayMiss?: true;
 }
@@ -72,13 +76,16 @@ export interface PlanEntry {
 export interface PlanGenerator {
   /**
    * The generator. `chaos` generates only the plan. `random` also generates the deployment, its settings, the clients
-   * and the durations; the scenario's topology then gives only the kind of deployment, its version, and whether it must
-   * have an AOF.
+   * and the durations. With `random`, the scenario's topology determines only the kind of deployment, its version, and
+   * whether it must have an AOF.
    */
   readonly generate: 'chaos' | 'random';
   /** The version of the `random` generator, 1 or 2. Each version always generates the same runs. Default: 1. */
   readonly generatorVersion?: number;
-  /** The servers' write commands, for `random` from version 2. Default: the commands that the binaries describe. */
+  /**
+   * The write commands from which `random` builds workloads, from `generatorVersion` 2 on. Default: the commands that
+   * the real server binaries describe.
+   */
   readonly serverCommands?: readonly ServerCommand[];
   /** For `random`: servers start as the first of these versions, and may be upgraded to the others. */
   readonly versions?: readonly VersionName[];
@@ -96,16 +103,19 @@ export interface PlanGenerator {
 export interface ServerCommand {
   /** The command's name in upper case, such as `HSET` or `XGROUP CREATE`. */
   readonly name: string;
-  /** The placeholder for the command's keys, such as `hash`. Commands with `key` work on every type. */
+  /** The type of the command's keys, such as `hash`, which `forms` writes as `<hash>`. `key` means any type. */
   readonly keyType: string;
   /** Whether the command can add data. */
   readonly adds: boolean;
   /**
-   * Whether random workloads favour the command, as they do those of the user's modules. Favoured commands get half of
-   * the search.
+   * Whether random workloads favour the command, as they do for commands of the user's modules. In half of its choices,
+   * the generator picks a key type only from the favoured commands.
    */
   readonly isPreferred?: boolean;
-  /** Ways to call the command, written like a client's `commands`, simplest first. Empty if deliberately excluded. */
+  /**
+   * Ways to call the command, written like a client's `commands`, simplest first. Empty if workloads must not use the
+   * command.
+   */
   readonly forms: readonly string[];
 }
 
@@ -119,7 +129,7 @@ export type Plan = readonly PlanEntry[] | PlanGenerator;
  * - `setAdd`: SADD of unique members.
  * - `register`: SET of unique values on a few keys private to the client.
  *
- * A `reader` does not write. It sends GET for the registers that other clients write.
+ * A `reader` does not write. It sends GET for the keys that `register` and `sharedRegister` clients write.
  *
  * These kinds share their keys with all clients of the same kind, and are verified by the consistency invariants:
  *
@@ -208,7 +218,7 @@ export interface ClientWork {
   /** The client is active only between `fromMs` and `untilMs`. Default: the whole run. */
   readonly fromMs?: number;
   readonly untilMs?: number;
-  /** For a client that writes registers, the expiry (PX) of each key. */
+  /** For a `register` client, the expiry (PX) of each key. */
   readonly ttlMs?: number;
   /**
    * Emulate this library's defaults: wait indefinitely for replies and connections, and retry unanswered commands after
@@ -257,7 +267,10 @@ export type ProbeSpec = Locator & {
    * Default: a key private to the probe.
    */
   readonly key?: string;
-  /** Write with `SET … XX`, which is refused like any write but stores nothing. Discarded writes are then not noticed. */
+  /**
+   * Write with `SET … XX`, so that the probe never creates its key. A server that rejects writes still rejects this
+   * one. However, the probe can then not detect acknowledged writes that are later discarded.
+   */
   readonly leavesNoKey?: boolean;
 };
 
@@ -374,8 +387,8 @@ export interface Scenario {
 
 /**
  * The phase of the servers' cron timers. With `spread`, each cluster node has a random phase, and a restarted sentinel
- * sends INFO immediately. With `aligned`, all timers first fire 100 ms after the start, as in files and links that do
- * not record this setting.
+ * sends INFO immediately. With `aligned`, all timers first fire 100 ms after the start. Saved runs and web UI links
+ * that do not record this setting use `aligned`.
  */
 export type Timers = 'spread' | 'aligned';
 
