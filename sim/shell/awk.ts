@@ -2,7 +2,7 @@
  * Models the subset of `awk` that start scripts use to pick values from replies: patterns, comparisons, variables,
  * `if`, `print`, `getline`, `sub` and `gsub`. It has no loops, so its work is bounded by its input.
  *
- * Source: POSIX, "awk". Debian has mawk. Only in BusyBox does a carriage return separate fields like a blank.
+ * Source: POSIX, "awk". Debian's awk is mawk. BusyBox's awk also splits fields at a carriage return; mawk does not.
  */
 import { type ShellRegex, compileRegex } from './shellRegex.ts';
 import { decodeToolEscapes, linesOf, textOf } from './shellText.ts';
@@ -31,7 +31,7 @@ const exact = (number: number): number => {
 };
 const isTrue = (value: Value): boolean => (isNumber(value) ? numberOf(value) !== 0 : value !== '');
 
-/** For each comparison operator, the signs of the operands' difference for which it is true. */
+/** For each comparison operator, the signs of `left - right` that make it true. For example, `<=` has -1 and 0. */
 const COMPARISONS: ReadonlyMap<string, readonly number[]> = new Map([
   ['==', [0]],
   ['!=', [-1, 1]],

@@ -9,7 +9,8 @@ export type ShellName = 'bash' | Exclude<ImageShell, 'alpine'>;
 
 export interface Dialect {
   /**
-   * The shell's name. `sh` is an unknown image's shell, which is assumed to have every extension that a script uses.
+   * The shell's name. `sh` stands for the `/bin/sh` of an unknown image, which is assumed to support every extension
+   * that a script uses.
    */
   readonly name: ShellName | 'sh';
   /** Whether the shell has arrays, `((`, `<<<`, brace expansion and `${a^^}`. */

@@ -22,7 +22,10 @@ const LONG = {
   verbose: 'v',
 };
 
-/** Combines the results for several operands: the last failure if any, or null if any operand is unsupported. */
+/**
+ * Combines the results for a command's operands. Returns null if any operand is unsupported, and otherwise the last
+ * failure, or success if none failed.
+ */
 const overall = (
   results: readonly (ToolResult | null)[],
   options: Options,

@@ -102,8 +102,9 @@ export class NetworkTools {
   }
 
   /**
-   * Resolves a host name. The container's own names are in its /etc/hosts. Shorter forms of its pod's name are assumed
-   * to resolve before the pod is ready, as they must have done at installation.
+   * Resolves a host name. The container's own names need no DNS, because they are in its /etc/hosts. Prefixes of the
+   * pod's full name, such as `redis-0.redis`, are assumed to resolve even before the pod is ready. They must have done
+   * so when the deployment was first installed.
    */
   private *addressesOf(name: string): Coroutine<readonly string[]> {
     const { waits, context } = this;

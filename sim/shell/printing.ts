@@ -1,7 +1,8 @@
 /**
  * Models the shell builtins `echo` and `printf`.
  *
- * Source: POSIX, "printf". dash's `echo` always interprets backslashes and has only `-n`; the others need `-e`.
+ * Source: POSIX, "printf". dash's `echo` always interprets backslashes, and its only option is `-n`. The other shells
+ * interpret backslashes only with `-e`.
  */
 import type { Dialect } from './dialects.ts';
 import { integerOf } from './shellArithmetic.ts';

@@ -4,8 +4,8 @@ export const SENTINEL_PROGRAM: RegExp = /^(?:\/\S*\/)?(?:redis|valkey)-sentinel$
 export const TOOL_PROGRAM: RegExp = /^(?:\/\S*\/)?(?:redis|valkey)-cli$/;
 
 /**
- * Prepends the server's name, as an image's entrypoint does, if the command is empty or begins with an option or
- * `.conf`.
+ * Prepends the server program to a container's command, as the image's entrypoint does. This applies if the command is
+ * empty, or if its first word is an option or a `.conf` file.
  */
 export const withServerProgram = (argv: readonly string[], program: string): readonly string[] => {
   const [first = ''] = argv;

@@ -1,6 +1,7 @@
 /**
- * What a running script needs from outside its container: time, DNS and other servers. A script is a generator that
- * pauses at each wait, so the same interpreter runs on a Host and, without any waiting, in the importer.
+ * What a running script needs from outside its container: time, DNS and other servers. The interpreter is a generator
+ * that pauses at each wait. The same code can thus run in the simulation, where waits take time, and in the importer,
+ * where they complete immediately.
  *
  * Invariant: a script waits for one thing at a time, and the stack depth of `drive` does not grow with the waits.
  */
@@ -74,7 +75,8 @@ export const runSync = <Result>(coroutine: Coroutine<Result>): Result => {
     try {
       step.value(() => {});
     } catch (error) {
-      // Throw the error into the script, which may handle it, as it does at the end of a dry run.
+      // A wait throws if, for example, the importer gives up on it. Pass the error to the interpreter, which may handle
+      // it or clean up.
       step = coroutine.throw(error);
       continue;
     }

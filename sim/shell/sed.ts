@@ -151,7 +151,7 @@ class SedReader {
       /\d/.test(sign) ? Number(sign) <= groups : !/[^\Wntr]/.test(sign);
     if (expression === null || !(to.match(/\\[^]/g) ?? []).every(isSupported)) return null;
     const ordinal = Number.parseInt(flags) || null;
-    // BusyBox counts empty matches and those at the beginning differently.
+    // For `s/a/b/2`, BusyBox counts empty matches and matches at the start of a line differently from GNU sed.
     if (ordinal !== null && this.isBusyBox && /[*^$?<]/.test(from)) return null;
     // Split the replacement into literal strings and numbers of capture groups.
     const pieces = (to.match(/\\[^]|&|[^\\&]+/g) ?? []).map((piece) =>
@@ -177,8 +177,8 @@ class SedReader {
 }
 
 /**
- * Applies a sed script to a text. If the text has placeholders for values known only at run time, other than the
- * container's address, it is returned unchanged.
+ * Applies a sed script to a text. A text that contains placeholders for values known only at run time is returned
+ * unchanged. The placeholder for the container's own address does not prevent editing.
  */
 const applyScript = (text: string, edit: Edit, isQuiet: boolean, { unknown }: ToolContext): string => {
   if (unknown.sourceIn(text) !== null && !unknown.isOwnAddress(text)) return text;

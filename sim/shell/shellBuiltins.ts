@@ -44,8 +44,8 @@ const SHOPT_OPTIONS: readonly string[] = ['nocasematch', 'nullglob', 'dotglob', 
 const IGNORED: readonly string[] = 'x v m h E T xtrace verbose monitor errtrace functrace'.split(' ');
 
 /**
- * Applies the options of `set` or `sh`, and returns the operands. Returns null if there are none, not even `--`.
- * `others` lists the option letters that the caller handles.
+ * Applies the options of `set` or `sh`, and returns the arguments that follow them. Returns null if nothing follows the
+ * options, not even `--`. `others` lists the option letters that the caller handles.
  */
 export const setOptions = (
   args: readonly string[],

@@ -34,15 +34,15 @@ export interface SkippedConstruct {
   readonly line: number;
 }
 
-/** Thrown when only the server is left running, to unwind every script that led to it. */
+/** Thrown to end the interpretation of all nested scripts, once only the server is left running. */
 export class ScriptFinished extends Error {}
 
 /** Thrown to stop interpreting a background job. */
 class JobAbandoned extends Error {}
 
 /**
- * The interpreter functions that commands call. `isTested` means that the status is a condition, so `set -e` does not
- * apply.
+ * The interpreter functions that commands call. `isTested` means that the exit status is used as a condition, as in
+ * `if`, so `set -e` does not apply.
  */
 interface Shell {
   script(script: ShellScript, isTested: boolean): Coroutine<Status>;
@@ -224,8 +224,8 @@ export class ShellCommands {
   }
 
   *evaluate(text: string, isTested: boolean): Coroutine<Status> {
-    // Do not evaluate text with parts known only at run time, unless each is a single word. They could contain any
-    // command.
+    // Text that is known only at run time could contain any command, so do not evaluate it. Unknown values that are
+    // single words, such as an address, are safe.
     if (this.place.unknown.unboundedSourceIn(text) !== null) return this.emit(['eval', text], null);
     return yield* this.shell.script(this.read(text), isTested);
   }
@@ -268,8 +268,8 @@ export class ShellCommands {
   }
 
   /**
-   * Reports an unsupported command with only its options, since arguments may be passwords. Any configuration file that
-   * it names may have changed, and so becomes partly unknown.
+   * Reports an unsupported command. Its operands are omitted, since they may be passwords. The command may have changed
+   * any configuration file that it names, so such a file is marked as partly unknown.
    */
   private unsupported([name = '', ...args]: readonly string[]): ToolResult {
     const { files, isLive } = this.place;
@@ -304,8 +304,8 @@ export class ShellCommands {
   }
 
   /**
-   * Normalises a script's line endings. If it runs with a clock and a network, also drops the leading empty lines,
-   * which only align line numbers.
+   * Normalises a script's line endings. Leading empty lines are only padding that aligns line numbers with the source
+   * file, so they are dropped if the script runs with a clock and a network.
    */
   private asRead(given: string): string {
     return (this.place.isLive ? given.replace(/^\n+/, '') : given).replaceAll('\r\n', '\n');
@@ -374,7 +374,7 @@ export class ShellCommands {
     }
   }
 
-  /** Runs wait-for-it. Unless it is strict, it runs its command even if the port stays closed. */
+  /** Runs wait-for-it. Without `--strict`, that script runs the command after `--` even if the port stays closed. */
   private *waitFor(name: string, args: readonly string[]): Coroutine<Status> {
     const end = args.includes('--') ? args.indexOf('--') : args.length;
     const [own, words] = [args.slice(0, end), args.slice(end + 1)];
@@ -517,7 +517,8 @@ export class ShellCommands {
     const isClear = ACCEPTS_UNKNOWN_ARGS.includes(name) || unknown.unboundedSourceIn(args.join('')) === null;
     const result = isClear ? (TOOLS.get(name)?.(args, () => this.streams.takeInput(), this.place) ?? null) : null;
     if (result !== null || !(QUERIES.includes(name) || SERVER_PROGRAM.test(name))) return result;
-    // Of the `find` actions, allow only access changes, as in the official entrypoint's `-exec chown redis {} +`.
+    // `find` may run only chown, chmod or chgrp, as in the official entrypoint's `-exec chown redis {} +`. Any other
+    // `-exec`, or `-delete`, is unsupported.
     if (/(?:^| )-(?:delete|exec(?:dir)? (?!ch(?:own|mod|grp) ))/.test(args.join(' '))) return null;
     const source = /^(?:command|which|type|hash)$/.test(name) ? [name, ...args].join(' ') : name;
     return { status: new UnknownStatus(source, true), output: `${unknown.mark(source)}\n` };

@@ -26,7 +26,7 @@ export interface ShellContainer extends ContainerFiles {
   readonly trial?: SignalTrial;
 }
 
-/** The files in which a container finds its own name. */
+/** Returns the files from which a script can read its container's name, such as /etc/hostname and /etc/hosts. */
 export const providedFiles = ({
   ownName,
   fullName = ownName,

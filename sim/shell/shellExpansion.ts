@@ -1,8 +1,8 @@
 /**
  * Expands the words of a shell script: variables, command substitution, arithmetic, field splitting and globs.
  *
- * Invariant: an expansion that is not supported is reported, and its result is unknown. So is whatever is computed
- * from an unknown text.
+ * Invariant: an expansion that is not supported is reported, and its result is unknown. Any value computed from an
+ * unknown text is also unknown.
  * Source: POSIX shell command language, "Word Expansions"; Bash, "Shell Parameter Expansion" and "Arrays".
  */
 import { evaluateArithmetic, integerOf } from './shellArithmetic.ts';

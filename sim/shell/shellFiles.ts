@@ -4,7 +4,7 @@ import type { ShellWork } from './shellWork.ts';
 
 /** A file in a container as its server finds it. */
 export interface StartFile {
-  /** The source file that the text came from, for messages. `key` is set if the text is the value of a key there. */
+  /** The user's file that the text came from, for messages. If the text is a value in that file, `key` names it. */
   readonly file: string;
   readonly key: string | null;
   readonly text: string;
@@ -37,7 +37,8 @@ const SYSTEM_PATH =
 /** The directories that are empty in the images. */
 const EMPTY: readonly string[] = ['/data', '/tmp'];
 /**
- * The name of a hidden file that represents a directory created by a script, since only files persist across starts.
+ * The name of a hidden file that is put in each directory that a script creates. Only files are kept across restarts,
+ * so an empty directory would otherwise disappear.
  */
 const DIRECTORY_MARK = '.faultline-directory';
 
@@ -151,8 +152,9 @@ export class ShellFiles {
   }
 
   /**
-   * Returns the sorted names in a directory, or null if they are unknown. A data directory mounted from the host is
-   * assumed to contain only data, unless `isForSettings` is set.
+   * Returns the sorted names in a directory, or null if they are unknown. A `/data` directory mounted from the host may
+   * have unknown files. These are assumed to be data files and are ignored, unless `isForSettings` says that the caller
+   * is looking for configuration files or scripts.
    */
   list(directory: string, isForSettings: boolean = false): readonly string[] | null {
     const absolutePath = this.absolute(directory);

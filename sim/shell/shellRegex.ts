@@ -1,8 +1,8 @@
 /**
  * A matcher for the regular expressions of `sed`, `grep` and `awk`.
  *
- * Invariant: a search charges each character that it examines to the work limit. JavaScript's own matcher is
- * unsuitable, since it can take unbounded time and cannot be interrupted.
+ * Invariant: each character that a search examines counts towards the interpreter's work limit. JavaScript's own
+ * matcher is unsuitable, since it can take unbounded time and cannot be interrupted.
  * Source: POSIX, "Regular Expressions"; GNU extensions such as `\s`, `\w` and `\<`.
  */
 import type { ShellWork } from './shellWork.ts';

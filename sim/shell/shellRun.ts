@@ -3,9 +3,9 @@
  * program. This file handles lists, pipes, conditions, loops and redirections; `shellCommands.ts` handles simple
  * commands.
  *
- * In a live run, which provides a clock and a network, a script waits and queries servers like a real script. Otherwise
- * its waits are assumed to succeed, and run-time values (its address, a server's reply) may be printed but must not
- * decide anything.
+ * If the caller provides a clock and a network (`isLive`), a script waits and queries servers like a real script.
+ * Otherwise its waits are assumed to succeed, and run-time values such as its address or a server's reply are unknown.
+ * The script may print an unknown value, but must not branch on it.
  *
  * Invariant: the number of steps and the size of texts are bounded. An unsupported construct is reported as skipped. If
  * the server's command or configuration depends on an unknown text or status, a `ShellProblem` is thrown.
@@ -34,7 +34,8 @@ export interface ShellRunResult {
   /** The server's command line, or null if no server is started. */
   readonly server: readonly string[] | null;
   /**
-   * Whether the server runs under a wrapper process, rather than as the container's main process or its init's child.
+   * Whether the server runs under a wrapper process, such as a shell. False if the server is the container's main
+   * process, or runs directly under an init such as tini.
    */
   readonly isWrapped: boolean;
   /** The script's exit status, if it exited. */
@@ -50,7 +51,10 @@ export interface ShellRunResult {
   readonly files: ReadonlyMap<string, StartFile>;
   /** Whether the script looked up addresses. The result then has host names in place of those addresses. */
   readonly looksUp: boolean;
-  /** The variables that the script set, except to its own address. A value is null if it is known only at run time. */
+  /**
+   * The variables that the script set. A value is null if it is known only at run time. Variables that hold the
+   * container's own address are omitted.
+   */
   readonly variables: ReadonlyMap<string, string | null>;
   /** The texts of all scripts that were run. */
   readonly scripts: readonly string[];
@@ -60,8 +64,8 @@ type CommandOfKind<Kind extends ShellCommand['kind']> = Extract<ShellCommand, { 
 
 const ROUNDS_MAX = 1000;
 /**
- * When a script's reaction to signals or crashes is tested with a clock and a network, a loop that runs alongside the
- * server counts as endless after this many iterations.
+ * The number of iterations after which a loop that runs alongside the server counts as endless. It applies only while a
+ * script with a clock and a network is tested for its reaction to SIGTERM or a server crash.
  */
 const TRIAL_ROUNDS = 100;
 /** The maximum nesting depth of commands, including function calls. A function may call itself to retry. */
@@ -189,7 +193,7 @@ export class ShellRun {
     return 0;
   }
 
-  /** Runs a list of commands. `isTested` means that the status is a condition, so `set -e` does not apply. */
+  /** Runs a list of commands. `isTested` means that their status is used as a condition, so `set -e` does not apply. */
   private *script(script: ShellScript, isTested: boolean): Coroutine<Status> {
     const { values } = this.context;
     if (script.length === 0) values.status = 0;
@@ -450,8 +454,8 @@ export class ShellRun {
   }
 
   /**
-   * Runs a `while` or `until` loop. With a clock and a network, only the interpreter's limits bound it. Without them, a
-   * loop that just waits for something external, such as a reply, is assumed to end.
+   * Runs a `while` or `until` loop. If the script has a clock and a network, the loop runs until it ends or exceeds the
+   * interpreter's limits. Otherwise, a loop that only waits for something external, such as a reply, is assumed to end.
    */
   private *loop(command: CommandOfKind<'while'>, isTested: boolean): Coroutine<Status> {
     const { values, files, unknown, isLive, work } = this.context;

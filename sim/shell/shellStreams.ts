@@ -40,7 +40,7 @@ export class ShellStreams {
     return Boolean(this.open.get(1)?.write);
   }
 
-  /** Whether a program reads the file that it writes. What happens then depends on its buffers. */
+  /** Whether a program reads the file that it writes, as in `cat a >> a`. The result then depends on buffering. */
   isCircular(name: string, args: readonly string[]): boolean {
     const path = this.open.get(name === 'tee' ? 0 : 1)?.path;
     return /^(?:cat|[ef]?grep|tee)$/.test(name) && args.some((word) => this.context.files.absolute(word) === path);

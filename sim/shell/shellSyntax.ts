@@ -3,7 +3,8 @@
  *
  * Invariant: the tree's size is bounded by the script's length. A construct that the parser does not know, or that the
  * script's shell lacks, throws `ShellProblem`.
- * Source: POSIX shell command language; of Bash, what start scripts of containers use (`[[`, `((`, `function`, `<<<`, arrays).
+ * Source: POSIX shell command language; the Bash extensions that start scripts use (`[[`, `((`, `function`, `<<<`,
+ * arrays).
  */
 
 import { type Sentence, said } from '../../engine/core/said.ts';

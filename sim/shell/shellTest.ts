@@ -12,7 +12,7 @@ import type { ShellWord } from './shellTree.ts';
 import type { Coroutine } from './scriptEnvironment.ts';
 import { DONE, FAILED, type ToolContext, type ToolResult, failure } from './tool.ts';
 
-/** For each numeric comparison operator, the signs of the operands' difference for which it is true. */
+/** For each numeric operator, the signs of `left - right` that make it true. For example, `-le` has -1 and 0. */
 const NUMBERS: ReadonlyMap<string, readonly number[]> = new Map([
   ['-eq', [0]],
   ['-ne', [-1, 1]],
@@ -33,9 +33,9 @@ class Malformed extends Error {}
 
 type Condition = () => Coroutine<boolean>;
 
-/** The words of a condition. Those of Bash's `[[` are expanded only when they are needed. */
+/** The words of a condition. Inside Bash's `[[ … ]]`, a word is expanded only when its value is needed. */
 interface Operands {
-  /** The text of each word for matching operators, or null for a word that cannot be an operator. */
+  /** The literal text of each word, used to recognise operators. Null for a word that cannot be an operator. */
   readonly signs: readonly (string | null)[];
   readonly form: '[' | '[[' | 'ash';
   text(index: number, use: 'text' | 'pattern' | 'expression' | 'number'): Coroutine<string>;
@@ -127,7 +127,7 @@ class ConditionReader {
     unknown.assumptions++;
     if (option !== '-f' && option !== '-s' && files.isDirectory(text)) return true;
     const file = option === '-d' || text === '' ? null : files.at(text);
-    // Permissions are not modelled, and neither are the files of the system.
+    // The result is unknown for `-x`, since permissions are not modelled, and for an unmodelled system file.
     if (file === null ? files.isSystemPath(text) || PROGRAM.test(text) : option === '-x')
       throw new UnknownStatus(`[ ${option} ${text} ]`, true);
     return file === null ? option === '-s' && files.isDirectory(text) : option !== '-s' || file.text !== '';

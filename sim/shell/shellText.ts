@@ -60,15 +60,18 @@ const MARKS = /[\uE000-\uF8FF]/g;
 const FIRST_MARK = 0xe000;
 const SOURCES_MAX = 6400;
 const OWN_ADDRESS = 'hostname -i';
-/** The command to name as the origin of an unknown value whose placeholder an earlier script left in a file. */
+/**
+ * The command that messages name as the source of an unknown value whose real source is not recorded. This happens if
+ * an earlier script left the value's placeholder in a file.
+ */
 const IN_FILE = 'cat';
 
 /**
- * An exit status that depends on a value known only at run time. The message names the command behind that value.
- * Thrown if a branch depends on the status.
+ * An exit status that depends on a value known only at run time. The error's message names the command that produces
+ * that value. It is thrown if the script branches on the status.
  */
 export class UnknownStatus extends Error {
-  /** Whether the status is assumed to be success and reported as not modelled, instead of being thrown. */
+  /** If set, a branch on this status does not throw. It assumes success, and reports the command as not modelled. */
   readonly isAssumed: boolean;
 
   constructor(source: string, isAssumed: boolean = false) {
@@ -80,7 +83,10 @@ export class UnknownStatus extends Error {
 export type Status = number | UnknownStatus;
 
 export class UnknownTexts {
-  /** Counts the uses of external state, such as a reply or a file's existence, for which a loop may be waiting. */
+  /**
+   * How often the script has used external state, such as a reply or a file's existence. If this number grows during a
+   * loop, the loop may be waiting for that state to change.
+   */
   assumptions = 0;
   private readonly sources: string[] = [];
   private readonly words: Set<string> = new Set();

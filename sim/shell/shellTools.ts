@@ -18,7 +18,7 @@ import { type ShellRegex, compileRegex } from './shellRegex.ts';
 import { decodeToolEscapes, isAscii, linesOf, textOf } from './shellText.ts';
 import { DONE, FAILED, Options, type Tool, type ToolContext, type ToolResult, printed, withText } from './tool.ts';
 
-/** The programs that change nothing that a server reads, and whose output only goes to the log. */
+/** The programs that can be ignored: they do not affect the server, and their output only goes to the log. */
 export const WITHOUT_EFFECT: readonly string[] =
   'true : sync apk apt apt-get yum locale-gen wait clear logger usermod adduser addgroup stty tput'.split(' ');
 

@@ -1,4 +1,4 @@
-/** The state of a shell that a subshell gets a copy of: variables, arrays, functions, arguments, options and traps. */
+/** A shell's variables, arrays, functions, arguments, options and traps. A subshell works on a copy of this state. */
 import type { Dialect } from './dialects.ts';
 import type { Status } from './shellText.ts';
 import type { ShellScript } from './shellTree.ts';

@@ -84,8 +84,9 @@ export class Options {
 }
 
 /**
- * Reads a file, or returns null if it does not exist. Returns a placeholder for a file that the image or platform may
- * provide. With a clock and a network, only system files get one, since the first start showed which files the script
+ * Reads a file, or returns null if it does not exist. If an unknown file may be provided by the image or the platform,
+ * returns a placeholder for its text. When the script runs with a clock and a network, only system files such as
+ * /etc/passwd get a placeholder. Other files are then missing, since the script's first start showed which files it
  * needs.
  */
 export const textAt = (path: string, { files, work, unknown, isLive }: ToolContext): string | null => {
@@ -97,8 +98,8 @@ export const textAt = (path: string, { files, work, unknown, isLive }: ToolConte
 };
 
 /**
- * Calls `use` with the lines of the files, or with the input if none is named. If its only file is missing, the program
- * fails with `status`.
+ * Calls `use` with the text of the files in `paths`, or with standard input if `paths` is empty. If `paths` names one
+ * file and that file is missing, returns a failure with the exit status `status`.
  */
 export const withText = (
   paths: readonly string[],

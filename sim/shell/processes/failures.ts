@@ -15,7 +15,7 @@ export interface ScriptFailure {
 
 /** A syntax error in a script, which a real shell would also reject. */
 export interface InvalidSyntax {
-  /** The lines that the shell runs before the error. `rest` has the remaining lines. */
+  /** The script's lines before the invalid command, which the shell still runs. `rest` has the remaining lines. */
   readonly before: string;
   readonly rest: string;
   readonly output: string | undefined;

@@ -1,8 +1,9 @@
 /**
- * Finds the commands of `sh -c TEXT` that replace the shell process even without `exec`, unless a trap is set.
+ * Finds the commands that a shell started with `sh -c TEXT` runs as if they had `exec` before them. Such a command
+ * replaces the shell process, unless a trap is set.
  *
- * Source: the behaviour of Bash 5.2, BusyBox 1.35 and Debian 12's dash, which never does this.
- * `test/interop/processOne.test.ts` compares them.
+ * Source: the behaviour of Bash 5.2, BusyBox 1.35 and Debian 12's dash. That dash never replaces itself without `exec`.
+ * `test/interop/processOne.test.ts` compares the model with these shells.
  */
 import type { Dialect } from '../dialects.ts';
 import type { ShellCommand, ShellScript } from '../shellTree.ts';
@@ -31,8 +32,9 @@ const inAsh = (script: ShellScript): readonly ShellCommand[] => {
 };
 
 /**
- * Returns the final command of `bash -c` if Bash replaces itself with it, like `b` in `a && b`. Only the right side of
- * the last line's outermost operator qualifies.
+ * Returns the final command of `bash -c` if Bash replaces itself with that command. If the last line has several
+ * commands, the final one must be the whole right side of the outermost operator. For example, `b` qualifies in
+ * `a && b`, but `c` does not in `a; b && c`.
  */
 const inBash = (script: ShellScript, text: string): readonly ShellCommand[] => {
   const command = lastOf(script);

@@ -9,8 +9,8 @@ import type { ShellValues } from '../shellValues.ts';
 import type { Coroutine } from '../scriptEnvironment.ts';
 
 /**
- * The kind of a process. An `init` forwards signals to its child and exits with it. A `groupInit` forwards them to all
- * its descendants.
+ * The kind of a process. An `init`, such as tini, forwards signals to its child, and exits when the child does. A
+ * `groupInit` forwards signals to all its descendants.
  */
 type Kind = 'shell' | 'init' | 'groupInit' | 'program' | 'unknown';
 
@@ -71,7 +71,10 @@ export class ProcessTree {
     return yield* this.within(this.next('shell', last, false), coroutine);
   }
 
-  /** Runs a command that has a prefix such as `exec` or `tini --`. Most prefix programs replace themselves with it. */
+  /**
+   * Runs a command that has a prefix such as `exec` or `tini --`. Most prefix programs are replaced by the command, and
+   * so leave no process of their own.
+   */
   *runWithPrefix<Result>([path = '', ...flags]: readonly string[], coroutine: Coroutine<Result>): Coroutine<Result> {
     const name = path.replace(/^.*\//, '');
     const has = (flag: RegExp): boolean => flags.some((word) => flag.test(word));

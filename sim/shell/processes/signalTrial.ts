@@ -1,6 +1,7 @@
 /**
- * An experiment on a start script that keeps running alongside its server. The script is interpreted until it only
- * waits. Then either the container gets SIGTERM or the server is killed, and interpretation continues.
+ * Tests how a start script that keeps running alongside its server reacts to SIGTERM or to a server crash. The script
+ * is interpreted until it has nothing left to do but wait. Then either the container gets SIGTERM or the server is
+ * killed, and interpretation continues.
  *
  * Invariant: a result that depends on timing, or on a command that is not understood, is `unknown`.
  * Source: pid_namespaces(7): process 1 ignores a signal for which it has no handler, and its exit kills all others;
@@ -17,8 +18,8 @@ import { type Process, type ProcessTree, isInit, lineageOf } from './processTree
 import { reachesServer } from './serverSettings.ts';
 
 /**
- * How a start script reacts to SIGTERM or to its server's crash. `leaves` means that it exits while its server runs in
- * the background.
+ * How a start script reacts to SIGTERM or to its server's crash. `leaves` means that the script exits before either
+ * happens, while its server runs in the background.
  */
 export type TrialResult = Wrapper[keyof Wrapper] | 'leaves' | 'unknown';
 
@@ -64,8 +65,8 @@ export const isEndless = (words: readonly string[]): boolean =>
 
 export class SignalTrial {
   /**
-   * The number of commands that make the script's behaviour uncertain: their results are unknown, or they could detect
-   * the server's exit.
+   * The number of commands so far that make the script's behaviour uncertain. A command counts if its result is
+   * unknown, or if the script could use it to notice that the server has exited.
    */
   doubts = 0;
   private readonly event: 'stop' | 'crash';
