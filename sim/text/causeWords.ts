@@ -29,7 +29,7 @@ export const CAUSE_WORDS = {
   silence: '{sentence}, last message received: #{last}',
   because: 'because {sentence}',
 
-  // The details of instrumentation events, in the engine's exact wording. See `noteDetails.ts`.
+  // The details that a server reports with an internal event, in the engine's exact wording. See `noteDetails.ts`.
   'detail.share': '{part} of {all}',
   'detail.reachable': '{part} of {all} primaries reachable',
   'detail.rank': 'rank {rank}',

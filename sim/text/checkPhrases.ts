@@ -1,6 +1,7 @@
 /**
- * The English messages of invariants. A `compared.` message names what an invariant examined, and follows a count, or
- * 'no' if there was nothing. All other messages are findings, grouped by subject.
+ * The English messages of invariants. A `compared.` message names what an invariant examined. It is shown after a count
+ * or after "no", as in "12 votes" or "no votes". All other messages describe what an invariant found, and are grouped
+ * by subject.
  */
 
 const THINGS = {

@@ -1,14 +1,15 @@
 /** Builds the command lines that Faultline prints or writes for the user to run. */
 
 /**
- * The command that runs Faultline. The package is installed locally, and is not on the npm registry. If it is missing,
- * `npx` without `--no` would fetch and run any package of that name, without a prompt if there is no terminal.
+ * The command that runs Faultline, which is installed locally and is not on the npm registry. `--no` protects users who
+ * have not installed it: plain `npx` would fetch and run any registry package named `faultline`, and would not even ask
+ * if there is no terminal.
  */
 export const FAULTLINE: string = 'npx --no -- faultline';
 
 const UNGUARDED = 'npx faultline';
 
-/** Converts a command to the plain `npx faultline` form, which the library's results keep for compatibility. */
+/** Converts a command to the plain `npx faultline` form. The library API returns this form, for compatibility. */
 export const unguarded = (command: string): string => command.replace(FAULTLINE, UNGUARDED);
 
 /** Converts a plain `npx faultline` command to the safe `npx --no` form, for printing. */

@@ -1,6 +1,7 @@
 /**
- * The English messages for the findings of the servers' inspection at the end of a run. A finding's text identifies a
- * kind of failure, so the affected key or client is named in a separate message.
+ * The English messages for problems found by querying the servers at the end of a run, such as a replica whose data
+ * differs from its primary's. Failures of the same kind must have the same text, so the affected key or client is named
+ * in a separate message.
  */
 export const INSPECTION = {
   'dataset.ofReplica': '{node} differs from its primary {primary}: {difference}',

@@ -1,4 +1,7 @@
-/** The English messages for lost writes: the class of a loss, what happened to each copy, and why that is expected. */
+/**
+ * The English messages for lost writes: how a write was lost, what happened to it on each node that had it, and which
+ * Redis behaviour permits the loss.
+ */
 
 export const LOSS_CAUSES = {
   'cause.died': 'not yet replicated when its primary went down',

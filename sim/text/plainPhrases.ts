@@ -1,7 +1,7 @@
 /**
- * English templates that give the details of steps as whole sentences. `plain.CODE` restates the message `CODE`, which
- * is written for a table cell, and takes the same values. These sentences omit node IDs, and the keys and values of the
- * built-in workloads.
+ * English templates that give the details of an explanation's steps as whole sentences. The message `CODE` is terse, to
+ * fit a table cell; `plain.CODE` restates it as a sentence and takes the same values. These sentences omit node IDs,
+ * and the keys and values that the built-in workloads generate.
  */
 
 export const PLAIN = {

@@ -1,6 +1,7 @@
 /**
- * English templates for the outcomes of plan steps. `strike.*` describes the step itself, `admin.*` why redis-cli gave
- * up, and `end.*` why the platform terminated a process.
+ * English templates for the outcomes of plan steps, which are injected faults and operator actions. `strike.*` says
+ * what a step did. `admin.*` says why `redis-cli --cluster` gave up. `end.*` says why the platform terminated a
+ * process.
  */
 
 export const STEP_OUTCOMES = {

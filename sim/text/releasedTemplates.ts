@@ -1,8 +1,10 @@
 /**
- * The English text by which format generations v1 and v2 identify failures. Their saved files have no message codes,
- * so the fields `check` and `cause` are still written with this text.
+ * Fixed English texts for matching failures with files saved in the formats v1 and v2. Those files have no message
+ * codes, and identify a failure by its English text. The fields `check` and `cause` of new files therefore use the same
+ * texts.
  *
- * Invariant: no text here changes. Reword a message in `sim/text`; a new message needs no entry.
+ * Invariant: no text here changes. To reword a message, edit its template in the other files of `sim/text`. A new
+ * message needs no entry here.
  */
 
 /**
@@ -49,8 +51,8 @@ export const RELEASED_TEMPLATES: Readonly<Record<string, string>> = {
   found: '{count} {what}',
   'found.none': 'no {what}',
   'found.more': '{first} (and {count} more)',
-  // Saved failures match these messages by their text, because later releases stored key names and log lines with their
-  // codes.
+  // Saved failures are matched with these messages by text, not by code. The codes in some saved files include key
+  // names and log lines, and so differ from the current codes.
   'exit.crashed': '{node} crashed at {at} s: {reason}',
   'exit.rejected': '{node} rejected a file that it had written, at {at} s: {reason}',
   'exit.rejects': '{line}',
@@ -302,6 +304,6 @@ export const RELEASED_TEMPLATES: Readonly<Record<string, string>> = {
   'doubt.promotions': '{check} was violated: that its primary was replaced explains nothing',
   'doubt.acceptance': '{check} was violated: the write should not have been accepted',
   'doubt.waits': '{check} was violated: WAIT had acknowledged it without reason',
-  // This newer message wraps an older one. Render only the older text, so that saved failures still match.
+  // `cause.ended` adds a detail to another cause. Render only that other cause, so that saved failures still match.
   'cause.ended': '{cause}',
 };

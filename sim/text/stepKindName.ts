@@ -1,6 +1,6 @@
 /**
- * The names of all kinds of plan step. Every table with a row per kind is typed by them, so after a name is added here,
- * the compiler lists the places that it needs.
+ * The names of all kinds of plan step: faults and operator actions. Every table that has a row per kind uses these
+ * names as its key type. If you add a name here, the compiler reports each table that lacks it.
  */
 
 export type FaultName =
@@ -17,5 +17,8 @@ export type ActionName =
 
 export type StepKindName = FaultName | ActionName;
 
-/** Evaluates to `Keys`, but compiles only if they include all of `_Needed`. For tables that also have other keys. */
+/**
+ * Evaluates to `Keys`, but compiles only if `Keys` includes every member of `_Needed`. Use it to check that a table has
+ * all required keys when it may also have others.
+ */
 export type Covering<Keys, _Needed extends Keys> = Keys;

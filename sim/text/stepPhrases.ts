@@ -1,7 +1,8 @@
 /**
- * English templates for the steps of an explanation. `story.CODE` describes what happened, and `story.CODE.why` adds a
- * detail or reason. The code of a plan step is the name of its kind. `sim/story/plainReason.ts` replaces the details
- * that quote another message, if `plainPhrases.ts` has a sentence for that message.
+ * English templates for the steps in the explanation of a run. `story.CODE` describes what happened, and
+ * `story.CODE.why` adds a detail or reason. For an injected fault or operator action, `CODE` is the name of its kind,
+ * such as `kill`. Some `.why` templates quote another message. `sim/story/plainReason.ts` replaces those with a
+ * sentence from `plainPhrases.ts`, if there is one for the quoted message.
  */
 import type { Covering, StepKindName } from './stepKindName.ts';
 
