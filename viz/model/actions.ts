@@ -1,6 +1,7 @@
 /**
- * The actions that a user can apply to a run at a given target and time, as plain data: the choices, their form fields,
- * and the plan steps that they produce. The menu renders the choices, and a fork executes the steps.
+ * The faults and operator actions that a user of the web UI can add to a run, as plain data: the menu choices, their
+ * form fields, and the plan steps that they produce. The chosen steps are executed in a fork, which is a rerun with
+ * those steps added.
  *
  * Most actions come from the table of fault kinds in `sim/fault`: every kind with a label is offered, with its
  * parameters. This file adds convenience variants for partitions, restarting and resuming.
@@ -53,8 +54,8 @@ export const targetStatusAt = (source: BoardSource, node: string, at: number): T
 };
 
 /**
- * The type of a form field. `ms` is a duration; if optional and empty, it lasts until the recovery phase. `node` is
- * another node, or empty for all others. `nodes` lists one side of a partition.
+ * The type of a form field. `ms` is a duration; if an optional one is left empty, the fault lasts until the run's final
+ * recovery phase. `node` is another node, or empty for all others. `nodes` lists one side of a partition.
  */
 export type FieldKind = 'ms' | 'number' | 'node' | 'nodes';
 
@@ -192,7 +193,10 @@ const rowOf = ({ name, label, takes, parameters, needsTarget, isOver }: KindRow)
   };
 };
 
-/** Returns the endpoints of a link fault: one direction for a link, or else the peer named in the form, if any. */
+/**
+ * Returns the endpoints of a network fault. If the user chose a link, these are its sender and receiver. If the user
+ * chose a node, the result has only the peer entered in the form, or is empty.
+ */
 const endsOf = ({ what, from, to }: ActionTarget, values: ActionValues): Readonly<Record<string, PlanValue>> => {
   if (what === 'link') return { from, to };
   return (values['to'] ?? '') === '' ? {} : { to: values['to'] ?? '' };

@@ -15,7 +15,7 @@ export interface FoundAnchor {
   /** The simulated time, in microseconds. */
   readonly at: number;
   readonly node: string;
-  /** If the record is a message, this message and its copies to other nodes. */
+  /** If the event is a message: that message, and the identical ones that its sender sent at about the same time. */
   readonly messages?: readonly Flight[];
 }
 

@@ -1,7 +1,8 @@
 /**
- * Finds the causes and effects of a trace record, from its parent link and from the records that a decision was based
- * on (`because`). A server's report of an internal event, such as a vote, has no children. Its effects are what that
- * server did next in the same event loop iteration, or as the leader of a failover.
+ * Finds the causes and effects of a trace record. A record's causes are its parent record and, for a decision, the
+ * records that it was based on (`because`). A server's report of an internal event, such as a vote, is the parent of no
+ * record. Its effects are therefore taken from what that server did next: in the same event loop iteration, or as the
+ * leader of a failover.
  *
  * Invariant: causes have smaller row numbers than their effects.
  */

@@ -1,6 +1,6 @@
 /**
- * Merges groups of clients whose downtime differs by less than a second. A cohort is reported once, with the metrics of
- * its first group.
+ * Merges groups of clients whose downtime differs by less than a second. Such a merged set is called a cohort. The web
+ * UI shows each cohort once, with the metrics of its first group.
  */
 import { DOWNTIME_PARTS, downtimeParts } from '../../sim/outcome/downtimeParts.ts';
 import type { ClientGroup, Downtime } from '../../sim/results/outcome.ts';
@@ -21,8 +21,8 @@ export const recoveryOf = ({ downtime }: ClientGroup): Downtime['recovery'] | nu
   downtime.measured ? downtime.value.recovery : null;
 
 /**
- * Merges client groups with similar downtime into cohorts, and sorts them: most affected first, partitioned clients
- * last. The first group's downtime is thus the one reported for the deployment.
+ * Merges client groups with similar downtime into cohorts, and sorts them: most affected first, but partitioned clients
+ * last. The first group of the first cohort thus has the downtime that is reported for the whole deployment.
  */
 export const cohortsOf = ({ outcome }: Grouped): readonly Cohort[] => {
   const { groups = [], endMs = 0 } = outcome?.availability ?? {};
@@ -46,7 +46,10 @@ export const cohortsOf = ({ outcome }: Grouped): readonly Cohort[] => {
   return cohorts;
 };
 
-/** Returns a phrase that lists the clients among `members`, or else the zones of the availability probes. */
+/**
+ * Returns a phrase that lists the clients among `members`. If `members` has only availability probes (Faultline's own
+ * test clients), the phrase lists their zones.
+ */
 export const membersPhrase = ({ outcome, clients = [], apps = [] }: Grouped, members: readonly string[]): Wording => {
   const names = [...clients, ...apps].map(({ name }) => name).filter((name) => members.includes(name));
   if (names.length > 0) return listPhrase(names, NAMES_MAX);

@@ -27,8 +27,8 @@ export interface VerdictPair {
 }
 
 /**
- * How long writes failed, or how long they were acknowledged but discarded, up to the end of the run. `recovery` is
- * null if downtime was not measured.
+ * One kind of downtime in one run: the time in which writes failed, or the time in which they were acknowledged but
+ * later discarded. It is counted up to the end of the run. `recovery` is null if downtime was not measured.
  */
 export interface DowntimePartMetric {
   readonly ms: number;
@@ -72,7 +72,10 @@ export const compareReports = (left: RunReport, right: RunReport): Comparison =>
   return { downtimes: compareDowntime(left, right), figures, verdicts };
 };
 
-/** Compares the downtime of two runs. Clients share a row only if their downtime was similar within each run. */
+/**
+ * Compares the downtime of two runs, as table rows. Two clients share a row only if their downtimes are similar to each
+ * other in both runs.
+ */
 export const compareDowntime = (left: Grouped, right: Grouped): readonly DowntimePair[] => {
   const [before, after] = [cohortsOf(left), cohortsOf(right)];
   const cohortIndexOf = (cohorts: readonly Cohort[], member: string): number =>

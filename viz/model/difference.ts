@@ -1,4 +1,4 @@
-/** The first difference between two runs: forks of each other, or the same seed with one setting changed. */
+/** Finds where two related runs diverge, such as a run and its rerun with one fault added or one setting changed. */
 import type { Recording } from './recording.ts';
 
 export interface Difference {

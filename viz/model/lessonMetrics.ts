@@ -8,7 +8,7 @@ import { Board, type BoardState } from './story/boardState.ts';
 /** The outcomes of a completed failover: see `FailoverReport` and `ClusterFailoverReport`. */
 const SUCCEEDED: readonly string[] = ['switched', 'serves'];
 
-/** Returns the state of the whiteboard just before the recovery phase. */
+/** Returns the state of all servers and clients just before the run's recovery phase repairs the remaining faults. */
 export const lastState = (run: RunView): BoardState => new Board(run).stateAt(run.recoveryAt - 1);
 
 /** Returns the error replies to clients that have one of these error codes. */
@@ -21,8 +21,8 @@ const loadedFile = (run: RunView): StoredFile | null =>
     .find((file) => file !== null && file.loadMs !== null) ?? null;
 
 /**
- * Returns a lesson metric: a count, a size, a time in simulated ms, or a node name for `chosen`. Returns null if it has
- * no value.
+ * Returns the value of a metric that a lesson refers to: a count, a size, or a time in simulated ms. The metric
+ * `chosen` is the name of the last promoted replica. Returns null if the metric has no value in this run.
  */
 export const lessonMetricOf = (run: RunView, figure: LessonFigure): number | string | null => {
   const { report, moments, names } = run;

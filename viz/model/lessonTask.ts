@@ -1,4 +1,4 @@
-/** Builds the scenario for a lesson's task, and grades the student's forks of its run. */
+/** Builds the scenario for a lesson's exercise, and grades the faults, commands and settings that a student adds. */
 import { type Lesson, stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
 import type { LessonTask, TaskClaim } from '../../scenarios/catalog/lessons/tasks.ts';
 import { errorsOf, lastState, lessonMetricOf } from './lessonMetrics.ts';

@@ -50,8 +50,8 @@ const roleBars = (roles: readonly LoggedRole[]): readonly LogBar[] =>
   }));
 
 /**
- * Returns the periods with two primaries. Only a logged demotion proves that the former primary kept its role that
- * long.
+ * Returns the periods in which the former primary and its successor were both primaries. A period counts only if the
+ * former primary later logged that it became a replica. Otherwise nothing proves that it was still a primary.
  */
 const rivalsOf = ({ node, successor }: LogIncident, servers: LogBars['servers']): readonly LogBar[] => {
   const barsOf = (server: string | undefined): readonly LogBar[] =>

@@ -49,7 +49,10 @@ export interface Moment {
   readonly subject?: string;
 }
 
-/** The events whose markers quote the server's own text. Cluster events also have a phrase code. */
+/**
+ * The events whose marker is labelled with the server's own text. Each has its marker kind and, for a cluster event,
+ * the code of a translatable label.
+ */
 const QUOTED: Partial<
   Record<DomainEvent['kind'], readonly [kind: MomentKind, clusterCode?: Exclude<ClusterNote['event'], 'told'>]>
 > = {

@@ -1,9 +1,10 @@
 /**
  * The clients' operations and their outcomes: acknowledged, failed, unknown, or acknowledged but lost. Each lost write
- * points to the record that made the loss inevitable and to the record that erased the write.
+ * points to two trace records: the one that made the loss inevitable, and the one that erased the write.
  *
- * Invariant: each client's operations are contiguous, in order of completion. A run can have a hundred thousand, so
- * they are stored in columns, and `worstOperation` uses blocks to find the worst outcome in a range.
+ * Invariant: each client's operations are contiguous, in order of completion. A run can have a hundred thousand
+ * operations, so they are stored in typed arrays. The worst outcome in each block of operations is precomputed, so that
+ * `worstOperation` can search a range quickly.
  */
 import type { LostWrite, RunReport } from '../../sim/report.ts';
 import { KIND } from '../../sim/time/kinds.ts';
@@ -37,7 +38,10 @@ export interface OperationColumns {
   readonly fate: Uint8Array;
   /** The trace row of each operation's completion. */
   readonly row: Int32Array;
-  /** The worst operation in each block of `BLOCK` operations. `largeBlocks` has the worst in each `BLOCK` blocks. */
+  /**
+   * The index of the operation with the worst outcome in each block of `BLOCK` operations. `largeBlocks` has the same
+   * for each block of `LARGE_BLOCK` operations.
+   */
   readonly blocks: Int32Array;
   readonly largeBlocks: Int32Array;
 }
@@ -49,8 +53,8 @@ const LARGE_BLOCK = BLOCK * BLOCK;
 export interface OperationsView {
   readonly losses: readonly Loss[];
   /**
-   * The worst outcome in each of `STRIP_COLUMNS` equal parts of the run: its index in `OPERATION_RESULTS` plus 1, or 0 for no
-   * operations.
+   * The worst outcome in each of `STRIP_COLUMNS` equal parts of the run. Each value is an index in `OPERATION_RESULTS`
+   * plus 1, or 0 if that part has no operations.
    */
   readonly strip: Uint8Array;
 }
@@ -153,7 +157,8 @@ export const worstOperation = ({ fate, blocks, largeBlocks }: OperationColumns, 
 };
 
 /**
- * Calls `found` with a client's worst operation in each non-empty column. `edges` are the times that bound the columns.
+ * Splits time into intervals (columns) at the times `edges`. For each interval in which the client `node` has
+ * operations, calls `found` with the operation that had the worst outcome.
  */
 export const worstByColumn = (
   columns: OperationColumns,

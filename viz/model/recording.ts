@@ -28,9 +28,9 @@ const ROWS_FIRST = 1 << 16;
 const MESSAGES_FIRST = 1 << 14;
 /** The maximum number of trace records. A run from an untrusted link could otherwise produce any number. */
 export const RECORDS_MAX: number = SHOWN_EVENTS_MAX;
-/** The instrumentation events that accompany every write. Their details are not kept. */
+/** The internal events that servers report for every write. Their details are not kept. */
 const COMMON_NOTES: ReadonlySet<string> = new Set(['stream', 'write', 'logged']);
-/** The record kinds whose details add nothing to the columns. */
+/** The kinds of trace record whose details are not kept, because the typed arrays hold all that is needed. */
 const PLAIN_KINDS: ReadonlySet<TraceKindName> = new Set<TraceKindName>([
   'segment',
   'timer',

@@ -1,8 +1,10 @@
 /**
- * Finds a setting that would have improved a run. It is the `--why` search, limited to settings that the web UI can
- * change in a fork.
+ * Finds a remedy: a Redis setting that would have reduced a run's data loss, downtime or broken guarantees. It uses the
+ * search behind `--why`, which reruns the scenario with one change at a time. Only settings that the web UI can change
+ * are tried.
  *
- * Invariant: a remedy is offered only after it has helped with several seeds, at an affordable cost.
+ * Invariant: a remedy is offered only if it improved the run with several seeds, and its side effects, such as added
+ * downtime, are acceptable (`isAffordable` in `sim/why`).
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { anomaliesOf } from '../../sim/story/dataSteps.ts';
@@ -90,8 +92,8 @@ function* reportOf({ scenario, seed }: ExperimentRun): Generator<number, RunRepo
 
 /** Searches for a remedy, yielding after about each simulated second of its trial runs. */
 export function* advise(scenario: ExpandedScenario, report: RunReport): Generator<number, Advice> {
-  // Offer nothing for a loss of redundancy alone: no setting here resyncs a replica, and a faster failover would be a
-  // distraction.
+  // Suggest nothing if the run lost redundancy but no data. None of these settings resyncs a replica, and advice on a
+  // faster failover would distract from that problem.
   if (report.ledger.lost === 0 && report.explanation?.accounts?.redundancy !== undefined)
     return { remedy: null, tried: [] };
   const trials = searchCauses(scenario, report, { replay: null, only: (change) => candidateOf(change) !== null });
@@ -110,7 +112,8 @@ export function* advise(scenario: ExpandedScenario, report: RunReport): Generato
   const all = changesOf(scenario);
   const candidates = (changes: readonly ChangeReport[]): readonly Candidate[] =>
     all.filter(({ id }) => changes.some((change) => change.id === id)).flatMap((change) => candidateOf(change) ?? []);
-  // If a guarantee was broken, ignore remedies that only reduce downtime, since they would be a distraction.
+  // If clients saw a broken guarantee, such as a lock with two holders, ignore remedies that only reduce downtime. They
+  // would distract from the more serious problem.
   const harms = anomaliesOf(report.verdicts).length > 0 ? HARMS.slice(0, -1) : HARMS;
   const [remedy = null] = harms.flatMap((harm) =>
     experiments

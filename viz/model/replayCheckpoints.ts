@@ -13,17 +13,18 @@ import type { Recording } from './recording.ts';
 /** The maximum number of paused simulations spaced evenly along a run. */
 export const LADDER_MAX = 6;
 /**
- * The limit on the total number of trace records executed by the paused copies spaced along a run. Each record costs a
- * copy about 70 bytes. The longest supported run gets one such copy, plus one near the last inspected time.
+ * Limits the memory of the evenly spaced checkpoints (paused copies of the run). It is the total number of trace
+ * records that they may have executed, and each record costs about 70 bytes. The longest supported run gets only one
+ * such checkpoint, plus one near the last inspected time.
  */
 const LADDER_ROWS_MAX = 3_500_000;
-/** How many rows before the last inspected row the nearby simulations are paused. */
+/** Copies of the run are kept paused this many trace records before the record that the user last inspected. */
 const NEAR_ROWS: readonly number[] = [2000, 6000];
 /** The number of rows simulated per `tend` call, which takes a few milliseconds. */
 const TEND_ROWS = 2000;
 /**
- * The number of rows before a requested row whose details are cached, since users step through records. The next
- * constant counts rows after it.
+ * A replay that recovers one trace record's details also caches those of its neighbours, since users step through
+ * records. These are the numbers of records cached before and after the requested one.
  */
 const DETAILS_BEFORE = 8000;
 const DETAILS_AFTER = 1000;
@@ -78,7 +79,7 @@ export class ReplayCheckpoints {
     visit.attach(sink);
     visit.advance(rows.at[Math.min(count - 1, row + DETAILS_AFTER)] as number);
     visit.attach(null);
-    // A replay stops after the recovery phase, so records of the final read have no detail.
+    // A replay stops before the data is read back at the end of the run, so the records of that read have no detail.
     if (!found.has(row)) found.set(row, null);
     this.details = found;
     this.park(visit);
@@ -162,8 +163,8 @@ export class ReplayCheckpoints {
   }
 
   /**
-   * Keeps `visit`, a paused copy of the run. Drops other copies that are not at a checkpoint time, but keeps the most
-   * advanced as a spare unless the run is long.
+   * Keeps `visit`, a paused copy of the run, and drops the other copies that are not at a checkpoint time. If the run
+   * is short enough, the latest of those other copies is kept as a spare.
    */
   private park(visit: SteppedRun): void {
     const targets = new Set([...this.near, ...this.ladder]);

@@ -1,6 +1,7 @@
 /**
- * The state of the web UI's worker: the open runs as a tree of forks, and the handlers for all requests about them. It
- * uses no DOM or worker API, so tests call it directly.
+ * The state of the web UI's worker: the open runs, and the handlers for all requests about them. The runs form a tree,
+ * in which a fork is a rerun of its parent with one change. This file uses no DOM or worker API, so tests call it
+ * directly.
  *
  * Invariant: a run is never changed; a fork is a new run whose plan or setting differs from its parent's.
  */
@@ -74,7 +75,7 @@ export interface Fork {
   readonly change: ForkChange;
 }
 
-/** The source of a run, with the data needed to verify that it matches its file. */
+/** Where a run came from. For a run opened from a file, it also has the data to verify the rerun against that file. */
 export type RunOrigin =
   | { readonly kind: 'fresh' }
   /** A saved run, with the trace hash that its file expects. */
@@ -121,7 +122,9 @@ export interface RunView {
   readonly board: BoardFacts;
   /** How many steps at the end of the plan were added by forks. */
   readonly injected: number;
-  /** The evidence for the run's violations and for a failed test. Evidence for a lost write is fetched on request. */
+  /**
+   * The events behind each violated invariant and behind a failed test. Those of a lost write are fetched on request.
+   */
   readonly evidence: readonly Evidence[];
   readonly test: SavedTest | null;
   /** The bugs that were injected into the engine. */
@@ -335,7 +338,7 @@ export class RunStore {
     return presetsFor(this.runnable(run).played.scenario);
   }
 
-  /** Does one step of the search for a remedy. Returns null if the search needs more calls. */
+  /** Does one step of the search for a setting that would have improved the run. Returns null if more steps remain. */
   advice(id: number): Advice | null {
     const run = this.runnable(id);
     const search = run.advice ?? advise(run.played.scenario, run.played.report);
@@ -462,7 +465,7 @@ const outlineOf = (source: ResolvedScenario, seed: number): RunOutline => {
   return { name, lengthMs: durationMs + settlingMs, lanes: buildLanes(new Recording(), scenario) };
 };
 
-/** Returns the end of the time axis. The final read is excluded unless the run fails during it. */
+/** Returns the end of the time axis. The axis omits the final read-back of the data, unless the run fails during it. */
 const axisEnd = ({ outcome }: RunReport, evidence: readonly Evidence[]): number =>
   Math.max(
     Math.round((outcome?.availability.endMs ?? Infinity) * 1000),
@@ -477,8 +480,8 @@ const messageDetail = (recording: Recording, row: number): object => {
 };
 
 /**
- * For the acknowledgement of a lost write, returns the rows at which the loss became inevitable and the last copy was
- * erased.
+ * If `row` is the acknowledgement of a lost write, returns two later trace rows: where the loss became inevitable, and
+ * where the write was erased from the last node that had it.
  */
 const lostLater = ({ losses }: Operations, row: number): readonly number[] => {
   const loss = losses.find((candidate) => candidate.row === row);

@@ -1,11 +1,12 @@
 /**
- * Converts a file or a link's text into a scenario and a seed, or into a trace. All input is untrusted, so it is
- * validated and limited in size. Errors are one line long.
+ * Converts an opened file, or the text in a share link, into a scenario and a seed, or into a trace. All input is
+ * untrusted, so it is validated and limited in size. Errors are one line long.
  *
  * Each kind of input yields:
  *   a saved run or a failure      its scenario, seed and expected trace hash
  *   a report (`run --json`)       the built-in scenario of that name, with the report's plan, seed and hash
- *   a trace (`run --trace`)       a rerun that is compared with each record, or only the records if not built in
+ *   a trace (`run --trace`)       a rerun that is compared with the trace, if its scenario is built in;
+ *                                 otherwise only the trace's records
  *   a scenario                    the scenario itself, with the web UI's current seed
  *   a Compose file, Helm values,
  *   a redis.conf, a nodes.conf    the default scenario for that deployment

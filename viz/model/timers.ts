@@ -1,6 +1,7 @@
 /**
  * The timeouts that precede a decision: `down-after-milliseconds` until SDOWN, `cluster-node-timeout` until PFAIL, and
- * `failover-timeout`. Each span starts at the record that set the timeout, and ends at the decision or at its expiry.
+ * `failover-timeout`. Each is a span of time that starts at the event that set the timeout, and ends at the decision or
+ * when the timeout expires.
  */
 import type { Note } from '../../engine/core/notes.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';

@@ -1,6 +1,6 @@
 /**
- * Reads a trace written by `--trace FILE`, line by line. The trace is compared with a run of the same plan and seed or,
- * if its scenario is not built in, shown from its records alone.
+ * Reads a trace written by `--trace FILE`, line by line. If the trace's scenario is built in, it is run again with the
+ * same plan and seed, and compared with the trace. Otherwise the trace is shown from its records alone.
  *
  * Source: `sim/trace/traceWriter.ts`. A trace is untrusted, so every field that is used is validated, and its size is
  * limited.
@@ -28,7 +28,7 @@ export interface TraceFile {
   readonly text: string;
   /** Whether the run used real server binaries, in which case the web UI cannot repeat it. */
   readonly hasBinaries: boolean;
-  /** The run data that `--html` and `view` add to the trace of a run that the web UI cannot repeat. */
+  /** The run's scenario and report. `--html` and `view` add them to a trace if the web UI cannot repeat the run. */
   readonly run: Pick<PlayedRun, 'scenario' | 'report' | 'planted' | 'test'> | null;
 }
 
@@ -250,7 +250,7 @@ const reportOf = ({ scenario, seed, name }: TraceFile, recording: Recording): Ru
     fired: {},
     marks: {},
     replay: '',
-    // No write ledger is available, so the outcome of every acknowledged write is unknown.
+    // A trace does not say which writes survived, so every acknowledged write counts as unknown.
     ledger: {
       acknowledged,
       survived: 0,

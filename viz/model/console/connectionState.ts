@@ -1,6 +1,7 @@
 /**
- * The console of a finished run sends each command on a new connection, because the clock may have moved. It first
- * repeats the earlier commands that still apply to the connection, such as SELECT, ASKING or an open transaction.
+ * Tracks the connection state of the web UI's console for a finished run. That console sends each command on a new
+ * connection, because the user may have moved to another time in the run. It first repeats the earlier commands that
+ * still apply to the connection, such as SELECT, ASKING or an open transaction.
  */
 export type Commands = readonly (readonly string[])[];
 
@@ -23,8 +24,8 @@ export const needsOwnConnection = (argv: readonly string[]): boolean => UNREPEAT
 const isInTransaction = (earlier: Commands): boolean => earlier.some((argv) => nameOf(argv) === 'multi');
 
 /**
- * Returns the commands that execute when `argv` is sent after `earlier`: none if MULTI queues it, `earlier` for EXEC,
- * and otherwise `argv` itself.
+ * Returns the commands that the server executes when it receives `argv` after the commands `earlier`. Outside a
+ * transaction, that is `argv` itself. Inside one, it is `earlier` for EXEC, and nothing for any other command.
  */
 export const executedBy = (earlier: Commands, argv: readonly string[]): Commands =>
   isInTransaction(earlier) ? (nameOf(argv) === 'exec' ? earlier : []) : [argv];

@@ -1,6 +1,6 @@
 /**
- * Executes a command typed into a finished run. The run forks, and a console next to the node sends the command as an
- * outside client, so that the write ledger tracks it.
+ * Executes a command that the user typed into the console of a finished run. The run is repeated (forked) with an extra
+ * client in the node's zone, which sends the command. A write is then checked for loss like any other.
  */
 import { type Reply, ReplyDecoder, ScenarioError, bytes, encodeCommand } from '../../../engine/index.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -31,8 +31,8 @@ export interface ConsoleResult {
   /** The formatted reply, or null if none arrived within `REPLY_MICROS`. */
   readonly reply: string | null;
   /**
-   * The outcome of the write. `none` means that it was not an acknowledged write; a number is its index in the run's
-   * lost writes.
+   * Whether the command's write survived the run. `none` means that the command was not an acknowledged write. A number
+   * means that the write was lost, and is its index in the run's list of lost writes.
    */
   readonly fate: 'none' | 'kept' | 'unknown' | number;
 }

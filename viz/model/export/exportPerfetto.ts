@@ -1,7 +1,7 @@
 /**
  * Exports a run as JSON for Perfetto and Chrome's trace viewer. Each machine becomes a Perfetto process, and each
- * server or client a thread. States become slices, key events instants, and messages flows. Faults are slices of a
- * separate process.
+ * server or client becomes a thread. A node's states are exported as slices, key events as instant events, and messages
+ * as flows. Faults are slices of a separate process.
  *
  * Source: the Trace Event Format, JSON object form. Its times are in microseconds, like the run's.
  */

@@ -4,8 +4,8 @@
  *
  * Invariant: a host's own count goes up by one with each of its lines; an event's clock is greater than that of its
  * cause.
- * Source: ShiViz's input format: the expression of a line, an empty line (one execution only), then two lines for each
- * event.
+ * Source: ShiViz's input format. It has a regular expression that parses each event, then an empty line (meaning that
+ * the log has only one execution), then two lines for each event.
  */
 import { KIND } from '../../../sim/time/kinds.ts';
 import { NONE, type Recording } from '../recording.ts';

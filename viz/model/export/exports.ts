@@ -12,8 +12,8 @@ import type { PlayedRun } from '../play.ts';
 import type { ExportFormat } from '../runStore.ts';
 
 /**
- * Returns a run in an export format. `from` and `to` are the visible range in virtual microseconds, which limits only
- * ShiViz.
+ * Returns a run in an export format. `from` and `to` are the visible time range, in virtual microseconds. Only the
+ * ShiViz export is limited to that range.
  */
 export const exportText = (played: PlayedRun, format: ExportFormat, from: number, to: number): string => {
   const { scenario, seed, recording, report } = played;

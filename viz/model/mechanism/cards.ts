@@ -1,6 +1,6 @@
 /**
- * Computes what a data node's card lists at a given time: its keys, recently erased keys, and the lost write that the
- * diagram is tracking.
+ * Computes what a data node's card (its box in the web UI's diagram) lists at a given time: its keys, recently erased
+ * keys, and the lost write that the diagram is tracking.
  */
 import type { KeyPreview } from '../../../engine/keyspace/preview.ts';
 import { firstNot } from '../sorted.ts';
@@ -18,7 +18,10 @@ import { type FileKind, type Statuses, seriesAt } from './statuses.ts';
 /** A lost write that the diagram can track, by showing which nodes have it at each time. */
 export interface FollowedWrite {
   readonly command: string;
-  /** The time of the write's acknowledgement. Null if the user typed the write, which is then shown by its command. */
+  /**
+   * The time at which the write was acknowledged. Null for a write that the user typed in a console, which the diagram
+   * identifies by its command instead.
+   */
   readonly acknowledgedMs: number | null;
   /** The trace row of the write's acknowledgement. */
   readonly row: number;
@@ -53,7 +56,8 @@ export interface StoredFile {
   /** The number of acknowledged writes in the file. */
   readonly writes: number;
   /**
-   * Whether the file's tail was not fsynced when the power failed, so that it may hold more than `keys` and `writes`.
+   * Whether the end of the file was not fsynced when the power failed. `keys` and `writes` then cover only the fsynced
+   * part, and the file may hold more.
    */
   readonly isTorn: boolean;
   /** The time taken to load the file, or null if the running process did not start from it. */
@@ -180,8 +184,8 @@ export class Cards {
   }
 
   /**
-   * Returns whether the node still has at time `to` all the writes that it had at `from`, as when a lagging replica
-   * gets a full sync.
+   * Returns whether all the writes that the node had at time `from` are still there at time `to`. This is true, for
+   * example, after the full sync of a replica that was only lagging.
    */
   private hasLostNothing(from: number, to: number): boolean {
     if (this.tracks === undefined) return false;

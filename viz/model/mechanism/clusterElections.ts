@@ -1,11 +1,11 @@
-/** The elections of a cluster's replicas, from the requests and votes on its bus. */
+/** Reconstructs the elections in a Redis Cluster from the vote requests and votes on the cluster bus. */
 import type { Flight } from '../story/flights.ts';
 import { type OwnedSlots, ownersAt, votersIn } from '../story/ownedSlots.ts';
 import type { Change } from './gauges.ts';
 import type { Suspicion, Suspicions } from './suspicions.ts';
 import { BUS_TEXTS } from '../../../engine/cluster/busText.ts';
 
-/** How long an election stays on the whiteboard. Vote requests within this time count as one election. */
+/** How long the diagram shows an election. A replica's vote requests within this time count as one election. */
 const SHOWN_MICROS = 3_000_000;
 
 export const buildClusterElections = (

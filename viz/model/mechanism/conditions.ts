@@ -42,8 +42,8 @@ export const buildConditions = (
 };
 
 /**
- * Returns when each node is loading: from its start, or from flushing its data for a full sync, until it reports its
- * new replication history.
+ * Returns when each node is loading data. Loading begins when the node starts, or flushes its data for a full sync. It
+ * ends when the node reports the replication ID and offset of its data, or the end of the sync.
  */
 const loadingOf = (recording: Recording): ReadonlyMap<string, readonly Change<boolean>[]> => {
   const found = new Map<string, Change<boolean>[]>();

@@ -1,6 +1,7 @@
 /**
- * The keys and values of each data node over time, read from the node itself after each instant in which they changed.
- * Once a node has had many changes, only its number of keys and its expiring keys, such as locks, are kept.
+ * Records the keys and values of each data node over time. They are read from the simulated server after each instant
+ * in which they changed. Once a node has had many changes, only a summary is recorded: the number of keys, and the keys
+ * that expire, such as locks.
  */
 import type { DataPreview, KeyPreview } from '../../../engine/keyspace/preview.ts';
 import type { DataGauge } from '../../../sim/time/traceEvent.ts';
@@ -40,8 +41,8 @@ export const isSameValue = (one: KeyPreview, other: KeyPreview): boolean =>
   isSameKey(one, other) && one.size === other.size && one.items.join() === other.items.join();
 
 /**
- * Returns whether any node's data changed too often for all its keys to be recorded. No node's card then lists ordinary
- * keys.
+ * Returns whether any node's data changed too often for all its keys to be recorded. If so, the diagram lists no
+ * ordinary keys for any node.
  */
 export const isSummarised = (contents: readonly NodeContents[]): boolean =>
   contents.some(({ changes }) => changes.at(-1)?.isSummary === true);

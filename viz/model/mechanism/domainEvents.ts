@@ -1,6 +1,6 @@
 /**
- * Decodes the domain events of a recording. Addresses cannot be resolved here, so events contain addresses instead of
- * node names.
+ * Decodes a recording's domain events: what servers did in a failover, such as voting or changing role. Addresses
+ * cannot be resolved here, so the events contain addresses instead of node names.
  */
 import type { Note } from '../../../engine/core/notes.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
@@ -9,8 +9,8 @@ import { NoteDecoder } from '../../../sim/events/noteDecoder.ts';
 import type { Recording } from '../recording.ts';
 
 /**
- * Returns whether an instrumentation event identifies its node as a sentinel. A sentinel's first event is always of
- * this kind.
+ * Returns whether a server's report of an internal event shows that the server is a sentinel. This is always true for a
+ * sentinel's first report.
  */
 const isOfSentinel = (note: Note): boolean =>
   note.kind === 'sentinel' || (note.kind === 'belief' && note.name !== undefined);

@@ -1,6 +1,7 @@
 /**
- * The acknowledged writes of each data node at a given time, compared with those of its shard's newest primary. As in
- * the write ledger, probes and writes without a reply are not counted.
+ * Counts the acknowledged writes that each data node has at a given time, and compares them with those of its shard's
+ * newest primary. As in the run's report of lost writes, the writes of availability probes and writes without a reply
+ * are not counted.
  */
 import type { LaneState } from '../lanes.ts';
 import {
@@ -16,7 +17,8 @@ import {
 
 export interface NodeWrites {
   /**
-   * The writes in memory, oldest first, in ranges by the primary that executed them. `term` is that primary's index.
+   * The writes in memory, oldest first, split into ranges by the primary that executed them. `term` numbers that
+   * primary, and selects the range's colour.
    */
   readonly parts: readonly { readonly from: number; readonly to: number; readonly term: number }[];
   readonly count: number;

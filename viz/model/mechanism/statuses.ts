@@ -1,4 +1,4 @@
-/** The replication position, the cluster view and the file sizes of a data node over time, read from the node itself. */
+/** Records a data node's replication position, cluster view and file sizes over time, as read from the node. */
 import type { ClusterStatus, ReplicationStatus, ServerStatus } from '../../../engine/server/observe/status.ts';
 import type { DataGauge } from '../../../sim/time/traceEvent.ts';
 import { firstNot } from '../sorted.ts';

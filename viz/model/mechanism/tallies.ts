@@ -1,6 +1,6 @@
 /**
- * Summarises a group of nodes' progress towards a failover: which suspect the primary, then which voted in the latest
- * election.
+ * Summarises how far a failover has progressed. Before an election, it counts the nodes that suspect the primary. From
+ * then on, it counts the nodes that voted in the latest election.
  */
 import type { BoardServer } from '../story/boardState.ts';
 

@@ -1,9 +1,9 @@
 /**
  * Which writes each data node has, in memory and on disk.
  *
- * The writes of a run form a tree: each follows the last write that its primary had. A branch is a sequence of writes
- * that one primary executed under one replication ID. A node's data is a position in the tree, and it has exactly the
- * writes on the path from the root to that position.
+ * The writes of a run form a tree, in which a write's parent is the last write that its primary had before it. A branch
+ * is a sequence of writes that one primary executed under one replication ID. A node's data is a position in the tree:
+ * the node has exactly the writes on the path from the root to that position.
  */
 import { hashText } from '../../../engine/core/hash.ts';
 import type { HistoryNote, Note } from '../../../engine/core/notes.ts';
@@ -14,8 +14,8 @@ import { firstAtLeast } from '../sorted.ts';
 
 export interface WriteBranch {
   /**
-   * The primary that executed this sequence of writes. It is `''` if the branch stands for a loaded file of unknown
-   * origin, and has no writes.
+   * The primary that executed this sequence of writes. It is `''` for a placeholder branch without writes, which stands
+   * for the data in a loaded file of unknown origin.
    */
   readonly author: string;
   /** The index of the branch that this branch continues, or `ROOT`. */
@@ -34,7 +34,8 @@ export const ROOT = -1;
 export const NO_WRITES: Position = { branch: ROOT, count: 0 };
 
 /**
- * Which writes a node's memory or file holds over time: parallel arrays of times and of the last write's `Position`.
+ * Which writes a node's memory or file holds over time. The arrays are parallel: from the time `at[i]`, the last write
+ * held has the `Position` given by `branch[i]` and `count[i]`.
  */
 export interface Track {
   /** The times of the changes, in ascending simulated microseconds. */
@@ -164,8 +165,8 @@ class Builder {
   private readonly histories: Map<string, History> = new Map();
 
   /**
-   * Applies an instrumentation event to a node. Frequent events are recorded with only an offset, so the node's current
-   * replication ID is assumed.
+   * Updates a node's writes from an internal event that the node reported, such as a write or an fsync. Frequent events
+   * are recorded with an offset but no replication ID, so the node's current ID is assumed.
    */
   apply(node: OpenNode, recording: Recording, row: number): void {
     const [at, offset] = [recording.rows.at[row] as number, recording.rows.a[row] as number];

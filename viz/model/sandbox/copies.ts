@@ -1,4 +1,4 @@
-/** Finds which nodes currently have the write of a console command, according to the write ledger. */
+/** Finds which nodes currently have a write that the user typed in a sandbox console. */
 import type { NodeView } from '../../../sim/verify/views/nodeView.ts';
 import type { Operation } from '../../../sim/client/history.ts';
 import type { World } from '../../../sim/run/world.ts';
@@ -20,7 +20,8 @@ export interface WriteCopies {
 export const isLost = ({ holders, unknown }: WriteCopies): boolean => holders.length + unknown.length === 0;
 
 /**
- * Maps each write command to its operation in the ledger. An operation begins microseconds after its command is sent.
+ * Maps each write command typed in a console to the operation that the run recorded for it. They are matched by time:
+ * an operation begins microseconds after its command is sent.
  */
 export const operationsOf = ({ history }: World, exchanges: readonly Exchange[]): ReadonlyMap<Exchange, Operation> => {
   const sent = exchanges.toSorted((left, right) => (left.sentAt ?? 0) - (right.sentAt ?? 0));

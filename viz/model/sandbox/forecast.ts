@@ -33,7 +33,8 @@ const TOGETHER_MICROS = 200_000;
 const READING_MICROS = 2_000_000;
 
 /**
- * Returns whether a step judges the run as a whole. Such steps do not apply while the user can still change the ending.
+ * Returns whether a step of the explanation describes the run as a whole, such as its final outcome. The sandbox hides
+ * such steps, because the user can still change how the run ends.
  */
 const isVerdict = (step: ExplanationStep): boolean =>
   isOneOf(step, ['begins', 'ends', 'doomed', 'outage', 'served', 'stuck', 'stranded', 'violated', 'unsynced', 'loop']);

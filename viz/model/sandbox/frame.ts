@@ -14,7 +14,7 @@ export interface Server {
   readonly kind: 'redis' | 'sentinel' | 'proxy';
   readonly state: 'running' | 'paused' | 'down' | 'off';
   readonly role: 'primary' | 'replica' | null;
-  /** The outside clients that are not partitioned from this server. */
+  /** The external clients, such as consoles, that are not partitioned from this server. */
   readonly reachedBy: readonly string[];
 }
 

@@ -42,7 +42,7 @@ export type ConditionName =
 export interface Condition {
   readonly name: ConditionName;
   readonly isMet: boolean;
-  /** The session that tested this condition, if it was not the user's own. */
+  /** The extra sandbox session that was run to test this condition. Absent if the user's own session was graded. */
   readonly trial?: Script;
 }
 
@@ -135,7 +135,8 @@ const wipe = (script: Script): readonly Condition[] => {
 const stall = (script: Script): readonly Condition[] => {
   const steps = stepsOf(script);
   const sandbox = new Sandbox({ ...script, now: Math.min(script.now, END_MICROS - 2 * RECOVERY_SECONDS * SECOND) });
-  // Close a console's connection. This is harmless, but any new action discards the user's later actions.
+  // Any new action discards the user's actions at later times. Close a console's connection to get that effect without
+  // changing anything else.
   sandbox.act({ client: CLI1, node: 'n1', argv: [] });
   pass(sandbox, RECOVERY_SECONDS);
   const running = sandbox.frames.scene().servers.filter(({ state }) => state === 'running');
@@ -224,7 +225,8 @@ const needsFaults = (script: Script): boolean => {
 const SCRIPTS_AND_FLUSHES = /^(?:eval|fcall|flush)/i;
 
 /**
- * Returns whether the challenge's met conditions would still be met without the user's EVAL, FCALL and FLUSH commands.
+ * Returns whether the user did not rely on EVAL, FCALL or FLUSH commands. Each condition that was met must also be met
+ * in a rerun without those commands.
  */
 const needsNoScript = (name: Challenge['name'], script: Script, conditions: readonly Condition[]): boolean => {
   const moves = script.moves.filter((move) => !('argv' in move && SCRIPTS_AND_FLUSHES.test(move.argv[0] ?? '')));

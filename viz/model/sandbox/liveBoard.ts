@@ -1,4 +1,4 @@
-/** Builds the whiteboard's data for a run that is still in progress. */
+/** Builds the data for the web UI's diagram of servers and clients (the board), for a run that is still in progress. */
 import type { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
 import type { World } from '../../../sim/run/world.ts';
 import { KIND } from '../../../sim/time/kinds.ts';
@@ -38,8 +38,8 @@ const DRAWN: ReadonlySet<string> = new Set([
 const VOTE_REPLY = /\*3\r\n:[01]\r\n\$40\r\n/;
 
 /**
- * A recording with only the records that the board draws, since the board is rebuilt several times a second and most
- * records are timers and pings. Rows are renumbered, so causes cannot be traced.
+ * A recording that keeps only the trace records that the diagram draws. This saves time, since the diagram is rebuilt
+ * several times a second and most records are timers and pings. Rows are renumbered, so causes cannot be traced.
  */
 export class BoardRecording extends Recording {
   /** States that have not ended are drawn until this time. */
@@ -103,7 +103,7 @@ export const liveBoard = (
     names: [...names, ...lanes.map(({ name }) => [name, name] as const)],
     endAt,
     nodes: recording.nodes,
-    // A live run shows no timers, because a timeout is known only once it has expired.
+    // A run in progress shows no countdowns, because a timeout appears in the trace only once it has expired.
     timers: [],
     beliefs: [
       ...primaryViewsOf(played, 0),

@@ -5,8 +5,9 @@ import { Frames } from './frame.ts';
 import { BoardRecording } from './liveBoard.ts';
 
 /**
- * The state of the mirrored run: `behind` if more data is waiting, `limit` if the recording has ended, `diverged` if it
- * differs from the original.
+ * The state of the local copy of a `faultline up` run. `behind` means that more of the recording is waiting to be
+ * fetched. `limit` means that the recording has reached its limit. `diverged` means that the copy differs from the
+ * original run.
  */
 export type MirrorState = 'current' | 'behind' | 'limit' | 'diverged';
 

@@ -41,8 +41,8 @@ export type MessageFault = 'delay' | 'reset';
 
 const DELAY_MS = 5000;
 /**
- * How long before a message is sent the latency fault must be injected to delay it. The latency is fixed when the
- * sender's event loop iteration begins.
+ * To delay a message, the latency fault is injected this long before the message is sent. It must come early because a
+ * message's latency is chosen when the sender's event loop iteration begins.
  */
 const BEFORE_SENDING_MICROS = 100;
 

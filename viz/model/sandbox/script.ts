@@ -32,7 +32,8 @@ export interface Script {
   /** The simulated time that is shown, in microseconds. */
   readonly now: number;
   /**
-   * `spread` gives each cluster node's timer a random phase. Absent in older links, whose sessions ran without that.
+   * `spread` gives each cluster node's timer a random phase. Older share links lack this field, and their sessions are
+   * replayed without random phases.
    */
   readonly timers?: 'spread';
 }

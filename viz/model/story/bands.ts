@@ -1,7 +1,8 @@
 /**
  * Builds the timeline rows that show the service that clients receive. Clients with similar results share a row.
  *
- * Invariant: each client group in the run's outcome has one row, whose downtime is exactly that group's outages.
+ * Invariant: each client group in the run's outcome has one row, and the downtime drawn on that row is exactly the
+ * group's outages.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { DOWNTIME_PARTS, partSpans } from '../../../sim/outcome/downtimeParts.ts';
@@ -30,7 +31,7 @@ export interface ServiceBand {
   readonly zone?: string;
 }
 
-/** The input for the service rows. A run without an outcome yet is drawn from the replies alone. */
+/** The input for the timeline's client rows. If the run has no measured outcome yet, only the replies are used. */
 export type BandsSource = BoardSource & { readonly report?: Pick<RunReport, 'outcome'> };
 
 /**
@@ -43,7 +44,7 @@ const SHORT_SPAN_SHARE = 1 / 90;
 
 /**
  * Builds the timeline rows that show when clients were served. Clients with similar results share a row. Events from
- * `until` onwards are ignored, as while a lesson hides them.
+ * `until` onwards are ignored, so that a lesson can hide the rest of the run.
  */
 export const buildBands = (source: BandsSource, until: number = Infinity): readonly ServiceBand[] => {
   const { board, endAt } = source;
@@ -77,8 +78,8 @@ const groupBands = (source: BandsSource, groups: readonly ClientGroup[], until: 
 };
 
 /**
- * Returns a client group's spans: its outages, its discarded writes, and writes lost in a crash, which are not
- * downtime.
+ * Returns the spans of a client group's timeline row. They show its outages, and the periods whose writes were
+ * discarded. They also mark writes that were lost in a crash, although those do not count as downtime.
  */
 const serviceSpans = ({ board, endAt, report }: BandsSource, group: ClientGroup): readonly BandSpan[] => {
   const measuredTo = Math.min(endAt, (report?.outcome?.availability.endMs ?? Infinity) * MICROS_PER_MS);
@@ -121,7 +122,8 @@ const idleSpans = (told: readonly ClientOutcomes[], endAt: number): readonly Ban
 };
 
 /**
- * Converts a client's outcomes into spans. A gap between replies continues the last outcome, unless `between` is given.
+ * Converts a client's outcomes into spans. A period without replies gets the kind `between` if that is given, and
+ * otherwise continues the previous span.
  */
 const outcomeSpans = ({ strip }: ClientOutcomes, endAt: number, between?: string): readonly BandSpan[] => {
   const spans: BandSpan[] = [];
@@ -156,7 +158,8 @@ const untilSilent = (
 };
 
 /**
- * Joins adjacent equal spans, and merges a span that is too short to see into the previous one, unless it is a loss.
+ * Joins adjacent spans of the same kind. A span that is too short to see is merged into the previous one, but a span of
+ * lost writes is always kept.
  */
 const merged = (spans: readonly BandSpan[], length: number, shortShare: number): readonly BandSpan[] => {
   const joined = (all: readonly BandSpan[]): BandSpan[] => {

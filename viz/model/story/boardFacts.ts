@@ -1,6 +1,6 @@
 /**
- * The data about a run that the whiteboard and its story need. It is plain data, computed once, so it can be recorded
- * and played without a worker.
+ * The data about a run that the web UI needs for its diagram of servers and clients (the board) and for the captions
+ * that narrate the run. It is plain data, computed once, so it can be saved and played without a worker.
  */
 import { operationText } from '../../../sim/client/operationText.ts';
 import type { FollowedWrite } from '../mechanism/cards.ts';
@@ -23,8 +23,8 @@ import { downtimeMsOf } from '../../../sim/outcome/metrics.ts';
 export interface BoardApp {
   readonly name: string;
   /**
-   * The time from which an application replayed from a recording can no longer react, in virtual microseconds, or null
-   * if it always can.
+   * For an application that is replayed from a recording: the time from which it can no longer react, in virtual
+   * microseconds. Null if the application can react throughout the run.
    */
   readonly silentFrom: number | null;
 }
@@ -65,7 +65,7 @@ export const buildBoard = (
 ): BoardFacts => {
   const told = buildClientOutcomes(recording, columns);
   const apps = appsOf(source);
-  // For applications without operations in the history, derive the outcomes from their network messages.
+  // If the run recorded no operations for an application, derive its outcomes from its network messages.
   const further = apps
     .filter(({ name }) => told.every(({ client }) => client !== name))
     .map(({ name }) => appOutcomes(recording, name));

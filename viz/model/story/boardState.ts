@@ -1,6 +1,6 @@
 /**
- * Computes the whiteboard's state at a given time: each node's role and primary, each sentinel's view, and each
- * client's last reply. It is a pure function of the run data that the web UI has.
+ * Computes the state of the web UI's diagram (the board) at a given time: each node's role and primary, each sentinel's
+ * view, and each client's last reply. It is a pure function of the run data that the web UI has.
  */
 import type { ClusterStatus, ReplicationStatus } from '../../../engine/server/observe/status.ts';
 import type { LessonDiagram } from '../../../scenarios/catalog/lessons/lesson.ts';
@@ -23,14 +23,14 @@ import { type OwnedRange, ownersAt, rangesText } from './ownedSlots.ts';
 import { type FileKind, replicationAt, seriesAt } from '../mechanism/statuses.ts';
 import { isSummarised } from '../mechanism/contents.ts';
 
-/** The data from which a whiteboard is drawn, taken from a computed run or from a recording. */
+/** The data from which the diagram is drawn, taken from a computed run or from a recording. */
 export type BoardSource = Pick<
   RunView,
   'lanes' | 'beliefs' | 'faults' | 'timers' | 'names' | 'nodes' | 'endAt' | 'board'
 > & {
   /** Set if the run is still in progress, so that later events are unknown. */
   readonly isLive?: true;
-  /** Set to draw a partition as a cut link instead of separate sides, because the client reaches both sides. */
+  /** Set if the client reaches both sides of a partition, which is then drawn as a cut link and not as two sides. */
   readonly hasNoSides?: true;
   /** A lesson's choice of which details the diagram shows. */
   readonly diagram?: LessonDiagram;
@@ -261,8 +261,8 @@ export class Board {
   }
 
   /**
-   * Returns when to start drawing a countdown such as `down-after-milliseconds`. It really starts at the last reply,
-   * but is drawn only from the latest fault injected while it ran.
+   * Returns when to start drawing a countdown such as `down-after-milliseconds`. The real timeout starts at the last
+   * reply. If faults were injected while the timeout was running, the drawn countdown starts at the latest of them.
    */
   private beginOf({ from, to }: TimerSpan): number {
     return this.source.faults.reduce(

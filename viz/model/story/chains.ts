@@ -1,4 +1,4 @@
-/** Finds the chain of causes that answers "Why?" for a story moment, a trace record, or the whole run. */
+/** Finds the chain of causes that the web UI shows when the user asks "Why?" about an event or about the whole run. */
 import { lastCopyOf } from '../../../sim/story/dataSteps.ts';
 import type { ExplanationStep } from '../../../sim/results/explanation.ts';
 import { whyOf } from '../../../sim/story/why.ts';
@@ -28,7 +28,10 @@ const nearest = (source: StorySource, atMs: number, isMeant: (step: ExplanationS
   return meant.sort((left, right) => distanceOf(left) - distanceOf(right))[0] ?? null;
 };
 
-/** Returns the explanation step in which a write's last copy was lost, or else the nearest step that lost writes. */
+/**
+ * Returns the step of the run's explanation in which a write disappeared from the last node that had it. If that node
+ * has no such step, returns the step about lost writes that is nearest in time.
+ */
 const stepOfLoss = (source: StorySource, write: LostWrite): number | null => {
   const copy = lastCopyOf(write);
   const isLoss = ({ values }: ExplanationStep): boolean => 'writes' in values;
@@ -38,7 +41,7 @@ const stepOfLoss = (source: StorySource, write: LostWrite): number | null => {
         nearest(source, copy.atMs, isLoss));
 };
 
-/** The step that explains a record, or null if it is an ordinary event. */
+/** Returns the step of the run's explanation that covers a trace record, or null if no step does. */
 export const stepOfRecord = (source: StorySource, row: number): number | null => {
   const loss = source.operations.losses.find((candidate) => candidate.row === row);
   if (loss !== undefined) return stepOfLoss(source, loss.write);
@@ -56,8 +59,8 @@ export const stepOfRecord = (source: StorySource, row: number): number | null =>
 };
 
 /**
- * Returns the chain of causes for the explanation step `index`, by default the run's outcome. If the step acknowledges
- * a write that is lost later, explains that loss.
+ * Returns the chain of causes for the step `index` of the run's explanation. The default is the last step, which is the
+ * run's outcome. If the step is the acknowledgement of a write that is lost later, the chain explains that loss.
  */
 export const chainOf = (source: StorySource, index: number = stepsOf(source).length - 1): readonly StoryMoment[] => {
   if (index < 0) return [];

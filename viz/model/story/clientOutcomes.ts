@@ -1,6 +1,6 @@
 /**
- * The outcomes of each client's requests over the run, as the worst outcome in each of a fixed number of equal
- * intervals. The whiteboard shows them on the client's card, and the timeline draws them.
+ * The outcomes of each client's requests over the run. The run is split into a fixed number of equal intervals, and the
+ * worst outcome in each is kept. Both the diagram and the timeline show these outcomes.
  */
 import { OPERATION_RESULTS, type OperationColumns, type OperationResult, worstByColumn } from '../operations.ts';
 import type { Flight } from './flights.ts';
@@ -9,7 +9,10 @@ import { firstNot } from '../sorted.ts';
 
 export interface ClientOutcomes {
   readonly client: string;
-  /** The worst outcome in each of `OUTCOME_COLUMNS` intervals: its index in `OPERATION_RESULTS` plus 1, or 0 if there was none. */
+  /**
+   * The worst outcome in each of `OUTCOME_COLUMNS` intervals. Each value is an index in `OPERATION_RESULTS` plus 1, or
+   * 0 if the interval has no outcome.
+   */
   readonly strip: ArrayLike<number>;
 }
 
@@ -72,8 +75,8 @@ export const columnAt = (at: number, endAt: number): number =>
   Math.min(OUTCOME_COLUMNS - 1, Math.max(0, Math.floor((at / (endAt + 1)) * OUTCOME_COLUMNS)));
 
 /**
- * Returns a client's last outcome between two times in virtual microseconds, as its index in `OPERATION_RESULTS` plus 1, or 0 if
- * none.
+ * Returns a client's last outcome between two times in virtual microseconds. The result is an index in
+ * `OPERATION_RESULTS` plus 1, or 0 if there is no outcome.
  */
 const lastOutcomeBetween = ({ strip }: ClientOutcomes, endAt: number, from: number, to: number): number => {
   for (let column = columnAt(to, endAt); column >= columnAt(from, endAt); column--)
@@ -82,8 +85,8 @@ const lastOutcomeBetween = ({ strip }: ClientOutcomes, endAt: number, from: numb
 };
 
 /**
- * Returns the outcome of a client's last request as of `time`. `exchanges` holds its requests and replies, if all were
- * kept.
+ * Returns the outcome of a client's last request as of `time`. `exchanges` holds the client's requests and replies. It
+ * is empty in a busy run, where individual replies are not kept.
  */
 export const clientOutcomeAt = (
   told: ClientOutcomes | undefined,
@@ -97,8 +100,8 @@ export const clientOutcomeAt = (
   if (last?.isError === true && last.at > time - RECENT_REPLY_MICROS)
     return { fate: 'failed', error: last.text.split(' ')[0] };
   if (told === undefined) return { fate: null };
-  // Outcomes are stored per time interval. The current one may include future replies, so use it only once a reply has
-  // arrived in it.
+  // Outcomes are stored per time interval, so the interval around `time` may include later replies. Use that interval
+  // only if one of its replies has already arrived.
   const isReplied = isLive === true || (last?.kind === 'reply' && columnAt(last.at, endAt) === columnAt(time, endAt));
   const until = isReplied ? time : time - (endAt + 1) / OUTCOME_COLUMNS;
   const fate =

@@ -1,4 +1,4 @@
-/** The evidence of a violation, a lost write or a failed test, with the messages of the trace that belong to it. */
+/** Collects the events and network messages behind a violated invariant, a lost write or a failed test. */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { SavedTest, TestStep } from '../../../scenarios/authoring/savedRun.ts';
 import { operationText } from '../../../sim/client/operationText.ts';
@@ -27,7 +27,7 @@ export interface Evidence {
   readonly kind: 'violation' | 'loss' | 'test' | 'saved';
   /** The evidence's key in a URL: the invariant's name, `test`, or `loss-` followed by the write's index. */
   readonly key: string;
-  /** Whether this finding makes the run fail. */
+  /** Whether the problem that this evidence shows makes the run fail. */
   readonly isFailure: boolean;
   /** The English description of what the invariant guarantees. */
   readonly rule?: string | undefined;
@@ -41,7 +41,7 @@ export interface Evidence {
   readonly items: readonly EvidenceItem[];
 }
 
-/** The number of a failed test's last steps that are shown as evidence. The next constant limits its last messages. */
+/** How many of a failed test's last steps, and how many of its last network messages, are shown as evidence. */
 const TEST_STEPS_MAX = 5;
 const TEST_MESSAGES_MAX = 2;
 
@@ -49,7 +49,8 @@ const microsOf = (ms: number): number => Math.round(ms * MICROS_PER_MS);
 
 /**
  * Returns the message that a node was handling at time `at`. A busy or paused process reads all of a connection's
- * pending messages together, and `row` is only the first. Returns null if there were several.
+ * pending messages together, and `row` is only the first of them. Returns null if the node read several messages
+ * together, since it is then unclear which one mattered.
  */
 const handledMessage = (recording: Recording, row: number, node: string, at: number): Arrow | null => {
   if (arrowAt(recording, row)?.to !== node) return null;
@@ -87,8 +88,8 @@ const arrange = (
 };
 
 /**
- * Returns the evidence for a violation that gives only the ID of a trace record and no details, as a custom invariant
- * may.
+ * Returns the evidence for a violation that has only the ID of a trace record, and no list of events. A custom
+ * invariant may report a violation that way.
  */
 const bareItems = (recording: Recording, { event = 0, detail }: VerdictReport): readonly EvidenceItem[] => {
   const row = event - 1;
@@ -118,8 +119,8 @@ const ofVerdict = (recording: Recording, verdict: VerdictReport, isFailure: bool
 };
 
 /**
- * Returns the first message that replicated a lost write to each node with a copy. A copy made by a snapshot has no
- * such message.
+ * For each replica that received a lost write, returns the first message that carried the write to it. A replica that
+ * received the write in a snapshot has no such message.
  */
 const copiesOf = (
   recording: Recording,
@@ -181,7 +182,10 @@ const ofTest = ({ recording, scenario }: PlayedRun, { steps }: SavedTest, failur
   return { kind: 'test', key: 'test', isFailure: true, finding: failure.text, ...arrange(items, servers) };
 };
 
-/** The failure that the user's own code found when the run was saved. A browser does not run that code. */
+/**
+ * Returns the failure that the user's test or custom invariant found when the run was saved, or null if there is none.
+ * A browser does not run that code, so the failure is taken from the saved file.
+ */
 export const recordedFailure = ({ test, own, failure, report }: PlayedRun): string | null => {
   if (test?.failure !== undefined) return test.failure.text;
   const hasOwnCode = own?.property !== undefined || (own?.checks ?? []).length > 0;
@@ -194,7 +198,7 @@ export const recordedFailure = ({ test, own, failure, report }: PlayedRun): stri
  */
 export const evidenceOfRun = (played: PlayedRun, isFork: boolean): readonly Evidence[] => {
   const { recording, report, test, failure } = played;
-  // A scenario's expectations about the end of the run do not apply to a fork.
+  // A fork is a rerun that the user changed, so the scenario's expectations about the end state do not apply to it.
   const failed = failedVerdicts(report).filter(({ event }) => !isFork || event !== undefined);
   const verdicts = new Set([
     ...failed.filter(({ name }) => name === failure?.check),

@@ -1,6 +1,7 @@
 /**
- * Selects the messages that the whiteboard draws: requests, replies, replication, votes and reconfiguration commands.
- * Pings are omitted. In a busy run, requests and replication are sampled at intervals, and replies are omitted.
+ * Selects the messages that the web UI's diagram draws: requests, replies, replication, votes and reconfiguration
+ * commands. Pings are omitted. In a busy run, requests and replication are sampled at intervals, and replies are
+ * omitted.
  *
  * Invariant: the selected messages are sorted by arrival time.
  */
@@ -57,7 +58,7 @@ const NOT_COPIED =
 /** The messages that a proxy sends on its own behalf, such as health checks. */
 const PROXY_CHECKS: readonly string[] = ['', 'bytes', 'PING'];
 
-/** Classifies a message for the whiteboard, or returns null if it is not drawn. */
+/** Classifies a message for the diagram, or returns null if it is not drawn. */
 export const flightKindOf = (word: string, payload: string, from: LaneKind, to: LaneKind): FlightKind | null => {
   if (word === VOTE) return 'vote';
   if (word === 'bus') return electionText(payload) === '' ? null : 'vote';
@@ -78,8 +79,8 @@ const textOf = (kind: FlightKind, { word, payload }: Message): string => {
 };
 
 /**
- * Returns the messages to draw. `pending` are those still in transit. Messages that contain the argument `followed` are
- * never sampled away.
+ * Returns the messages to draw. `pending` are the messages still in transit. `followed` is a command argument that
+ * identifies the lost write that the diagram tracks. Sampling never drops a message that contains it.
  */
 export const buildFlights = (
   recording: Recording,

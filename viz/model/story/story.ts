@@ -18,8 +18,8 @@ export const buildStory = (source: StorySource): readonly StoryMoment[] => {
   const where = (isMeant: (step: ExplanationStep) => boolean): readonly number[] =>
     steps.flatMap((step, index) => (isMeant(step) ? [index] : []));
   const chosen = new Set(where((step) => isOneOf(step, ['begins', 'ends'])));
-  // Faults that the user added do not count towards the limit on events, so they never displace the original run's key
-  // events.
+  // Faults that the user added do not count towards the limit on narrated events. They thus never displace the key
+  // events of the original run.
   const injected = where((step) => isInjected(source, step) || isPinned(source, step));
   for (const { step, rank } of (account?.events ?? []).toSorted((left, right) => right.rank - left.rank))
     if (!injected.includes(step) && chosen.size < (rank >= 0 ? MOMENTS_MAX : MOMENTS_MIN)) chosen.add(step);
@@ -38,7 +38,10 @@ const isInjected = ({ report: { plan }, injected }: StorySource, { planIndexes }
 const isPinned = ({ report: { plan } }: StorySource, { planIndexes }: ExplanationStep): boolean =>
   planIndexes.some((index) => 'atMicros' in (plan[index]?.when ?? {}));
 
-/** Converts a step of the run's explanation into a story moment. Throws `RangeError` if there is no such step. */
+/**
+ * Converts a step of the run's explanation into an event that the web UI narrates. Throws `RangeError` if there is no
+ * such step.
+ */
 export const momentOf = (source: StorySource, index: number): StoryMoment => {
   const step = source.report.explanation?.steps[index];
   if (step === undefined) throw new RangeError(`the explanation has no step ${index}`);

@@ -1,4 +1,7 @@
-/** The types of a run's story: steps of its explanation (`sim/story`), positioned on the web UI's timeline. */
+/**
+ * The types of a run's story, which is the series of captions that the web UI shows. Each event of the story (a moment)
+ * is a step of the run's explanation (`sim/story`), positioned on the timeline.
+ */
 import type { ExplanationStep } from '../../../sim/results/explanation.ts';
 import type { Phrase } from '../../../sim/text/phrase.ts';
 import type { RunReport } from '../../../sim/report.ts';

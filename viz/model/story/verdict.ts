@@ -34,7 +34,10 @@ const pill = (tone: Pill['tone'], code: `verdict.${string}`, values: Phrase['val
   phrase: { code, values },
 });
 
-/** Returns the badges for a run. If `isFork` is true, the scenario's expectations are not applied. */
+/**
+ * Returns the badges for a run. `isFork` means that the user changed the run, so missing the scenario's expected
+ * results does not count as a failure.
+ */
 export const verdictOf = (report: VerdictSource, isFork: boolean): readonly Pill[] => {
   const { ok, outcome } = report;
   const broken = ok || isFork ? [] : [failureOf(report)];
@@ -61,7 +64,8 @@ const failureOf = (report: VerdictSource): Pill => {
 };
 
 /**
- * Returns a badge for lost redundancy, unless service never recovered: without a primary, no replica can be in sync.
+ * Returns a badge if replicas were still out of sync at the end. There is no such badge if service never recovered,
+ * because no replica can be in sync without a primary.
  */
 const redundancyOf = ({ redundancy, availability: { downtime } }: RunOutcome): readonly Pill[] => {
   if (!redundancy.measured || redundancy.value.state !== 'degraded') return [];
@@ -72,7 +76,10 @@ const redundancyOf = ({ redundancy, availability: { downtime } }: RunOutcome): r
   ];
 };
 
-/** Returns a badge for lost writes. An unmeasured loss is not mentioned if an invariant has already found damage. */
+/**
+ * Returns a badge for lost writes, or one that says that data loss was not measured. The latter is omitted if
+ * `isDamaged`, which means that another badge already reports damage.
+ */
 const lossOf = ({ data }: RunOutcome, isDamaged: boolean): readonly Pill[] => {
   if (!data.measured) return isDamaged ? [] : [pill('outage', 'verdict.lossUnknown')];
   return data.value.writes === 0 ? [] : [pill('loss', 'verdict.lost', { count: data.value.writes })];
@@ -86,7 +93,8 @@ const damageOf = ({ verdicts, apps = [] }: VerdictSource): readonly Pill[] => {
   const lock = verdicts.find((verdict) => verdict.lock !== undefined)?.lock;
   if (lock !== undefined) return [pill('loss', 'verdict.lock', { time: duration(lock.forMs) })];
   const [anomaly] = anomaliesOf(verdicts);
-  // Skip failed calls, since downtime has its own badge. List items typed at a console are not unprocessed jobs.
+  // Skip failed calls, since downtime has its own badge. If all applications are sandbox consoles, also skip
+  // unprocessed jobs: those are just list items that the user pushed.
   const isTyped = apps.every(({ name }) => CONSOLES.some((console) => console === name));
   const harm = harmPhrases(harmsOf(apps)).find(
     ({ code }) => code !== 'harm.failed-calls' && !(isTyped && code === 'harm.unprocessed-jobs'),
@@ -97,7 +105,7 @@ const damageOf = ({ verdicts, apps = [] }: VerdictSource): readonly Pill[] => {
   ];
 };
 
-/** Returns badges for the deployment's downtime, then for that of the most affected partitioned clients. */
+/** Returns badges for the deployment's downtime, followed by badges for the most affected partitioned clients. */
 const downtimeOf = ({ availability: { downtime, endMs } }: RunOutcome, report: VerdictSource): readonly Pill[] => {
   if (!downtime.measured) return [pill('outage', 'verdict.downtimeUnknown')];
   const cohorts = cohortsOf(report);

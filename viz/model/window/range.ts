@@ -7,7 +7,8 @@ import { firstNot } from '../sorted.ts';
 
 export interface RangeRequest {
   /**
-   * The start of the range, in simulated microseconds. If it has too many lines, those nearest to `around` are listed.
+   * The start of the range, in simulated microseconds. If the range has too many lines to list, those nearest to the
+   * time `around` are chosen.
    */
   readonly from: number;
   readonly to: number;

@@ -1,6 +1,7 @@
 /**
- * Extracts the content of a visible time range: its messages, if they are few enough to tell apart, and the worst
- * operation in each lane and column. The web UI never receives more than it can draw.
+ * Extracts what the timeline draws for a visible time range. That is the messages, if they are few enough to tell
+ * apart, and each client's worst operation outcome in each short interval (column). The web UI thus never receives more
+ * than it can draw.
  */
 import type { MessageIndex } from './messageIndex.ts';
 import { type OperationColumns, worstByColumn } from '../operations.ts';
