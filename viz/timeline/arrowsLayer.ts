@@ -1,4 +1,4 @@
-/** Messages as arrows from their sending to their arrival, with their decoded text where there is room. */
+/** Draws each message as an arrow from its sending to its arrival, labelled with its text if there is space. */
 import type { Arrow } from '../model/window/slice.ts';
 import { familyOf } from '../ui/palette.ts';
 import type { Drawing, LabelAnchor } from './drawing.ts';

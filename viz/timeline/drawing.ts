@@ -48,7 +48,10 @@ export interface TimelineLabel extends TimelineBox, LabelLook {
   readonly text: string;
 }
 
-/** An area that reacts to the pointer: a box, or with `isLine` the box's diagonal, whose height may be negative. */
+/**
+ * An area that reacts to the pointer. It is a box or, if `isLine` is set, the line from (x, y) to (x + width, y +
+ * height). A line's height may be negative.
+ */
 export interface Target extends TimelineBox {
   readonly isLine?: true;
   /** Describes what was hit. `at` is the time under the pointer. */
@@ -90,8 +93,8 @@ export class Drawing {
   private readonly labelRequests: LabelRequest[] = [];
 
   /**
-   * Requests a label, which gets the first text that fits a free position. As with shapes, later labels take
-   * precedence.
+   * Requests a label. `wordings` are alternative texts, and the first that fits at a free position from `spots` is
+   * used. If labels compete for space, the one requested later wins.
    */
   label(wordings: LabelRequest['wordings'], look: LabelLook, spots: LabelRequest['spots']): void {
     this.labelRequests.push({ wordings, look, spots });

@@ -34,7 +34,7 @@ export const drawEvidence = (drawing: Drawing, scene: TimelineScene): void => {
     if (row === undefined || x < 0 || x > scene.width) return;
     const y = middleOf(row);
     drawing.targets.push({ x: x - 9, y: y - 9, width: 18, height: 18, hit: () => ({ at, text: messageText(what) }) });
-    // Badges for the same instant are lined up to the left of the last of them.
+    // If several events happen at the same instant, the last event's badge is placed there, and the others to its left.
     drawing.label([String(index + 1)], { ...look, kind: 'badge' }, (width) =>
       [-1, 1].flatMap((side) =>
         Array.from({ length: 24 }, (_, shift): LabelAnchor => [x - width / 2 + side * shift * 10, y]),

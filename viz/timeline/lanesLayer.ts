@@ -17,7 +17,10 @@ import { type TimelineScene, detailOf, extentOf, isKnown, timeAt } from './scene
 
 /** The minimum width of a loss or outage bar, so that a single lost write of a millisecond stays visible. */
 const HARM_WIDTH_MIN = 3;
-/** The minimum outage that gets a label next to its bar when none fits inside. Shorter outages have only a tooltip. */
+/**
+ * If no label fits inside an outage's bar, an outage of at least this length gets a label next to the bar. Shorter
+ * outages have only a tooltip.
+ */
 const CALLED_OUT_MICROS_MIN = 1_000_000;
 const LABELLED_WIDTH_MIN = 24;
 /** The states that are drawn even when they span less than a pixel. */
@@ -85,7 +88,7 @@ const drawStates = (drawing: Drawing, scene: TimelineScene, row: Row): void => {
   }
 };
 
-/** The times in which a server's main thread is in one long command or disk operation, so that it reads no message. */
+/** Draws the periods in which a long command or disk operation blocks a server, so that it reads no message. */
 const drawBlocked = (drawing: Drawing, scene: TimelineScene, row: Row): void => {
   const { run, palette } = scene;
   const changes = run.board.conditions.find(({ node }) => node === row.nodes[0])?.blocked ?? [];

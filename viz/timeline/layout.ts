@@ -1,6 +1,6 @@
 /**
- * Lays out the timeline's rows: servers by shard, clients, test steps, proxies, sentinels, and changing views of the
- * primary.
+ * Lays out the timeline's rows: servers by shard, clients, test steps, proxies and sentinels. Further rows show which
+ * node a client or cluster member sees as the primary, if that changes during the run.
  */
 import type { TestStep } from '../../scenarios/authoring/savedRun.ts';
 import type { PrimaryViewSpan } from '../model/primaryViews.ts';
@@ -79,8 +79,8 @@ const listed = (names: readonly string[]): string =>
   names.length === 1 || names.join().length <= NAMES_LENGTH_MAX ? names.join(', ') : `${names[0]} +${names.length - 1}`;
 
 /**
- * Returns the client rows. A zone with only probes gets a row if it has downtime, since the header reports that
- * downtime.
+ * Returns the client rows. A zone that has only availability probes (Faultline's own test clients) gets a row if it has
+ * downtime. The web UI's header reports that downtime, so the timeline must show it too.
  */
 const clientRows = (run: RunView, until: number): readonly RowContent[] => {
   const bands = buildBands(run, until).filter(
@@ -127,8 +127,9 @@ const changingBeliefs = (
 };
 
 /**
- * Returns timeline rows that show which node each cluster member sees as a slot's owner or, outside a cluster, which
- * node each client sees as primary. Returns none if there are sentinels or proxies, whose own rows show the primary.
+ * Returns the rows that show who is seen as the primary. In a cluster, each row shows which node one member sees as a
+ * slot's owner. Otherwise, each row shows which node one client sees as the primary. Returns no rows if there are
+ * sentinels or proxies, because their own rows already show the primary.
  */
 const beliefRows = (run: RunView, beliefs: ReadonlyMap<string, readonly PrimaryViewSpan[]>): readonly RowContent[] => {
   if (run.lanes.some(({ kind }) => kind === 'sentinel' || kind === 'proxy')) return [];

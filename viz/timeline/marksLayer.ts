@@ -79,7 +79,7 @@ const drawMark = (drawing: Drawing, scene: TimelineScene, moment: Moment, hasCap
     ]);
 };
 
-/** A notch for each reply, at the foot of its client's bar. */
+/** Draws a notch for each reply, at the bottom of the receiving client's bar. */
 const drawReplies = (drawing: Drawing, scene: TimelineScene): void => {
   const { slice, layout, palette, coveredFrom } = scene;
   if (slice === null) return;

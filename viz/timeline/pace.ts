@@ -1,6 +1,6 @@
 /**
- * The variable speed at which a run is played: each key event's caption gets time to be read, and the time between
- * events passes in a few seconds.
+ * Computes a variable playback speed for a run. Playback slows down at each key event, so that the user can read its
+ * caption, and crosses the gap to the next event in a few seconds.
  */
 import type { StoryMoment } from '../model/story/storyMoment.ts';
 import { piecewise } from './timeMap.ts';
@@ -14,7 +14,7 @@ export interface Pace {
 }
 
 const READ_SECONDS = 3.4;
-/** The playback time for the start-up before the first story moment, in which nodes only take their initial roles. */
+/** The playback time for the part of the run before the first caption, in which nodes only take their initial roles. */
 const LEAD_SECONDS = 0.05;
 const TRAVEL_MIN = 0.7;
 const TRAVEL_MAX = 2.6;

@@ -1,4 +1,4 @@
-/** Plays a run by advancing the playback time along the virtual clock, at a fixed speed or at the story's pace. */
+/** Plays a run by advancing the displayed time, either at a fixed speed or slowing down at each key event. */
 import type { Pace } from './pace.ts';
 
 export const SPEEDS: readonly number[] = [0.01, 0.1, 0.5, 1, 2, 5, 10, 30];

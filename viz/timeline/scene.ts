@@ -23,14 +23,14 @@ export interface TimelineScene extends DrawingSurface {
   readonly window: TimeWindow;
   readonly palette: Palette;
   /**
-   * The messages and client operations last fetched from the worker, possibly for a range that was visible earlier. Its
-   * lanes are those of `layout.nodeRows`.
+   * The messages and client operations last fetched from the worker. They may belong to a time range that was visible
+   * earlier. The slice numbers its lanes in the order of `layout.nodeRows`.
    */
   readonly slice: Slice | null;
   readonly hiddenFamilies: ReadonlySet<MessageFamily>;
   /** The nodes that are highlighted by a lesson or by the selection. */
   readonly about: ReadonlySet<string>;
-  /** The time from which everything is hidden, or null if nothing is hidden. */
+  /** The time from which a lesson hides the rest of the run, or null if nothing is hidden. */
   readonly coveredFrom: number | null;
   readonly selected: Pick<RecordView, 'row' | 'arrow'> | null;
   /**

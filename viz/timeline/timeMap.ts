@@ -1,5 +1,5 @@
 /**
- * The timeline's time scales: linear, with idle gaps compressed, or with equal space for every record. Each is an
+ * The timeline's time scales: linear, with idle gaps compressed, or with equal space for every trace record. Each is an
  * invertible, piecewise linear map from virtual microseconds to a position between 0 and 1.
  */
 import type { Evidence } from '../model/story/evidence.ts';
@@ -17,7 +17,7 @@ export interface TimeMap {
   at(position: number): number;
 }
 
-/** On the compressed time scale, a longer gap between two timeline markers is drawn as if it lasted this long. */
+/** On the compressed time scale, any longer gap between two markers is drawn as if it had this length. */
 const GAP_SHOWN_MICROS = 1_500_000;
 
 export const realTime = (endAt: number): TimeMap => piecewise('real', [0, Math.max(1, endAt)], [0, 1]);
@@ -61,7 +61,7 @@ export const stepOrder = (samples: Float64Array): TimeMap => {
   return piecewise('steps', breaks, positions);
 };
 
-/** Returns the distinct times of the evidence's items and their messages, in ascending order. */
+/** Returns the distinct times of the events and messages behind a failure, in ascending order. */
 export const timesOf = ({ items }: Evidence): readonly number[] =>
   [...new Set(items.flatMap(({ at, arrow }) => (arrow === null ? [at] : [arrow.sentAt, arrow.at, at])))].sort(
     (left, right) => left - right,
@@ -75,8 +75,8 @@ export const EVIDENCE_WINDOW = { from: 0.25, to: 0.75 } as const;
 const EVIDENCE_MARGIN = { micros: 500_000, place: 0.045 } as const;
 
 /**
- * Returns a time scale on which each gap between `times` (at least two) grows only logarithmically. A millisecond-long
- * message is then legible next to a vote ten seconds earlier.
+ * Returns a time scale on which the width of each gap between `times` grows only with the logarithm of its duration. A
+ * millisecond-long message is then legible next to a vote ten seconds earlier. `times` must have at least two entries.
  */
 export const evidenceTime = (endAt: number, times: readonly number[]): TimeMap => {
   let sum = 0;

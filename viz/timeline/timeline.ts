@@ -1,4 +1,4 @@
-/** The timeline's state: the run, the rows and the time in view, the selection, and the evidence that it is fitted to. */
+/** The timeline's state: the run, the visible rows and time range, the selection, and the failure that is in focus. */
 import type { Evidence } from '../model/story/evidence.ts';
 import type { RunView } from '../model/runStore.ts';
 import { secondsText } from '../ui/evidenceWords.ts';
@@ -116,8 +116,8 @@ export class Timeline {
   }
 
   /**
-   * Zooms to the events behind a failure, showing only the nodes and messages involved. If they all have the same time,
-   * shows the run from its start to that time.
+   * Zooms to the events behind a failure, showing only the nodes and messages involved. If all those events happen at
+   * the same instant, shows the run from its start to that instant.
    */
   focus(evidence: Evidence): void {
     const { run } = this;

@@ -1,6 +1,6 @@
 /**
- * Pure functions that zoom, pan and clamp the visible range, in positions of the time map. The caller maps wheel, touch
- * and keyboard input to them.
+ * Pure functions that zoom, pan and clamp the timeline's visible range. Positions run from 0 (the start of the run) to
+ * 1 (its end). The caller maps wheel, touch and keyboard input to these functions.
  */
 import type { TimeWindow } from './scene.ts';
 
