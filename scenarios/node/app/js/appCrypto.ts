@@ -22,8 +22,12 @@ export const randomFraction = (host: RuntimeHost): number => {
 
 /** Builds the `crypto` module. Random values come from the simulation; hashes and ciphers are Node's own. */
 export const cryptoOf = ({ host, realm }: CryptoDependencies): Readonly<Record<string, unknown>> => {
-  const fill = (target: ArrayBufferView): ArrayBufferView => {
-    new Uint8Array(target.buffer, target.byteOffset, target.byteLength).set(randomBytes(host, target.byteLength));
+  // As in Node.js, `offset` and `size` count the elements of a typed array.
+  const fill = (target: ArrayBufferView, offset = 0, size = Infinity): ArrayBufferView => {
+    const width = 'BYTES_PER_ELEMENT' in target ? Number(target.BYTES_PER_ELEMENT) : 1;
+    const all = new Uint8Array(target.buffer, target.byteOffset, target.byteLength);
+    const range = all.subarray(offset * width, (offset + size) * width);
+    range.set(randomBytes(host, range.length));
     return target;
   };
   const uuid = (): string => {
@@ -37,6 +41,8 @@ export const cryptoOf = ({ host, realm }: CryptoDependencies): Readonly<Record<s
     (...given: readonly unknown[]): void =>
       callBackOnTick(realm, given, () => done(...(given.slice(0, -1) as never[])));
   const below = (min: number, max: number): number => min + (randomBytes(host, 6).readUIntBE(0, 6) % (max - min));
+  const integer = (first: number, second?: number): number =>
+    second === undefined ? below(0, first) : below(first, second);
   return {
     ...crypto,
     randomBytes: (count: number, done?: NodeCallback) => {
@@ -45,7 +51,8 @@ export const cryptoOf = ({ host, realm }: CryptoDependencies): Readonly<Record<s
       realm.tick(() => done(null, bytes));
       return undefined;
     },
-    randomInt: (first: number, second?: number) => (second === undefined ? below(0, first) : below(first, second)),
+    randomInt: (...args: Parameters<typeof integer>) =>
+      typeof args.at(-1) === 'function' ? atOnce(integer)(...args) : integer(...args),
     randomFillSync: fill,
     getRandomValues: fill,
     randomUUID: uuid,
