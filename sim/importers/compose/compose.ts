@@ -43,7 +43,7 @@ import { type ComposeProject, readProject, type ReadProject } from './composePro
 import { reachableByVersion, servedLines, servedPort } from './composeReach.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { checkSentinels, watchDirectives } from './composeSentinels.ts';
-import { type ComposeService, readService, warnOfUnreadKeys } from './composeService.ts';
+import { type ComposeService, isStarted, readService, warnOfUnreadKeys } from './composeService.ts';
 import { withExtraHosts } from './extraHosts.ts';
 import { warningFields, withWarningsOnError } from '../warnings.ts';
 import { hasTls } from '../images/bitnamiVariables.ts';
@@ -225,10 +225,7 @@ export const readNodes = (
     bystanders.map(({ name }) => name),
   );
   const installation = new Installation(reader);
-  const isChosen = (profile: string): boolean => profiles.includes(profile) || profiles.includes('*');
-  const dormant = services.filter(
-    (service) => service.profiles.length > 0 && !service.profiles.some(({ text }) => isChosen(text)),
-  );
+  const dormant = services.filter((service) => !isStarted(service, profiles));
   const started = services.filter((service) => !dormant.includes(service));
   // Warn about services of inactive profiles. Skip this if no service starts, because the import then fails with an
   // error that names the profile.

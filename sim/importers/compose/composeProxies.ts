@@ -29,7 +29,7 @@ import { withExtended } from './composeExtends.ts';
 import { interpolate } from '../shell/interpolation.ts';
 import { containerNames, namesOf } from './composeNode.ts';
 import type { ComposeReader } from './composeReader.ts';
-import { type ComposeService, readService, warnOfUnreadKeys } from './composeService.ts';
+import { type ComposeService, isStarted, readService, warnOfUnreadKeys } from './composeService.ts';
 import { readDockerfile } from './dockerfile.ts';
 import { readProxyConfig } from '../../proxy/readConfig.ts';
 
@@ -96,7 +96,7 @@ export const proxyServices = (
       }
       const service = serviceOf(reader, tree, name, entry, map, read);
       const [profile] = service.profiles;
-      if (profile === undefined || service.profiles.some(({ text }) => profiles.includes(text)))
+      if (profile === undefined || isStarted(service, profiles))
         return [{ service, ...configOf(reader, service, read) }];
       reader.warnAt(profile, said`${name} belongs to the profile '${profile.text}' and is not started`);
     } catch (error) {

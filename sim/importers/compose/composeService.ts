@@ -240,3 +240,7 @@ const readAddresses = (reader: ComposeReader, map: YamlMap, path: string): reado
     return address === null ? [] : [address];
   });
 };
+
+/** Returns whether Compose starts the service when these profiles are active. The profile `*` activates all. */
+export const isStarted = ({ profiles }: ComposeService, active: readonly string[]): boolean =>
+  profiles.length === 0 || active.includes('*') || profiles.some(({ text }) => active.includes(text));

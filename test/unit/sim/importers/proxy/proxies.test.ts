@@ -33,6 +33,15 @@ describe('HAProxy in a Compose file', () => {
     expect(topology.unplaced).toEqual(['main', 'copy', 'lb']);
   });
 
+  test.each([
+    ['edge', ['lb:6379 main,copy']],
+    ['*', ['lb:6379 main,copy']],
+    ['other', []],
+  ])('with COMPOSE_PROFILES=%s, an HAProxy of the profile edge has the routes %j', (profiles, expected) => {
+    const topology = compose(CONFIG, `${MOUNTED}, profiles: [edge]`, { '.env': `COMPOSE_PROFILES=${profiles}\n` });
+    expect(routes(topology)).toEqual(expected);
+  });
+
   test('HAProxy replicas share the name of their service, and published ports are resolved', () => {
     expect(routes(compose(CONFIG, `${MOUNTED}, scale: 2`))).toEqual(['lb-1:6379 main,copy', 'lb-2:6379 main,copy']);
     expect(serviceEnv(compose(CONFIG, `${MOUNTED}, scale: 2`))['REDIS_HOST']).toBe('lb');
