@@ -136,9 +136,9 @@ export class ClusterClient implements ServerClient {
     if (this.state.kind === 'idle') this.begin();
   }
 
-  /** Sends a command to the owner of its key, which must be its first argument. */
+  /** Sends a command to the owner of its key, which is its first argument. Without one, it goes to slot 0. */
   send(argv: readonly Bytes[], answer: ReplyCallback): void {
-    const request = newRequest(argv, keySlot(argv[1] as Bytes), answer);
+    const request = newRequest(argv, keySlot(argv[1] ?? bytes('')), answer);
     this.last = request;
     this.requests.add(request);
     this.dispatch(request);

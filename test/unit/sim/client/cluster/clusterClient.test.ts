@@ -254,3 +254,11 @@ describe('a follow-up command sent with sendBehind', () => {
     expect([answers, writes(setup.a)]).toEqual([[undefined], []]);
   });
 });
+
+test('a command without arguments gets a reply from the cluster', () => {
+  const { world, act } = setUp();
+  const replies: unknown[] = [];
+  act((client) => client.send([bytes('PING')], (reply) => replies.push(reply)));
+  world.run(0.1);
+  expect(replies).toEqual([OK]);
+});
