@@ -64,15 +64,13 @@ export const runCommand = async (targets: readonly string[], flags: RunFlags): P
   const real = binariesOf(flags);
   if (flags.world !== undefined && flags.world !== 'virtual') {
     if (flags.serverLogs !== undefined) throw new ConfigError(said`--server-logs: with --world real, use --trace`);
-    if (flags.csv !== undefined) throw new ConfigError(said`--csv: supported only for simulated runs`);
-    if (flags.html !== undefined) throw new ConfigError(said`--html: supported only for simulated runs`);
+    for (const name of ['as', 'csv', 'html', 'inspect', 'save', 'seeds', 'shard', 'vary', 'verify'] as const)
+      if (flags[name] !== undefined) throw new ConfigError(said`--${name}: supported only for simulated runs`);
     if (flags.appLog !== undefined) throw new ConfigError(said`--app-log: supported only for simulated runs`);
     if ((flags.require ?? flags.progress) !== undefined)
       throw new ConfigError(said`--require and --progress are supported only for simulated runs`);
-    if (flags.vary !== undefined) throw new ConfigError(said`--vary: supported only for simulated runs`);
     if (flags.module !== undefined || flags.property !== undefined)
       throw new ConfigError(said`--module and --property are supported only for simulated runs`);
-    if (flags.inspect === true) throw new ConfigError(said`--inspect: supported only for simulated runs`);
     if (flags.why === true || flags.change !== undefined)
       throw new ConfigError(said`--why and --change are supported only for simulated runs`);
     return (await import('./runReal.ts')).runReal(targets, flags);

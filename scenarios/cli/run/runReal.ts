@@ -4,7 +4,7 @@
  */
 import { downtimeLine } from '../../../sim/outcome/runSummary.ts';
 import { localize } from '../../node/io/language.ts';
-import { sizeFlagsIn } from '../options/sizeFlags.ts';
+import type { DeploymentFlags } from '../options/deploymentFlags.ts';
 import { join } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -32,7 +32,7 @@ import type { AppSpec } from '../../node/app/appSpec.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 
-export interface RealFlags extends AppFlags {
+export interface RealFlags extends AppFlags, DeploymentFlags {
   readonly world?: string;
   readonly server?: string;
   readonly sentinelServer?: string;
@@ -54,8 +54,8 @@ export const runReal = async (targets: readonly string[], flags: RealFlags): Pro
     throw new ConfigError(said`run: specify a scenario or a file; run '${FAULTLINE} list' to see the scenarios`);
   if (flags.standIns !== undefined)
     throw new ConfigError(said`--mocks: supported only in the simulation; a real process uses the real modules`);
-  const apps = await appsOf(flags, () => deploymentIn(targets));
-  const inputs = await loadInputs(targets, { ...NO_CUSTOM_MODULES, apps }, sizeFlagsIn(flags), 'real');
+  const apps = await appsOf(flags, () => deploymentIn(targets, flags));
+  const inputs = await loadInputs(targets, { ...NO_CUSTOM_MODULES, apps }, flags, 'real');
   const seed = flags.seed === undefined ? 1 : parseSeed(flags.seed);
   const programs = findPrograms(flags.server ?? null, flags.sentinelServer ?? null);
   const network = networkKindOf(flags.network);
@@ -72,7 +72,8 @@ export const runReal = async (targets: readonly string[], flags: RealFlags): Pro
   const runner = new RealRunner();
   const reports: RealReport[] = [];
   try {
-    for (const { scenario, argument, own = NO_CUSTOM_MODULES } of inputs) {
+    for (const input of inputs) {
+      const { scenario, own = NO_CUSTOM_MODULES } = input;
       const lastsMs = scenario.durationMs + scenario.settlingMs;
       const bar = progressBar(Math.ceil(lastsMs / MS_PER_SECOND), flags.quiet === true, 'seconds');
       const report = await withRealPasswords(scenario, own.apps ?? [], (revealed) =>
@@ -82,7 +83,7 @@ export const runReal = async (targets: readonly string[], flags: RealFlags): Pro
           seed,
           programs,
           network,
-          replay: realReplayLine(argument, seed, flags, own),
+          replay: realReplayLine(input, seed, flags),
           logsFor: (report) => logsFor(scenario.name, report),
           onProgress: (ms) => bar.update(Math.min(Math.ceil(lastsMs / MS_PER_SECOND), Math.floor(ms / MS_PER_SECOND))),
         }),
@@ -123,14 +124,12 @@ const withRealPasswords = async (
 };
 
 const realReplayLine = (
-  argument: string,
+  { argument, again, own = NO_CUSTOM_MODULES }: Input,
   seed: number,
   { server, sentinelServer, network }: RealFlags,
-  own: NonNullable<Input['own']>,
 ): string =>
   [
-    replayLine(argument, seed),
-    ...customModuleFlags(own),
+    ...(again === undefined ? [replayLine(argument, seed), ...customModuleFlags(own)] : [`${again} --seed ${seed}`]),
     '--world real',
     ...(server === undefined ? [] : [`--server ${quoteArgument(server)}`]),
     ...(sentinelServer === undefined ? [] : [`--sentinel-server ${quoteArgument(sentinelServer)}`]),

@@ -72,9 +72,11 @@ const asVersion = ({ argument, scenario }: Input, value: string): ResolvedScenar
   runAs(findScenario(argument) === null ? scenario : allowingLessHarm(scenario), versionNamed('--vary', value));
 
 /** Parses `--vary`. Throws `ConfigError` if it is combined with a flag that would have no effect. */
-export const variationFor = (text: string, { verify, trace, shard, csv, appLog }: RunOptions): Variation => {
+export const variationFor = (text: string, options: RunOptions): Variation => {
+  const { verify, trace, shard, appLog } = options;
   if (appLog !== null) throw new ConfigError(said`--app-log: cannot be used with --vary`);
-  if (csv !== null) throw new ConfigError(said`--csv: cannot be used with --vary`);
+  for (const name of ['csv', 'html', 'save'] as const)
+    if (options[name] !== null) throw new ConfigError(said`--${name}: cannot be used with --vary`);
   if (verify || trace !== null || shard.count > 1)
     throw new ConfigError(said`--vary: cannot be used with --verify, --trace or --shard`);
   return parseVariation(text);

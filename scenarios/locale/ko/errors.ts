@@ -65,8 +65,8 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   'topology.distances: jitterMs is supported only in the simulation':
     'topology.distances: jitterMs는 시뮬레이션에서만 쓸 수 있습니다',
   '--csv: requires --seeds': '--csv: --seeds와 함께 써야 합니다',
-  '--csv: supported only for simulated runs': '--csv: 시뮬레이션 실행에만 쓸 수 있습니다',
-  '--csv: cannot be used with --vary': '--csv: 한 캠페인의 실행을 위한 것이라 --vary와 함께 쓸 수 없습니다',
+  '--{0}: supported only for simulated runs': '--{0}: 시뮬레이션 실행에만 쓸 수 있습니다',
+  '--{0}: cannot be used with --vary': '--{0}: --vary와 함께 쓸 수 없습니다',
   '--{0}: applies to a single run and cannot be used with --seeds':
     '--{0}: 한 번의 실행에만 쓸 수 있습니다. --seeds와는 함께 쓸 수 없습니다',
   '--seed: {0} is too large to be the first of {1} seeds': '--seed: {0}부터는 시드 {1}개가 남지 않습니다',
@@ -81,13 +81,10 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   'shrink: specify a saved run or a scenario': 'shrink: 저장한 실행이나 시나리오를 지정하세요',
   'explore: {0} is specified twice': 'explore: {0:이} 두 번 지정되었습니다',
   '--trace, --save and --html require a single scenario': '--trace, --save, --html은 시나리오 하나에만 쓸 수 있습니다',
-  '--html: supported only for simulated runs': '--html: 페이지는 시뮬레이션 실행만 보여 줍니다',
   '--inspect: the port is already in use; set NODE_OPTIONS=--inspect-port=0 to use any free port':
     '--inspect: 포트가 이미 쓰이고 있습니다. NODE_OPTIONS=--inspect-port=0이면 비어 있는 포트를 씁니다',
-  '--inspect: supported only for simulated runs': '--inspect: 시뮬레이션 실행에만 쓸 수 있습니다',
   '--inspect: debugs a single run and cannot be used with --seeds or --vary':
     '--inspect: 한 번의 실행만 따라갑니다. --seeds와 --vary를 빼세요',
-  '--vary: supported only for simulated runs': '--vary: 시뮬레이션 실행만 비교합니다',
   '--mocks: supported only in the simulation; a real process uses the real modules':
     '--mocks: 시뮬레이션에서만 쓸 수 있습니다. 실제 프로세스는 실제 모듈을 씁니다',
   '--module and --property are supported only for simulated runs':

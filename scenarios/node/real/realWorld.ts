@@ -36,7 +36,7 @@ import { RealProcess } from './realProcess.ts';
 import { ServerLogFiles } from './serverLogFiles.ts';
 import type { WorldNetwork } from './net/worldNetwork.ts';
 import { type Roster, machineNames, processNames } from '../../../sim/fault/roles.ts';
-import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 const START_MS_MAX = 30_000;
 const START_STEP_MS = 5;
@@ -141,7 +141,7 @@ export class RealWorld {
       while ((await this.observing.ask(this.endpointOf(process), [['PING']])) === null) {
         if (performance.now() > until)
           throw new ConfigError(
-            said`${process.name} did not respond within ${START_MS_MAX / MICROS_PER_MS} s of starting`,
+            said`${process.name} did not respond within ${START_MS_MAX / MS_PER_SECOND} s of starting`,
           );
         await new Promise((resolve) => {
           setTimeout(resolve, START_STEP_MS);
