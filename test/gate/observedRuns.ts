@@ -71,11 +71,11 @@ export const observedCommand = async (
     ...words,
     '--module',
     write(
-      'witness.mjs',
+      'observer.mjs',
       `${(await transformWithOxc(readFileSync(source, 'utf8'), source)).code}
     import { writeFileSync } from 'node:fs';
     const seen = noObservations();
-    export const workload = witness(seen);
+    export const workload = readOnlyObserver(seen);
     process.on('exit', () => writeFileSync(${JSON.stringify(result)}, JSON.stringify(seen)));`,
     ),
   );

@@ -153,7 +153,7 @@ describe('the report of a run', () => {
     const { status, out, truth } = await observedCommand(scratch, words, scenario, faultMs);
     const plain = await faultline(...words);
     expect(runTextDisagreements(plain.out, truth)).toEqual([]);
-    expect(/^Data loss: .*\nDowntime: .*$/m.exec(plain.out)?.[0], 'the witness changes nothing').toSatisfy(
+    expect(/^Data loss: .*\nDowntime: .*$/m.exec(plain.out)?.[0], 'the observer changes nothing').toSatisfy(
       (lines: string) => out.includes(lines),
     );
     const [, lost] = /^Data loss: (\d+) of/m.exec(plain.out) ?? [];
