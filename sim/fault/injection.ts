@@ -74,7 +74,7 @@ export interface KindTraits
   /** The required parameters of `with`. `may` lists the optional ones. */
   readonly needs?: Parameters;
   readonly may?: Parameters;
-  /** Overrides for the example step: parameters that have no initial value, or a target other than the primary. */
+  /** The target and parameters of this step's example in the manual, where the generated ones do not fit. */
   readonly example?: Pick<PlanEntry, 'target' | 'with'>;
 }
 

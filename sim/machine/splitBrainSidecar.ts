@@ -3,9 +3,9 @@
  * If they still disagree a little later, it reruns the init script and sends SHUTDOWN, so that the server restarts with
  * the new configuration file.
  *
- * Invariant: if a sentinel first reported this pod as the primary, the second check compares the server's role with
- * that first reply, so a failover between the checks does not prevent the restart. After several rounds in a row
- * without a sentinel's reply, the sidecar sends SENTINEL RESET.
+ * Invariant: if the sentinel named this pod as the primary, the sidecar compares the server's role with that reply
+ * both times, and ignores the newer one. A server that is not a primary is therefore restarted even if a failover has
+ * happened in between. After several rounds in a row without a sentinel's reply, the sidecar sends SENTINEL RESET.
  *
  * Source: DandyDeveloper/charts, redis-ha 4.39, `_configs.tpl` (`fix-split-brain.sh`), read for its behaviour.
  */

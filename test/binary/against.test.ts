@@ -99,7 +99,7 @@ const releases = (): void => {
       expect([same.ok, same.alreadyInBase?.[0]?.check]).toEqual([true, check]);
     });
 
-    test('the failure is reported as new even after a known crash in the same run', async () => {
+    test('--against reports the bug as new, even after a crash in the same run that the base has too', async () => {
       const scenario = caseOf(name);
       scenario.topology.processes[0].restart = 'always';
       scenario.plan.push(step(1500, 'BUG.OLD', scenario.topology.processes[0].name));

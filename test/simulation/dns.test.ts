@@ -166,7 +166,7 @@ describe('the DNS TTL', () => {
     expect(downtimeMs({ file: 'a.yaml', dns: { ttlMs: 30_000 } }, text)).toBeGreaterThan(25_000);
   });
 
-  test('the DNS TTL applies to pod names but not Services, and the summary says if no cache is assumed', () => {
+  test('the DNS TTL applies to pod names but not Services, and without one the report states that names are not cached', () => {
     const topology = load(seed('kubernetes.values.yaml'));
     const [node] = topology.processes;
     const own = ownNamesOf(topology, must(node));

@@ -116,8 +116,8 @@ export class Routes {
   }
 
   /**
-   * Returns a penalty for a line between two cards. It grows with the length that passes under cards, outside the
-   * diagram, or outside the side of a partition that both cards are on.
+   * Returns a penalty for a line between two cards. It grows with the length that passes under cards or leaves the
+   * diagram. If a partition puts both cards on one side, leaving that side counts too.
    */
   private costOf(route: Route, from: CardBox, to: CardBox): number {
     const { cards, sides, top, width, height } = this.layout;

@@ -214,7 +214,7 @@ export class Recording implements TraceSink {
     return isPlain(this.kindName(row), this.word(row));
   }
 
-  /** Rows with a kept detail, in order. */
+  /** Returns the row number and `TraceDetail` of each event whose detail was stored, in order. */
   detailed(): IterableIterator<[number, TraceDetail]> {
     return this.details.entries();
   }

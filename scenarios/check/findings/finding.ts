@@ -210,7 +210,7 @@ export interface Finding {
    * speeds. `slower`: it appears only at half these speeds, at which the reported run was made.
    */
   readonly marginal?: 'faster' | 'slower';
-  /** Set on the finding to deal with first. `helps` names a fault in the table whose result its fix improves. */
+  /** Present on the finding that the user should fix first. `helps` names an injected fault that the fix makes milder. */
   readonly first?: { readonly helps?: string };
   /** Advice for fixing the problem manually when `mend` is `null`. */
   readonly advice?: string;

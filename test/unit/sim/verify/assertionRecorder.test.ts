@@ -113,7 +113,7 @@ test('a property can make assertions about the report, and also return its own f
   expect(report.verdicts.at(-1)).toMatchObject({ name: 'writes', verdict: 'holds', isSometimes: true });
 });
 
-test('a custom workload can make always assertions', () => {
+test('a custom workload can assert with `always`', () => {
   const { failures } = runScenario(scenario, 1, {
     workloads: [
       ({ always, every }) => ({
