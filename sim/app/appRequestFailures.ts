@@ -21,6 +21,10 @@ const ERROR_LENGTH_MAX = 120;
 export const commandText = (name: string, key: string = ''): string =>
   `${name.toUpperCase()} ${key.slice(0, KEY_LENGTH_MAX).replaceAll(/[^\x20-\x7e]+/g, '.')}`.trim();
 
+/** Returns whether a failed command was WAIT or WAITAOF, which depend on the replicas of their server. */
+export const isReplicaWait = ({ command }: Pick<AppRequestFailure, 'command'>): boolean =>
+  command === 'WAIT' || command === 'WAITAOF';
+
 /** Matches commands whose first argument is a script, an option or a count rather than a key. */
 const KEYLESS = /^(?:eval|fcall|xread|wait|config|debug|acl|migrate)|mpop$/;
 

@@ -4,7 +4,7 @@
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { AppRun } from '../app/appRun.ts';
-import { type AppRequestFailure, commandText } from '../app/appRequestFailures.ts';
+import { type AppRequestFailure, commandText, isReplicaWait } from '../app/appRequestFailures.ts';
 import type { AppWait } from '../app/appWaits.ts';
 import type { DeclaredWork } from '../app/workTracker.ts';
 import type { Operation } from '../client/history.ts';
@@ -187,9 +187,11 @@ export const appService = (ended: FinishedRun, app: AppRun): AppService => {
     declared.flatMap(({ spans }) => spans),
     [...new Set(works.flatMap(operationsOf))].sort((left, right) => left.invokedAt - right.invokedAt),
   );
-  const failures = declared
-    .flatMap((downtime) => downtime.failures)
-    .sort((left, right) => left.atMicros - right.atMicros);
+  // A late WAIT is not part of the declared work, but holds up the commands that follow it.
+  const failures = [
+    ...declared.flatMap((downtime) => downtime.failures),
+    ...app.activity().failures.filter(isReplicaWait),
+  ].sort((left, right) => left.atMicros - right.atMicros);
   return {
     ...finished(service, declared.find(({ doubt }) => doubt !== null)?.doubt ?? null),
     sources: sourcesOf(service, failures, [], reachability),

@@ -226,6 +226,7 @@ export const PHASE_NAMES = [
   'restart',
   'shutdown',
   'readiness',
+  'replicas',
   'fault',
   'client',
   'undetermined',
@@ -233,7 +234,7 @@ export const PHASE_NAMES = [
 
 export type PhaseName = (typeof PHASE_NAMES)[number];
 
-/** A part of the downtime. `docs/guides/why.md` defines the phases. */
+/** A part of the downtime. `docs/reference/reports.md` defines the phases. */
 export interface Phase {
   readonly name: PhaseName;
   readonly ms: number;

@@ -2,6 +2,7 @@
  * Builds the explanation steps for each client group's outages: what started an outage, what delayed the recovery, and
  * what ended the outage.
  */
+import { isReplicaWait } from '../app/appRequestFailures.ts';
 import { worstGroup } from '../outcome/availability.ts';
 import { type DowntimePart, downtimeParts } from '../outcome/downtimeParts.ts';
 import type { ClientGroup, Span } from '../results/outcome.ts';
@@ -37,6 +38,8 @@ export interface FaultPeriod {
   readonly fault: Fault;
   readonly fromMs: number;
   readonly toMs: number;
+  /** Whether the primary was reachable, and the fault hit a replica that the client awaited with WAIT or WAITAOF. */
+  readonly isOfReplica: boolean;
 }
 
 const isLike = (one: Span, other: Span): boolean =>
@@ -111,6 +114,21 @@ const serversOf = (runHistory: RunHistory, group: ClientGroup, span: Span, atMs:
   ];
 };
 
+/** Returns the faults that cut a primary off from its replicas, if an application's outage began in WAIT or WAITAOF. */
+const replicaFaultsOf = (runHistory: RunHistory, group: ClientGroup, span: Span): readonly Fault[] => {
+  const source = sourceOf(runHistory, group, span);
+  if (source === undefined || !isReplicaWait(source)) return [];
+  const sinceMs = span.fromMs - LATE_MS;
+  const peers = runHistory.replicasOf(source.server, sinceMs);
+  return faultsBehind(runHistory, {
+    is: 'unserved',
+    nodes: [source.server],
+    peers,
+    sinceMs,
+    atMs: span.fromMs + LATE_MS,
+  });
+};
+
 /**
  * Returns the faults that began an outage. Also returns the faults that kept the outage going after the first faults
  * had ended, or after a failover.
@@ -123,7 +141,7 @@ export const faultPeriodsOf = (runHistory: RunHistory, group: ClientGroup, span:
     isFirst = false
   ) {
     const nodes = serversOf(runHistory, group, span, isFirst ? justBefore(fromMs) : fromMs);
-    const faults = faultsBehind(runHistory, {
+    const direct = faultsBehind(runHistory, {
       is: isFirst ? 'unserved' : 'unreachable',
       nodes,
       // The primaries of a cluster must also reach each other.
@@ -133,11 +151,14 @@ export const faultPeriodsOf = (runHistory: RunHistory, group: ClientGroup, span:
       sinceMs: isFirst ? fromMs - LATE_MS : fromMs + 1,
       atMs: fromMs + LATE_MS,
     });
+    const isOfReplica = isFirst && direct.length === 0;
+    const faults = isOfReplica ? replicaFaultsOf(runHistory, group, span) : direct;
     const promotion = runHistory.first(['promoted'], fromMs + 1);
     const found = faults.map((fault) => ({
       fault,
       fromMs,
       toMs: Math.min(fault.untilMs, promotion?.atMs ?? Infinity),
+      isOfReplica,
     }));
     holds.push(...found);
     const nextMs = Math.max(fromMs, ...found.map(({ toMs }) => toMs));
@@ -191,12 +212,16 @@ export const partValues = (group: ClientGroup, fromMs: number, toMs: number): Re
 
 /**
  * Returns whether an outage affects all clients. This ignores clients whose writes the write ledger does not track,
- * such as queue clients, because they belong to no client group.
+ * such as queue clients, because they belong to no client group. It also ignores clients that had finished before.
  */
 export const isEveryone = (runHistory: RunHistory, group: ClientGroup, span: Span): boolean => {
   const { groups = [] } = runHistory.report.outcome?.availability ?? {};
+  const hasFinished = (name: string): boolean =>
+    runHistory.scenario.workload.clients.some(
+      (client) => client.name === name && (client.untilMs ?? Infinity) <= span.fromMs,
+    );
   const clientsIn = ({ members }: ClientGroup): number =>
-    members.filter((name) => runHistory.clients.includes(name)).length;
+    members.filter((name) => runHistory.clients.includes(name) && !hasFinished(name)).length;
   return groups.every((one) => {
     const like = matchingOutageIn(one, span);
     if (like === undefined) return clientsIn(one) === 0 && clientsIn(group) > 0;

@@ -330,12 +330,14 @@ const memoryPeriods = (runHistory: RunHistory): readonly Period[] => {
 };
 
 /**
- * Returns the periods in which a fault delayed a client group's writes or stopped a proxy. The time for which a data
+ * Returns the periods in which a fault delayed a client group's writes or its WAIT, or stopped a proxy. The time for which a data
  * node was down is not included, because `serverPeriods` covers it.
  */
 const faultPeriods = (runHistory: RunHistory, group: ClientGroup, span: Span): readonly Period[] =>
   faultPeriodsOf(runHistory, group, span).flatMap(
-    ({ fault: { does, step, nodes }, fromMs, toMs }): readonly Period[] => {
+    ({ fault: { does, step, nodes }, fromMs, toMs, isOfReplica }): readonly Period[] => {
+      // The wait outlasts the fault, until the replica has caught up.
+      if (isOfReplica) return [{ name: 'replicas', fromMs, toMs: endOf(span) }];
       const isHeld =
         DELAYING_EFFECTS.includes(does) ||
         (does === 'stops' && nodes.some((node) => runHistory.proxies.includes(node)));

@@ -167,6 +167,7 @@ export const OUTCOME = {
   'spent.loading': '{time} of loading',
   'spent.client': '{time} for the clients to resume',
   'spent.readiness': '{time} of waiting for the readiness probe',
+  'spent.replicas': '{time} of waiting for replicas in WAIT or WAITAOF',
   'spent.proxy': '{time} for the proxy to switch',
   'spent.operator': '{time} of waiting for an operator',
   'spent.restart': '{time} with the primary down',

@@ -156,6 +156,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'spent.loading': '로딩 {time}',
   'spent.client': '클라이언트 {time}',
   'spent.readiness': '준비 상태 프로브 대기 {time}',
+  'spent.replicas': 'WAIT 또는 WAITAOF의 복제본 대기 {time}',
   'spent.proxy': '프록시 {time}',
   'spent.operator': '운영자 대기 {time}',
   'spent.restart': '프라이머리 다운 {time}',

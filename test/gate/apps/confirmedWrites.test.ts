@@ -41,18 +41,33 @@ const waitedMs = ({ faultAtMs }: GeneratedProgram, lines: readonly ProgramLogLin
     .filter((ms) => ms > 1000)
     .reduce((total, ms) => total + ms, 0);
 
-test('time that an application spends blocked in WAIT is downtime', { timeout: 3_600_000 }, async () => {
-  let blocked = 0;
-  const sample = fc.sample(setups.map(programOf), { numRuns: fewerInCi(100, 10), unbiased: true });
-  for (const program of sample) {
-    const { lines, result } = await run(program, []);
-    const expectedMs = waitedMs(program, lines);
-    if (expectedMs > 0) blocked++;
-    expect(kindOf(result), JSON.stringify(program)).toBe('figure');
-    expect(Math.abs(result.app.outageMs - expectedMs), JSON.stringify(program)).toBeLessThan(200);
-  }
-  expect(blocked).toBeGreaterThan(sample.length / 3);
-});
+test(
+  'time that an application spends blocked in WAIT is downtime, and is blamed on the fault of the replica',
+  { timeout: 3_600_000 },
+  async () => {
+    let blocked = 0;
+    const sample = fc.sample(setups.map(programOf), { numRuns: fewerInCi(100, 10), unbiased: true });
+    for (const program of sample) {
+      const { report, lines, result } = await run(program, []);
+      const expectedMs = waitedMs(program, lines);
+      if (expectedMs > 0) blocked++;
+      expect(kindOf(result), JSON.stringify(program)).toBe('figure');
+      expect(Math.abs(result.app.outageMs - expectedMs), JSON.stringify(program)).toBeLessThan(200);
+      if (expectedMs === 0) continue;
+      for (const { explanation } of [report, (await run(program, ['SET order:*'])).report]) {
+        const { headline = [], reasons = [] } = explanation?.account ?? {};
+        expect(
+          [headline[0], ...reasons].map((statement) => statement?.text),
+          JSON.stringify(program),
+        ).toEqual([
+          expect.stringMatching(/ after n2 was (?:killed|paused)\.$/),
+          expect.stringMatching(/^The downtime consists of [\d.]+ s of waiting for replicas in WAIT or WAITAOF\.$/),
+        ]);
+      }
+    }
+    expect(blocked).toBeGreaterThan(sample.length / 3);
+  },
+);
 
 test.each([null, 'SET'] as const)(
   'an application whose WAIT never returns has not recovered (heartbeat: %s)',

@@ -32,7 +32,7 @@ export const run = async (program: GeneratedProgram, progress: readonly string[]
     seed,
     { workloads: appWorkloads(app, compiled), onAppLine: (_, { text, atMs }) => lines.push(...lineOf(text, atMs)) },
   );
-  return { lines, truth: truthOf(program, lines, report.virtualMs), result: resultOf(report) };
+  return { report, lines, truth: truthOf(program, lines, report.virtualMs), result: resultOf(report) };
 };
 
 export const tryProgram = async (program: GeneratedProgram) => {
