@@ -330,8 +330,8 @@ const memoryPeriods = (runHistory: RunHistory): readonly Period[] => {
 };
 
 /**
- * Returns the periods in which a fault delayed a client group's writes or its WAIT, or stopped a proxy. The time for which a data
- * node was down is not included, because `serverPeriods` covers it.
+ * Returns the periods in which a fault delayed a client group's writes or its WAIT, or stopped a proxy. The time for
+ * which a data node was down is not included, because `serverPeriods` covers it.
  */
 const faultPeriods = (runHistory: RunHistory, group: ClientGroup, span: Span): readonly Period[] =>
   faultPeriodsOf(runHistory, group, span).flatMap(
