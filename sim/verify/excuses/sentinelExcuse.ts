@@ -29,10 +29,9 @@ export const sentinelExcuse = (check: string, world: StalledWorld, state: FinalS
   if (reset !== null) return reset;
   const divided = check === 'sentinels-agree' || check === 'service-restored' ? dividedEpoch(world, state) : null;
   if (divided !== null || check === 'sentinels-agree') return divided;
-  const few = tooFew(world, state);
   const names = watchedNames(state.sentinels);
-  if (names.length === 0) return few;
-  const proofs = names.map((name) => lostPrimary(world, state, name, few)).filter((proof) => proof !== null);
+  if (names.length === 0) return tooFew(world, state, null);
+  const proofs = names.map((name) => lostPrimary(world, state, name)).filter((proof) => proof !== null);
   return proofs.length === 0 ? null : joinMessages(proofs);
 };
 
@@ -108,15 +107,15 @@ const dividedEpoch = ({ defects }: StalledWorld, { sentinels }: FinalState): Wor
 };
 
 /** Returns proof that a monitored primary is permanently gone and cannot be replaced, or null if there is none. */
-const lostPrimary = (world: StalledWorld, state: FinalState, name: Bytes, few: Wording | null): Wording | null => {
+const lostPrimary = (world: StalledWorld, state: FinalState, name: Bytes): Wording | null => {
   const place = primaryReportedBy(state.sentinels, name);
   if (place === null) return null;
   const primary = world.find(place);
   const gone = primary === null ? phrase('stall.nobodyThere', { place, name }) : whyPermanentlyGone(world, primary);
   if (gone === null) return null;
   const because =
-    few ??
-    tilted(world, state) ??
+    tooFew(world, state, name) ??
+    tilted(world, state, name) ??
     noEligibleReplica(world, state, name, primary) ??
     tooFull(world, state) ??
     triedBefore(world, state, name) ??
@@ -130,16 +129,17 @@ const whyPermanentlyGone = (world: StalledWorld, primary: NodeView): Phrase | nu
   return primary.isAlive && primary.role === 'replica' ? phrase('stall.isReplica', { node: primary.name }) : null;
 };
 
-const quorumOf = ({ processes }: Topology): number => {
+/** Returns the configured quorum of the primary `name`, or of the first primary if `name` is null. */
+const quorumOf = ({ processes }: Topology, name: Bytes | null): number => {
   const monitor = processes
     .flatMap(({ directives }) => directives)
-    .find((words) => words[0] === 'sentinel' && words[1] === 'monitor');
+    .find((words) => words[0] === 'sentinel' && words[1] === 'monitor' && (name ?? words[2]) === words[2]);
   return Number(monitor?.[5] ?? 1);
 };
 
-const tooFew = (world: StalledWorld, { sentinels }: FinalState): Phrase | null => {
+const tooFew = (world: StalledWorld, { sentinels }: FinalState, name: Bytes | null): Phrase | null => {
   const dead = sentinels.flatMap((view) => world.whyPermanentlyDown(view.process) ?? []);
-  return tooFewLeft(sentinels, sentinels.length - dead.length, dead, world);
+  return tooFewLeft(sentinels, sentinels.length - dead.length, dead, quorumOf(world.topology, name));
 };
 
 /**
@@ -149,12 +149,12 @@ const tooFewLeft = (
   sentinels: readonly SentinelView[],
   able: number,
   why: readonly Phrase[],
-  { topology }: StalledWorld,
+  quorum: number,
 ): Phrase | null => {
   const counts = sentinels.flatMap(({ watched }) => [...watched.values()].map(({ known }) => known));
   const absent = counts.length === 0 ? 0 : Math.max(0, Math.min(...counts) - sentinels.length);
   const all = sentinels.length + absent;
-  const needed = Math.max(Math.floor(all / 2) + 1, quorumOf(topology));
+  const needed = Math.max(Math.floor(all / 2) + 1, quorum);
   const reasons =
     absent === 0 ? why : [...why, said`${absent} known {0|sentinel no longer exists|sentinels no longer exist}`];
   return able >= needed
@@ -184,7 +184,7 @@ const failsOverBlindly = (world: StalledWorld, { sentinels }: FinalState): Phras
 const RECENT_MS = 20_000;
 
 /** Returns a reason if too few sentinels can act. A sentinel cannot act if it is in TILT or its clock was set back. */
-const tilted = (world: StalledWorld, { sentinels }: FinalState): Phrase | null => {
+const tilted = (world: StalledWorld, { sentinels }: FinalState, name: Bytes): Phrase | null => {
   const idle = (view: SentinelView): Phrase | null =>
     view.isTilted ? phrase('stall.tilt', { node: view.name }) : clockWentBack(world, view);
   const able = sentinels.filter((view) => view.isAlive && idle(view) === null);
@@ -197,7 +197,7 @@ const tilted = (world: StalledWorld, { sentinels }: FinalState): Phrase | null =
         sentinels,
         able.length,
         why.filter((candidate) => candidate !== null),
-        world,
+        quorumOf(world.topology, name),
       );
 };
 

@@ -112,6 +112,29 @@ describe('expected unavailability with sentinels', () => {
       ),
     });
 
+  test.each([
+    ['2', '3', ['s1'], '2 of 3 sentinels can vote, but 3 are required'],
+    ['3', '2', ['s1', 's2'], '1 of 3 sentinels can vote, but 2 are required'],
+  ])('the quorum of the lost primary counts, not that of another one (%s, then %s)', (other, own, stopped, reason) => {
+    const withOther = (topology: Topology): Topology => ({
+      ...topology,
+      machines: [...topology.machines, { name: 'other', zone: 'zone-a', address: '10.0.9.9' }],
+      processes: [
+        { ...topology.processes[0]!, name: 'other', machine: 'other', aliases: [], directives: [] },
+        ...topology.processes.map((process) => ({
+          ...process,
+          directives: process.directives.flatMap((words) =>
+            words[1] === 'monitor'
+              ? [['sentinel', 'monitor', 'another', '10.0.9.9', '6379', other], words.with(5, own)]
+              : [words],
+          ),
+        })),
+      ],
+    });
+    const report = run(sentinelChaos, [...stopped.map((name) => stop(name)), stop('n1', 9000)], [], withOther);
+    expect(stall(report)).toMatchObject({ verdict: 'holds', detail: expect.stringContaining(reason) });
+  });
+
   test("a replica may replicate from the wrong node until the sentinels' failover-timeout has passed", () => {
     const chained: PlanEntry = {
       when: { atMs: 8000 },
