@@ -465,6 +465,23 @@ const differences = (): void => {
     ]);
   });
 
+  test.each([
+    ['a rejected CONFIG SET', 'everysec', ['appendfsync', 'always', 'maxmemory', 'lots']],
+    ['the second pair of a CONFIG SET', 'always', ['maxmemory', '0', 'appendfsync', 'no']],
+  ])('writes lost in a power loss are not reported as a bug after %s', (_, policy, pairs) => {
+    const directives = [
+      ['appendonly', 'yes'],
+      ['appendfsync', policy],
+    ];
+    const set = command(at(5000), 'n1', 'CONFIG', 'SET', ...pairs);
+    const plan = [set, power(at(11_900), 'n1', 1000), start(at(14_000), 'n1')];
+    const read = ({ ledger }: RunReport) => [ledger.lost > 0, ledger.bugs];
+    expect(onBoth(topologyOf('one', [{ name: 'n1', directives }]), ['redis-7.0'], plan, read, written())).toEqual([
+      [true, 0],
+      [true, 0],
+    ]);
+  });
+
   test('writes and syncs are still tracked on a server that is configured with another log format', () => {
     const topology = pair(['log-format', 'logfmt'], ['log-timestamp-format', 'iso8601']);
     const read = ({ ledger, syncs }: RunReport) => [ledger.lost, syncs.full];

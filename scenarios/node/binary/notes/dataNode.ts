@@ -162,16 +162,24 @@ export class DataNode implements KernelObserver {
       answered: (request, reply) => {
         writes.answered(request, reply);
         if (request.name === 'migrate') this.migrations.finished();
-        const [, second, name, value = ''] = request.argv.map((word) => word.toLowerCase());
-        if (request.name === 'config' && second === 'set' && name === 'appendfsync')
-          this.storage.policy = value as LoggedNote['policy'];
-        if (request.name === 'config' && second === 'set' && name === SUSPENDS) this.storage.suspends = value === 'yes';
-        if (`${request.name} ${second} ${name} ${value}` === 'config set appendonly no') this.storage.stopped();
-        if (`${request.name} ${second} ${name} ${value}` === 'config set appendonly yes') this.storage.isAofOn = true;
+        if (request.name === 'config' && statusOf(reply) === 'OK') this.configured(request.argv);
         const [, offset] = (request.name === 'psync' && /^FULLRESYNC \S+ (\d+)/.exec(statusOf(reply))) || [];
         if (offset !== undefined) this.noteReplica('full-sync', connection.remoteAddress, '', Number(offset));
       },
     });
+  }
+
+  /** Follows the persistence settings of a CONFIG command that the server has accepted. */
+  private configured(argv: readonly Bytes[]): void {
+    const [, subcommand, ...pairs] = argv.map((word) => word.toLowerCase());
+    if (subcommand !== 'set') return;
+    for (let index = 0; index < pairs.length; index += 2) {
+      const [name, value] = [pairs[index], pairs[index + 1]];
+      if (name === 'appendfsync') this.storage.policy = value as LoggedNote['policy'];
+      if (name === SUSPENDS) this.storage.suspends = value === 'yes';
+      if (name === 'appendonly' && value === 'no') this.storage.stopped();
+      if (name === 'appendonly' && value === 'yes') this.storage.isAofOn = true;
+    }
   }
 
   forked(child: Task): void {
