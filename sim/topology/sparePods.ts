@@ -153,5 +153,5 @@ const copyProcess = (process: ProcessSpec, from: MachineSpec, to: MachineSpec): 
  */
 const sentinelEndpointIn = ({ name, address }: MachineSpec, [other = '']: readonly string[]): string => {
   const [host = '', port = ''] = other.split(':');
-  return `${isAddress(host) ? address : name + host.slice(host.indexOf('.'))}:${port}`;
+  return `${isAddress(host) ? address : host.replace(/^[^.]*/, name)}:${port}`;
 };

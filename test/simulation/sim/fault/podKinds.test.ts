@@ -127,6 +127,16 @@ describe('scale', () => {
       1,
     );
 
+  test.each([
+    ['redis-0.redis:26379', 'redis-2.redis:26379'],
+    ['redis-0:26379', 'redis-2:26379'],
+  ])('if the pods ask the sentinel %s, a spare pod also asks %s', (first, added) => {
+    const ask = { sentinels: [first], name: 'mymain', password: null, tries: 1, otherwise: 'exit' } as const;
+    const topology = pods({}, {});
+    const processes = topology.processes.map((one) => ({ ...one, entrypoint: { ask, waitForPrimaryMs: 0 } }));
+    expect(spare({ ...topology, processes }).processes.at(-1)?.entrypoint?.ask?.sentinels).toEqual([first, added]);
+  });
+
   test('scaling up starts a spare pod, and scaling down stops it again', () => {
     const scaled = (count: number, atMs: number): PlanEntry => ({
       when: { atMs },
