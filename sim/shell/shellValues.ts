@@ -45,7 +45,7 @@ export class ShellValues {
   scopes: Map<string, Variable>[] = [];
   functions: Map<string, ShellScript> = new Map();
   /** The names of the functions exported with `export -f`. */
-  readonly exportedFunctions: Set<string> = new Set();
+  exportedFunctions: Set<string> = new Set();
   options: Set<ShellOption> = new Set();
   /** The trap commands, by signal name such as `EXIT` or `TERM`. An empty command ignores the signal. */
   traps: Map<string, string> = new Map();
@@ -133,17 +133,19 @@ export class ShellValues {
 
   /** Begins a subshell. Returns a function that ends it and restores the parent's state. */
   fork(): () => void {
-    const { variables, scopes, functions, options, traps, dialect, name, args, loops, mayReturn, changes } = this;
+    const { variables, scopes, functions, exportedFunctions, options, traps } = this;
+    const { dialect, name, args, loops, mayReturn, changes } = this;
     Object.assign(this, {
       variables: new Map(variables),
       scopes: scopes.slice(-1).map((scope) => new Map(scope)),
       functions: new Map(functions),
+      exportedFunctions: new Set(exportedFunctions),
       options: new Set(options),
       traps: new Map(),
       loops: 0,
     });
-    const before = { variables, scopes, functions, options, traps, dialect, name, args, loops, mayReturn, changes };
-    return () => void Object.assign(this, before);
+    const copied = { variables, scopes, functions, exportedFunctions, options, traps };
+    return () => void Object.assign(this, copied, { dialect, name, args, loops, mayReturn, changes });
   }
 
   /** Resets the state as when a subshell executes a program: only exported variables and functions remain. */
