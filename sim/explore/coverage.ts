@@ -217,12 +217,13 @@ const kindOf = (entry: PlanEntry): string => {
 };
 
 /** Returns a node's hard `client-output-buffer-limit` for replicas, in bytes. */
+/** Returns the hard limit of a replica's output buffer. A configured limit of 0 means that there is none. */
 const outputLimitBytes = (node: ProcessSpec): number => {
   const words = node.directives.findLast(([name, kind]) => name === 'client-output-buffer-limit' && kind === 'replica');
   const [, amount, unit] = /^(\d+)([kmg]?)b?$/i.exec(words?.[2] ?? '') ?? [];
   return amount === undefined
     ? OUTPUT_LIMIT_HARD_BYTES_DEFAULT
-    : Number(amount) * (UNITS[(unit ?? '').toLowerCase()] ?? 1);
+    : Number(amount) * (UNITS[(unit ?? '').toLowerCase()] ?? 1) || Infinity;
 };
 
 const UNITS: Readonly<Record<string, number>> = { k: 1024, m: 1024 * 1024, g: 1024 * 1024 * 1024 };

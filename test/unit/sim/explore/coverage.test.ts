@@ -52,6 +52,18 @@ describe('coverage', () => {
     expect(clustered).not.toContain('sentinelTilt');
   });
 
+  test.each([
+    ['64kb', true],
+    ['256mb', false],
+    ['0', false],
+  ])("with a replica's output limit of %s, dropping the replica is reachable: %s", (limit, isReachable) => {
+    const scenario = named('sentinel/chaos');
+    const line = ['client-output-buffer-limit', 'replica', limit, '0', '0'];
+    const processes = scenario.topology.processes.map((one) => ({ ...one, directives: [...one.directives, line] }));
+    const marks = reachableMarks({ ...scenario, topology: { ...scenario.topology, processes } });
+    expect(marks.includes('replicaDroppedForOutput')).toBe(isReachable);
+  });
+
   test('neverExercised lists faults never injected, invariants never checked and points never reached', () => {
     const scenario = { ...named('sentinel/chaos'), plan: { generate: 'chaos', kinds: ['kill', 'pause'] } } as const;
     const coverage: Coverage = {
