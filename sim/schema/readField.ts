@@ -101,7 +101,10 @@ const readList = (field: ListField, value: unknown, path: string, reading: ReadC
   if (!Array.isArray(value)) return rejectValue(problems, path, field, value);
   if (value.length > field.max)
     return problems.add(path, said`must have at most ${field.max} {0|item|items}`) as undefined;
-  if (value.length < field.min) return problems.add(path, said`must not be empty`) as undefined;
+  if (value.length < field.min) {
+    const problem = field.min === 1 ? said`must not be empty` : said`must have at least ${field.min} items`;
+    return problems.add(path, problem) as undefined;
+  }
   const before = problems.count;
   const items = value.map((item: unknown, index) => readField(field.of, item, `${path}[${index}]`, reading));
   return problems.count === before ? items : undefined;

@@ -2,14 +2,15 @@
  * Reads a trace written by `--trace FILE`, line by line. If the trace's scenario is built in, it is run again with the
  * same plan and seed, and compared with the trace. Otherwise the trace is shown from its records alone.
  *
- * Source: `sim/trace/traceWriter.ts`. A trace is untrusted, so every field that is used is validated, and its size is
- * limited.
+ * Source: `sim/trace/traceWriter.ts`. A trace is untrusted, so its records are validated, and its size is limited.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
 import { targetsIn } from '../../sim/fault/targetsIn.ts';
 import type { RunReport, StrikeReport } from '../../sim/report.ts';
 import type { ClientSpec, ExpandedScenario } from '../../sim/scenario.ts';
+import { readAs } from '../../sim/schema/readField.ts';
+import { like } from '../../sim/schema/stored.ts';
 import { KIND, type TraceKindName } from '../../sim/time/kinds.ts';
 import type { ProcessSpec } from '../../sim/topology/topology.ts';
 import { TRACE_VERSION, type TraceRecord } from '../../sim/time/traceEvent.ts';
@@ -31,6 +32,12 @@ export interface TraceFile {
   /** The run's scenario and report. `--html` and `view` add them to a trace if the web UI cannot repeat the run. */
   readonly run: Pick<PlayedRun, 'scenario' | 'report' | 'planted' | 'test'> | null;
 }
+
+/** The outline of a header's run. The fields inside its parts are not validated. */
+const RUN = like({
+  scenario: { name: '', topology: { machines: [], processes: [] }, workload: { clients: [], probes: [] } },
+  report: { ledger: {}, strikes: [], verdicts: [], failures: [] },
+});
 
 const FIXED: readonly string[] = ['id', 'at', 'parent', 'kind', 'node', 'a', 'b'];
 
@@ -59,7 +66,7 @@ export const readTraceHeader = (text: string, name: string): TraceFile | null =>
     drawnByVersion,
     text,
     hasBinaries: hasBinaries === true,
-    run: run as TraceFile['run'],
+    run: run === null ? null : readAs<TraceFile['run']>(RUN, run, `${name}: line 1: run`),
   };
 };
 

@@ -171,6 +171,7 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   'must be a map': '맵이어야 합니다',
   "must be true or false, not '{0}'": "'{0}'{:이} 아니라 true나 false여야 합니다",
   'must have at most {0} {0|item|items}': '항목이 {0}개를 넘을 수 없습니다',
+  'must have at least {0} items': '항목이 {0}개 이상이어야 합니다',
   'must not be empty': '비어 있으면 안 됩니다',
   "'{0}' is not a valid name": "'{0}'{:은} 이름으로 쓸 수 없습니다",
   "'{0}' is specified twice": "'{0}'{:이} 두 번 나옵니다",

@@ -76,6 +76,14 @@ describe('trace files', () => {
   });
 
   test.each([
+    [7, 'run.jsonl: line 1: run: must be an object'],
+    [{ scenario: ours }, 'run.jsonl: line 1: run.report: is required'],
+  ])('a header with an invalid run is rejected with its place (%#)', (run, message) => {
+    const header = JSON.stringify({ trace: 'faultline', version: 1, seed: 1, scenario: 'mine', run });
+    expect(() => open([header, ...lines.slice(1)])).toThrow(message);
+  });
+
+  test.each([
     ['{"id":2', 'line 3: not a JSON object'],
     ['{"id":7,"at":0,"parent":0,"kind":"log","node":"","a":0,"b":0}', 'expected record 2, found record 7'],
     ['{"id":2,"at":0,"parent":2,"kind":"log","node":"","a":0,"b":0}', 'a parent must come before its child'],

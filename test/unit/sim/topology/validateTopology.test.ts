@@ -158,6 +158,11 @@ describe('validateTopology', () => {
     expect(said).toBeInstanceOf(ScenarioError);
     expect((said as ScenarioError).message).toMatch(message);
   });
+
+  test('a distance with only one zone is rejected with the number of zones that it needs', () =>
+    expect(() => validateTopology({ ...topology(redis), distances: [{ zones: ['a'], ms: 5 }] }, 't')).toThrow(
+      /zones: must have at least 2 items$/,
+    ));
 });
 
 describe('accessors of a process specification', () => {
