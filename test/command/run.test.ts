@@ -152,11 +152,13 @@ describe('faultline', () => {
     expect(readdirSync(directory).filter((name) => name.endsWith('.tmp'))).toEqual([]);
     const replayed = await json('replay', saved, '--json');
     expect(replayed).toMatchObject({ seed: 3, ok: true });
+    expect((await faultline('replay', saved, '--quiet')).out).toContain('The trace hash matches the saved run.');
     const other = JSON.parse(readFileSync(saved, 'utf8')) as Record<string, unknown>;
     // Change the trace hash, as if another build had saved the run.
     writeFileSync(saved, JSON.stringify({ ...other, traceHash: '0'.repeat(16) }));
     const elsewhere = await faultline('replay', saved, '--quiet');
     expect(elsewhere.status).toBe(0);
+    expect(elsewhere.out).not.toContain('matches the saved run');
     expect(elsewhere.out).toContain(
       `saved by a different build or modified since (saved trace hash: ${'0'.repeat(16)})`,
     );

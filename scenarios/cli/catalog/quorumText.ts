@@ -106,7 +106,7 @@ const cellText = (style: Style, row: QuorumRow): string => {
 const documentTable = (style: Style, report: QuorumReport): string =>
   table(
     style,
-    ['servers', 'quorum', 'claimed to survive', 'measured', 'claim is'],
+    ['sentinels', 'quorum', 'claimed to survive', 'measured', 'claim is'],
     report.document.map((row) => [
       String(row.servers),
       String(row.quorum),

@@ -62,6 +62,7 @@ export const replayCommand = async (path: string, flags: RunFlags): Promise<numb
     );
   else {
     if (other !== null) print(localize(other.text));
+    else if (hashAsSaved) print(translate`The trace hash matches the saved run.`);
     if (failure !== undefined && failsAsSaved !== null) print(failureLine(failure, failures));
   }
   return outputs.finish(ok && other?.isFailure !== true ? 0 : 1);

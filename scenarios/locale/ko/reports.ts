@@ -173,6 +173,7 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'reproduces the saved failure: {0}': '저장했을 때와 같은 방식으로 실패함: {0}',
   'no longer reproduces the saved failure: {0}': '저장했을 때의 방식으로는 더 실패하지 않음: {0}',
   '{0}; it now fails {1} ({2})': '{0}. 하지만 {1}({2})에서 실패함',
+  'The trace hash matches the saved run.': '트레이스 해시가 저장된 실행과 일치합니다.',
   'saved by a different build or with different modules (saved trace hash: {0}); comparing verdicts instead':
     '다른 빌드나 다른 모듈로 저장한 실행임: 거기서는 이벤트의 해시가 {0:이었}음. 판정으로 비교함',
   'saved by a different build or modified since (saved trace hash: {0}); comparing verdicts instead':
@@ -258,7 +259,6 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'not run': '실행 안 함',
   'not shown': '확인 안 됨',
   sentinels: '센티널',
-  servers: '서버',
   quorum: '쿼럼',
   requires: '필요',
   '{0} failed': '{0}개 장애',
