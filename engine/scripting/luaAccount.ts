@@ -15,7 +15,7 @@ import { toLua } from './luaText.ts';
 const MEMORY_MAX: number = 512 * 1024 * 1024;
 /** The allocation total above which the memory that is still reachable is measured. */
 const MEASURED_FROM = MEMORY_MAX * 1.5;
-/** Measuring memory is charged as one step of work per this many bytes. */
+/** Allocating or measuring memory is charged as one step of work per this many bytes. */
 const STEP_SIZE = 32;
 const NO_MEMORY = toLua('not enough memory');
 /** The maximum matching or encoding steps in one library call. This takes a few tenths of a second. */
@@ -37,7 +37,10 @@ export class LuaAccount {
   /** Records an allocation of `size` bytes. Raises a Lua error if a running script would exceed the memory limit. */
   take(L: LuaState, size: number): void {
     this.taken += size;
-    if ((this.held + this.taken <= MEASURED_FROM && size <= MEMORY_MAX) || this.running.length === 0) return;
+    if (this.running.length === 0) return;
+    // One instruction can copy megabytes, so a count of instructions alone would let a time slice last for minutes.
+    this.work(L, size / STEP_SIZE);
+    if (this.held + this.taken <= MEASURED_FROM && size <= MEMORY_MAX) return;
     this.taken = 0;
     this.held = measureMemory([L, L.l_G.mainthread, ...this.running]);
     // Charge for the measurement, so that a script that keeps allocating can be interrupted.

@@ -104,6 +104,7 @@ const EXHAUSTING: readonly (readonly [about: string, script: string, answer: Reg
 
 /** Scripts that only SCRIPT KILL can stop. */
 const ENDLESS: readonly string[] = [
+  "local t = {} while true do t[string.rep('x', 1e7)] = 1 end",
   'while true do end',
   'while true do pcall(error) end',
   'while true do xpcall(error, function() end) end',
@@ -130,7 +131,7 @@ describe("scripts that exhaust the engine's resources", () => {
     },
   );
 
-  test.each(fewerInCi(ENDLESS))('SCRIPT KILL stops the endless script %s', async (script) => {
+  test.each(fewerInCi(ENDLESS, 2))('SCRIPT KILL stops the endless script %s', async (script) => {
     const answer = wireText(server.port, ['EVAL', script, '0']);
     const other = await RawClient.open(server.port);
     while ((await other.run('SCRIPT', 'KILL')) !== OK);
