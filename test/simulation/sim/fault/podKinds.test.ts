@@ -131,7 +131,14 @@ describe('scale', () => {
     ['redis-0.redis:26379', 'redis-2.redis:26379'],
     ['redis-0:26379', 'redis-2:26379'],
   ])('if the pods ask the sentinel %s, a spare pod also asks %s', (first, added) => {
-    const ask = { sentinels: [first], name: 'mymain', password: null, tries: 1, otherwise: 'exit' } as const;
+    const ask = {
+      primaryName: 'a',
+      sentinels: [first],
+      password: null,
+      tries: 1,
+      pauseMs: 0,
+      otherwise: 'exit',
+    } as const;
     const topology = pods({}, {});
     const processes = topology.processes.map((one) => ({ ...one, entrypoint: { ask, waitForPrimaryMs: 0 } }));
     expect(spare({ ...topology, processes }).processes.at(-1)?.entrypoint?.ask?.sentinels).toEqual([first, added]);

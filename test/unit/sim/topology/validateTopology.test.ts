@@ -160,9 +160,9 @@ describe('validateTopology', () => {
   });
 
   test('a distance with only one zone is rejected with the number of zones that it needs', () =>
-    expect(() => validateTopology({ ...topology(redis), distances: [{ zones: ['a'], ms: 5 }] }, 't')).toThrow(
-      /zones: must have at least 2 items$/,
-    ));
+    expect(() =>
+      validateTopology({ ...(topology(redis) as object), distances: [{ zones: ['a'], ms: 5 }] }, 't'),
+    ).toThrow(/zones: must have at least 2 items$/));
 });
 
 describe('accessors of a process specification', () => {
