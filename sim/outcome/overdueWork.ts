@@ -24,6 +24,7 @@ const pausesOf = (successes: readonly number[], isAfterOutage: (atMs: number) =>
   const pauses: Pause[] = [];
   const slow: number[] = [];
   let first = 0;
+  let lastDueMs: number | undefined;
   for (const [index, fromMs] of successes.entries()) {
     const toMs = successes[index + 1] ?? null;
     if (toMs !== null && toMs - fromMs <= GAP_MS) continue;
@@ -32,12 +33,13 @@ const pausesOf = (successes: readonly number[], isAfterOutage: (atMs: number) =>
     const isFast = count >= REGULAR.count && spanMs >= REGULAR.ms;
     const intervalMs = isFast ? spanMs / (count - 1) : Math.abs(before - last) < last * STEADY ? last : null;
     // A final success right after an outage may be just a queued call that was sent late. Expect the operation to recur
-    // within the same deadline as in the previous pause.
-    const earlierMs = toMs === null && isAfterOutage(fromMs) ? pauses.at(-1)?.dueMs : undefined;
+    // within the last deadline that is known.
+    const earlierMs = toMs === null && isAfterOutage(fromMs) ? lastDueMs : undefined;
     const dueMs = intervalMs === null ? earlierMs : Math.max(2 * intervalMs, LATE_MS);
     if (dueMs !== undefined && (toMs ?? Infinity) - fromMs > dueMs) pauses.push({ fromMs, toMs, dueMs });
     if (toMs !== null) slow.push(toMs - fromMs);
     first = index + 1;
+    lastDueMs = dueMs ?? lastDueMs;
   }
   return pauses;
 };
