@@ -3,6 +3,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 
@@ -17,9 +18,14 @@ export interface Programs {
 
 const SERVER_DEFAULT = 'redis-server';
 
-/** Splits a command line at whitespace, without quoting. The path of an existing file is kept whole. */
+/**
+ * Splits a command line at whitespace, without quoting. The path of an existing file is kept whole. Paths are made
+ * absolute, because each server starts in its own directory.
+ */
 const splitCommand = (text: string): readonly string[] =>
-  existsSync(text) ? [text] : text.split(/\s+/).filter((word) => word !== '');
+  (existsSync(text) ? [text] : text.split(/\s+/).filter((word) => word !== '')).map((word) =>
+    word.includes('/') && existsSync(word) ? resolve(word) : word,
+  );
 
 /** Finds the server and sentinel programs. Throws `ConfigError` if one is missing or fails on `--version`. */
 export const findPrograms = (server: string | null, sentinel: string | null): Programs => {
