@@ -79,7 +79,8 @@ const PATTERNS = {
     "(?:Replica bio thread: )?((?:I/O error (?:trying to sync with|reading bulk count from) <primary>|Timeout receiving bulk data|<primary> did not (?:reply to PSYNC|respond to command during SYNC)|Failed to read response from the server|Failed trying to load the <primary> synchronization DB|Can't handle RDB format version|Write error or short write writing to the DB dump file|Opening the temp file needed for|Failed trying to rename the temp DB).*)",
   linkLost: '(Connection with <primary> lost)',
   linkTimedOut: '<primary> timeout: no data nor PING received',
-  branched: 'Setting secondary replication ID to (\\w+), valid up to offset: (\\d+)\\. New replication ID is (\\w+)',
+  // The old ID is empty on a replica that has synchronized with SYNC.
+  branched: 'Setting secondary replication ID to (\\w*), valid up to offset: (\\d+)\\. New replication ID is (\\w+)',
   promoted: "<primary> MODE enabled(?: \\((user|failover) request(?: from '(.*))?)?",
   demoting: 'Before turning into a <replica>',
   following: "(?:REPLICAOF|SLAVE OF) (\\S+) enabled(?: \\(user request(?: from '(.*))?)?",

@@ -130,10 +130,13 @@ const oracle = (): void => {
   test('the logs of runs without faults give no incidents and no unexplained lines', { timeout: 3_600_000 }, () => {
     const wanted = fewerInCi(50, 2);
     const clean: string[] = [];
-    // Skip runs in which the workload alone crashes an old server, or a new cluster migrates a replica.
+    // Skip runs in which the workload alone crashes an old server, a new cluster migrates a replica, or a chained
+    // replica of Redis 6.2 falls back to SYNC, after which it passes on a corrupt stream.
     const isEventful = ({ events, logs }: Recording) =>
       events.some(({ kind }) => kind === 'ended') ||
-      Object.values(logs).some((lines) => lines.some(({ text }) => text.includes('Migrating to orphaned')));
+      Object.values(logs).some((lines) =>
+        lines.some(({ text }) => /Migrating to orphaned|Receiving inline protocol/.test(text)),
+      );
     for (const seed of seeds(wanted + 10)) {
       const run = clean.length < wanted ? healthyRun(seed) : null;
       if (run === null || isEventful(run)) continue;

@@ -74,4 +74,10 @@ export const REGRESSIONS: readonly Regression[] = [
     seed: 9600102,
   },
   { file: 'two-takeovers', name: 'cluster/random on redis-7.4, seed 9200097', version: 'redis-7.4', seed: 9200097 },
+  {
+    file: 'no-replication-id',
+    name: 'persistence/random on redis-6.2, seed 270104011',
+    version: 'redis-6.2',
+    seed: 270104011,
+  },
 ];
