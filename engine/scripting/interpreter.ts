@@ -67,6 +67,8 @@ export class Interpreter {
   /** The instruction budget of the current time slice, and the number of instructions used so far. */
   private budget = 0;
   private taken = 0;
+  /** The number of instructions by which the next call of the hook has been brought forward. */
+  private early = 0;
   /** An internal engine error, saved so that it is rethrown instead of being reported as a script error. */
   private internalError: { readonly cause: unknown } | null = null;
 
@@ -125,6 +127,7 @@ export class Interpreter {
   resume(thread: LuaState, parameters: number, instructions: number): ResumeOutcome {
     this.budget = instructions;
     this.taken = 0;
+    this.early = 0;
     this.slices.isEnding = false;
     this.slices.running.push(thread);
     const status = lua.lua_resume(thread, this.state, parameters);
@@ -198,8 +201,10 @@ export class Interpreter {
   }
 
   private tick(L: LuaState): void {
-    this.taken += TICK;
-    this.services.cost(TICK);
+    const instructions = Math.max(1, TICK - this.early);
+    this.early = 0;
+    this.taken += instructions;
+    this.services.cost(instructions);
     if (this.taken < this.budget) return;
     if (this.slices.unbroken === 0 && lua.lua_isyieldable(L)) {
       this.slices.isEnding = true;
@@ -227,8 +232,10 @@ export class Interpreter {
     const instructions = Math.floor(steps / STEPS_PER_INSTRUCTION);
     this.taken += instructions;
     if (instructions >= TICK) this.services.cost(instructions);
+    if (this.taken < this.budget) return;
     // The budget is used up, so run the hook at the next instruction.
-    if (this.taken >= this.budget) L.hookcount = 1;
+    this.early += L.hookcount - 1;
+    L.hookcount = 1;
   }
 
   /** Handles a JavaScript exception in a script. A `RangeError` means out of memory; any other is an internal error. */

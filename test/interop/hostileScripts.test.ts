@@ -131,6 +131,11 @@ describe("scripts that exhaust the engine's resources", () => {
     },
   );
 
+  test('a callback that cannot be interrupted may allocate many times', async () => {
+    const script = "return #string.gsub(string.rep('a', 100000), '.', function(c) return c .. c end)";
+    expect(await wireText(server.port, ['EVAL', script, '0'])).toBe(':200000\r\n');
+  });
+
   test.each(fewerInCi(ENDLESS, 2))('SCRIPT KILL stops the endless script %s', async (script) => {
     const answer = wireText(server.port, ['EVAL', script, '0']);
     const other = await RawClient.open(server.port);
