@@ -120,7 +120,9 @@ describe('expected unavailability with sentinels', () => {
       ...topology,
       machines: [...topology.machines, { name: 'other', zone: 'zone-a', address: '10.0.9.9' }],
       processes: [
-        { ...topology.processes[0]!, name: 'other', machine: 'other', aliases: [], directives: [] },
+        ...topology.processes
+          .slice(0, 1)
+          .map((one) => ({ ...one, name: 'other', machine: 'other', aliases: [], directives: [] })),
         ...topology.processes.map((process) => ({
           ...process,
           directives: process.directives.flatMap((words) =>
