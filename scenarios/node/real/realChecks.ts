@@ -67,14 +67,19 @@ export const servingNodes = ({ nodes, read }: EndOfRun): readonly EndNode[] => {
 };
 
 /** Returns why a node has not converged with its primary, or null if it has. */
-const disagreement = (node: EndNode, all: readonly EndNode[], serving: readonly EndNode[]): string | null => {
+const disagreement = (
+  node: EndNode,
+  { nodes: all, isCluster }: EndOfRun,
+  serving: readonly EndNode[],
+): string | null => {
   const { name, answer, differingKeys } = node;
   if (!node.isAlive) return null;
   if (answer === null) return `${name} does not respond`;
   if (differingKeys !== null && differingKeys.length > 0)
     return `${name} has different data (${differingKeys[0] ?? ''})`;
   if (serving.includes(node)) return null;
-  if (answer.role !== 'replica') return serving.length > 1 || all.length === 1 ? null : `${name} is a separate primary`;
+  // A primary of a cluster may own none of the keys that were read back.
+  if (answer.role !== 'replica') return isCluster || all.length === 1 ? null : `${name} is a separate primary`;
   if (!answer.isConnected) return `${name} is not connected to a primary`;
   const above = all.find(({ places }) => answer.primary !== null && places.includes(answer.primary));
   if (above?.answer === undefined || above.answer === null)
@@ -88,7 +93,7 @@ const disagreement = (node: EndNode, all: readonly EndNode[], serving: readonly 
 /** Returns the reasons why the nodes have not converged yet, one line per node. */
 export const disagreements = (end: EndOfRun): readonly string[] => {
   const serving = servingNodes(end);
-  return end.nodes.flatMap((node) => disagreement(node, end.nodes, serving) ?? []);
+  return end.nodes.flatMap((node) => disagreement(node, end, serving) ?? []);
 };
 
 const convergence: RealCheck['judge'] = (end) => {

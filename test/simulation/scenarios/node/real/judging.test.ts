@@ -350,6 +350,13 @@ describe('verdicts on real processes', () => {
     expect(Object.values(needs).every((each) => each.length > 0)).toBe(true);
   });
 
+  test('a second primary that serves none of the keys violates convergence, except in a cluster', () => {
+    const [a, b] = end().nodes;
+    const nodes = [a, { ...b, answer: a?.answer }] as EndOfRun['nodes'];
+    expect(verdictOf(end({ nodes }), 'convergence')).toBe('violated');
+    expect(verdictOf(end({ nodes, isCluster: true }), 'convergence')).toBe('holds');
+  });
+
   test('each invariant of a real run is violated by the corresponding bad final state', () => {
     const [a, b] = end().nodes;
     const nodes = (change: object) => [a, { ...b, ...change }] as EndOfRun['nodes'];
