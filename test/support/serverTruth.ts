@@ -10,7 +10,7 @@ import type { ExpandedScenario } from '../../sim/scenario.ts';
 import { passwordOf } from '../../sim/topology/topology.ts';
 
 /** How long to wait for a reply. A paused or busy server does not reply in this time. */
-const REPLY_MICROS = 20_000;
+export const REPLY_MICROS = 20_000;
 
 const fieldsOf = (reply: unknown): Record<string, string> =>
   Object.fromEntries([...String(reply).matchAll(/^(\w+):(.*?)\r?$/gm)].map(([, name, value]) => [name, value]));

@@ -7,12 +7,14 @@ import { expect, test } from 'vitest';
 import { onArrival, stagedScenario } from '../../../../scenarios/catalog/lessons/lesson.ts';
 import { type Lesson, lessons } from '../../../../scenarios/index.ts';
 import type { ResolvedScenario } from '../../../../sim/scenario.ts';
+import { KIND } from '../../../../sim/time/kinds.ts';
 import { findAnchors } from '../../../../viz/model/anchors.ts';
+import type { Recording } from '../../../../viz/model/recording.ts';
 import { type RunView, RunStore } from '../../../../viz/model/runStore.ts';
 import { Board, type BoardServer } from '../../../../viz/model/story/boardState.ts';
 import { scenarioWithFile } from '../../../../viz/worker/files.ts';
 import { finished } from '../../../support/finished.ts';
-import { keysOnDisk, truthAt } from '../../../support/serverTruth.ts';
+import { REPLY_MICROS, keysOnDisk, truthAt } from '../../../support/serverTruth.ts';
 import { fewerInCi } from '../../../support/tiers.ts';
 import { tallyOf } from '../../../../viz/model/mechanism/tallies.ts';
 
@@ -74,6 +76,21 @@ const compare = (store: RunStore, run: RunView, at: number, where: string): numb
   return all.filter(({ info }) => 'run_id' in info).length;
 };
 
+/**
+ * Whether the servers' replies to a request at the time `at` describe their state at that time. A timer in the next 2 ms
+ * could change it. So could a blocked server, which handles what it has already received before it replies.
+ */
+const isQuiet = (recording: Recording, at: number): boolean => {
+  const { rows } = recording;
+  const first = recording.firstAt(at);
+  const seen = new Set<number | undefined>();
+  for (let row = first; row < recording.firstAt(at + REPLY_MICROS); row++) {
+    if (!seen.has(rows.node[row]) && rows.kind[row] === KIND.resume) return false;
+    seen.add(rows.node[row]);
+  }
+  return (rows.at[first] ?? 0) > at + 2000;
+};
+
 test.each(lessons.map((lesson) => [lesson.name, lesson] as const))(
   "the drawn values match the servers' state at each step of the lesson %s",
   (_name, lesson) => {
@@ -113,11 +130,10 @@ test.each(
   const store = new RunStore();
   const scenario = scenarioWithFile(name);
   const run = finished(store.open(scenario, 1));
-  const { rows } = store.recording(run.id);
-  // Use only times with no event in the next 2 ms, or a timer could change a server's state before it replies.
-  const isQuiet = (at: number) => (rows.at[store.recording(run.id).firstAt(at)] ?? 0) > at + 2000;
   const times = fc.sample(
-    fc.noBias(fc.integer({ min: 1e6, max: scenario.durationMs * 1000 - 1e4 })).filter(isQuiet),
+    fc
+      .noBias(fc.integer({ min: 1e6, max: scenario.durationMs * 1000 - 1e4 }))
+      .filter((at) => isQuiet(store.recording(run.id), at)),
     12,
   );
   expect(Math.max(...fewerInCi(times, 4).map((at) => compare(store, run, at, `${at} µs`)))).toBeGreaterThan(0);
