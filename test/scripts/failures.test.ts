@@ -35,6 +35,7 @@ test("simulate adds the seed, a summary and a replayable recording to the test's
   expect(error.message).not.toContain('not deterministic');
   const { out, status } = await faultlineAt({ cwd: saveTo }, 'replay', 'sentinel-seed-1.json', '--json');
   expect(JSON.parse(out)).toMatchObject({ ledger: { lost: 1 }, replayed: { hashAsSaved: true, failsAsSaved: null } });
+  expect(out).toContain("a replay does not run the test's assertions; run the test with FAULTLINE_SEED=1");
   expect(status).toBe(1);
   expect(JSON.parse(readFileSync(join(saveTo, 'sentinel-seed-1.json'), 'utf8')).test).toMatchObject({
     steps: ["partition('primary')", "wait('failover')", 'heal()', "wait('healthy')"].map((call) => ({

@@ -92,7 +92,7 @@ export const savedInput = (
   ...(test === undefined ? {} : { test }),
   own: modulesForSavedRun(argument, own, given),
   appFiles: (own.apps ?? []).map((file) => shownPath(join(dirname(argument), file))),
-  unjudged: notEvaluatedWarning(own, given, seed),
+  unjudged: notEvaluatedWarning(own, given, seed, test !== undefined),
   lacksBinary: (own.binaries ?? []).length > 0 && given.binaries === undefined,
 });
 

@@ -301,6 +301,8 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   // Reasons why a run could not be evaluated, or did not repeat exactly.
   'an invariant': '불변 조건',
   'a property': '속성',
+  "not evaluated: a replay does not run the test's assertions; run the test with FAULTLINE_SEED={0}":
+    '판정하지 않음: 재생은 테스트의 단언을 실행하지 않습니다. FAULTLINE_SEED={0} 환경 변수를 주고 테스트를 실행하세요',
   'not evaluated: the test that found this failure passed {0} inline, not as a file; rerun that test with seeds: [{1}], or export the code from a module and pass {2}':
     '판정하지 않음: 이 실행을 찾은 테스트의 {0:은} 함수라서 어느 파일에도 없습니다. 그 테스트에 seeds: [{1}]을 쓰면 다시 실행되고, {2:으로} 그 함수를 내보내는 모듈을 지정할 수도 있습니다',
   'not deterministic: {0}, then {1}': '결정적이지 않음: 처음에는 {0}, 다음에는 {1}',

@@ -124,12 +124,13 @@ const hasBaseName = (address: string, name: string): boolean => basename(fileURL
 
 /**
  * Returns a warning if a test passed the saved run's invariant or property as a function rather than a file, and
- * `given` has no module to take its place. Otherwise returns null.
+ * `given` has no module to take its place. Otherwise returns null. `isScript` is set for a recording of `simulate`.
  */
 export const notEvaluatedWarning = (
   { checks = [], property }: OwnNames,
   given: CustomModules,
   seed: number,
+  isScript: boolean,
 ): Said | null => {
   const lacks = [
     ...(checks.includes(null) && given.checks.length === 0 ? [{ what: said`an invariant`, flag: '--module' }] : []),
@@ -137,6 +138,8 @@ export const notEvaluatedWarning = (
   ];
   const [first, second] = lacks;
   if (first === undefined) return null;
+  if (isScript)
+    return said`not evaluated: a replay does not run the test's assertions; run the test with FAULTLINE_SEED=${seed}`;
   const what = second === undefined ? first.what : said`${first.what} and ${second.what}`;
   return said`not evaluated: the test that found this failure passed ${what} inline, not as a file; rerun that test with seeds: [${seed}], or export the code from a module and pass ${lacks.map(({ flag }) => `${flag} FILE`).join(' ')}`;
 };
