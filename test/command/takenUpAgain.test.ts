@@ -193,16 +193,16 @@ describe('failures found through the library', () => {
       ].join('\n'),
     );
     const told = project.type('node thrown.js').out;
-    expect(told).toContain('  Error: idle\n    at program (work.mjs:1:31)\n  plan:');
+    expect(told).toContain('  Error: idle\n    at Object.program (work.mjs:1:31)\n  plan:');
     const again = project.type(/npx --no -- faultline replay .*/.exec(told)?.[0] ?? '');
     expect(again).toEqual({
       status: 1,
       errors: '',
-      out: 'Error: idle, at program (work.mjs:1:31)\nreproduces the saved failure: internal-error (Error: idle)\n',
+      out: 'Error: idle, at Object.program (work.mjs:1:31)\nreproduces the saved failure: internal-error (Error: idle)\n',
     });
     const found = faultline('explore small.json --seeds 1 --module work.mjs --no-shrink --out thrown --json');
     expect((JSON.parse(found.out) as ExploreReport).failed).toMatchObject([
-      { detail: 'Error: idle, at program (work.mjs:1:31)' },
+      { detail: 'Error: idle, at Object.program (work.mjs:1:31)' },
     ]);
     expect(readdirSync(join(project.directory, 'thrown')).some((name) => name.endsWith('.test.ts'))).toBe(true);
   });
