@@ -58,7 +58,9 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
       expect(saved).toMatchObject(JSON.parse(textOf(file), withoutLastingKills) as object);
       const { scenario, seed, planted = [], failure } = saved;
       const report = runScenario(scenario, seed, { bugs: planted });
-      if (failure !== undefined)
+      // The assertions of a script do not run here, but its recording still loses the write that made one fail.
+      if (saved.test !== undefined) expect(report.ledger).toMatchObject({ acknowledged: 2, lost: 1 });
+      else if (failure !== undefined)
         expect(failureClasses(report)).toSatisfy((classes: (typeof failure)[]) =>
           classes.some((one) => sameFailure(one, failure)),
         );

@@ -2,9 +2,9 @@
  * Generates the newest generation of the compatibility corpus with this build, from the input files in its folder (see
  * README.md):
  *
- *     npm run build && npx tsc -b test && node build/test/compat/make.js v6
+ *     npm run build && npx tsc -b test && node build/test/compat/make.js v7
  */
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
@@ -54,7 +54,8 @@ const MADE = [
 ];
 
 const BINARY = '--binary redis-server';
-const PROGRESS = "run scenarios/crash.json --app apps/orders.mjs --progress 'SET order:*'";
+/** The recording of the failure of `programs/script.mjs`. */
+const RECORDING = 'runs/sentinel-seed-1.json';
 const FAMILIES = ['replication', 'persistence', 'sentinel', 'cluster'];
 
 /**
@@ -67,12 +68,8 @@ const SEARCHES: Readonly<Record<string, string>> = {
 
 /** Command lines that write files of the corpus. */
 const MAKERS: readonly string[] = [
-  ...FAMILIES.flatMap((family) => [
-    `run ${family}/random --save runs/random-${family}.json --quiet`,
-    `run ${family}/random --seed 2 ${BINARY} --save runs/binary-${family}.json --quiet`,
-  ]),
-  `${PROGRESS} --save runs/progress.json --quiet`,
-  "up managed --failover-delay 1s --progress 'SET key:*' --save runs/managed.json --quiet -- node apps/outside.mjs",
+  ...FAMILIES.map((family) => `run ${family}/random --save runs/random-${family}.json --quiet`),
+  `run replication/random --seed 2 ${BINARY} --save runs/binary.json --quiet`,
   'new created/template',
   'run scenarios/short.json --trace traces/short.jsonl --quiet',
   'explore scenarios/pair.json --seed 9 --seeds 1 --out failures --quiet',
@@ -96,9 +93,10 @@ const CHECKS: Readonly<Record<string, string>> = {
 
 /** Command lines whose exit status, output structure and written files are recorded. */
 const LINES: readonly string[] = [
-  ...FAMILIES.map((family) => `replay runs/binary-${family}.json ${BINARY} --json`),
-  'replay runs/progress.json --json',
-  `${PROGRESS} --require rto<=1s --json`,
+  `replay runs/binary.json ${BINARY} --json`,
+  `replay ${RECORDING} --json`,
+  `explore scenarios/short.json ${BINARY} --against redis-server --seeds 1 --workers 1 --json`,
+  'explain logs/refused.log --json',
   'run created/template.json --json',
   ...Object.entries(SEARCHES).map(
     ([name, line]) => `${line} --seeds 4 --resume campaigns/${name}.json --workers 1 --quiet`,
@@ -175,6 +173,7 @@ const make = async (generation: string): Promise<void> => {
     mkdirSync(join(directory, name), { recursive: true });
   }
   for (const line of MAKERS) faultline(line);
+  execFileSync(process.execPath, ['programs/script.mjs', 'runs'], { cwd: directory });
   for (const [file, line] of Object.entries(PRINTED)) writeFileSync(join(directory, file), faultline(line));
   for (const name of readdirSync(join(directory, 'failures'), { recursive: true, encoding: 'utf8' }))
     if (NOTABLE.test(name)) rmSync(join(directory, 'failures', name));
@@ -183,7 +182,7 @@ const make = async (generation: string): Promise<void> => {
     writeFileSync(join(directory, `baselines/${name}.json`), faultline(`${line} --no-baseline --json`));
   for (const [name, line] of Object.entries(CHECKS))
     writeFileSync(join(directory, `checks/${name}.json`), checkDocumentOf(directory, line));
-  const { file, address } = await makeLesson(join(directory, 'runs/managed.json'));
+  const { file, address } = await makeLesson(join(directory, RECORDING));
   writeFileSync(join(directory, 'lessons/custom.lesson.json'), file);
   writeFileSync(join(directory, 'lessons/custom.link.txt'), `${address}\n`);
   write('lines.json', recorded(directory, LINES));
@@ -193,7 +192,7 @@ const make = async (generation: string): Promise<void> => {
   );
   write('names.json', publicNames());
   write('deployments.json', summarizeDeployments(directory));
-  write('links.json', await makeLinks(join(directory, 'runs/random-replication.json')));
+  write('links.json', await makeLinks(join(directory, RECORDING)));
   write('sandbox.json', await makeSandboxLinks());
   write('pages.json', await withWebUi(makePageLinks));
   write('routes.json', makeRoutes());
@@ -202,6 +201,8 @@ const make = async (generation: string): Promise<void> => {
     ['sim', 'faultline/sim', 'sim/index'],
     ['engine', 'faultline/engine', 'engine/index'],
     ['arbitraries', 'faultline/arbitraries', 'scenarios/api/arbitraries'],
+    ['test', 'faultline/test', 'scenarios/api/test'],
+    ['matchers', 'faultline/matchers', 'scenarios/api/matchers'],
     ['browser', 'faultline', 'scenarios/index'],
   ] as const) {
     writeFileSync(
@@ -213,5 +214,5 @@ const make = async (generation: string): Promise<void> => {
 };
 
 const [generation] = process.argv.slice(2);
-if (generation === undefined || !/^v\d+$/.test(generation)) throw new Error('make.js: name the generation, such as v6');
+if (generation === undefined || !/^v\d+$/.test(generation)) throw new Error('make.js: name the generation, such as v7');
 await make(generation);

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { createServer } from 'vite';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
+import { GENERATOR_VERSION } from '../../sim/fault/random/generatorVersion.ts';
 import { CHALLENGES } from '../../viz/model/sandbox/challenges.ts';
 import { SETUP_PRESETS } from '../../viz/model/sandbox/setup.ts';
 import { HEAL, isolate, kill, runSandboxScript } from '../unit/viz/model/sandbox/runSandboxScript.ts';
@@ -10,6 +11,8 @@ import { HEAL, isolate, kill, runSandboxScript } from '../unit/viz/model/sandbox
 const PAGE = 'https://page.example/faultline/index.html';
 
 const VIEW = {
+  isFull: true,
+  evidence: 'loss-0',
   mode: 'warped',
   from: -5,
   to: 20_000_000,
@@ -81,15 +84,23 @@ const linkTo = (file: string): object => ({
   view: null,
 });
 
-/** Returns a link to the saved run in `file`, including timeline view settings. */
+/** Returns links to the saved run in `file`, with timeline view settings, and to a built-in random scenario. */
 export const makeLinks = (file: string): Promise<readonly RecordedLink[]> =>
-  withPage(async ({ addressOf, parseLink }) => {
-    const address = await addressOf({ ...linkTo(file), view: VIEW }, PAGE);
-    const link: unknown = JSON.parse(
-      JSON.stringify(await parseLink(address), (_, value: unknown) => (value instanceof Set ? [...value] : value)),
-    );
-    return [{ address, link }];
-  });
+  withPage(({ addressOf, parseLink }) =>
+    Promise.all(
+      [{ view: VIEW }, { source: { scenario: 'replication/random' }, generator: GENERATOR_VERSION }].map(
+        async (fields) => {
+          const address = await addressOf({ ...linkTo(file), ...fields }, PAGE);
+          const link: unknown = JSON.parse(
+            JSON.stringify(await parseLink(address), (_, value: unknown) =>
+              value instanceof Set ? [...value] : value,
+            ),
+          );
+          return { address, link };
+        },
+      ),
+    ),
+  );
 
 /** Returns links to sandbox sessions, each with its script and the replies that its consoles show. */
 export const makeSandboxLinks = (): Promise<readonly object[]> =>
