@@ -44,6 +44,8 @@ export class NodeLog {
   /** Whether rolling updates add temporary pods. If so, extra replicas do not raise the expected number of replicas. */
   private readonly hasSurge: boolean;
   private readonly isCluster: boolean;
+  /** The nodes that have exited since the last sample. The next one counts them as down, even if they run again. */
+  private readonly exited: Set<NodeView> = new Set();
   private inSync = 0;
   /** Since when all replicas have been in sync, or null if they are not. */
   private allInSyncSinceMs: number | null = null;
@@ -62,8 +64,9 @@ export class NodeLog {
   }
 
   /** Records a node's exit. Call it before the view forgets the node's role. */
-  ended({ role, id }: NodeView, nowMs: number): void {
-    if (role === 'primary' && id !== null) this.crashed.set(id, nowMs);
+  ended(view: NodeView, nowMs: number): void {
+    this.exited.add(view);
+    if (view.role === 'primary' && view.id !== null) this.crashed.set(view.id, nowMs);
   }
 
   sample(nowMs: number): void {
@@ -72,7 +75,8 @@ export class NodeLog {
       const { view, offsets } = node;
       if (view.role !== 'primary') offsets.length = 0;
       else if (offsets.push(view.offset) > LAG_SAMPLES_MAX) offsets.shift();
-      if (view.role === 'primary' && view.process.state === 'running') primaries.set(view.id, node);
+      if (view.role === 'primary' && view.process.state === 'running' && !this.exited.has(view))
+        primaries.set(view.id, node);
     }
     this.inSync = 0;
     for (const { view, states } of this.nodes) {
@@ -80,6 +84,7 @@ export class NodeLog {
       if (state === 'replica') this.inSync++;
       if (states.at(-1)?.state !== state) states.push({ fromMs: nowMs, state });
     }
+    this.exited.clear();
     if (!this.hasSurge) this.replicas = Math.max(this.replicas, this.inSync);
     if (this.inSync >= this.replicas) this.allInSyncSinceMs ??= nowMs;
     else if (this.allInSyncSinceMs !== null) {
@@ -138,7 +143,7 @@ export class NodeLog {
       sync,
       offset,
     } = view;
-    if (state === 'dead' || role === null) return 'down';
+    if (state === 'dead' || role === null || this.exited.has(view)) return 'down';
     if (state === 'paused') return 'paused';
     if (role === 'primary') return 'primary';
     return sync === 'connected' &&

@@ -60,19 +60,37 @@ const anyCase = (kind: Settings['kind']): fc.Arbitrary<Case> =>
       }));
   });
 
+const disagreementsOf = ({ topology, cell, seed }: Omit<Case, 'file'>): readonly string[] => {
+  const { scenario, writers } = withWriters(caseScenario(topology, cell, WITHIN_MS));
+  const seen = noObservations();
+  const outcome = runScenario(scenario, seed, { workloads: observers(writers, seen) }).outcome as RunOutcome;
+  const truth = truthOf(seen, writers, FAULT_MS, scenario.durationMs);
+  return [...runDisagreements(outcome, truth), ...runTextDisagreements(textOf(outcome), truth)];
+};
+
 describe.each(KINDS)('a generated %s deployment', (kind) => {
   test('the loss and downtime that a run reports match what independent observer clients measured', () => {
     fc.assert(
-      fc.property(anyCase(kind), ({ topology, cell, seed }) => {
-        const { scenario, writers } = withWriters(caseScenario(topology, cell, WITHIN_MS));
-        const seen = noObservations();
-        const outcome = runScenario(scenario, seed, { workloads: observers(writers, seen) }).outcome as RunOutcome;
-        const truth = truthOf(seen, writers, FAULT_MS, scenario.durationMs);
-        expect([...runDisagreements(outcome, truth), ...runTextDisagreements(textOf(outcome), truth)]).toEqual([]);
+      fc.property(anyCase(kind), (drawn) => {
+        expect(disagreementsOf(drawn)).toEqual([]);
       }),
       sampled(kind, 8, 1),
     );
   });
+});
+
+test('a primary that restarts between two samples of its state interrupts the redundancy', () => {
+  const file = composeFile({
+    kind: 'cluster',
+    persistence: 'rdb',
+    hasVolumes: true,
+    restart: 'no',
+    replicas: 1,
+    needsReplica: false,
+  });
+  const topology = loadDeployment({ files: [file], place: null }, {});
+  const cell = singleFailures(topology).find(({ name }) => name === 'node3/replace') as FaultCase;
+  expect(disagreementsOf({ topology, cell, seed: 967 })).toEqual([]);
 });
 
 describe.each(KINDS)('check of a generated %s deployment', (kind) => {
