@@ -32,8 +32,9 @@ export const namesProgram = (specifier: string, declarations: string): string =>
     ...wrapped(imported),
     `} from '${specifier}';`,
     '',
-    'type Has<Type, Field extends Type extends unknown ? keyof Type : never> = Field;',
-    '',
+    ...(kept.length === 0
+      ? []
+      : ['type Has<Type, Field extends Type extends unknown ? keyof Type : never> = Field;', '']),
     'export type Fields = [',
     ...kept,
     '];',

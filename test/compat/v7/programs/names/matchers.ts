@@ -3,8 +3,6 @@ import {
   type Duration, type FaultlineMatchers, type Matcher, matchers,
 } from 'faultline/matchers';
 
-type Has<Type, Field extends Type extends unknown ? keyof Type : never> = Field;
-
 export type Fields = [
 ];
 
