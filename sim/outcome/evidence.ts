@@ -119,6 +119,23 @@ const isAbandoned = (ended: FinishedRun, write: ExecutedWrite | undefined, atMs:
   );
 };
 
+/**
+ * Returns when a replica was first promoted, or Infinity if none was. A promotion before the node's first sync does not
+ * count, because operators start a deployment in that way.
+ */
+const firstFailoverMsOf = ({ views, observers }: FinishedWorld): number =>
+  Math.min(
+    ...views.map((view) => {
+      let hasSynced = false;
+      for (const { what, at } of observers.ledger.positions.changes(view)) {
+        if (what.kind !== 'history') continue;
+        if (what.reason === 'promotion' && hasSynced) return at / MICROS_PER_MS;
+        hasSynced ||= what.reason === 'full-sync' || what.reason === 'partial-sync';
+      }
+      return Infinity;
+    }),
+  );
+
 export const writeEvidenceOf = (ended: FinishedRun): WriteEvidence => {
   const { world, serving, firstStepMs, endMs } = ended;
   return {
@@ -127,6 +144,7 @@ export const writeEvidenceOf = (ended: FinishedRun): WriteEvidence => {
     workload: world.scenario.workload,
     paces: world.thinning?.paces,
     firstStepMs,
+    firstFailoverMs: firstFailoverMsOf(world),
     endMs,
     shardOf: (key) => serving.of(key),
     isDiscarded: (operation, atMs) => {

@@ -22,6 +22,8 @@ export interface WriteEvidence {
   readonly paces?: ReadonlyMap<string, RequestThinning> | undefined;
   /** When the first step of the plan took effect; Infinity if none did. */
   readonly firstStepMs: number;
+  /** When a replica first replaced its primary, whether or not a plan step caused that. Undefined if unknown. */
+  readonly firstFailoverMs?: number;
   /** When the recovery phase ended. */
   readonly endMs: number;
   /** Returns a value that identifies the key's shard. */
@@ -43,13 +45,14 @@ export const servicesOf = (evidence: WriteEvidence): Pick<AvailabilityEvidence, 
 });
 
 const acknowledgedAttempt = (
-  { firstStepMs }: WriteEvidence,
+  { firstStepMs, firstFailoverMs = Infinity }: WriteEvidence,
   sentAt: number,
   acknowledgedAt: number,
   isDiscarded: (atMs: number) => boolean,
 ): Attempt => {
   const [sentMs, atMs] = [sentAt / MICROS_PER_MS, acknowledgedAt / MICROS_PER_MS];
-  return atMs >= firstStepMs && isDiscarded(atMs)
+  // A write that was acknowledged before any disturbance was served, even if it is lost later.
+  return atMs >= Math.min(firstStepMs, firstFailoverMs) && isDiscarded(atMs)
     ? { sentMs, servedMs: null, discardedMs: atMs }
     : { sentMs, servedMs: atMs };
 };
