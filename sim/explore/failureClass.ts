@@ -9,6 +9,7 @@ import { METRICS } from '../outcome/metrics.ts';
 import { type MetricName, RELEASED_METRIC_NAMES } from '../results/metricName.ts';
 import { PROPERTY_CHECK } from '../run/property.ts';
 import { type Wording, renderMessage } from '../text/phrase.ts';
+import { CONSISTENCY_CHECKS } from '../verify/consistency/consistencyChecks.ts';
 import { LEDGER_CHECK, followsFromViolation } from '../verify/evidence/failedVerdicts.ts';
 import { findingsIn } from '../verify/evidence/findings.ts';
 import type { LostWrite, RunReport, VerdictReport } from '../report.ts';
@@ -60,6 +61,13 @@ export const labelsOf = ({ check, cause, label = cause }: FailureClass): Pick<Fa
 });
 
 const checkOf = (figure: MetricName): string => RELEASED_METRIC_NAMES[figure] ?? figure;
+
+/**
+ * Returns whether a failure concerns a guarantee that Redis gives only in some deployments: a consistency check, or a
+ * bound on a metric. A deployment with fewer nodes or settings can break it for another reason.
+ */
+export const dependsOnDeployment = ({ check }: FailureClass): boolean =>
+  CONSISTENCY_CHECKS.includes(check) || METRICS.some(({ name }) => checkOf(name) === check);
 
 /** The `check` value for a run that ended with an internal error. */
 export const INTERNAL_CHECK = 'internal-error';

@@ -109,6 +109,35 @@ describe('the flags of explore', () => {
 });
 
 describe('explore', () => {
+  test.each([
+    ['a consistency check', 'counter', { verdicts: { 'counter-exact': 'holds' } }],
+    ['a bound', 'setAdd', { verdicts: {}, lost: { max: 0 } }],
+  ])('explore shrinks a failure of %s without changing the deployment', async (_, kind, expects) => {
+    const directives = [['appendonly', 'yes']];
+    const scenario = {
+      name: `test/own-${kind}`,
+      topology: {
+        processes: [
+          { name: 'n1', restart: 'always', directives },
+          { name: 'n2', follows: 'n1', directives },
+        ],
+      },
+      workload: { clients: [{ name: 'C1', kind }] },
+      plan: [
+        { when: { atMs: 1000 }, do: 'pause', target: 'n2', forMs: 100 },
+        { when: { atMs: 2900 }, do: 'power', target: 'n1', forMs: 500 },
+      ],
+      durationMs: 5000,
+      settlingMs: 2000,
+      expects,
+    };
+    writeFileSync(join(directory, 'own.json'), JSON.stringify(scenario));
+    const { out } = await faultline(...'explore own.json --seeds 2 --workers 1 --json --out own'.split(' '));
+    const [failed] = (JSON.parse(out) as ExploreReport).failed;
+    expect(failed).toMatchObject({ entries: 1, processes: 2 });
+    expect(readFileSync(join(directory, failed?.file ?? ''), 'utf8')).toContain('appendonly');
+  });
+
   test('explore gives the same output and files with one, two and three workers', async () => {
     const said = await Promise.all(
       [1, 2, 3].map((workers) =>

@@ -4,7 +4,7 @@ import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
 import { type BaseComparison, comparisonOf } from '../../../sim/explore/baseComparison.ts';
 import { type Candidate, expandedOf, scenarioOf } from '../../../sim/explore/candidate.ts';
 import { type Consequence, consequencesOf } from '../../../sim/explore/consequences.ts';
-import type { FailureClass } from '../../../sim/explore/failureClass.ts';
+import { type FailureClass, dependsOnDeployment } from '../../../sim/explore/failureClass.ts';
 import { type RunSummary, summaryOf, summaryOfError } from '../../../sim/explore/runSummary.ts';
 import { type Shrunk, shrink } from '../../../sim/explore/shrink.ts';
 import { isExpanded } from '../../../sim/fault/expandPlan.ts';
@@ -89,7 +89,10 @@ const shrinkFailure = async (
       ? runner.run
       : shrinkRunAgainstBase(runner, base, failure, comparison.result, isOver);
   try {
-    const shrunk = await shrink(expandedOf(scenario, candidate), candidate.seed, failure, run, { isOver });
+    const shrunk = await shrink(expandedOf(scenario, candidate), candidate.seed, failure, run, {
+      isOver,
+      keeps: dependsOnDeployment(failure) ? ['deployment'] : [],
+    });
     return {
       ...shrunk,
       consequences: consequencesOf(shrunk.scenario, (one, sink) => trace(one, shrunk.seed, sink), isOver),
