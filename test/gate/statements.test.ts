@@ -299,6 +299,18 @@ describe('--fix with --require', () => {
     expect(fixed?.required?.ok).toBe(true);
   });
 
+  test.each(['main/partition-with', 'main/'])(
+    '--fix of %s does not require a replica that a failover leaves the new primary without',
+    { tags: 'nightly' },
+    async (only) => {
+      const file = composeFile({ ...SENTINEL, replicas: 1 });
+      const { fixed } = await check(file, { only, require: 'rpo<=3s', fix: true, seeds: 1 });
+      const files = fixed?.deployment.files ?? [file];
+      const after = await check(files, { only: 'main/power', findings: false, seeds: 1 });
+      expect(after.report.faults.map(({ recovered }) => recovered)).toEqual([1]);
+    },
+  );
+
   test('--fix reports a requirement that no setting can meet, and the settings that it tried', async () => {
     const file = composeFile({ ...SENTINEL, needsReplica: true });
     const { fixed, requirementSearch } = await check(file, { only: 'main/lag', require: 'rpo<=0s', fix: true });

@@ -2,8 +2,8 @@
  * Looks for settings with which a deployment meets its requirements. Each candidate setting is tested by rerunning the
  * faults under which the requirements are not met.
  *
- * Invariant: a setting is kept only if it makes some fault meet a requirement, makes no other fault miss one, and can
- * be applied to the running deployment.
+ * Invariant: a setting is kept only if it makes some fault meet a requirement, makes no other fault miss one, has
+ * no grave side effect, and can be applied to the running deployment.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
@@ -15,6 +15,7 @@ import type { Topology } from '../../../sim/topology/topology.ts';
 import { type Breach, type Requirements, breachesOf } from '../requirements.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 import { type Remedy, remediesFor, whyUnavoidable } from './remedies.ts';
+import { worsened } from './sideEffects.ts';
 import { type Load, type LoadedDeployment, withFixes } from '../../../sim/importers/fix/withFix.ts';
 
 /** The result of the search by `--fix` for settings that meet the requirements. */
@@ -91,8 +92,10 @@ export const meetRequirements = async (
     if (!isFinished(partial) || aimed.every(stays)) continue;
     const report = await tools.tableOf(loaded.topology);
     const fresh = breachesIn(report).filter((breach) => !breaches.map(keyOf).includes(keyOf(breach)));
+    const grave = worsened(current.report.faults, report).find(({ isGrave }) => isGrave === true);
     if (fresh.length > 0)
       tried.set(key, said`helps, but breaks the requirements in ${listPhrase(fresh.map(({ cell }) => cell))}`);
+    else if (grave !== undefined) tried.set(key, said`helps, but ${grave.phrase}`);
     else if (loaded.isManual) tried.set(key, said`helps, but must be set by hand`);
     else if (!(await tools.canRollOut([...kept.flat(), ...remedy])))
       tried.set(key, said`helps, but has no safe rollout; --migrate includes it`);

@@ -27,7 +27,7 @@ export const sideEffectsOf = async (before: FaultTable, after: CheckReport): Pro
  * Lists the faults whose results got worse. A fault whose name is not in `before`, such as one of an added replica, is
  * compared with the worst fault of the same kind in `before`.
  */
-const worsened = (before: readonly CheckRow[], { faults, isCache }: CheckReport): readonly SideEffect[] =>
+export const worsened = (before: readonly CheckRow[], { faults, isCache }: CheckReport): readonly SideEffect[] =>
   faults.toSorted(byHarm).flatMap((row) => {
     const same = before.filter(({ cell }) => cell === row.cell);
     const earlier = worstRows(

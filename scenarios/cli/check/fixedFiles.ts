@@ -5,7 +5,7 @@ import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { type ChangedFile, unifiedDiff } from '../../../sim/importers/fix/unifiedDiff.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
-import { isUsable, rolloutText } from '../../check/findings/fixText.ts';
+import { isUsable, rolloutText, sideEffectsText } from '../../check/findings/fixText.ts';
 import { pathFrom } from '../../node/io/files.ts';
 import { translate } from '../../node/io/language.ts';
 import { checkOutput, writeTextFiles } from '../../node/io/outputs.ts';
@@ -85,9 +85,11 @@ export const writeFixed = (
     patched.map((one) => ({ ...one, file: pathFrom(base, one.file) })),
     CONTEXT,
   );
-  // `git apply` ignores text before the diff, so the rollout steps go there. They are indented, so that no name from
-  // the user's files can look like a line of the diff.
-  const preamble = `Fixes: ${[...fixed.included, ...(result.requirementSearch?.added.length ? ['--require'] : [])].join(', ')}\n${fixText(styleFor({}), rolloutText(fixed.rollout), 2)}`;
+  // `git apply` ignores text before the diff, so the rollout steps and side effects go there. They are indented, so
+  // that no name from the user's files can look like a line of the diff.
+  const { paragraphs, steps } = rolloutText(fixed.rollout);
+  const notes = { paragraphs: [...sideEffectsText(fixed.worse), ...paragraphs], steps };
+  const preamble = `Fixes: ${[...fixed.included, ...(result.requirementSearch?.added.length ? ['--require'] : [])].join(', ')}\n${fixText(styleFor({}), notes, 2)}`;
   const patch = { path: targets.patch, text: `${preamble}\n\n${diff.replace(/\n$/, '')}` };
   writeTextFiles(patched.length === 0 ? copies : [...copies, patch]);
   const command =

@@ -110,6 +110,7 @@ export const fixesKorean: Readonly<Record<string, string>> = {
     '배포: 시뮬레이션하지 않았습니다({0}). 다음 단계는 권고입니다:',
   'If these containers are replaced, {0}.': '이 컨테이너를 교체한 결과: {0}.',
   'helps, but breaks the requirements in {0}': '효과는 있지만 {0}에서 요구 사항을 어김',
+  'helps, but {0}': '효과는 있지만 {0}',
   'helps, but has no safe rollout; --migrate includes it':
     '효과는 있지만 안전한 배포 방법이 없음. --migrate로 포함할 수 있음',
   '{0}. Cost: {1}': '{0}. 비용: {1}',
