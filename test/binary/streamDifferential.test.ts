@@ -9,7 +9,7 @@ import { ErrorReply, type Reply } from '../../engine/protocol/reply.ts';
 import { encodeReply } from '../../engine/protocol/encode.ts';
 import type { VersionName } from '../../engine/versions.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { REAL_VERSIONS, requireVersions } from '../support/versionPrograms.ts';
+import { BINARY_VERSIONS, requireVersions } from '../support/versionPrograms.ts';
 import { CLIENTS, ComparedServer } from './comparedServer.ts';
 import {
   type CommandArgv,
@@ -438,7 +438,7 @@ requireRedis(() => compareStreams('redis-7.0'));
 // Redis 6.2 is left out: it wraps commands in MULTI by other rules, which are not modelled. `redis6.test.ts` compares
 // the rest of its stream and its single file.
 requireVersions(() =>
-  fewerInCi(REAL_VERSIONS.filter((version) => version !== 'redis-7.0' && version !== 'redis-6.2').reverse()).forEach(
+  fewerInCi(BINARY_VERSIONS.filter((version) => version !== 'redis-7.0' && version !== 'redis-6.2').reverse()).forEach(
     compareStreams,
   ),
 );

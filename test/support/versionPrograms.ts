@@ -34,6 +34,9 @@ export const availableVersions = (versions: readonly VersionName[]): readonly Ve
 /** The versions of the real servers available to tests. Redis 7.0 is taken from the PATH. */
 export const REAL_VERSIONS = availableVersions(VERSION_NAMES);
 
+/** The versions that run inside the simulation. The installed Valkey 8.1 is started by a script, which cannot. */
+export const BINARY_VERSIONS = REAL_VERSIONS.filter((version) => version !== 'valkey-8.1');
+
 /** The oldest available version that has the features of Redis 8. */
 export const REDIS_8: VersionName = hasOptional ? OPTIONAL : 'redis-8.8';
 
