@@ -83,7 +83,8 @@ const exportsOf = (file: string): Names => {
   }
   for (const [, onlyTypes, list, source] of text.matchAll(LISTED)) {
     const names = source === undefined ? declared : exportsOf(declarationsOf(join(dirname(file), source)));
-    if (list === undefined) for (const [name, found] of names) exported.set(name, found);
+    // A name that the file exports itself hides the same name in `export *`.
+    if (list === undefined) for (const [name, found] of names) exported.set(name, exported.get(name) ?? found);
     else
       for (const item of list
         .split(',')

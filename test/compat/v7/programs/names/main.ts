@@ -164,7 +164,7 @@ export type Fields = [
   Has<NodeIdOf, 'idOf'>,
   Has<NodeNames, 'names' | 'tries' | 'pauseMs' | 'whileRunning'>,
   Has<NodeReport, 'name' | 'state' | 'role' | 'primary' | 'replicationId' | 'offset' | 'digest'>,
-  Has<Observation, 'at' | 'node' | 'event' | 'what'>,
+  Has<Observation, 'traceHash' | 'acknowledged' | 'lost' | 'isTotalLoss' | 'probesLostMs' | 'unverified' | 'lossSpanMs' | 'downtimeMs' | 'isEndless' | 'isOneOutage' | 'hasFailover' | 'missingReplicas' | 'violated' | 'wasServed' | 'misses'>,
   Has<Omission, 'name' | 'text'>,
   Has<OpenOptions, 'clients' | 'isScripted' | 'progress'>,
   Has<Operation, 'index' | 'client' | 'kind' | 'key' | 'token' | 'waitReplicas' | 'invokedAt' | 'completedAt' | 'outcome' | 'completedBy' | 'acknowledgedBy' | 'waitedAt' | 'isOnDisk'>,
