@@ -13,7 +13,6 @@ import {
   directiveFix,
   originsOf,
   planProof,
-  secondReplicaFixes,
 } from './proofs.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { replicationsOf } from '../replications.ts';
@@ -135,7 +134,9 @@ const minReplicasUnset: FindingRule = {
       mayCause: isSplitBrain,
       mend: directiveFix(topology, 'min-replicas-to-write', '1'),
       alongWith: [
-        ...secondReplicaFixes(topology),
+        // With `min-replicas-to-write 1`, a promoted replica accepts writes only if it has a replica of its own. So the
+        // deployment needs at least two replicas.
+        ...(replicas.length > 1 ? [] : [{ kind: 'replicas', count: 2 } as const]),
         // `min-replicas-max-lag 0` disables `min-replicas-to-write`, so restore the default.
         ...(maxLagOf(primary) === 0 ? [directiveFix(topology, 'min-replicas-max-lag', '10')] : []),
       ],

@@ -15,7 +15,7 @@ import type { Topology } from '../../../sim/topology/topology.ts';
 import { type Breach, type Requirements, breachesOf } from '../requirements.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 import { type Remedy, remediesFor, whyUnavoidable } from './remedies.ts';
-import { worsened } from './sideEffects.ts';
+import { type SideEffect, worsened } from './sideEffects.ts';
 import { type Load, type LoadedDeployment, withFixes } from '../../../sim/importers/fix/withFix.ts';
 
 /** The result of the search by `--fix` for settings that meet the requirements. */
@@ -92,7 +92,7 @@ export const meetRequirements = async (
     if (!isFinished(partial) || aimed.every(stays)) continue;
     const report = await tools.tableOf(loaded.topology);
     const fresh = breachesIn(report).filter((breach) => !breaches.map(keyOf).includes(keyOf(breach)));
-    const grave = worsened(current.report.faults, report).find(({ isGrave }) => isGrave === true);
+    const grave = graveEffectOf(current.report, report);
     if (fresh.length > 0)
       tried.set(key, said`helps, but breaks the requirements in ${listPhrase(fresh.map(({ cell }) => cell))}`);
     else if (grave !== undefined) tried.set(key, said`helps, but ${grave.phrase}`);
@@ -117,6 +117,15 @@ export const meetRequirements = async (
     ),
   );
   return { ...current, fixes: kept.flat(), search: { added, remaining } };
+};
+
+/** Returns a side effect that rules a setting out: a grave one, or a fault from which writes no longer recover. */
+const graveEffectOf = (before: CheckReport, after: CheckReport): SideEffect | undefined => {
+  const recovers = ({ faults }: CheckReport, name: string): boolean =>
+    faults.some(({ cell, recovered, runs }) => cell === name && recovered === runs);
+  return worsened(before.faults, after).find(
+    ({ cell, isGrave }) => isGrave === true || (recovers(before, cell) && !recovers(after, cell)),
+  );
 };
 
 const isFinished = ({ outcome: { coverage }, unserved }: CheckReport): boolean =>

@@ -12,7 +12,7 @@ import { isMaintenance, operatorFailures, pairedFailures, singleFailures } from 
 import type { Proof, Prover, Suspicion } from './finding.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 import { directiveName } from '../../../sim/importers/versionNotes.ts';
-import { primariesOf, replicasOf } from '../../../sim/importers/roles.ts';
+import { primariesOf } from '../../../sim/importers/roles.ts';
 import { HARM, downtimeHarm } from '../summary/harms.ts';
 
 /**
@@ -140,10 +140,3 @@ export const directiveFix = (topology: Topology, name: string, value: string): F
   kind: 'directive',
   words: [directiveName(name, topology), value],
 });
-
-/**
- * Returns the fix that adds a second replica to a deployment with only one. With `min-replicas-to-write 1`, a promoted
- * replica accepts writes only if it has a replica of its own.
- */
-export const secondReplicaFixes = (topology: Topology): readonly Fix[] =>
-  replicasOf(topology).length === 1 ? [{ kind: 'replicas', count: 2 }] : [];

@@ -9,7 +9,7 @@ import { type Topology, directiveOf, downAfterMsOf } from '../../../sim/topology
 import { nodeTimeoutMsOf } from '../caseScenario.ts';
 import type { Breach, Requirements } from '../requirements.ts';
 import type { CheckRow } from '../table.ts';
-import { directiveFix, secondReplicaFixes } from './proofs.ts';
+import { directiveFix } from './proofs.ts';
 import { LAG_EXCESS_SECONDS } from '../../../sim/outcome/dataLoss.ts';
 import { dataNodesOf, sentinelsOf } from '../../../sim/importers/roles.ts';
 
@@ -57,7 +57,6 @@ const forLoss = (
   const lag = Math.max(1, Math.floor((rpoMsMax ?? 0) / MS_PER_SECOND) - LAG_EXCESS_SECONDS);
   const fenced = [...new Set([lag, 1])].map((seconds): Remedy => [
     ...quorum,
-    ...(quorum.length === 0 ? [] : secondReplicaFixes(topology)),
     ...unless(
       'min-replicas-max-lag',
       (value) => value === String(seconds),
