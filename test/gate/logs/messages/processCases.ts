@@ -14,12 +14,10 @@ import { simulatedTest } from '../../../support/machine/simulatedTest.ts';
 import { type StartedProcess, machine } from '../../../support/machine/testMachine.ts';
 import { eventually } from '../../../support/redisServer.ts';
 import { fewerInCi } from '../../../support/tiers.ts';
-import { REAL_VERSIONS, requireVersions, serverOf } from '../../../support/versionPrograms.ts';
+import { BINARY_VERSIONS, requireVersions, serverOf } from '../../../support/versionPrograms.ts';
 
 /** The versions to test. Valkey 8.1 is excluded because the simulation cannot run its wrapper script. */
-const VERSIONS = fewerInCi<VersionName>(
-  [...new Set(['redis-7.0' as const, ...REAL_VERSIONS])].filter((name) => name !== 'valkey-8.1'),
-);
+const VERSIONS = fewerInCi<VersionName>([...new Set(['redis-7.0' as const, ...BINARY_VERSIONS])]);
 const PREFIX = /^(?:\d+:[A-Z] .{20,24} [-.*#] |\d+:signal-handler \(\d+\) |\*\*\* )/;
 const HANG_MS = 120_000;
 

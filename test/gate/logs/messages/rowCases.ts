@@ -11,7 +11,7 @@ import { type StartedProcess, machine, sleep } from '../../../support/machine/te
 import { type ServerProcess, eventually } from '../../../support/redisServer.ts';
 import { requireTool } from '../../../support/requireTool.ts';
 import { fewerInCi } from '../../../support/tiers.ts';
-import { REAL_VERSIONS, type VersionedKind, requireVersions, serverOf } from '../../../support/versionPrograms.ts';
+import { BINARY_VERSIONS, type VersionedKind, requireVersions, serverOf } from '../../../support/versionPrograms.ts';
 
 type Logging = Pick<ServerProcess, 'log'>;
 
@@ -38,7 +38,7 @@ interface Unproduced {
 
 const CI_VERSION = 'redis-7.4';
 /** The other versions to test. Valkey 8.1 is excluded because the simulation cannot run its wrapper script. */
-const OTHERS = REAL_VERSIONS.filter((version) => version !== CI_VERSION && version !== 'valkey-8.1');
+const OTHERS = BINARY_VERSIONS.filter((version) => version !== CI_VERSION);
 const VERSIONS = fewerInCi<VersionName>([CI_VERSION, ...OTHERS]);
 const STATES: Readonly<Record<string, WriterState>> = { M: 'primary', S: 'replica', X: 'sentinel' };
 const WAIT_MS_MAX = 60_000;
