@@ -17,7 +17,7 @@ import { declaredWorkDowntime, whyUnmatched } from './declaredWork.ts';
 import { type FinishedRun, writeEvidenceOf } from './evidence.ts';
 import { ObservedWork } from './observedWork.ts';
 import { type Span, measured, notMeasured } from '../results/outcome.ts';
-import { attemptsOf, firstSyncsOf, serviceOf, spansOf } from './services.ts';
+import { attemptsOf, serviceOf, spansOf, withoutFirstSyncs } from './services.ts';
 import {
   type Attempt,
   LATE_MS,
@@ -78,10 +78,8 @@ const servedBy = (
   const skipped = app.skipped.map(inMs);
   const activity = app.activity();
   const firstServedMs = activity.firstServedMs ?? undefined;
-  const unserved = without(after(unionOf(spans), Math.min(ended.firstStepMs, firstServedMs ?? 0)), [
-    ...skipped,
-    ...firstSyncsOf(ended, activity.firstWaits),
-  ]);
+  const afterStart = after(spans, Math.min(ended.firstStepMs, firstServedMs ?? 0));
+  const unserved = without(withoutFirstSyncs(ended, afterStart, activity.firstWaits), skipped);
   const shards = attemptsOf(
     writeEvidenceOf(ended),
     operations.filter(({ outcome }) => outcome === 'ok'),

@@ -11,7 +11,7 @@ import { groupBy } from '../groupBy.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import type { AvailabilityEvidence, ClientService, ServiceRecord, ZonedService } from './availability.ts';
 import type { Span } from '../results/outcome.ts';
-import { type Attempt, LATE_MS, after, discardedSpans, outagesOf, unionOf, without } from './spans.ts';
+import { type Attempt, LATE_MS, after, covers, discardedSpans, endOf, outagesOf, unionOf, without } from './spans.ts';
 import type { RequestThinning } from '../client/requestThinning.ts';
 
 export interface WriteEvidence {
@@ -148,21 +148,28 @@ const startedMs = ({ probes }: WriteEvidence, firstSentMs: number, firstServedMs
 const FIRST_SYNC_MS_MAX = 10_000;
 
 /**
- * Returns the periods in which WAIT blocked a client because the replicas were still starting. `firstWaits` has a span
- * for each shard, from the first WAIT to the first that counted enough replicas. A wait that never ends, or ends only
- * through a plan step, remains an outage.
+ * Removes from `outages` the periods in which WAIT blocked a client because the replicas were still starting.
+ * `firstWaits` has a span for each shard, from the first WAIT to the first that counted enough replicas. A wait that
+ * never ends, or ends only through a plan step, remains an outage.
  */
-export const firstSyncsOf = (
+export const withoutFirstSyncs = (
   { firstStepMs }: Pick<WriteEvidence, 'firstStepMs'>,
+  outages: readonly Span[],
   firstWaits: readonly Span[],
-): readonly Span[] =>
-  firstWaits.flatMap(({ fromMs, toMs }) => {
-    const endMs = toMs ?? Infinity;
+): readonly Span[] => {
+  const union = unionOf(outages);
+  const firstSyncs = firstWaits.flatMap((wait): readonly Span[] => {
+    const [fromMs, endMs] = [wait.fromMs, endOf(wait)];
     const isStart = endMs < firstStepMs || firstStepMs <= FIRST_SYNC_MS_MAX;
     if (!isStart || fromMs >= firstStepMs || endMs - fromMs < PROBE_PERIOD_MS) return [];
-    // Allow extra time for the commands that have queued up behind the WAIT.
-    return [{ fromMs, toMs: Math.min(firstStepMs, endMs + LATE_MS) }];
+    // The commands that have queued up behind the WAIT are late too. If the client needs longer to catch up than it
+    // has waited, the delay has another cause.
+    const lateMs = endMs + LATE_MS;
+    const caughtUpMs = endOf(union.find((span) => covers(span, lateMs)) ?? { fromMs, toMs: lateMs });
+    return [{ fromMs, toMs: Math.min(firstStepMs, caughtUpMs - endMs <= endMs - fromMs ? caughtUpMs : lateMs) }];
   });
+  return without(union, firstSyncs);
+};
 
 const firstWaitsOf = (evidence: WriteEvidence, operations: readonly Operation[]): readonly Span[] =>
   groupBy(
@@ -201,9 +208,10 @@ const clientServices = (evidence: WriteEvidence): readonly ClientService[] => {
         ...serviceOf(
           evidence,
           client,
-          without(
+          withoutFirstSyncs(
+            evidence,
             shards.flatMap((attempts) => outagesOf(attempts)),
-            firstSyncsOf(evidence, firstWaitsOf(evidence, operations)),
+            firstWaitsOf(evidence, operations),
           ),
           shards,
           first === null ? undefined : startedMs(evidence, fromMs, first / MICROS_PER_MS),

@@ -41,7 +41,7 @@ const outagesOf = async (who: string, setup: Setup, plan: readonly PlanEntry[], 
       (all, word) => all + '$' + word.length + '\\r\\n' + word + '\\r\\n', '*' + words.length + '\\r\\n'));
     const write = () => { send('INCR', 'n'); send(${wait}, '${replicas}', '${waitMs}'); };
     socket.on('data', (data) => String(data).includes('*2') && setTimeout(write, 200));
-    ${who.endsWith('WAITAOF') ? 'write()' : 'setInterval(write, 100)'};`;
+    ${who.endsWith('WAITAOF') ? 'write()' : `setInterval(write, ${1000 / pace.operationsPerSecond})`};`;
   const workloads = who === 'a client' ? [] : appWorkloads(await loadApp(apps.write('app.cjs', text)));
   const workload = { clients: who === 'a client' ? [client] : [], probes: [{ name: 'P', ...place }] };
   const { outcome } = runScenario({ ...scenario, topology, workload, plan, durationMs: 35_000 }, 1, { workloads });
@@ -57,6 +57,11 @@ const forAll = (check: (setup: Setup) => Promise<void>): Promise<void> =>
 describe.each(['a client', 'an application with WAIT', 'an application with WAITAOF'])('the downtime of %s', (who) => {
   test('waiting for the initial sync is not counted as an outage', () =>
     forAll(async (setup) => expect(await outagesOf(who, setup, [])).toEqual([])));
+
+  test('the writes that queue up during a long initial sync are not an outage either', async () => {
+    const setup = { syncSeconds: 12, waitMs: 0, timeoutMs: 0, operationsPerSecond: 40, loop: 'open' } as const;
+    expect(await outagesOf(who, setup, [])).toEqual([]);
+  });
 
   test('a client that waits for its replica has an outage only while the replica is paused', () =>
     forAll(async (setup) => {
