@@ -2,6 +2,7 @@
 import type { Change } from './change.ts';
 
 export type ClusterChange =
+  | 'announcesReplicate'
   | 'announcesRole'
   | 'breaksRankTies'
   | 'clearsElectionTimer'
@@ -38,12 +39,18 @@ export type ClusterChange =
   | 'votesWithoutPause';
 
 export const CLUSTER_CHANGES: Readonly<Record<ClusterChange, Change>> = {
+  announcesReplicate: {
+    since: '8.8',
+    valkey: 8,
+    source: 'valkey #445',
+    noticed: 'A node tells all nodes immediately that CLUSTER REPLICATE has made it a replica.',
+  },
   announcesRole: {
-    since: null,
+    since: '8.8',
     valkey: 8.1,
     source: 'valkey #1295',
     noticed:
-      'A node that follows a new primary tells all nodes immediately. Previously they learned it from its next ping.',
+      'A node that follows a new primary for any reason tells all nodes immediately. Previously they learned it from its next ping.',
   },
   breaksRankTies: {
     since: null,

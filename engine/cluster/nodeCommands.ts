@@ -87,6 +87,7 @@ export const replicate = (state: ClusterState, name: Bytes, keyspace: Keyspace):
   if (myself.isPrimary && (myself.slots.count > 0 || keyspace.database(0).size > 0))
     return error(CLUSTER_TEXT.followerNotEmpty);
   state.becomeReplicaOf(node);
+  if (state.behaviour.announcesReplicate) state.mustAnnounce = true;
   return saveAndUpdate(state);
 };
 

@@ -17,8 +17,9 @@ import {
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
 import { machine } from '../support/machine/testMachine.ts';
 import { eventually } from '../support/redisServer.ts';
-import { requireVersions } from '../support/versionPrograms.ts';
+import { BINARY_VERSIONS, type VersionedKind, requireVersions } from '../support/versionPrograms.ts';
 import { fewerInCi } from '../support/tiers.ts';
+import { type Four, untilIncludes } from '../support/valkeySlots.ts';
 
 const shardOf = (node: ClusterProcess | undefined): string => node?.cli('CLUSTER', 'MYSHARDID') ?? '';
 const knows = (by: ClusterProcess, node: ClusterProcess): boolean => clusterNodesLine(by, node) !== '';
@@ -131,6 +132,42 @@ requireVersions(() =>
           }
         });
       });
+    },
+  ),
+);
+
+/** Returns how many pongs the node has sent without being asked. */
+const broadcastsOf = (node: ClusterProcess): number => {
+  const info = node.cli('CLUSTER', 'INFO');
+  const count = (name: string): number => Number(new RegExp(`messages_${name}:(\\d+)`).exec(info)?.[1] ?? 0);
+  return count('pong_sent') - count('ping_received') - count('meet_received');
+};
+
+/** Returns whether a node broadcasts its new role after CLUSTER REPLICATE, and after a failover has replaced it. */
+const announcementsOf = async (kind: VersionedKind): Promise<readonly boolean[]> => {
+  const announcements: boolean[] = [];
+  await withNodes([kind, kind, kind, kind], async (nodes) => {
+    const [primary, second, third, replica] = nodes as Four;
+    await makeCluster([primary, second, third]);
+    replica.cli('CLUSTER', 'MEET', '127.0.0.1', String(primary.port));
+    await untilServing(nodes, 4);
+    const beforeFollowing = broadcastsOf(replica);
+    await follow(replica, primary);
+    announcements.push(broadcastsOf(replica) > beforeFollowing);
+    const beforeFailover = broadcastsOf(primary);
+    expect(replica.cli('CLUSTER', 'FAILOVER', 'TAKEOVER')).toBe('OK');
+    await untilIncludes(() => primary.cli('INFO', 'replication'), 'master_link_status:up');
+    announcements.push(broadcastsOf(primary) > beforeFailover);
+  });
+  return announcements;
+};
+
+// `makeCluster` uses a command that Redis 6.2 lacks.
+requireVersions(() =>
+  simulatedTest.each(BINARY_VERSIONS.filter((version) => version !== 'redis-6.2'))(
+    'a node of %s announces that it has become a replica whenever a real one does',
+    async (version) => {
+      expect(await announcementsOf(`our ${version}`)).toEqual(await announcementsOf(`real ${version}`));
     },
   ),
 );
