@@ -281,6 +281,7 @@ const causesOfCopyLoss = (
       return [...behind('limited', 0), roleOf(actorOf(step), ['promoted'])];
     case 'moved':
     case 'taken':
+      if (ruleId === 'rule.reset') return [roleOf(node, ['promoted'])];
       return ruleId === 'rule.commanded'
         ? behind('overwritten', atMs)
         : behind('migrated', acknowledgedMs, [...runHistory.dataNodes]);

@@ -53,7 +53,8 @@ export const lossAccountOf = (report: RunReport): LossAccount | undefined => {
  */
 const decisiveStep = ({ node, chain }: LostWrite): CauseStep | undefined => {
   const promotion = chain.find(isPromotion);
-  const copies = chain.filter((step) => !isPromotion(step) && step.fate !== 'moved');
+  // CLUSTER RESET erases only a replica's copy, which clients did not use.
+  const copies = chain.filter((step) => !isPromotion(step) && step.fate !== 'moved' && step.ruleId !== 'rule.reset');
   const [own, ofSuccessor] = [node, promotion?.node].map((name) => copies.findLast((step) => step.node === name));
   const emptied = copies.find((step) => step.ruleId === 'rule.emptied' && step.node !== node);
   const removed = copies.find(

@@ -26,6 +26,7 @@ export const LOSS_CAUSES = {
   'cause.imported': 'held by a node that is importing the slot but does not own it',
   'cause.overwritten': 'overwritten by a MIGRATE with REPLACE',
   'cause.slotTaken': 'deleted when its node learned that the slot has a newer owner',
+  'cause.reset': 'missing on the current primary, and erased from a replica by CLUSTER RESET',
   'cause.leftOut': 'skipped by a replica that was out of memory and now serves clients',
   'cause.emptied': 'replicated, then flushed by a replica for a snapshot that it never loaded',
   'cause.snapshotNotRead': 'in a snapshot that was ignored when the server restarted with appendonly yes',
@@ -58,6 +59,7 @@ export const LOSS_STEPS = {
   'step.promotedApart': 'promoted with the data of another replication history',
   'step.promotedBefore': 'promoted before {node} accepted the write',
   'step.slotDropped': '{node} deleted the keys in the slot',
+  'step.reset': 'it executed CLUSTER RESET',
   'step.moved': '{node} migrated the key to {taker}',
   'step.movedNowhere': 'MIGRATE deleted the key, but no node had received it',
   'step.restored': 'a RESTORE overwrote the value',
@@ -111,6 +113,7 @@ export const LOSS_RULES = {
   'rule.overwritten':
     "MIGRATE with REPLACE overwrites the destination's value, as requested by the client that moves the slot",
   'rule.slotTaken': "a node that learns of a slot's newer owner deletes its own keys in that slot",
+  'rule.reset': "CLUSTER RESET erases a replica's data",
   'rule.moveForgotten':
     'a replica promoted during a slot migration does not know about it (Redis 7.0), so clients are not redirected to the keys that have moved',
   'rule.leftOut':

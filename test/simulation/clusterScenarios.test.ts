@@ -23,6 +23,13 @@ const run = cachedRuns();
 /** Scenarios that move slots are tested in `reshardingScenarios.test.ts` instead. */
 testEveryScenario(/^cluster\/(?!chaos|hundred-nodes|resharding|adding-|removing-)/, SEEDS, run);
 
+test('writes that CLUSTER RESET erases from a replica are not called stranded', () => {
+  const report = run('cluster/random', 2);
+  const last = report.ledger.lostWrites.flatMap(({ chain }) => chain.filter(({ node }) => node === 'n2').slice(-1));
+  expect(last.map(({ ruleId }) => ruleId)).toContain('rule.reset');
+  expectTrueStory(resolvedScenario('cluster/random'), report);
+});
+
 test('a cluster of a hundred nodes replaces a dead primary', { tags: 'nightly' }, () => {
   const name = 'cluster/hundred-nodes';
   const report = run(name, 1);

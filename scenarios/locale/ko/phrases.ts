@@ -49,6 +49,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'cause.imported': '슬롯을 가져오는 중이고 소유자는 아닌 노드에 있음',
   'cause.overwritten': 'REPLACE를 쓴 MIGRATE가 덮어씀',
   'cause.slotTaken': '슬롯의 새 소유자를 알게 된 노드가 삭제함',
+  'cause.reset': '현재 프라이머리에는 없고, 복제본에서는 CLUSTER RESET으로 지워짐',
   'cause.leftOut': '메모리가 가득 찬 복제본이 적용하지 않았고, 지금은 그 노드가 서비스함',
   'cause.emptied': '복제된 뒤, 복제본이 끝내 읽어 들이지 못한 스냅샷을 위해 지움',
   'cause.snapshotNotRead': '스냅샷에 있었지만 서버가 appendonly yes로 다시 시작하면서 그 스냅샷을 읽지 않음',
@@ -79,6 +80,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'step.promotedApart': '다른 복제 이력의 데이터를 가진 채 승격됨',
   'step.promotedBefore': '{node:이} 이 쓰기를 받기 전에 이미 승격됨',
   'step.slotDropped': '{node:이} 그 슬롯의 키를 삭제함',
+  'step.reset': 'CLUSTER RESET을 실행함',
   'step.moved': '{node:이} 키를 {taker}에 넘김',
   'step.movedNowhere': 'MIGRATE가 키를 삭제했지만 받은 노드가 없음',
   'step.restored': 'RESTORE가 다른 값으로 바꿈',
@@ -127,6 +129,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'rule.migrated': 'MIGRATE는 상대 노드가 응답하면 키를 삭제하고, 그 노드의 복제본은 기다리지 않습니다',
   'rule.overwritten': 'REPLACE를 쓴 MIGRATE는 상대 노드의 값을 덮어씁니다. 슬롯을 옮기는 쪽이 요청한 것입니다',
   'rule.slotTaken': '슬롯의 새 소유자를 알게 된 노드는 거기 있던 키를 삭제합니다',
+  'rule.reset': 'CLUSTER RESET은 복제본의 데이터를 지웁니다',
   'rule.moveForgotten':
     '이동 중에 승격된 노드는 이동을 모르므로(Redis 7.0), 키는 가져온 노드에 남고 클라이언트는 그리로 안내되지 않습니다',
   'rule.leftOut':

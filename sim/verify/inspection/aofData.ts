@@ -46,7 +46,7 @@ export interface ComparedAof {
 /** Copies a server's data and files. Returns null if it has no complete AOF, or the AOF kept changing. */
 export function* copyAof(view: NodeView, endpoint: Bytes): AdminScript<AofCopy | null> {
   const { process } = view;
-  if (process.machine.disk.isDamaged || view.wasReset) return null;
+  if (process.machine.disk.isDamaged || view.resets.size > 0) return null;
   for (let reads = 0; reads < READS_MAX; reads++) {
     const before = yield* readInfo(endpoint);
     if (!hasCompleteAof(before)) return null;

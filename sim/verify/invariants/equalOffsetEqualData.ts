@@ -166,7 +166,7 @@ export class EqualOffsetEqualData implements Check {
     offset: number,
     cause: CauseId,
   ): void {
-    if (view.flushedAt !== null || digests?.leader.wasReset === true) return;
+    if (view.flushedAt !== null || (digests?.leader.resets.size ?? 0) > 0) return;
     const differs = digests?.differs(offset, note.digestLo, note.digestHi) ?? null;
     if (differs === null) return;
     this.compared++;

@@ -96,7 +96,7 @@ export class LoadsOwnPrefix implements Check {
       history.hasAof &&
       view.process.startsWithAof !== false &&
       !view.lacksSomething &&
-      !view.wasReset &&
+      view.resets.size === 0 &&
       this.data.differs(parent, parentOffset, note.digestLo, note.digestHi) === true
     ) {
       // Known defect: if the AOF was truncated inside a MULTI, a later EXEC also applies that partial transaction.

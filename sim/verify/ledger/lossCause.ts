@@ -41,6 +41,7 @@ const BY_ONE_STEP = [
   ['cause.snapshotNotRead', ({ rule }: LossStep) => rule === 'rule.snapshotNotRead'],
   ['cause.evicted', ({ fate }: LossStep) => fate === 'evicted'],
   ['cause.overwritten', ({ rule }: LossStep) => rule === 'rule.overwritten'],
+  ['cause.reset', ({ rule }: LossStep) => rule === 'rule.reset'],
   ['cause.slotTaken', ({ fate }: LossStep) => fate === 'taken'],
   ['cause.imported', ({ rule }: LossStep) => rule === 'rule.moveForgotten'],
 ] as const;

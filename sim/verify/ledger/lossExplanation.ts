@@ -75,7 +75,10 @@ const explainHere = (loss: Loss, acknowledged: readonly LostCopy[]): LossExplana
   const leftOut = loss.leftOut();
   const hasDied = acknowledged.some(({ fate, node }) => fate === 'died' && node === loss.write.executedBy.name);
   const later = loss.laterHolders().map((holder) => lostCopy(loss, holder));
-  const copies = [...acknowledged, ...later.filter(({ fate }) => fate === 'died' || (fate === 'kept' && hasDied))];
+  const outlasting = later.filter(
+    ({ fate, rule }) => fate === 'died' || (hasDied && (fate === 'kept' || rule === 'rule.reset')),
+  );
+  const copies = [...acknowledged, ...outlasting];
   const laterDiscard = loss.laterDiscard();
   const chain: LossStep[] = [...copies];
   if (leftOut !== null) chain.push(leftOut);

@@ -30,6 +30,8 @@ class CopySearch {
   }
 
   result(): LostCopy {
+    const reset = this.lastReset();
+    if (reset !== undefined) return this.outcome('taken', reset, phrase('step.reset'), 'rule.reset');
     if (this.has(this.holder)) return this.stillHeld();
     // Check for an eviction first: a node may have reloaded the write after a restart, and evicted its key afterwards.
     const evicted = this.evictedAt(this.holder);
@@ -48,6 +50,15 @@ class CopySearch {
   /** Whether a node at this replication position has the write, including through a migration of its key. */
   private has({ id, offset }: { readonly id: Bytes | null; readonly offset: number }): boolean {
     return id !== null && this.loss.evidence.moves.holds(id, offset, this.loss.write);
+  }
+
+  /** Returns the CLUSTER RESET that erased the write, unless the node got the write back, as from its own files. */
+  private lastReset(): PositionChange | undefined {
+    const last = this.loss
+      .changesOf(this.holder)
+      .findLast(({ toId, toOffset }) => this.has({ id: toId, offset: toOffset }));
+    const isPromotion = last?.what.kind === 'history' && last.what.reason === 'promotion';
+    return isPromotion && this.holder.resets.has(last.at) ? last : undefined;
   }
 
   /**

@@ -7,6 +7,7 @@ import type {
   CauseId,
   HistoryNote,
   MarkNote,
+  Micros,
   Note,
   Role,
   StreamNote,
@@ -87,8 +88,8 @@ export class NodeView {
    * the keys of a lost slot were deleted on the primary but not on its replicas.
    */
   mayDiffer = false;
-  /** Whether the node has left a cluster. CLUSTER RESET empties a replica without changing its replication position. */
-  wasReset = false;
+  /** When the node has left a cluster. CLUSTER RESET promotes and empties a replica, but keeps its offset. */
+  readonly resets: Set<Micros> = new Set();
   /**
    * The replication position of a snapshot saved by FLUSHALL, if the node has loaded one and applied nothing since.
    * Otherwise `null`. Such a snapshot is empty, although its offset is from before the FLUSHALL.

@@ -86,7 +86,7 @@ export class ClusterWatch {
     const view = this.viewOf.get(node);
     if (view === undefined) return;
     view.note(note);
-    if (note.kind === 'slots' && note.owner === null && view.isOutside) node.wasReset = true;
+    if (note.kind === 'slots' && note.owner === null && view.isOutside) node.resets.add(node.process.kernel.now);
     this.claims.note(view, note);
   }
 
