@@ -15,7 +15,7 @@ import { chaosKinds } from '../fault/generate/chaosKinds.ts';
 import { statePairOf } from '../fault/random/stateRows.ts';
 import type { RunReport } from '../report.ts';
 import type { PlanEntry, ResolvedScenario } from '../scenario.ts';
-import { maxmemoryOf } from '../topology/memorySizes.ts';
+import { maxmemoryOf, replicaOutputLimitOf } from '../topology/memorySizes.ts';
 import { type ProcessSpec, directiveOf, isClusterNode } from '../topology/topology.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import { unmodelledOf } from '../outcome/unmodelled.ts';
@@ -146,7 +146,6 @@ export const reachableMarks = (scenario: ResolvedScenario): readonly MarkName[] 
 const RESHARDING: readonly string[] = ['moveSlots', 'removeNode', 'fixSlots'];
 /** An ordinary workload can reach a replica output buffer limit only if it is below this size. */
 const SMALL_OUTPUT_BYTES = 64 * 1024 * 1024;
-const OUTPUT_LIMIT_HARD_BYTES_DEFAULT = 256 * 1024 * 1024;
 const BACKLOG_TTL_SECONDS_DEFAULT = 3600;
 
 const offers = (scenario: ResolvedScenario): ReadonlySet<MarkNeed> => {
@@ -177,7 +176,7 @@ const offers = (scenario: ResolvedScenario): ReadonlySet<MarkNeed> => {
     disklessLoad: some(
       (node) => directiveOf(node, 'repl-diskless-load') !== null && !has(node, 'repl-diskless-load', 'disabled'),
     ),
-    smallOutput: some((node) => outputLimitBytes(node) < SMALL_OUTPUT_BYTES),
+    smallOutput: some((node) => replicaOutputLimitOf(node) < SMALL_OUTPUT_BYTES),
     shortBacklogTtl: some((node) => ttlSeconds(node) > 0 && ttlSeconds(node) * MS_PER_SECOND < durationMs),
     minReplicas: some((node) => Number(directiveOf(node, 'min-replicas-to-write')?.[0] ?? 0) > 0),
     memoryLimit: some((node) => maxmemoryOf(node) > 0),
@@ -215,18 +214,6 @@ const kindOf = (entry: PlanEntry): string => {
   if (words === 'cluster failover') return 'clusterFailover';
   return words.startsWith('failover') ? 'failover' : words;
 };
-
-/** Returns a node's hard `client-output-buffer-limit` for replicas, in bytes. */
-/** Returns the hard limit of a replica's output buffer. A configured limit of 0 means that there is none. */
-const outputLimitBytes = (node: ProcessSpec): number => {
-  const words = node.directives.findLast(([name, kind]) => name === 'client-output-buffer-limit' && kind === 'replica');
-  const [, amount, unit] = /^(\d+)([kmg]?)b?$/i.exec(words?.[2] ?? '') ?? [];
-  return amount === undefined
-    ? OUTPUT_LIMIT_HARD_BYTES_DEFAULT
-    : Number(amount) * (UNITS[(unit ?? '').toLowerCase()] ?? 1) || Infinity;
-};
-
-const UNITS: Readonly<Record<string, number>> = { k: 1024, m: 1024 * 1024, g: 1024 * 1024 * 1024 };
 
 const ttlSeconds = (node: ProcessSpec): number =>
   Number(directiveOf(node, 'repl-backlog-ttl')?.[0] ?? BACKLOG_TTL_SECONDS_DEFAULT);

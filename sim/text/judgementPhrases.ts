@@ -44,6 +44,8 @@ export const EXCUSES = {
   'stall.misled':
     'the name {node} led to {other} for a while, and a sentinel keeps an address for as long as it answers',
   'stall.slowSave': 'a step has left rdb-key-save-delay at {micros} on {node}, which slows down its snapshots',
+  'stall.backlogOverLimit':
+    '{node} has missed more than the client-output-buffer-limit of {primary}, so {version} closes every partial resync',
   'stall.forcedSlot':
     'a step assigned slot {slot} with CLUSTER SETSLOT and without a migration, and the nodes need not agree on such a slot',
   'stall.leftMigrating': 'the move of slots that began at {at} s failed, and left a slot open',

@@ -71,3 +71,11 @@ export const directiveBytes = (text: string = ''): number | null => parseMemory(
 /** Returns a server's `maxmemory` in bytes, or 0 if it has no limit. */
 export const maxmemoryOf = (process: Pick<ProcessSpec, 'directives'>): number =>
   directiveBytes(directiveOf(process, 'maxmemory')?.[0]) ?? 0;
+
+const REPLICA_OUTPUT_BYTES_DEFAULT: number = 256 * MEBI;
+
+/** Returns a server's hard `client-output-buffer-limit` for replicas in bytes, or Infinity if it has none. */
+export const replicaOutputLimitOf = ({ directives }: Pick<ProcessSpec, 'directives'>): number => {
+  const words = directives.findLast(([name, kind]) => name === 'client-output-buffer-limit' && kind === 'replica');
+  return (directiveBytes(words?.[2]) ?? REPLICA_OUTPUT_BYTES_DEFAULT) || Infinity;
+};

@@ -37,6 +37,27 @@ test("a cluster outage after a primary's clock jumps back an hour is reported as
   );
 });
 
+test.each([
+  ['redis-6.2', '65536', true],
+  ['redis-6.2', '1mb', false],
+  ['redis-7.0', '65536', false],
+] as const)('on %s with an output buffer limit of %s, a returning replica is stuck: %s', (version, limit, isStuck) => {
+  const plan = [
+    command(at(5000), 'redis-main', 'CONFIG', 'SET', 'client-output-buffer-limit', `replica ${limit} 0 0`),
+    power(at(10_000), 'redis-replica-2', 50_000),
+  ];
+  const base = runAs(withPlan('replication/chaos', plan, 65_000, 20_000), version);
+  // Without an AOF, the replica restarts from the snapshot of its first sync, and asks for a partial resync.
+  const processes = base.topology.processes.map((process) => ({
+    ...process,
+    directives: process.directives.filter(([name]) => name === 'replicaof'),
+  }));
+  const { failures, verdicts } = runScenario({ ...base, topology: { ...base.topology, processes } }, 1);
+  expect(failures).toEqual([]);
+  const detail = verdicts.find(({ name }) => name === 'stall-is-excusable')?.detail ?? '';
+  expect(detail.includes('closes every partial resync'), detail).toBe(isStuck);
+});
+
 test('a replica that still waits for its first snapshot can be promoted by Sentinel', () => {
   const base = withPlan('sentinel/chaos', [power(at(3500), 'n1')], 20_000, 1000);
   const processes = base.topology.processes.map((process) =>

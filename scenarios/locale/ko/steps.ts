@@ -476,6 +476,8 @@ export const stallsKorean: Readonly<Record<Extract<PhraseCode, `${'stall.' | 'de
       'SENTINEL RESET으로 {node:이} 이끌던 페일오버가 중단되어, 새 에포크에 이전 프라이머리 주소({primary})가 남음',
     'stall.misled': '이름 {node:이} 한동안 {other:을} 가리켰고, 센티널은 응답하는 주소를 계속 사용함',
     'stall.slowSave': '계획 단계가 {node}의 rdb-key-save-delay 값을 {micros:으로} 남겨 스냅샷이 느려짐',
+    'stall.backlogOverLimit':
+      '{node:이} 놓친 양이 {primary}의 client-output-buffer-limit보다 커서, {version}에서는 부분 재동기화가 매번 끊김',
     'stall.forcedSlot':
       '계획 단계가 마이그레이션 없이 CLUSTER SETSLOT으로 슬롯 {slot}의 소유자를 지정했고, 이런 슬롯에는 노드들이 합의하지 못할 수 있음',
     'stall.leftMigrating': '{at}초에 시작한 슬롯 이동이 실패해 슬롯이 열린 채로 남음',

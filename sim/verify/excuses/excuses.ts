@@ -7,7 +7,7 @@
  * Invariant: every proof names the processes concerned. A merely likely reason is not enough.
  */
 import { commandText } from '../../schema/commandWords.ts';
-import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import { directiveOf } from '../../topology/topology.ts';
 import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
 import { type Check, type FinalState, resultOf } from '../check.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
@@ -29,6 +29,7 @@ import {
   manualRoleReason,
   pointedAtReplica,
   refusesAfterFailedSync,
+  setByPlan,
 } from './stalledWorld.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { versionExcuse } from './versionExcuse.ts';
@@ -209,19 +210,11 @@ const saveExcuse = (check: string, world: StalledWorld, state: FinalState): Phra
 };
 
 /** Explains full syncs that time out because a plan step left a high `rdb-key-save-delay` on the primary. */
-const slowSaveExcuse = (check: string, { strikes }: StalledWorld, { views }: FinalState): Phrase | null => {
+const slowSaveExcuse = (check: string, world: StalledWorld, { views }: FinalState): Phrase | null => {
   if (check !== SYNCS_CHECK && check !== 'convergence') return null;
-  for (const { name: node, role, process } of views) {
-    const delays = strikes
-      .filter(
-        ({ resolved, refused, endedMs = 0 }) =>
-          resolved === node && refused !== true && endedMs * MICROS_PER_MS > (process.readiedAt.at(-1) ?? 0),
-      )
-      .sort((left, right) => (left.endedMs ?? 0) - (right.endedMs ?? 0))
-      .flatMap(
-        ({ entry }) => /^config set rdb-key-save-delay (\d+)$/i.exec(commandText(entry.with?.['argv']))?.[1] ?? [],
-      );
-    const micros = Number(delays.at(-1) ?? 0);
+  for (const view of views) {
+    const { name: node, role } = view;
+    const micros = Number(directiveOf({ directives: setByPlan(world, view) }, 'rdb-key-save-delay')?.[0] ?? 0);
     if (role === 'primary' && micros >= SLOW_SAVE_MICROS) return phrase('stall.slowSave', { node, micros });
   }
   return null;

@@ -2,6 +2,8 @@
  * The inputs for proving that an outage was unavoidable: the final state, the executed plan and the restart policies.
  */
 import type { Bytes } from '../../../engine/index.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import { commandText } from '../../schema/commandWords.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { SyncLoop } from '../../results/outcome.ts';
 import type { StrikeReport } from '../../report.ts';
@@ -64,6 +66,19 @@ export const clockWentBack = (
   }
   return null;
 };
+
+/** Returns the settings that the plan's CONFIG SET steps have given the node since its last start, oldest first. */
+export const setByPlan = ({ strikes }: StalledWorld, { name, process }: NodeView): ProcessSpec['directives'] =>
+  strikes
+    .filter(
+      ({ resolved, refused, endedMs = 0 }) =>
+        resolved === name && refused !== true && endedMs * MICROS_PER_MS > (process.readiedAt.at(-1) ?? 0),
+    )
+    .sort((left, right) => (left.endedMs ?? 0) - (right.endedMs ?? 0))
+    .flatMap(({ entry }) => {
+      const [, words] = /^config set (.+)$/.exec(commandText(entry.with?.['argv']).toLowerCase()) ?? [];
+      return words === undefined ? [] : [words.split(' ')];
+    });
 
 /** The actions that change replication roles manually. `ROLE_COMMANDS` lists the equivalent commands. */
 const ROLE_ACTIONS: readonly string[] = ['promote', 'follow'];
