@@ -1,8 +1,9 @@
 /** Regression plans, shrunk from random runs in which the simulation violated a guarantee that Redis keeps. */
 import { expect, test } from 'vitest';
-import { at, clockJump, clog, command, pause, power } from '../../scenarios/authoring/plan.ts';
+import type { VersionName } from '../../engine/index.ts';
+import { at, clockJump, clog, command, kill, pause, power } from '../../scenarios/authoring/plan.ts';
 import { runAs } from '../../scenarios/cli/options/versionFlag.ts';
-import { type PlanEntry, runScenario } from '../../sim/index.ts';
+import { type PlanEntry, type ResolvedScenario, runScenario } from '../../sim/index.ts';
 import { safetyProblems, withPlan } from './resolvedScenario.ts';
 
 const SEEDS = [1, 2, 3, 4];
@@ -37,6 +38,17 @@ test("a cluster outage after a primary's clock jumps back an hour is reported as
   );
 });
 
+/** Returns `replication/chaos` with default settings, in which a replica keeps the snapshot of its first sync. */
+const withDefaults = (plan: readonly PlanEntry[], primary: VersionName, replicas: VersionName): ResolvedScenario => {
+  const base = withPlan('replication/chaos', plan, 65_000, 20_000);
+  const processes = base.topology.processes.map((process) => ({
+    ...process,
+    version: process.name === 'redis-main' ? primary : replicas,
+    directives: process.directives.filter(([name]) => name === 'replicaof'),
+  }));
+  return { ...base, topology: { ...base.topology, processes } };
+};
+
 test.each([
   ['redis-6.2', '65536', true],
   ['redis-6.2', '1mb', false],
@@ -44,18 +56,22 @@ test.each([
 ] as const)('on %s with an output buffer limit of %s, a returning replica is stuck: %s', (version, limit, isStuck) => {
   const plan = [
     command(at(5000), 'redis-main', 'CONFIG', 'SET', 'client-output-buffer-limit', `replica ${limit} 0 0`),
-    power(at(10_000), 'redis-replica-2', 50_000),
+    kill(at(55_000), 'redis-replica-2'),
   ];
-  const base = runAs(withPlan('replication/chaos', plan, 65_000, 20_000), version);
-  // Without an AOF, the replica restarts from the snapshot of its first sync, and asks for a partial resync.
-  const processes = base.topology.processes.map((process) => ({
-    ...process,
-    directives: process.directives.filter(([name]) => name === 'replicaof'),
-  }));
-  const { failures, verdicts } = runScenario({ ...base, topology: { ...base.topology, processes } }, 1);
+  const { failures, verdicts } = runScenario(withDefaults(plan, version, version), 1);
   expect(failures).toEqual([]);
   const detail = verdicts.find(({ name }) => name === 'stall-is-excusable')?.detail ?? '';
   expect(detail.includes('closes every partial resync'), detail).toBe(isStuck);
+});
+
+test.each([
+  ['redis-6.2', 'redis-7.0'],
+  ['redis-8.2', 'redis-8.8'],
+  ['valkey-8', 'redis-7.4'],
+] as const)('a replica of %s that cannot start with the snapshot of %s has no bug', (replica, primary) => {
+  const report = runScenario(withDefaults([kill(at(20_000), 'redis-replica-1')], primary, replica), 1);
+  expect(report.nodes.find(({ name }) => name === 'redis-replica-1')?.state).toBe('dead');
+  expect(report.failures).toEqual([]);
 });
 
 test('a replica that still waits for its first snapshot can be promoted by Sentinel', () => {

@@ -34,6 +34,7 @@ const DATA_REJECTED =
 /** Matches the intended refusal of a truncated AOF part that is not the last. Only a power loss can cause this. */
 const CUT_OFF = /^Fatal error: the truncated file is not the last/;
 const TAIL_REJECTED = /^Unexpected end of file reading the append only file/;
+const NEWER_FORMAT = /^Can't handle RDB format version/;
 const CONFIG_REJECTED = /^>>> /;
 const NODES_REJECTED = /^Unrecoverable error: corrupted cluster config file/;
 const MANIFEST_REJECTED = /FATAL AOF MANIFEST/;
@@ -75,6 +76,8 @@ interface StartLog {
   crash: Exit | null;
   rejection: string | null;
   rejectionDetail: string | null;
+  /** Whether the server found a snapshot of a newer version. A replica saves its primary's snapshot before loading it. */
+  hasNewerFile?: true;
 }
 
 export class ServerExits {
@@ -108,6 +111,7 @@ export class ServerExits {
     life.isReady = READY.test(message);
     if (life.isReady) this.writers.set(process, { version: life.version, software: process.software });
     if (CONFIG_REJECTED.test(previous) && message !== '') life.rejectionDetail ??= message;
+    if (NEWER_FORMAT.test(message)) life.hasNewerFile = true;
     if (REJECTIONS.some((pattern) => pattern.test(message))) life.rejection ??= message;
   }
 
@@ -167,9 +171,9 @@ export class ServerExits {
    * Whether rejecting its files at this start would be a bug. A server must load what the same version wrote. After an
    * upgrade it must load the old data, but may reject old configuration directives.
    */
-  private mustRead(process: SimProcess, { version, rejection }: StartLog): boolean {
+  private mustRead(process: SimProcess, { version, rejection, hasNewerFile }: StartLog): boolean {
     const writer = this.writers.get(process);
-    if (version === null || version === writer?.version) return process.starts > 1;
+    if (version === null || version === writer?.version) return process.starts > 1 && hasNewerFile !== true;
     const [now, then] = [process.software, writer?.software ?? null];
     return now !== null && then !== null && isSameOrNewer(now, then) && !CONFIG_REJECTED.test(rejection ?? '');
   }

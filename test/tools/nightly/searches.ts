@@ -17,6 +17,9 @@ import { type Violation, Violations } from './violations.ts';
 
 const CHAOS = ['replication/chaos', 'persistence/chaos', 'sentinel/chaos', 'cluster/chaos'] as const;
 
+/** Keeps the sample applications writing. One that goes idle just before it loses a connection counts as stopped. */
+const UNENDING = ['--env', 'WRITE_MS=3600000', '--env', 'READ_MS=3600000'] as const;
+
 interface Search {
   readonly name: string;
   run(directory: string, seconds: number): { readonly runs: number; readonly found: readonly Violation[] };
@@ -74,7 +77,7 @@ const SEARCHES: readonly Search[] = [
   ),
   ...CHAOS.slice(2).flatMap((name) =>
     ['ioredis', 'node-redis'].map((client) =>
-      exploration(`${name} ${client}`, [name, '--app', `scenarios/clients/${client}.mjs`]),
+      exploration(`${name} ${client}`, [name, '--app', `scenarios/clients/${client}.mjs`, ...UNENDING]),
     ),
   ),
   ...CHAOS.map(withRandomSettings),
