@@ -93,7 +93,7 @@ const environment = (runs: readonly FinishedRun[], ownVersion: string): readonly
   const real = [...new Set(servers)].filter((server) => !server.startsWith('Faultline')).sort();
   return [
     `- Software: Faultline ${ownVersion}; ${real.join(', ')}.`,
-    `- Machine: ${cpus().length} cores (${cpus()[0]?.model.trim() ?? 'unknown'}), ${Math.round(totalmem() / GIGABYTE)} GB, ${distribution()}, Node ${process.version}.`,
+    `- Machine: ${cpus().length} cores, ${Math.round(totalmem() / GIGABYTE)} GB, ${distribution()}, Node ${process.version}.`,
     `- Runs on real processes: ${counted.length}. Another ${runs.length - counted.length} are excluded, because they gave no result or machine load stalled them for more than ${STALL_MS_MAX} ms.`,
   ];
 };
