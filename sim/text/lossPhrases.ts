@@ -115,7 +115,7 @@ export const LOSS_RULES = {
   'rule.slotTaken': "a node that learns of a slot's newer owner deletes its own keys in that slot",
   'rule.reset': "CLUSTER RESET erases a replica's data",
   'rule.moveForgotten':
-    'a replica promoted during a slot migration does not know about it (Redis 7.0), so clients are not redirected to the keys that have moved',
+    'a slot migration moved the keys, but clients are not redirected to them, as when Redis 7.0 promotes a replica during a migration',
   'rule.leftOut':
     "with replica-ignore-maxmemory no, a replica that is out of memory rejects its primary's writes but counts them as applied",
   'rule.evicted':

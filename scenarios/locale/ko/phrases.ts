@@ -131,7 +131,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'rule.slotTaken': '슬롯의 새 소유자를 알게 된 노드는 거기 있던 키를 삭제합니다',
   'rule.reset': 'CLUSTER RESET은 복제본의 데이터를 지웁니다',
   'rule.moveForgotten':
-    '이동 중에 승격된 노드는 이동을 모르므로(Redis 7.0), 키는 가져온 노드에 남고 클라이언트는 그리로 안내되지 않습니다',
+    '슬롯 이동으로 키가 옮겨졌지만, Redis 7.0이 이동 중에 복제본을 승격할 때처럼 클라이언트가 그 키로 안내되지 않습니다',
   'rule.leftOut':
     'replica-ignore-maxmemory no에서는 메모리가 가득 찬 복제본이 프라이머리의 쓰기를 거부하고도 적용한 것으로 셉니다',
   'rule.evicted': 'maxmemory-policy에 따라 메모리가 가득 찬 프라이머리는 키를 삭제하고, 복제본도 이를 따릅니다',
