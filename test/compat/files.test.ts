@@ -24,6 +24,7 @@ import { type RecordedRoutes, brokenRoutes } from './controlApi.ts';
 import { type DeploymentSummary, summarizeDeployments } from './deployments.ts';
 import { CORPUS, GENERATIONS } from './generations.ts';
 import { type Flags, flagsOf, printedBy, publicNames } from './names.ts';
+import { outcomesIn } from './outcomes.ts';
 import type { RecordedCommand } from './shape.ts';
 
 /** A `JSON.parse` reviver that removes `forMs` from kill steps. Older chaos plans set it, but it had no effect. */
@@ -77,6 +78,10 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
         expect(report.apps?.map(({ writes }) => writes?.acknowledged)).toEqual([20]);
     },
   );
+
+  if (has('outcomes.json'))
+    test('recordings still replay to their end, with the same writes and failovers', () =>
+      expect(outcomesIn(join(directory, 'recordings'))).toEqual(read('outcomes.json')));
 
   // Skip runs of real binaries, which the web UI has never supported.
   test.each([...filesIn('reports'), ...filesIn('runs')].filter((file) => !file.startsWith('runs/binary')))(

@@ -2,7 +2,7 @@
  * Generates the newest generation of the compatibility corpus with this build, from the input files in its folder (see
  * README.md):
  *
- *     npm run build && npx tsc -b test && node build/test/compat/make.js v7
+ *     npm run build && npx tsc -b test && node build/test/compat/make.js v8
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -16,6 +16,7 @@ import { CORPUS } from './generations.ts';
 import { makeData } from './makeData.ts';
 import { makeLesson, makeLinks, makeSandboxLinks } from './makeLinks.ts';
 import { flagsOf, publicNames } from './names.ts';
+import { outcomesIn } from './outcomes.ts';
 import { type DocumentShape, type RecordedCommand, argumentsOf, recordedRunsIn, shapeOf } from './shape.ts';
 import { makePageLinks, withWebUi } from './pageLinks.ts';
 
@@ -42,6 +43,7 @@ const COMMANDS = [
 /** The subfolders that are regenerated. The other subfolders of a generation hold its input files. */
 const MADE = [
   'runs',
+  'recordings',
   'failures',
   'campaigns',
   'reports',
@@ -70,6 +72,7 @@ const SEARCHES: Readonly<Record<string, string>> = {
 const MAKERS: readonly string[] = [
   ...FAMILIES.map((family) => `run ${family}/random --save runs/random-${family}.json --quiet`),
   `run replication/random --seed 2 ${BINARY} --save runs/binary.json --quiet`,
+  'run scenarios/pauses.json --save recordings/pauses.json --quiet',
   'new created/template',
   'run scenarios/short.json --trace traces/short.jsonl --quiet',
   'explore scenarios/pair.json --seed 9 --seeds 1 --out failures --quiet',
@@ -174,6 +177,8 @@ const make = async (generation: string): Promise<void> => {
   }
   for (const line of MAKERS) faultline(line);
   execFileSync(process.execPath, ['programs/script.mjs', 'runs'], { cwd: directory });
+  execFileSync(process.execPath, ['programs/recordings.mjs', 'recordings'], { cwd: directory });
+  write('outcomes.json', outcomesIn(join(directory, 'recordings')));
   for (const [file, line] of Object.entries(PRINTED)) writeFileSync(join(directory, file), faultline(line));
   for (const name of readdirSync(join(directory, 'failures'), { recursive: true, encoding: 'utf8' }))
     if (NOTABLE.test(name)) rmSync(join(directory, 'failures', name));
@@ -214,5 +219,5 @@ const make = async (generation: string): Promise<void> => {
 };
 
 const [generation] = process.argv.slice(2);
-if (generation === undefined || !/^v\d+$/.test(generation)) throw new Error('make.js: name the generation, such as v7');
+if (generation === undefined || !/^v\d+$/.test(generation)) throw new Error('make.js: name the generation, such as v8');
 await make(generation);
