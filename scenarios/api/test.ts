@@ -16,6 +16,7 @@ import { checkBinaryNames } from '../node/binary/binaries.ts';
 import { currentProcess } from '../node/script/context.ts';
 import { type FailureSetup, explainFailure } from '../node/script/failure.ts';
 import { interceptNode } from '../node/script/intercept/interceptNode.ts';
+import { awaitRealConnections } from '../node/script/intercept/realConnections.ts';
 import { runScript } from '../node/script/runScript.ts';
 import type { Simulation } from '../node/script/simulation.ts';
 import { BODY_MACHINE } from '../node/script/tasks.ts';
@@ -150,6 +151,7 @@ export const simulate = async (options: SimulateOptions, body: (sim: Simulation)
   if (currentProcess() !== undefined) throw new ScenarioError('simulate: cannot be called inside the body of another');
   const [first, count] = [integerVariable('FAULTLINE_SEED', 0), integerVariable('FAULTLINE_SEEDS', 1)];
   const setup = setupOf(options, body);
+  await awaitRealConnections();
   const sometimes = new Map<string, boolean>();
   for (const seed of seedsOf(options.seeds ?? 1, first, count)) {
     const result = await runScript(setup, seed);

@@ -16,12 +16,15 @@ export const runNode = (cwd: string, argv: readonly string[], node = process.exe
   return { status, output: stdout + stderr };
 };
 
+export const copyScripts = (project: string): void =>
+  cpSync(join(import.meta.dirname, 'scripts'), join(project, 'scripts'), { recursive: true });
+
 /**
  * Runs the shared cases and asserts that only the last fails, with its seed and source line. Returns the `seen:` line
  * that the first case prints.
  */
 export const expectCases = (project: string, argv: readonly string[], summary: RegExp, node?: string): string => {
-  cpSync(join(import.meta.dirname, 'scripts'), join(project, 'scripts'), { recursive: true });
+  copyScripts(project);
   const { status, output } = runNode(project, argv, node);
   expect(output).toMatch(summary);
   expect(output).toMatch(/strictly.*failed with seed 1,.*FAULTLINE_SEED=1.*cases\.cjs:\d+/s);

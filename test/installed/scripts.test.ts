@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect, inject, test } from 'vitest';
 import { blocksOf, guides } from '../support/manualPages.ts';
 import { fewerInCi } from '../support/tiers.ts';
-import { NEWEST_NODE, expectCases, runNode } from './scriptRunners.ts';
+import { NEWEST_NODE, copyScripts, expectCases, runNode } from './scriptRunners.ts';
 
 const PROJECT = inject('fromTarball');
 const PACKAGE = join(PROJECT, 'node_modules/faultline');
@@ -25,6 +25,16 @@ test('Vitest, node --test and a plain script give the same run on Node.js 20 and
     fewerInCi(index === 0 ? nodes : nodes.toReversed()).map((node) => expectCases(PROJECT, argv, summary, node)),
   );
   expect([...new Set(seen)]).toHaveLength(1);
+});
+
+test('no way of using a client from outside the body sends a byte to its real server', () => {
+  copyScripts(PROJECT);
+  const program = "require('./scripts/realConnections.cjs')(1).then(() => console.log('refused'))";
+  for (const node of fewerInCi([process.execPath, NEWEST_NODE]))
+    expect(runNode(PROJECT, ['--input-type=commonjs', '-e', program], node)).toEqual({
+      status: 0,
+      output: 'refused\n',
+    });
 });
 
 test('each example fails with its bug and passes the same seeds with its fix', () => {

@@ -107,6 +107,14 @@ export class ScriptProcess implements SocketDependencies {
     else if (this.held.push(call) === 1) this.awaitResumption();
   }
 
+  /** Whether the running code belongs to a module that is being loaded, or to its loader. */
+  isLoading(): boolean {
+    const { imports, isInTurn, requireDepth } = this.loop;
+    return (
+      requireDepth > 0 || (imports.size > 0 && (!isInTurn || callSites(this.isLoading, FRAMES_MAX).some(isInLoader)))
+    );
+  }
+
   private awaitResumption(): void {
     this.loop.when(
       () => this.simulated.state !== 'paused',
@@ -162,9 +170,7 @@ export class ScriptProcess implements SocketDependencies {
    * in the first run, so a shared stream would give the test different values in a rerun.
    */
   private entropy(count: number): Bytes {
-    const { run, imports, isInTurn, requireDepth } = this.loop;
-    const isLoading =
-      requireDepth > 0 || (imports.size > 0 && (!isInTurn || callSites(this.entropy, FRAMES_MAX).some(isInLoader)));
-    return run.world.kernel.streams.named(isLoading ? 'script modules' : `script/${this.simulated.name}`).bytes(count);
+    const name = this.isLoading() ? 'script modules' : `script/${this.simulated.name}`;
+    return this.loop.run.world.kernel.streams.named(name).bytes(count);
   }
 }

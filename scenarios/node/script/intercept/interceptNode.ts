@@ -3,7 +3,10 @@
  * originals are never restored, because a Redis client can outlive the run that created it.
  */
 import { syncBuiltinESMExports } from 'node:module';
+import { guardClients } from './clients.ts';
 import { interceptNetwork } from './network.ts';
+import { guardRealConnections } from './realConnections.ts';
+import { installing } from './replace.ts';
 import { interceptSystem } from './system.ts';
 import { hasFakeTimers, interceptTime } from './time.ts';
 import { interceptResolver } from './resolver.ts';
@@ -14,9 +17,13 @@ import { interceptResolver } from './resolver.ts';
  */
 export const interceptNode = (): void => {
   if (hasFakeTimers()) return;
-  interceptTime();
-  interceptNetwork();
-  interceptResolver();
-  interceptSystem();
+  installing(() => {
+    interceptTime();
+    interceptNetwork();
+    guardRealConnections();
+    guardClients();
+    interceptResolver();
+    interceptSystem();
+  });
   syncBuiltinESMExports();
 };

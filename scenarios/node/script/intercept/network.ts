@@ -49,12 +49,6 @@ const interceptSockets = (): void => {
     const socket = Object.assign(self as net.Socket, { timeout });
     return typeof listener === 'function' ? socket.once('timeout', listener as AnyFunction) : socket;
   });
-  // Standard output and the channels of test runners are sockets too, but have no remote port.
-  intercept(net.Socket.prototype, 'write', (process, { self, args, real }) =>
-    (self as net.Socket).remotePort === undefined
-      ? real(...args)
-      : process.refuse('socket.write', 'real connections', 'create a Redis client inside the body, and mock others'),
-  );
   intercept(net.Server.prototype, 'listen', ({ refuse }) =>
     refuse('server.listen', 'servers in a test', 'call the handler directly, or run the whole program with app()'),
   );

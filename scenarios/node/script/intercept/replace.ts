@@ -1,8 +1,12 @@
 /**
  * Replaces a Node.js function with a proxy that behaves differently in a script (a `simulate()` test body), and
  * normally elsewhere.
+ *
+ * Invariant: one interception never disables another. A function that its owner inherits, or shares with another owner,
+ * gets a proxy of its own around the first. Intercepting one property twice is an error.
  */
 import { runInThisContext } from 'node:vm';
+import { assert } from '../../../../engine/core/errors.ts';
 import { currentProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 
@@ -28,7 +32,19 @@ interface Replacement {
   readonly proxy: AnyFunction;
   readonly original: AnyFunction;
   readonly handler: ProxyHandler<AnyFunction>;
+  readonly owner: object;
+  readonly name: string;
+  /** The call of `installing` that last set the traps. */
+  installation: object;
 }
+
+let installation = {};
+
+/** Calls `install`, whose replacements supersede those of earlier calls. */
+export const installing = (install: () => void): void => {
+  installation = {};
+  install();
+};
 
 interface Replaced extends AnyFunction {
   readonly [REPLACEMENT]?: Replacement;
@@ -44,13 +60,17 @@ export const replace = (owner: object, name: string, traps: ProxyHandler<AnyFunc
   const current = Reflect.get(owner, name) as Replaced | undefined;
   if (typeof current !== 'function' || current._isMockFunction === true) return;
   const earlier = current[REPLACEMENT];
-  if (earlier?.proxy === current) return void Object.assign(earlier.handler, traps);
+  if (earlier?.proxy === current && earlier.owner === owner && earlier.name === name) {
+    assert(earlier.installation !== installation, `${name} is intercepted twice`);
+    earlier.installation = installation;
+    return void Object.assign(earlier.handler, traps);
+  }
   const handler: ProxyHandler<AnyFunction> = {
     ...traps,
-    get: (original, key, receiver) =>
-      key === REPLACEMENT ? { proxy, original, handler } : Reflect.get(original, key, receiver),
+    get: (original, key, receiver) => (key === REPLACEMENT ? replacement : Reflect.get(original, key, receiver)),
   };
   const proxy: AnyFunction = new Proxy(current, handler);
+  const replacement: Replacement = { proxy, original: current, handler, owner, name, installation };
   Reflect.set(owner, name, proxy);
 };
 

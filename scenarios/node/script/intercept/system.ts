@@ -101,7 +101,7 @@ const interceptUncaughtErrors = (): void => {
   const guarded = ({ loop }: ScriptProcess, { args: [callback, ...rest], real }: InterceptedCall): unknown =>
     real(() => loop.guard(() => void (callback as AnyFunction)(...rest)));
   intercept(globalThis, 'queueMicrotask', guarded);
-  for (const owner of [process, realProcess]) intercept(owner, 'nextTick', guarded);
+  for (const owner of new Set([process, realProcess])) intercept(owner, 'nextTick', guarded);
   intercept(realProcess, 'emit', ({ loop }, { args, real }) => {
     const [event, error] = args;
     if (loop.state === 'ended' || (event !== 'unhandledRejection' && event !== 'uncaughtException'))

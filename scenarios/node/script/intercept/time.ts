@@ -74,7 +74,7 @@ const interceptClocks = (): void => {
     },
   });
   Reflect.set(Date.prototype, 'constructor', Date);
-  for (const owner of [performance, nodePerformance])
+  for (const owner of new Set([performance, nodePerformance]))
     intercept(owner, 'now', (script) => monotonicMicros(script) / MICROS_PER_MS);
   intercept(process.hrtime, 'bigint', (script) => BigInt(monotonicMicros(script)) * BigInt(NANOS_PER_MICRO));
   intercept(process, 'hrtime', (script, { args }) => hrtimeOf(monotonicMicros(script), args[0] as [number, number]));

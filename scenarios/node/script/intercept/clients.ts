@@ -1,0 +1,79 @@
+/**
+ * Checks each command that a script (a `simulate()` test body) gives to ioredis, iovalkey or node-redis, before the
+ * client queues it. Guarding sockets is not enough: a client that is not ready keeps its commands, and sends them later
+ * from a callback that is not the script's.
+ *
+ * A client belongs to the code that called its `connect`. A client from before a run implies that its library was
+ * loaded before the run, so the libraries are looked up in the cache of `require`.
+ */
+import { createRequire } from 'node:module';
+import { currentProcess } from '../context.ts';
+import type { ScriptProcess } from '../scriptProcess.ts';
+import { refuseRealConnection } from './realConnections.ts';
+import { type InterceptedCall, intercept, sourceOf } from './replace.ts';
+
+/** Match the files that export a class of clients, pipelines or pools. */
+const IOREDIS_FILE = /\/io(?:redis|valkey)[^/]*\/built\/(?:Redis|[Pp]ipeline|(?:redis|cluster)\/index)\.js$/;
+const NODE_REDIS_FILE = /\/@redis\/client\/dist\/lib\/(?:(?:client|cluster|sentinel)\/index|client\/pool)\.js$/;
+/** Matches the names of the methods that queue commands. In node-redis 4, each command has a method that does. */
+const SENDER = /^(?:sendCommand|_?execute|_execute(?:Multi|Pipeline)|multiExecutor|[PS]?SUBSCRIBE)$/;
+const COMMAND_METHOD = 'executor.call(';
+
+interface Client {
+  /** The client of an ioredis pipeline. */
+  readonly redis?: Client;
+  /** The client behind a proxy of node-redis. */
+  readonly _self?: Client;
+  readonly status?: string;
+  readonly isOpen?: boolean;
+}
+
+const { cache } = createRequire(import.meta.url);
+const owners = new WeakMap<Client, ScriptProcess>();
+/** The command objects of ioredis that scripts have created. */
+const scriptCommands = new WeakSet<object>();
+const guarded = new WeakSet<object>();
+
+const clientOf = (self: Client): Client => self.redis ?? self._self ?? self;
+
+const isOpen = (client: Client): boolean => client.isOpen ?? !['wait', 'end'].includes(client.status ?? 'end');
+
+const connect = ({ self, args, real }: InterceptedCall): unknown => {
+  const [client, process] = [clientOf(self as Client), currentProcess()];
+  // Connecting an open client fails and changes nothing, unless the client is waiting to reconnect.
+  if (!isOpen(client) || client.status === 'reconnecting') {
+    if (process === undefined) owners.delete(client);
+    else owners.set(client, process);
+  }
+  return real(...args);
+};
+
+const send = (process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
+  const client = clientOf(self as Client);
+  if (isOpen(client) && !owners.has(client)) refuseRealConnection(process);
+  const [command] = args;
+  if (command instanceof Object && 'promise' in command) scriptCommands.add(command);
+  return real(...args);
+};
+
+/** Drops a script's command that is still queued when other code has connected its client again, to a real server. */
+const sendOutside = ({ self, args, real }: InterceptedCall): unknown =>
+  scriptCommands.has(args[0] as object) && !owners.has(clientOf(self as Client)) ? undefined : real(...args);
+
+const guardClass = (prototype: object): void => {
+  guarded.add(prototype);
+  intercept(prototype, 'connect', (_, call) => connect(call), connect);
+  for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(prototype)))
+    if (SENDER.test(name) || (name !== 'constructor' && sourceOf(value).includes(COMMAND_METHOD)))
+      intercept(prototype, name, send, sendOutside);
+};
+
+export const guardClients = (): void => {
+  for (const file of Object.keys(cache)) {
+    const path = file.replaceAll('\\', '/');
+    if (!IOREDIS_FILE.test(path) && !NODE_REDIS_FILE.test(path)) continue;
+    const exported = cache[file]?.exports as Readonly<Record<string, { prototype?: object } | undefined>> | undefined;
+    const prototype = (exported?.['default'] ?? exported?.['RedisClientPool'])?.prototype;
+    if (prototype !== undefined && !guarded.has(prototype)) guardClass(prototype);
+  }
+};
