@@ -20,6 +20,12 @@ import type { CauseId, Micros, Ms, UnixMs } from './core/units.ts';
  */
 export type NetError = 'refused' | 'timeout' | 'reset' | 'unreachable' | 'inUse' | 'badAddress';
 
+/**
+ * The idle time before the first TCP keepalive probe, the time between probes, and the number of unanswered probes after
+ * which the connection fails. Without the last two, Redis's values apply.
+ */
+export type KeepAliveTiming = [idleMs: Ms, intervalMs?: Ms, probes?: number];
+
 /** One end of a TCP connection. Data is passed as byte strings and arrives in order. */
 export interface Connection {
   readonly localAddress: Bytes;
@@ -38,8 +44,8 @@ export interface Connection {
    * closed too. Available only in the simulation, for applications.
    */
   shutdown?(): void;
-  /** Sends TCP keepalive probes after this idle time. Available only in the simulation. */
-  keepAlive?(idleMs: Ms): void;
+  /** Sends TCP keepalive probes, or stops them if the idle time is 0. Available only in the simulation. */
+  keepAlive?(...timing: KeepAliveTiming): void;
   /** Aborts the connection with a RST. No further callbacks are invoked. */
   reset(): void;
   /** Stops reading until `resume` is called. Incoming data waits in the kernel buffer. */

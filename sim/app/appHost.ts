@@ -63,13 +63,17 @@ export interface AppHost extends Pick<
    * (`isWanted`), or to unsubscribe from it, whether or not that client is connected.
    */
   subscribes(channel: Bytes, isWanted: boolean): void;
-  /** Opens a connection. `keepAliveMs` is the idle time before TCP keepalive probes are sent; 0 disables them. */
+  /**
+   * Opens a connection. `keepAliveMs` is the idle time before TCP keepalive probes are sent; 0 disables them. Without
+   * `isTls`, the connection uses TLS exactly if the server's port does.
+   */
   connect(
     address: Bytes,
     port: number,
     keepAliveMs: Ms,
     handlers: ConnectionHandlers,
     opened: (result: Connection | NetError) => void,
+    isTls?: boolean,
   ): { cancel(): void };
 }
 

@@ -163,30 +163,7 @@ class RecordedStart {
         this.add(['resolve', name]);
         real.resolve(name, (addresses) => this.turn('resolved', number, addresses.join(), () => done(addresses)));
       },
-      connect: (address, port, keepAliveMs, handlers, opened) => {
-        const number = this.connections++;
-        this.add(['connect', address, port, keepAliveMs]);
-        const attempt = real.connect(
-          address,
-          port,
-          keepAliveMs,
-          {
-            onData: (chunk) => this.turn('data', number, chunk, () => handlers.onData(chunk)),
-            onWritable: () => this.turn('writable', number, '', () => handlers.onWritable()),
-            onClose: (problem) => this.turn('closed', number, problemText(problem), () => handlers.onClose(problem)),
-          },
-          (result) =>
-            this.turn('opened', number, typeof result === 'string' ? result : '', () =>
-              opened(typeof result === 'string' ? result : recordedConnection(result, number, this)),
-            ),
-        );
-        return {
-          cancel: (): void => {
-            this.add(['cancel', number]);
-            attempt.cancel();
-          },
-        };
-      },
+      connect: (...args) => this.connect(...args),
       call: (command, role) => {
         const number = this.callCount++;
         this.add([role ?? 'call', command]);
@@ -219,6 +196,35 @@ class RecordedStart {
       },
     };
   }
+
+  private connect(...[address, port, keepAliveMs, handlers, opened, isTls]: Parameters<AppHost['connect']>): {
+    cancel(): void;
+  } {
+    const number = this.connections++;
+    const call = ['connect', address, port, keepAliveMs] as const;
+    this.add(isTls === undefined ? call : [...call, isTls]);
+    const attempt = this.real.connect(
+      address,
+      port,
+      keepAliveMs,
+      {
+        onData: (chunk) => this.turn('data', number, chunk, () => handlers.onData(chunk)),
+        onWritable: () => this.turn('writable', number, '', () => handlers.onWritable()),
+        onClose: (problem) => this.turn('closed', number, problemText(problem), () => handlers.onClose(problem)),
+      },
+      (result) =>
+        this.turn('opened', number, typeof result === 'string' ? result : '', () =>
+          opened(typeof result === 'string' ? result : recordedConnection(result, number, this)),
+        ),
+      isTls,
+    );
+    return {
+      cancel: (): void => {
+        this.add(['cancel', number]);
+        attempt.cancel();
+      },
+    };
+  }
 }
 
 const recordedConnection = (connection: Connection, number: number, start: RecordedStart): Connection => {
@@ -233,9 +239,9 @@ const recordedConnection = (connection: Connection, number: number, start: Recor
     reset: recorded('reset'),
     pause: recorded('pause'),
     resume: recorded('resume'),
-    keepAlive: (idleMs) => {
-      start.add(['keepAlive', number, idleMs]);
-      connection.keepAlive?.(idleMs);
+    keepAlive: (...timing) => {
+      start.add(['keepAlive', number, ...timing]);
+      connection.keepAlive?.(...timing);
     },
     write: (chunk) => {
       start.add(['write', number, chunk]);

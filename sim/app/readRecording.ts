@@ -17,7 +17,7 @@ const TURNS_MAX = 5_000_000;
 const CALLS_MAX = 1_000_000;
 const NUMBER_MAX = 0xffff_ffff;
 
-type Kind = 'number' | 'bytes' | 'text';
+type Kind = 'number' | 'bytes' | 'text' | 'boolean';
 
 /** The argument types of each kind of recorded call. */
 const CALLS: Readonly<Record<RecordedHostCall[0], readonly Kind[]>> = {
@@ -45,6 +45,9 @@ const CALLS: Readonly<Record<RecordedHostCall[0], readonly Kind[]>> = {
   settled: ['number', 'text'],
   exit: ['number'],
 };
+
+/** The types of the arguments that may follow those, all or none. */
+const OPTIONAL: Readonly<Record<string, readonly Kind[]>> = { connect: ['boolean'], keepAlive: ['number', 'number'] };
 
 const TURNS = listOf(ANYTHING, TURNS_MAX);
 const TURN = listOf(ANYTHING, CALLS_MAX);
@@ -76,7 +79,9 @@ const readTurn = (value: unknown, path: string): RecordedTurn => {
 
 const readCall = (value: unknown, path: string): RecordedHostCall => {
   const [name, ...given]: readonly unknown[] = Array.isArray(value) ? value : [];
-  const kinds = typeof name === 'string' && Object.hasOwn(CALLS, name) ? CALLS[name as RecordedHostCall[0]] : null;
+  const needed = typeof name === 'string' && Object.hasOwn(CALLS, name) ? CALLS[name as RecordedHostCall[0]] : null;
+  const kinds =
+    needed !== null && given.length > needed.length ? [...needed, ...(OPTIONAL[String(name)] ?? [])] : needed;
   if (kinds === null || given.length !== kinds.length || !kinds.every((kind, index) => isOf(kind, given[index]))) {
     throw new ScenarioError(said`${path}: is not a valid application call`);
   }
@@ -85,5 +90,8 @@ const readCall = (value: unknown, path: string): RecordedHostCall => {
 
 const isNumber = (value: unknown): value is number => typeof value === 'number' && value >= 0 && value <= NUMBER_MAX;
 
-const isOf = (kind: Kind, value: unknown): boolean =>
-  kind === 'number' ? isNumber(value) : typeof value === 'string' && (kind === 'text' || isBytes(value));
+const isOf = (kind: Kind, value: unknown): boolean => {
+  if (kind === 'number') return isNumber(value);
+  if (kind === 'boolean') return typeof value === 'boolean';
+  return typeof value === 'string' && (kind === 'text' || isBytes(value));
+};

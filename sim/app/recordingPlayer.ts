@@ -70,7 +70,8 @@ export class RecordingPlayer {
         break;
       }
       case 'keepAlive': {
-        this.connections[call[1]]?.keepAlive?.(ms(call[2]));
+        const [, number, ...timing] = call;
+        this.connections[number]?.keepAlive?.(...timing);
         break;
       }
       case 'cancel': {
@@ -114,7 +115,10 @@ export class RecordingPlayer {
     }
   }
 
-  private connect([, address, port, keepAliveMs]: Extract<RecordedHostCall, readonly ['connect', ...unknown[]]>): void {
+  private connect([, address, port, keepAliveMs, isTls]: Extract<
+    RecordedHostCall,
+    readonly ['connect', ...unknown[]]
+  >): void {
     const number = this.connections.length;
     this.connections.push(null);
     this.attempts.push(
@@ -131,6 +135,7 @@ export class RecordingPlayer {
           if (typeof result !== 'string') this.connections[number] = result;
           this.turn('opened', number, typeof result === 'string' ? result : '');
         },
+        isTls,
       ),
     );
   }

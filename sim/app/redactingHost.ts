@@ -26,7 +26,7 @@ export const redactingHost = (host: AppHost, secrets: ClientSecrets): AppHost =>
       });
     },
     subscribes: (channel, isWanted) => host.subscribes(bytes(redactor.text(channel)), isWanted),
-    connect: (address, port, keepAliveMs, handlers, opened) => {
+    connect: (address, port, keepAliveMs, handlers, opened, isTls) => {
       const inData = secrets.guardsData;
       const onData = (chunk: Bytes): void => handlers.onData(chunk);
       return host.connect(
@@ -39,6 +39,7 @@ export const redactingHost = (host: AppHost, secrets: ClientSecrets): AppHost =>
           onClose: (problem) => handlers.onClose(problem),
         },
         (result) => opened(typeof result === 'string' ? result : redactingConnection(result, secrets, inData)),
+        isTls,
       );
     },
   };
@@ -82,7 +83,7 @@ export const redactingConnection = (connection: Connection, secrets: ClientSecre
         .at(-1) ?? true,
     close: () => connection.close(),
     shutdown: () => connection.shutdown?.(),
-    keepAlive: (idleMs) => connection.keepAlive?.(idleMs),
+    keepAlive: (...timing) => connection.keepAlive?.(...timing),
     reset: () => connection.reset(),
     pause: () => connection.pause(),
     resume: () => connection.resume(),

@@ -38,12 +38,12 @@ export const watchedHost = (
     host.log('notice', line);
     said(line);
   },
-  connect: (address, port, keepAliveMs, handlers, opened) => {
+  connect: (address, port, keepAliveMs, handlers, opened, isTls) => {
     const log = traffic.open(bytes(`${address}:${port}`), !sentinels.has(`${address}:${port}`));
     const attempt = host.connect(
       address,
       port,
-      { keepAliveMs, bind: null },
+      { keepAliveMs, bind: null, ...(isTls !== undefined && { isTls }) },
       {
         onData: (chunk) => {
           log.received(chunk);
@@ -72,7 +72,7 @@ export const watchedHost = (
 
 const watchedConnection = (connection: Connection, log: AppConnectionTraffic): Connection => ({
   ...connectionEndpointsOf(connection),
-  keepAlive: (idleMs) => connection.keepAlive?.(idleMs),
+  keepAlive: (...timing) => connection.keepAlive?.(...timing),
   pause: () => connection.pause(),
   resume: () => connection.resume(),
   write: (chunk) => {

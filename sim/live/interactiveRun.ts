@@ -153,18 +153,19 @@ export class InteractiveRun {
   /**
    * Connects an external client to a host of the deployment. On success, `opened` receives the connection. On failure,
    * `handlers.onClose` receives the reason. Callbacks run during `advance`, and must not call it. Passwords are
-   * replaced with placeholders before they enter the run.
+   * replaced with placeholders before they enter the run. Without `isTls`, the connection uses TLS exactly if the
+   * server's port does.
    */
   connect(
     client: string,
-    { host, port }: { readonly host: string; readonly port: number },
+    { host, port, isTls }: { readonly host: string; readonly port: number; readonly isTls?: boolean | undefined },
     handlers: ConnectionHandlers,
     opened: (connection: Connection) => void,
   ): { cancel(): void } {
     return connectOutside(
       this.client(client),
       this.world.applications.secrets,
-      [bytes(host), port],
+      isTls === undefined ? [bytes(host), port] : [bytes(host), port, isTls],
       handlers,
       opened,
       (length) => {

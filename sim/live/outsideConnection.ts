@@ -1,6 +1,7 @@
 /**
  * The caller's side of an external client's connection. Each operation on it enters the run as a recorded `Arrival`.
  */
+import type { KeepAliveTiming } from '../../engine/host.ts';
 import type { Bytes, Connection, ConnectionHandlers } from '../../engine/index.ts';
 import { connectionEndpointsOf } from '../app/appHost.ts';
 import type { ClientSecrets } from '../app/clientSecrets.ts';
@@ -17,7 +18,7 @@ const QUEUED_BYTES_MAX = 256 * 1024;
 export const connectOutside = (
   client: OutsideClient,
   secrets: ClientSecrets,
-  [host, port]: readonly [host: Bytes, port: number],
+  destination: readonly [host: Bytes, port: number, isTls?: boolean],
   handlers: ConnectionHandlers,
   opened: (connection: Connection) => void,
   arrived: (length: number) => void,
@@ -47,8 +48,8 @@ export const connectOutside = (
     isWaiting ||= !isWritable();
     return !isWaiting;
   };
-  const keepAlive = (idleMs: number): void => {
-    client.arrive([client.nextMicros, 'keepAlive', number, idleMs]);
+  const keepAlive = (...timing: KeepAliveTiming): void => {
+    client.arrive([client.nextMicros, 'keepAlive', number, ...timing]);
     arrived(0);
   };
   const onData = (chunk: Bytes): void => handlers.onData(chunk);
@@ -75,7 +76,7 @@ export const connectOutside = (
     },
     onClose: (problem) => handlers.onClose(problem),
   });
-  client.arrive([client.nextMicros, 'connect', number, host, port]);
+  client.arrive([client.nextMicros, 'connect', number, ...destination]);
   arrived(0);
   return { cancel: act('reset') };
 };

@@ -142,6 +142,8 @@ export const isForwarded = ({ hosts = [], forwards = 'all' }: DockerDns, name: s
 export interface Lookup {
   readonly addresses: readonly Bytes[];
   readonly delayMicros: number;
+  /** Set if the DNS server did not respond, so that the name may exist. */
+  readonly isUnanswered?: true;
 }
 
 /** The DNS resolver of one machine. */
@@ -168,7 +170,7 @@ export class Resolver {
     if (cached !== undefined && this.kernel.now < cached.until) {
       return { addresses: cached.addresses, delayMicros: CACHED_LOOKUP_MICROS };
     }
-    if (names.silences > 0) return { addresses: NO_ADDRESSES, delayMicros: SILENCE_MICROS };
+    if (names.silences > 0) return { addresses: NO_ADDRESSES, delayMicros: SILENCE_MICROS, isUnanswered: true };
     const record = names.answer(name);
     const addresses = record === null ? NO_ADDRESSES : record.addresses;
     const ttlMicros = record === null ? (names.ttlMicros ?? NO_NAME_TTL_MICROS) : record.ttlMicros;

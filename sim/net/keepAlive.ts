@@ -1,6 +1,6 @@
 /**
- * TCP keepalive for one end of a connection. After the idle time it probes the peer, and gives up after three
- * unanswered probes, a third of the idle time apart (the intervals that Redis sets on Linux).
+ * TCP keepalive for one end of a connection. After the idle time it probes the peer, and gives up after a number of
+ * unanswered probes. By default these are three, a third of the idle time apart, as Redis sets them on Linux.
  *
  * The single timer is re-armed only when it fires, so traffic costs nothing. Probes and their replies are not separate
  * events.
@@ -15,12 +15,21 @@ export class KeepAlive {
   private readonly timer: ClosureEvent;
   private readonly socket: SimSocket;
   private readonly idleMicros: number;
+  private readonly intervalMicros: number;
+  private readonly probesMax: number;
   private unanswered = 0;
 
-  constructor(socket: SimSocket, idleMicros: number) {
+  constructor(
+    socket: SimSocket,
+    idleMicros: number,
+    intervalMicros?: number,
+    probesMax: number = KEEPALIVE_PROBES_MAX,
+  ) {
     this.timer = new ClosureEvent(KIND.keepAlive, socket.node, socket.id, 0, () => this.due());
     this.socket = socket;
     this.idleMicros = idleMicros;
+    this.intervalMicros = intervalMicros ?? Math.ceil(idleMicros / probesMax);
+    this.probesMax = probesMax;
   }
 
   arm(): void {
@@ -45,9 +54,9 @@ export class KeepAlive {
       return this.arm();
     }
     if (socket.isClosed() || socket.isLost()) return;
-    if (this.unanswered === KEEPALIVE_PROBES_MAX) return socket.fail('timeout');
+    if (this.unanswered === this.probesMax) return socket.fail('timeout');
     this.unanswered++;
-    kernel.schedule(this.timer, micros(kernel.now + Math.ceil(this.idleMicros / KEEPALIVE_PROBES_MAX)));
+    kernel.schedule(this.timer, micros(kernel.now + this.intervalMicros));
   }
 
   /** Sends a probe and returns whether it is acknowledged. A rebooted or closed peer resets the connection. */

@@ -31,10 +31,7 @@ export const SYN_LINEAR_RETRIES = 4;
 /** The total number of SYN retries: the linear retries plus `tcp_syn_retries`. */
 export const SYN_RETRIES_MAX: number = SYN_LINEAR_RETRIES + 6;
 
-/**
- * The number of unanswered keepalive probes after which a connection times out. As in Redis, the interval between
- * probes is a third of the keepalive idle time.
- */
+/** The number of unanswered keepalive probes after which a connection times out, unless its program sets another. */
 export const KEEPALIVE_PROBES_MAX = 3;
 
 export const EPHEMERAL_PORT_FIRST = 32768;

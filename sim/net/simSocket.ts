@@ -164,9 +164,11 @@ export class SimSocket implements Connection, TurnWork {
     if (this.opening !== null) this.reset();
   }
 
-  keepAlive(idleMs: Ms): void {
+  keepAlive(idleMs: Ms, intervalMs?: Ms, probes?: number): void {
+    const intervalMicros = intervalMs === undefined ? undefined : Math.max(1, intervalMs) * MICROS_PER_MS;
     this.probes?.stop();
-    this.probes = this.state === CLOSED || idleMs <= 0 ? null : new KeepAlive(this, idleMs * MICROS_PER_MS);
+    this.probes =
+      this.state === CLOSED || idleMs <= 0 ? null : new KeepAlive(this, idleMs * MICROS_PER_MS, intervalMicros, probes);
     this.probes?.arm();
   }
 

@@ -1,6 +1,7 @@
 /** The recordings of applications and outside clients. A saved scenario contains them, and `sim/app` replays them. */
 import type { RestartPolicy } from '../topology/topology.ts';
 import type { Bytes } from '../../engine/core/bytes.ts';
+import type { KeepAliveTiming } from '../../engine/host.ts';
 
 /**
  * A recorded action of an application, such as setting a timer or writing to a socket. Timers, DNS lookups, connections
@@ -10,8 +11,8 @@ export type RecordedHostCall =
   | readonly ['timer', delayMs: number]
   | readonly ['clear', timer: number]
   | readonly ['resolve', name: Bytes]
-  | readonly ['connect', address: Bytes, port: number, keepAliveMs: number]
-  | readonly ['keepAlive', connection: number, idleMs: number]
+  | readonly ['connect', address: Bytes, port: number, keepAliveMs: number, isTls?: boolean]
+  | readonly ['keepAlive', connection: number, ...timing: KeepAliveTiming]
   | readonly ['write', connection: number, chunk: Bytes]
   | readonly ['cancel' | 'close' | 'shutdown' | 'reset' | 'pause' | 'resume', connection: number]
   | readonly ['say', line: string]
@@ -40,9 +41,9 @@ export interface AppRecording {
 
 /** A socket operation of an external client on one of its connections, which are numbered from 0. */
 export type Arrival =
-  | readonly [atMicros: number, what: 'connect', connection: number, host: Bytes, port: number]
+  | readonly [atMicros: number, what: 'connect', connection: number, host: Bytes, port: number, isTls?: boolean]
   | readonly [atMicros: number, what: 'write', connection: number, chunk: Bytes]
-  | readonly [atMicros: number, what: 'keepAlive', connection: number, idleMs: number]
+  | readonly [atMicros: number, what: 'keepAlive', connection: number, ...timing: KeepAliveTiming]
   | readonly [atMicros: number, what: 'close' | 'shutdown' | 'reset' | 'pause' | 'resume', connection: number];
 
 /** A period of simulated time that was fast-forwarded, while the external client's own clock hardly moved. */
@@ -58,6 +59,11 @@ export type WorkResult = readonly [atMicros: number, work: string, result: (type
 export interface OutsideSpec {
   readonly name: string;
   readonly zone: string;
+  /**
+   * Set if the client's requests have the random latency of its zone. Otherwise they take 2 µs, as its replies always
+   * do.
+   */
+  readonly hasLatency?: boolean;
   /** The client's socket operations, in chronological order. */
   readonly arrivals: readonly Arrival[];
   /**

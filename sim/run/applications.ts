@@ -24,7 +24,10 @@ import type { RunOptions } from './run.ts';
 import type { World } from './world.ts';
 import { synchronousHost, withSynchronousMethods } from '../client/synchronous.ts';
 
-/** The link latency of outside clients, in microseconds. It is tiny because their real connections add latency. */
+/**
+ * The link latency of outside clients, in microseconds. It is tiny, because real connections add their own, and so that
+ * a reply outruns replication.
+ */
 const OUTSIDE_LATENCY = new QuantileTable([2, 2, 2]);
 
 type Options = Pick<RunOptions, 'workloads' | 'tapes' | 'onAppLine'>;
@@ -137,7 +140,7 @@ export class Applications {
     const { network, servers } = this.world;
     const process = this.addApp(client);
     const [own, others] = [[process.machine.stack], [...new Set(servers.map(({ machine }) => machine.stack))]];
-    network.changeLinks(own, others, { latency: OUTSIDE_LATENCY });
+    if (!client.hasLatency) network.changeLinks(own, others, { latency: OUTSIDE_LATENCY });
     network.changeLinks(others, own, { latency: OUTSIDE_LATENCY });
     this.outside.push(client);
     client.enter(process);

@@ -464,6 +464,10 @@ export const sentinelTimeoutOf = (
 export const isClusterNode = (process: ProcessSpec): boolean =>
   process.kind === 'redis' && directiveOf(process, 'cluster-enabled')?.[0] === 'yes';
 
+/** Returns whether the process expects TLS on the port. */
+export const speaksTls = (process: ProcessSpec, port: number = process.port): boolean =>
+  directiveOf(process, 'tls-port')?.[0] === String(port);
+
 /**
  * Returns the password of the default user, or `null` if there is none. ACL users are loaded last, so a `user default
  * …` line takes precedence over `requirepass`.

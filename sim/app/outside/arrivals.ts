@@ -6,7 +6,7 @@ import { isBytes } from '../../../engine/core/bytes.ts';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { type Field, generated } from '../../schema/field.ts';
-import { type Parameter, name, text } from '../../schema/parameters.ts';
+import { type Parameter, flag, name, text } from '../../schema/parameters.ts';
 import { readAs } from '../../schema/readField.ts';
 import { ANYTHING, count, listOf, record } from '../../schema/stored.ts';
 import { PROGRESS } from '../progress.ts';
@@ -24,8 +24,11 @@ const isText = (value: unknown): boolean => typeof value === 'string' && isBytes
 const isArrival = (value: unknown): value is Arrival => {
   const [at, what, connection, ...rest]: readonly unknown[] = Array.isArray(value) ? value : [];
   if (!isCount(at) || !isCount(connection, ARRIVALS_MAX)) return false;
-  if (what === 'connect') return rest.length === 2 && isText(rest[0]) && isCount(rest[1], PORT_MAX);
-  if (what === 'keepAlive') return rest.length === 1 && isCount(rest[0]);
+  if (what === 'connect') {
+    const isKnown = rest.length === 2 || (rest.length === 3 && typeof rest[2] === 'boolean');
+    return isKnown && isText(rest[0]) && isCount(rest[1], PORT_MAX);
+  }
+  if (what === 'keepAlive') return (rest.length === 1 || rest.length === 3) && rest.every((one) => isCount(one));
   if (what === 'write') return rest.length === 1 && isText(rest[0]);
   return rest.length === 0 && ['close', 'shutdown', 'reset', 'pause', 'resume'].includes(String(what));
 };
@@ -66,6 +69,7 @@ export const WORK_NAME: Parameter = { ...text('the name of the work, as reports 
 export const OUTSIDE: Field = record(
   { name: name(''), zone: name(''), arrivals: generated('', readArrivals) },
   {
+    hasLatency: flag(''),
     heard: listOf(count(0, 0xffff_ffff), ARRIVALS_MAX),
     skipped: generated('', readSkips),
     progress: PROGRESS,

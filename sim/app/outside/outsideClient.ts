@@ -49,6 +49,7 @@ interface Link {
 export class OutsideClient {
   readonly name: string;
   readonly zone: string;
+  readonly hasLatency: boolean;
   /** The listener of each connection, by connection number. */
   readonly listeners: Map<number, OutsideListener> = new Map();
   readonly skipped: SkippedPeriod[];
@@ -76,6 +77,7 @@ export class OutsideClient {
   constructor(spec: OutsideSpec, clientIndex: number) {
     this.name = spec.name;
     this.zone = spec.zone;
+    this.hasLatency = spec.hasLatency === true;
     this.spec = spec;
     this.skipped = [...(spec.skipped ?? [])];
     this.progress = spec.progress ?? [];
@@ -165,7 +167,8 @@ export class OutsideClient {
     const skipped = this.skipped.length === 0 ? {} : { skipped: [...this.skipped] };
     const progress = this.progress.length === 0 ? {} : { progress: this.progress };
     const results = recorded.results.length === 0 ? {} : { results: [...recorded.results] };
-    return { name, zone, arrivals: [...recorded.arrivals], ...heard, ...skipped, ...progress, ...results };
+    const latency = this.hasLatency ? { hasLatency: true } : {};
+    return { name, zone, ...latency, arrivals: [...recorded.arrivals], ...heard, ...skipped, ...progress, ...results };
   }
 
   /** Returns up to `count` recorded socket operations after the given time. */
@@ -188,10 +191,15 @@ export class OutsideClient {
     });
   }
 
-  /** Called when the client's process has exited. Resets its connections. */
+  /**
+   * Called when the client's process has exited. Resets its connections. Only those that the run has opened enter the
+   * hash of what the client has received, since a replay has no listeners.
+   */
   exited(): void {
-    for (const number of this.links.keys()) this.unlink(number);
-    for (const number of [...this.listeners.keys()]) this.ended(number, 'reset');
+    for (const number of [...this.links.keys()]) this.ended(number, 'reset');
+    const listeners = [...this.listeners.values()];
+    this.listeners.clear();
+    for (const listener of listeners) listener.onClose('reset');
   }
 
   private perform(arrival: Arrival, index: number): void {
@@ -204,16 +212,18 @@ export class OutsideClient {
     if (this.recorded !== null) this.recorded.heard[index] = this.hash;
     const number = arrival[2];
     const connection = this.links.get(number)?.connection;
-    if (arrival[1] === 'connect') this.connect(number, arrival[3], arrival[4]);
-    else if (arrival[1] === 'keepAlive') connection?.keepAlive?.(ms(arrival[3]));
-    else if (arrival[1] === 'write') {
+    if (arrival[1] === 'connect') this.connect(number, arrival[3], arrival[4], arrival[5]);
+    else if (arrival[1] === 'keepAlive') {
+      const [, , , ...timing] = arrival;
+      connection?.keepAlive?.(...timing);
+    } else if (arrival[1] === 'write') {
       const hasRoom = connection?.write(arrival[3]) ?? true;
       this.listeners.get(number)?.onWritten(arrival[3].length, hasRoom);
     } else if (arrival[1] === 'close' || arrival[1] === 'reset') this.drop(number, arrival[1]);
     else connection?.[arrival[1]]?.();
   }
 
-  private connect(number: number, host: Bytes, port: number): void {
+  private connect(number: number, host: Bytes, port: number, isTls?: boolean): void {
     const { listeners, links } = this;
     const handlers: ConnectionHandlers = {
       onData: (chunk) => {
@@ -223,12 +233,13 @@ export class OutsideClient {
       onWritable: () => listeners.get(number)?.onWritable(),
       onClose: (problem) => this.ended(number, problem),
     };
-    const attempt = this.host?.connect(host, port, ms(0), handlers, (result) => {
+    const opened = (result: Connection | NetError): void => {
       const link = links.get(number);
       if (typeof result === 'string') return this.ended(number, result);
       if (link !== undefined) link.connection = result;
       listeners.get(number)?.onOpened(result);
-    });
+    };
+    const attempt = this.host?.connect(host, port, ms(0), handlers, opened, isTls);
     if (attempt !== undefined) links.set(number, { attempt, connection: null });
   }
 
