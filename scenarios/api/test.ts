@@ -20,6 +20,7 @@ import { awaitRealConnections } from '../node/script/intercept/realConnections.t
 import { runScript } from '../node/script/runScript.ts';
 import type { Simulation } from '../node/script/simulation.ts';
 import { BODY_MACHINE } from '../node/script/tasks.ts';
+import { RunnerState } from '../node/script/testRunner/runnerState.ts';
 import { BINARY_OPTIONS, type BinaryOptions, CUSTOM_CODE, type LoadedCode, inlineCode } from './customCode.ts';
 import { SAVE_DIRECTORY_DEFAULT } from './librarySave.ts';
 import { type FilePath, isPath, pathOf } from './paths.ts';
@@ -129,7 +130,8 @@ const setupOf = (options: SimulateOptions, body: FailureSetup['body']): FailureS
     checkBinaryNames(modules.binaries, scenario);
   }
   const servers = { realServers: parts.realServers, bugs };
-  return { scenario, body, limitMs, servers, modules, saveTo: saveTo === null ? null : pathOf(saveTo) };
+  const runner = new RunnerState();
+  return { scenario, body, runner, limitMs, servers, modules, saveTo: saveTo === null ? null : pathOf(saveTo) };
 };
 
 /**
@@ -153,11 +155,15 @@ export const simulate = async (options: SimulateOptions, body: (sim: Simulation)
   const setup = setupOf(options, body);
   await awaitRealConnections();
   const sometimes = new Map<string, boolean>();
+  let passedSeed: number | null = null;
   for (const seed of seedsOf(options.seeds ?? 1, first, count)) {
     const result = await runScript(setup, seed);
-    if (result.failure !== null) throw await explainFailure(setup, result);
+    if (result.failure !== null) throw await explainFailure(setup, result, passedSeed);
+    setup.runner.countAssertions(seed);
+    passedSeed ??= seed;
     for (const [name, wasTrue] of result.sometimes) sometimes.set(name, wasTrue || sometimes.get(name) === true);
   }
+  setup.runner.finish();
   const never = [...sometimes].flatMap(([name, wasTrue]) => (wasTrue ? [] : [`'${name}'`]));
   // When a single seed is replayed, it need not satisfy every `sometimes` assertion.
   if (never.length > 0 && (first === undefined || count !== undefined))

@@ -6,8 +6,7 @@ import { execFile } from 'node:child_process';
 import { cpSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
-import { NEWEST_NODE, expectCases } from './scriptRunners.ts';
-import { fewerInCi } from '../support/tiers.ts';
+import { expectCases, expectCounts, outputsAndNodes } from './scriptRunners.ts';
 
 const SOURCES = join(import.meta.dirname, 'commonjs');
 const INSTALL_MS = 600_000;
@@ -41,14 +40,17 @@ describe('a service in CommonJS', () => {
     for (const name of ['ioredis', 'iovalkey', 'redis', 'bullmq'])
       symlinkSync(resolve('node_modules', name), join(project, 'node_modules', name));
     cpSync(join(import.meta.dirname, 'scripts/onJest.cjs'), join(project, 'scripts/onJestAgain.cjs'));
-    const argv = [
+    const jest = (files: string): readonly string[] => [
       'node_modules/jest/bin/jest.js',
       '--runInBand',
       '--config',
-      '{"testRegex":"scripts/onJest","transform":{}}',
+      JSON.stringify({ testRegex: `scripts/${files}.cjs$`, transform: {} }),
     ];
-    for (const node of fewerInCi([process.execPath, NEWEST_NODE]))
-      expectCases(project, argv, /2 failed, 6 passed/, node);
+    for (const [kind, node] of outputsAndNodes()) {
+      if (kind === 'pipe') expectCases(project, jest('onJest(Again)?'), /2 failed, 12 passed/, node, kind);
+      else expectCases(project, jest('onJest'), /1 failed, 6 passed/, node, kind);
+      if (kind === 'file') expectCounts(project, [...jest('countsOnJest'), '--json'], node);
+    }
   });
 
   test('the types are right for every way to import them', async () => {

@@ -1,20 +1,31 @@
 /** Runs the cases of the folder `scripts` in a project that has the package. */
 import { spawnSync } from 'node:child_process';
-import { cpSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { expect } from 'vitest';
+import { fewerInCi } from '../support/tiers.ts';
 
 export const NEWEST_NODE = resolve('build/node/bin/node');
 
-export const runNode = (cwd: string, argv: readonly string[], node = process.execPath) => {
-  const { status, stdout, stderr, error } = spawnSync(node, argv, {
+/** Shell commands that run `$COMMAND` with each kind of standard output, and then print its output. */
+export const OUTPUTS = {
+  pipe: 'eval "$COMMAND"',
+  file: 'eval "$COMMAND" >output.txt 2>&1; status=$?; cat output.txt; exit $status',
+  terminal: 'script --quiet --return --command "$COMMAND" /dev/null',
+};
+
+const run = (cwd: string, program: string, argv: readonly string[], env: object) => {
+  const { status, stdout, stderr, error } = spawnSync(program, argv, {
     cwd,
     encoding: 'utf8',
-    env: { ...process.env, NO_COLOR: '1' },
+    env: { ...process.env, NO_COLOR: '1', ...env },
   });
   if (error !== undefined) throw error;
   return { status, output: stdout + stderr };
 };
+
+export const runNode = (cwd: string, argv: readonly string[], node = process.execPath) => run(cwd, node, argv, {});
 
 export const copyScripts = (project: string): void =>
   cpSync(join(import.meta.dirname, 'scripts'), join(project, 'scripts'), { recursive: true });
@@ -23,11 +34,48 @@ export const copyScripts = (project: string): void =>
  * Runs the shared cases and asserts that only the last fails, with its seed and source line. Returns the `seen:` line
  * that the first case prints.
  */
-export const expectCases = (project: string, argv: readonly string[], summary: RegExp, node?: string): string => {
+export const expectCases = (
+  project: string,
+  argv: readonly string[],
+  summary: RegExp,
+  node: string,
+  kind: keyof typeof OUTPUTS,
+): string => {
   copyScripts(project);
-  const { status, output } = runNode(project, argv, node);
+  const COMMAND = [node, ...argv].map((word) => `'${word}'`).join(' ');
+  const { status, output: raw } = run(project, 'bash', ['-c', OUTPUTS[kind]], { COMMAND });
+  const output = stripVTControlCharacters(raw).replaceAll('\r', '');
   expect(output).toMatch(summary);
   expect(output).toMatch(/strictly.*failed with seed 1,.*FAULTLINE_SEED=1.*cases\.cjs:\d+/s);
+  for (const line of ['printed by the body', 'reported by the body']) expect(output).toContain(line);
   expect(status).toBe(1);
   return /seen: .*/.exec(output)?.[0] ?? expect.fail(output);
 };
+
+interface JsonReport {
+  readonly testResults: { readonly assertionResults: { title: string; status: string; failureMessages: string[] }[] }[];
+}
+
+/** Runs the tests of `counts.cjs` with a JSON reporter, and asserts that each ends as its title says. */
+export const expectCounts = (project: string, argv: readonly string[], node: string): void => {
+  copyScripts(project);
+  const { output } = run(project, node, [...argv, '--outputFile=counts.json'], { CI: 'true' });
+  const { testResults } = JSON.parse(readFileSync(join(project, 'counts.json'), 'utf8')) as JsonReport;
+  const tests = testResults.flatMap(({ assertionResults }) => assertionResults);
+  expect(tests.length, output).toBeGreaterThanOrEqual(9);
+  for (const { title, status, failureMessages } of tests) {
+    const seed = /^fails with seed (\d)/.exec(title)?.[1];
+    const naming = expect.stringMatching(`(?:no assertion with seed |FAULTLINE_SEED=)${seed}`);
+    expect({ status, failureMessages }, title).toEqual(
+      seed === undefined ? { status: 'passed', failureMessages: [] } : { status: 'failed', failureMessages: [naming] },
+    );
+  }
+};
+
+/** Each kind of output with a version of Node.js. The nightly run has all pairs. */
+export const outputsAndNodes = (): readonly (readonly [keyof typeof OUTPUTS, string])[] =>
+  (['pipe', 'file', 'terminal'] as const).flatMap((kind) =>
+    fewerInCi(kind === 'file' ? [NEWEST_NODE, process.execPath] : [process.execPath, NEWEST_NODE]).map(
+      (node) => [kind, node] as const,
+    ),
+  );

@@ -7,25 +7,48 @@ import { join } from 'node:path';
 import { expect, inject, test } from 'vitest';
 import { blocksOf, guides } from '../support/manualPages.ts';
 import { fewerInCi } from '../support/tiers.ts';
-import { NEWEST_NODE, copyScripts, expectCases, runNode } from './scriptRunners.ts';
+import { NEWEST_NODE, copyScripts, expectCases, expectCounts, outputsAndNodes, runNode } from './scriptRunners.ts';
 
 const PROJECT = inject('fromTarball');
 const PACKAGE = join(PROJECT, 'node_modules/faultline');
 const EXAMPLES = join(PACKAGE, 'scenarios/examples/scripts');
 const VITEST = ['node_modules/vitest/vitest.mjs', 'run'];
 
-test('Vitest, node --test and a plain script give the same run on Node.js 20 and the newest version', () => {
+test('Vitest, node --test and a plain script give the same run and refusals, with any output and Node.js', () => {
   const runners = [
-    [[...VITEST, 'onVitest'], /1 failed \| 3 passed/],
-    [['--test', 'scripts/onNode.mjs'], /pass 3\n. fail 1/],
+    [[...VITEST, 'onVitest'], /1 failed \| 6 passed/],
+    [['--test', 'scripts/onNode.mjs'], /pass 6\n. fail 1/],
     [['scripts/onNode.mjs', 'plain'], /AssertionError/],
   ] as const;
-  const nodes = [NEWEST_NODE, process.execPath];
-  const seen = runners.flatMap(([argv, summary], index) =>
-    fewerInCi(index === 0 ? nodes : nodes.toReversed()).map((node) => expectCases(PROJECT, argv, summary, node)),
+  const seen = runners.flatMap(([argv, summary]) =>
+    outputsAndNodes().map(([kind, node]) => expectCases(PROJECT, argv, summary, node, kind)),
   );
   expect([...new Set(seen)]).toHaveLength(1);
 });
+
+test('Vitest counts the snapshots and assertions of one seed, and a failure names its seed', () => {
+  for (const node of fewerInCi([NEWEST_NODE, process.execPath]))
+    expectCounts(PROJECT, [...VITEST, 'counts.spec', '--reporter=json'], node);
+});
+
+test.each(['--permission --allow-fs-read=*', '--pending-deprecation --throw-deprecation'])(
+  'simulate works with %s',
+  (flags) => {
+    const program = `const { lookup } = require('node:dns');
+    const { simulate } = require('faultline/test');
+    const run = (body) => simulate({ deployment: 'standalone', saveTo: null }, body).catch(({ message }) => console.log(message));
+    run(async (sim) => console.log(await new (require('ioredis'))(sim.url).ping()))
+      .then(() => run(() => new Promise((end) => lookup('n1', (_, address) => end(console.log(address))))));`;
+    const { status, output } = runNode(
+      PROJECT,
+      [...flags.split(' '), '--input-type=commonjs', '-e', program],
+      NEWEST_NODE,
+    );
+    // The permission model hides the binding through which a function from before Faultline would be simulated.
+    expect(output).toMatch(flags.includes('permission') ? /^PONG\ndns.lookup: .*real DNS/ : /^PONG\n10.0.0.1\n$/);
+    expect(status).toBe(0);
+  },
+);
 
 test('no way of using a client from outside the body sends a byte to its real server', () => {
   copyScripts(PROJECT);

@@ -21,3 +21,11 @@ test('randomInt calls its callback, and randomFill fills only the requested rang
   const real = await results();
   await simulate({ deployment: 'standalone' }, async () => expect(await results()).toEqual(real));
 });
+
+test('generated keys depend only on the seed', async () => {
+  const values = new Set<string>();
+  await simulate({ deployment: 'standalone', seeds: [1, 1, 2] }, () => {
+    values.add(crypto.generateKeySync('hmac', { length: 64 }).export().toString('hex'));
+  });
+  expect(values.size).toBe(2);
+});

@@ -133,6 +133,71 @@ test('a failure that does not reproduce on the rerun still fails the test', asyn
   expect((await failureOf(() => expect(++runs).toBe(2))).message).toMatch(/not deterministic.*the test passes/s);
 });
 
+test('a failure that an earlier seed has caused is not blamed on its own seed', async () => {
+  let isCached = false;
+  const body: Body = () => {
+    expect(isCached).toBe(false);
+    isCached = true;
+  };
+  const { message } = await failureOf(body, { seeds: 2 });
+  expect(message).toMatch(
+    /failed with seed 2,.*State outlives the body: seed 1 passed, but fails when it is run again/s,
+  );
+  expect(message).not.toContain('Repeat this seed');
+});
+
+/** Returns a body that calls `alert` whenever a pause delays a reply, and then calls `judge`. */
+const alerting =
+  (alert: () => void, judge: () => void): Body =>
+  async (sim) => {
+    const redis = new Redis(sim.url, { commandTimeout: 300 }).on('error', ignore);
+    await redis.ping();
+    setInterval(() => redis.incr('n').catch(alert), 250);
+    await sim.chaos(3, { kinds: ['pause'] });
+    judge();
+  };
+
+test('a mock from outside the body does not keep a failure from shrinking to its fault', async () => {
+  const alert = vi.fn();
+  const { message } = await failureOf(
+    alerting(alert, () => expect(alert).not.toHaveBeenCalled()),
+    { machines: [] },
+  );
+  expect(message).toMatch(/It needs 1 of the 3 random faults.*\n.* pause n1/);
+});
+
+test('if a variable from outside the body fails every rerun, the first run is shown, and no fault is excused', async () => {
+  let isAlerted = false;
+  const body = alerting(
+    () => (isAlerted = true),
+    () => expect(isAlerted).toBe(false),
+  );
+  const { message } = await failureOf(body, { machines: [] });
+  expect(message).toMatch(/Either it needs none, or state outlives the body.*n1 is paused/s);
+});
+
+test('a run that passed while faults were removed is repeated before the others are blamed', async () => {
+  let [runs, alerts] = [0, 0];
+  const judge = () => expect(alerts === 0 && runs < 4).toBe(true);
+  const body = alerting(() => alerts++, judge);
+  const { message } = await failureOf((sim) => ((alerts = 0), runs++, body(sim)), { machines: [] });
+  expect(message).toMatch('State outlives the body: seed 1 passed with fewer faults');
+});
+
+test('a failure that needs no fault says so if an earlier seed still passes', async () => {
+  const body: Body = (sim) => sim.chaos(1).then(() => expect(sim.seed).toBe(1));
+  expect((await failureOf(body, { seeds: 2 })).message).toMatch(
+    'It also fails without any random fault, as shown here',
+  );
+});
+
+test('soft assertions fail their seed, and all are listed', async () => {
+  const body: Body = (sim) => [1, 2].map((value) => expect.soft(value * sim.seed).toBe(value));
+  const error = await failureOf(body, { seeds: 3 });
+  expect(error).toBeInstanceOf(Error);
+  expect(error.message).toMatch(/^expected 2 to be 1.*failed too: expected 4 to be 2.*failed with seed 2,/s);
+});
+
 test('a failure that needs two tasks to be paused shrinks to those two faults', async () => {
   const { message } = await failureOf(
     async (sim) => {

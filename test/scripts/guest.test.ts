@@ -1,18 +1,16 @@
 /** Tests how `simulate` coexists with other code in the process. `noNetwork.ts` mocks real sockets and resolvers. */
-import { execFile, execFileSync } from 'node:child_process';
-import { pbkdf2Sync, subtle } from 'node:crypto';
+import { pbkdf2Sync } from 'node:crypto';
 import dns from 'node:dns';
 import { once } from 'node:events';
 import { createReadStream, readFileSync } from 'node:fs';
-import { open, readFile, writeFile } from 'node:fs/promises';
-import { get } from 'node:http';
+import { open, readFile } from 'node:fs/promises';
 import net from 'node:net';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { Duplex } from 'node:stream';
 import { promisify } from 'node:util';
-import { createGzip, gunzipSync, gzip } from 'node:zlib';
+import { gunzipSync, gzip } from 'node:zlib';
 import { Redis } from 'ioredis';
 import { afterEach, expect, test, vi } from 'vitest';
+import { installing, intercept } from '../../scenarios/node/script/intercept/replace.ts';
 import { ignore } from './clients.ts';
 import { type Body, failureOf, run } from './helpers.ts';
 import { reached } from './noNetwork.ts';
@@ -72,15 +70,15 @@ test('importing a module that awaits a timer at its top level fails the test', {
   expect((await failureOf(() => import(`./modules/${'sleeps'}.mjs`))).message).toContain('move it into a function'),
 );
 
-test('connections through new Socket(), TLS and localhost reach the simulated server', () =>
+test('connections through new Socket() and localhost reach the simulated server', () =>
   run(async () => {
     const socket = new net.Socket().setTimeout(1000).setEncoding('utf8').connect(6379, 'n1');
     socket.write('PING\r\n');
     expect(await once(socket, 'data')).toEqual(['+PONG\r\n']);
     await once(socket, 'timeout');
-    expect([await new Redis().ping(), await new Redis('rediss://n1').ping()]).toEqual(['PONG', 'PONG']);
+    expect(await new Redis().ping()).toBe('PONG');
     expect(await promisify(original(dns.lookup))('n1')).toEqual({ address: '10.0.0.1', family: 4 });
-    expect(await once(original(net.connect)(6379, 'n1'), 'connect')).toEqual([]);
+    expect(await once(net.connect(6379, 'n1'), 'connect')).toEqual([]);
     expect(await dns.promises.lookup('n1')).toEqual({ address: '10.0.0.1', family: 4 });
   }));
 
@@ -107,28 +105,14 @@ test.each<[string, boolean, () => NodeJS.EventEmitter]>([
   }),
 );
 
+// `test/installed/scripts/refusals.cjs` has the refusals that do not depend on the test runner.
 test.each<[RegExp, Body]>([
-  [/^fetch: .*mock it/, () => fetch('http://127.0.0.1:1/')],
-  [/^http.get: .*mock it/, () => get('http://127.0.0.1:1/')],
-  [/^net.connect: nothing is simulated at 127.0.0.1:1; mock/, () => net.connect(1, '127.0.0.1')],
-  [/^dns.resolve: .*mock it/, () => dns.promises.resolve4('n1')],
-  [/^dns.promises.lookup: .*before the library/, () => original(dns.promises.lookup)('localhost')],
-  [/^setTimeout: .*before that library/, () => original(setTimeout)(ignore, 1)],
-  [/^server.listen: /, () => net.createServer().listen(0, '127.0.0.1')],
-  [/^child_process.execFile: .*use up/, () => execFile(process.execPath, ['--version'])],
-  [/^child_process.execFileSync: /, () => execFileSync(process.execPath, ['--version'])],
-  [/^fs.writeFile: .*writeFileSync/, () => writeFile(join(tmpdir(), 'faultline-absent', 'file'), '')],
-  [/^digest: .*synchronous form/, () => subtle.digest('SHA-1', new Uint8Array())],
-  [/^zlib: /, () => createGzip().end('x').toArray()],
   [/^set\w+: .*real timer.*sim.until/, () => vi.waitUntil(() => false, { timeout: 1 })],
   [/fake timers are active/, () => vi.useFakeTimers()],
 ])(
-  'an operation that cannot be simulated fails the test with %s, even if the error is caught',
-  async (message, body) => {
-    // Thread pool work is detected only when it calls back, so the time limit must allow for a busy machine.
-    const error = await failureOf((sim) => Promise.resolve(sim).then(body).catch(ignore), { limitMs: 36_000_000 });
-    expect(error.message).toMatch(message);
-  },
+  'a function of Vitest that cannot be simulated fails the test with %s, even if the error is caught',
+  async (message, body) =>
+    expect((await failureOf((sim) => Promise.resolve(sim).then(body).catch(ignore))).message).toMatch(message),
 );
 
 test('simulate lets a test call its own mock of fetch', async () => {
@@ -161,4 +145,42 @@ test('a client that outlives its run gets errors, and reaches no real socket or 
   for (const look of [promisify(dns.lookup), promisify(original(dns.lookup)), dns.promises.resolve4])
     await expect(look('n1')).rejects.toThrow('is a simulated address');
   expect(await redis.quit()).toBe('OK');
+});
+
+test('a function that is intercepted through two owners gets both interceptions, and through one it is an error', async () => {
+  const parent = { name: () => 'real' };
+  const child: typeof parent = Object.create(parent);
+  const install = () => {
+    intercept(parent, 'name', (_, { real }) => `parent ${String(real())}`);
+    intercept(child, 'name', (_, { real }) => `child ${String(real())}`);
+  };
+  for (let count = 0; count < 2; count++) installing(install);
+  await run(() => expect([parent.name(), child.name()]).toEqual(['parent real', 'child parent real']));
+  expect(child.name()).toBe('real');
+  expect(() => installing(() => [install(), install()])).toThrow('name is intercepted twice');
+});
+
+test('a command of the body is dropped if other code connects its client to a real server afterwards', async () => {
+  const clients: Redis[] = [];
+  await run(async (sim) => {
+    await sim.kill('n1');
+    clients.push(
+      new Redis({ host: '127.0.0.1', retryStrategy: () => 60_000, enableReadyCheck: false }).on('error', ignore),
+    );
+    void clients[0]?.flushall();
+    await sim.sleep(100);
+  });
+  const [redis = expect.fail()] = clients;
+  const written: string[] = [];
+  const write = (chunk: Buffer, _: unknown, done: () => void) => {
+    written.push(String(chunk));
+    server.push('+OK\r\n');
+    done();
+  };
+  const server = Object.assign(new Duplex({ read: ignore, write }), { setNoDelay: ignore, setKeepAlive: ignore });
+  Object.assign(Reflect.get(redis, 'connector'), { connect: async () => server });
+  await redis.connect();
+  await redis.ping();
+  expect(written.join()).toMatch(/ping/);
+  expect(written.join()).not.toMatch(/flushall/);
 });

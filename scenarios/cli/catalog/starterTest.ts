@@ -6,6 +6,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
+import { speaksTls } from '../../../sim/topology/topology.ts';
 import { serviceEnv } from '../../node/app/serviceEnv.ts';
 
 export interface Starter {
@@ -24,7 +25,11 @@ const isInstalled = (name: string, directory: string): boolean =>
 const bodyFor = (topology: Topology): readonly string[] => {
   const env = serviceEnv(topology);
   const isCluster = 'REDIS_NODES' in env;
-  const login = 'REDIS_PASSWORD' in env ? ", { redisOptions: { password: sim.node('primary').password } }" : '';
+  const options = [
+    ...('REDIS_PASSWORD' in env ? ["password: sim.node('primary').password"] : []),
+    ...(topology.processes.some((spec) => speaksTls(spec)) ? ['tls: {}'] : []),
+  ];
+  const login = options.length === 0 ? '' : `, { redisOptions: { ${options.join(', ')} } }`;
   const client = isCluster
     ? `Redis.Cluster(sim.nodes${login})`
     : `Redis(sim.${'REDIS_URL' in env ? 'url' : 'sentinel'})`;

@@ -12,7 +12,7 @@ import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import type { AppSpec } from './appSpec.ts';
 import { secretsOf } from './js/appSecrets.ts';
 import { serviceEnv } from './serviceEnv.ts';
-import { portsOf } from '../../../sim/topology/proxies.ts';
+import { portsOf, serversAt } from '../../../sim/topology/proxies.ts';
 
 /**
  * Where an application's connection goes: a host name and port, or else a message on why no such destination exists.
@@ -127,6 +127,15 @@ export class Destinations {
     const labelOf = (text: string): string | undefined => text.toLowerCase().split('.')[0];
     if (this.hasReceived || names.some((known) => labelOf(known) === labelOf(name))) return null;
     return said`${this.spec.name}: connects to ${this.redacted(name)}:${port}, but the deployment has no such host; ${this.connectionAdvice()}`;
+  }
+
+  /**
+   * Returns the client's choice of TLS as it applies to a connection. A proxy accepts either choice, because its own TLS
+   * settings are not modelled.
+   */
+  tlsFor(address: string, port: number, isTls: boolean): boolean | undefined {
+    const isProxyPort = this.listeners.some((listener) => listener.kind === 'proxy' && listener.port === port);
+    return isProxyPort && serversAt(this.topology, { host: address, port }).length === 0 ? undefined : isTls;
   }
 
   private localServer(port: number): ProcessSpec | undefined {

@@ -3,7 +3,7 @@
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { serviceLocator } from '../../../sim/topology/serviceLocator.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import { type Topology, speaksTls } from '../../../sim/topology/topology.ts';
 
 /**
  * Returns the `REDIS_*` variables. `addressOf` maps a deployment's `host:port` to the one that the application uses.
@@ -11,7 +11,7 @@ import type { Topology } from '../../../sim/topology/topology.ts';
 export const serviceEnv = (
   topology: Topology,
   addressOf: (place: string) => string = (place) => place,
-  isTls: boolean = false,
+  isTls: boolean = topology.proxies === undefined && topology.processes.some((spec) => speaksTls(spec)),
 ): Readonly<Record<string, string>> => {
   const way = serviceLocator(topology);
   // With several Redis services there is no default, so the user must set the variables.

@@ -8,7 +8,7 @@ import type { World } from '../../../sim/run/world.ts';
 import { isLoopback } from '../../../sim/topology/addresses.ts';
 import { allProcesses, portsOf } from '../../../sim/topology/proxies.ts';
 import { serviceLocator } from '../../../sim/topology/serviceLocator.ts';
-import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
+import { type Topology, speaksTls } from '../../../sim/topology/topology.ts';
 
 export interface Endpoint {
   /**
@@ -26,8 +26,6 @@ export interface Endpoint {
  * The endpoint for addresses without a server. Its IP is reserved for documentation (RFC 5737), so no machine has it.
  */
 const NOWHERE: Endpoint = { kind: 'nowhere', name: '192.0.2.1', port: 1, isTls: false, isSentinel: false };
-
-const speaksTls = (spec: ProcessSpec, port: number): boolean => directiveOf(spec, 'tls-port')?.[0] === String(port);
 
 /** Returns all endpoints of a deployment, starting with the servers in topology order. */
 export const endpointsOf = (topology: Topology): readonly Endpoint[] => {

@@ -5,7 +5,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { parseServerName } from '../../../sim/client/redisClient.ts';
 import { allProcesses } from '../../../sim/topology/proxies.ts';
 import { sentinelServices } from '../../../sim/topology/sentinelService.ts';
-import { type Topology, passwordOf } from '../../../sim/topology/topology.ts';
+import { type Topology, passwordOf, speaksTls } from '../../../sim/topology/topology.ts';
 import { serviceEnv } from '../app/serviceEnv.ts';
 import type { NodeAddress, SentinelAccess } from './simulation.ts';
 
@@ -27,11 +27,14 @@ export const sentinelOf = (topology: Topology): SentinelAccess => {
   if (service === undefined)
     throw wrongAccess(topology, `sim.sentinel: the deployment '${topology.name}' has no sentinels`);
   const password = serviceEnv(topology)['REDIS_PASSWORD'];
+  const kinds = topology.processes.flatMap((spec) => (speaksTls(spec) ? [spec.kind] : []));
   return {
     name: service.name,
     sentinels: service.sentinels.map(parseServerName),
     ...(password !== undefined && { password }),
     ...(service.password !== undefined && { sentinelPassword: service.password }),
+    ...(kinds.includes('redis') && { tls: {}, enableTLSForSentinelMode: true }),
+    ...(kinds.includes('sentinel') && { sentinelTLS: {} }),
   };
 };
 
@@ -39,6 +42,6 @@ export const addressOf = (topology: Topology, name: string): NodeAddress => {
   const spec = allProcesses(topology).find((process) => process.name === name);
   if (spec === undefined) throw new ScenarioError(`sim.node: '${name}' is not a server`);
   const password = passwordOf(spec);
-  const url = `redis://${password === null ? '' : `:${encodeURIComponent(password)}@`}${name}:${spec.port}`;
+  const url = `${speaksTls(spec) ? 'rediss' : 'redis'}://${password === null ? '' : `:${encodeURIComponent(password)}@`}${name}:${spec.port}`;
   return { name, host: name, port: spec.port, url, ...(password !== null && { password }) };
 };

@@ -4,7 +4,7 @@
  * iteration.
  *
  * Invariant: simulated time does not advance while the script (the test's code) has work to do, or while it waits for a
- * module or a file. The script's timers are not simulation events, so a recording of the run replays without them.
+ * module, a file or a native add-on. The script's timers are not simulation events, so a recording of the run replays without them.
  */
 import timers from 'node:timers';
 import { ScenarioError } from '../../../engine/core/errors.ts';
@@ -14,13 +14,20 @@ import { EventQueue } from '../../../sim/time/eventQueue.ts';
 import { KIND } from '../../../sim/time/kinds.ts';
 import { ClosureEvent } from '../../../sim/time/simEvent.ts';
 
-/** How long, in real time, the script may wait for a module or file before it is assumed to hang. */
+/** How long, in real time, the script may wait for a module or other real work before it is assumed to hang. */
 const STALL_MS_MAX = 30_000;
 /**
  * The maximum number of promises and clock reads in one event loop iteration. Beyond it, the test is assumed to loop
  * forever.
  */
 const STEPS_PER_TURN_MAX = 1_000_000;
+
+/** The phases of an iteration of Node's event loop, in their order. They order the callbacks of one instant. */
+export const PHASE = { timers: 0, poll: 1, check: 2, close: 3 } as const;
+export type Phase = (typeof PHASE)[keyof typeof PHASE];
+const PHASES = 4;
+/** An event's sequence number is its phase, counted over all iterations of its instant, times this, plus a counter. */
+const EVENTS_MAX = 2 ** 30;
 
 interface Waiter {
   readonly isMet: () => boolean;
@@ -38,14 +45,19 @@ export class EventLoop {
   state: 'running' | 'ending' | 'ended' = 'running';
   /** Callbacks that run after each event loop iteration. They fail the test by throwing. */
   readonly watchers: (() => void)[] = [];
-  /** The unsettled promises of `import()`, and the unfinished requests to the file system. */
+  /** The unsettled promises of `import()`. */
   readonly imports: Set<object> = new Set();
-  readonly fileRequests: Set<object> = new Set();
+  /** The unfinished real work, such as a request to the file system. Each has the error for its never finishing. */
+  readonly realWork: Map<object, () => Error> = new Map();
+  /** Callbacks that run when the script has ended. */
+  readonly cleanups: (() => void)[] = [];
   /**
-   * Whether an iteration of this event loop is in progress. Otherwise, the only test code that can run is a loading
-   * module or a file callback.
+   * Whether an iteration of this event loop is in progress. Otherwise, the only test code that may run is a loading
+   * module or a callback of `realWork`.
    */
   isInTurn = false;
+  /** Whether no test code may run, since no iteration is in progress and no real work is awaited. */
+  isAsleep = false;
   /** The number of `require` calls on the stack. */
   requireDepth = 0;
   /** Whether the test's output is dropped, because an earlier run with the same seed has already printed it. */
@@ -55,6 +67,8 @@ export class EventLoop {
   private readonly limitMs: number;
   private limitMicros: number;
   private sequence = 0;
+  /** The event that was fired last. */
+  private current: { readonly time: number; readonly sequence: number } = { time: -1, sequence: 0 };
   private steps = 0;
   private stalledMs = 0;
 
@@ -66,10 +80,10 @@ export class EventLoop {
   }
 
   /** Calls `call` after a simulated delay, in its own event loop iteration. Returns a function that cancels it. */
-  schedule(delayMicros: number, call: () => void): () => void {
+  schedule(delayMicros: number, call: () => void, phase: Phase = PHASE.poll): () => void {
     const event = new ClosureEvent(KIND.timer, 0, 0, 0, call);
     event.time = micros(this.run.nowMicros + delayMicros);
-    event.sequence = ++this.sequence;
+    event.sequence = this.sequenceOf(event.time, phase);
     this.queue.push(event);
     return () => void this.queue.cancel(event);
   }
@@ -127,11 +141,15 @@ export class EventLoop {
       // callback.
       const proceed = (): void => {
         setImmediate(next);
-        setImmediate(() => void (this.isInTurn = false));
+        setImmediate(() => {
+          this.isInTurn = false;
+          this.isAsleep = this.imports.size + this.realWork.size === 0;
+        });
       };
       const next = (): void => {
         try {
-          this.isInTurn = !this.isWaitingForFiles();
+          this.isAsleep = false;
+          this.isInTurn = !this.isWaiting();
           if (!this.isInTurn) setTimeout(proceed, 1);
           else if (turns.next().done === true) resolve();
           else proceed();
@@ -157,23 +175,39 @@ export class EventLoop {
       yield;
     } finally {
       this.state = 'ended';
+      for (const cleanUp of this.cleanups) cleanUp();
     }
+  }
+
+  /**
+   * Returns the place of a new event among those of its instant. As in libuv, only I/O can join the phase that is
+   * running, and handles close in reverse order.
+   */
+  private sequenceOf(time: number, phase: Phase): number {
+    const running = this.current.time === time ? Math.floor(this.current.sequence / EVENTS_MAX) : -1;
+    const first = Math.max(0, phase === PHASE.poll ? running : running + 1);
+    const place = ++this.sequence;
+    const next = first + ((phase - (first % PHASES) + PHASES) % PHASES);
+    return next * EVENTS_MAX + (phase === PHASE.close ? EVENTS_MAX - place : place);
   }
 
   private watch(): void {
     for (const watcher of this.watchers) this.guard(watcher);
   }
 
-  private isWaitingForFiles(): boolean {
-    const isWaiting = this.failure === null && this.imports.size + this.fileRequests.size > 0;
+  private isWaiting(): boolean {
+    const isWaiting = this.failure === null && this.imports.size + this.realWork.size > 0;
     this.stalledMs = isWaiting && this.steps === 0 ? this.stalledMs + 1 : 0;
     this.steps = 0;
-    if (this.stalledMs > STALL_MS_MAX)
+    if (this.stalledMs > STALL_MS_MAX) {
+      const [errorOf] = this.realWork.values();
       this.fail(
-        new ScenarioError(
-          'import() or a read of a file did not finish. Simulated time stands still meanwhile, so a top-level await cannot wait for Redis or a timer; move it into a function',
-        ),
+        errorOf?.() ??
+          new ScenarioError(
+            'import() did not finish. Simulated time stands still meanwhile, so a top-level await cannot wait for Redis or a timer; move it into a function',
+          ),
       );
+    }
     return isWaiting;
   }
 
@@ -191,8 +225,9 @@ export class EventLoop {
     const index = waiters.findIndex(({ isMet }) => isMet());
     if (index >= 0) return waiters.splice(index, 1)[0]?.call();
     const event = this.queue.pop(run.nowMicros);
-    if (event === null) this.advance();
-    else event.fire();
+    if (event === null) return this.advance();
+    this.current = event;
+    event.fire();
   }
 
   /**

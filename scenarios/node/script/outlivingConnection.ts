@@ -4,18 +4,9 @@
  * reconnect.
  */
 import { ProtocolError } from '../../../engine/core/errors.ts';
-import {
-  type Bytes,
-  type Connection,
-  type ConnectionHandlers,
-  ReplyDecoder,
-  ScenarioError,
-  bytes,
-} from '../../../engine/index.ts';
-import { currentProcess } from './context.ts';
+import { type Bytes, type Connection, type ConnectionHandlers, ReplyDecoder, bytes } from '../../../engine/index.ts';
+import { OF_ANOTHER_RUN } from './borrowing.ts';
 import type { ScriptProcess } from './scriptProcess.ts';
-
-const PROBLEM = 'this client belongs to another run of simulate(); create it inside the body that uses it';
 
 export const outlivingConnection = (
   { loop, realm }: ScriptProcess,
@@ -30,7 +21,7 @@ export const outlivingConnection = (
     try {
       // A test's cleanup hook may still send QUIT.
       for (let argv = commands.next(); argv !== undefined; argv = commands.next())
-        reply(/^quit$/i.test(String(argv)) ? '+OK' : `-ERR ${PROBLEM}`);
+        reply(/^quit$/i.test(String(argv)) ? '+OK' : `-ERR ${OF_ANOTHER_RUN}`);
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
       close();
@@ -40,8 +31,6 @@ export const outlivingConnection = (
     ...connection,
     shutdown: () => (loop.state === 'ended' ? close() : connection.shutdown?.()),
     write: (chunk) => {
-      const user = currentProcess()?.loop ?? loop;
-      if (user !== loop) user.fail(new ScenarioError(PROBLEM));
       if (loop.state !== 'ended') return connection.write(chunk);
       reject(chunk);
       return true;

@@ -1,4 +1,5 @@
 /** Runs a script (a `simulate()` test body) with one seed, and checks the run's invariants. */
+import { types } from 'node:util';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import {
   type ExpandedScenario,
@@ -17,10 +18,11 @@ import { EventLoop } from './eventLoop.ts';
 import { interceptNode } from './intercept/interceptNode.ts';
 import { watchRealWork } from './intercept/realWork.ts';
 import { addDeployment } from './intercept/simulatedAddresses.ts';
-import { rejectFakeTimers } from './intercept/time.ts';
+import { rejectFakeTimers } from './intercept/timers.ts';
 import { Script } from './script.ts';
 import type { Simulation } from './simulation.ts';
 import { BODY_MACHINE, Tasks } from './tasks.ts';
+import type { RunnerState } from './testRunner/runnerState.ts';
 import { TestSteps } from './testSteps.ts';
 
 /**
@@ -33,6 +35,7 @@ export interface ScriptSetup {
   /** The scenario to run. The first client in its `workload.outside` is the machine that runs the test body. */
   readonly scenario: ResolvedScenario;
   readonly body: (sim: Simulation) => unknown;
+  readonly runner: RunnerState;
   readonly limitMs: number;
   readonly servers: Pick<RunOptions, 'realServers' | 'bugs'>;
 }
@@ -49,6 +52,8 @@ export interface ScriptResult {
    * violated.
    */
   readonly failure: { readonly error: unknown; readonly isInvariant?: true } | null;
+  /** The soft assertions that failed in addition. */
+  readonly otherErrors: readonly unknown[];
   readonly endedMicros: number;
   readonly report: RunReport;
   /** The recording of the run, or null if the run exceeded the size limit for recordings. */
@@ -65,9 +70,25 @@ export interface ScriptResult {
  * deployment cannot be set up.
  */
 export const runScript = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<ScriptResult> => {
+  const [result, softErrors] = await setup.runner.isolate(() => runWorld(setup, seed, rerun));
+  const [first, ...others] = softErrors;
+  if (softErrors.length === 0) return result;
+  if (result.failure !== null && result.failure.isInvariant !== true) return { ...result, otherErrors: softErrors };
+  // Vitest keeps a soft assertion's error as a plain object.
+  return {
+    ...result,
+    failure: { error: types.isNativeError(first) ? first : Object.assign(new Error(), first) },
+    otherErrors: others,
+  };
+};
+
+const runWorld = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<ScriptResult> => {
   rejectFakeTimers();
   interceptNode();
-  const run = new InteractiveRun(setup.scenario, seed, { ...setup.servers, healthySettlingMs: HEALTHY_SETTLING_MS });
+  const run = new InteractiveRun(scenarioFor(setup, seed), seed, {
+    ...setup.servers,
+    healthySettlingMs: HEALTHY_SETTLING_MS,
+  });
   try {
     warmUp(run, warmUpLimitMs(setup.scenario, seed));
     addDeployment(run.world);
@@ -76,6 +97,19 @@ export const runScript = async (setup: ScriptSetup, seed: number, rerun?: Rerun)
     addDeployment(run.world);
     run.world.binaries?.close();
   }
+};
+
+/**
+ * Gives the clients' requests a random latency, so that seeds vary the races between them. Seed 1 keeps the shortest,
+ * with which a request also outruns replication.
+ */
+const scenarioFor = ({ scenario }: ScriptSetup, seed: number): ResolvedScenario => {
+  const { outside = [] } = scenario.workload;
+  if (seed === 1) return scenario;
+  return {
+    ...scenario,
+    workload: { ...scenario.workload, outside: outside.map((spec) => ({ ...spec, hasLatency: true })) },
+  };
 };
 
 const warmUp = (run: InteractiveRun, limitMs: number): void => {
@@ -123,6 +157,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   const report = run.finish();
   return {
     failure: loop.failure ?? (report.ok ? null : { error: new Error(report.failures.join('\n')), isInvariant: true }),
+    otherErrors: [],
     endedMicros,
     report,
     recording,

@@ -5,20 +5,19 @@
  * Invariant: callbacks are delayed while the process is paused, and are never called once it has been killed.
  */
 import { AsyncResource } from 'node:async_hooks';
-import stream from 'node:stream';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import { type Bytes, ScenarioError, type Timer, ms } from '../../../engine/index.ts';
+import type { Said } from '../../../engine/core/said.ts';
+import { type Bytes, ScenarioError, type Timer } from '../../../engine/index.ts';
 import type { SimProcess } from '../../../sim/machine/simProcess.ts';
 import { Resolver } from '../../../sim/net/dnsServer.ts';
 import { Destinations } from '../app/destinations.ts';
 import { cryptoOf } from '../app/js/appCrypto.ts';
-import type { SocketDependencies } from '../app/js/appSocket.ts';
 import { AppTimers } from '../app/js/appTimers.ts';
 import { unsupportedError } from '../app/js/unsupportedError.ts';
 import type { RuntimeHost, RuntimeRealm } from '../app/js/runtime.ts';
 import { callSites, isInLoader } from './callSites.ts';
 import { runInScript } from './context.ts';
-import type { EventLoop } from './eventLoop.ts';
+import { type EventLoop, PHASE, type Phase } from './eventLoop.ts';
 import { outlivingConnection } from './outlivingConnection.ts';
 import { addSimulatedAddress } from './intercept/simulatedAddresses.ts';
 
@@ -29,7 +28,7 @@ interface ScriptTimer extends Timer {
   cancel(): void;
 }
 
-export class ScriptProcess implements SocketDependencies {
+export class ScriptProcess {
   readonly loop: EventLoop;
   readonly simulated: SimProcess;
   readonly host: RuntimeHost;
@@ -53,8 +52,8 @@ export class ScriptProcess implements SocketDependencies {
       enter: (call) => call(),
       tick: (call) => runInScript(this, () => process.nextTick(call)),
       inContext: (call) => {
-        const resource = new AsyncResource('SimulatedTimer');
-        return () => resource.runInAsyncScope(() => runInScript(this, call));
+        const resource = new AsyncResource('SimulatedCallback');
+        return (...args) => resource.runInAsyncScope(() => runInScript(this, () => call(...args)));
       },
     };
     this.timers = new AppTimers(this.host, this.realm);
@@ -65,11 +64,11 @@ export class ScriptProcess implements SocketDependencies {
     simulated.whenEnded(() => void (this.isKilled = true));
   }
 
-  readonly streams = (): typeof stream => stream;
+  /** Fails the test with this message and the current stack. */
+  readonly abort = (problem: Said): void => void this.loop.fail(new ScenarioError(problem));
 
-  readonly abort: SocketDependencies['abort'] = (problem) => void this.loop.fail(new ScenarioError(problem));
-
-  readonly refuse: SocketDependencies['refuse'] = (call, what, wayOut) => {
+  /** Throws an error about an unsupported feature, which fails the test even if it is caught. */
+  readonly refuse = (call: string, what: string, wayOut: string): never => {
     throw this.loop.fail(unsupportedError(call, what, wayOut));
   };
 
@@ -91,9 +90,9 @@ export class ScriptProcess implements SocketDependencies {
    * Schedules `call` to run as code of this process, in its own event loop iteration. Returns a function that cancels
    * it.
    */
-  post(call: () => void, delayMicros: number = 0): () => void {
+  post(call: () => void, delayMicros: number = 0, phase: Phase = PHASE.poll): () => void {
     let isCancelled = false;
-    const cancel = this.loop.schedule(delayMicros, () => this.enter(() => void (isCancelled || call())));
+    const cancel = this.loop.schedule(delayMicros, () => this.enter(() => void (isCancelled || call())), phase);
     return () => {
       isCancelled = true;
       cancel();
@@ -133,22 +132,28 @@ export class ScriptProcess implements SocketDependencies {
     // Use a separate resolver: a replay makes no DNS lookups, so these must not fill the machine's resolver cache.
     const resolver = new Resolver(run.world.kernel, run.world.network.names);
     return {
+      monotonicMicros: () => machine.clock.monotonicMicros(run.nowMicros),
+      // Only an immediate has no delay.
       setTimer: (delayMs, call): ScriptTimer => ({
         timer: true,
-        cancel: this.post(call, machine.clock.virtualDelay(delayMs * MICROS_PER_MS)),
+        cancel: this.post(
+          call,
+          machine.clock.virtualDelay(delayMs * MICROS_PER_MS),
+          delayMs > 0 ? PHASE.timers : PHASE.check,
+        ),
       }),
       clearTimer: (timer) => (timer as ScriptTimer).cancel(),
       entropy: (count) => this.entropy(count),
       resolve: (host, done) => {
-        const { addresses, delayMicros } = resolver.lookup(host);
-        this.post(() => done(addresses), delayMicros);
+        const { addresses, delayMicros, isUnanswered } = resolver.lookup(host);
+        this.post(() => done(addresses, isUnanswered), delayMicros);
       },
-      connect: (host, port, keepAliveMs, handlers, opened) => {
+      connect: (host, port, _keepAliveMs, handlers, opened, isTls) => {
         let isOpen = false;
         addSimulatedAddress(host, port);
         return run.connect(
           name,
-          { host, port },
+          { host, port, isTls },
           {
             onData: (chunk) => void this.post(() => handlers.onData(chunk)),
             onWritable: () => void this.post(() => handlers.onWritable()),
@@ -157,7 +162,6 @@ export class ScriptProcess implements SocketDependencies {
           },
           (connection) => {
             isOpen = true;
-            if (keepAliveMs > 0) connection.keepAlive?.(ms(Math.ceil(keepAliveMs)));
             this.post(() => opened(outlivingConnection(this, connection, handlers)));
           },
         );

@@ -32,6 +32,10 @@ export interface SentinelAccess {
   readonly sentinels: { host: string; port: number }[];
   readonly password?: string;
   readonly sentinelPassword?: string;
+  /** Set, with `enableTLSForSentinelMode`, if the servers expect TLS. `sentinelTLS` is set if the sentinels do. */
+  readonly tls?: object;
+  readonly enableTLSForSentinelMode?: boolean;
+  readonly sentinelTLS?: object;
 }
 
 /** A kind of fault that `chaos` can generate. */

@@ -11,9 +11,9 @@ const boom = () => assert.fail('boom');
 
 /**
  * Returns the test cases for a runner. `load` imports a module dynamically in that runner's way. `fakeTimers` enables
- * its fake timers and returns a function that restores the real ones.
+ * its fake timers and returns a function that restores the real ones. The other fields are for `habits.cjs`.
  */
-module.exports = ({ load, fakeTimers }) => ({
+module.exports = ({ load, fakeTimers, ...mocks }) => ({
   'each library works, with the same recording twice': async () => {
     const seen = new Set();
     const body = async (sim) => {
@@ -46,11 +46,10 @@ module.exports = ({ load, fakeTimers }) => ({
         /boom.*seed 1/s,
       );
   },
-  'fetch and fake timers are errors': async () => {
-    await assert.rejects(
-      run(() => fetch('http://127.0.0.1:1/')),
-      /fetch: /,
-    );
+  'whatever is not simulated is refused': () => require('./refusals.cjs')(),
+  'no byte reaches a real connection': () => require('./realConnections.cjs')(17),
+  "the runner's mocks do not carry over to the next seed": () => require('./habits.cjs')(mocks),
+  'fake timers are an error': async () => {
     const restore = fakeTimers();
     await assert.rejects(run(boom), /fake timers/).finally(restore);
     await run(() => assert.equal(new Date().getUTCFullYear(), 2023));

@@ -6,5 +6,12 @@ const fakeTimers = () => {
   mock.timers.enable();
   return () => mock.timers.reset();
 };
-for (const [name, body] of Object.entries(cases({ load: () => import('./loaded.cjs'), fakeTimers })))
+const runner = {
+  load: () => import('./loaded.cjs'),
+  fakeTimers,
+  fn: (call) => mock.fn(call),
+  spyOn: (...args) => mock.method(...args),
+  callsOf: (made) => made.mock.callCount(),
+};
+for (const [name, body] of Object.entries(cases(runner)))
   await (process.argv[2] === 'plain' ? body() : test(name, body));

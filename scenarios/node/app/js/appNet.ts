@@ -84,32 +84,29 @@ export const withOneResult =
       (given.at(-1) as NodeCallback)(error, family === undefined ? address : { address, family }),
     );
 
-export const dnsOf = ({ host, realm }: SocketDependencies): { readonly lookup: NodeCallback } => ({
+/** libuv's numbers for the errors of a lookup. Node.js reports EAI_NONAME as ENOTFOUND. */
+export const LOOKUP_ERRNOS = { ENOTFOUND: -3008, EAI_AGAIN: -3001 } as const;
+
+export const dnsOf = ({
+  host,
+  realm,
+}: Pick<SocketDependencies, 'host' | 'realm'>): { readonly lookup: NodeCallback } => ({
   lookup: (name, ...rest) => {
     const done = rest.at(-1) as NodeCallback;
     const [options] = rest;
     const wantsAll = typeof options === 'object' && options !== null && 'all' in options && options.all === true;
+    const report = realm.inContext((addresses: readonly Bytes[], isUnanswered: boolean) => {
+      realm.waiting--;
+      const found = addresses.map((address) => ({ address, family: isIPv6(address) ? 6 : 4 }));
+      if (found[0] !== undefined) return wantsAll ? done(null, found) : done(null, found[0].address, found[0].family);
+      const Own = realm.global['Error'] as ErrorConstructor;
+      const code = isUnanswered ? 'EAI_AGAIN' : 'ENOTFOUND';
+      const fields = { errno: LOOKUP_ERRNOS[code], code, syscall: 'getaddrinfo', hostname: name };
+      return done(Object.assign(new Own(`getaddrinfo ${code} ${String(name)}`), fields));
+    });
     realm.waiting++;
-    host.resolve(utf8(String(name)), (addresses: readonly Bytes[]) =>
-      realm.enter(() => {
-        realm.waiting--;
-        const [first] = addresses;
-        if (first === undefined) {
-          const Own = realm.global['Error'] as ErrorConstructor;
-          done(
-            Object.assign(new Own(`getaddrinfo ENOTFOUND ${String(name)}`), {
-              code: 'ENOTFOUND',
-              syscall: 'getaddrinfo',
-              hostname: name,
-            }),
-          );
-        } else if (wantsAll)
-          done(
-            null,
-            addresses.map((address) => ({ address, family: 4 })),
-          );
-        else done(null, first, 4);
-      }),
+    host.resolve(utf8(String(name)), (addresses, isUnanswered = false) =>
+      realm.enter(() => report(addresses, isUnanswered)),
     );
   },
 });

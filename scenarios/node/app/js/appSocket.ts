@@ -12,17 +12,9 @@ import type { Said } from '../../../../engine/core/said.ts';
 import type { ConnectionRoute, Destinations } from '../destinations.ts';
 import type { AppTimer, AppTimers } from './appTimers.ts';
 import { Handle } from './handle.ts';
+import { SOCKET_ERROR_CODES, connectOptionsOf, keepAliveOf } from './nodeTcp.ts';
 import type { RuntimeHost, RuntimeRealm } from './runtime.ts';
 import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
-
-const CODES: Readonly<Record<NetError, string>> = {
-  refused: 'ECONNREFUSED',
-  timeout: 'ETIMEDOUT',
-  reset: 'ECONNRESET',
-  unreachable: 'EHOSTUNREACH',
-  inUse: 'EADDRINUSE',
-  badAddress: 'EADDRNOTAVAIL',
-};
 
 /** The services of a simulated process that all its sockets share. */
 export interface SocketDependencies {
@@ -39,22 +31,7 @@ export interface SocketDependencies {
   readonly refuse: (call: string, what: string, wayOut: string) => never;
 }
 
-interface ConnectOptions {
-  readonly host?: string;
-  readonly port?: number | string;
-  readonly path?: string;
-  readonly timeout?: number;
-  readonly keepAlive?: boolean;
-  readonly keepAliveInitialDelay?: number;
-}
-
 type Listener = (...values: readonly unknown[]) => void;
-
-/** Normalises the arguments of `net.connect` to an options object. */
-export const connectOptionsOf = ([first, second]: readonly unknown[]): ConnectOptions =>
-  typeof first === 'object' && first !== null
-    ? first
-    : { port: Number(first), ...(typeof second === 'string' ? { host: second } : {}) };
 
 export class AppSocket extends EventEmitter {
   connecting = false;
@@ -67,6 +44,8 @@ export class AppSocket extends EventEmitter {
   localPort: number | undefined;
   bytesRead = 0;
   bytesWritten = 0;
+  /** True for a socket of `tls.connect`. */
+  encrypted: true | undefined;
   private readonly world: SocketDependencies;
   private connection: Connection | null = null;
   private attempt: { cancel(): void } | null = null;
@@ -106,7 +85,7 @@ export class AppSocket extends EventEmitter {
     const place = connectOptionsOf(given);
     const connected = given.find((value) => typeof value === 'function') as Listener | undefined;
     if (connected !== undefined) this.once('connect', connected);
-    if (place.path !== undefined) this.world.refuse('net.connect', 'Unix sockets', 'specify a host and port');
+    if (place.path) this.world.refuse('net.connect', 'Unix sockets', 'specify a host and port');
     const { host, realm, destinations, abort } = this.world;
     const asked = { name: place.host || 'localhost', port: Number(place.port) };
     const route: ConnectionRoute = destinations?.route(asked.name, asked.port) ?? asked;
@@ -116,7 +95,7 @@ export class AppSocket extends EventEmitter {
     }
     const { name, port } = route;
     if (place.timeout !== undefined) this.setTimeout(place.timeout);
-    this.keepAliveMs = place.keepAlive === true ? (place.keepAliveInitialDelay ?? 0) : 0;
+    if (place.keepAlive === true) this.setKeepAlive(true, place.keepAliveInitialDelay);
     this.connecting = true;
     this.handle.setActive(true);
     host.resolve(utf8(name), ([address = route.address as Bytes | undefined]) => {
@@ -207,7 +186,7 @@ export class AppSocket extends EventEmitter {
   setKeepAlive(isEnabled: boolean = false, delayMs: number = 0): this {
     if (this.connection === null) return this.once('connect', () => this.setKeepAlive(isEnabled, delayMs));
     const idleMs = isEnabled ? Math.floor(delayMs / MS_PER_SECOND) * MS_PER_SECOND || this.keepAliveMs : 0;
-    if (idleMs !== this.keepAliveMs) this.connection.keepAlive?.(ms(idleMs));
+    if (idleMs !== this.keepAliveMs) this.connection.keepAlive?.(...keepAliveOf(idleMs));
     this.keepAliveMs = idleMs;
     return this;
   }
@@ -249,24 +228,25 @@ export class AppSocket extends EventEmitter {
   }
 
   private open(address: Bytes, port: number): void {
-    const { host, realm } = this.world;
+    const { host, realm, destinations } = this.world;
     this.attempt = host.connect(
       address,
       port,
-      ms(this.keepAliveMs),
+      ms(0),
       {
         onData: (chunk) => realm.enter(() => this.received(chunk)),
         onWritable: () => realm.enter(() => this.drained()),
         onClose: (problem) => realm.enter(() => this.ended(problem)),
       },
       (result) => realm.enter(() => this.opened(result, `${address}:${port}`)),
+      destinations?.tlsFor(address, port, this.encrypted === true),
     );
   }
 
   private opened(result: Connection | NetError, place: string): void {
     this.attempt = null;
     if (typeof result === 'string') {
-      this.destroy(this.error(CODES[result], 'connect', place));
+      this.destroy(this.error(SOCKET_ERROR_CODES[result], 'connect', place));
       return;
     }
     if (this.destroyed) {
@@ -308,7 +288,7 @@ export class AppSocket extends EventEmitter {
   private ended(problem: NetError | null): void {
     this.connection = null;
     if (problem !== null) {
-      this.destroy(this.error(CODES[problem], 'read', ''));
+      this.destroy(this.error(SOCKET_ERROR_CODES[problem], 'read', ''));
       return;
     }
     this.readable = false;

@@ -1,6 +1,7 @@
 /** An application's `setTimeout`, `setInterval` and `setImmediate`, on the simulated process's clock. */
 import type { Timer } from '../../../../engine/index.ts';
 import { ms } from '../../../../engine/index.ts';
+import { AppImmediate, AppImmediates } from './appImmediates.ts';
 import { Handle } from './handle.ts';
 import type { RuntimeHost, RuntimeRealm } from './runtime.ts';
 import { MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../../../engine/core/units.ts';
@@ -20,6 +21,7 @@ export class AppTimer {
   private readonly delayMs: number;
   private readonly repeats: boolean;
   private armed: Timer | null = null;
+  private isCleared = false;
   private readonly handle: Handle;
 
   constructor(timers: AppTimers, delay: unknown, call: () => void, repeats: boolean) {
@@ -46,9 +48,10 @@ export class AppTimer {
     return this.handle.isRef;
   }
 
+  /** Starts the delay again, also after the timer has fired. A cleared timer stays cleared. */
   refresh(): this {
-    this.stop();
-    this.arm();
+    this.disarm();
+    if (!this.isCleared) this.arm();
     return this;
   }
 
@@ -62,7 +65,16 @@ export class AppTimer {
     return this.timers.idOf(this);
   }
 
+  [Symbol.dispose](): void {
+    this.stop();
+  }
+
   stop(): void {
+    this.isCleared = true;
+    this.disarm();
+  }
+
+  private disarm(): void {
     if (this.armed !== null) this.timers.host.clearTimer(this.armed);
     this.armed = null;
     this.handle.setActive(false);
@@ -72,22 +84,35 @@ export class AppTimer {
     this.handle.setActive(true);
     this.armed = this.timers.host.setTimer(ms(this.delayMs), () => {
       this.armed = null;
-      this.handle.setActive(false);
-      if (this.repeats) this.arm();
-      this.timers.realm.enter(this.call);
+      this.timers.realm.enter(() => this.fire());
     });
   }
+
+  /** As in Node, an interval starts again after its callback, and so after the timers that the callback has set. */
+  private fire(): void {
+    try {
+      this.call();
+    } finally {
+      if (this.armed === null && this.repeats && !this.isCleared) this.arm();
+      this.handle.setActive(this.armed !== null);
+    }
+  }
 }
+
+export const isSimulatedTimer = (timer: unknown): timer is AppTimer | AppImmediate =>
+  timer instanceof AppTimer || timer instanceof AppImmediate;
 
 export class AppTimers {
   readonly host: RuntimeHost;
   readonly realm: RuntimeRealm;
+  private readonly immediates: AppImmediates;
   private readonly byId: Map<number, AppTimer> = new Map();
   private readonly ids: WeakMap<AppTimer, number> = new WeakMap();
 
   constructor(host: RuntimeHost, realm: RuntimeRealm) {
     this.host = host;
     this.realm = realm;
+    this.immediates = new AppImmediates(host, realm);
   }
 
   set(delay: unknown, call: () => void, repeats = false): AppTimer {
@@ -96,8 +121,8 @@ export class AppTimers {
   }
 
   clear(timer: unknown): void {
-    const found = timer instanceof AppTimer ? timer : this.byId.get(Number(timer));
-    found?.stop();
+    if (isSimulatedTimer(timer)) timer.stop();
+    else if (typeof timer !== 'object') this.byId.get(Number(timer))?.stop();
   }
 
   idOf(timer: AppTimer): number {
@@ -111,17 +136,29 @@ export class AppTimers {
 
   /** The functions of Node's module `timers`, which are globals too. */
   functions(): Readonly<Record<string, unknown>> {
-    type Callback = (...values: readonly unknown[]) => void;
     const clear = (timer: unknown): void => this.clear(timer);
     return {
-      setTimeout: (call: Callback, delay?: unknown, ...values: readonly unknown[]) =>
-        this.set(delay, () => call(...values)),
-      setInterval: (call: Callback, delay?: unknown, ...values: readonly unknown[]) =>
-        this.set(delay, () => call(...values), true),
-      setImmediate: (call: Callback, ...values: readonly unknown[]) => this.set(0, () => call(...values)),
+      setTimeout: (call: unknown, delay?: unknown, ...values: readonly unknown[]) =>
+        this.start(call, values, (bound) => this.set(delay, bound)),
+      setInterval: (call: unknown, delay?: unknown, ...values: readonly unknown[]) =>
+        this.start(call, values, (bound) => this.set(delay, bound, true)),
+      setImmediate: (call: unknown, ...values: readonly unknown[]) =>
+        this.start(call, values, (bound) => this.immediates.set(bound)),
       clearTimeout: clear,
       clearInterval: clear,
       clearImmediate: clear,
     };
+  }
+
+  /** Creates a timer with `set`. The callback gets that timer as `this`, and `values` as its arguments. */
+  private start<Made>(call: unknown, values: readonly unknown[], set: (bound: () => void) => Made): Made {
+    if (typeof call !== 'function') {
+      const Own = this.realm.global['TypeError'] as TypeErrorConstructor;
+      throw Object.assign(new Own('The "callback" argument must be of type function'), {
+        code: 'ERR_INVALID_ARG_TYPE',
+      });
+    }
+    const timer: Made = set(() => void call.apply(timer, values));
+    return timer;
   }
 }

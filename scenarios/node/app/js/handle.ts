@@ -3,8 +3,8 @@ import type { RuntimeRealm } from './runtime.ts';
 
 export class Handle {
   isRef = true;
+  isActive = false;
   private readonly realm: RuntimeRealm;
-  private isActive = false;
 
   constructor(realm: RuntimeRealm) {
     this.realm = realm;

@@ -104,7 +104,7 @@ export class Realm {
   }
 
   /** Binds a timer or tick callback to the current async context, if AsyncLocalStorage is in use. */
-  inContext(call: Call): Call {
+  inContext<Args extends readonly unknown[]>(call: (...args: Args) => void): (...args: Args) => void {
     return this.keepsStores ? AsyncResource.bind(call) : call;
   }
 

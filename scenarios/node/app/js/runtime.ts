@@ -1,7 +1,14 @@
 /** The interfaces that simulated timers, sockets and randomness need from an application process or a script's task. */
+import type { Bytes } from '../../../../engine/index.ts';
 import type { AppHost } from '../../../../sim/app/appHost.ts';
 import type { Realm } from './realm.ts';
 
-export type RuntimeHost = Pick<AppHost, 'setTimer' | 'clearTimer' | 'entropy' | 'resolve' | 'connect'>;
+export interface RuntimeHost extends Pick<
+  AppHost,
+  'monotonicMicros' | 'setTimer' | 'clearTimer' | 'entropy' | 'connect'
+> {
+  /** Looks up a name. `isUnanswered` means that the DNS server did not respond; only a script's host reports that. */
+  resolve(name: Bytes, done: (addresses: readonly Bytes[], isUnanswered?: boolean) => void): void;
+}
 
 export type RuntimeRealm = Pick<Realm, 'global' | 'waiting' | 'isUsers' | 'enter' | 'tick' | 'inContext'>;

@@ -3,10 +3,12 @@
  * client queues it. Guarding sockets is not enough: a client that is not ready keeps its commands, and sends them later
  * from a callback that is not the script's.
  *
- * A client belongs to the code that called its `connect`. A client from before a run implies that its library was
+ * A client belongs to the code that created it, or that last connected it. A client from before a run implies that its library was
  * loaded before the run, so the libraries are looked up in the cache of `require`.
  */
+import { EventEmitter } from 'node:events';
 import { createRequire } from 'node:module';
+import { checkUse } from '../borrowing.ts';
 import { currentProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { refuseRealConnection } from './realConnections.ts';
@@ -50,7 +52,8 @@ const connect = ({ self, args, real }: InterceptedCall): unknown => {
 
 const send = (process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
   const client = clientOf(self as Client);
-  if (isOpen(client) && !owners.has(client)) refuseRealConnection(process);
+  // A client of ioredis with `lazyConnect` connects at its first command.
+  if (client.status !== 'wait') checkUse(owners.get(client) ?? refuseRealConnection(process), process);
   const [command] = args;
   if (command instanceof Object && 'promise' in command) scriptCommands.add(command);
   return real(...args);
@@ -69,6 +72,11 @@ const guardClass = (prototype: object): void => {
 };
 
 export const guardClients = (): void => {
+  // Every client is an event emitter, whose constructor calls this.
+  intercept(EventEmitter, 'init', (process, { self, args, real }) => {
+    owners.set(self as Client, process);
+    return real(...args);
+  });
   for (const file of Object.keys(cache)) {
     const path = file.replaceAll('\\', '/');
     if (!IOREDIS_FILE.test(path) && !NODE_REDIS_FILE.test(path)) continue;

@@ -3,12 +3,15 @@
  * originals are never restored, because a Redis client can outlive the run that created it.
  */
 import { syncBuiltinESMExports } from 'node:module';
+import { watchMocks } from '../testRunner/runnerState.ts';
 import { guardClients } from './clients.ts';
+import { interceptClocks } from './clocks.ts';
 import { interceptNetwork } from './network.ts';
 import { guardRealConnections } from './realConnections.ts';
 import { installing } from './replace.ts';
 import { interceptSystem } from './system.ts';
-import { hasFakeTimers, interceptTime } from './time.ts';
+import { interceptThreads } from './threads.ts';
+import { hasFakeTimers, interceptTimers } from './timers.ts';
 import { interceptResolver } from './resolver.ts';
 
 /**
@@ -18,12 +21,15 @@ import { interceptResolver } from './resolver.ts';
 export const interceptNode = (): void => {
   if (hasFakeTimers()) return;
   installing(() => {
-    interceptTime();
+    interceptTimers();
+    interceptClocks();
     interceptNetwork();
     guardRealConnections();
     guardClients();
     interceptResolver();
     interceptSystem();
+    interceptThreads();
+    watchMocks();
   });
   syncBuiltinESMExports();
 };

@@ -8,12 +8,14 @@ import http from 'node:http';
 import https from 'node:https';
 import net from 'node:net';
 import tls from 'node:tls';
-import { netOf } from '../../app/js/appNet.ts';
-import { AppSocket, connectOptionsOf } from '../../app/js/appSocket.ts';
+import { connectOptionsOf } from '../../app/js/nodeTcp.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
-import { type AnyFunction, type InterceptedCall, intercept, invoke, sourceOf } from './replace.ts';
+import { refuseRealConnection } from './realConnections.ts';
+import { type InterceptedCall, intercept, sourceOf } from './replace.ts';
 import { isSimulatedAddress, onlySimulated } from './simulatedAddresses.ts';
+import { hasRealHandle, secureSocket, simulateSocket } from './simulatedSocket.ts';
 
+const PORT_MAX = 65_535;
 const MOCK_IT = 'mock it, or call it before or after simulate()';
 
 /**
@@ -28,27 +30,54 @@ const connectUnlessSimulated = ({ self, args, real }: InterceptedCall): unknown 
   return socket;
 };
 
-/** Turns a `net.Socket` that is about to connect into a simulated one. It keeps its identity and its listeners. */
-const connectInstead = (process: ScriptProcess, { self, args }: InterceptedCall): unknown => {
-  if (self instanceof tls.TLSSocket)
+/** Fails the test if the name can never be found, since its client would retry for ever. */
+const checkLookup = ({ destinations, abort }: ScriptProcess, socket: net.Socket, name: string, port: number): void =>
+  void socket.once('lookup', (error) => {
+    const problem =
+      (error as NodeJS.ErrnoException | null)?.syscall === 'getaddrinfo' && destinations.unresolved(name, port);
+    if (problem) abort(problem);
+  });
+
+/** Lets Node.js connect the socket, on a handle that uses the simulated network. */
+const connectSimulated = (process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
+  const socket = self as net.Socket;
+  const { host, port, path } = connectOptionsOf(args.flat());
+  if (hasRealHandle(socket) && socket instanceof tls.TLSSocket)
     process.refuse('tls.connect', 'real TLS', "import 'faultline/test' before the library that calls it");
-  const { timeout = 0, readableEncoding } = self as net.Socket;
-  const fields = Object.entries(new AppSocket(process)).filter(([name]) => !name.startsWith('_'));
-  const socket = Object.setPrototypeOf(self, AppSocket.prototype) as AppSocket;
-  Object.assign(socket, Object.fromEntries(fields));
-  if (readableEncoding !== null) socket.setEncoding(readableEncoding);
-  return socket.setTimeout(timeout).connect(...args.flat());
+  if (hasRealHandle(socket)) refuseRealConnection(process);
+  if (path)
+    process.refuse(
+      'net.connect',
+      `Unix sockets such as ${path}`,
+      'specify a host and port. A native client, such as valkey-glide, needs up(), which has real ports',
+    );
+  simulateSocket(socket);
+  const [name, number] = [host || 'localhost', Number(port)];
+  // Node.js throws for a port that is not valid.
+  if (!(number >= 0 && number <= PORT_MAX)) return real(...args);
+  const route = process.destinations.route(name, number);
+  if ('problem' in route) {
+    process.abort(route.problem);
+    return Object.assign(socket, { connecting: true });
+  }
+  if (net.isIP(name) === 0) checkLookup(process, socket, name, number);
+  return real(...args);
+};
+
+const connectSecurely = ({ refuse }: ScriptProcess, { args }: InterceptedCall): net.Socket => {
+  const [given] = args.slice(1).filter((arg) => typeof arg === 'object');
+  const options: tls.ConnectionOptions = { ...(connectOptionsOf(args) as object), ...given };
+  if (options.socket !== undefined) refuse('tls.connect', 'TLS on an existing socket', 'specify a host and port');
+  const socket = secureSocket(options);
+  const secured = args.at(-1);
+  if (typeof secured === 'function') socket.once('secureConnect', secured as () => void);
+  if (options.timeout) socket.setTimeout(options.timeout);
+  return socket.connect(options as net.TcpNetConnectOpts);
 };
 
 const interceptSockets = (): void => {
-  for (const name of ['connect', 'createConnection'])
-    intercept(net, name, (process, { args }) => new AppSocket(process).connect(...args), connectUnlessSimulated);
-  intercept(tls, 'connect', (process, { args }) => invoke(netOf(process).tls, 'connect', args), connectUnlessSimulated);
-  intercept(net.Socket.prototype, 'connect', connectInstead, connectUnlessSimulated);
-  intercept(net.Socket.prototype, 'setTimeout', (_, { self, args: [timeout, listener] }) => {
-    const socket = Object.assign(self as net.Socket, { timeout });
-    return typeof listener === 'function' ? socket.once('timeout', listener as AnyFunction) : socket;
-  });
+  intercept(tls, 'connect', connectSecurely, connectUnlessSimulated);
+  intercept(net.Socket.prototype, 'connect', connectSimulated, connectUnlessSimulated);
   intercept(net.Server.prototype, 'listen', ({ refuse }) =>
     refuse('server.listen', 'servers in a test', 'call the handler directly, or run the whole program with app()'),
   );
@@ -56,8 +85,26 @@ const interceptSockets = (): void => {
     intercept(dgram.Socket.prototype, name, ({ refuse }) => refuse(`dgram.${name}`, 'UDP', MOCK_IT));
 };
 
+/**
+ * Gives a response the simulated `Date` header. Node.js would take it from the real clock, through a cache that a real
+ * timer clears.
+ */
+const storeHeader = (_: ScriptProcess, { self, args: [line, headers], real }: InterceptedCall): unknown => {
+  const response = self as http.ServerResponse;
+  const { sendDate } = response;
+  const names = Array.isArray(headers) ? headers.flat() : Object.keys(headers ?? {});
+  if (!sendDate || names.some((name) => /^date$/i.test(String(name)))) return real(line, headers);
+  response.sendDate = false;
+  try {
+    return real(`${String(line)}Date: ${new Date().toUTCString()}\r\n`, headers);
+  } finally {
+    response.sendDate = sendDate;
+  }
+};
+
 export const interceptNetwork = (): void => {
   interceptSockets();
+  intercept(http.ServerResponse.prototype, '_storeHeader', storeHeader);
   // A function whose source differs from Node.js's is a mock installed by the test, and is left alone.
   for (const [protocol, owner] of Object.entries({ http, https }))
     for (const name of ['get', 'request'] as const)

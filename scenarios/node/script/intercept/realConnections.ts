@@ -10,6 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { runOutsideScript } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { type InterceptedCall, intercept, realProcess } from './replace.ts';
+import { TcpHandle } from './tcpHandle.ts';
 
 /** How long, in real time, a new connection must be silent before its handshake counts as finished. */
 const QUIET_MS = 25;
@@ -25,7 +26,7 @@ export const refuseRealConnection = ({ refuse }: ScriptProcess): never =>
 
 const guardedWrite = (process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
   const { fd, _handle: handle, connecting, remotePort } = self as SocketInternals;
-  if (!handle) return real(...args);
+  if (!handle || handle instanceof TcpHandle) return real(...args);
   const isLoaderPipe = !connecting && remotePort === undefined && process.isLoading();
   return fd === 1 || fd === 2 || isLoaderPipe ? runOutsideScript(() => real(...args)) : refuseRealConnection(process);
 };

@@ -1,13 +1,20 @@
 /**
  * Detects real asynchronous work that a `simulate()` test body starts through functions that are not simulated.
- * Simulated time waits for module loads and file access. Any other real work would race with it, and so fails the test.
+ *
+ * Invariant: real work never races with simulated time. Time stands still for module loads, file access and the work of
+ * native add-ons. Node's internal timers move to the simulated clock. Any other real work fails the test.
  */
-import { createHook, executionAsyncResource } from 'node:async_hooks';
+import asyncHooks, { AsyncResource, createHook, executionAsyncResource } from 'node:async_hooks';
+import timers from 'node:timers';
 import { promiseHooks } from 'node:v8';
+import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { unsupportedError } from '../../app/js/unsupportedError.ts';
 import { callSites, withFrames } from '../callSites.ts';
-import { currentProcess } from '../context.ts';
+import { currentProcess, runOutsideScript } from '../context.ts';
+import type { EventLoop } from '../eventLoop.ts';
+import type { ScriptProcess } from '../scriptProcess.ts';
 import { divert, watchImport } from './imports.ts';
+import { adoptTimeout } from './nodeTimeouts.ts';
 
 const FRAMES_MAX = 30;
 const NEVER = new Promise(() => {});
@@ -15,57 +22,116 @@ const NEVER = new Promise(() => {});
 const FILE_REQUEST = /^(?:FSREQ|FILEHANDLECLOSEREQ)/;
 const TIMER = /^(?:Timeout|Immediate)$/;
 const HANDLE = /^(?:WORKER|FSEVENTWRAP|STATWATCHER)$/;
-/**
- * Matches the async resource types of thread pool jobs. Synchronous calls create these resources too, so a job fails
- * the test only when it calls back.
- */
-const JOB = /^(?:ZLIB|[A-Z\d]+REQUEST)$/;
+/** Matches the async resource types of the jobs of `crypto`. Its synchronous calls create these resources too. */
+const JOB = /^(?!HTTP)[A-Z\d]+REQUEST$/;
+/** The resource types of Node.js itself. Any other native resource belongs to an add-on, which has named its type. */
+const NODE_TYPES = new Set([...Object.keys(Reflect.get(asyncHooks, 'asyncWrapProviders')), 'TickObject', 'Microtask']);
+/** Matches the files that lie between a caller and the timer that it creates. */
+const TIMER_FILE = /^node:(?:internal\/)?(?:async_hooks|timers)|^$/;
 
 /** The action to run when each asynchronous resource calls back. */
 const completions = new WeakMap<object, () => unknown>();
+/** The promises that were created while a module loaded. Its loader may settle them at any time. */
+const loaderPromises = new WeakSet<object>();
 
-/** Returns the error for real asynchronous work. It names the Node.js function and carries the caller's stack. */
-const refusal = (type: string, sites: readonly NodeJS.CallSite[]): Error => {
-  const caller = sites.findIndex((site) => !(site.getFileName() ?? 'node:').startsWith('node:'));
-  const call = type === 'ZLIB' ? 'zlib' : (sites[caller - 1]?.getFunctionName() ?? type);
-  const error = TIMER.test(type)
-    ? unsupportedError(
-        call,
-        'a real timer, which the caller has kept from before the simulation',
-        "import 'faultline/test' before that library, and use sim.until() in place of vi.waitFor() and expect.poll()",
-      )
-    : unsupportedError(
-        call,
-        'real asynchronous work',
-        'use its synchronous form, mock it, or call it before simulate()',
-      );
-  return withFrames(
-    error,
-    sites.slice(caller).map((site) => `    at ${String(site)}`),
+const fileOf = (site: NodeJS.CallSite): string => site.getFileName() ?? '';
+
+/** Returns an error that names the function of Node.js, or else `name`, and that carries the caller's stack. */
+const refusal = (name: string, sites: readonly NodeJS.CallSite[], what: string, wayOut: string): Error => {
+  const caller = sites.findIndex((site) => !/^node:|^$/.test(fileOf(site)));
+  const call = NODE_TYPES.has(name) || TIMER.test(name) ? (sites[caller - 1]?.getFunctionName() ?? name) : name;
+  const frames = sites.slice(caller).map((site) => `    at ${String(site)}`);
+  return withFrames(unsupportedError(call, what, wayOut), frames);
+};
+
+const workRefusal = (type: string, sites: readonly NodeJS.CallSite[]): Error =>
+  refusal(type, sites, 'real asynchronous work', 'use its synchronous form, mock it, or call it before simulate()');
+
+const awaitWork = (loop: EventLoop, resource: object, errorOf: () => Error): void => {
+  loop.realWork.set(resource, errorOf);
+  // An add-on may call back again, at a time that nothing waits for.
+  completions.set(resource, () => loop.realWork.delete(resource) || (loop.isAsleep && loop.fail(errorOf())));
+};
+
+/** Keeps simulated time still until the real callbacks that are due in Node's next iteration have run. */
+export const awaitNextIteration = (loop: EventLoop): void => {
+  const key = {};
+  loop.realWork.set(key, () => new ScenarioError("Node's event loop did not continue"));
+  runOutsideScript(() => timers.setImmediate(() => loop.realWork.delete(key)));
+};
+
+const onTimer = (process: ScriptProcess, type: string, resource: object, sites: readonly NodeJS.CallSite[]): void => {
+  const isNodes =
+    sites
+      .map(fileOf)
+      .find((file) => !TIMER_FILE.test(file))
+      ?.startsWith('node:') === true;
+  if (isNodes) return type === 'Timeout' ? adoptTimeout(process, resource) : awaitNextIteration(process.loop);
+  process.loop.fail(
+    refusal(
+      type,
+      sites,
+      'a real timer, which the caller has kept from before the simulation',
+      "import 'faultline/test' before that library, and use sim.until() in place of vi.waitFor() and expect.poll()",
+    ),
   );
 };
 
+/** Refuses a job of `crypto` before simulated time passes, unless it was synchronous. */
+const onJob = (loop: EventLoop, type: string, job: object, sites: readonly NodeJS.CallSite[]): void => {
+  const fail = (): void => void loop.fail(workRefusal(type, sites));
+  completions.set(job, fail);
+  if (sites.some((site) => fileOf(site) === 'node:internal/crypto/webcrypto')) fail();
+  else loop.schedule(0, () => void ('ondone' in job && fail()));
+};
+
 const onResource = (_id: number, type: string, _trigger: number, resource: object): void => {
-  const loop = type === 'PROMISE' ? undefined : currentProcess()?.loop;
-  if (loop === undefined || loop.imports.size + loop.requireDepth > 0) return;
-  if (FILE_REQUEST.test(type)) {
-    loop.fileRequests.add(resource);
-    completions.set(resource, () => loop.fileRequests.delete(resource));
-  } else if (JOB.test(type)) {
-    const sites = callSites(onResource, FRAMES_MAX);
-    completions.set(resource, () => loop.fail(refusal(type, sites)));
-  } else if (TIMER.test(type) || HANDLE.test(type)) loop.fail(refusal(type, callSites(onResource, FRAMES_MAX)));
+  const process = type === 'PROMISE' || type === 'TickObject' ? undefined : currentProcess();
+  if (process === undefined || process.loop.state === 'ended') return;
+  const { loop } = process;
+  const isAddOn = !NODE_TYPES.has(type) && !TIMER.test(type) && !(resource instanceof AsyncResource);
+  if (isAddOn ? process.isLoading() : loop.imports.size + loop.requireDepth > 0) return;
+  if (FILE_REQUEST.test(type))
+    return awaitWork(loop, resource, () => new ScenarioError('a file access did not finish'));
+  if (!isAddOn && !TIMER.test(type) && !JOB.test(type) && !HANDLE.test(type)) return;
+  const sites = callSites(onResource, FRAMES_MAX);
+  if (isAddOn)
+    awaitWork(loop, resource, () =>
+      refusal(
+        type,
+        sites,
+        'native add-ons that keep working in the background',
+        'mock it, or use up(), which has real ports',
+      ),
+    );
+  else if (TIMER.test(type)) onTimer(process, type, resource, sites);
+  else if (JOB.test(type)) onJob(loop, type, resource, sites);
+  else loop.fail(workRefusal(type, sites));
+};
+
+const onCallback = (): void => {
+  const resource = executionAsyncResource();
+  completions.get(resource)?.();
+  const loop = currentProcess()?.loop;
+  if (loop?.isAsleep === true && loop.state === 'running' && 'then' in resource && !loaderPromises.has(resource))
+    loop.fail(
+      new ScenarioError(
+        'the body awaited a promise that real work has settled, such as another thread or a call from before the body. Simulated time does not wait for that; await it before simulate(), or mock it',
+      ),
+    );
 };
 
 const onPromise = (promise: Promise<unknown>, parent: Promise<unknown> | undefined): void => {
   const process = currentProcess();
   if (process === undefined || process.loop.state === 'ended') return;
+  const { loop } = process;
+  if (loop.imports.size + loop.requireDepth > 0) loaderPromises.add(promise);
   // An endless promise loop cannot be stopped by throwing from this hook, so make its next promise never settle.
-  if (process.loop.countStep() !== null) divert(promise, NEVER);
+  if (loop.countStep() !== null) divert(promise, NEVER);
   else if (parent === undefined) watchImport(process, promise, onPromise);
 };
 
-const resourceHook = createHook({ init: onResource, before: () => void completions.get(executionAsyncResource())?.() });
+const resourceHook = createHook({ init: onResource, before: onCallback });
 let stopPromiseHook: (() => void) | null = null;
 let scripts = 0;
 

@@ -7,7 +7,7 @@
  */
 import { runInThisContext } from 'node:vm';
 import { assert } from '../../../../engine/core/errors.ts';
-import { currentProcess } from '../context.ts';
+import { currentProcess, runOutsideScript } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 
 /** The real `process` object. Jest gives a test a copy, on which Node.js emits no events. */
@@ -55,15 +55,14 @@ interface Replaced extends AnyFunction {
 export const sourceOf = (call: unknown): string =>
   String((call as Replaced | undefined)?.[REPLACEMENT]?.original ?? call);
 
-/** Replaces `owner[name]` with a proxy, unless the function is missing or the test has mocked it. */
-export const replace = (owner: object, name: string, traps: ProxyHandler<AnyFunction>): void => {
-  const current = Reflect.get(owner, name) as Replaced | undefined;
-  if (typeof current !== 'function' || current._isMockFunction === true) return;
+/** Returns the proxy that stands for `current` as `owner[name]`. */
+const proxyFor = (current: Replaced, owner: object, name: string, traps: ProxyHandler<AnyFunction>): AnyFunction => {
   const earlier = current[REPLACEMENT];
   if (earlier?.proxy === current && earlier.owner === owner && earlier.name === name) {
     assert(earlier.installation !== installation, `${name} is intercepted twice`);
     earlier.installation = installation;
-    return void Object.assign(earlier.handler, traps);
+    Object.assign(earlier.handler, traps);
+    return current;
   }
   const handler: ProxyHandler<AnyFunction> = {
     ...traps,
@@ -71,24 +70,38 @@ export const replace = (owner: object, name: string, traps: ProxyHandler<AnyFunc
   };
   const proxy: AnyFunction = new Proxy(current, handler);
   const replacement: Replacement = { proxy, original: current, handler, owner, name, installation };
-  Reflect.set(owner, name, proxy);
+  return proxy;
 };
 
+/** Replaces `owner[name]` with a proxy, unless the function is missing or the test has mocked it. */
+export const replace = (owner: object, name: string, traps: ProxyHandler<AnyFunction>): void => {
+  const current = Reflect.get(owner, name) as Replaced | undefined;
+  if (typeof current !== 'function' || current._isMockFunction === true) return;
+  const proxy = proxyFor(current, owner, name, traps);
+  if (proxy !== current) Reflect.set(owner, name, proxy);
+};
+
+type InScript = (process: ScriptProcess, call: InterceptedCall) => unknown;
+type Elsewhere = (call: InterceptedCall) => unknown;
+
+const trapsOf = (inScript: InScript, elsewhere?: Elsewhere): ProxyHandler<AnyFunction> => ({
+  apply: (original, self: unknown, args: readonly unknown[]) => {
+    const process = currentProcess();
+    if (process === undefined && elsewhere === undefined) return Reflect.apply(original, self, args);
+    const call: InterceptedCall = { self, args, real: (...others) => Reflect.apply(original, self, others) };
+    return process === undefined ? elsewhere?.(call) : inScript(process, call);
+  },
+});
+
 /** Redirects calls of `owner[name]` to `inScript` inside a script, and to `elsewhere`, if given, outside it. */
-export const intercept = (
-  owner: object,
-  name: string,
-  inScript: (process: ScriptProcess, call: InterceptedCall) => unknown,
-  elsewhere?: (call: InterceptedCall) => unknown,
-): void =>
-  replace(owner, name, {
-    apply: (original, self: unknown, args: readonly unknown[]) => {
-      const process = currentProcess();
-      if (process === undefined && elsewhere === undefined) return Reflect.apply(original, self, args);
-      const call: InterceptedCall = { self, args, real: (...others) => Reflect.apply(original, self, others) };
-      return process === undefined ? elsewhere?.(call) : inScript(process, call);
-    },
-  });
+export const intercept = (owner: object, name: string, inScript: InScript, elsewhere?: Elsewhere): void =>
+  replace(owner, name, trapsOf(inScript, elsewhere));
+
+/** Redirects a script's reads of a property that `owner` defines with a getter. */
+export const interceptGetter = (owner: object, name: string, inScript: InScript): void => {
+  const get = Object.getOwnPropertyDescriptor(owner, name)?.get;
+  if (get !== undefined) Object.defineProperty(owner, name, { get: proxyFor(get, owner, name, trapsOf(inScript)) });
+};
 
 /** Redirects a script's calls of the named functions to their counterparts in a simulated module. */
 export const redirect = (
@@ -99,5 +112,16 @@ export const redirect = (
   for (const name of names) intercept(owner, name, (process, { args }) => invoke(moduleOf(process), name, args));
 };
 
+/**
+ * Makes a function fail the test if the test body calls it. The call is allowed while a module loads, because a module
+ * loader may compile in a child process and write a cache.
+ */
+export const refuse = (owner: object, name: string, ...refusal: Parameters<ScriptProcess['refuse']>): void =>
+  intercept(owner, name, (script, { args, real }) =>
+    script.loop.imports.size + script.loop.requireDepth > 0
+      ? runOutsideScript(() => real(...args))
+      : script.refuse(...refusal),
+  );
+
 export const invoke = (module: object, name: string, args: readonly unknown[]): unknown =>
-  (Reflect.get(module, name) as AnyFunction)(...args);
+  Reflect.apply(Reflect.get(module, name) as AnyFunction, module, args);

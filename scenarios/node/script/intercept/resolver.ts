@@ -1,21 +1,20 @@
 /**
  * Redirects the DNS lookups of a script (a `simulate()` test body) to the simulation. A library may keep a `node:dns`
  * function from before Faultline was loaded, as ioredis does with `lookup`. Lookups are therefore also intercepted in
- * Node's internal `cares_wrap` binding, which all these functions use.
+ * Node's internal `cares_wrap` binding, which all these functions use. Node's permission model denies access to that
+ * binding, and a lookup through a kept function is then refused.
  *
  * Invariant: a script never queries a real resolver, and other code never sends a simulated name to a real resolver.
  */
 import dns from 'node:dns';
 import { isIP } from 'node:net';
 import { promisify } from 'node:util';
+import { runInThisContext } from 'node:vm';
 import { utf8 } from '../../../../engine/index.ts';
-import { dnsOf, withOneResult } from '../../app/js/appNet.ts';
+import { LOOKUP_ERRNOS, dnsOf, withOneResult } from '../../app/js/appNet.ts';
 import { currentProcess } from '../context.ts';
-import { type AnyFunction, type InterceptedCall, intercept, realProcess } from './replace.ts';
+import { type AnyFunction, type InterceptedCall, intercept, invoke, realProcess } from './replace.ts';
 import { isSimulatedAddress, onlySimulated } from './simulatedAddresses.ts';
-
-/** libuv's code for an unknown name, which Node.js reports as ENOTFOUND. */
-const EAI_NONAME = -3008;
 
 interface Request {
   /** The caller's callback. Absent in requests from `dns.promises`. */
@@ -23,23 +22,68 @@ interface Request {
   oncomplete(status: number, addresses: readonly string[]): void;
 }
 
-const CALLS = {
-  GetAddrInfoReqWrap: 'dns.promises.lookup',
-  GetNameInfoReqWrap: 'dns.lookupService',
-  QueryReqWrap: 'dns.resolve',
+/** Returns the binding without a deprecation warning, or null if Node.js denies it. */
+const loadBinding = (): object | null => {
+  const { noDeprecation } = realProcess;
+  Reflect.set(realProcess, 'noDeprecation', true);
+  try {
+    return invoke(realProcess, 'binding', ['cares_wrap']) as object;
+  } catch {
+    return null;
+  } finally {
+    Reflect.set(realProcess, 'noDeprecation', noDeprecation);
+  }
 };
 
-const binding = (realProcess as unknown as { binding(name: string): object }).binding('cares_wrap');
+const binding = loadBinding();
+
+/** The prototypes of Node's requests by the name of their call, shared by all copies of this module in the process. */
+const PROTOTYPES = Symbol.for('faultline.dnsRequests');
+
+/** Returns the prototype of the request that `start` creates. It stops that request when its `hostname` is set. */
+const requestPrototypeOf = (start: () => unknown): object => {
+  const root = runInThisContext('Object.prototype') as object;
+  let prototype = {};
+  // oxlint-disable-next-line no-extend-native
+  Object.defineProperty(root, 'hostname', {
+    configurable: true,
+    set(this: object) {
+      prototype = Object.getPrototypeOf(this) as object;
+      throw new Error('stopped');
+    },
+  });
+  try {
+    start();
+  } catch {
+    // The request has been stopped.
+  }
+  Reflect.deleteProperty(root, 'hostname');
+  return prototype;
+};
+
+const ignore = (): void => {};
+
+const requestPrototypes = (): Readonly<Record<string, object>> => {
+  const known = dns as { [PROTOTYPES]?: Readonly<Record<string, object>> };
+  const prototypeOf = (type: string, start: () => unknown): object =>
+    binding === null ? requestPrototypeOf(start) : (Reflect.get(binding, type) as { prototype: object }).prototype;
+  return (known[PROTOTYPES] ??= {
+    'dns.lookup': prototypeOf('GetAddrInfoReqWrap', () => dns.lookup('localhost', ignore)),
+    'dns.lookupService': prototypeOf('GetNameInfoReqWrap', () => dns.lookupService('127.0.0.1', 0, ignore)),
+    'dns.resolve': prototypeOf('QueryReqWrap', () => dns.resolve4('localhost', ignore)),
+  });
+};
 
 /** Guards DNS requests with a setter for `hostname`, which Node.js sets on each request before sending it. */
-const guardRequests = (type: string, call: string): void => {
-  const isLookup = call === CALLS.GetAddrInfoReqWrap;
-  Object.defineProperty((Reflect.get(binding, type) as { prototype: object }).prototype, 'hostname', {
+const guardRequests = (name: string, prototype: object): void => {
+  const isLookup = name === 'dns.lookup';
+  Object.defineProperty(prototype, 'hostname', {
     configurable: true,
     set(this: Request, value: string) {
       Object.defineProperty(this, 'hostname', { value, writable: true, enumerable: true, configurable: true });
       // A lookup with a callback continues to `getaddrinfo`, which is intercepted separately.
-      if (isLookup && this.callback !== undefined) return;
+      if (isLookup && this.callback !== undefined && binding !== null) return;
+      const call = isLookup && this.callback === undefined ? 'dns.promises.lookup' : name;
       const wayOut = isLookup
         ? "import 'faultline/test' before the library that calls it"
         : 'use dns.lookup, or mock it';
@@ -56,13 +100,17 @@ const lookUpUnlessSimulated = ({ args, real }: InterceptedCall, host: string, do
     : real(...args);
 
 export const interceptResolver = (): void => {
-  for (const [type, call] of Object.entries(CALLS)) guardRequests(type, call);
+  for (const [name, prototype] of Object.entries(requestPrototypes())) guardRequests(name, prototype);
   intercept(
-    binding,
+    binding ?? {},
     'getaddrinfo',
-    ({ host }, { args: [request, name] }) =>
-      host.resolve(utf8(String(name)), (addresses) =>
-        (request as Request).oncomplete(addresses.length === 0 ? EAI_NONAME : 0, [...addresses]),
+    ({ host, realm }, { args: [request, name] }) =>
+      host.resolve(
+        utf8(String(name)),
+        realm.inContext((addresses, isUnanswered) => {
+          const status = addresses.length > 0 ? 0 : LOOKUP_ERRNOS[isUnanswered === true ? 'EAI_AGAIN' : 'ENOTFOUND'];
+          (request as Request).oncomplete(status, [...addresses]);
+        }),
       ),
     (call) => lookUpUnlessSimulated(call, String(call.args[1]), (call.args[0] as Request).callback),
   );

@@ -1,16 +1,14 @@
-/** Intercepts the randomness, file access, output and uncaught errors of a script (a `simulate()` test body). */
+/** Intercepts the randomness, side effects, output and uncaught errors of a script (a `simulate()` test body). */
 import childProcess from 'node:child_process';
 import crypto from 'node:crypto';
 import fs from 'node:fs';
-import zlib from 'node:zlib';
-import { callBackOnTick } from '../../app/js/callBackOnTick.ts';
-import { randomFraction, zlibOf } from '../../app/js/appCrypto.ts';
+import { randomFraction } from '../../app/js/appCrypto.ts';
 import { runOutsideScript } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
-import { type AnyFunction, type InterceptedCall, intercept, invoke, realProcess, redirect } from './replace.ts';
+import { type AnyFunction, type InterceptedCall, intercept, invoke, realProcess, redirect, refuse } from './replace.ts';
 
 const CRYPTO = ['randomBytes', 'randomInt', 'randomFill', 'randomFillSync', 'randomUUID', 'pbkdf2', 'scrypt', 'hkdf'];
-const READS = ['readFile', 'readdir', 'readlink', 'stat', 'lstat', 'access'];
+const UUID_TIME_DIGITS = 12;
 const WRITES = ['writeFile', 'appendFile', 'copyFile', 'rename', 'mkdir', 'mkdtemp', 'rm', 'unlink'];
 const CONSOLE = [
   'log',
@@ -31,44 +29,17 @@ const interceptRandomness = (): void => {
   intercept(Math, 'random', ({ host }) => randomFraction(host));
   redirect(crypto, CRYPTO, (script) => script.crypto);
   redirect(crypto.webcrypto, ['getRandomValues', 'randomUUID'], (script) => script.crypto);
-};
-
-/** Makes thread pool operations run synchronously, so that they complete in the order of the calls. */
-const interceptThreadPool = (): void => {
-  const compressors = Object.keys(zlib).filter((name) => `${name}Sync` in zlib);
-  redirect(zlib, compressors, ({ realm }) => zlibOf(realm));
-  for (const name of READS) {
-    const read = (args: readonly unknown[]): unknown => invoke(fs, `${name}Sync`, args);
-    intercept(fs, name, ({ realm }, { args }) => callBackOnTick(realm, args, () => read(args.slice(0, -1))));
-    intercept(fs.promises, name, async (_, { args: [file, ...rest] }) =>
-      read([(file as Partial<fs.promises.FileHandle> | undefined)?.fd ?? file, ...rest]),
-    );
-  }
-  intercept(fs, 'open', ({ realm }, { args }) =>
-    callBackOnTick(realm, args, () => invoke(fs, 'openSync', args.slice(0, -1))),
-  );
-  // Streams call `fs.read` with all six arguments.
-  intercept(fs, 'read', ({ realm }, { args, real }) => {
-    const [, buffer, , , , done] = args;
-    if (typeof done !== 'function') return real(...args);
-    const withBuffer = (error: unknown, count: unknown): unknown => done(error, count, buffer);
-    return callBackOnTick(realm, [withBuffer], () => invoke(fs, 'readSync', args.slice(0, -1)));
+  // Node.js's own functions check the arguments of these two.
+  intercept(crypto, 'generateKeySync', (script, { args, real }) => {
+    const { symmetricKeySize } = real(...args) as crypto.KeyObject;
+    return crypto.createSecretKey(invoke(script.crypto, 'randomBytes', [symmetricKeySize]) as Buffer);
   });
-  intercept(fs, 'close', ({ realm }, { args: [file, done = () => {}] }) =>
-    callBackOnTick(realm, [done], () => fs.closeSync(file as number)),
-  );
+  intercept(crypto, 'randomUUIDv7', (script, { args, real }) => {
+    real(...args);
+    const time = Date.now().toString(16).padStart(UUID_TIME_DIGITS, '0');
+    return String(invoke(script.crypto, 'randomUUID', [])).replace(/^\w+-\w+-4/, `${time.replace(/.{4}$/, '-$&')}-7`);
+  });
 };
-
-/**
- * Makes a function fail the test if the test body calls it. The call is allowed while a module loads, because a module
- * loader may compile in a child process and write a cache.
- */
-const refuse = (owner: object, name: string, ...refusal: Parameters<ScriptProcess['refuse']>): void =>
-  intercept(owner, name, (script, { args, real }) =>
-    script.loop.imports.size + script.loop.requireDepth > 0
-      ? runOutsideScript(() => real(...args))
-      : script.refuse(...refusal),
-  );
 
 const refuseSideEffects = (): void => {
   for (const owner of [fs, fs.promises])
@@ -113,7 +84,6 @@ const interceptUncaughtErrors = (): void => {
 
 export const interceptSystem = (): void => {
   interceptRandomness();
-  interceptThreadPool();
   refuseSideEffects();
   interceptOutput();
   interceptUncaughtErrors();

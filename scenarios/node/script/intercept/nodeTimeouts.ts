@@ -1,0 +1,47 @@
+/**
+ * Moves the timers that Node.js sets internally, such as that of `socket.setTimeout`, to a script's simulated clock.
+ * They do not use the global `setTimeout`, so they are taken over when an async hook reports them.
+ */
+import type { AppTimer } from '../../app/js/appTimers.ts';
+import type { EventLoop } from '../eventLoop.ts';
+import type { ScriptProcess } from '../scriptProcess.ts';
+
+/** The longest delay of a real timer, 24 days. */
+const NEVER_MS = 2 ** 31 - 1;
+
+/** Node's `Timeout`. Clearing it sets `_destroyed`. */
+interface Timeout extends NodeJS.Timeout {
+  _idleTimeout: number;
+  readonly _destroyed: boolean;
+  readonly _repeat: number | null;
+  readonly _timerArgs?: readonly unknown[];
+  _onTimeout(...args: readonly unknown[]): void;
+}
+
+const adopted = new WeakMap<EventLoop, Map<Timeout, AppTimer>>();
+
+/** Returns the timers that a run has adopted. The real ones are cleared when it ends, since they would hold its memory. */
+const timersOf = (loop: EventLoop): Map<Timeout, AppTimer> => {
+  const known = adopted.get(loop);
+  if (known !== undefined) return known;
+  const timers = new Map<Timeout, AppTimer>();
+  adopted.set(loop, timers);
+  loop.cleanups.push(() => timers.forEach((_, timeout) => timeout.close()));
+  return timers;
+};
+
+export const adoptTimeout = (process: ScriptProcess, resource: object): void => {
+  const timeout = resource as Timeout;
+  const timers = timersOf(process.loop);
+  const fire = (): void => (timeout._destroyed ? timer.stop() : timeout._onTimeout(...(timeout._timerArgs ?? [])));
+  const timer = process.timers.set(timeout._idleTimeout, fire, timeout._repeat !== null);
+  // Node.js reuses the object of a timer that has been cleared.
+  timers.get(timeout)?.stop();
+  timers.set(timeout, timer);
+  timeout._idleTimeout = NEVER_MS;
+  (Object.getPrototypeOf(timeout) as Timeout).refresh.call(timeout.unref());
+  timeout.refresh = () => {
+    timer.refresh();
+    return timeout;
+  };
+};

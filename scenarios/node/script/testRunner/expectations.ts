@@ -1,0 +1,102 @@
+/**
+ * What `expect` of Vitest or Jest keeps for a test: its counts of assertions and snapshots, and the failures that it
+ * does not throw, such as those of `expect.soft` and of Jest's snapshots.
+ *
+ * Invariant: only what changed during a run is undone, so tests that run concurrently keep their counts.
+ */
+
+export interface ExpectState {
+  assertionCalls: number;
+  readonly expectedAssertionsNumber?: number | null;
+  readonly isExpectingAssertionsError?: Error | null;
+  readonly suppressedErrors?: unknown[];
+  readonly snapshotState?: { readonly _counters?: Map<string, number>; readonly _inlineSnapshots?: unknown[] };
+}
+
+/** A file, suite or test of Vitest. */
+interface Task {
+  readonly file?: Task;
+  readonly tasks?: readonly Task[];
+  readonly concurrent?: boolean;
+  readonly result?: { state: string; errors?: unknown[] };
+  /** `_local` is set if the test has used the `expect` of its context. */
+  readonly context?: { readonly _local?: boolean; readonly expect: { getState(): ExpectState } };
+}
+
+/** What one run did with `expect`. */
+export interface Expectations {
+  /** The failures that were recorded without being thrown. */
+  readonly failures: readonly unknown[];
+  /** The number of assertions that the run made with each `expect`. */
+  readonly assertions: ReadonlyMap<ExpectState, number>;
+  /** Takes the run's assertions and snapshots out of the counts. */
+  undo(): void;
+}
+
+const testsIn = (task: Task): readonly Task[] => task.tasks?.flatMap(testsIn) ?? [task];
+
+/** Returns the tests of Vitest that may have called `simulate`. Only concurrent tests make it more than one. */
+const runningTests = (): readonly Task[] => {
+  const current = (Reflect.get(globalThis, '__vitest_worker__') as { current?: Task } | undefined)?.current;
+  if (current === undefined) return [];
+  if (current.tasks === undefined && current.concurrent !== true) return [current];
+  return testsIn(current.file ?? current).filter(({ result }) => result?.state === 'run');
+};
+
+const statesOf = (tests: readonly Task[]): readonly ExpectState[] => {
+  // Vitest defines Jest's global too.
+  const global = Reflect.get(globalThis, Symbol.for('$$jest-matchers-object')) as { state?: ExpectState } | undefined;
+  const local = tests.flatMap(({ context }) => (context?._local === true ? [context.expect.getState()] : []));
+  return [...(global?.state === undefined ? [] : [global.state]), ...local];
+};
+
+const watchSnapshots = ({ snapshotState = {} }: Partial<ExpectState>): (() => () => void) => {
+  const [counts, inline] = [new Map(snapshotState._counters), new Set(snapshotState._inlineSnapshots)];
+  return () => {
+    const { _counters: counters = counts, _inlineSnapshots: all = [] } = snapshotState;
+    const added = [...counters].map(([name, count]) => [name, count - (counts.get(name) ?? 0)] as const);
+    const written = new Set(all.filter((snapshot) => !inline.has(snapshot)));
+    return () => {
+      for (const [name, count] of added) counters.set(name, (counters.get(name) ?? count) - count);
+      Object.assign(snapshotState, {
+        _inlineSnapshots: snapshotState._inlineSnapshots?.filter((one) => !written.has(one)),
+      });
+    };
+  };
+};
+
+/** Returns the new failures of a test of Vitest. They are taken from it, unless it may be another than the script's. */
+const watchSoftFailures = ({ result }: Task, isOwn: boolean): (() => readonly unknown[]) => {
+  const [state = 'run', count] = [result?.state, result?.errors?.length ?? 0];
+  return () => {
+    if (result?.errors === undefined || !isOwn) return result?.errors?.slice(count) ?? [];
+    result.state = state;
+    const failures = result.errors.splice(count);
+    if (count === 0) delete result.errors;
+    return failures;
+  };
+};
+
+/** Call this before a run, and the function that it returns after the run. */
+export const watchExpectations = (): (() => Expectations) => {
+  const tests = runningTests();
+  const before = new Map(statesOf(tests).map((state) => [state, state.assertionCalls]));
+  const [global] = before.keys();
+  const suppressed = global?.suppressedErrors?.length ?? 0;
+  const softFailures = tests.map((test) => watchSoftFailures(test, tests.length === 1));
+  const snapshots = watchSnapshots(global ?? {});
+  return () => {
+    const assertions = new Map(
+      statesOf(tests).map((state) => [state, state.assertionCalls - (before.get(state) ?? 0)]),
+    );
+    const undoSnapshots = snapshots();
+    return {
+      failures: [...softFailures.flatMap((take) => take()), ...(global?.suppressedErrors?.splice(suppressed) ?? [])],
+      assertions,
+      undo: () => {
+        for (const [state, count] of assertions) state.assertionCalls -= count;
+        undoSnapshots();
+      },
+    };
+  };
+};

@@ -1,0 +1,84 @@
+/** Triggers each refusal of `simulate` from a body that catches the error. The test must fail with it all the same. */
+const assert = require('node:assert');
+const childProcess = require('node:child_process');
+const crypto = require('node:crypto');
+const dgram = require('node:dgram');
+const dns = require('node:dns');
+const fs = require('node:fs');
+const http = require('node:http');
+const https = require('node:https');
+const net = require('node:net');
+const { tmpdir } = require('node:os');
+const { join } = require('node:path');
+const tls = require('node:tls');
+const { Worker } = require('node:worker_threads');
+const zlib = require('node:zlib');
+const { simulate } = require('faultline/test');
+
+const ABSENT = join(tmpdir(), 'faultline-absent', 'file');
+const ignore = () => {};
+const run = (body, options) => simulate({ deployment: 'standalone', saveTo: null, ...options }, body);
+
+/** Returns the function from before Faultline replaced it, as a library that was loaded earlier holds it. */
+const original = (call) => {
+  const replacement = call[Symbol.for('faultline.replacement')];
+  return replacement === undefined ? call : original(replacement.original);
+};
+
+/** Each row has the message, the body, and optionally a function that prepares the body's argument outside it. */
+const REFUSALS = [
+  [/^fetch: .*mock it/, () => fetch('http://127.0.0.1:1/')],
+  [/^http.get: .*mock it/, () => http.get('http://127.0.0.1:1/')],
+  [/^https.request: .*mock it/, () => https.request('https://127.0.0.1:1/')],
+  [/^net.connect: nothing is simulated at 127.0.0.1:1; mock/, () => net.connect(1, '127.0.0.1')],
+  [/connects to absent:6379, but the deployment has no such host/, () => net.connect(6379, 'absent')],
+  [/^net.connect: .*Unix sockets such as .*absent.*needs up\(\)/, () => net.connect(ABSENT)],
+  [/^tls.connect: .*real TLS/, () => original(tls.connect)(6379, 'n1')],
+  [/^tls.connect: .*existing socket/, () => tls.connect({ socket: net.connect(6379, 'n1') })],
+  [/^server.listen: /, () => net.createServer().listen(0, '127.0.0.1')],
+  [/^dgram.send: .*UDP/, () => dgram.createSocket('udp4').send('x', 1, '127.0.0.1')],
+  [/^dns.resolve: .*mock it/, () => dns.promises.resolve4('n1')],
+  [/^dns.lookupService: .*mock it/, () => dns.lookupService('127.0.0.1', 1, ignore)],
+  [/^dns.promises.lookup: .*before the library/, () => original(dns.promises.lookup)('localhost')],
+  [/^setTimeout: .*before that library/, () => original(setTimeout)(ignore, 1)],
+  [/^child_process.spawn: .*use up/, () => childProcess.spawn(process.execPath, ['--version'])],
+  [/^child_process.execFileSync: /, () => childProcess.execFileSync(process.execPath, ['--version'])],
+  [/^fs.writeFile: .*writeFileSync/, () => fs.promises.writeFile(ABSENT, '')],
+  [/^fs.mkdir: .*mkdirSync/, () => fs.mkdir(ABSENT, ignore)],
+  [/^watch: .*real asynchronous work/, () => fs.watch(__filename).close()],
+  [/^process.exit: /, () => process.exit(0)],
+  [/^digest: .*synchronous form/, () => crypto.subtle.digest('SHA-1', new Uint8Array())],
+  [/^generateKeyPair: .*synchronous form/, () => crypto.generateKeyPair('ed25519', ignore)],
+  [/^zlib: .*synchronous form/, () => zlib.createGzip().end('x').toArray()],
+  [/^Atomics.waitAsync: .*threads/, () => Atomics.waitAsync(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1)],
+  [/^Worker: .*real asynchronous work/, () => new Worker('', { eval: true }).unref()],
+  [/^worker.postMessage: .*threads/, (worker) => worker.postMessage(1), () => new Worker('', { eval: true })],
+  [/^the body awaited a promise that real work has settled/, ({ settled }) => settled(), settledOutside],
+];
+
+/** Returns a function whose promise is settled by a callback from outside the body. */
+function settledOutside() {
+  const waiting = [];
+  const poll = (count) => {
+    for (const resolve of waiting.splice(0)) resolve();
+    if (count > 0) setImmediate(poll, count - 1).unref();
+  };
+  poll(1000);
+  return { settled: () => new Promise((resolve) => waiting.push(resolve)) };
+}
+
+module.exports = async () => {
+  for (const [message, call, prepare] of REFUSALS) {
+    const prepared = prepare?.();
+    const body = async (sim) => {
+      await (async () => call(prepared))().catch(ignore);
+      await sim.sleep(10);
+    };
+    await assert.rejects(run(body), { message }, String(message));
+  }
+  await run(async () => {
+    await assert.rejects(run(ignore), /cannot be called inside the body of another/);
+    process.stdout.write('printed by the body\n');
+    await new Promise((resolve) => process.stderr.write('reported by the body\n', resolve));
+  });
+};
