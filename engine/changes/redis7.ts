@@ -12,6 +12,7 @@ export type Redis7Change =
   | 'hasRedis7Commands'
   | 'keepsHistoryInTransfer'
   | 'keepsLimitAboveBacklog'
+  | 'keepsScriptErrorCodes'
   | 'knowsHostnames'
   | 'noticesReboots'
   | 'protectsWhenBound'
@@ -71,6 +72,12 @@ export const REDIS_7_CHANGES: Readonly<Record<Redis7Change, Change>> = {
     source: 'checkClientOutputBufferLimits',
     noticed:
       'The hard output buffer limit of replicas is at least repl-backlog-size. Previously a lower limit applied as configured.',
+  },
+  keepsScriptErrorCodes: {
+    since: '7.0',
+    source: 'luaCallFunction',
+    noticed:
+      'A failed script replies with the code of its error, such as READONLY, and redis.error_reply adds ERR to a single word. Previously every failure began with `ERR Error running script`, errors were raised as text, and redis.error_reply changed nothing.',
   },
   knowsHostnames: {
     since: '7.0',

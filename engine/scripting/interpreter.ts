@@ -6,7 +6,7 @@
  * library settings.
  * Source: scriptingInit in eval.c and script_lua.c of Redis 7.0, for behaviour.
  */
-import type { LuaState } from 'fengari/src/luaTypes.js';
+import type { LuaFunction, LuaState } from 'fengari/src/luaTypes.js';
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { type Reply, error } from '../protocol/reply.ts';
 import { pushBitLibrary } from './bitLibrary.ts';
@@ -17,13 +17,15 @@ import { type SliceState, openCoroutines } from './luaCoroutines.ts';
 import { openLibraries } from './luaLibraries.ts';
 import { lua } from './luaModules.ts';
 import { applyLua51Patches, makeReadOnly, withWritableTable } from './lua51Patches.ts';
-import { pushText, raise, raisePlain, setText, tableAt, textAt } from './luaStack.ts';
+import { pushText, raise, raisePlain, setFunctions, setText, tableAt, textAt } from './luaStack.ts';
 import { fromLua, toLua } from './luaText.ts';
 import { pushMessagePackLibrary } from './messagePack.ts';
 import type { Random48 } from './random48.ts';
 import { type ScriptSession, pushRedisLibrary, setGlobal } from './redisLibrary.ts';
 import { CountedError, type ScriptServices } from './scriptEngine.ts';
 import { pushStructLibrary } from './structLibrary.ts';
+import { textErrorOf, textErrorReply } from './textErrors.ts';
+import { withoutFinalBreaks } from './luaReplies.ts';
 
 /** The number of instructions between calls of the hook that accounts for a script's time. */
 const TICK = 1000;
@@ -60,6 +62,8 @@ export interface ScriptFailure {
 export class Interpreter {
   readonly state: LuaState;
   readonly session: ScriptSession = { protocol: 2 };
+  /** Whether errors are tables with an error code, as from Redis 7.0 on. Otherwise they are plain text. */
+  readonly hasErrorTables: boolean;
   private readonly services: ScriptServices;
   private readonly slices: SliceState = { isEnding: false, unbroken: 0, scripts: new WeakSet(), running: [] };
   /** The source location at which the last time slice ended. */
@@ -83,10 +87,11 @@ export class Interpreter {
       cost: (instructions) => given.cost(instructions),
     };
     this.services = services;
+    this.hasErrorTables = given.version.behaviour.keepsScriptErrorCodes;
     const L = lua.lua_newstate();
     this.state = L;
     L.l_G.account = new LuaAccount(this.slices.running, (state, steps) => this.chargeSteps(state, steps));
-    openBase(L);
+    openBase(L, this.hasErrorTables);
     lua.lua_pop(L, 1);
     openLibraries(L, random);
     openCoroutines(L, this.slices);
@@ -157,25 +162,32 @@ export class Interpreter {
     const L = this.state;
     lua.lua_pushglobaltable(L);
     const globals = tableAt(L, -1);
+    pushText(L, name);
     push(L);
-    withWritableTable(globals, () => lua.lua_setfield(L, -2, toLua(name)));
+    withWritableTable(globals, () => lua.lua_rawset(L, -3));
     lua.lua_pop(L, 1);
   }
 
+  /** Returns the error reply for a failed script, with the message, the script's name and the source location. */
+  failureReply(failure: ScriptFailure, name: Bytes): Reply {
+    if (!this.hasErrorTables) return error(withoutFinalBreaks(textErrorReply(failure, name)).replace(/[\r\n]/g, ' '));
+    const { message, source, line, isCounted } = failure;
+    const text = message.replace(/[\r\n]/g, ' ');
+    const where = line > 0 && source !== '' ? ` script: ${name}, on ${source}:${line}.` : '';
+    return isCounted ? new CountedError(text + where) : error(text + where);
+  }
+
   private failureOf(thread: LuaState): ScriptFailure {
-    const { source, line } = this.sourceLocation(thread);
+    const where = this.sourceLocation(thread);
     const L = this.state;
     // Move the error value to the main thread, because a dead thread has no spare stack space.
     const top = lua.lua_gettop(L);
     lua.lua_xmove(thread, L, 1);
-    let message = bytes(`ERR ${luaToString(L, -1)}`);
-    let isCounted = false;
-    if (lua.lua_type(L, -1) === lua.LUA_TTABLE) {
-      message = rawField(L, 'err', () => textAt(L, -1)) ?? bytes('ERR unknown error');
-      isCounted = rawField(L, 'ignore_error_stats_update', () => lua.lua_toboolean(L, -1));
-    }
+    const failure = this.hasErrorTables
+      ? { ...tableErrorOf(L), ...where }
+      : { ...textErrorOf(L, where), isCounted: false };
     lua.lua_settop(L, top);
-    return { message, source, line, isCounted };
+    return failure;
   }
 
   /** Makes the globals and libraries read-only, and makes access to an undefined global an error. */
@@ -188,7 +200,7 @@ export class Interpreter {
       makeReadOnly(tableAt(L, -1));
       lua.lua_pop(L, 1);
     }
-    guardMissing(L);
+    guardMissing(L, this.hasErrorTables ? {} : { __newindex: refuseNewGlobal });
     makeReadOnly(globals);
     lua.lua_pop(L, 1);
     // Also protect the metatable that all strings share.
@@ -256,6 +268,15 @@ const asErrorTable = (L: LuaState): number => {
   return 1;
 };
 
+/** Describes the error value on top of the stack as Redis 7.0 does. */
+const tableErrorOf = (L: LuaState): Pick<ScriptFailure, 'message' | 'isCounted'> =>
+  lua.lua_type(L, -1) === lua.LUA_TTABLE
+    ? {
+        message: rawField(L, 'err', () => textAt(L, -1)) ?? bytes('ERR unknown error'),
+        isCounted: rawField(L, 'ignore_error_stats_update', () => lua.lua_toboolean(L, -1)),
+      }
+    : { message: bytes(`ERR ${luaToString(L, -1)}`), isCounted: false };
+
 /** Reads a field of the table on top of the stack. Bypasses metatables, which could raise an error. */
 const rawField = <Value>(L: LuaState, name: string, read: () => Value): Value => {
   pushText(L, name);
@@ -265,9 +286,13 @@ const rawField = <Value>(L: LuaState, name: string, read: () => Value): Value =>
   return value;
 };
 
-/** Gives the table on top of the stack a metatable that raises an error when a missing field is read. */
-export const guardMissing = (L: LuaState): void => {
+/**
+ * Gives the table on top of the stack a metatable that raises an error when a missing field is read. `others` are
+ * further metamethods.
+ */
+export const guardMissing = (L: LuaState, others: Readonly<Record<string, LuaFunction>> = {}): void => {
   lua.lua_newtable(L);
+  setFunctions(L, others);
   lua.lua_pushcfunction(L, (state) => {
     const name = textAt(state, -1);
     return raise(
@@ -282,9 +307,6 @@ export const guardMissing = (L: LuaState): void => {
   lua.lua_setmetatable(L, -2);
 };
 
-/** Returns the error reply for a failed script, with the message, the script's name and the source location. */
-export const failureReply = ({ message, source, line, isCounted }: ScriptFailure, name: Bytes): Reply => {
-  const text = message.replace(/[\r\n]/g, ' ');
-  const where = line > 0 && source !== '' ? ` script: ${name}, on ${source}:${line}.` : '';
-  return isCounted ? new CountedError(text + where) : error(text + where);
-};
+/** The `__newindex` of the globals before Redis 7.0, which names the variable in its error. */
+const refuseNewGlobal = (L: LuaState): number =>
+  raise(L, `Script attempted to create global variable '${luaToString(L, 2)}'`);

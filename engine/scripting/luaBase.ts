@@ -215,7 +215,7 @@ const load: LuaFunction = (L) => {
   }
 };
 
-/** Lua's `pcall`, except that a raised error reply is returned as its text instead of a table. */
+/** The `pcall` of Redis 7.0. Unlike Lua's own, it returns a raised error reply as its text instead of a table. */
 const protectedCall: LuaFunction = (L) => {
   if (lua.lua_gettop(L) === 0) {
     // Without arguments, `pcall` tries to call the boolean that it has pushed for its result.
@@ -255,8 +255,8 @@ const usedMemory: LuaFunction = (L) => {
   return 1;
 };
 
-/** Pushes the global table with the basic functions in it. */
-export const openBase = (L: LuaState): void => {
+/** Pushes the global table with the basic functions in it. `hasErrorTables` is false before Redis 7.0. */
+export const openBase = (L: LuaState, hasErrorTables: boolean): void => {
   lauxlib.luaL_requiref(L, toLua('_G'), lualib.luaopen_base, false);
   dropFields(L, ['dofile', 'loadfile', 'print', 'rawlen']);
   setText(L, '_VERSION', 'Lua 5.1');
@@ -269,7 +269,7 @@ export const openBase = (L: LuaState): void => {
     pairs,
     load,
     loadstring: loadString,
-    pcall: protectedCall,
+    ...(hasErrorTables && { pcall: protectedCall }),
     setmetatable: setMetatable,
     tonumber: toNumber,
     tostring: toText,

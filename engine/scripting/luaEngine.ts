@@ -6,7 +6,7 @@
 import type { LuaState } from 'fengari/src/luaTypes.js';
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { InvariantError } from '../core/errors.ts';
-import { Interpreter, failureReply } from './interpreter.ts';
+import { Interpreter } from './interpreter.ts';
 import { LibraryLoader } from './libraryLoader.ts';
 import { loadText } from './luaBase.ts';
 import { lua } from './luaModules.ts';
@@ -15,6 +15,7 @@ import { Random48 } from './random48.ts';
 import { pushText, textAt } from './luaStack.ts';
 import { toLua } from './luaText.ts';
 import type { LoadedLibrary, RunStep, ScriptEngine, ScriptRun, ScriptServices } from './scriptEngine.ts';
+import { asFunctionBody } from './textErrors.ts';
 
 /** Creates the Lua engine, for the `scripting` option of `startServer`. */
 export const createLuaEngine = (services: ScriptServices): ScriptEngine => new LuaEngine(services);
@@ -33,12 +34,15 @@ class LuaEngine implements ScriptEngine {
 
   compile(sha: Bytes, body: Bytes): string | null {
     const L = this.scripts.state;
-    if (!loadText(L, body, '@user_script')) {
+    const top = lua.lua_gettop(L);
+    const isParsed = this.scripts.hasErrorTables || loadText(L, asFunctionBody(body), '@user_script');
+    if (!isParsed || !loadText(L, body, '@user_script')) {
       const problem = textAt(L, -1) ?? bytes('');
-      lua.lua_pop(L, 1);
+      lua.lua_settop(L, top);
       return problem;
     }
     lua.lua_setfield(L, lua.LUA_REGISTRYINDEX, registered(sha));
+    lua.lua_settop(L, top);
     return null;
   }
 
@@ -111,13 +115,14 @@ class LuaRun implements ScriptRun {
   step(instructions: number): RunStep {
     const { interpreter, thread, name } = this;
     if (this.killedBy !== null) {
-      const failure = { message: bytes(`ERR ${this.killedBy}`), ...interpreter.stoppedAt, isCounted: false };
-      return { done: true, reply: failureReply(failure, name) };
+      const message = bytes(interpreter.hasErrorTables ? `ERR ${this.killedBy}` : this.killedBy);
+      const failure = { message, ...interpreter.stoppedAt, isCounted: false };
+      return { done: true, reply: interpreter.failureReply(failure, name) };
     }
     const outcome = interpreter.resume(thread, this.parameters, instructions);
     this.parameters = 0;
     if (outcome.kind === 'sliceEnded') return { done: false };
-    if (outcome.kind === 'failed') return { done: true, reply: failureReply(outcome.failure, name) };
+    if (outcome.kind === 'failed') return { done: true, reply: interpreter.failureReply(outcome.failure, name) };
     lua.lua_settop(thread, 1);
     return { done: true, reply: popReply(thread, { client: this.client, script: interpreter.session.protocol }) };
   }

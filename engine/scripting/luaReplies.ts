@@ -96,9 +96,16 @@ const pushField = (L: LuaState, name: string, pushValue: () => void): void => {
  * Pushes the error table that `redis.pcall` returns and `redis.call` raises, marked as already counted in errorstats.
  */
 export const pushError = (L: LuaState, reply: ErrorReply): void => {
-  pushField(L, 'err', () => pushText(L, reply.text.replace(/[\r\n]+$/, '')));
+  pushField(L, 'err', () => pushText(L, withoutFinalBreaks(reply.text)));
   lua.lua_pushboolean(L, true);
   lua.lua_setfield(L, -2, toLua('ignore_error_stats_update'));
+};
+
+/** Removes the line breaks from the end of an error's text. */
+export const withoutFinalBreaks = (text: string): string => {
+  let end = text.length;
+  while (text[end - 1] === '\r' || text[end - 1] === '\n') end--;
+  return text.slice(0, end);
 };
 
 const pushItems = (L: LuaState, items: readonly Reply[], protocol: 2 | 3): void => {

@@ -22,6 +22,7 @@ import {
 } from '../protocol/reply.ts';
 import { lua } from './luaModules.ts';
 import { keyOfName } from './lua51Patches.ts';
+import { withoutFinalBreaks } from './luaReplies.ts';
 import { C_SLOTS_MAX, pushText, tableAt, textAt } from './luaStack.ts';
 import { CountedError } from './scriptEngine.ts';
 
@@ -148,7 +149,7 @@ class ReplyConverter {
     const { L, shape } = this;
     const failure = fieldText(L, 'err');
     if (failure !== null) {
-      const text = failure.replace(/[\r\n]/g, ' ');
+      const text = withoutFinalBreaks(failure).replace(/[\r\n]/g, ' ');
       return field(L, 'ignore_error_stats_update', lua.LUA_TBOOLEAN, () => lua.lua_toboolean(L, -1)) === true
         ? new CountedError(text)
         : error(text);

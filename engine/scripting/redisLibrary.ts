@@ -5,21 +5,23 @@
 import type { LuaFunction, LuaState } from 'fengari/src/luaTypes.js';
 import { type Bytes, bytes, toHex } from '../core/bytes.ts';
 import { sha1 } from '../core/sha1.ts';
-import { ErrorReply, error } from '../protocol/reply.ts';
+import { ErrorReply } from '../protocol/reply.ts';
 import { SCRIPT_REPL_SLAVE } from '../protocol/wireNames.ts';
 import { commandNumberText } from './luaFormat.ts';
 import { lua } from './luaModules.ts';
-import { pushError, pushReply } from './luaReplies.ts';
-import { pushText, setFunctions, setNumbers, setText, textAt } from './luaStack.ts';
+import { pushError, pushReply, withoutFinalBreaks } from './luaReplies.ts';
+import { pushText, raisePlain, setFunctions, setNumbers, setText, textAt } from './luaStack.ts';
 import { toLua } from './luaText.ts';
 import {
   REPLICATE_TO_ALL,
   REPLICATE_TO_AOF,
   REPLICATE_TO_REPLICAS,
+  RefusedCall,
   type ScriptLogLevel,
   type ScriptServices,
   type ScriptedVersion,
 } from './scriptEngine.ts';
+import { withCaller } from './textErrors.ts';
 
 const LEVELS: readonly ScriptLogLevel[] = ['debug', 'verbose', 'notice', 'warning'];
 
@@ -28,12 +30,18 @@ export interface ScriptSession {
   protocol: 2 | 3;
 }
 
-/** Raises a Lua table with an `err` field, which is the form of all errors of the `redis` library. */
+/** Raises a Lua table with an `err` field, which is the form of all errors of the `redis` library in Redis 7.0. */
 export const raiseError = (L: LuaState, message: string): never => {
   lua.lua_newtable(L);
   setText(L, 'err', `ERR ${message}`);
   return lua.lua_error(L);
 };
+
+const hasErrorTables = ({ version }: ScriptServices): boolean => version.behaviour.keepsScriptErrorCodes;
+
+/** Raises the error for wrong arguments to a function of the `redis` library, in the form of the server's version. */
+const raiseMisuse = (L: LuaState, services: ScriptServices, message: string): never =>
+  hasErrorTables(services) ? raiseError(L, message) : raisePlain(L, message);
 
 /** Pushes the `redis` table. Redis Functions get it without the members in `SCRIPTS_ONLY`. */
 export const pushRedisLibrary = (
@@ -55,10 +63,10 @@ export const pushRedisLibrary = (
   setFunctions(L, {
     call: (state) => runCommand(state, services, session, true),
     pcall: (state) => runCommand(state, services, session, false),
-    sha1hex: hashText,
-    error_reply: (state) => singleField(state, 'err'),
-    status_reply: (state) => singleField(state, 'ok'),
-    setresp: (state) => setProtocol(state, session),
+    sha1hex: (state) => hashText(state, services),
+    error_reply: (state) => singleField(state, services, 'err'),
+    status_reply: (state) => singleField(state, services, 'ok'),
+    setresp: (state) => setProtocol(state, services, session),
     set_repl: (state) => setReplication(state, services),
     acl_check_cmd: (state) => checkPermission(state, services),
   });
@@ -99,10 +107,11 @@ export const pushLogging = (L: LuaState, services: ScriptServices): void => {
 
 const logLine = (L: LuaState, services: ScriptServices): number => {
   const count = lua.lua_gettop(L);
-  if (count < 2) return raiseError(L, 'redis.log() requires two arguments or more.');
-  if (lua.lua_type(L, 1) !== lua.LUA_TNUMBER) return raiseError(L, 'First argument must be a number (log level).');
+  if (count < 2) return raiseMisuse(L, services, 'redis.log() requires two arguments or more.');
+  if (lua.lua_type(L, 1) !== lua.LUA_TNUMBER)
+    return raiseMisuse(L, services, 'First argument must be a number (log level).');
   const level = LEVELS[lua.lua_tonumber(L, 1)];
-  if (level === undefined) return raiseError(L, 'Invalid debug level.');
+  if (level === undefined) return raiseMisuse(L, services, 'Invalid debug level.');
   const words: Bytes[] = [];
   for (let argument = 2; argument <= count; argument++) {
     const text = textAt(L, argument);
@@ -128,68 +137,89 @@ const commandArgv = (L: LuaState): readonly Bytes[] | null => {
 };
 
 const runCommand = (L: LuaState, services: ScriptServices, session: ScriptSession, raises: boolean): number => {
-  if (lua.lua_gettop(L) === 0)
-    return failed(L, error('ERR Please specify at least one argument for this redis lib call'), raises);
+  const hasTables = hasErrorTables(services);
   const words = commandArgv(L);
-  if (words === null)
-    return failed(L, error('ERR Lua redis lib command arguments must be strings or integers'), raises);
+  if (words === null || words.length === 0) {
+    const problem =
+      words === null
+        ? `Lua ${hasTables ? 'redis lib' : 'redis()'} command arguments must be strings or integers`
+        : `Please specify at least one argument for ${hasTables ? 'this redis lib call' : 'redis.call()'}`;
+    return failed(L, services, libraryErrorText(L, services, problem), raises);
+  }
   const reply = services.call(words, session.protocol);
-  if (reply instanceof ErrorReply) return failed(L, reply, raises);
-  pushReply(L, reply, session.protocol);
-  return 1;
-};
-
-const failed = (L: LuaState, reply: ErrorReply, raises: boolean): number => {
+  if (!(reply instanceof ErrorReply)) {
+    pushReply(L, reply, session.protocol);
+    return 1;
+  }
+  if (!hasTables)
+    return failed(L, services, reply instanceof RefusedCall ? withCaller(L, reply.text) : reply.text, raises);
   pushError(L, reply);
   return raises ? lua.lua_error(L) : 1;
 };
 
-const hashText: LuaFunction = (L) => {
-  if (lua.lua_gettop(L) !== 1) return raiseError(L, 'wrong number of arguments');
+/** Returns the text of an error that the `redis` library itself reports in an error table. */
+const libraryErrorText = (L: LuaState, services: ScriptServices, problem: string): string =>
+  hasErrorTables(services) ? `ERR ${problem}` : withCaller(L, problem);
+
+/** Raises an error, or returns it to the script as a table. The error statistics count it if it becomes a reply. */
+const failed = (L: LuaState, services: ScriptServices, text: string, raises: boolean): number => {
+  if (raises && !hasErrorTables(services)) return raisePlain(L, text);
+  lua.lua_newtable(L);
+  setText(L, 'err', text);
+  return raises ? lua.lua_error(L) : 1;
+};
+
+const hashText = (L: LuaState, services: ScriptServices): number => {
+  if (lua.lua_gettop(L) !== 1) return raiseMisuse(L, services, 'wrong number of arguments');
   pushText(L, toHex(sha1(textAt(L, 1) ?? bytes(''))));
   return 1;
 };
 
-const singleField = (L: LuaState, name: 'err' | 'ok'): number => {
-  if (lua.lua_gettop(L) !== 1 || lua.lua_type(L, 1) !== lua.LUA_TSTRING) {
-    lua.lua_newtable(L);
-    setText(L, 'err', 'ERR wrong number or type of arguments');
-    return 1;
-  }
+const singleField = (L: LuaState, services: ScriptServices, name: 'err' | 'ok'): number => {
+  if (lua.lua_gettop(L) !== 1 || lua.lua_type(L, 1) !== lua.LUA_TSTRING)
+    return failed(L, services, libraryErrorText(L, services, 'wrong number or type of arguments'), false);
   const text = textAt(L, 1) as Bytes;
   lua.lua_newtable(L);
-  setText(L, name, name === 'err' ? errorText(text) : text);
+  setText(L, name, name === 'err' && hasErrorTables(services) ? errorText(text) : text);
   return 1;
 };
 
-/** Normalises the argument of `redis.error_reply`: strips a leading `-`, or adds `ERR` if it has no error code. */
-const errorText = (text: Bytes): string =>
-  text.startsWith('-') ? text.slice(1) : text.includes(' ') ? text : `ERR ${text}`;
+/**
+ * Normalises the argument of `redis.error_reply`: strips a leading `-` and the line breaks around the message, and adds
+ * `ERR` if it has no error code.
+ */
+const errorText = (given: Bytes): string => {
+  const text = given.startsWith('-') ? given.slice(1) : given;
+  const start = text.indexOf(' ') + 1;
+  const message = withoutFinalBreaks(text.slice(start)).replace(/^[\r\n]+/, '');
+  return (start === 0 ? 'ERR ' : text.slice(0, start)) + message;
+};
 
-const setProtocol = (L: LuaState, session: ScriptSession): number => {
-  if (lua.lua_gettop(L) !== 1) return raiseError(L, 'redis.setresp() requires one argument.');
+const setProtocol = (L: LuaState, services: ScriptServices, session: ScriptSession): number => {
+  if (lua.lua_gettop(L) !== 1) return raiseMisuse(L, services, 'redis.setresp() requires one argument.');
   const version = Math.trunc(lua.lua_tonumber(L, -1));
-  if (version !== 2 && version !== 3) return raiseError(L, 'RESP version must be 2 or 3.');
+  if (version !== 2 && version !== 3) return raiseMisuse(L, services, 'RESP version must be 2 or 3.');
   session.protocol = version;
   return 0;
 };
 
 const setReplication = (L: LuaState, services: ScriptServices): number => {
-  if (lua.lua_gettop(L) !== 1) return raiseError(L, 'redis.set_repl() requires two arguments.');
+  if (lua.lua_gettop(L) !== 1) return raiseMisuse(L, services, 'redis.set_repl() requires two arguments.');
   const flags = Math.trunc(lua.lua_tonumber(L, -1));
   if ((flags & ~REPLICATE_TO_ALL) !== 0) {
-    return raiseError(L, 'Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.');
+    return raiseMisuse(L, services, 'Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.');
   }
   services.setReplication(flags);
   return 0;
 };
 
 const checkPermission = (L: LuaState, services: ScriptServices): number => {
-  if (lua.lua_gettop(L) === 0) return raiseError(L, 'Please specify at least one argument for this redis lib call');
+  if (lua.lua_gettop(L) === 0)
+    return raiseMisuse(L, services, 'Please specify at least one argument for this redis lib call');
   const words = commandArgv(L);
-  if (words === null) return raiseError(L, 'Lua redis lib command arguments must be strings or integers');
+  if (words === null) return raiseMisuse(L, services, 'Lua redis lib command arguments must be strings or integers');
   const mayRun = services.mayCall(words);
-  if (mayRun === null) return raiseError(L, 'Invalid command passed to redis.acl_check_cmd()');
+  if (mayRun === null) return raiseMisuse(L, services, 'Invalid command passed to redis.acl_check_cmd()');
   lua.lua_pushboolean(L, mayRun);
   return 1;
 };

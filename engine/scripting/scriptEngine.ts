@@ -7,6 +7,7 @@
  */
 import type { Bytes } from '../core/bytes.ts';
 import { ErrorReply, type Reply } from '../protocol/reply.ts';
+import type { Behaviour } from '../versions.ts';
 
 /** Flags of `redis.set_repl`, which select whether a script's writes go to the AOF, the replicas or both. */
 export const REPLICATE_TO_AOF = 1;
@@ -20,6 +21,7 @@ export interface ScriptedVersion {
   readonly product: 'redis' | 'valkey';
   readonly number: string;
   readonly compatible: string;
+  readonly behaviour: Pick<Behaviour, 'keepsScriptErrorCodes'>;
 }
 
 /** The services that the server provides to scripts. */
@@ -40,6 +42,12 @@ export interface ScriptServices {
 
 /** An error reply that the error statistics already counted when a command inside the script failed. */
 export class CountedError extends ErrorReply {}
+
+/**
+ * The reason why a script may not run a command, before Redis 7.0. Its text has no error code, and the script engine
+ * puts the location of the call before it.
+ */
+export class RefusedCall extends ErrorReply {}
 
 export type RunStep = { readonly done: false } | { readonly done: true; readonly reply: Reply };
 

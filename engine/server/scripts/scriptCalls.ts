@@ -7,7 +7,12 @@ import type { Host } from '../../host.ts';
 import type { Bytes } from '../../core/bytes.ts';
 import { Client } from '../../commands/client.ts';
 import { ErrorReply, NO_REPLY, type Reply, error } from '../../protocol/reply.ts';
-import { REPLICATE_TO_ALL, type ScriptLogLevel, type ScriptServices } from '../../scripting/scriptEngine.ts';
+import {
+  REPLICATE_TO_ALL,
+  RefusedCall,
+  type ScriptLogLevel,
+  type ScriptServices,
+} from '../../scripting/scriptEngine.ts';
 import { CLUSTER_DOWN, CLUSTER_READ_ONLY } from '../../cluster/redirect.ts';
 import { keySlot } from '../../cluster/slots.ts';
 import type { Denial } from '../access/aclSelector.ts';
@@ -61,6 +66,24 @@ const REDIRECTIONS: ReadonlyMap<ErrorReply, ErrorReply> = new Map([
 ]);
 const NON_LOCAL_KEY = error('ERR Script attempted to access a non local key in a cluster node');
 
+/** The passages of refusals that Redis 6.2 words differently. */
+const WORDING_BEFORE_7: readonly (readonly [since7: string, before: string])[] = [
+  ['Unknown Redis command called from script', 'Unknown Redis command called from Lua script'],
+  ['calling Redis command from script', 'calling Redis command From Lua script'],
+  ['not allowed from script', 'not allowed from scripts'],
+  ['Script attempted', 'Lua script attempted'],
+  ["it's currently unable to persist to disk", 'it is currently not able to persist on disk'],
+];
+
+/**
+ * Words a refusal as Redis 6.2 does. Its own messages have no code. An error that clients get too, such as READONLY, is
+ * quoted in its RESP encoding.
+ */
+const refusalBefore7 = (refusal: ErrorReply): string => {
+  const text = WORDING_BEFORE_7.reduce<string>((all, [since7, before]) => all.replace(since7, before), refusal.text);
+  return refusal.code === 'ERR' ? text.slice('ERR '.length) : `-${text}\r\n`;
+};
+
 export class ScriptCalls implements ScriptServices {
   /** Whether the script has run a write command, even one that failed. */
   hasWritten = false;
@@ -103,6 +126,7 @@ export class ScriptCalls implements ScriptServices {
     const refusal = command instanceof ErrorReply ? UNKNOWN : this.refusal(command, argv);
     if (refusal !== null || command instanceof ErrorReply) {
       const answer = refusal ?? UNKNOWN;
+      if (!this.version.behaviour.keepsScriptErrorCodes) return new RefusedCall(refusalBefore7(answer));
       dispatch.countError(answer);
       return answer;
     }
