@@ -5,14 +5,13 @@
 import { commandText } from '../../schema/commandWords.ts';
 import { type Bytes, SENTINEL_DIRECTIVE, bytes } from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
-import { directiveOf, sentinelTimeoutOf } from '../../topology/topology.ts';
+import { directiveOf } from '../../topology/topology.ts';
 import { type FinalState } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 import type { StalledWorld } from './stalledWorld.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
-const SENTINEL_FILE = bytes('sentinel.conf');
 /** How long a promotable replica's link may have been down, in multiples of `down-after-milliseconds`. */
 const LINK_DOWN_AFTERS = 10;
 
@@ -50,9 +49,12 @@ const staleData = (
 ): Phrase | null => {
   const { linkLostAt } = view;
   if (linkLostAt === null) return null;
-  const lostAt = sentinels.map((sentinel) => sentinel.watched.get(name)?.sdownAt ?? null);
-  const maxMicros = LINK_DOWN_AFTERS * sentinelTimeoutOf(topology, 'down-after-milliseconds', name) * MICROS_PER_MS;
-  const isStale = lostAt.length > 0 && lostAt.every((at) => at !== null && at - linkLostAt > maxMicros);
+  const isStaleFor = ({ watched, settings }: SentinelView): boolean => {
+    const sdownAt = watched.get(name)?.sdownAt ?? null;
+    const maxMs = LINK_DOWN_AFTERS * settings.timeoutMs(topology, 'down-after-milliseconds', name);
+    return sdownAt !== null && sdownAt - linkLostAt > maxMs * MICROS_PER_MS;
+  };
+  const isStale = sentinels.length > 0 && sentinels.every(isStaleFor);
   return isStale
     ? phrase('stall.staleReplica', { node: view.name, at: Math.floor(linkLostAt / MICROS_PER_MS) / 1000 })
     : null;
@@ -96,13 +98,5 @@ export const forgottenByReset = (
 };
 
 /** Returns the `host:port` of each replica in the sentinel's configuration file, which it rewrites on every change. */
-const knownReplicas = ({ process }: SentinelView, name: Bytes): readonly Bytes[] => {
-  const file = process.directory.find(SENTINEL_FILE);
-  const lines = file === null ? [] : file.read(0, file.size).split('\n');
-  return lines.flatMap((line) => {
-    const [word, directive, watched, host, port] = line.split(' ');
-    return word === 'sentinel' && directive === SENTINEL_DIRECTIVE.knownReplica && watched === name
-      ? [bytes(`${host}:${port}`)]
-      : [];
-  });
-};
+const knownReplicas = ({ settings }: SentinelView, name: Bytes): readonly Bytes[] =>
+  settings.saved(SENTINEL_DIRECTIVE.knownReplica, name).map(([host, port]) => bytes(`${host}:${port}`));

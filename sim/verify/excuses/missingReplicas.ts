@@ -8,7 +8,7 @@
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
-import { directiveOf, sentinelTimeoutOf } from '../../topology/topology.ts';
+import { directiveOf } from '../../topology/topology.ts';
 import type { FinalState } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { primaryReportedBy, watchedNames } from '../views/sentinelView.ts';
@@ -86,7 +86,11 @@ const awaitsReconfiguration = (
   view: NodeView,
 ): Phrase | null => {
   if (view.role !== 'replica') return null;
-  const seconds = sentinelTimeoutOf(topology, 'failover-timeout', name) / 1000;
+  // Any sentinel that can act reconfigures the replica, so the shortest timeout counts.
+  const watching = sentinels.filter(({ watched }) => watched.has(name));
+  const acting = watching.every(({ isTilted }) => isTilted) ? watching : watching.filter(({ isTilted }) => !isTilted);
+  const seconds =
+    Math.min(...acting.map(({ settings }) => settings.timeoutMs(topology, 'failover-timeout', name))) / 1000;
   const seenAt = Math.max(view.roleAt, ...sentinels.flatMap(({ watched }) => watched.get(name)?.believedAt ?? []));
   return nowMs - seenAt / MICROS_PER_MS > seconds * 1000
     ? null

@@ -10,7 +10,6 @@ import { type Bytes, promotesWhenFull, said } from '../../../engine/index.ts';
 import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
 import type { Topology } from '../../topology/topology.ts';
 import type { FinalState } from '../check.ts';
-import { sentinelTimeoutOf } from '../../topology/topology.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { type SentinelView, primaryReportedBy, watchedNames } from '../views/sentinelView.ts';
 import { LISTS_CHECK } from '../checkRows.ts';
@@ -130,16 +129,26 @@ const whyPermanentlyGone = (world: StalledWorld, primary: NodeView): Phrase | nu
 };
 
 /** Returns the configured quorum of the primary `name`, or of the first primary if `name` is null. */
-const quorumOf = ({ processes }: Topology, name: Bytes | null): number => {
+const configuredQuorum = ({ processes }: Topology, name: Bytes | null): number => {
   const monitor = processes
     .flatMap(({ directives }) => directives)
     .find((words) => words[0] === 'sentinel' && words[1] === 'monitor' && (name ?? words[2]) === words[2]);
   return Number(monitor?.[5] ?? 1);
 };
 
+/**
+ * Returns the quorum that a failover needs. Each sentinel applies its own, and one leader is enough, so the lowest
+ * quorum among the sentinels that are `able` to lead counts.
+ */
+const quorumOf = ({ topology }: StalledWorld, able: readonly SentinelView[], name: Bytes | null): number => {
+  const quorums = able.flatMap(({ settings }) => settings.quorum(name) ?? []);
+  return quorums.length === 0 ? configuredQuorum(topology, name) : Math.min(...quorums);
+};
+
 const tooFew = (world: StalledWorld, { sentinels }: FinalState, name: Bytes | null): Phrase | null => {
   const dead = sentinels.flatMap((view) => world.whyPermanentlyDown(view.process) ?? []);
-  return tooFewLeft(sentinels, sentinels.length - dead.length, dead, quorumOf(world.topology, name));
+  const able = sentinels.filter((view) => world.whyPermanentlyDown(view.process) === null);
+  return tooFewLeft(sentinels, able.length, dead, quorumOf(world, able, name));
 };
 
 /**
@@ -197,7 +206,7 @@ const tilted = (world: StalledWorld, { sentinels }: FinalState, name: Bytes): Ph
         sentinels,
         able.length,
         why.filter((candidate) => candidate !== null),
-        quorumOf(world.topology, name),
+        quorumOf(world, able, name),
       );
 };
 
@@ -232,15 +241,24 @@ const tooFull = (world: StalledWorld, { views }: FinalState): Phrase | null => {
   return full === undefined ? null : phrase('stall.full', { node: full.name });
 };
 
-/** Returns a reason if all sentinels voted recently. A voter starts no failover for twice `failover-timeout`. */
+/**
+ * Returns a reason if all sentinels that can reach their quorum voted recently. A voter starts no failover for twice
+ * its `failover-timeout`.
+ */
 const triedBefore = ({ topology, nowMs }: StalledWorld, { sentinels }: FinalState, name: Bytes): Phrase | null => {
-  const waitsMs = 2 * sentinelTimeoutOf(topology, 'failover-timeout', name);
-  const votes = sentinels
-    .filter(({ isAlive }) => isAlive)
-    .map(({ watched }) => (watched.get(name)?.votedAt ?? -Infinity) / MICROS_PER_MS);
-  return votes.length === 0 || votes.some((at) => nowMs - at > waitsMs)
+  const living = sentinels.filter(({ isAlive }) => isAlive);
+  const votes = living
+    .filter(({ settings }) => (settings.quorum(name) ?? 0) <= living.length)
+    .map(({ watched, settings }) => ({
+      atMs: (watched.get(name)?.votedAt ?? -Infinity) / MICROS_PER_MS,
+      waitsMs: 2 * settings.timeoutMs(topology, 'failover-timeout', name),
+    }));
+  return votes.length === 0 || votes.some(({ atMs, waitsMs }) => nowMs - atMs > waitsMs)
     ? null
-    : phrase('stall.triedBefore', { at: Math.floor(Math.max(...votes)) / 1000, seconds: waitsMs / 1000 });
+    : phrase('stall.triedBefore', {
+        at: Math.floor(Math.max(...votes.map(({ atMs }) => atMs))) / 1000,
+        seconds: Math.min(...votes.map(({ waitsMs }) => waitsMs)) / 1000,
+      });
 };
 
 /**

@@ -4,6 +4,7 @@
  */
 import { type Bytes, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
+import { SentinelSettings } from './sentinelSettings.ts';
 
 /** What one sentinel knows about one monitored primary. */
 export interface MonitoredPrimary {
@@ -53,6 +54,7 @@ const FAILOVER_ENDS: readonly string[] = [
 export class SentinelView {
   readonly process: SimProcess;
   readonly port: number;
+  readonly settings: SentinelSettings;
   /** The sentinel's run ID, known from its first vote. Kept when the process exits, as in the configuration file. */
   id: Bytes | null = null;
   isTilted = false;
@@ -68,6 +70,7 @@ export class SentinelView {
   constructor(process: SimProcess, port: number) {
     this.process = process;
     this.port = port;
+    this.settings = new SentinelSettings(process);
   }
 
   get name(): string {
@@ -103,6 +106,7 @@ export class SentinelView {
         break;
       case 'sentinel':
         this.event(note.event, note.name, note.instance);
+        if (note.name !== null) this.settings.event(note.event, note.name, note.detail);
         if (note.name !== null && note.tally !== undefined) this.of(note.name).known = note.tally.known;
         break;
       default:
