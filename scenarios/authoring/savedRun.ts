@@ -14,7 +14,7 @@ import { ANYTHING, FREE_TEXT, TEXT, count, listOf, record } from '../../sim/sche
 import { readAs } from '../../sim/schema/readField.ts';
 import { readingFile } from '../../sim/schema/problems.ts';
 import { text } from '../../sim/schema/parameters.ts';
-import { orNull } from '../../sim/schema/field.ts';
+import { type SchemaFields, orNull } from '../../sim/schema/field.ts';
 
 /** Version of the format; raised when an older file could no longer be read. */
 const SAVED_RUN_VERSION: number = 1;
@@ -177,14 +177,19 @@ const TEST_STEP = record(
   { place: FREE_TEXT, code: FREE_TEXT },
 );
 
+/** The schemas of the optional fields that a saved run shares with the run in a trace's header. */
+export const SHARED_EXTRAS: SchemaFields = {
+  planted: listOf(TEXT, PLANTED_MAX),
+  test: record({ steps: listOf(TEST_STEP, TEST_STEPS_MAX), omitted: count() }, { failure: TEST_STEP }),
+};
+
 const SAVED_RUN = record(
   { faultline: count(SAVED_RUN_VERSION, SAVED_RUN_VERSION), seed: count(), traceHash: TEXT, scenario: ANYTHING },
   {
     killsLast: ANYTHING,
     timers: text('', ['spread', 'aligned']),
     failure: record({ check: TEXT, cause: TEXT }, { code: TEXT }),
-    planted: listOf(TEXT, PLANTED_MAX),
-    test: record({ steps: listOf(TEST_STEP, TEST_STEPS_MAX), omitted: count() }, { failure: TEST_STEP }),
+    ...SHARED_EXTRAS,
     own: record(
       {},
       {

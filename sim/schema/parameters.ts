@@ -188,6 +188,7 @@ const NAMES: Readonly<Record<Exclude<ParameterType, 'number'>, Said>> = {
 /** Describes a parameter's allowed values, as in `a number from 0 to 100 (%)`. */
 export const describeParameter = ({ type, unit = '', min = 0, max = Infinity, isWhole, oneOf }: Parameter): Said => {
   if (type !== 'number') return oneOf === undefined ? NAMES[type] : said`one of ${oneOf.join(', ')}`;
+  if (unit === '' && isWhole !== true && max === Infinity) return said`a number`;
   if (unit === '') return said`an integer from ${min} to ${max}`;
   return isWhole === true
     ? said`an integer from ${min} to ${max} (${new Said(unit, {})})`

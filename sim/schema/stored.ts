@@ -13,10 +13,13 @@ import {
   needed,
   object,
 } from './field.ts';
-import { type Parameter, text, whole } from './parameters.ts';
+import { type Parameter, flag, text, whole } from './parameters.ts';
 
 export const TEXT: Parameter = text('');
 export const FREE_TEXT: Parameter = { ...TEXT, isFree: true };
+export const FLAG: Parameter = flag('');
+/** Any number, with or without a fraction. */
+export const NUMBER: Parameter = { type: 'number', says: '' };
 export const ANYTHING: Field = generated('', (value) => value);
 
 export const count = (min: number = 0, max: number = Number.MAX_SAFE_INTEGER): Parameter => whole('', '', { min, max });
@@ -44,6 +47,20 @@ export const like = (model: object, required: SchemaFields = {}, optional: Schem
   ),
   isOpen: true,
 });
+
+type RequiredNames<Type> = { [Name in keyof Type]-?: undefined extends Type[Name] ? never : Name }[keyof Type];
+
+/** Describes an object of the given type. Omitting one of its fields is a compile error. Unknown fields are kept. */
+export const shape = <Type>(
+  required: Readonly<Record<RequiredNames<NonNullable<Type>>, Field>>,
+  optional: Readonly<Record<Exclude<keyof NonNullable<Type>, RequiredNames<NonNullable<Type>>>, Field>>,
+): ObjectField => like({}, required, optional);
+
+/** Describes a union of strings, as in `choice<Timers>()('spread', 'aligned')`. Omitting one is a compile error. */
+export const choice =
+  <Union extends string>() =>
+  <Names extends readonly Union[]>(...names: Names & ([Union] extends [Names[number]] ? unknown : never)): Parameter =>
+    text('', names);
 
 const typeOf = (model: unknown): Field => {
   if (typeof model === 'number') return count(Number.MIN_SAFE_INTEGER);

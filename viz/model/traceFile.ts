@@ -6,14 +6,19 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
+import { SHARED_EXTRAS } from '../../scenarios/authoring/savedRun.ts';
 import { targetsIn } from '../../sim/fault/targetsIn.ts';
 import type { RunReport, StrikeReport } from '../../sim/report.ts';
 import type { ClientSpec, ExpandedScenario } from '../../sim/scenario.ts';
-import { readAs } from '../../sim/schema/readField.ts';
+import { generated } from '../../sim/schema/field.ts';
+import { Problems } from '../../sim/schema/problems.ts';
+import { readField } from '../../sim/schema/readField.ts';
 import { like } from '../../sim/schema/stored.ts';
 import { KIND, type TraceKindName } from '../../sim/time/kinds.ts';
 import type { ProcessSpec } from '../../sim/topology/topology.ts';
 import { TRACE_VERSION, type TraceRecord } from '../../sim/time/traceEvent.ts';
+import { REPORT } from '../../sim/validate/reportFields.ts';
+import { validateSaved } from '../../sim/validate/validateScenario.ts';
 import type { PlayedRun } from './play.ts';
 import { Recording } from './recording.ts';
 import { explainedTrace } from './story/explainedTrace.ts';
@@ -33,11 +38,23 @@ export interface TraceFile {
   readonly run: Pick<PlayedRun, 'scenario' | 'report' | 'planted' | 'test'> | null;
 }
 
-/** The outline of a header's run. The fields inside its parts are not validated. */
-const RUN = like({
-  scenario: { name: '', topology: { machines: [], processes: [] }, workload: { clients: [], probes: [] } },
-  report: { ledger: {}, strikes: [], verdicts: [], failures: [] },
+const SCENARIO = generated('', (value, path) => {
+  const scenario = validateSaved(value, path);
+  if ('file' in scenario.topology)
+    throw new ScenarioError(said`${path}: topology: must be inline in a trace, not a file reference`);
+  return scenario;
 });
+
+const RUN = like({}, { scenario: SCENARIO, report: REPORT }, SHARED_EXTRAS);
+
+/** Validates the run in a header. Its plan may come from a saved run, and so is read as leniently as there. */
+const readRun = (value: unknown, path: string): TraceFile['run'] => {
+  const problems = new Problems();
+  const run = readField(RUN, value, path, { problems, isSaved: true }) as NonNullable<TraceFile['run']>;
+  problems.throwAll();
+  // The scenario may only name a generator. The report has the steps that it generated.
+  return Array.isArray(run.scenario.plan) ? run : { ...run, scenario: { ...run.scenario, plan: run.report.plan } };
+};
 
 const FIXED: readonly string[] = ['id', 'at', 'parent', 'kind', 'node', 'a', 'b'];
 
@@ -66,7 +83,7 @@ export const readTraceHeader = (text: string, name: string): TraceFile | null =>
     drawnByVersion,
     text,
     hasBinaries: hasBinaries === true,
-    run: run === null ? null : readAs<TraceFile['run']>(RUN, run, `${name}: line 1: run`),
+    run: run === null ? null : readRun(run, `${name}: line 1: run`),
   };
 };
 

@@ -222,6 +222,8 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   "'{0}' requires a target or with.from": "'{0}'에는 대상이나 with.from이 필요합니다",
   "'{0}': with.{1} must be a string": "'{0}'에는 문자열인 with.{1:이} 필요합니다",
   "'{0}': with.{1} must be a number": "'{0}'에는 수인 with.{1:이} 필요합니다",
+  '{0}: topology: must be inline in a trace, not a file reference':
+    '{0}: topology: 트레이스에는 토폴로지가 그대로 들어 있어야 합니다',
   'scenario.topology: must be inline in a saved run, not a file reference':
     'scenario.topology: 저장한 실행에는 토폴로지가 그대로 들어 있어야 합니다',
   'explore: the file has version {0}, but this build can only resume versions 1 to {1}':
