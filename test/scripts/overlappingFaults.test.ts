@@ -1,0 +1,42 @@
+/** Faults of one kind that overlap in a `simulate` test each last for their own duration. */
+import { expect, test } from 'vitest';
+import { run } from './helpers.ts';
+
+test.each([{ forMs: 10_000 }, {}])('a pause with %j causes a failover, although a shorter pause overlaps it', (long) =>
+  run(
+    async (sim) => {
+      await sim.pause('n1', { forMs: 1000 });
+      await sim.sleep(500);
+      await sim.pause('n1', long);
+      await sim.sleep(9000);
+      expect(sim.node('primary').name).not.toBe('n1');
+      expect(sim.state().faults).toMatchObject([{ entry: { do: 'pause', ...long } }]);
+      await sim.heal();
+      expect(sim.state().faults).toEqual([]);
+    },
+    { deployment: 'sentinel' },
+  ),
+);
+
+test('a task stays paused until the last of its pauses ends', () =>
+  run(async (sim) => {
+    const start = Date.now();
+    const woken = sim.spawn('a', () => sim.sleep(200).then(() => Date.now() - start));
+    await sim.sleep(100);
+    await sim.pause('a', { forMs: 1000 });
+    await sim.sleep(500);
+    await sim.pause('a', { forMs: 3000 });
+    expect(await woken).toBeCloseTo(3600, -1);
+  }));
+
+test('a disk stays full until the last of its faults ends', () =>
+  run(async (sim) => {
+    const save = () => sim.node('n1').call('SAVE');
+    await sim.fullDisk('n1', { forMs: 1000 });
+    await sim.sleep(500);
+    await sim.fullDisk('n1', { forMs: 3000 });
+    await sim.sleep(2000);
+    await expect(save()).rejects.toThrow(/ERR/);
+    await sim.sleep(1100);
+    expect(await save()).toBe('OK');
+  }));
