@@ -7,7 +7,7 @@ import type { RunExplanation } from './results/explanation.ts';
 import type { NodeHistory, RunOutcome, Statement } from './results/outcome.ts';
 import type { LossRule } from './text/lossPhrases.ts';
 import type { Phrase, Wording } from './text/phrase.ts';
-import type { PlanEntry, Timers, Verdict } from './scenario.ts';
+import type { Overlaps, PlanEntry, Timers, Verdict } from './scenario.ts';
 import type { AppReport } from './results/appReport.ts';
 
 /** A known defect of the server's version that occurred in the run and was tolerated. */
@@ -403,6 +403,8 @@ export interface RunReport {
   readonly traceHash: string;
   /** The scenario's `timers` setting. If absent, the timers were `aligned`. */
   readonly timers?: Timers;
+  /** The scenario's `overlaps` setting. If absent, overlapping faults were `linked`. */
+  readonly overlaps?: Overlaps;
   /** The version of the `random` scenario generator that produced the run. Absent for version 1. */
   readonly drawnByVersion?: number;
   /**

@@ -378,6 +378,11 @@ export interface Scenario {
    * Whether the servers' cron timers start at different offsets (`spread`) or in phase (`aligned`). Default: `spread`.
    */
   readonly timers?: Timers;
+  /**
+   * Whether overlapping faults with the same effect each last for their own duration (`independent`), or the first to
+   * end clears the effect (`linked`). Default: `independent`.
+   */
+  readonly overlaps?: Overlaps;
   /** The version of `random` that generated this deployment. Absent for version 1. It does not affect the run. */
   readonly drawnByVersion?: number;
   /** Whether known defects of the servers' versions are tolerated instead of failing the run. Default: `true`. */
@@ -391,6 +396,13 @@ export interface Scenario {
  * that do not record this setting use `aligned`.
  */
 export type Timers = 'spread' | 'aligned';
+
+/**
+ * The meaning of faults that have the same effect on one target at the same time. With `independent`, the effect lasts
+ * until the last of them ends. With `linked`, the first to end can clear it. Saved runs and web UI links that do not
+ * record this setting use `linked`.
+ */
+export type Overlaps = 'independent' | 'linked';
 
 /** A scenario whose topology has been loaded. This is the input of a run and what a saved run stores. */
 export interface ResolvedScenario extends Scenario {

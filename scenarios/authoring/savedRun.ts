@@ -7,7 +7,8 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
 import type { FailureClass } from '../../sim/explore/failureClass.ts';
 import { withoutUnusedParameters } from '../../sim/fault/checkEntry.ts';
-import type { PlanEntry, ResolvedScenario, Timers } from '../../sim/scenario.ts';
+import { overlapsOf, withRecordedOverlaps } from '../../sim/fault/holds.ts';
+import type { Overlaps, PlanEntry, ResolvedScenario, Timers } from '../../sim/scenario.ts';
 import { timersOf, withRecordedTimers } from '../../sim/machine/timers.ts';
 import { validateSaved } from '../../sim/validate/validateScenario.ts';
 import { ANYTHING, FREE_TEXT, TEXT, count, listOf, record } from '../../sim/schema/stored.ts';
@@ -102,6 +103,11 @@ export interface SavedRun extends SavedExtras {
    * `aligned`.
    */
   readonly timers?: Timers;
+  /**
+   * Whether overlapping faults each lasted for their own duration (`independent`), or the first to end cleared their
+   * effect (`linked`). Absent means `linked`.
+   */
+  readonly overlaps?: Overlaps;
   /** The seed of the run. */
   readonly seed: number;
   /** The trace hash that a replay must produce. Empty if the run ended in an error. */
@@ -121,6 +127,7 @@ export const saveRun = (
   seed,
   traceHash,
   timers: timersOf(scenario),
+  overlaps: overlapsOf(scenario),
   ...(Array.isArray(scenario.plan) && scenario.plan.some(isLastingKill) ? { killsLast: true } : {}),
   ...(failure === undefined
     ? {}
@@ -188,6 +195,7 @@ const SAVED_RUN = record(
   {
     killsLast: ANYTHING,
     timers: text('', ['spread', 'aligned']),
+    overlaps: text('', ['independent', 'linked']),
     failure: record({ check: TEXT, cause: TEXT }, { code: TEXT }),
     ...SHARED_EXTRAS,
     own: record(
@@ -215,7 +223,8 @@ export const readSavedRun = (value: unknown, origin: string): SavedRun =>
         said`was saved by a newer version of Faultline (format ${version}; this version reads format ${SAVED_RUN_VERSION}): upgrade Faultline`,
       );
     const saved = readAs<SavedRun>(SAVED_RUN, value, '');
-    const scenario = withRecordedTimers(validateSaved(saved.scenario, 'scenario'), saved.timers);
+    const given = validateSaved(saved.scenario, 'scenario');
+    const scenario = withRecordedOverlaps(withRecordedTimers(given, saved.timers), saved.overlaps);
     const { topology, plan } = scenario;
     if ('file' in topology)
       throw new ScenarioError(said`scenario.topology: must be inline in a saved run, not a file reference`);

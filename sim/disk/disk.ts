@@ -50,8 +50,8 @@ export class Disk {
   capacityBytes: number = Infinity;
   failsReads = false;
   failsWrites = false;
-  /** Number of upcoming syncs that will fail. */
-  failingSyncs = 0;
+  /** For each fault, the number of upcoming syncs that it will still fail. The oldest fault's are used first. */
+  failingSyncs: readonly { left: number }[] = [];
   /** Delays that faults add to every sync. If several overlap, the longest applies. */
   readonly syncDelays: Set<{ readonly micros: number }> = new Set();
   /** Whether syncs report success without writing. The data remains at risk until write-back. */
@@ -131,11 +131,6 @@ export class Disk {
   room(size: number): number {
     if (this.isFull || this.failsWrites) return 0;
     return this.capacityBytes === Infinity ? size : Math.max(0, Math.min(size, this.capacityBytes - this.usedBytes()));
-  }
-
-  /** Sets the free space, in bytes. */
-  limitRoom(bytesLeft: number): void {
-    this.capacityBytes = this.usedBytes() + bytesLeft;
   }
 
   /**
@@ -283,7 +278,7 @@ export class Disk {
     if (next !== undefined) this.writeBackFrom(next.since + DIRTY_EXPIRE_MICROS);
   }
 
-  private usedBytes(): number {
+  usedBytes(): number {
     let total = 0;
     for (const directory of this.directories.values()) total += directory.size();
     return total;
@@ -291,10 +286,14 @@ export class Disk {
 
   /** Completes an fsync: makes the data durable, unless an injected fault makes the fsync fail or do nothing. */
   private settle(directory: SimDirectory, inode: Inode | null, target: number): FileError | null {
-    if (this.failingSyncs > 0) {
-      this.failingSyncs--;
+    const failing = this.failingSyncs.find(({ left }) => left > 0);
+    if (failing !== undefined) {
       this.trouble.failedSync = true;
-      this.observe('syncFailed', this.failingSyncs + 1);
+      this.observe(
+        'syncFailed',
+        this.failingSyncs.reduce((sum, { left }) => sum + left, 0),
+      );
+      failing.left--;
       inode?.syncFailed(target);
       return 'io';
     }

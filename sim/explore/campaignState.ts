@@ -122,6 +122,7 @@ export const setupDigest = (
   const {
     teaches: _teaches,
     timers: _timers,
+    overlaps: _overlaps,
     topology: { name: _name, warnings: _warnings, notes: _notes, phrases: _phrases, ...topology },
     ...scenario
   } = setup.scenario;

@@ -2,8 +2,7 @@
  * Faults and actions of container runtimes and operators: terminate a process, replace a container, reboot a machine
  * with a new address, or stop a process so that no restart policy restarts it.
  */
-import { type Bytes, VERSION_NAMES, type VersionName, bytes, micros } from '../../engine/index.ts';
-import type { Machine } from '../machine/machine.ts';
+import { VERSION_NAMES, type VersionName, bytes, micros } from '../../engine/index.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import { type Wording, joinMessages, phrase } from '../text/phrase.ts';
 import { milliseconds, text } from '../schema/parameters.ts';
@@ -20,6 +19,7 @@ import {
   onProcess,
   textOf,
 } from './injection.ts';
+import { keepDown, keepOff } from './outages.ts';
 import { resolveMachine, resolveProcesses } from './target.ts';
 import type { FaultDependencies } from './faultDependencies.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -44,7 +44,7 @@ const terminate: KindRow['strike'] = (deps, entry, report) => {
   return combineStrikes(
     resolveProcesses(deps, entry.target as string).map((process) => ({
       targets: [process.name],
-      ...terminateOne(process, numberOf(entry, 'graceMs', process.graceMs ?? GRACE_MS), (end) => {
+      ...terminateOne(deps, process, numberOf(entry, 'graceMs', process.graceMs ?? GRACE_MS), (end) => {
         ends.push(end);
         report(joinMessages(ends));
       }),
@@ -53,28 +53,29 @@ const terminate: KindRow['strike'] = (deps, entry, report) => {
 };
 
 const terminateOne = (
+  deps: FaultDependencies,
   process: SimProcess,
   graceMs: number,
   ended: (outcome: Wording) => void,
 ): Omit<ExecutedStep, 'targets'> => {
-  const { kernel, starts, isStoppedByHand: wasStopped } = process;
+  const { kernel } = process;
   const since = kernel.now;
   const isRunning = process.state !== 'dead';
   let isOver = false;
-  process.isStoppedByHand = true;
+  const outage = keepDown(deps, process);
   process.terminateWithin(graceMs, (end, isOutOfTime) => {
     if (isOutOfTime) ended(phrase('strike.outOfTime', { ms: graceMs }));
     else if (end.reason === 'grace') ended(phrase('strike.killed'));
     else if (end.kind === 'exit')
       ended(phrase('strike.endedInTime', { ms: Math.floor((kernel.now - since) / MICROS_PER_MS), status: end.status }));
-    if (isOver) restartUnlessStopped(process, wasStopped);
+    if (isOver) outage.undo();
   });
   return {
+    ...outage,
     outcome: phrase(isRunning ? 'strike.terminating' : 'strike.notRunning'),
-    reach: { processes: [process], stands: () => process.starts === starts },
     undo: () => {
       isOver = true;
-      if (process.state === 'dead') restartUnlessStopped(process, wasStopped);
+      if (process.state === 'dead') outage.undo();
     },
   };
 };
@@ -83,16 +84,16 @@ const terminateOne = (
  * Replaces the container. The new container starts once the old one has exited and the fault has ended, and keeps the
  * data only if it is on a volume.
  */
-const recreate = onProcess((process, entry, { kernel, proxies = [] }) => {
-  const { starts } = process;
-  const wasStopped = process.isStoppedByHand;
+const recreate = onProcess((process, entry, deps) => {
+  const { kernel, proxies = [] } = deps;
+  const outage = keepDown(deps, process);
   const graceMs = numberOf(entry, 'graceMs', process.graceMs ?? 0);
   // A proxy, or a container that ignores SIGTERM, keeps serving until it is killed. It is down only while its
   // replacement starts, so `forMs` is counted from its removal if the fault has already ended by then.
   const servesUntilKilled = proxies.includes(process) || process.wrapper?.onStop === 'ignores';
   let awaited = 2;
   const step = (): void => {
-    if (--awaited === 0) restartUnlessStopped(process, wasStopped);
+    if (--awaited === 0) outage.undo();
   };
   const removed = (): void => {
     process.replace();
@@ -104,13 +105,13 @@ const recreate = onProcess((process, entry, { kernel, proxies = [] }) => {
         micros(kernel.now + Math.floor(startMs * MICROS_PER_MS)),
       );
   };
-  process.isStoppedByHand = true;
   if (graceMs > 0 && process.state !== 'dead') process.terminateWithin(graceMs, removed);
   else {
     process.killWithChildren();
     removed();
   }
   return {
+    ...outage,
     outcome: phrase(
       proxies.includes(process)
         ? 'strike.replaced'
@@ -118,23 +119,16 @@ const recreate = onProcess((process, entry, { kernel, proxies = [] }) => {
           ? 'strike.replacedOnVolume'
           : 'strike.replacedWithout',
     ),
-    reach: { processes: [process], stands: () => process.starts === starts },
     undo: step,
   };
 });
-
-/** Restarts a dead process, unless it had been stopped manually before the fault or its machine is off. */
-export const restartUnlessStopped = (process: SimProcess, wasStopped: boolean): void => {
-  process.isStoppedByHand = wasStopped;
-  if (!wasStopped && process.state === 'dead' && process.machine.isUp) process.start();
-};
 
 /** Terminates the container as in a rolling update, and replaces it with another version. */
 const upgrade: KindRow['strike'] = (deps, entry, report) => {
   const to = textOf(entry, 'to') as VersionName;
   return combineStrikes(
     resolveProcesses(deps, entry.target as string).map((process) => {
-      const { starts, isStoppedByHand: wasStopped } = process;
+      const { starts } = process;
       const isRunning = process.state !== 'dead';
       // The new version applies from the next start. The running process is unaffected.
       process.version = to;
@@ -147,18 +141,18 @@ const upgrade: KindRow['strike'] = (deps, entry, report) => {
           reach: { machines: [process.machine], stands: () => process.starts === starts },
         };
       }
+      const outage = keepDown(deps, process);
       const next = (): void => {
         process.replace();
-        restartUnlessStopped(process, wasStopped);
+        outage.undo();
         upgraded();
       };
-      process.isStoppedByHand = true;
       if (isRunning) process.terminateWithin(numberOf(entry, 'graceMs', process.graceMs ?? GRACE_MS), next);
       else next();
       return {
         targets: [process.name],
         outcome: phrase(isRunning ? 'strike.terminating' : 'strike.notRunning'),
-        reach: { processes: [process], stands: () => process.starts === starts },
+        reach: outage.reach,
       };
     }),
   );
@@ -169,26 +163,12 @@ const newAddress: KindRow['strike'] = (deps, entry, report) => {
   const machine = resolveMachine(deps, entry.target as string);
   if (machine === null) return null;
   const address = bytes(textOf(entry, 'address'));
-  machine.power();
+  const onTaken = (): void => report(phrase('strike.sameAddress', { address }));
   return {
     targets: [machine.name],
     outcome: phrase('strike.newAddress', { address }),
-    reach: { machines: [machine], stands: () => !machine.isUp },
-    undo: () => {
-      if (!bootAtAddress(deps, machine, address)) report(phrase('strike.sameAddress', { address }));
-    },
+    ...keepOff(deps, machine, { address, onTaken }),
   };
-};
-
-/** Boots the machine with a new address. Returns false, keeping the old address, if the new one is taken. */
-const bootAtAddress = (deps: FaultDependencies, machine: Machine, address: Bytes): boolean => {
-  if (machine.isUp) return true;
-  const { network } = deps;
-  const isFree = network.stackAt(machine.stack, address) === null;
-  if (isFree) network.names.move(machine.address, address);
-  machine.boot(isFree ? address : machine.address);
-  deps.bootedByItself(machine);
-  return isFree;
 };
 
 export const CONTAINER_KINDS: readonly KindRow[] = [

@@ -7,25 +7,25 @@ import type { Disk } from '../disk/disk.ts';
 import { phrase } from '../text/phrase.ts';
 import type { PlanEntry } from '../scenario.ts';
 import { milliseconds, number, text } from '../schema/parameters.ts';
+import type { Holds } from './holds.ts';
 import { type ExecutedStep, type KindRow, type KindTraits, fault, numberOf, textOf } from './injection.ts';
 import { resolveMachine, resolveProcess } from './target.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 type DiskFault = 'slowDisk' | 'stuckDisk' | 'fullDisk' | 'ioError' | 'lyingFsync' | 'tornWrites' | 'undoneRename';
 
-/** A fault of the target's disk. `change` starts it and returns the function that ends it. */
-const diskFault = (
-  name: DiskFault,
-  change: (disk: Disk, entry: PlanEntry) => () => void,
-  traits: KindTraits,
-): KindRow =>
+/** Starts a fault of a disk, and returns the function that ends it. */
+type DiskChange = (disk: Disk, entry: PlanEntry, holds: Holds) => () => void;
+
+/** A fault of the target's disk. */
+const diskFault = (name: DiskFault, change: DiskChange, traits: KindTraits): KindRow =>
   fault(
     name,
     (deps, entry): ExecutedStep | null => {
       const machine = resolveMachine(deps, entry.target as string);
       if (machine === null) return null;
       const { disk } = machine;
-      const end = change(disk, entry);
+      const end = change(disk, entry, deps.holds);
       disk.observe(name, 1);
       return {
         targets: [machine.name],
@@ -40,16 +40,26 @@ const diskFault = (
     traits,
   );
 
+/** Sets a flag of the disk until the last fault that needs it has ended. */
+const setting =
+  (flag: 'failsReads' | 'failsWrites' | 'isLying' | 'losesOutOfOrder' | 'undoesNames'): DiskChange =>
+  (disk, _entry, holds) => {
+    const hold = holds.take(disk, flag, null);
+    disk[flag] = true;
+    return () => {
+      disk[flag] = hold.release().length > 0;
+    };
+  };
+
 /** Makes reads, writes or fsyncs fail. `with.times` sets the number of failing fsyncs (default: 1). */
-const ioError = (disk: Disk, entry: PlanEntry): (() => void) => {
+const ioError: DiskChange = (disk, entry, holds) => {
   const on = textOf(entry, 'on');
-  if (on === 'read') disk.failsReads = true;
-  else if (on === 'write') disk.failsWrites = true;
-  else disk.failingSyncs += numberOf(entry, 'times', 1);
+  if (on !== 'sync') return setting(on === 'read' ? 'failsReads' : 'failsWrites')(disk, entry, holds);
+  const failures = { left: numberOf(entry, 'times', 1) };
+  const hold = holds.take(disk, 'failingSyncs', failures);
+  disk.failingSyncs = [...disk.failingSyncs, failures];
   return () => {
-    if (on === 'read') disk.failsReads = false;
-    else if (on === 'write') disk.failsWrites = false;
-    else disk.failingSyncs = 0;
+    disk.failingSyncs = hold.release();
   };
 };
 
@@ -75,18 +85,20 @@ export const DISK_KINDS: readonly KindRow[] = [
   ),
   diskFault(
     'stuckDisk',
-    (disk) => {
+    (disk, _entry, holds) => {
+      const hold = holds.take(disk, 'stuck', null);
       disk.setStuck(true);
-      return () => disk.setStuck(false);
+      return () => disk.setStuck(hold.release().length > 0);
     },
     { says: 'Makes every fsync hang.', label: 'Hung disk' },
   ),
   diskFault(
     'fullDisk',
-    (disk, entry) => {
-      disk.limitRoom(numberOf(entry, 'roomBytes', 0));
+    (disk, entry, holds) => {
+      const hold = holds.take(disk, 'capacity', disk.usedBytes() + numberOf(entry, 'roomBytes', 0));
+      disk.capacityBytes = Math.min(...hold.values);
       return () => {
-        disk.capacityBytes = Infinity;
+        disk.capacityBytes = Math.min(Infinity, ...hold.release());
       };
     },
     {
@@ -101,36 +113,15 @@ export const DISK_KINDS: readonly KindRow[] = [
     may: { times: number('syncs', 'number of failures (default: 1)', { max: 1_000_000 }) },
     example: { with: { on: 'write' } },
   }),
-  diskFault(
-    'lyingFsync',
-    (disk) => {
-      disk.isLying = true;
-      return () => {
-        disk.isLying = false;
-      };
-    },
-    { says: 'Makes fsync report success without writing anything. A power loss exposes this.' },
-  ),
-  diskFault(
-    'tornWrites',
-    (disk) => {
-      disk.losesOutOfOrder = true;
-      return () => {
-        disk.losesOutOfOrder = false;
-      };
-    },
-    { says: 'Lets any unsynced sectors survive a power loss, not just the first ones.' },
-  ),
-  diskFault(
-    'undoneRename',
-    (disk) => {
-      disk.undoesNames = true;
-      return () => {
-        disk.undoesNames = false;
-      };
-    },
-    { says: 'Makes a power loss undo file renames if the directory was not fsynced.' },
-  ),
+  diskFault('lyingFsync', setting('isLying'), {
+    says: 'Makes fsync report success without writing anything. A power loss exposes this.',
+  }),
+  diskFault('tornWrites', setting('losesOutOfOrder'), {
+    says: 'Lets any unsynced sectors survive a power loss, not just the first ones.',
+  }),
+  diskFault('undoneRename', setting('undoesNames'), {
+    says: 'Makes a power loss undo file renames if the directory was not fsynced.',
+  }),
   fault('bitRot', bitRot, {
     says: 'Flips one bit in a file.',
     needs: { file: text("the file's path, relative to the server's directory") },

@@ -10,6 +10,7 @@ import type { Pods } from '../machine/pods.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import type { Kernel } from '../time/kernel.ts';
 import type { DisruptionLog } from '../verify/causes/disruptionLog.ts';
+import type { Holds } from './holds.ts';
 
 export interface FaultDependencies {
   readonly kernel: Kernel;
@@ -30,6 +31,8 @@ export interface FaultDependencies {
   readonly cluster: Pick<ClusterWatch, 'nodes' | 'nameOf' | 'owner' | 'owners'>;
   /** Which faults affected which processes. Faults register themselves when injected. */
   readonly hindrances: DisruptionLog;
+  /** The faults that currently share an effect. */
+  readonly holds: Holds;
   readonly pods: Pods;
   readonly proxies?: readonly SimProcess[];
   readonly operator: Operator;

@@ -33,6 +33,8 @@ export interface ExecutedStep {
   readonly undo?: () => void;
   /** What the fault affects. Absent if it cannot stop any node from replying. */
   readonly reach?: FaultScope;
+  /** Whether the fault still has an effect. Default: `reach.stands`, or else whether the fault has not ended. */
+  readonly isActive?: () => boolean;
 }
 
 /**
@@ -157,6 +159,9 @@ export const combineStrikes = (strikes: readonly ExecutedStep[]): ExecutedStep |
     targets: strikes.flatMap(({ targets }) => targets),
     outcome: joinMessages(strikes.map(({ outcome }) => outcome)),
     ...(undos.length === 0 ? {} : { undo: (): void => undos.forEach((undo) => undo()) }),
+    ...(first.isActive === undefined
+      ? {}
+      : { isActive: (): boolean => strikes.some(({ isActive }) => isActive?.() === true) }),
     ...(reaches.length === 0
       ? {}
       : {

@@ -7,11 +7,12 @@ import { phrase } from '../text/phrase.ts';
 import type { PlanEntry } from '../scenario.ts';
 import { type CommandWord, isNodeIdOf, resolveArgv } from '../schema/commandWords.ts';
 import { CLUSTER_KINDS } from './clusterKinds.ts';
-import { CONTAINER_KINDS, restartUnlessStopped } from './containerKinds.ts';
+import { CONTAINER_KINDS } from './containerKinds.ts';
 import { DISK_KINDS } from './diskKinds.ts';
 import { LINK_KINDS } from './linkKinds.ts';
 import { DNS_KINDS } from './dnsKinds.ts';
 import { command, flag, number, target } from '../schema/parameters.ts';
+import { keepDown, keepOff } from './outages.ts';
 import { POD_KINDS } from './podKinds.ts';
 import { PlanError } from './planError.ts';
 import {
@@ -34,6 +35,10 @@ export type { KindRow } from './injection.ts';
 /** The largest clock jump: ten years, enough for a certificate to expire. */
 const CLOCK_MS_MAX = 315_360_000_000;
 const PPM_MAX = 500_000;
+
+/** Returns the drift that is furthest from 0. Of two that are equally far, the later one applies. */
+const strongestDrift = (ppms: readonly number[]): number =>
+  ppms.reduce((strongest, ppm) => (Math.abs(ppm) >= Math.abs(strongest) ? ppm : strongest), 0);
 
 const startAll = (machine: SimProcess['machine']): number => {
   let started = 0;
@@ -111,18 +116,7 @@ export const REPAIR = 'repair';
 export const KINDS: readonly KindRow[] = [
   fault(
     'power',
-    onMachine((machine, _entry, deps) => {
-      machine.power();
-      return {
-        outcome: phrase('strike.power'),
-        reach: { machines: [machine], stands: () => !machine.isUp },
-        undo: () => {
-          if (machine.isUp) return;
-          machine.boot();
-          deps.bootedByItself(machine);
-        },
-      };
-    }),
+    onMachine((machine, _entry, deps) => ({ outcome: phrase('strike.power'), ...keepOff(deps, machine) })),
     {
       says: "Cuts the machine's power. Data that is not on disk is lost. With forMs, the machine reboots automatically, and starts only the processes that have a restart policy.",
       label: 'Cut the power',
@@ -130,17 +124,15 @@ export const KINDS: readonly KindRow[] = [
   ),
   fault(
     'kill',
-    onProcess((process, { forMs, mayMiss }) => {
-      const { starts, state, isStoppedByHand: wasStopped } = process;
+    onProcess((process, { forMs, mayMiss }, deps) => {
+      const { starts, state } = process;
       // Ignore `forMs` on generated kills: old saved runs contain durations that had no effect.
-      const isLasting = forMs !== undefined && mayMiss !== true;
-      if (isLasting) process.isStoppedByHand = true;
+      const outage =
+        forMs !== undefined && mayMiss !== true
+          ? keepDown(deps, process)
+          : { reach: { processes: [process], stands: () => process.starts === starts } };
       process.kill();
-      return {
-        outcome: phrase(state === 'dead' ? 'strike.wasDown' : 'strike.killed'),
-        reach: { processes: [process], stands: () => process.starts === starts },
-        ...(isLasting ? { undo: () => restartUnlessStopped(process, wasStopped) } : {}),
-      };
+      return { outcome: phrase(state === 'dead' ? 'strike.wasDown' : 'strike.killed'), ...outage };
     }),
     {
       says: 'Kills the process, like kill -9. A restart policy may restart it immediately. With forMs, it stays down for that long and then restarts.',
@@ -149,10 +141,20 @@ export const KINDS: readonly KindRow[] = [
   ),
   fault(
     'pause',
-    onProcess((process) => {
+    onProcess((process, _entry, { holds }) => {
       process.pause();
-      const outcome = phrase(process.state === 'dead' ? 'strike.wasDown' : 'strike.stopped');
-      return { outcome, undo: () => process.resume(), reach: { processes: [process] } };
+      const { starts } = process;
+      // A pause ends with its process, and does not apply to the next start.
+      const isPaused = (): boolean => process.state === 'paused' && process.starts === starts;
+      const hold = holds.take(process, 'pause', null, isPaused);
+      return {
+        outcome: phrase(process.state === 'dead' ? 'strike.wasDown' : 'strike.stopped'),
+        reach: { processes: [process] },
+        isActive: () => isPaused() && !hold.isSuperseded(),
+        undo: () => {
+          if (hold.release().length === 0) process.resume();
+        },
+      };
     }),
     {
       says: 'Pauses the process, like SIGSTOP. The kernel still accepts connections and input.',
@@ -161,10 +163,11 @@ export const KINDS: readonly KindRow[] = [
   ),
   fault(
     'slow',
-    onProcess((process, entry) => {
-      process.slow(numberOf(entry, 'times'));
+    onProcess((process, entry, { holds }) => {
+      const hold = holds.take(process, 'slow', numberOf(entry, 'times'));
+      process.slow(Math.max(...hold.values));
       const outcome = phrase('strike.slower', { times: numberOf(entry, 'times') });
-      return { outcome, undo: () => process.slow(1), reach: { processes: [process] } };
+      return { outcome, undo: () => process.slow(Math.max(1, ...hold.release())), reach: { processes: [process] } };
     }),
     {
       says: 'Slows down everything the process does.',
@@ -193,10 +196,15 @@ export const KINDS: readonly KindRow[] = [
   ),
   fault(
     'drift',
-    onMachine((machine, entry) => {
-      machine.driftClock(numberOf(entry, 'ppm'));
+    onMachine((machine, entry, { holds }) => {
+      const hold = holds.take(machine, 'drift', numberOf(entry, 'ppm'));
+      machine.driftClock(strongestDrift(hold.values));
       const outcome = phrase('strike.drift', { ppm: numberOf(entry, 'ppm') });
-      return { outcome, undo: () => machine.driftClock(0), reach: { machines: [machine] } };
+      return {
+        outcome,
+        undo: () => machine.driftClock(strongestDrift(hold.release())),
+        reach: { machines: [machine] },
+      };
     }),
     {
       says: "Makes the machine's clocks and timers run fast or slow.",

@@ -40,6 +40,7 @@ class PlanStep {
   isRefused = false;
   reply: StrikeReport['reply'];
   undo: (() => void) | null = null;
+  isActive: (() => boolean) | null = null;
   disruption: Disruption | null = null;
   /** The scheduled event that executes the step, or null until its time is known. */
   scheduledEvent: ClosureEvent | null = null;
@@ -150,11 +151,10 @@ export class PlanRunner {
 
   /** For each step, whether it is a fault that still has an effect. */
   active(): readonly boolean[] {
-    return this.steps.map(({ row, undo, disruption, hit }) => {
-      if (row.name !== 'pause') return row.isFault && (disruption?.reach.stands?.() ?? undo !== null);
-      // A `pause` fault is no longer active once the paused process has died.
-      return undo !== null && (hit?.targets ?? []).some((name) => this.deps.processes.get(name)?.state === 'paused');
-    });
+    return this.steps.map(
+      ({ row, undo, disruption, isActive }) =>
+        row.isFault && (isActive?.() ?? disruption?.reach.stands?.() ?? undo !== null),
+    );
   }
 
   /** When a fault or an action last began or ended, in simulated microseconds. */
@@ -205,6 +205,7 @@ export class PlanRunner {
     step.hit = { targets: made.targets, ...(made.sides === undefined ? {} : { sides: made.sides }) };
     step.outcome = made.outcome;
     step.undo = made.undo ?? null;
+    step.isActive = made.isActive ?? null;
     if (made.reach !== undefined) {
       step.disruption = this.deps.hindrances.add(
         event,

@@ -3,6 +3,7 @@
  *
  * Invariant: the report depends only on the scenario, the seed and the injected bugs. A trace sink changes nothing.
  */
+import { overlapsOf } from '../fault/holds.ts';
 import { drawnByVersionOf } from '../fault/random/generatorVersion.ts';
 import { ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -207,6 +208,7 @@ const sinkOf = (
     scenario: scenario.name,
     plan: scenario.plan,
     timers: timersOf(scenario),
+    overlaps: overlapsOf(scenario),
     ...drawnByVersionOf(scenario),
     ...(realServers === undefined ? {} : { hasBinaries: true }),
   });

@@ -1,4 +1,5 @@
 /** Builds the report of a run: its metrics, executed plan steps, verdicts, and whether it met the expectations. */
+import { overlapsOf } from '../fault/holds.ts';
 import { drawnByVersionOf } from '../fault/random/generatorVersion.ts';
 import { type Bytes, lanesHex } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -73,9 +74,7 @@ export const reportOf = (
   const { results, ledger } = verdictsOf(world, state, answers, strikes);
   const failovers = failoversOf(world);
   const verdicts = verdictReports(world, { results, ledger }, restarted.length > 0 ? kernel.now : outageEnd);
-  const addresses = Object.fromEntries(
-    [...world.places].flatMap(([endpoint, name]) => (name === null ? [] : [[endpoint, name]])),
-  );
+  const addresses = addressesOf(world);
   const clients = clientReports(world.history, scenario);
   const endMs = outageEnd / MICROS_PER_MS;
   const ended = finishedRunOf(world, state.serving, strikes, endMs);
@@ -118,6 +117,7 @@ export const reportOf = (
     ok: failures.length === 0,
     traceHash: kernel.hash,
     timers: timersOf(scenario),
+    overlaps: overlapsOf(scenario),
     outcome,
     virtualMs: Math.floor(kernel.now / MICROS_PER_MS),
     wallMs: 0,
@@ -151,6 +151,10 @@ export const reportOf = (
 /** Maps each data node to the name of its primary, or to null if it has none. */
 const primariesFollowed = ({ views, observers: { places } }: World): ReadonlyMap<string, string | null> =>
   new Map(views.map(({ name, primary }) => [name, primary === null ? null : (places.node(primary)?.name ?? primary)]));
+
+/** Returns the name of the process at each address and port that has one. */
+const addressesOf = ({ places }: World): Readonly<Record<string, string>> =>
+  Object.fromEntries([...places].flatMap(([endpoint, name]) => (name === null ? [] : [[endpoint, name]])));
 
 /** Returns the optional sections of a report that apply to this run. */
 const optionalParts = (

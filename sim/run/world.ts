@@ -19,6 +19,7 @@ import { type ClientProgram, clientProgramsOf, creatorOf } from '../client/clien
 import { matchesEventPattern } from '../fault/eventPatterns.ts';
 import { expandScenario } from '../fault/expandPlan.ts';
 import { DisruptionLog } from '../verify/causes/disruptionLog.ts';
+import { Holds, overlapsOf } from '../fault/holds.ts';
 import { PlanRunner } from '../fault/planRunner.ts';
 import type { FaultDependencies } from '../fault/faultDependencies.ts';
 import { Network } from '../net/network.ts';
@@ -208,6 +209,7 @@ export class World {
       operatorProcess,
       beliefs: observers.beliefs,
       hindrances,
+      holds: new Holds(overlapsOf(this.scenario)),
       sentinelLeader: () => observers.watch.leader,
       cluster: observers.clusterWatch,
       clients: new Set([...workload.clients, ...workload.probes, ...this.applications.outside].map(({ name }) => name)),

@@ -1,5 +1,6 @@
 /** Builds the explanation steps for disturbances: the start and end of each plan step, and expired certificates. */
 import { type Effect, type EffectKind, effectOf } from '../fault/effects.ts';
+import { overlapsOf } from '../fault/holds.ts';
 import { findKind } from '../fault/kinds.ts';
 import { groupBy } from '../groupBy.ts';
 import type { StrikeReport } from '../report.ts';
@@ -202,10 +203,11 @@ const sentence = (
   if (kind === 'kill' || kind === 'pause') {
     const alive = nodes.filter((node) => runHistory.stateAt(node, justBefore(atMs))?.kind !== 'ended');
     if (alive.length === 0) return { code: 'idle' };
-    // If an earlier pause ends at the instant that this one begins, the resume runs last and cancels the new pause too.
+    // With linked overlaps, an earlier pause that ends at the instant when this one begins cancels the new pause too.
     const isResumed = (node: string): boolean =>
       strikes.some((other) => other.entry.do === 'pause' && other.endedMs === atMs && other.targets?.includes(node));
-    if (kind === 'pause' && alive.every(isResumed)) return { code: 'idle.resumed' };
+    if (kind === 'pause' && overlapsOf(runHistory.scenario) === 'linked' && alive.every(isResumed))
+      return { code: 'idle.resumed' };
     // Another plan step at the same instant may have undone the kill or pause.
     const undoes = strikes.some(
       (other) => other.atMs === atMs && other.entry.do !== kind && other.entry.do !== 'partition',
@@ -228,6 +230,18 @@ const NOUNS: Readonly<Partial<Record<EffectKind, `story.fault.${'link' | 'cut' |
   lies: 'story.fault.disk',
   damages: 'story.fault.disk',
 };
+
+/** Whether a pause that began since the node's last start keeps it paused beyond `atMs`. */
+const staysPaused = (runHistory: RunHistory, injected: readonly Injected[], node: string, atMs: number): boolean =>
+  overlapsOf(runHistory.scenario) === 'independent' &&
+  injected.some(
+    ({ entry, targets, atMs: sinceMs, endedMs = Infinity }) =>
+      entry.do === 'pause' &&
+      targets.includes(node) &&
+      (runHistory.stateAt(node, atMs)?.atMs ?? 0) <= sinceMs &&
+      sinceMs <= atMs &&
+      atMs < endedMs,
+  );
 
 /**
  * Adds the explanation step for the end of a fault. A fault that stopped a data node gets none, because the node's
@@ -256,7 +270,9 @@ const addEnd = (runHistory: RunHistory, one: Injected, began: DraftStep, injecte
     if (runHistory.last(['healed'], atMs)?.atMs !== atMs)
       end('healed', WEIGHT.healed, { values: sides, facts: [{ is: 'connected', ...sides }] });
   } else if (entry.do === 'pause') {
-    const nodes = began.about.filter((node) => runHistory.isPaused(node, atMs));
+    const nodes = began.about.filter(
+      (node) => runHistory.isPaused(node, atMs) && !staysPaused(runHistory, injected, node, atMs),
+    );
     const facts = nodes.map((node): StepFact => ({ is: 'running', node }));
     if (nodes.length > 0) end('resumed', WEIGHT.fault, { values: { nodes }, facts, about: nodes });
   } else

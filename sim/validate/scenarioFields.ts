@@ -69,6 +69,10 @@ export const SCENARIO: ObjectField = object<WrittenScenario>('Scenario', 'a scen
     'whether the cron timers of cluster nodes start at random offsets (`spread`) or all in phase (`aligned`); `aligned` reproduces runs that were saved without this field (default: `spread`)',
     ['spread', 'aligned'],
   ),
+  overlaps: text(
+    'whether overlapping faults with the same effect each last for their own duration (`independent`), or the first to end clears the effect (`linked`); `linked` reproduces runs that were saved without this field (default: `independent`)',
+    ['independent', 'linked'],
+  ),
   excuses: flag(
     "whether a violation that is caused by a known bug of the server's Redis or Valkey version is tolerated; if false, such a violation fails the run (default: true)",
   ),

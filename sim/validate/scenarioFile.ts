@@ -32,6 +32,8 @@ export interface ScenarioFile {
   readonly drawnByVersion?: number;
   /** Whether the cron timers of cluster nodes start at random offsets (`spread`) or all in phase (`aligned`); `aligned` reproduces runs that were saved without this field (default: `spread`). */
   readonly timers?: 'spread' | 'aligned';
+  /** Whether overlapping faults with the same effect each last for their own duration (`independent`), or the first to end clears the effect (`linked`); `linked` reproduces runs that were saved without this field (default: `independent`). */
+  readonly overlaps?: 'independent' | 'linked';
   /** Whether a violation that is caused by a known bug of the server's Redis or Valkey version is tolerated; if false, such a violation fails the run (default: true). */
   readonly excuses?: boolean;
   /** The expected results; safety invariants must hold even if they are not listed. */

@@ -127,9 +127,14 @@ requireVersions(() => {
     );
   });
 
+  // These seeds were found with linked overlaps, and show their cases only in the same runs.
   const drawn = (family: string, version: 'redis-8.8' | 'valkey-9', seed: number) =>
     runUntilConverged(
-      { ...(findScenario(`${family}/random`) as ResolvedScenario), plan: { generate: 'random', versions: [version] } },
+      {
+        ...(findScenario(`${family}/random`) as ResolvedScenario),
+        plan: { generate: 'random', versions: [version] },
+        overlaps: 'linked',
+      },
       seed,
       { realServers: realServers(readBinaries([serverOf(version)], [])) },
     ).failures;

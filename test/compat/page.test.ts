@@ -1,7 +1,7 @@
 /** Checks that shared links and stored lesson progress from earlier builds of the web UI still work. */
 import { describe, expect, test, vi } from 'vitest';
 import { LessonProgress } from '../../viz/lessons/lessonProgress.ts';
-import { parseLesson, parseLink } from '../../viz/app/link.ts';
+import { addressOf, parseLesson, parseLink } from '../../viz/app/link.ts';
 import { readCustomLessonFile } from '../../viz/model/customLesson.ts';
 import { Sandbox } from '../../viz/model/sandbox/sandbox.ts';
 import { readScript } from '../../viz/model/sandbox/script.ts';
@@ -112,4 +112,15 @@ test.each([
 ])('a link that ends in "%s" has aligned timers: %s', async (rest, isAligned) => {
   const link = await parseLink(`http://page/?scenario=cluster/primary-killed&seed=1${rest}`);
   expect(link?.isAligned).toBe(isAligned);
+});
+
+test.each([
+  ['', undefined],
+  ['&hash=0123456789abcdef&timers=spread', true],
+  ['&hash=0123456789abcdef&overlaps=independent', undefined],
+  ['&overlaps=linked', true],
+])('a link that ends in "%s" has linked overlaps (%s), also when it is shared again', async (rest, isLinked) => {
+  const link = (await parseLink(`http://page/?scenario=sentinel/chaos&seed=1${rest}`)) ?? expect.unreachable();
+  const shared = await parseLink(await addressOf({ ...link, traceHash: '0123456789abcdef' }, 'http://page/'));
+  expect([link.hasLinkedOverlaps, shared?.hasLinkedOverlaps]).toEqual([isLinked, isLinked]);
 });

@@ -1,6 +1,11 @@
 /** Faults of one kind that overlap in a `simulate` test each last for their own duration. */
-import { expect, test } from 'vitest';
-import { run } from './helpers.ts';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { readSavedRun } from '../../scenarios/index.ts';
+import { runScenario } from '../../sim/index.ts';
+import { failureOf, run } from './helpers.ts';
 
 test.each([{ forMs: 10_000 }, {}])('a pause with %j causes a failover, although a shorter pause overlaps it', (long) =>
   run(
@@ -17,6 +22,22 @@ test.each([{ forMs: 10_000 }, {}])('a pause with %j causes a failover, although 
     { deployment: 'sentinel' },
   ),
 );
+
+test('the recording of a test with overlapping pauses replays with its failover', async () => {
+  const saveTo = mkdtempSync(join(tmpdir(), 'faultline-overlaps-'));
+  onTestFinished(() => rmSync(saveTo, { recursive: true }));
+  await failureOf(
+    async (sim) => {
+      for (const forMs of [1000, 10_000]) await sim.pause('n1', { forMs });
+      await sim.sleep(9000);
+      expect.fail('recorded');
+    },
+    { deployment: 'sentinel', seeds: [1], saveTo },
+  );
+  const saved = readSavedRun(JSON.parse(readFileSync(join(saveTo, 'sentinel-seed-1.json'), 'utf8')), 'recording');
+  const { traceHash, failovers } = runScenario(saved.scenario, saved.seed);
+  expect([traceHash, failovers?.length]).toEqual([saved.traceHash, 1]);
+});
 
 test('a task stays paused until the last of its pauses ends', () =>
   run(async (sim) => {

@@ -82,10 +82,10 @@ const LOSERS: readonly {
   // Count only writes that WAIT confirmed on both replicas, because the others had no guarantee.
   { bug: 'waitCountsEveryReplica', seed: 1, counts: ({ acknowledgedBy }) => acknowledgedBy === 2 },
   { bug: 'minReplicasIgnored', seed: 1 },
-  { bug: 'votesTwice', seed: 4 },
+  { bug: 'votesTwice', seed: 250 },
   { bug: 'electsWithoutMajority', seed: 40 },
   { bug: 'promotesPriorityZero', seed: 5 },
-  { bug: 'forgetsEpochs', seed: 4 },
+  { bug: 'forgetsEpochs', seed: 335 },
   { bug: 'validityIgnored', seed: 10 },
 ];
 

@@ -173,6 +173,7 @@ export class AddressBar {
       source: source.kind === 'named' ? { scenario: source.scenario } : { run: await this.savedRoot(root) },
       seed: root.view.report.seed,
       isAligned: root.view.report.timers === 'aligned',
+      hasLinkedOverlaps: root.view.report.overlaps === 'linked',
       generator: root.view.report.drawnByVersion,
       forks,
       shown: branches.indexOf(current),
@@ -211,12 +212,22 @@ export class AddressBar {
   }
 
   private async openLink(link: RunLink): Promise<void> {
-    const { source, seed, isAligned = false, generator = 1, forks, shown, traceHash, view } = link;
+    const {
+      source,
+      seed,
+      isAligned = false,
+      hasLinkedOverlaps = false,
+      generator = 1,
+      forks,
+      shown,
+      traceHash,
+      view,
+    } = link;
     const { session, forking, stage } = this.deps;
     const running = (virtualMs: number): void => stage.showProgress(virtualMs);
     await this.show(
       'scenario' in source
-        ? { kind: 'named', scenario: source.scenario, seed, isAligned, generator }
+        ? { kind: 'named', scenario: source.scenario, seed, isAligned, hasLinkedOverlaps, generator }
         : { kind: 'text', name: 'link', text: source.run, seed },
     );
     for (const { parent, change } of forks) await session.fork(change, session.branches[parent] ?? null, running);

@@ -2,7 +2,7 @@
  * Encodes a run in a URL: its source, seed, forks, view and expected trace hash. Short, readable values go in the
  * query. Long values (a custom scenario, the forks) are compressed into the fragment, which is never sent to a server.
  *
- *   ?scenario=sentinel/primary-killed&seed=1&shown=2&hash=…&timers=spread&mode=real&from=0&to=105000000&now=20000000&row=17&hide=bus&hideWord=PING#forks=…
+ *   ?scenario=sentinel/primary-killed&seed=1&shown=2&hash=…&timers=spread&overlaps=independent&mode=real&from=0&to=105000000&now=20000000&row=17&hide=bus&hideWord=PING#forks=…
  *   ?seed=1&…#run=…&lesson=…
  *
  * Invariant: an untrusted link can only open a bounded simulation. This module limits lengths, before and after
@@ -68,6 +68,11 @@ export interface RunLink {
    * This is assumed for links that have `hash` but no `timers`.
    */
   readonly isAligned?: boolean;
+  /**
+   * Whether the built-in scenario ran with `overlaps=linked`: the first of two overlapping faults to end clears both.
+   * This is assumed for links that have `hash` but no `overlaps`.
+   */
+  readonly hasLinkedOverlaps?: boolean;
   /** The version of the `random` generator that produced the run. Absent for version 1. */
   readonly generator?: number | undefined;
   readonly forks: readonly LinkFork[];
@@ -85,6 +90,7 @@ const LINK_PARAMETERS: readonly string[] = [
   'shown',
   'hash',
   'timers',
+  'overlaps',
   'generator',
   'mode',
   'from',
@@ -148,6 +154,8 @@ export const addressOf = async (link: RunLink, base: string): Promise<string> =>
   }
   if (traceHash !== null) address.searchParams.set('hash', traceHash);
   if ('scenario' in source) address.searchParams.set('timers', link.isAligned === true ? 'aligned' : 'spread');
+  if ('scenario' in source)
+    address.searchParams.set('overlaps', link.hasLinkedOverlaps === true ? 'linked' : 'independent');
   if ('scenario' in source && link.generator !== undefined)
     address.searchParams.set('generator', String(link.generator));
   address.hash = fragment.toString();
@@ -200,10 +208,12 @@ export const parseLink = async (href: string): Promise<RunLink | null> => {
   const traceHash = searchParams.get('hash');
   if (traceHash !== null && !HASH.test(traceHash)) throw new ScenarioError(said`the link has an invalid hash`);
   const timers = searchParams.get('timers') ?? (traceHash === null ? 'spread' : 'aligned');
+  const overlaps = searchParams.get('overlaps') ?? (traceHash === null ? 'independent' : 'linked');
   const generator = integerIn(searchParams, 'generator', GENERATOR_VERSION, 1);
   return {
     ...(generator !== null && { generator }),
     ...(packed === null && timers === 'aligned' && { isAligned: true }),
+    ...(packed === null && overlaps === 'linked' && { hasLinkedOverlaps: true }),
     source: packed === null ? { scenario: scenario ?? '' } : { run: await unpack(packed) },
     seed: integerIn(searchParams, 'seed', Number.MAX_SAFE_INTEGER) ?? 1,
     forks,

@@ -19,6 +19,7 @@ export type RootRunSource =
       readonly scenario: string;
       readonly seed: number;
       readonly isAligned?: boolean;
+      readonly hasLinkedOverlaps?: boolean;
       readonly generator?: number;
     }
   | { readonly kind: 'text'; readonly name: string; readonly text: string; readonly seed: number };
@@ -127,6 +128,7 @@ export class Session {
             scenario: opened.scenario,
             seed: opened.seed,
             isAligned: opened.isAligned === true,
+            hasLinkedOverlaps: opened.hasLinkedOverlaps === true,
             generator: opened.generator,
           },
           onProgress,

@@ -11,6 +11,7 @@
  *   a Compose file, Helm values,
  *   a redis.conf, a nodes.conf    the default scenario for that deployment
  */
+import { withRecordedOverlaps } from '../../sim/fault/holds.ts';
 import { withRecordedGenerator } from '../../sim/fault/random/generatorVersion.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -93,7 +94,9 @@ const fromSavedRun = (value: unknown, name: string): Source => {
 /** Reads a run report as a source, or returns null if the value is not a report. */
 const fromReport = (value: unknown, name: string, readText: ReadText): Source | null => {
   if (typeof value !== 'object' || value === null || !('ledger' in value) || !('traceHash' in value)) return null;
-  const { scenario, seed, traceHash, plan, timers, drawnByVersion } = value as { readonly [name: string]: unknown };
+  const { scenario, seed, traceHash, plan, timers, overlaps, drawnByVersion } = value as {
+    readonly [name: string]: unknown;
+  };
   if (
     typeof scenario !== 'string' ||
     typeof traceHash !== 'string' ||
@@ -104,7 +107,7 @@ const fromReport = (value: unknown, name: string, readText: ReadText): Source | 
     throw new ScenarioError(said`${name}: the report is missing its scenario, seed or hash`);
   }
   if ((value as RunReport).outcome?.scope?.hasBinaries === true) throw new ScenarioError(needsBinaries(name));
-  const found = planned({ scenario, seed, plan, timers, drawnByVersion }, name, readText);
+  const found = planned({ scenario, seed, plan, timers, overlaps, drawnByVersion }, name, readText);
   if (found === null)
     throw new ScenarioError(
       said`${name}: the report's scenario '${scenario.slice(0, 80)}' is not bundled with the web UI; open a saved run, which includes its scenario`,
@@ -119,14 +122,15 @@ const planned = (
     seed,
     plan,
     timers,
+    overlaps,
     drawnByVersion,
-  }: Pick<TraceFile, 'scenario' | 'seed' | 'plan' | 'timers' | 'drawnByVersion'>,
+  }: Pick<TraceFile, 'scenario' | 'seed' | 'plan' | 'timers' | 'overlaps' | 'drawnByVersion'>,
   name: string,
   readText: ReadText,
 ): ResolvedScenario | null => {
   const known = findScenario(scenario);
   if (known === null) return null;
   const drawn = scenarioForSeed(withRecordedGenerator(resolve(known, readText), drawnByVersion), seed);
-  const resolved = withRecordedTimers(drawn, timers);
+  const resolved = withRecordedOverlaps(withRecordedTimers(drawn, timers), overlaps);
   return { ...resolved, plan: validateScenario({ ...resolved, plan }, name).plan };
 };

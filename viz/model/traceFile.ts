@@ -30,6 +30,7 @@ export interface TraceFile {
   /** The plan from the trace's header, not validated yet. */
   readonly plan: unknown;
   readonly timers?: unknown;
+  readonly overlaps?: unknown;
   readonly drawnByVersion?: unknown;
   readonly text: string;
   /** Whether the run used real server binaries, in which case the web UI cannot repeat it. */
@@ -71,7 +72,7 @@ export const readTraceHeader = (text: string, name: string): TraceFile | null =>
       said`${name}: trace version ${String(header['version'])} is not supported; the web UI reads version ${TRACE_VERSION}`,
     );
   }
-  const { seed, scenario, plan, timers, drawnByVersion, hasBinaries, run = null } = header;
+  const { seed, scenario, plan, timers, overlaps, drawnByVersion, hasBinaries, run = null } = header;
   if (typeof seed !== 'number' || !Number.isSafeInteger(seed) || seed < 0)
     throw new ScenarioError(said`${name}: line 1: missing seed`);
   return {
@@ -80,6 +81,7 @@ export const readTraceHeader = (text: string, name: string): TraceFile | null =>
     scenario: typeof scenario === 'string' ? scenario : '',
     plan,
     timers,
+    overlaps,
     drawnByVersion,
     text,
     hasBinaries: hasBinaries === true,

@@ -32,6 +32,7 @@ export interface WorkerRequests {
       readonly scenario: string;
       readonly seed: number;
       readonly isAligned?: boolean;
+      readonly hasLinkedOverlaps?: boolean;
       readonly generator?: number | undefined;
     };
     readonly answer: RunView;

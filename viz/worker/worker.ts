@@ -97,10 +97,14 @@ const handlers: Handlers = {
 };
 
 const longHandlers: LongHandlers = {
-  open: ({ scenario, seed, isAligned, generator = GENERATOR_VERSION }) => {
+  open: ({ scenario, seed, isAligned, hasLinkedOverlaps, generator = GENERATOR_VERSION }) => {
     const source = named(scenario);
+    const recorded = {
+      ...(isAligned === true && { timers: 'aligned' as const }),
+      ...(hasLinkedOverlaps === true && { overlaps: 'linked' as const }),
+    };
     const open = (read: ResolvedScenario): RunInProgress =>
-      runStore.open(withRecordedGenerator(isAligned === true ? { ...read, timers: 'aligned' } : read, generator), seed);
+      runStore.open(withRecordedGenerator({ ...read, ...recorded }, generator), seed);
     return source instanceof Promise ? source.then(open) : open(source);
   },
   openText: async ({ text, name, seed }) => runStore.openSource((await files()).openedSource(text, name, seed)),

@@ -7,7 +7,7 @@
  *   stores no scenario (version 1)       resumes with the current scenario and a warning, if its seeds and plans fit
  *   anything else                        is rejected
  *
- * Invariant: a resumed search keeps all its counts, seeds and failures, and its recorded timer settings.
+ * Invariant: a resumed search keeps all its counts, seeds and failures, and its recorded `timers` and `overlaps`.
  */
 import { existsSync } from 'node:fs';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
@@ -22,6 +22,7 @@ import {
   setupDigest,
 } from '../../../sim/explore/campaignState.ts';
 import { scenarioOf } from '../../../sim/explore/candidate.ts';
+import { overlapsOf, withRecordedOverlaps } from '../../../sim/fault/holds.ts';
 import { readingFile } from '../../../sim/schema/problems.ts';
 import { timersOf, withRecordedTimers } from '../../../sim/machine/timers.ts';
 import { type SavedRun, saveRun } from '../../index.ts';
@@ -144,8 +145,10 @@ const resumeSearch = async (
     throw new ConfigError(said`--resume: ${file} was saved for ${known === '' ? '(none)' : known}, not for ${name}`);
   }
   const { scenario: _name, digest, sources: before, run, ...progress } = saved;
-  const scenario = withRecordedTimers(given.scenario, (run as Partial<SavedRun> | undefined)?.timers);
-  const input = timersOf(scenario) === timersOf(given.scenario) ? given : { ...given, scenario, isStored: true };
+  const { timers, overlaps } = (run ?? {}) as Partial<SavedRun>;
+  const scenario = withRecordedOverlaps(withRecordedTimers(given.scenario, timers), overlaps);
+  const isSame = timersOf(scenario) === timersOf(given.scenario) && overlapsOf(scenario) === overlapsOf(given.scenario);
+  const input = isSame ? given : { ...given, scenario, isStored: true };
   const setup = setupOf(input.scenario, search);
   let start = startOf(input, search, sources, progress);
   if (!matchesSetup(digest, setup, decisiveFlags(search))) {

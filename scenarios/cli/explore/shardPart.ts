@@ -7,6 +7,7 @@
 import { setupDigest } from '../../../sim/explore/campaignState.ts';
 import type { CampaignSetup } from '../../../sim/explore/campaign.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
+import { withRecordedOverlaps } from '../../../sim/fault/holds.ts';
 import { withRecordedTimers } from '../../../sim/machine/timers.ts';
 import { type SavedRun, readSavedRun, saveRun } from '../../index.ts';
 import { buildName } from '../../node/io/buildName.ts';
@@ -80,10 +81,10 @@ const SHRUNK = classLike({
   scenario: { plan: [] },
 });
 
-const readShrunk = (value: unknown, path: string, { timers }: SavedRun): ShrunkFailure => {
+const readShrunk = (value: unknown, path: string, { timers, overlaps }: SavedRun): ShrunkFailure => {
   const shrunk = readAs<ShrunkFailure>(SHRUNK, value, path);
   const { scenario } = readSavedRun(
-    saveRun(withRecordedTimers(shrunk.scenario, timers), shrunk.seed, shrunk.traceHash),
+    saveRun(withRecordedOverlaps(withRecordedTimers(shrunk.scenario, timers), overlaps), shrunk.seed, shrunk.traceHash),
     path,
   );
   return { ...shrunk, scenario: inOrderOf(shrunk.scenario, scenario as ExpandedScenario) };

@@ -1,6 +1,7 @@
 /**
  * The versions of the `random` generator. Links, reports and search states store only a seed, so a released version
- * must keep generating the same runs. A missing version means version 1.
+ * must keep generating the same runs. A missing version means version 1. The rules by which a generated plan is
+ * executed, such as `overlaps`, are not part of the version: those files record them separately.
  */
 import type { ResolvedScenario } from '../../scenario.ts';
 

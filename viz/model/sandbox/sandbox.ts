@@ -10,6 +10,7 @@ import { said } from '../../../engine/core/said.ts';
 import { mapCommand, passwordsOf } from '../../../sim/secrets/mapPasswords.ts';
 import { Placeholders } from '../../../sim/secrets/placeholders.ts';
 import { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
+import { withRecordedOverlaps } from '../../../sim/fault/holds.ts';
 import { withRecordedTimers } from '../../../sim/machine/timers.ts';
 import { idleScenario, openScenario } from '../../../sim/live/openScenario.ts';
 import { type Step, entryOf } from '../../../sim/live/steps.ts';
@@ -57,8 +58,9 @@ interface SandboxRun {
   made: number;
 }
 
-const begin = ({ setup, timers }: Script): SandboxRun => {
-  const scenario = openScenario(withRecordedTimers({ ...idleScenario(topologyFor(setup)), name: 'sandbox' }, timers), {
+const begin = ({ setup, timers, overlaps }: Script): SandboxRun => {
+  const idle = { ...idleScenario(topologyFor(setup)), name: 'sandbox' };
+  const scenario = openScenario(withRecordedOverlaps(withRecordedTimers(idle, timers), overlaps), {
     clients: CONSOLES,
     isScripted: true,
   });

@@ -36,6 +36,11 @@ export interface Script {
    * replayed without random phases.
    */
   readonly timers?: 'spread';
+  /**
+   * `independent` makes overlapping faults each last for their own duration. Older share links lack this field, and in
+   * their sessions the first such fault to end clears the others.
+   */
+  readonly overlaps?: 'independent';
 }
 
 export const SEED = 1;
@@ -45,12 +50,18 @@ export const END_MICROS = 600_000_000;
 export const MOVES_MAX = 500;
 const COMMAND_LENGTH_MAX = 2000;
 
-export const newScript = (setup: Setup): Script => ({ setup, moves: [], now: START_MICROS, timers: 'spread' });
+export const newScript = (setup: Setup): Script => ({
+  setup,
+  moves: [],
+  now: START_MICROS,
+  timers: 'spread',
+  overlaps: 'independent',
+});
 
 const TIME = count(START_MICROS, END_MICROS);
 const SCRIPT = record(
   { setup: ANYTHING, moves: listOf(ANYTHING, MOVES_MAX), now: TIME },
-  { timers: text('', ['spread']) },
+  { timers: text('', ['spread']), overlaps: text('', ['independent']) },
 );
 const STEP = record({ at: TIME, step: ANYTHING });
 const TYPED = record({ at: TIME, client: TEXT, node: TEXT, argv: listOf(ANYTHING, COMMAND_LENGTH_MAX) });

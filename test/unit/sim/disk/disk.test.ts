@@ -221,7 +221,7 @@ describe('fsync', () => {
 
   it('a failed fsync reports its error once, and leaves the pages clean but not durable', () => {
     const { world, process, host } = open();
-    process.machine.disk.failingSyncs = 1;
+    process.machine.disk.failingSyncs = [{ left: 1 }];
     const file = make(host, A, 'lost');
     expect(failure(() => file.syncNow())).toBe('io');
     file.append(bytes('kept'));

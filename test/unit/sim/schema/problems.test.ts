@@ -41,7 +41,7 @@ test('validation reports the problems of all sections of a scenario together', (
       expects: { lost: 3 },
     }),
   ).toEqual([
-    "my.json: nmae: no field named 'nmae'; did you mean name? Available: $schema, name, teaches, topology, workload, plan, durationMs, settlingMs, restartsIfDown, startUnixSeconds, drawnByVersion, timers, excuses, expects",
+    "my.json: nmae: no field named 'nmae'; did you mean name? Available: $schema, name, teaches, topology, workload, plan, durationMs, settlingMs, restartsIfDown, startUnixSeconds, drawnByVersion, timers, overlaps, excuses, expects",
     'my.json: name: is required and must be text',
     'my.json: workload.clients[1].operationsPerSecond: must be an integer from 1 to 1000 (operations per second), not 0',
     'my.json: workload.clients[2].wait: is not supported by clients of kind counter',

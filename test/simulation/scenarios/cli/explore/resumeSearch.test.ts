@@ -112,6 +112,19 @@ describe('resuming with the same importer', () => {
     expect(await start()).toMatchObject({ errors: '', saved: { digest: saved.digest } });
   });
 
+  test('a search keeps the meaning of overlapping faults with which it began', async () => {
+    const { saved } = await start();
+    const { overlaps: _overlaps, ...older } = saved.run as SavedRun;
+    save(saved);
+    expect((await start()).setup.scenario.overlaps).toBeUndefined();
+    save({ ...saved, run: older });
+    expect(await start()).toMatchObject({
+      errors: '',
+      setup: { scenario: { overlaps: 'linked' } },
+      saved: { digest: saved.digest, run: { overlaps: 'linked' } },
+    });
+  });
+
   test('the file hashes in a saved search do not change when only a short password changes', () => {
     const hashes = (text: string, variables: Record<string, string>): unknown => {
       write('compose.yaml', text);
