@@ -9,6 +9,7 @@ import type { AdminTask } from '../../../sim/client/cluster/clusterAdmin.ts';
 import { adminScript } from '../../../sim/fault/clusterKinds.ts';
 import { GRACE_MS } from '../../../sim/fault/containerKinds.ts';
 import { type CommandWord, isNodeIdOf, resolveArgv } from '../../../sim/schema/commandWords.ts';
+import type { Hold, Holds } from '../../../sim/fault/holds.ts';
 import { findKind } from '../../../sim/fault/kinds.ts';
 import { THE_OTHERS } from '../../../sim/fault/linkKinds.ts';
 import { type OutcomeReporter, isUnauthenticated, numberOf } from '../../../sim/fault/injection.ts';
@@ -57,6 +58,8 @@ export interface RealFaultDependencies {
   /** Kills the redis-cli with this name, if it exists. */
   killTool(name: string): boolean;
   readonly clusterPassword: string | undefined;
+  /** The faults that currently share an effect. */
+  readonly holds: Holds;
 }
 
 type RealFaultHandler = (deps: RealFaultDependencies, entry: PlanEntry, report: OutcomeReporter) => InjectionResult;
@@ -84,16 +87,25 @@ const UNKNOWN_ROLE = (target: string): NotDone => ({
 
 const onProcesses =
   (
-    act: (process: SupervisedProcess, entry: PlanEntry, report: OutcomeReporter) => Omit<RealInjection, 'resolved'>,
+    act: (
+      process: SupervisedProcess,
+      entry: PlanEntry,
+      holds: Holds,
+      report: OutcomeReporter,
+    ) => Omit<RealInjection, 'resolved'>,
   ): RealFaultHandler =>
   (deps, entry, report) => {
     const found = deps.everyProcess(entry.target ?? '');
     if (found === null) return UNKNOWN_ROLE(entry.target ?? '');
-    return combineInjections(found.map((process) => ({ resolved: process.name, ...act(process, entry, report) })));
+    return combineInjections(
+      found.map((process) => ({ resolved: process.name, ...act(process, entry, deps.holds, report) })),
+    );
   };
 
 const onMachines =
-  (act: (machine: RealMachineState, entry: PlanEntry) => Omit<RealInjection, 'resolved'>): RealFaultHandler =>
+  (
+    act: (machine: RealMachineState, entry: PlanEntry, holds: Holds) => Omit<RealInjection, 'resolved'>,
+  ): RealFaultHandler =>
   (deps, entry) => {
     const names = deps.machineNames(entry.target ?? '');
     if (names === null) return UNKNOWN_ROLE(entry.target ?? '');
@@ -101,7 +113,10 @@ const onMachines =
     if (machines.some((machine) => machine === undefined))
       return { notDone: "a client's machine cannot be powered on or off in a real run" };
     return combineInjections(
-      (machines as RealMachineState[]).map((machine) => ({ resolved: machine.real.name, ...act(machine, entry) })),
+      (machines as RealMachineState[]).map((machine) => ({
+        resolved: machine.real.name,
+        ...act(machine, entry, deps.holds),
+      })),
     );
   };
 
@@ -276,18 +291,33 @@ const kill: RealFaultHandler = (deps, entry, report) => {
   return deps.killTool(target) ? { resolved: target, outcome: 'killed' } : killProcess(deps, entry, report);
 };
 
-const killProcess: RealFaultHandler = onProcesses((process, { forMs, mayMiss }) => {
+/** Returns the function that ends a fault. It calls `undo` only if no other fault has the same effect. */
+const ifLast =
+  (hold: Hold<null>, undo: () => void): (() => void) =>
+  () => {
+    if (hold.release().length === 0) undo();
+  };
+
+const holdDown = (holds: Holds, process: SupervisedProcess): Hold<null> => {
+  const { starts } = process;
+  return holds.take(process, 'down', null, () => process.starts === starts);
+};
+
+/** Cuts the power, and returns the function that ends this fault. */
+const keepOff = (holds: Holds, machine: RealMachineState, address: string | null = null): (() => void) => {
+  machine.losePower(address);
+  const { powerLosses } = machine;
+  const hold = holds.take(machine, 'off', null, () => !machine.isUp && machine.powerLosses === powerLosses);
+  return ifLast(hold, () => machine.powerOn('by itself'));
+};
+
+const killProcess: RealFaultHandler = onProcesses((process, { forMs, mayMiss }, holds) => {
   if (forMs === undefined || mayMiss === true) {
     process.kill();
     return { outcome: 'killed' };
   }
   process.stop();
-  return {
-    outcome: 'killed',
-    undo: () => {
-      if (process.isIdle) process.start();
-    },
-  };
+  return { outcome: 'killed', undo: ifLast(holdDown(holds, process), () => process.start()) };
 });
 
 const number = (entry: PlanEntry, name: string): number => {
@@ -296,46 +326,60 @@ const number = (entry: PlanEntry, name: string): number => {
   return value;
 };
 
-const fullDisk: RealFaultHandler = onMachines((machine, entry) => {
-  machine.fillDisk(typeof entry.with?.['roomBytes'] === 'number' ? entry.with['roomBytes'] : 0);
-  return { outcome: 'disk full', undo: () => machine.emptyDisk() };
+const fullDisk: RealFaultHandler = onMachines((machine, entry, holds) => {
+  const roomBytes = numberOf(entry, 'roomBytes', 0);
+  const hold = holds.take(machine, 'capacity', roomBytes);
+  const isStrictest = (others: readonly number[]): boolean => others.every((room) => room > roomBytes);
+  const earlier = hold.values.slice(0, -1);
+  if (isStrictest(earlier)) {
+    if (earlier.length > 0) machine.emptyDisk();
+    machine.fillDisk(roomBytes);
+  }
+  const undo = (): void => {
+    const left = hold.release();
+    if (!isStrictest(left)) return;
+    machine.emptyDisk();
+    if (left.length > 0) machine.fillDisk(Math.min(...left));
+  };
+  return { outcome: 'disk full', undo };
 });
 
 const IPV4 = /^[0-9]{1,3}(?:\.[0-9]{1,3}){3}$/;
 
 const FAULTS: Readonly<Record<StepKindName, RealFaultHandler>> = {
-  power: onMachines((machine) => {
-    machine.losePower();
-    return { outcome: 'power lost', undo: () => machine.powerOn('by itself') };
-  }),
+  power: onMachines((machine, _entry, holds) => ({ outcome: 'power lost', undo: keepOff(holds, machine) })),
   kill,
-  pause: onProcesses((process) => {
+  pause: onProcesses((process, _entry, holds) => {
     process.pause();
-    return { outcome: 'stopped', undo: () => process.resume() };
+    const { starts } = process;
+    const hold = holds.take(process, 'pause', null, () => process.state === 'paused' && process.starts === starts);
+    return { outcome: 'stopped', undo: ifLast(hold, () => process.resume()) };
   }),
   stop: onProcesses((process) => {
     process.stop();
     return { outcome: 'stopped permanently' };
   }),
-  terminate: onProcesses((process, entry, report) => ({
+  terminate: onProcesses((process, entry, holds, report) => ({
     outcome: 'SIGTERM sent',
-    undo: process.terminate(numberOf(entry, 'graceMs', process.graceMs ?? GRACE_MS), report),
+    undo: ifLast(
+      holdDown(holds, process),
+      process.terminate(numberOf(entry, 'graceMs', process.graceMs ?? GRACE_MS), report),
+    ),
   })),
-  recreate: onProcesses((process) => {
-    const undo = process.recreate();
+  recreate: onProcesses((process, _entry, holds) => {
+    const undo = ifLast(holdDown(holds, process), process.recreate());
     return {
       outcome: process.keepsData ? 'container replaced; data kept on a volume' : 'container replaced; data lost',
       undo,
     };
   }),
-  newAddress: onMachines((machine, entry) => {
+  newAddress: onMachines((machine, entry, holds) => {
     const address = String(entry.with?.['address'] ?? '');
     if (!IPV4.test(address))
       throw new ScenarioError(
         said`plan: 'newAddress' requires an IPv4 address in with.address on real Redis, got '${address}'`,
       );
-    machine.losePower(address);
-    return { outcome: `goes down and returns as ${address}`, undo: () => machine.powerOn('by itself') };
+    return { outcome: `goes down and returns as ${address}`, undo: keepOff(holds, machine, address) };
   }),
   fullDisk: (deps, entry, report) =>
     deps.network.hasOwnDisks

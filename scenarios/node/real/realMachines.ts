@@ -28,6 +28,8 @@ export class RealMachineState {
   readonly disk: RealDisk;
   readonly processes: SupervisedProcess[] = [];
   readonly scripts: ScriptState = new ScriptState();
+  /** How many times the machine has lost power. */
+  powerLosses = 0;
   private readonly deps: RealMachineDependencies;
   private isOn = true;
   private work: Promise<void> = Promise.resolve();
@@ -47,6 +49,7 @@ export class RealMachineState {
     if (!this.isOn) return;
     const { rules, network, disk } = this.deps;
     this.isOn = false;
+    this.powerLosses++;
     rules.silence(this.real.name);
     this.scripts.restartPod();
     for (const process of this.processes) process.losePower();

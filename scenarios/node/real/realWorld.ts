@@ -16,6 +16,7 @@ import { type ProbeRecord, newProbeRecord } from '../../../sim/client/probe.ts';
 import { type AdminTask, adminProgram } from '../../../sim/client/cluster/clusterAdmin.ts';
 import { clientProgramsOf, creatorOf } from '../../../sim/client/clientPrograms.ts';
 import { isAdminKind } from '../../../sim/fault/clusterKinds.ts';
+import { Holds, overlapsOf } from '../../../sim/fault/holds.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { clusterPassword } from '../../../sim/topology/clusterSetup.ts';
 import { type ProcessSpec, passwordOf } from '../../../sim/topology/topology.ts';
@@ -69,6 +70,7 @@ export class RealWorld {
   heard: (line: LoggedLine) => void = () => undefined;
   private readonly options: RealWorldOptions;
   private readonly logs: ServerLogFiles;
+  private readonly holds: Holds;
   private readonly primaryViews: Map<string, string> = new Map();
   private readonly clients: Map<string, RealHost> = new Map();
   private readonly answers: Map<string, ReportedNodeState> = new Map();
@@ -89,6 +91,7 @@ export class RealWorld {
     this.options = options;
     this.logs = new ServerLogFiles(options.names.directory);
     this.scenario = options.scenario;
+    this.holds = new Holds(overlapsOf(this.scenario));
     this.rules = options.rules;
     this.network = options.network;
     this.probes = this.scenario.workload.probes.map((spec) => newProbeRecord(spec));
@@ -231,6 +234,7 @@ export class RealWorld {
       everyone: [...this.machines.keys(), ...this.clients.keys()],
       addEffect: (from, to, effect) => this.rules.add(from, to, effect),
       network: this.network,
+      holds: this.holds,
       operate: ({ machine, spec }, words, password, done) =>
         this.operator.run(
           { address: bytes(machine.address), port: spec.port, password },

@@ -2,6 +2,7 @@ import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { Holds } from '../../../../sim/fault/holds.ts';
 import { ConfigError } from '../../../../engine/core/errors.ts';
 import { readerIn } from '../../../../scenarios/node/io/files.ts';
 import { type MeasuredRun, compareEnvironments } from '../../../../scenarios/cli/compare/comparison.ts';
@@ -129,6 +130,7 @@ describe('docs/reference/fidelity-real-time.md', () => {
       machineNames: () => [],
       machine: () => undefined,
       everyone: [],
+      holds: new Holds('independent'),
       addEffect: () => () => undefined,
       network: { names: new DnsRecords(), reset: () => '0 connections reset', hasOwnDisks: true },
       operate: () => undefined,

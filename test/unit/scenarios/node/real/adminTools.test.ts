@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { renderMessage } from '../../../../../sim/text/phrase.ts';
 import type { AdminTask } from '../../../../../sim/client/cluster/clusterAdmin.ts';
 import { DnsRecords } from '../../../../../scenarios/node/real/net/dnsRecords.ts';
+import { Holds } from '../../../../../sim/fault/holds.ts';
 import { type RealFaultDependencies, inject } from '../../../../../scenarios/node/real/realFaults.ts';
 import { RealHost } from '../../../../../scenarios/node/real/realHost.ts';
 import type { RealProcess } from '../../../../../scenarios/node/real/realProcess.ts';
@@ -26,6 +27,7 @@ describe('redis-cli plan steps on real Redis', () => {
     machineNames: () => [],
     machine: () => undefined,
     everyone: [],
+    holds: new Holds('independent'),
     addEffect: () => () => undefined,
     network: { names: new DnsRecords(), reset: () => '0 connections reset', hasOwnDisks: true },
     operate: ({ name }, words) => void sent.push(`${name}: ${words.join(' ')}`),
