@@ -24,7 +24,7 @@ export type NetError = 'refused' | 'timeout' | 'reset' | 'unreachable' | 'inUse'
  * The idle time before the first TCP keepalive probe, the time between probes, and the number of unanswered probes after
  * which the connection fails. Without the last two, Redis's values apply.
  */
-export type KeepAliveTiming = [idleMs: Ms, intervalMs?: Ms, probes?: number];
+export type KeepAliveTiming = [idleMs: Ms] | [idleMs: Ms, intervalMs: Ms, probes: number];
 
 /** One end of a TCP connection. Data is passed as byte strings and arrives in order. */
 export interface Connection {

@@ -3,6 +3,7 @@
  * the recorded input. After a mismatch, such as from a changed plan, the application's reaction is unknown, so the
  * player stops.
  */
+import type { KeepAliveTiming } from '../../engine/host.ts';
 import { type Connection, type Timer, ms } from '../../engine/index.ts';
 import { type AppHost, type WatchedCall } from './appHost.ts';
 import { type AppCallbackKind, hashCallbackInput, problemText } from './appRecording.ts';
@@ -71,7 +72,7 @@ export class RecordingPlayer {
       }
       case 'keepAlive': {
         const [, number, ...timing] = call;
-        this.connections[number]?.keepAlive?.(...timing);
+        this.connections[number]?.keepAlive?.(...(timing as KeepAliveTiming));
         break;
       }
       case 'cancel': {

@@ -18,7 +18,7 @@ const QUEUED_BYTES_MAX = 256 * 1024;
 export const connectOutside = (
   client: OutsideClient,
   secrets: ClientSecrets,
-  destination: readonly [host: Bytes, port: number, isTls?: boolean],
+  destination: readonly [host: Bytes, port: number] | readonly [host: Bytes, port: number, isTls: boolean],
   handlers: ConnectionHandlers,
   opened: (connection: Connection) => void,
   arrived: (length: number) => void,

@@ -1,7 +1,6 @@
 /** The recordings of applications and outside clients. A saved scenario contains them, and `sim/app` replays them. */
 import type { RestartPolicy } from '../topology/topology.ts';
 import type { Bytes } from '../../engine/core/bytes.ts';
-import type { KeepAliveTiming } from '../../engine/host.ts';
 
 /**
  * A recorded action of an application, such as setting a timer or writing to a socket. Timers, DNS lookups, connections
@@ -11,8 +10,10 @@ export type RecordedHostCall =
   | readonly ['timer', delayMs: number]
   | readonly ['clear', timer: number]
   | readonly ['resolve', name: Bytes]
-  | readonly ['connect', address: Bytes, port: number, keepAliveMs: number, isTls?: boolean]
-  | readonly ['keepAlive', connection: number, ...timing: KeepAliveTiming]
+  | readonly ['connect', address: Bytes, port: number, keepAliveMs: number]
+  | readonly ['connect', address: Bytes, port: number, keepAliveMs: number, isTls: boolean]
+  | readonly ['keepAlive', connection: number, idleMs: number]
+  | readonly ['keepAlive', connection: number, idleMs: number, intervalMs: number, probes: number]
   | readonly ['write', connection: number, chunk: Bytes]
   | readonly ['cancel' | 'close' | 'shutdown' | 'reset' | 'pause' | 'resume', connection: number]
   | readonly ['say', line: string]
@@ -39,11 +40,23 @@ export interface AppRecording {
   readonly starts: readonly (readonly RecordedTurn[])[];
 }
 
-/** A socket operation of an external client on one of its connections, which are numbered from 0. */
+/**
+ * A socket operation of an external client on one of its connections, which are numbered from 0. `connect` may end with
+ * the client's choice of TLS. `keepAlive` has the idle time, and may end with the time between probes and their number.
+ */
 export type Arrival =
-  | readonly [atMicros: number, what: 'connect', connection: number, host: Bytes, port: number, isTls?: boolean]
+  | readonly [atMicros: number, what: 'connect', connection: number, host: Bytes, port: number]
+  | readonly [atMicros: number, what: 'connect', connection: number, host: Bytes, port: number, isTls: boolean]
   | readonly [atMicros: number, what: 'write', connection: number, chunk: Bytes]
-  | readonly [atMicros: number, what: 'keepAlive', connection: number, ...timing: KeepAliveTiming]
+  | readonly [atMicros: number, what: 'keepAlive', connection: number, idleMs: number]
+  | readonly [
+      atMicros: number,
+      what: 'keepAlive',
+      connection: number,
+      idleMs: number,
+      intervalMs: number,
+      probes: number,
+    ]
   | readonly [atMicros: number, what: 'close' | 'shutdown' | 'reset' | 'pause' | 'resume', connection: number];
 
 /** A period of simulated time that was fast-forwarded, while the external client's own clock hardly moved. */

@@ -6,7 +6,7 @@ import type * as Report from '../report.ts';
 import type { AppReport } from '../results/appReport.ts';
 import { type Field, type ObjectField, either, hasField, orNull } from '../schema/field.ts';
 import { ANYTHING, FLAG, FREE_TEXT, NUMBER, choice, count, entries, listOf, shape } from '../schema/stored.ts';
-import type { Timers, Verdict } from '../scenario.ts';
+import type { Overlaps, Timers, Verdict } from '../scenario.ts';
 import {
   DOWNTIME,
   EXPLANATION,
@@ -231,6 +231,7 @@ export const REPORT: ObjectField = shape<Report.RunReport>(
     // The web UI does not read the experiments of `--why`, but runs its own.
     causes: ANYTHING,
     timers: choice<Timers>()('spread', 'aligned'),
+    overlaps: choice<Overlaps>()('independent', 'linked'),
     drawnByVersion: NUMBER,
     changedData: TEXTS,
     clients: listOf(shape<Report.ClientReport>({ name: FREE_TEXT, outageMs: NUMBER, errors: COUNTS }, {})),

@@ -17,6 +17,7 @@ import {
   micros,
   ms,
 } from '../../../engine/index.ts';
+import type { KeepAliveTiming } from '../../../engine/host.ts';
 import { hashText } from '../../../engine/core/hash.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import { KIND } from '../../time/kinds.ts';
@@ -215,7 +216,7 @@ export class OutsideClient {
     if (arrival[1] === 'connect') this.connect(number, arrival[3], arrival[4], arrival[5]);
     else if (arrival[1] === 'keepAlive') {
       const [, , , ...timing] = arrival;
-      connection?.keepAlive?.(...timing);
+      connection?.keepAlive?.(...(timing as KeepAliveTiming));
     } else if (arrival[1] === 'write') {
       const hasRoom = connection?.write(arrival[3]) ?? true;
       this.listeners.get(number)?.onWritten(arrival[3].length, hasRoom);

@@ -17,7 +17,7 @@ interface Pending {
   timer: Timer;
 }
 
-export class AppImmediate {
+export class Immediate {
   readonly handle: Handle;
   readonly stop: () => void;
 
@@ -48,9 +48,9 @@ export class AppImmediate {
 export class AppImmediates {
   readonly realm: RuntimeRealm;
   private readonly host: RuntimeHost;
-  private readonly pending: Map<AppImmediate, Pending> = new Map();
+  private readonly pending: Map<Immediate, Pending> = new Map();
   /** The pending immediates that wait for a millisecond. */
-  private readonly delayed: Set<AppImmediate> = new Set();
+  private readonly delayed: Set<Immediate> = new Set();
   /** The depth of the immediate that ran last, and when it returned. That time is null while it runs. */
   private last: { readonly depth: number; atMicros: number | null } = { depth: 0, atMicros: -1 };
 
@@ -59,10 +59,10 @@ export class AppImmediates {
     this.realm = realm;
   }
 
-  set(call: () => void): AppImmediate {
+  set(call: () => void): Immediate {
     const { last, host, delayed } = this;
     const depth = last.atMicros === null || last.atMicros === host.monotonicMicros() ? last.depth + 1 : 0;
-    const immediate = new AppImmediate(this);
+    const immediate = new Immediate(this);
     if (depth < DEPTH_MAX) this.hasten();
     else delayed.add(immediate);
     this.pending.set(immediate, { depth, call: this.realm.inContext(call), timer: this.arm(immediate) });
@@ -70,7 +70,7 @@ export class AppImmediates {
     return this.realm.isUsers ? immediate.unref() : immediate;
   }
 
-  remove(immediate: AppImmediate): void {
+  remove(immediate: Immediate): void {
     const timer = this.pending.get(immediate)?.timer;
     if (timer !== undefined) this.host.clearTimer(timer);
     this.pending.delete(immediate);
@@ -88,7 +88,7 @@ export class AppImmediates {
     }
   }
 
-  private arm(immediate: AppImmediate): Timer {
+  private arm(immediate: Immediate): Timer {
     return this.host.setTimer(ms(this.delayed.has(immediate) ? 1 : 0), () => {
       const { depth, call } = this.pending.get(immediate) as Pending;
       this.remove(immediate);

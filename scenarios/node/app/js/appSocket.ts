@@ -10,7 +10,7 @@ import type { Bytes, Connection, NetError } from '../../../../engine/index.ts';
 import { ms, utf8 } from '../../../../engine/index.ts';
 import type { Said } from '../../../../engine/core/said.ts';
 import type { ConnectionRoute, Destinations } from '../destinations.ts';
-import type { AppTimer, AppTimers } from './appTimers.ts';
+import type { Timeout, AppTimers } from './appTimers.ts';
 import { Handle } from './handle.ts';
 import { SOCKET_ERROR_CODES, connectOptionsOf, keepAliveOf } from './nodeTcp.ts';
 import type { RuntimeHost, RuntimeRealm } from './runtime.ts';
@@ -56,7 +56,7 @@ export class AppSocket extends EventEmitter {
   private decoder: StringDecoder | null = null;
   private keepAliveMs = 0;
   private idleMs = 0;
-  private idle: AppTimer | null = null;
+  private idle: Timeout | null = null;
   private readonly handle: Handle;
 
   constructor(world: SocketDependencies) {

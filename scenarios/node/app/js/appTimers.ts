@@ -1,7 +1,7 @@
 /** An application's `setTimeout`, `setInterval` and `setImmediate`, on the simulated process's clock. */
 import type { Timer } from '../../../../engine/index.ts';
 import { ms } from '../../../../engine/index.ts';
-import { AppImmediate, AppImmediates } from './appImmediates.ts';
+import { Immediate, AppImmediates } from './appImmediates.ts';
 import { Handle } from './handle.ts';
 import type { RuntimeHost, RuntimeRealm } from './runtime.ts';
 import { MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../../../engine/core/units.ts';
@@ -15,7 +15,8 @@ export const hrtimeOf = (nowMicros: number, since: readonly [number, number] = [
   return [Math.floor(micros / MICROS_PER_SECOND), Math.round((micros % MICROS_PER_SECOND) * NANOS_PER_MICRO)];
 };
 
-export class AppTimer {
+/** A timer. Stack traces show the name of its class, which is therefore that of Node.js. */
+export class Timeout {
   private readonly timers: AppTimers;
   private readonly call: () => void;
   private readonly delayMs: number;
@@ -99,15 +100,15 @@ export class AppTimer {
   }
 }
 
-export const isSimulatedTimer = (timer: unknown): timer is AppTimer | AppImmediate =>
-  timer instanceof AppTimer || timer instanceof AppImmediate;
+export const isSimulatedTimer = (timer: unknown): timer is Timeout | Immediate =>
+  timer instanceof Timeout || timer instanceof Immediate;
 
 export class AppTimers {
   readonly host: RuntimeHost;
   readonly realm: RuntimeRealm;
   private readonly immediates: AppImmediates;
-  private readonly byId: Map<number, AppTimer> = new Map();
-  private readonly ids: WeakMap<AppTimer, number> = new WeakMap();
+  private readonly byId: Map<number, Timeout> = new Map();
+  private readonly ids: WeakMap<Timeout, number> = new WeakMap();
 
   constructor(host: RuntimeHost, realm: RuntimeRealm) {
     this.host = host;
@@ -115,8 +116,8 @@ export class AppTimers {
     this.immediates = new AppImmediates(host, realm);
   }
 
-  set(delay: unknown, call: () => void, repeats = false): AppTimer {
-    const timer = new AppTimer(this, delay, this.realm.inContext(call), repeats);
+  set(delay: unknown, call: () => void, repeats = false): Timeout {
+    const timer = new Timeout(this, delay, this.realm.inContext(call), repeats);
     return this.realm.isUsers ? timer.unref() : timer;
   }
 
@@ -125,7 +126,7 @@ export class AppTimers {
     else if (typeof timer !== 'object') this.byId.get(Number(timer))?.stop();
   }
 
-  idOf(timer: AppTimer): number {
+  idOf(timer: Timeout): number {
     const known = this.ids.get(timer);
     if (known !== undefined) return known;
     const id = this.byId.size + 1;

@@ -2,7 +2,7 @@
  * Moves the timers that Node.js sets internally, such as that of `socket.setTimeout`, to a script's simulated clock.
  * They do not use the global `setTimeout`, so they are taken over when an async hook reports them.
  */
-import type { AppTimer } from '../../app/js/appTimers.ts';
+import type { Timeout } from '../../app/js/appTimers.ts';
 import type { EventLoop } from '../eventLoop.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 
@@ -10,7 +10,7 @@ import type { ScriptProcess } from '../scriptProcess.ts';
 const NEVER_MS = 2 ** 31 - 1;
 
 /** Node's `Timeout`. Clearing it sets `_destroyed`. */
-interface Timeout extends NodeJS.Timeout {
+interface NodeTimeout extends NodeJS.Timeout {
   _idleTimeout: number;
   readonly _destroyed: boolean;
   readonly _repeat: number | null;
@@ -18,20 +18,20 @@ interface Timeout extends NodeJS.Timeout {
   _onTimeout(...args: readonly unknown[]): void;
 }
 
-const adopted = new WeakMap<EventLoop, Map<Timeout, AppTimer>>();
+const adopted = new WeakMap<EventLoop, Map<NodeTimeout, Timeout>>();
 
 /** Returns the timers that a run has adopted. The real ones are cleared when it ends, since they would hold its memory. */
-const timersOf = (loop: EventLoop): Map<Timeout, AppTimer> => {
+const timersOf = (loop: EventLoop): Map<NodeTimeout, Timeout> => {
   const known = adopted.get(loop);
   if (known !== undefined) return known;
-  const timers = new Map<Timeout, AppTimer>();
+  const timers = new Map<NodeTimeout, Timeout>();
   adopted.set(loop, timers);
   loop.cleanups.push(() => timers.forEach((_, timeout) => timeout.close()));
   return timers;
 };
 
 export const adoptTimeout = (process: ScriptProcess, resource: object): void => {
-  const timeout = resource as Timeout;
+  const timeout = resource as NodeTimeout;
   const timers = timersOf(process.loop);
   const fire = (): void => (timeout._destroyed ? timer.stop() : timeout._onTimeout(...(timeout._timerArgs ?? [])));
   const timer = process.timers.set(timeout._idleTimeout, fire, timeout._repeat !== null);
@@ -39,7 +39,7 @@ export const adoptTimeout = (process: ScriptProcess, resource: object): void => 
   timers.get(timeout)?.stop();
   timers.set(timeout, timer);
   timeout._idleTimeout = NEVER_MS;
-  (Object.getPrototypeOf(timeout) as Timeout).refresh.call(timeout.unref());
+  (Object.getPrototypeOf(timeout) as NodeTimeout).refresh.call(timeout.unref());
   timeout.refresh = () => {
     timer.refresh();
     return timeout;

@@ -24,5 +24,5 @@ it('an IP address resolves to itself, an unknown name to nothing, and a DNS outa
   expect(resolver.lookup(bytes('localhost')).addresses).toEqual(['127.0.0.1']);
   expect(resolver.lookup(bytes('nowhere')).addresses).toEqual([]);
   world.network.names.silences++;
-  expect(resolver.lookup(bytes('elsewhere'))).toEqual({ addresses: [], delayMicros: 10_000_000 });
+  expect(resolver.lookup(bytes('elsewhere'))).toEqual({ addresses: [], delayMicros: 10_000_000, isUnanswered: true });
 });

@@ -36,7 +36,7 @@ setTimeout(() => {
   const places = (first: string): readonly string[] => [
     `    at fail (${failing}:5:9)`,
     `    at work (${file}:3:38)`,
-    `    at ${file}:${first}`,
+    `    at Timeout.<anonymous> (${file}:${first})`,
   ];
   expect(lines.slice(0, 5)).toEqual(
     ['TypeError: no job 1', ...places('6:5')].concat(
@@ -46,7 +46,7 @@ setTimeout(() => {
   expect(lines.slice(5).map((line) => line.replace(/\(?[^ (]*\//, ''))).toEqual([
     '    at fail fail.ts:5:9)',
     '    at work worker.ts:3:38)',
-    '    at worker.ts:10:20',
+    '    at Timeout.<anonymous> worker.ts:10:20)',
     '[exited with status 1]',
   ]);
 });
@@ -63,7 +63,7 @@ setTimeout(() => tell({ text: generateKeySync('hmac', { length: 64 }).export().t
   );
   const verified = verifyScenario(scenario, 1, [], { workloads: appWorkloads(await loadApp(file)) });
   expect(verified.equal ? '' : String(describeDifference(verified, [await loadApp(file)]))).toMatch(
-    /^not deterministic: chance behaved differently in two runs[^]*at tell \(.*chance\.ts:5:\d+\)\n.*chance\.ts:6:\d+\n/,
+    /^not deterministic: chance behaved differently in two runs[^]*at tell \(.*chance\.ts:5:\d+\)\n.*chance\.ts:6:\d+\)\n/,
   );
 });
 

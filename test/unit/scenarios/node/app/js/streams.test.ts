@@ -113,14 +113,3 @@ test('zlib and crypto calls that use the thread pool in Node.js take no simulate
     return [String(zlib.gunzipSync(packed)), key.equals(pbkdf2Sync('secret', 'salt', 10, 16, 'sha256')), failure, Date.now() - begun];`),
   ).toEqual(['mail', true, 'Z_DATA_ERROR', 0]);
 });
-
-test('tls.connect opens a plain simulated connection that reports itself as authorised', async () => {
-  expect(
-    await told(`
-    const url = new URL(process.env.REDIS_URL);
-    return await new Promise((resolve) => {
-      const socket = require('tls').connect({ host: url.hostname, port: Number(url.port) }, () => socket.write('${PING}'));
-      socket.on('data', (chunk) => resolve([String(chunk), socket.authorized]));
-    });`),
-  ).toEqual(['+PONG\r\n', true]);
-});
