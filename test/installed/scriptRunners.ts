@@ -1,12 +1,11 @@
 /** Runs the cases of the folder `scripts` in a project that has the package. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { expect } from 'vitest';
+import { NEWEST_NODE } from '../support/nodeVersions.ts';
 import { fewerInCi } from '../support/tiers.ts';
-
-export const NEWEST_NODE = resolve('build/node/bin/node');
 
 /** Shell commands that run `$COMMAND` with each kind of standard output, and then print its output. */
 export const OUTPUTS = {

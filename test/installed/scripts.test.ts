@@ -6,8 +6,9 @@ import { cpSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { expect, inject, test } from 'vitest';
 import { blocksOf, guides } from '../support/manualPages.ts';
+import { NEWEST_NODE } from '../support/nodeVersions.ts';
 import { fewerInCi } from '../support/tiers.ts';
-import { NEWEST_NODE, copyScripts, expectCases, expectCounts, outputsAndNodes, runNode } from './scriptRunners.ts';
+import { copyScripts, expectCases, expectCounts, outputsAndNodes, runNode } from './scriptRunners.ts';
 
 const PROJECT = inject('fromTarball');
 const PACKAGE = join(PROJECT, 'node_modules/faultline');

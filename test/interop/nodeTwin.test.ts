@@ -3,22 +3,19 @@
  * observe the same events, in the same order, with the same error fields.
  */
 import { execFile } from 'node:child_process';
-import { resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
+import { forEachNode } from '../support/nodeVersions.ts';
 import { freePort, startServerProcess, withServers } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { SEED } from '../support/seed.ts';
 import { IS_NIGHTLY, fewerInCi } from '../support/tiers.ts';
 
 const COUNT = fewerInCi(1000, 150);
-const NODES = { 'this Node.js': process.execPath, 'the newest Node.js': resolve('build/node/bin/node') };
 
-requireRedis(() => {
-  test.for(Object.entries(NODES))(
-    'sockets, timers and clocks behave in a body as they do in %s',
-    { timeout: 1_800_000 },
-    ([, node]) =>
+requireRedis(() =>
+  forEachNode((node, name) => {
+    test(`sockets, timers and clocks behave in a body as they do in ${name}`, { timeout: 1_800_000 }, () =>
       withServers([startServerProcess('redis')], async ({ port }) => {
         const words = [port, await freePort(), SEED, COUNT, ...(IS_NIGHTLY ? ['nightly'] : [])].map(String);
         const observed = async (side: string): Promise<Record<string, string[]>> => {
@@ -29,5 +26,6 @@ requireRedis(() => {
         expect(Object.keys(real).length).toBeGreaterThan(COUNT);
         for (const [title, lines] of Object.entries(real)) expect.soft(simulated[title], title).toEqual(lines);
       }),
-  );
-});
+    );
+  }),
+);

@@ -1,26 +1,38 @@
-/** Tests the asynchronous work of a native add-on in a body. */
+/** Tests the asynchronous work of a native add-on in a body. Versions of Node.js differ in the context of its callbacks. */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { forEachNode } from '../support/nodeVersions.ts';
 import { requireTool } from '../support/requireTool.ts';
-import { run } from './helpers.ts';
 
-requireTool('gcc', () => {
-  test('simulated time stands still while an add-on works', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'faultline-add-on-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    const file = join(folder, 'addOn.node');
-    execFileSync('gcc', ['-shared', '-fPIC', '-o', file, 'test/binary/programs/addOn.c']);
-    const work = createRequire(import.meta.url)(file) as (done: (value?: unknown) => void) => void;
-    await run(async (sim) => {
-      const start = performance.now();
-      const worked = Promise.all([new Promise(work), new Promise(work).then(() => new Promise(work))]);
-      expect(await Promise.race([sim.sleep(1).then(() => 'timeout'), worked.then(() => 'done')])).toBe('done');
-      expect(performance.now()).toBe(start);
-      expect(await sim.node('n1').call('PING')).toBe('PONG');
+const PROGRAM = `
+const { simulate } = require('faultline/test');
+const work = require(process.argv[1]);
+const run = (body) => simulate({ deployment: 'standalone', saveTo: null }, body);
+const year = () => new Date().getUTCFullYear();
+
+run(async (sim) => {
+  const start = performance.now();
+  const worked = Promise.all([new Promise(work), new Promise((end) => work(() => work(() => end(year()))))]);
+  console.log(await Promise.race([sim.sleep(1), worked]), performance.now() - start);
+}).then(() =>
+  run(() => {
+    work(() => console.log(year()));
+    throw new Error('failed');
+  }).catch(() => {}),
+);`;
+
+requireTool('gcc', () =>
+  forEachNode((node, name) => {
+    test(`simulated time stands still while an add-on works, and its callbacks are the body's, in ${name}`, () => {
+      const folder = mkdtempSync(join(tmpdir(), 'faultline-add-on-'));
+      onTestFinished(() => rmSync(folder, { recursive: true }));
+      const file = join(folder, 'addOn.node');
+      execFileSync('gcc', ['-shared', '-fPIC', '-o', file, 'test/binary/programs/addOn.c']);
+      const output = execFileSync(node, ['--input-type=commonjs', '--eval', PROGRAM, file], { encoding: 'utf8' });
+      expect(output).toBe('[ undefined, 2023 ] 0\n2023\n');
     });
-  });
-});
+  }),
+);

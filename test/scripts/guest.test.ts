@@ -115,6 +115,13 @@ test.each<[RegExp, Body]>([
     expect((await failureOf((sim) => Promise.resolve(sim).then(body).catch(ignore))).message).toMatch(message),
 );
 
+test('simulated time waits for a request to the test runner', ({ annotate, task }) =>
+  run(async () => {
+    const start = performance.now();
+    await annotate('from the body');
+    expect([performance.now(), task.annotations.length]).toEqual([start, 1]);
+  }));
+
 test('simulate lets a test call its own mock of fetch', async () => {
   vi.stubGlobal('fetch', async () => Response.json(7));
   await run(async () => expect(await (await fetch('http://127.0.0.1:1/')).json()).toBe(7));

@@ -12,5 +12,8 @@ export const currentProcess = (): ScriptProcess | undefined => storage.getStore(
 /** Runs `call`, and all asynchronous work that it starts, as code of the simulated `process`. */
 export const runInScript = <Result>(process: ScriptProcess, call: () => Result): Result => storage.run(process, call);
 
+/** Makes the callback that Node.js is about to call code of the simulated `process`. Call it from an async hook. */
+export const resumeInScript = (process: ScriptProcess): void => storage.enterWith(process);
+
 /** Runs `call` with the real clock and network. */
 export const runOutsideScript = <Result>(call: () => Result): Result => storage.run(undefined, call);

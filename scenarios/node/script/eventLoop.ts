@@ -196,11 +196,13 @@ export class EventLoop {
   }
 
   private isWaiting(): boolean {
-    const isWaiting = this.failure === null && this.imports.size + this.realWork.size > 0;
+    // Real work is awaited also after a failure, so that its callbacks still run as the script's.
+    const isWaiting = this.realWork.size > 0 || (this.failure === null && this.imports.size > 0);
     this.stalledMs = isWaiting && this.steps === 0 ? this.stalledMs + 1 : 0;
     this.steps = 0;
     if (this.stalledMs > STALL_MS_MAX) {
       const [errorOf] = this.realWork.values();
+      this.realWork.clear();
       this.fail(
         errorOf?.() ??
           new ScenarioError(

@@ -1,11 +1,12 @@
 /**
  * Tracks `import()` calls in a `simulate()` test body. `import()` cannot be replaced, and it may wait for a thread or
  * another process without any async hook showing that. However, its promise can be recognised by the function that
- * creates the promise.
+ * creates the promise. So can a request of Vitest to its main process, which simulated time waits for too.
  *
  * Invariant: the code after each `import()` resumes in its own event loop iteration, in call order, whether or not the
  * module was cached.
  */
+import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { callSites, isInLoader } from '../callSites.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 
@@ -17,7 +18,12 @@ const FRAMES_MAX = 50;
 const IMPORTER =
   /^(?:importModuleDynamicallyCallback node:|dynamicRequest .*module-runner|request .*vite-node|import(?:Actual|Mock) .*vitest)/;
 
-const isImporter = (site: NodeJS.CallSite): boolean => IMPORTER.test(`${site.getFunctionName()} ${site.getFileName()}`);
+/** Matches the functions with which Vitest waits for its main process, as for `annotate`. */
+const REQUESTER = /^(?:_call|sendCall|finishSendTasksUpdate) .*vitest/;
+
+const nameOf = (site: NodeJS.CallSite): string => `${site.getFunctionName()} ${site.getFileName()}`;
+
+const isImporter = (site: NodeJS.CallSite): boolean => IMPORTER.test(nameOf(site));
 
 /** Makes `await promise` and `promise.then` use the result of `other` instead. */
 export const divert = (promise: Promise<unknown>, other: Promise<unknown>): void =>
@@ -35,8 +41,13 @@ export const watchImport = (
 ): void => {
   const sites = callSites(hook, CREATOR_FRAMES);
   const depth = sites[0]?.getFileName()?.endsWith('promise_hooks') === true ? 1 : 0;
-  if (!sites.slice(depth, depth + 1).some(isImporter)) return;
-  const { imports, isInTurn } = process.loop;
+  const [creator, { imports, isInTurn, realWork }] = [sites[depth], process.loop];
+  if (creator !== undefined && imports.size === 0 && REQUESTER.test(nameOf(creator))) {
+    const forget = (): void => void realWork.delete(promise);
+    realWork.set(promise, () => new ScenarioError('the test runner did not reply'));
+    return void promise.then(forget, forget);
+  }
+  if (creator === undefined || !isImporter(creator)) return;
   // Do not defer imports made by a module that is still loading: the event loop waits for that module, and would
   // deadlock.
   const isNested =

@@ -10,7 +10,7 @@ import { promiseHooks } from 'node:v8';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { unsupportedError } from '../../app/js/unsupportedError.ts';
 import { callSites, withFrames } from '../callSites.ts';
-import { currentProcess, runOutsideScript } from '../context.ts';
+import { currentProcess, resumeInScript, runOutsideScript } from '../context.ts';
 import type { EventLoop } from '../eventLoop.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { divert, watchImport } from './imports.ts';
@@ -31,6 +31,8 @@ const TIMER_FILE = /^node:(?:internal\/)?(?:async_hooks|timers)|^$/;
 
 /** The action to run when each asynchronous resource calls back. */
 const completions = new WeakMap<object, () => unknown>();
+/** The process that has started each job of an add-on. Newer versions of Node.js call an add-on back without a context. */
+const addOnOwners = new WeakMap<object, ScriptProcess>();
 /** The promises that were created while a module loaded. Its loader may settle them at any time. */
 const loaderPromises = new WeakSet<object>();
 
@@ -90,6 +92,7 @@ const onResource = (_id: number, type: string, _trigger: number, resource: objec
   if (process === undefined || process.loop.state === 'ended') return;
   const { loop } = process;
   const isAddOn = !NODE_TYPES.has(type) && !TIMER.test(type) && !(resource instanceof AsyncResource);
+  if (isAddOn) addOnOwners.set(resource, process);
   if (isAddOn ? process.isLoading() : loop.imports.size + loop.requireDepth > 0) return;
   if (FILE_REQUEST.test(type))
     return awaitWork(loop, resource, () => new ScenarioError('a file access did not finish'));
@@ -111,6 +114,8 @@ const onResource = (_id: number, type: string, _trigger: number, resource: objec
 
 const onCallback = (): void => {
   const resource = executionAsyncResource();
+  const owner = addOnOwners.get(resource);
+  if (owner !== undefined) resumeInScript(owner);
   completions.get(resource)?.();
   const loop = currentProcess()?.loop;
   if (loop?.isAsleep === true && loop.state === 'running' && 'then' in resource && !loaderPromises.has(resource))
