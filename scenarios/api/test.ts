@@ -21,6 +21,7 @@ import { runScript } from '../node/script/runScript.ts';
 import type { Simulation } from '../node/script/simulation.ts';
 import { BODY_MACHINE } from '../node/script/tasks.ts';
 import { RunnerState } from '../node/script/testRunner/runnerState.ts';
+import { requireAwait } from '../node/script/testRunner/unawaited.ts';
 import { BINARY_OPTIONS, type BinaryOptions, CUSTOM_CODE, type LoadedCode, inlineCode } from './customCode.ts';
 import { SAVE_DIRECTORY_DEFAULT } from './librarySave.ts';
 import { type FilePath, isPath, pathOf } from './paths.ts';
@@ -134,6 +135,25 @@ const setupOf = (options: SimulateOptions, body: FailureSetup['body']): FailureS
   return { scenario, body, runner, limitMs, servers, modules, saveTo: saveTo === null ? null : pathOf(saveTo) };
 };
 
+const runSeeds = async (setup: FailureSetup, seeds: Iterable<number>, judgesSometimes: boolean): Promise<void> => {
+  await awaitRealConnections();
+  const sometimes = new Map<string, boolean>();
+  let passedSeed: number | null = null;
+  for (const seed of seeds) {
+    const result = await runScript(setup, seed);
+    if (result.failure !== null) throw await explainFailure(setup, result, passedSeed);
+    setup.runner.countAssertions(seed);
+    passedSeed ??= seed;
+    for (const [name, wasTrue] of result.sometimes) sometimes.set(name, wasTrue || sometimes.get(name) === true);
+  }
+  setup.runner.finish();
+  const never = [...sometimes].flatMap(([name, wasTrue]) => (wasTrue ? [] : [`'${name}'`]));
+  if (never.length > 0 && judgesSometimes)
+    throw new Error(
+      `sim.sometimes: never true in any seed: ${never.join(', ')}. Add seeds, or faults that bring it about`,
+    );
+};
+
 /**
  * Runs `body` against a fresh simulated deployment, once for each seed. Rejects at the first seed that fails, with the
  * test's own error, the account of the run and the command that opens its recording.
@@ -153,23 +173,9 @@ export const simulate = async (options: SimulateOptions, body: (sim: Simulation)
   if (currentProcess() !== undefined) throw new ScenarioError('simulate: cannot be called inside the body of another');
   const [first, count] = [integerVariable('FAULTLINE_SEED', 0), integerVariable('FAULTLINE_SEEDS', 1)];
   const setup = setupOf(options, body);
-  await awaitRealConnections();
-  const sometimes = new Map<string, boolean>();
-  let passedSeed: number | null = null;
-  for (const seed of seedsOf(options.seeds ?? 1, first, count)) {
-    const result = await runScript(setup, seed);
-    if (result.failure !== null) throw await explainFailure(setup, result, passedSeed);
-    setup.runner.countAssertions(seed);
-    passedSeed ??= seed;
-    for (const [name, wasTrue] of result.sometimes) sometimes.set(name, wasTrue || sometimes.get(name) === true);
-  }
-  setup.runner.finish();
-  const never = [...sometimes].flatMap(([name, wasTrue]) => (wasTrue ? [] : [`'${name}'`]));
   // When a single seed is replayed, it need not satisfy every `sometimes` assertion.
-  if (never.length > 0 && (first === undefined || count !== undefined))
-    throw new Error(
-      `sim.sometimes: never true in any seed: ${never.join(', ')}. Add seeds, or faults that bring it about`,
-    );
+  const judgesSometimes = first === undefined || count !== undefined;
+  await runSeeds(setup, seedsOf(options.seeds ?? 1, first, count), judgesSometimes).finally(requireAwait());
 };
 
 interceptNode();

@@ -64,9 +64,11 @@ export const expectCounts = (project: string, argv: readonly string[], node: str
   expect(tests.length, output).toBeGreaterThanOrEqual(9);
   for (const { title, status, failureMessages } of tests) {
     const seed = /^fails with seed (\d)/.exec(title)?.[1];
-    const naming = expect.stringMatching(`(?:no assertion with seed |FAULTLINE_SEED=)${seed}`);
+    const problem = seed === undefined ? 'await or return' : `(?:no assertion with seed |FAULTLINE_SEED=)${seed}`;
     expect({ status, failureMessages }, title).toEqual(
-      seed === undefined ? { status: 'passed', failureMessages: [] } : { status: 'failed', failureMessages: [naming] },
+      title.startsWith('passes')
+        ? { status: 'passed', failureMessages: [] }
+        : { status: 'failed', failureMessages: [expect.stringMatching(problem)] },
     );
   }
 };

@@ -4,16 +4,31 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { ScriptProcess } from './scriptProcess.ts';
 
-const storage = new AsyncLocalStorage<ScriptProcess | undefined>();
+/** Holds null for code that a script has deliberately run outside itself, and nothing for code that knows no script. */
+const storage = new AsyncLocalStorage<ScriptProcess | null>();
+
+let lastProcess: WeakRef<ScriptProcess> | undefined;
 
 /** Returns the simulated process whose code is running, or undefined outside a `simulate()` test body. */
-export const currentProcess = (): ScriptProcess | undefined => storage.getStore();
+export const currentProcess = (): ScriptProcess | undefined => storage.getStore() ?? undefined;
+
+/**
+ * Returns the simulated process that has woken the running code, which is not its own. An example is a loop from outside
+ * the body that awaited a job. Nothing else can run during a turn of the process's event loop.
+ */
+export const wakingProcess = (): ScriptProcess | undefined => {
+  const process = storage.getStore() === undefined ? lastProcess?.deref() : undefined;
+  return process?.loop.isInTurn === true && process.loop.state !== 'ended' ? process : undefined;
+};
 
 /** Runs `call`, and all asynchronous work that it starts, as code of the simulated `process`. */
-export const runInScript = <Result>(process: ScriptProcess, call: () => Result): Result => storage.run(process, call);
+export const runInScript = <Result>(process: ScriptProcess, call: () => Result): Result => {
+  if (lastProcess?.deref() !== process) lastProcess = new WeakRef(process);
+  return storage.run(process, call);
+};
 
 /** Makes the callback that Node.js is about to call code of the simulated `process`. Call it from an async hook. */
 export const resumeInScript = (process: ScriptProcess): void => storage.enterWith(process);
 
 /** Runs `call` with the real clock and network. */
-export const runOutsideScript = <Result>(call: () => Result): Result => storage.run(undefined, call);
+export const runOutsideScript = <Result>(call: () => Result): Result => storage.run(null, call);

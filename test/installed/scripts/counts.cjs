@@ -22,6 +22,7 @@ module.exports = (test, expect) => {
     await run(() => expect(2).toBe(2));
     expect(3).toBe(3);
   });
+  test('fails: simulate is not awaited', () => void run(() => {}));
   for (const wrong of [1, 2, 3]) {
     test(`fails with seed ${wrong}: expect.assertions`, () =>
       run((seed) => {

@@ -3,7 +3,7 @@
  * byte that it receives. The client libraries are loaded before Faultline, which is the harder order.
  */
 const assert = require('node:assert');
-const { once } = require('node:events');
+const { EventEmitter, on, once } = require('node:events');
 const { mkdtempSync, rmSync } = require('node:fs');
 const http = require('node:http');
 const http2 = require('node:http2');
@@ -86,6 +86,21 @@ const nodeRedis = (create, send) => (server) => {
   return { ping: () => connected.then(() => client.ping()), send: () => send(client), close: () => client.destroy() };
 };
 
+/** Sends through a loop that was started outside the body, and that the body only wakes. */
+const throughWorker = (open) => (server) => {
+  const [client, jobs] = [open(server), new EventEmitter()];
+  void (async () => {
+    for await (const job of on(jobs, 'job')) await (async () => client.send(job))().catch(ignore);
+  })();
+  return { ...client, send: () => jobs.emit('job') };
+};
+
+/** A client that opens a connection for each request. */
+const oneShot = (server) => {
+  const open = () => bare((socket) => socket.on('error', ignore).once('connect', () => socket.write(MARK)))(server);
+  return { ping: () => new Promise((resolve) => setTimeout(resolve, 50)), send: () => open().send(), close: ignore };
+};
+
 const LIBRARIES = {
   ioredis: ioredis(Redis, (client) => client.set('k', MARK)),
   'node-redis': nodeRedis(createClient, (client) => client.set('k', MARK)),
@@ -94,6 +109,8 @@ const LIBRARIES = {
   'automatic pipelining': ioredis(Redis, (client) => client.set('k', MARK), { enableAutoPipelining: true }),
   'a node-redis transaction': nodeRedis(createClient, (client) => client.multi().set('k', MARK).exec()),
   'a node-redis pool': nodeRedis(createClientPool, (pool) => pool.set('k', MARK)),
+  'a worker of ioredis': throughWorker(ioredis(Redis, (client) => client.set('k', MARK))),
+  'a worker of node-redis': throughWorker(nodeRedis(createClient, (client) => client.set('k', MARK))),
   'a node-redis subscription': nodeRedis(createClient, (client) => client.subscribe(MARK, ignore)),
 };
 const OTHERS = {
@@ -103,6 +120,8 @@ const OTHERS = {
   'a pipe into a socket': bare((socket) => Readable.from([MARK]).pipe(socket, { end: false })),
   'a write function from before Faultline': bare((socket) => keptWrite.call(socket, MARK)),
   'a queue of its own': queueing,
+  'a worker with a socket': throughWorker(bare((socket) => socket.write(MARK))),
+  'a worker that connects': throughWorker(oneShot),
 };
 
 /** The body catches every error, and does not wait for a reply, as code with a fallback would. */

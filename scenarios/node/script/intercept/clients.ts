@@ -9,7 +9,7 @@
 import { EventEmitter } from 'node:events';
 import { createRequire } from 'node:module';
 import { checkUse } from '../borrowing.ts';
-import { currentProcess } from '../context.ts';
+import { currentProcess, wakingProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { refuseRealConnection } from './realConnections.ts';
 import { type InterceptedCall, intercept, sourceOf } from './replace.ts';
@@ -59,9 +59,12 @@ const send = (process: ScriptProcess, { self, args, real }: InterceptedCall): un
   return real(...args);
 };
 
-/** Drops a script's command that is still queued when other code has connected its client again, to a real server. */
-const sendOutside = ({ self, args, real }: InterceptedCall): unknown =>
-  scriptCommands.has(args[0] as object) && !owners.has(clientOf(self as Client)) ? undefined : real(...args);
+const sendOutside = ({ self, args, real }: InterceptedCall): unknown => {
+  const [isReal, waker] = [!owners.has(clientOf(self as Client)), wakingProcess()];
+  if (isReal && waker !== undefined) refuseRealConnection(waker);
+  // Drop a script's command that is still queued when other code has connected its client again, to a real server.
+  return isReal && scriptCommands.has(args[0] as object) ? undefined : real(...args);
+};
 
 const guardClass = (prototype: object): void => {
   guarded.add(prototype);

@@ -9,6 +9,7 @@ import https from 'node:https';
 import net from 'node:net';
 import tls from 'node:tls';
 import { connectOptionsOf } from '../../app/js/nodeTcp.ts';
+import { wakingProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { refuseRealConnection } from './realConnections.ts';
 import { type InterceptedCall, intercept, sourceOf } from './replace.ts';
@@ -24,6 +25,8 @@ const MOCK_IT = 'mock it, or call it before or after simulate()';
  */
 const connectUnlessSimulated = ({ self, args, real }: InterceptedCall): unknown => {
   const { host, port } = connectOptionsOf(args.flat());
+  const waker = wakingProcess();
+  if (waker !== undefined) refuseRealConnection(waker);
   if (!isSimulatedAddress(String(host), Number(port))) return real(...args);
   const socket = Object.assign(self instanceof net.Socket ? self : new net.Socket(), { connecting: true });
   setImmediate(() => socket.destroy(onlySimulated('net.connect', `${host}:${port}`)));

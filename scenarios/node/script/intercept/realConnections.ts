@@ -1,13 +1,13 @@
 /**
  * Keeps a script (a `simulate()` test body) from sending on connections that other code has opened.
  *
- * Invariant: a script's data never enters a real socket or its buffer, also after the script has ended. Only printing
- * and the pipes of module loaders are let through.
+ * Invariant: a script's data never enters a real socket or its buffer, also after the script has ended. Nor does that
+ * of other code that the script has woken. Only printing and the pipes of module loaders are let through.
  */
 import net from 'node:net';
 import { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { runOutsideScript } from '../context.ts';
+import { runOutsideScript, wakingProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { type InterceptedCall, intercept, realProcess } from './replace.ts';
 import { TcpHandle } from './tcpHandle.ts';
@@ -31,6 +31,13 @@ const guardedWrite = (process: ScriptProcess, { self, args, real }: InterceptedC
   return fd === 1 || fd === 2 || isLoaderPipe ? runOutsideScript(() => real(...args)) : refuseRealConnection(process);
 };
 
+/** Applies `guard` to a script's calls of `owner[name]`, and to those of other code that a script has woken. */
+const guardCalls = (owner: object, name: string, guard: typeof guardedWrite): void =>
+  intercept(owner, name, guard, (call) => {
+    const process = wakingProcess();
+    return process === undefined ? call.real(...call.args) : guard(process, call);
+  });
+
 let http2Session: object | undefined;
 
 /** Returns the prototype of HTTP/2 client sessions, which Node.js does not export, if anything has loaded HTTP/2. */
@@ -45,13 +52,13 @@ const http2SessionPrototype = (): object | undefined => {
 
 export const guardRealConnections = (): void => {
   // `_writeGeneric` catches callers that have kept `write` from before, or that use the one of `Duplex`.
-  for (const name of ['write', '_writeGeneric']) intercept(net.Socket.prototype, name, guardedWrite);
-  intercept(net.Socket.prototype, 'end', (process, call) => {
+  for (const name of ['write', '_writeGeneric']) guardCalls(net.Socket.prototype, name, guardedWrite);
+  guardCalls(net.Socket.prototype, 'end', (process, call) => {
     const [data] = call.args;
     return data && typeof data !== 'function' ? guardedWrite(process, call) : call.real(...call.args);
   });
   // An HTTP/2 session writes in native code, without its socket's methods.
-  intercept(http2SessionPrototype() ?? {}, 'request', refuseRealConnection);
+  guardCalls(http2SessionPrototype() ?? {}, 'request', refuseRealConnection);
 };
 
 const awaited = new WeakSet<net.Socket>();
