@@ -10,6 +10,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { PageTrace } from '../../scenarios/cli/output/pageTrace.ts';
 import { savedRunText } from '../../scenarios/index.ts';
+import { withRecordedOverlaps } from '../../sim/fault/holds.ts';
 import { withRecordedGenerator } from '../../sim/fault/random/generatorVersion.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
 import { resolvedScenario } from '../simulation/resolvedScenario.ts';
@@ -121,7 +122,7 @@ describeInChromium('the first view of a failure', () => {
 
   test('an old link to a run with an invalid cluster election still shows the two vote messages involved', async () => {
     await open('?lang=en&scenario=cluster/random&seed=101386');
-    const scenario = withRecordedGenerator(resolvedScenario('cluster/random'), 1);
+    const scenario = withRecordedOverlaps(withRecordedGenerator(resolvedScenario('cluster/random'), 1), undefined);
     await expectViolation(runScenario(scenario, 101_386), 'elected-by-majority');
     expect(await seen('.names .lane')).toEqual(['n1', 'n5', 'n11']);
     expect(await seen('.labels .message')).toEqual(

@@ -70,7 +70,7 @@ export interface RunLink {
   readonly isAligned?: boolean;
   /**
    * Whether the built-in scenario ran with `overlaps=linked`: the first of two overlapping faults to end clears both.
-   * This is assumed for links that have `hash` but no `overlaps`.
+   * This is assumed for links without `overlaps` that have `hash` or `timers`, or that mean the first generator.
    */
   readonly hasLinkedOverlaps?: boolean;
   /** The version of the `random` generator that produced the run. Absent for version 1. */
@@ -208,8 +208,10 @@ export const parseLink = async (href: string): Promise<RunLink | null> => {
   const traceHash = searchParams.get('hash');
   if (traceHash !== null && !HASH.test(traceHash)) throw new ScenarioError(said`the link has an invalid hash`);
   const timers = searchParams.get('timers') ?? (traceHash === null ? 'spread' : 'aligned');
-  const overlaps = searchParams.get('overlaps') ?? (traceHash === null ? 'independent' : 'linked');
   const generator = integerIn(searchParams, 'generator', GENERATOR_VERSION, 1);
+  const isOlder =
+    traceHash !== null || searchParams.has('timers') || (generator === null && scenario?.endsWith('/random') === true);
+  const overlaps = searchParams.get('overlaps') ?? (isOlder ? 'linked' : 'independent');
   return {
     ...(generator !== null && { generator }),
     ...(packed === null && timers === 'aligned' && { isAligned: true }),

@@ -26,10 +26,8 @@ import { redactSecrets } from '../../sim/secrets/placeholders.ts';
 import type { ReadText } from '../../sim/topology/topology.ts';
 import { validateScenario } from '../../sim/validate/validateScenario.ts';
 import { FAULTLINE } from '../../sim/text/command.ts';
+import { SOURCE_LENGTH_MAX } from './sourceLimit.ts';
 import { type TraceFile, readTraceHeader } from './traceFile.ts';
-
-/** The maximum length of an opened file, in characters. */
-export const SOURCE_LENGTH_MAX = 268_435_456;
 
 export interface Source {
   /** The scenario to run, or null for a trace that cannot be rerun from a built-in scenario. */
