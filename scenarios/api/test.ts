@@ -142,7 +142,7 @@ const runSeeds = async (setup: FailureSetup, seeds: Iterable<number>, judgesSome
   for (const seed of seeds) {
     const result = await runScript(setup, seed);
     if (result.failure !== null) throw await explainFailure(setup, result, passedSeed);
-    setup.runner.countAssertions(seed);
+    setup.runner.pass(seed);
     passedSeed ??= seed;
     for (const [name, wasTrue] of result.sometimes) sometimes.set(name, wasTrue || sometimes.get(name) === true);
   }

@@ -75,5 +75,5 @@ test('--verify names the source line at which a non-deterministic application di
   expect(out).toMatch(
     /not deterministic: chance behaved differently in two runs\. At 0\.70\d s: first \["write",0,"SET key /,
   );
-  expect(out).toMatch(/at secret \(chance\.cjs:8:\d+\)/);
+  expect(out).toMatch(/at Timeout\.secret \(chance\.cjs:8:\d+\)/);
 });

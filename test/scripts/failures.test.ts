@@ -3,9 +3,10 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import type { Simulation } from '../../scenarios/api/test.ts';
 import { faultlineAt } from '../support/inProcess.ts';
-import { ignore } from './clients.ts';
+import { LIBRARIES, connect, ignore } from './clients.ts';
 import { type Body, failureOf, run } from './helpers.ts';
 
 let saveTo = '';
@@ -190,6 +191,37 @@ test('a failure that needs no fault says so if an earlier seed still passes', as
     'It also fails without any random fault, as shown here',
   );
 });
+
+describe.for(LIBRARIES)('a check with %s that the body does not await', (library) => {
+  const checking = (expected: string | null): readonly Body[] => {
+    const check = async (sim: Simulation) =>
+      expect(await (await connect(library, 'sentinel', sim)).get('k')).toBe(expected);
+    return [(sim) => [1, 2].forEach(() => check(sim)), (sim) => void sim.spawn('a', () => check(sim))];
+  };
+
+  test('fails the test if it is wrong', async () => {
+    for (const body of checking('v'))
+      expect((await failureOf(body, { deployment: 'sentinel', seeds: [2] })).message).toMatch(
+        "expected null to be 'v'",
+      );
+  });
+
+  test('passes if it is right', async () => {
+    for (const body of checking(null)) await expect(run(body, { deployment: 'sentinel' })).resolves.toBe(undefined);
+  });
+});
+
+test('after the body, timers do not fire, endless loops stop, and errors other than assertions are ignored', () =>
+  run(async (sim) => {
+    const [busy, closed] = [new Redis(sim.url), new Redis(sim.url)];
+    await closed.ping();
+    setTimeout(() => expect.fail('a timer'), 1);
+    void sim.spawn('a', async () => {
+      for (;;) await busy.incr('n');
+    });
+    void closed.blpop('queue', 0);
+    closed.disconnect();
+  }));
 
 test('soft assertions fail their seed, and all are listed', async () => {
   const body: Body = (sim) => [1, 2].map((value) => expect.soft(value * sim.seed).toBe(value));

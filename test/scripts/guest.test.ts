@@ -9,6 +9,7 @@ import { Duplex } from 'node:stream';
 import { promisify } from 'node:util';
 import { gunzipSync, gzip } from 'node:zlib';
 import { Redis } from 'ioredis';
+import { createClient } from 'redis';
 import { afterEach, expect, test, vi } from 'vitest';
 import { installing, intercept } from '../../scenarios/node/script/intercept/replace.ts';
 import { ignore } from './clients.ts';
@@ -127,15 +128,24 @@ test('simulate lets a test call its own mock of fetch', async () => {
   await run(async () => expect(await (await fetch('http://127.0.0.1:1/')).json()).toBe(7));
 });
 
-test.each([() => vi.useFakeTimers(), () => vi.setSystemTime(0)])(
-  'simulate rejects fake timers, and works again once real timers are restored (case %#)',
-  async (fake) => {
-    fake();
-    await expect(run(ignore)).rejects.toThrow(/fake timers are active.*useRealTimers/);
-    vi.useRealTimers();
-    await run(() => expect(new Date().getUTCFullYear()).toBe(2023));
-  },
-);
+test.each([
+  () => vi.useFakeTimers(),
+  () => vi.setSystemTime(0),
+  () => vi.spyOn(Date, 'now').mockReturnValue(0),
+  () => vi.spyOn(performance, 'now').mockReturnValue(0),
+  () => vi.stubGlobal('Date', class extends Date {}),
+])('simulate rejects fake timers, and works again once real timers are restored (case %#)', async (fake) => {
+  fake();
+  await expect(run(ignore)).rejects.toThrow(/fake timers are active.*useRealTimers/);
+  vi.useRealTimers().restoreAllMocks().unstubAllGlobals();
+  expect((await failureOf(fake)).message).toMatch('fake timers are active');
+  vi.useRealTimers().restoreAllMocks().unstubAllGlobals();
+  vi.spyOn(Date, 'now');
+  await run(() =>
+    expect([new Date(), new Date(Date.now())].map((date) => date.getUTCFullYear())).toEqual([2023, 2023]),
+  );
+  vi.restoreAllMocks();
+});
 
 test('a client that outlives its run gets errors, and reaches no real socket or resolver', async () => {
   const clients: Redis[] = [];
@@ -168,16 +178,13 @@ test('a function that is intercepted through two owners gets both interceptions,
 });
 
 test('a command of the body is dropped if other code connects its client to a real server afterwards', async () => {
-  const clients: Redis[] = [];
+  const options = { host: '127.0.0.1', lazyConnect: true, retryStrategy: () => 60_000, enableReadyCheck: false };
+  const redis = new Redis(options).on('error', ignore);
   await run(async (sim) => {
     await sim.kill('n1');
-    clients.push(
-      new Redis({ host: '127.0.0.1', retryStrategy: () => 60_000, enableReadyCheck: false }).on('error', ignore),
-    );
-    void clients[0]?.flushall();
+    void redis.flushall();
     await sim.sleep(100);
   });
-  const [redis = expect.fail()] = clients;
   const written: string[] = [];
   const write = (chunk: Buffer, _: unknown, done: () => void) => {
     written.push(String(chunk));
@@ -190,4 +197,11 @@ test('a command of the body is dropped if other code connects its client to a re
   await redis.ping();
   expect(written.join()).toMatch(/ping/);
   expect(written.join()).not.toMatch(/flushall/);
+});
+
+test('a client that a body has created but not connected does not connect to a real server afterwards', async () => {
+  const clients: { connect(): Promise<unknown>; ping(): Promise<unknown> }[] = [];
+  await run(() => clients.push(new Redis({ lazyConnect: true }), new Redis({ lazyConnect: true }), createClient()));
+  await expect(clients.shift()?.ping()).rejects.toThrow('Connection is closed');
+  for (const client of clients) await expect(client.connect()).rejects.toThrow('create it inside the body');
 });

@@ -61,3 +61,12 @@ test('a disk stays full until the last of its faults ends', () =>
     await sim.sleep(1100);
     expect(await save()).toBe('OK');
   }));
+
+test("a random kill does not end the test's own kill early", () =>
+  run(async (sim) => {
+    const start = Date.now();
+    await sim.kill('n1', { forMs: 30_000 });
+    sim.always('n1 stays down', () => sim.state().servers[0]?.state === 'down' || Date.now() - start >= 30_000);
+    await sim.chaos(3, { kinds: ['kill'] });
+    expect(await sim.node('n1').call('PING')).toBe('PONG');
+  }));

@@ -9,7 +9,7 @@ import type { StrikeReport } from '../../../sim/index.ts';
 import type { ScriptProcess } from './scriptProcess.ts';
 
 export const OF_ANOTHER_RUN =
-  'this client belongs to another run of simulate(); create it inside the body that uses it';
+  'this client works only in the run of simulate() that it belongs to; create it inside the body that uses it';
 
 /** When each process last used a client of another machine, in simulated ms. */
 const borrowedAtMs = new WeakMap<ScriptProcess, number>();

@@ -20,7 +20,7 @@ import type { PlanEntry, StrikeReport } from '../../../sim/index.ts';
 import { mapTargets } from '../../../sim/live/steps.ts';
 import { count as between, listOf } from '../../../sim/schema/stored.ts';
 import { FLAG, checkArgument, checkOptions, oneOfNames } from '../../authoring/checkOptions.ts';
-import type { EventLoop } from './eventLoop.ts';
+import { type EventLoop, PHASE } from './eventLoop.ts';
 import type { ChaosKind, ChaosOptions } from './simulation.ts';
 
 const KINDS_DEFAULT: readonly ChaosKind[] = ['kill', 'power', 'pause', 'partition', 'clog', 'reset'];
@@ -95,7 +95,7 @@ export class Chaos {
     const ends = entries.map((entry) => {
       const atMs = 'atMs' in entry.when ? entry.when.atMs : 0;
       const forMs = entry.forMs ?? (entry.do === 'kill' ? randomDurationMs(random, DOWN_MS_MIN) : 0);
-      this.loop.schedule(atMs * MICROS_PER_MS + shiftMicros, () => this.inject(number, entry, forMs));
+      this.loop.schedule(atMs * MICROS_PER_MS + shiftMicros, () => this.inject(number, entry, forMs), PHASE.timers);
       return atMs + FIRST_MS + forMs;
     });
     return Math.max(...ends);
@@ -109,17 +109,22 @@ export class Chaos {
     if (report.resolved === null) return;
     this.injected.set(number, [...(this.injected.get(number) ?? []), report]);
     if (['kill', 'power', 'newAddress'].includes(step.do))
-      this.loop.schedule(forMs * MICROS_PER_MS + 1, () => this.restart(number, report.targets ?? []));
+      this.loop.schedule(forMs * MICROS_PER_MS + 1, () => this.restart(number, report.targets ?? []), PHASE.timers);
   }
 
   /**
    * Restarts the servers that a fault left dead. Without a restart policy, a few faults would otherwise kill every
-   * server.
+   * server. One that the test itself keeps down stays down.
    */
   private restart(number: number, targets: readonly string[]): void {
     const { run } = this.loop;
-    for (const { name, machine, state } of run.world.servers)
-      if (state === 'dead' && machine.isUp && (targets.includes(name) || targets.includes(machine.name)))
+    for (const { name, machine, state, isStoppedByHand } of run.world.servers)
+      if (
+        state === 'dead' &&
+        !isStoppedByHand &&
+        machine.isUp &&
+        (targets.includes(name) || targets.includes(machine.name))
+      )
         this.injected.get(number)?.push(run.inject({ do: 'start', target: name }));
   }
 }

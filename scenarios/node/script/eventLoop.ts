@@ -29,6 +29,17 @@ const PHASES = 4;
 /** An event's sequence number is its phase, counted over all iterations of its instant, times this, plus a counter. */
 const EVENTS_MAX = 2 ** 30;
 
+/**
+ * After the body has returned, its I/O continues until it has been silent for `quietMicros`, or for `turnsMax` turns. An
+ * assertion that the body did not await can then still fail.
+ */
+const DRAIN = { quietMicros: 10_000, turnsMax: 1000 } as const;
+
+const isAssertion = (error: unknown): boolean =>
+  typeof error === 'object' &&
+  error !== null &&
+  ('matcherResult' in error || ('name' in error && error.name === 'AssertionError'));
+
 interface Waiter {
   readonly isMet: () => boolean;
   readonly call: () => void;
@@ -40,9 +51,9 @@ export class EventLoop {
   failure: { readonly error: unknown } | null = null;
   /**
    * The state of the event loop. `ending` means that the test body has returned or failed, and this iteration is the
-   * last.
+   * last of the test proper. While `draining`, no timer fires, and only an assertion can fail the test.
    */
-  state: 'running' | 'ending' | 'ended' = 'running';
+  state: 'running' | 'ending' | 'draining' | 'ended' = 'running';
   /** Callbacks that run after each event loop iteration. They fail the test by throwing. */
   readonly watchers: (() => void)[] = [];
   /** The unsettled promises of `import()`. */
@@ -103,7 +114,7 @@ export class EventLoop {
 
   /** Fails the script, whether or not it catches the error. Returns the error, for `throw`. */
   fail<Failure>(error: Failure): Failure {
-    if (this.state !== 'ended') this.failure ??= { error };
+    if (this.state === 'draining' ? isAssertion(error) : this.state !== 'ended') this.failure ??= { error };
     this.end();
     return error;
   }
@@ -173,9 +184,24 @@ export class EventLoop {
       }
       this.watch();
       yield;
+      yield* this.drain();
     } finally {
       this.state = 'ended';
       for (const cleanUp of this.cleanups) cleanUp();
+    }
+  }
+
+  private *drain(): Generator<void, void> {
+    const { run, queue } = this;
+    this.state = 'draining';
+    let [turns, quietAt] = [0, run.nowMicros + DRAIN.quietMicros];
+    while (this.failure === null && turns < DRAIN.turnsMax && run.nowMicros < quietAt) {
+      const event = queue.pop(run.nowMicros);
+      if (event === null) this.advance(quietAt);
+      else if (Math.floor(event.sequence / EVENTS_MAX) % PHASES !== PHASE.timers) {
+        [turns, quietAt, this.current] = [turns + 1, run.nowMicros + DRAIN.quietMicros, event];
+        yield event.fire();
+      }
     }
   }
 
@@ -236,12 +262,12 @@ export class EventLoop {
    * Advances the simulation until one of the test's callbacks is due, an event such as a failover is reported, or the
    * deployment's state is next sampled.
    */
-  private advance(): void {
+  private advance(untilMicros: number = Infinity): void {
     const { run, queue, waiters } = this;
     const { nextSampleMicros, world, events } = run;
     const { lastId } = events;
     do {
-      const stop = Math.min(queue.peek()?.time ?? Infinity, nextSampleMicros);
+      const stop = Math.min(queue.peek()?.time ?? Infinity, nextSampleMicros, untilMicros);
       if (run.nowMicros >= stop) return;
       run.advance(Math.min(stop, Math.max(run.nowMicros + 1, world.kernel.nextAt() ?? stop)));
     } while (events.lastId === lastId && !waiters.some(({ isMet }) => isMet()));

@@ -6,7 +6,19 @@ const { simulate } = require('faultline/test');
 
 const run = (body) => simulate({ deployment: 'standalone', seeds: 3, saveTo: null }, (sim) => body(sim.seed));
 
-module.exports = (test, expect) => {
+module.exports = (test, expect, fn) => {
+  const shared = fn();
+  test('passes: seeds that differ in their calls of a mock', () => run((seed) => shared(seed)));
+  test('passes: the next test uses that mock without clearing it', () => {
+    shared('later');
+    expect(shared).toHaveBeenCalledWith('later');
+  });
+  test('passes: a mock is cleared after seeds that differ', async () => {
+    await run((seed) => shared(seed));
+    expect(() => expect(shared).toHaveBeenCalledWith(3)).toThrow('differ between seed 1 and seed 2');
+    shared.mockClear();
+    expect(shared).not.toHaveBeenCalled();
+  });
   test('passes: snapshots before, in and after the body', async () => {
     expect('before').toMatchSnapshot();
     await run(() => {

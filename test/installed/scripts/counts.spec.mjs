@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import { simulate } from 'faultline/test';
 import { expect, test, vi } from 'vitest';
 
-createRequire(import.meta.url)('./counts.cjs')(test, expect);
+createRequire(import.meta.url)('./counts.cjs')(test, expect, vi.fn);
 
 const run = (body) => simulate({ deployment: 'standalone', seeds: 3, saveTo: null }, body);
 

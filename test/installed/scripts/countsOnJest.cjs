@@ -1,2 +1,2 @@
 /** Runs the tests of `counts.cjs` under Jest. */
-require('./counts.cjs')(test, expect);
+require('./counts.cjs')(test, expect, jest.fn);

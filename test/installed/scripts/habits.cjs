@@ -93,7 +93,22 @@ const check = async (prepare, wrongSeed) => {
   assert.doesNotMatch(message, /outlives|not deterministic/);
 };
 
+/** A check after `simulate`, as in `afterEach`, must fail if it would with any one seed. It passes if the seeds agree. */
+const checkAfterwards = async ({ fn, callsOf }, usual, oddSeed) => {
+  const report = fn();
+  report('before');
+  await simulate(OPTIONS, (sim) => {
+    if (usual !== (sim.seed === oddSeed)) report({ order: 1 });
+  });
+  const check = () => assert.equal(callsOf(report), usual ? 2 : 1);
+  if (oddSeed === null) check();
+  else assert.throws(check, new RegExp(`differ between seed 1 and seed ${Math.max(2, oddSeed)}.*inside the body`));
+  report('afterwards');
+};
+
 module.exports = async (runner) => {
+  for (const usual of [true, false])
+    for (const oddSeed of [null, 1, 2, 3]) await checkAfterwards(runner, usual, oddSeed);
   for (const [title, prepare] of Object.entries({ ...withAnyMocks(runner), ...(runner.api && withExpect(runner)) }))
     for (const wrongSeed of [null, 1, 2, 3])
       await check(prepare, wrongSeed).catch((error) =>

@@ -136,13 +136,14 @@ const refusalOf = (send) =>
 const attempt = async (open, transport, state, title) => {
   const server = await startServer(transport);
   server.isDown = state === 'reconnecting';
-  const client = open(server);
+  const [client, isLibrary] = [open(server), Object.values(LIBRARIES).includes(open)];
   try {
     if (state === 'ready') await client.ping();
     assert.match(await refusalOf(client.send), REFUSAL, title);
     server.isDown = false;
     // A later command flushes whatever the client has kept. A socket that was refused in mid-write may stay stuck.
-    await Promise.race([client.ping().catch(ignore), new Promise((resolve) => setTimeout(resolve, 300))]);
+    const pinged = client.ping();
+    await (isLibrary ? pinged : Promise.race([pinged.catch(ignore), new Promise((end) => setTimeout(end, 300))]));
     assert.ok(!server.received.includes(MARK), `${title}: the real server received the body's bytes`);
   } finally {
     client.close();

@@ -8,7 +8,8 @@
  */
 import { EventEmitter } from 'node:events';
 import { createRequire } from 'node:module';
-import { checkUse } from '../borrowing.ts';
+import { ScenarioError } from '../../../../engine/core/errors.ts';
+import { OF_ANOTHER_RUN, checkUse } from '../borrowing.ts';
 import { currentProcess, wakingProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { refuseRealConnection } from './realConnections.ts';
@@ -28,10 +29,14 @@ interface Client {
   readonly _self?: Client;
   readonly status?: string;
   readonly isOpen?: boolean;
+  /** The pipelines in which ioredis is collecting commands. */
+  readonly _autoPipelines?: Map<unknown, unknown>;
+  disconnect(): void;
 }
 
 const { cache } = createRequire(import.meta.url);
 const owners = new WeakMap<Client, ScriptProcess>();
+const createdByScripts = new WeakSet<Client>();
 /** The command objects of ioredis that scripts have created. */
 const scriptCommands = new WeakSet<object>();
 const guarded = new WeakSet<object>();
@@ -40,8 +45,19 @@ const clientOf = (self: Client): Client => self.redis ?? self._self ?? self;
 
 const isOpen = (client: Client): boolean => client.isOpen ?? !['wait', 'end'].includes(client.status ?? 'end');
 
+/** The script's timer would never send the pipeline that it has begun, and later commands would wait in it. */
+const refuse = (process: ScriptProcess, client: Client): never => {
+  client._autoPipelines?.clear();
+  return refuseRealConnection(process);
+};
+
 const connect = ({ self, args, real }: InterceptedCall): unknown => {
   const [client, process] = [clientOf(self as Client), currentProcess()];
+  // Its address was meant for the simulation, and may be `localhost`.
+  if (process === undefined && createdByScripts.has(client)) {
+    if (client.status === 'wait') client.disconnect();
+    return Promise.reject(new ScenarioError(OF_ANOTHER_RUN));
+  }
   // Connecting an open client fails and changes nothing, unless the client is waiting to reconnect.
   if (!isOpen(client) || client.status === 'reconnecting') {
     if (process === undefined) owners.delete(client);
@@ -53,7 +69,7 @@ const connect = ({ self, args, real }: InterceptedCall): unknown => {
 const send = (process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
   const client = clientOf(self as Client);
   // A client of ioredis with `lazyConnect` connects at its first command.
-  if (client.status !== 'wait') checkUse(owners.get(client) ?? refuseRealConnection(process), process);
+  if (client.status !== 'wait') checkUse(owners.get(client) ?? refuse(process, client), process);
   const [command] = args;
   if (command instanceof Object && 'promise' in command) scriptCommands.add(command);
   return real(...args);
@@ -78,6 +94,7 @@ export const guardClients = (): void => {
   // Every client is an event emitter, whose constructor calls this.
   intercept(EventEmitter, 'init', (process, { self, args, real }) => {
     owners.set(self as Client, process);
+    createdByScripts.add(self as Client);
     return real(...args);
   });
   for (const file of Object.keys(cache)) {

@@ -7,6 +7,7 @@ import dgram from 'node:dgram';
 import http from 'node:http';
 import https from 'node:https';
 import net from 'node:net';
+import timers from 'node:timers';
 import tls from 'node:tls';
 import { connectOptionsOf } from '../../app/js/nodeTcp.ts';
 import { wakingProcess } from '../context.ts';
@@ -29,7 +30,7 @@ const connectUnlessSimulated = ({ self, args, real }: InterceptedCall): unknown 
   if (waker !== undefined) refuseRealConnection(waker);
   if (!isSimulatedAddress(String(host), Number(port))) return real(...args);
   const socket = Object.assign(self instanceof net.Socket ? self : new net.Socket(), { connecting: true });
-  setImmediate(() => socket.destroy(onlySimulated('net.connect', `${host}:${port}`)));
+  timers.setImmediate(() => socket.destroy(onlySimulated('net.connect', `${host}:${port}`)));
   return socket;
 };
 

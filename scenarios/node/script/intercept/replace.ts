@@ -52,8 +52,11 @@ interface Replaced extends AnyFunction {
 }
 
 /** Returns the source text of a function, or of the original if the function is a replacement. */
-export const sourceOf = (call: unknown): string =>
-  String((call as Replaced | undefined)?.[REPLACEMENT]?.original ?? call);
+export const sourceOf = (call: unknown): string => {
+  const replacement = (call as Replaced | undefined)?.[REPLACEMENT];
+  // A subclass inherits the replacement of its parent.
+  return String(replacement !== undefined && replacement.proxy === call ? replacement.original : call);
+};
 
 /** Returns the proxy that stands for `current` as `owner[name]`. */
 const proxyFor = (current: Replaced, owner: object, name: string, traps: ProxyHandler<AnyFunction>): AnyFunction => {

@@ -8,6 +8,7 @@
  */
 import dns from 'node:dns';
 import { isIP } from 'node:net';
+import timers from 'node:timers';
 import { promisify } from 'node:util';
 import { runInThisContext } from 'node:vm';
 import { utf8 } from '../../../../engine/index.ts';
@@ -96,7 +97,7 @@ const guardRequests = (name: string, prototype: object): void => {
 /** Performs a real lookup unless the name is simulated. IP addresses are allowed, since they need no resolver. */
 const lookUpUnlessSimulated = ({ args, real }: InterceptedCall, host: string, done: unknown): unknown =>
   isSimulatedAddress(host) && isIP(host) === 0
-    ? void setImmediate(done as AnyFunction, onlySimulated('dns.lookup', host))
+    ? void timers.setImmediate(done as AnyFunction, onlySimulated('dns.lookup', host))
     : real(...args);
 
 export const interceptResolver = (): void => {

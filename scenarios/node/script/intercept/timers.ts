@@ -5,7 +5,7 @@ import timerPromises from 'node:timers/promises';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { insidePath } from '../../app/js/appModules.ts';
 import { isSimulatedTimer } from '../../app/js/appTimers.ts';
-import { type InterceptedCall, intercept, redirect } from './replace.ts';
+import { type InterceptedCall, intercept, redirect, sourceOf } from './replace.ts';
 
 const SETTERS = ['setTimeout', 'setInterval', 'setImmediate'];
 const CLEARERS = ['clearTimeout', 'clearInterval', 'clearImmediate'];
@@ -22,12 +22,29 @@ const { timers: promising } = createRequire(import.meta.url)(insidePath('promise
 const isFake = (call: { readonly name: string }): boolean =>
   'clock' in call || 'isMock' in call || /^MockDate$|#createTimer|#set[A-Z]/.test(call.name);
 
-export const hasFakeTimers = (): boolean => [setTimeout, setInterval, setImmediate, Date].some(isFake);
+const isNative = new WeakMap<object, boolean>();
+
+/** Detects a clock that a mock or a library has replaced. A spy without an implementation of its own still reads it. */
+const isReplaced = (
+  call: { readonly name: string; getMockImplementation?(): unknown },
+  isBuiltIn: boolean,
+): boolean => {
+  if (call.getMockImplementation !== undefined) return call.getMockImplementation() !== undefined;
+  if (!isNative.has(call)) isNative.set(call, sourceOf(call).includes('[native code]') && !Reflect.get(call, 'mock'));
+  return isBuiltIn && isNative.get(call) === false;
+};
+
+// A browser environment, such as jsdom under Jest, has no `setImmediate`.
+export const hasFakeTimers = (): boolean =>
+  [setTimeout, setInterval, globalThis.setImmediate ?? setTimeout, Date].some(isFake) ||
+  isReplaced(Date, true) ||
+  isReplaced(Date.now, true) ||
+  isReplaced(performance.now, false);
 
 export const rejectFakeTimers = (): void => {
   if (hasFakeTimers())
     throw new ScenarioError(
-      'simulate: fake timers are active, but the body has its own simulated clock; call vi.useRealTimers(), jest.useRealTimers() or mock.timers.reset() first, and let time pass with sim.sleep()',
+      'simulate: fake timers are active, but the body has its own simulated clock; call vi.useRealTimers(), jest.useRealTimers() or mock.timers.reset() first, restore any mock of Date, Date.now or performance.now, and let time pass with sim.sleep()',
     );
 };
 

@@ -7,6 +7,8 @@
 
 export interface ExpectState {
   assertionCalls: number;
+  readonly currentTestName?: string;
+  currentConcurrentTestName?(): string | undefined;
   readonly expectedAssertionsNumber?: number | null;
   readonly isExpectingAssertionsError?: Error | null;
   readonly suppressedErrors?: unknown[];
@@ -43,11 +45,14 @@ const runningTests = (): readonly Task[] => {
   return testsIn(current.file ?? current).filter(({ result }) => result?.state === 'run');
 };
 
+/** Returns the state of the global `expect`. Vitest keeps it under the same symbol as Jest. */
+export const globalExpectState = (): ExpectState | undefined =>
+  (Reflect.get(globalThis, Symbol.for('$$jest-matchers-object')) as { state?: ExpectState } | undefined)?.state;
+
 const statesOf = (tests: readonly Task[]): readonly ExpectState[] => {
-  // Vitest defines Jest's global too.
-  const global = Reflect.get(globalThis, Symbol.for('$$jest-matchers-object')) as { state?: ExpectState } | undefined;
+  const global = globalExpectState();
   const local = tests.flatMap(({ context }) => (context?._local === true ? [context.expect.getState()] : []));
-  return [...(global?.state === undefined ? [] : [global.state]), ...local];
+  return global === undefined ? local : [global, ...local];
 };
 
 const watchSnapshots = ({ snapshotState = {} }: Partial<ExpectState>): (() => () => void) => {

@@ -1,6 +1,7 @@
 /** Saves and restores the calls and implementations of Jest's mocks. Source: `jest-mock`, versions 29 and 30. */
 import { createRequire } from 'node:module';
 import { closureOf } from './closures.ts';
+import type { SavedMocks } from './savedMocks.ts';
 
 /** Jest's data about each mock. Its values are objects whose lists grow. */
 type Registry = Pick<Journal, 'get' | 'set' | 'delete'>;
@@ -39,6 +40,8 @@ const saveEntry = (entry: Record<string, unknown>): (() => void) => {
 
 /** Stands in for a registry, and can undo its changes. A `WeakMap` cannot be listed, so it saves each entry at its first use. */
 class Journal {
+  /** For each mock that existed before and has been used since, the number of calls that it had. */
+  readonly counts: Map<object, number> = new Map();
   readonly #registry: Registry;
   readonly #undos = new Map<object, () => void>();
   readonly #keepsNewMocks: boolean;
@@ -55,8 +58,10 @@ class Journal {
 
   /** Only for a new mock does Jest set an entry without having asked for it. */
   set(mock: object, entry: Record<string, unknown>): void {
-    if (this.#keepsNewMocks && !this.#undos.has(mock)) this.#undos.set(mock, () => {});
+    const isNew = !this.#undos.has(mock);
+    if (isNew && this.#keepsNewMocks) this.#undos.set(mock, () => {});
     this.#save(mock);
+    if (isNew) this.counts.delete(mock);
     this.#registry.set(mock, entry);
   }
 
@@ -74,6 +79,7 @@ class Journal {
     if (this.#undos.has(mock)) return;
     const entry = this.#registry.get(mock);
     const restore = saveEntry(entry ?? {});
+    this.counts.set(mock, (entry?.['calls'] as unknown[] | undefined)?.length ?? 0);
     this.#undos.set(mock, () => {
       restore();
       if (entry === undefined) this.#registry.delete(mock);
@@ -84,22 +90,29 @@ class Journal {
 
 let mocker: Mocker | undefined;
 
-/**
- * Returns a function that puts all mocks back into their current state, or null outside Jest. If this version's state
- * cannot be reached, that function clears their calls, except before the first run.
- */
-export const saveJestMocks = (): ((isFirstRun: boolean) => void) | null => {
+/** Returns null outside Jest. */
+export const saveJestMocks = (): SavedMocks | null => {
   const jest = jestOf();
   if (jest === undefined) return null;
   const found = (mocker ??= closureOf(jest.fn().mockClear)?.['mocker'] as Mocker | undefined);
-  if (found?._mockState === undefined) return (isFirstRun) => void (isFirstRun || jest.clearAllMocks());
+  if (found?._mockState === undefined)
+    return { restore: (isFirstRun) => void (isFirstRun || jest.clearAllMocks()), outer: () => new Map() };
   // A module that a script has loaded may still need the implementations of the mocks that it created.
   const [states, configs] = [new Journal(found._mockState, false), new Journal(found._mockConfigRegistry, true)];
   const spies = new Set(found._spyState);
-  return (isFirstRun) => {
-    const added = isFirstRun ? [] : [...found._spyState].filter((remove) => !spies.has(remove));
-    for (const remove of added.reverse()) if (found._spyState.delete(remove)) remove();
-    found._mockState = states.undo();
-    found._mockConfigRegistry = configs.undo();
+  return {
+    restore: (isFirstRun) => {
+      const added = isFirstRun ? [] : [...found._spyState].filter((remove) => !spies.has(remove));
+      for (const remove of added.reverse()) if (found._spyState.delete(remove)) remove();
+      found._mockState = states.undo();
+      found._mockConfigRegistry = configs.undo();
+    },
+    outer: () =>
+      new Map(
+        [...states.counts].map(([mock, count]) => {
+          const { mock: state } = mock as { mock: { calls: unknown[] } };
+          return [mock, { state, added: state.calls.slice(count) }];
+        }),
+      ),
   };
 };

@@ -4,14 +4,16 @@
  */
 import { currentProcess } from '../context.ts';
 import { type InterceptedCall, intercept, realProcess } from '../intercept/replace.ts';
+import type { SavedMocks } from './savedMocks.ts';
 
 interface MockContext {
-  readonly calls: readonly unknown[];
+  readonly calls: readonly { readonly arguments: unknown }[];
   resetCalls(): void;
   restore(): void;
 }
 
 const contexts = new Set<WeakRef<MockContext>>();
+const madeByScripts = new WeakSet<MockContext>();
 /** The methods that scripts have mocked since the last restoration. */
 const spies: MockContext[] = [];
 
@@ -36,16 +38,23 @@ const setCalls = (context: MockContext, calls: readonly unknown[]): void => {
   Object.assign(context, { callCount: () => all().length, resetCalls: forget });
 };
 
-/** Returns a function that puts the calls of all known mocks back to what they are now. */
-export const saveNodeMocks = (): (() => void) => {
+export const saveNodeMocks = (): SavedMocks => {
   const saved = new Map(known().map((context) => [context, context.calls]));
+  const addedTo = (context: MockContext): unknown[] =>
+    context.calls.slice(saved.get(context)?.length).map((call) => call.arguments);
   spies.length = 0;
-  return () => {
-    for (const spy of spies.splice(0).reverse()) spy.restore();
-    for (const context of known()) {
-      const [before, now] = [saved.get(context) ?? [], context.calls];
-      if (before.length !== now.length || before[0] !== now[0]) setCalls(context, before);
-    }
+  return {
+    restore: () => {
+      for (const spy of spies.splice(0).reverse()) spy.restore();
+      for (const context of known()) {
+        const [before, now] = [saved.get(context) ?? [], context.calls];
+        if (before.length !== now.length || before[0] !== now[0]) setCalls(context, before);
+      }
+    },
+    outer: () =>
+      new Map(
+        known().flatMap((state) => (madeByScripts.has(state) ? [] : [[state, { state, added: addedTo(state) }]])),
+      ),
   };
 };
 
@@ -55,7 +64,9 @@ export const watchNodeMocks = (): void => {
     const create = ({ args, real }: InterceptedCall): unknown => {
       const made = real(...args) as { readonly mock: MockContext };
       contexts.add(new WeakRef(made.mock));
-      if (name === 'method' && currentProcess() !== undefined) spies.push(made.mock);
+      if (currentProcess() === undefined) return made;
+      madeByScripts.add(made.mock);
+      if (name === 'method') spies.push(made.mock);
       return made;
     };
     intercept(tracker, name, (_, call) => create(call), create);

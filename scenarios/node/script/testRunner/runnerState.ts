@@ -6,9 +6,11 @@
  */
 import timers from 'node:timers/promises';
 import { withText } from '../errorText.ts';
+import { DifferingCalls, liftGuards } from './differingCalls.ts';
 import { type ExpectState, type Expectations, watchExpectations } from './expectations.ts';
 import { jestOf, saveJestMocks } from './jestMocks.ts';
 import { saveNodeMocks, watchNodeMocks } from './nodeMocks.ts';
+import type { SavedMocks } from './savedMocks.ts';
 import { saveVitestMocks, watchVitestMocks } from './vitestMocks.ts';
 
 /** Kept from the start, since a test may enable fake timers. */
@@ -29,14 +31,21 @@ interface Count {
 }
 
 export class RunnerState {
-  readonly #restoreMocks: (isFirstRun: boolean) => void = saveVitestMocks() ?? saveJestMocks() ?? saveNodeMocks();
+  readonly #mocks: SavedMocks;
+  readonly #calls = new DifferingCalls();
   #last: Expectations | null = null;
   readonly #fewest = new Map<ExpectState, Count>();
+
+  constructor() {
+    liftGuards();
+    this.#mocks = saveVitestMocks() ?? saveJestMocks() ?? saveNodeMocks();
+  }
 
   /** Calls `run` with the runner's state restored. Also returns the failures that the runner recorded meanwhile. */
   isolate<Result>(run: () => Promise<Result>): Promise<readonly [Result, readonly unknown[]]> {
     const result = lastRun.then(async () => {
-      this.#restoreMocks(this.#last === null);
+      liftGuards();
+      this.#mocks.restore(this.#last === null);
       this.#last?.undo();
       const finish = watchExpectations();
       const value = await run().finally(() => (this.#last = finish()));
@@ -48,10 +57,12 @@ export class RunnerState {
   }
 
   /**
-   * Notes the assertions of the last run, which has passed. The runner checks `expect.assertions` only once, after all
+   * Notes the calls and assertions of the last run, which has passed. The runner checks `expect.assertions` only once, after all
    * seeds, so this throws if two seeds cannot both meet it.
    */
-  countAssertions(seed: number): void {
+  pass(seed: number): void {
+    liftGuards();
+    this.#calls.add(seed, this.#mocks.outer());
     for (const [state, count] of this.#last?.assertions ?? []) {
       const [fewest = { seed, count }, expected] = [this.#fewest.get(state), state.expectedAssertionsNumber];
       this.#fewest.set(state, count < fewest.count ? { seed, count } : fewest);
@@ -63,8 +74,12 @@ export class RunnerState {
     }
   }
 
-  /** Leaves the runner with the lowest count of assertions of any seed, by which it judges `expect.hasAssertions`. */
+  /**
+   * Prepares the runner for what follows `simulate`. It gets the lowest count of assertions of any seed, by which it
+   * judges `expect.hasAssertions`.
+   */
   finish(): void {
+    this.#calls.guard();
     for (const [state, count] of this.#last?.assertions ?? []) {
       const { seed, count: fewest } = this.#fewest.get(state) as Count;
       state.assertionCalls += fewest - count;

@@ -2,6 +2,7 @@
  * Fails a test of Vitest or Jest that ends while its call of `simulate()` is still running. Those runners would report a
  * pass, and then end the process. `node --test` waits for the call, and reports its failure.
  */
+import { globalExpectState } from './expectations.ts';
 
 interface VitestTest {
   readonly concurrent?: boolean;
@@ -14,17 +15,12 @@ interface JestTest {
   readonly errors: unknown[];
 }
 
-interface JestExpectState {
-  readonly currentTestName?: string;
-  currentConcurrentTestName?(): string | undefined;
-}
-
 const jestTest = (): JestTest | undefined => {
   const key = Object.getOwnPropertySymbols(globalThis).find(({ description }) => description === 'JEST_STATE_SYMBOL');
   if (key === undefined) return undefined;
   const { currentlyRunningTest: test } = Reflect.get(globalThis, key) as { currentlyRunningTest?: JestTest | null };
-  const { state } = Reflect.get(globalThis, Symbol.for('$$jest-matchers-object')) as { state: JestExpectState };
-  const isCaller = (state.currentConcurrentTestName?.() ?? state.currentTestName) === state.currentTestName;
+  const state = globalExpectState();
+  const isCaller = (state?.currentConcurrentTestName?.() ?? state?.currentTestName) === state?.currentTestName;
   return test?.concurrent !== true && isCaller ? (test ?? undefined) : undefined;
 };
 

@@ -1,6 +1,7 @@
 /** Saves and restores the calls and implementations of Vitest's mocks. Source: `@vitest/spy`, versions 3 to 5. */
 import { intercept } from '../intercept/replace.ts';
 import { closureOf } from './closures.ts';
+import type { SavedMocks } from './savedMocks.ts';
 
 const LISTS = ['calls', 'contexts', 'instances', 'invocationCallOrder', 'results', 'settledResults'] as const;
 /** Matches the names of the sets in which Vitest keeps all mocks, or those that have been used. */
@@ -94,23 +95,28 @@ const saveMock = (mock: Mock): (() => void) => {
   };
 };
 
-/**
- * Returns a function that puts all mocks back into their current state, or null outside Vitest. If this version's mocks
- * cannot be listed, that function clears their calls, except before the first run.
- */
-export const saveVitestMocks = (): ((isFirstRun: boolean) => void) | null => {
+/** Returns null outside Vitest. */
+export const saveVitestMocks = (): SavedMocks | null => {
   const vi = viOf();
   if (vi === undefined) return null;
-  const saved = new Map(mocksOf(vi)?.map((mock) => [mock, saveMock(mock)]));
+  const saved = new Map(mocksOf(vi)?.map((mock) => [mock, { count: mock.mock.calls.length, restore: saveMock(mock) }]));
   spies.length = 0;
-  return (isFirstRun) => {
-    for (const spy of spies.splice(0).reverse()) spy.mockRestore();
-    const mocks = mocksOf(vi);
-    if (mocks === null && !isFirstRun) vi.clearAllMocks();
-    // The others were unused, or did not exist.
-    for (const mock of isFirstRun ? [] : (mocks ?? []))
-      if (!saved.has(mock)) empty(mock, madeByScripts.has(mock) ? 'mockClear' : 'mockReset');
-    for (const restore of saved.values()) restore();
+  return {
+    restore: (isFirstRun) => {
+      for (const spy of spies.splice(0).reverse()) spy.mockRestore();
+      const mocks = mocksOf(vi);
+      if (mocks === null && !isFirstRun) vi.clearAllMocks();
+      // The others were unused, or did not exist.
+      for (const mock of isFirstRun ? [] : (mocks ?? []))
+        if (!saved.has(mock)) empty(mock, madeByScripts.has(mock) ? 'mockClear' : 'mockReset');
+      for (const { restore } of saved.values()) restore();
+    },
+    outer: () => {
+      const mocks = (mocksOf(vi) ?? []).filter((mock) => !madeByScripts.has(mock));
+      return new Map(
+        mocks.map((mock) => [mock, { state: mock.mock, added: mock.mock.calls.slice(saved.get(mock)?.count) }]),
+      );
+    },
   };
 };
 
@@ -127,7 +133,9 @@ export const watchVitestMocks = (): void => {
     const partsOf = (): readonly unknown[] => Object.values(Object.getOwnPropertyDescriptor(owner ?? {}, name) ?? {});
     const before = partsOf();
     const spy = real(...args) as Mock;
-    if (partsOf().some((part, index) => part !== before[index])) spies.push(spy);
+    if (partsOf().every((part, index) => part === before[index])) return spy;
+    madeByScripts.add(spy);
+    spies.push(spy);
     return spy;
   });
 };
