@@ -206,6 +206,17 @@ describe.for(LIBRARIES)('a check with %s that the body does not await', (library
       );
   });
 
+  test('fails the test also if the client has to reconnect first', async () => {
+    const { message } = await failureOf(async (sim) => {
+      const client = await connect(library, 'standalone', sim);
+      await client.set('k', 'v');
+      await sim.kill('n1', { forMs: 1000 });
+      await sim.sleep(100);
+      ['k'].forEach(async (key) => expect(await client.get(key)).toBe('v'));
+    });
+    expect(message).toMatch("expected null to be 'v'");
+  });
+
   test('passes if it is right', async () => {
     for (const body of checking(null)) await expect(run(body, { deployment: 'sentinel' })).resolves.toBe(undefined);
   });

@@ -32,3 +32,10 @@ export const resumeInScript = (process: ScriptProcess): void => storage.enterWit
 
 /** Runs `call` with the real clock and network. */
 export const runOutsideScript = <Result>(call: () => Result): Result => storage.run(null, call);
+
+const clientCode = new AsyncLocalStorage<true>();
+
+/** Runs a Redis client's `connect`, so that the timers with which it reconnects can be told from the test's own. */
+export const runAsClient = <Result>(call: () => Result): Result => clientCode.run(true, call);
+
+export const isClientCode = (): boolean => clientCode.getStore() === true;

@@ -13,6 +13,8 @@ import type { InteractiveRun } from '../../../sim/index.ts';
 import { EventQueue } from '../../../sim/time/eventQueue.ts';
 import { KIND } from '../../../sim/time/kinds.ts';
 import { ClosureEvent } from '../../../sim/time/simEvent.ts';
+import { isClientCode } from './context.ts';
+import { Drain, isAssertion } from './drain.ts';
 
 /** How long, in real time, the script may wait for a module or other real work before it is assumed to hang. */
 const STALL_MS_MAX = 30_000;
@@ -29,16 +31,8 @@ const PHASES = 4;
 /** An event's sequence number is its phase, counted over all iterations of its instant, times this, plus a counter. */
 const EVENTS_MAX = 2 ** 30;
 
-/**
- * After the body has returned, its I/O continues until it has been silent for `quietMicros`, or for `turnsMax` turns. An
- * assertion that the body did not await can then still fail.
- */
-const DRAIN = { quietMicros: 10_000, turnsMax: 1000 } as const;
-
-const isAssertion = (error: unknown): boolean =>
-  typeof error === 'object' &&
-  error !== null &&
-  ('matcherResult' in error || ('name' in error && error.name === 'AssertionError'));
+/** Marks an event that still fires after the body has returned. */
+const DRAINS = 1;
 
 interface Waiter {
   readonly isMet: () => boolean;
@@ -51,7 +45,7 @@ export class EventLoop {
   failure: { readonly error: unknown } | null = null;
   /**
    * The state of the event loop. `ending` means that the test body has returned or failed, and this iteration is the
-   * last of the test proper. While `draining`, no timer fires, and only an assertion can fail the test.
+   * last of the test proper. While `draining`, only an assertion can fail the test.
    */
   state: 'running' | 'ending' | 'draining' | 'ended' = 'running';
   /** Callbacks that run after each event loop iteration. They fail the test by throwing. */
@@ -60,6 +54,8 @@ export class EventLoop {
   readonly imports: Set<object> = new Set();
   /** The unfinished real work, such as a request to the file system. Each has the error for its never finishing. */
   readonly realWork: Map<object, () => Error> = new Map();
+  /** The promises of the commands that Redis clients have been given since the current turn began. */
+  readonly commands: unknown[] = [];
   /** Callbacks that run when the script has ended. */
   readonly cleanups: (() => void)[] = [];
   /**
@@ -92,7 +88,7 @@ export class EventLoop {
 
   /** Calls `call` after a simulated delay, in its own event loop iteration. Returns a function that cancels it. */
   schedule(delayMicros: number, call: () => void, phase: Phase = PHASE.poll): () => void {
-    const event = new ClosureEvent(KIND.timer, 0, 0, 0, call);
+    const event = new ClosureEvent(KIND.timer, 0, phase !== PHASE.timers || isClientCode() ? DRAINS : 0, 0, call);
     event.time = micros(this.run.nowMicros + delayMicros);
     event.sequence = this.sequenceOf(event.time, phase);
     this.queue.push(event);
@@ -193,14 +189,16 @@ export class EventLoop {
 
   private *drain(): Generator<void, void> {
     const { run, queue } = this;
+    const drain = new Drain(run.nowMicros, this.commands);
     this.state = 'draining';
-    let [turns, quietAt] = [0, run.nowMicros + DRAIN.quietMicros];
-    while (this.failure === null && turns < DRAIN.turnsMax && run.nowMicros < quietAt) {
+    for (let end = drain.endMicros(); this.failure === null && run.nowMicros < end;) {
       const event = queue.pop(run.nowMicros);
-      if (event === null) this.advance(quietAt);
-      else if (Math.floor(event.sequence / EVENTS_MAX) % PHASES !== PHASE.timers) {
-        [turns, quietAt, this.current] = [turns + 1, run.nowMicros + DRAIN.quietMicros, event];
+      if (event === null) this.advance(end);
+      else if (event.a === DRAINS) {
+        this.current = event;
+        drain.countTurn(run.nowMicros);
         yield event.fire();
+        end = drain.endMicros();
       }
     }
   }
@@ -241,6 +239,7 @@ export class EventLoop {
 
   private turn(): void {
     const { run, waiters } = this;
+    this.commands.length = 0;
     if (run.nowMicros > this.limitMicros) {
       const seconds = this.limitMs / MS_PER_SECOND;
       this.fail(

@@ -8,9 +8,10 @@
  */
 import { EventEmitter } from 'node:events';
 import { createRequire } from 'node:module';
+import { types } from 'node:util';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { OF_ANOTHER_RUN, checkUse } from '../borrowing.ts';
-import { currentProcess, wakingProcess } from '../context.ts';
+import { currentProcess, runAsClient, wakingProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { refuseRealConnection } from './realConnections.ts';
 import { type InterceptedCall, intercept, sourceOf } from './replace.ts';
@@ -63,7 +64,7 @@ const connect = ({ self, args, real }: InterceptedCall): unknown => {
     if (process === undefined) owners.delete(client);
     else owners.set(client, process);
   }
-  return real(...args);
+  return process === undefined ? real(...args) : runAsClient(() => real(...args));
 };
 
 const send = (process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
@@ -72,7 +73,9 @@ const send = (process: ScriptProcess, { self, args, real }: InterceptedCall): un
   if (client.status !== 'wait') checkUse(owners.get(client) ?? refuse(process, client), process);
   const [command] = args;
   if (command instanceof Object && 'promise' in command) scriptCommands.add(command);
-  return real(...args);
+  const result = real(...args);
+  if (types.isPromise(result) && process.loop.state !== 'ended') process.loop.commands.push(result);
+  return result;
 };
 
 const sendOutside = ({ self, args, real }: InterceptedCall): unknown => {

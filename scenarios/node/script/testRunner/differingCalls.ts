@@ -36,11 +36,8 @@ const guard = (state: object, problem: string): void => {
       if (isInForce() && !MOCK_LIBRARY.test(callSites(get, 1)[0]?.getFileName() ?? '')) throw new Error(problem);
       return Reflect.get(plain, name, state);
     };
-    Object.defineProperty(state, name, {
-      get,
-      set: (value) => void Reflect.set(plain, name, value),
-      configurable: true,
-    });
+    const set = (value: unknown): boolean => Reflect.set(plain, name, value);
+    Object.defineProperty(state, name, { get, set, configurable: true });
     lifts.push(() => {
       const descriptor = Object.getOwnPropertyDescriptor(plain, name);
       if (Object.getOwnPropertyDescriptor(state, name)?.get !== get) return;

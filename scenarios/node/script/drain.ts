@@ -1,0 +1,47 @@
+/**
+ * Decides how long a `simulate()` test continues after its body has returned, so that an assertion which the body did not
+ * await can still fail. Meanwhile only I/O and the timers of Redis clients run.
+ */
+import { inspect } from 'node:util';
+
+/** The test ends once its connections have been silent for this long. */
+const QUIET_MICROS = 10_000;
+/** How long the commands from the body's last turn, and those that follow from them, are awaited beyond that. */
+const COMMANDS_MICROS_MAX = 5_000_000;
+/** The number of callbacks after which a loop of commands is stopped. */
+const TURNS_MAX = 1000;
+
+export const isAssertion = (error: unknown): boolean =>
+  typeof error === 'object' &&
+  error !== null &&
+  ('matcherResult' in error || ('name' in error && error.name === 'AssertionError'));
+
+/** A callback on the promise would count as handling its rejection. */
+const isPending = (promise: unknown): boolean => /^\w+ \{\s+<pending>/.test(inspect(promise, { depth: 0 }));
+
+export class Drain {
+  private readonly commands: unknown[];
+  private readonly startMicros: number;
+  private quietAt: number;
+  private turns = 0;
+
+  /** `commands` has the promises of the clients' latest commands, and keeps growing. */
+  constructor(nowMicros: number, commands: unknown[]) {
+    this.commands = commands;
+    this.startMicros = nowMicros;
+    this.quietAt = nowMicros + QUIET_MICROS;
+  }
+
+  countTurn(nowMicros: number): void {
+    this.turns++;
+    this.quietAt = nowMicros + QUIET_MICROS;
+  }
+
+  /** Returns when the test ends unless another callback runs before. */
+  endMicros(): number {
+    const { commands } = this;
+    if (this.turns >= TURNS_MAX) return 0;
+    while (commands.length > 0 && !isPending(commands.at(-1))) commands.pop();
+    return Math.max(this.quietAt, commands.length > 0 ? this.startMicros + COMMANDS_MICROS_MAX : 0);
+  }
+}
