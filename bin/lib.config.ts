@@ -56,6 +56,7 @@ const ON_ONE_LINE: readonly string[] = [
   'engine',
   'ciReports',
   'checkCommand',
+  'explainCommand',
   'realRun',
   'ko',
   'redisConnection',

@@ -65,7 +65,8 @@ export const expectCounts = (project: string, argv: readonly string[], node: str
   for (const { title, status, failureMessages } of tests) {
     const seed = /^fails with seed (\d)/.exec(title)?.[1];
     const problem = seed === undefined ? 'await or return' : `(?:no assertion with seed |FAULTLINE_SEED=)${seed}`;
-    expect({ status, failureMessages }, title).toEqual(
+    // Jest adds its own message about `expect.assertions`.
+    expect({ status, failureMessages: failureMessages.slice(0, 1) }, title).toEqual(
       title.startsWith('passes')
         ? { status: 'passed', failureMessages: [] }
         : { status: 'failed', failureMessages: [expect.stringMatching(problem)] },
