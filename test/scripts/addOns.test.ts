@@ -1,11 +1,13 @@
 /** Tests the asynchronous work of a native add-on in a body. Versions of Node.js differ in the context of its callbacks. */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { forEachNode } from '../support/nodeVersions.ts';
 import { requireTool } from '../support/requireTool.ts';
+import { failureOf } from './helpers.ts';
 
 const PROGRAM = `
 const { simulate } = require('faultline/test');
@@ -24,15 +26,25 @@ run(async (sim) => {
   }).catch(() => {}),
 );`;
 
-requireTool('gcc', () =>
+/** Returns the path of the compiled add-on. */
+const compile = (): string => {
+  const folder = mkdtempSync(join(tmpdir(), 'faultline-add-on-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, 'addOn.node');
+  execFileSync('gcc', ['-shared', '-fPIC', '-o', file, 'test/binary/programs/addOn.c']);
+  return file;
+};
+
+requireTool('gcc', () => {
   forEachNode((node, name) => {
     test(`simulated time stands still while an add-on works, and its callbacks are the body's, in ${name}`, () => {
-      const folder = mkdtempSync(join(tmpdir(), 'faultline-add-on-'));
-      onTestFinished(() => rmSync(folder, { recursive: true }));
-      const file = join(folder, 'addOn.node');
-      execFileSync('gcc', ['-shared', '-fPIC', '-o', file, 'test/binary/programs/addOn.c']);
-      const output = execFileSync(node, ['--input-type=commonjs', '--eval', PROGRAM, file], { encoding: 'utf8' });
+      const output = execFileSync(node, ['--input-type=commonjs', '--eval', PROGRAM, compile()], { encoding: 'utf8' });
       expect(output).toBe('[ undefined, 2023 ] 0\n2023\n');
     });
-  }),
-);
+  });
+
+  test("an add-on's job that never finishes is refused by its name", { tags: 'nightly' }, async () => {
+    const work = createRequire(import.meta.url)(compile()) as () => void;
+    expect((await failureOf(() => work())).message).toMatch(/^addOn:work: .*native add-ons/);
+  });
+});

@@ -9,6 +9,8 @@ import { describe, expect, test } from 'vitest';
 import type { SimulateOptions, Simulation } from '../../scenarios/api/test.ts';
 import { shapeTopology } from '../../scenarios/authoring/shapes.ts';
 import { withTls } from '../../sim/importers/tlsLines.ts';
+import type { Topology } from '../../sim/topology/topology.ts';
+import { withProxy } from '../../sim/topology/writtenProxies.ts';
 import { LIBRARIES, connect, ignore } from './clients.ts';
 import { type Body, failureOf, run } from './helpers.ts';
 
@@ -94,6 +96,17 @@ describe('TLS', () => {
 
   test('a client with TLS does not reach a plain port', () =>
     run(() => expect(ping('rediss://n1:6379')).rejects.toThrow('Connection is closed')));
+
+  test('HAProxy in front of servers with TLS accepts clients with and without it', () => {
+    const deployment = withProxy(secured('sentinel').deployment as Topology, 'proxy');
+    return run(
+      async (sim) => {
+        const { url } = sim.node('proxy');
+        expect([await ping(url), await ping(url.replace('redis:', 'rediss:'))]).toEqual(['PONG', 'PONG']);
+      },
+      { deployment },
+    );
+  });
 
   test('sim.sentinel has the options for sentinels and servers with TLS', () =>
     run(async (sim) => expect(await new Redis(sim.sentinel).ping()).toBe('PONG'), secured('sentinel')));

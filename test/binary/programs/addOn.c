@@ -1,4 +1,5 @@
-/* A Node.js add-on, for the tests of `simulate`. `work(callback)` sleeps on the thread pool for 30 ms, and then calls back. */
+/* A Node.js add-on, for the tests of `simulate`. `work(callback)` sleeps on the thread pool for 30 ms, and then
+   calls back. Without a callback, its job never starts. */
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -34,7 +35,7 @@ static handle work(handle env, handle call) {
   napi_create_reference(env, callback, 1, &reference);
   napi_create_string_utf8(env, "addOn:work", 10, &name);
   napi_create_async_work(env, NULL, name, execute, complete, reference, &job);
-  napi_queue_async_work(env, job);
+  if (count > 0) napi_queue_async_work(env, job);
   return NULL;
 }
 

@@ -65,3 +65,21 @@ test('a timer is the this of its callback, can be disposed of, and stays cleared
     timer.refresh();`;
   expect(await printed(program)).toEqual(['once']);
 });
+
+test.each([
+  ['connect', 'redis', 6379, 'yes'],
+  ['connect', 'redis', 6379, true, true],
+  ['keepAlive', 3000, 1000],
+  ['keepAlive', 3000, 1000, -1],
+])('a recording with the operation %s %j %j %j is rejected', (what, ...rest) => {
+  const read = (workload: object) => () => {
+    const saved = saveRun({ ...scenario, workload: { ...scenario.workload, ...workload } }, 1, '');
+    readSavedRun(JSON.parse(savedRunText(saved)), 'saved');
+  };
+  const call = what === 'connect' ? [what, ...rest.toSpliced(2, 0, 0)] : [what, 0, ...rest];
+  const client = { name: 'client', zone: 'zone-a' };
+  expect(read({ outside: [{ ...client, arrivals: [[1, what, 0, ...rest]] }] })).toThrow('is not a valid arrival');
+  expect(read({ apps: [{ ...client, restart: 'no', starts: [[[0, call]]] }] })).toThrow(
+    'is not a valid application call',
+  );
+});
