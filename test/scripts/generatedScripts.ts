@@ -99,6 +99,7 @@ export const generateScripts = (seed: number, numRuns: number): readonly Generat
 
 export interface Observed {
   readonly result: ScriptResult;
+  /** The number of points until the body returned. After that, only an assertion fails a test. */
   readonly points: number;
   /** A hash of the trace, the recording and every value that the script observed. */
   readonly digest: string;
@@ -111,6 +112,7 @@ export const runGenerated = async (
 ): Promise<Observed> => {
   const { seed, shape, library, tasks, chaos } = script;
   const log: string[] = [];
+  let points = 0;
   const point = (value?: unknown): void =>
     atPoint(log.push(`${Date.now()} ${performance.now()} ${process.hrtime.bigint()} ${String(value)}`) - 1);
   const perform = async (sim: Simulation, list: Operations): Promise<void> => {
@@ -124,11 +126,12 @@ export const runGenerated = async (
     await sim.heal();
     await sim.sleep(1000);
     point();
+    points = log.length;
   };
   const scenario = openScenario(idleScenario(shapeTopology(shape)), { clients: ['test', 'a', 'b'] });
   const result = await runScript({ scenario, body, runner: new RunnerState(), limitMs: 300_000, servers: {} }, seed);
   const digest = createHash('md5')
     .update(JSON.stringify([result.report.traceHash, result.recording, log]))
     .digest('hex');
-  return { result, points: log.length, digest };
+  return { result, points, digest };
 };
