@@ -17,7 +17,7 @@ import { readSavedRun } from '../../scenarios/index.ts';
 import type { CampaignFile } from '../../sim/explore/campaignState.ts';
 import { failureClasses, runScenario, sameFailure, validateScenario } from '../../sim/index.ts';
 import type { LogReport } from '../../sim/logs/logReport.ts';
-import { readSource } from '../../viz/model/source.ts';
+import { readSource } from '../../viz/model/files/source.ts';
 import { RunStore } from '../../viz/model/runStore.ts';
 import { finished } from '../support/finished.ts';
 import { type RecordedRoutes, brokenRoutes } from './controlApi.ts';

@@ -5,7 +5,7 @@ import { addressOf, parseLesson, parseLink } from '../../viz/app/link.ts';
 import { readCustomLessonFile } from '../../viz/model/customLesson.ts';
 import { Sandbox } from '../../viz/model/sandbox/sandbox.ts';
 import { readScript } from '../../viz/model/sandbox/script.ts';
-import { namedScenario, readSource } from '../../viz/model/source.ts';
+import { namedScenario, readSource } from '../../viz/model/files/source.ts';
 import { type RunView, RunStore } from '../../viz/model/runStore.ts';
 import { sandboxLinkIn } from '../../viz/sandbox/address.ts';
 import { finished } from '../support/finished.ts';

@@ -6,7 +6,7 @@ import { GENERATOR_VERSION, withRecordedGenerator } from '../../sim/fault/random
 import { statePairOf, statePairsOf } from '../../sim/fault/random/stateRows.ts';
 import { runScenario } from '../../sim/run/run.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
-import { readSource } from '../../viz/model/source.ts';
+import { readSource } from '../../viz/model/files/source.ts';
 import { resolvedScenario } from './resolvedScenario.ts';
 
 const FAMILIES = ['replication', 'persistence', 'sentinel', 'cluster'];

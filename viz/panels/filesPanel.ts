@@ -1,7 +1,7 @@
 /** The files panel: copy a link to the current view, open a file, or export the run. */
 import { isOneFile } from '../ui/pages.ts';
 import { button, element } from '../ui/dom.ts';
-import { SOURCE_LENGTH_MAX } from '../model/sourceLimit.ts';
+import { SOURCE_LENGTH_MAX } from '../model/files/sourceLimit.ts';
 import { text } from '../texts/text.ts';
 
 export type SaveFormat = 'film' | 'svg' | 'png' | 'report' | 'run' | 'perfetto' | 'shiviz';

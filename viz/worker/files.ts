@@ -11,7 +11,7 @@ import replicationCompose from '../../scenarios/seeds/replication.compose.yaml?r
 import sentinelCompose from '../../scenarios/seeds/sentinel.compose.yaml?raw';
 import standaloneCompose from '../../scenarios/seeds/standalone.compose.yaml?raw';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { type Source, namedScenario, readSource } from '../model/source.ts';
+import { type Source, namedScenario, readSource } from '../model/files/source.ts';
 
 const SEED_FILES: ReadonlyMap<string, string> = new Map([
   ['replication.compose.yaml', replicationCompose],

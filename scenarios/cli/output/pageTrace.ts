@@ -1,7 +1,7 @@
 /**
  * Records the event trace of a run for the web UI. This is for runs that a browser cannot replay, because they need
  * real servers or custom modules. Network messages in the trace are decoded, and its header holds the scenario and the
- * report. `viz/model/traceFile.ts` reads the trace.
+ * report. `viz/model/files/traceFile.ts` reads the trace.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';

@@ -1,6 +1,6 @@
 /**
  * Reads the file that `faultline view FILE` passes to the web UI. The file is validated here so that errors appear in
- * the terminal. The web UI validates it again; `viz/model/source.ts` accepts the same kinds of file.
+ * the terminal. The web UI validates it again; `viz/model/files/source.ts` accepts the same kinds of file.
  */
 import { basename, dirname } from 'node:path';
 import { ScenarioError } from '../../../engine/core/errors.ts';

@@ -7,7 +7,7 @@ import type { Overlaps } from '../../../../sim/scenario.ts';
 import { Sandbox } from '../../../../viz/model/sandbox/sandbox.ts';
 import { START_MICROS, newScript, readScript } from '../../../../viz/model/sandbox/script.ts';
 import { SETUP_PRESETS } from '../../../../viz/model/sandbox/setup.ts';
-import { readSource } from '../../../../viz/model/source.ts';
+import { readSource } from '../../../../viz/model/files/source.ts';
 import { readSeed, resolvedScenario } from '../../resolvedScenario.ts';
 
 const MODES = ['independent', 'linked'] as const;

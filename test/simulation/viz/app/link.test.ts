@@ -15,7 +15,7 @@ import {
 } from '../../../../viz/app/link.ts';
 import { saveRun, savedRunText } from '../../../../scenarios/index.ts';
 import { type ResolvedScenario, noOtherFiles } from '../../../../sim/index.ts';
-import { readSource } from '../../../../viz/model/source.ts';
+import { readSource } from '../../../../viz/model/files/source.ts';
 
 const BASE = 'http://page/index.html?lang=ko&scenario=old&row=3#forks=old';
 const NAMED: RunLink = {

@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest';
 import { readerIn } from '../../../../scenarios/node/io/files.ts';
 import { runScenario } from '../../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../../sim/scenario.ts';
-import { readSource } from '../../../../viz/model/source.ts';
+import { readSource } from '../../../../viz/model/files/source.ts';
 import { type RunView, RunStore } from '../../../../viz/model/runStore.ts';
 import {
   type TraceFile,
   differenceFromFile,
   playedFromTrace,
   readTraceHeader,
-} from '../../../../viz/model/traceFile.ts';
+} from '../../../../viz/model/files/traceFile.ts';
 import { resolvedScenario } from '../../resolvedScenario.ts';
 import { finished } from '../../../support/finished.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import replicationCompose from '../../../../scenarios/seeds/replication.compose.yaml?raw';
 import { type ForkChange, RUNS_MAX, RunStore } from '../../../../viz/model/runStore.ts';
-import { namedScenario, readSource } from '../../../../viz/model/source.ts';
+import { namedScenario, readSource } from '../../../../viz/model/files/source.ts';
 import { Session } from '../../../../viz/app/session.ts';
 import type { RunBranch } from '../../../../viz/panels/forkTree.ts';
 import type { RunStoreClient } from '../../../../viz/worker/runStoreClient.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { readerIn } from '../../../../scenarios/node/io/files.ts';
 import { saveRun } from '../../../../scenarios/index.ts';
 import { runScenario } from '../../../../sim/run/run.ts';
-import { namedScenario, readSource } from '../../../../viz/model/source.ts';
+import { namedScenario, readSource } from '../../../../viz/model/files/source.ts';
 import { RunStore } from '../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../../simulation/resolvedScenario.ts';
 import { finished } from '../../../support/finished.ts';

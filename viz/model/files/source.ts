@@ -11,21 +11,28 @@
  *   a Compose file, Helm values,
  *   a redis.conf, a nodes.conf    the default scenario for that deployment
  */
-import { withRecordedOverlaps } from '../../sim/fault/holds.ts';
-import { withRecordedGenerator } from '../../sim/fault/random/generatorVersion.ts';
-import { ScenarioError } from '../../engine/core/errors.ts';
-import { said } from '../../engine/core/said.ts';
-import { findScenario, isSavedRun, readSavedRun, readScenario, resolve, scenarioFor } from '../../scenarios/index.ts';
-import { type SavedExtras, needsBinaries } from '../../scenarios/authoring/savedRun.ts';
-import { scenarioForSeed } from '../../sim/fault/expandPlan.ts';
-import type { RunReport } from '../../sim/report.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { withRecordedTimers } from '../../sim/machine/timers.ts';
-import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
-import { redactSecrets } from '../../sim/secrets/placeholders.ts';
-import type { ReadText } from '../../sim/topology/topology.ts';
-import { validateScenario } from '../../sim/validate/validateScenario.ts';
-import { FAULTLINE } from '../../sim/text/command.ts';
+import { withRecordedOverlaps } from '../../../sim/fault/holds.ts';
+import { withRecordedGenerator } from '../../../sim/fault/random/generatorVersion.ts';
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import {
+  findScenario,
+  isSavedRun,
+  readSavedRun,
+  readScenario,
+  resolve,
+  scenarioFor,
+} from '../../../scenarios/index.ts';
+import { type SavedExtras, needsBinaries } from '../../../scenarios/authoring/savedRun.ts';
+import { scenarioForSeed } from '../../../sim/fault/expandPlan.ts';
+import type { RunReport } from '../../../sim/report.ts';
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import { withRecordedTimers } from '../../../sim/machine/timers.ts';
+import { importDeployment, noOtherFiles } from '../../../sim/importers/deployment/importDeployment.ts';
+import { redactSecrets } from '../../../sim/secrets/placeholders.ts';
+import type { ReadText } from '../../../sim/topology/topology.ts';
+import { validateScenario } from '../../../sim/validate/validateScenario.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import { SOURCE_LENGTH_MAX } from './sourceLimit.ts';
 import { type TraceFile, readTraceHeader } from './traceFile.ts';
 
