@@ -246,6 +246,8 @@ describe('the launchers compared with redis-server 7.0', () =>
         execFileSync('redis-cli', ['-p', port, 'SET', 'a', '1']);
         server.child.kill('SIGINT');
         await server.says('Waiting for replicas before shutting down.');
+        // Wait until the server has left the call that logs this. A signal inside it makes Redis flush the line again.
+        execFileSync('redis-cli', ['-p', port, 'PING']);
         server.child.kill('SIGINT');
         const status = await server.ended;
         replica.child.kill('SIGKILL');
