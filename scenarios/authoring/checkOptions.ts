@@ -7,7 +7,6 @@
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { type Field, type SchemaFields, generated } from '../../sim/schema/field.ts';
-import { type Parameter, flag } from '../../sim/schema/parameters.ts';
 import { Problems, readingFile } from '../../sim/schema/problems.ts';
 import { formatValue, readAs, readFields } from '../../sim/schema/readField.ts';
 import { FREE_TEXT, record } from '../../sim/schema/stored.ts';
@@ -47,7 +46,7 @@ export const integer = (min: number): Field =>
     throw new ScenarioError(said`${path}: must be an integer of at least ${min}`);
   });
 
-export const FLAG: Parameter = flag('');
+export { FLAG } from '../../sim/schema/stored.ts';
 export const FUNCTION: Field = predicateField(said`a function`, (value) => typeof value === 'function');
 
 /** The schema of an object of environment variables. The values may be secrets, so error messages do not quote them. */

@@ -4,7 +4,8 @@
  * iteration.
  *
  * Invariant: simulated time does not advance while the script (the test's code) has work to do, or while it waits for a
- * module, a file or a native add-on. The script's timers are not simulation events, so a recording of the run replays without them.
+ * module, a file or a native add-on. The script's timers are not simulation events, so a recording of the run
+ * replays without them.
  */
 import timers from 'node:timers';
 import { ScenarioError } from '../../../engine/core/errors.ts';

@@ -6,9 +6,9 @@ import { isBytes } from '../../../engine/core/bytes.ts';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { type Field, generated } from '../../schema/field.ts';
-import { type Parameter, flag, name, text } from '../../schema/parameters.ts';
+import { type Parameter, name, text } from '../../schema/parameters.ts';
 import { readAs } from '../../schema/readField.ts';
-import { ANYTHING, count, listOf, record } from '../../schema/stored.ts';
+import { ANYTHING, FLAG, count, listOf, record } from '../../schema/stored.ts';
 import { PROGRESS } from '../progress.ts';
 import { type Arrival, type SkippedPeriod, WORK_RESULTS, type WorkResult } from '../../results/recordings.ts';
 
@@ -69,7 +69,7 @@ export const WORK_NAME: Parameter = { ...text('the name of the work, as reports 
 export const OUTSIDE: Field = record(
   { name: name(''), zone: name(''), arrivals: generated('', readArrivals) },
   {
-    hasLatency: flag(''),
+    hasLatency: FLAG,
     heard: listOf(count(0, 0xffff_ffff), ARRIVALS_MAX),
     skipped: generated('', readSkips),
     progress: PROGRESS,

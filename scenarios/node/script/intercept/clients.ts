@@ -3,8 +3,8 @@
  * client queues it. Guarding sockets is not enough: a client that is not ready keeps its commands, and sends them later
  * from a callback that is not the script's.
  *
- * A client belongs to the code that created it, or that last connected it. A client from before a run implies that its library was
- * loaded before the run, so the libraries are looked up in the cache of `require`.
+ * A client belongs to the code that created it, or that last connected it. A client from before a run implies that its
+ * library was loaded before the run, so the libraries are looked up in the cache of `require`.
  */
 import { EventEmitter } from 'node:events';
 import { createRequire } from 'node:module';

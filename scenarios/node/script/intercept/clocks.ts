@@ -1,4 +1,5 @@
 /** Redirects the clocks of a script (a `simulate()` test body) to those of its simulated machine. */
+import http from 'node:http';
 import { performance as nodePerformance } from 'node:perf_hooks';
 import { MICROS_PER_MS, MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../../../engine/core/units.ts';
 import { hrtimeOf } from '../../app/js/appTimers.ts';
@@ -10,6 +11,23 @@ const wallMs = (process: ScriptProcess): number => Math.floor(process.readClock(
 const monotonicMicros = (process: ScriptProcess): number => process.readClock('monotonicMicros');
 const monotonicMs = (process: ScriptProcess): number => monotonicMicros(process) / MICROS_PER_MS;
 
+/**
+ * Gives a response the simulated `Date` header. Node.js would take it from the real clock, through a cache that a real
+ * timer clears.
+ */
+const storeHeader = (_: ScriptProcess, { self, args: [line, headers], real }: InterceptedCall): unknown => {
+  const response = self as http.ServerResponse;
+  const { sendDate } = response;
+  const names = Array.isArray(headers) ? headers.flat() : Object.keys(headers ?? {});
+  if (!sendDate || names.some((name) => /^date$/i.test(String(name)))) return real(line, headers);
+  response.sendDate = false;
+  try {
+    return real(`${String(line)}Date: ${new Date().toUTCString()}\r\n`, headers);
+  } finally {
+    response.sendDate = sendDate;
+  }
+};
+
 const interceptDate = (): void => {
   intercept(Date, 'now', wallMs);
   replace(globalThis, 'Date', {
@@ -20,6 +38,7 @@ const interceptDate = (): void => {
     },
   });
   Reflect.set(Date.prototype, 'constructor', Date);
+  intercept(http.ServerResponse.prototype, '_storeHeader', storeHeader);
   const { prototype } = Intl.DateTimeFormat;
   intercept(prototype, 'formatToParts', (script, { args: [date = wallMs(script)], real }) => real(date));
   interceptGetter(prototype, 'format', (_, { real }) => {

@@ -89,26 +89,8 @@ const interceptSockets = (): void => {
     intercept(dgram.Socket.prototype, name, ({ refuse }) => refuse(`dgram.${name}`, 'UDP', MOCK_IT));
 };
 
-/**
- * Gives a response the simulated `Date` header. Node.js would take it from the real clock, through a cache that a real
- * timer clears.
- */
-const storeHeader = (_: ScriptProcess, { self, args: [line, headers], real }: InterceptedCall): unknown => {
-  const response = self as http.ServerResponse;
-  const { sendDate } = response;
-  const names = Array.isArray(headers) ? headers.flat() : Object.keys(headers ?? {});
-  if (!sendDate || names.some((name) => /^date$/i.test(String(name)))) return real(line, headers);
-  response.sendDate = false;
-  try {
-    return real(`${String(line)}Date: ${new Date().toUTCString()}\r\n`, headers);
-  } finally {
-    response.sendDate = sendDate;
-  }
-};
-
 export const interceptNetwork = (): void => {
   interceptSockets();
-  intercept(http.ServerResponse.prototype, '_storeHeader', storeHeader);
   // A function whose source differs from Node.js's is a mock installed by the test, and is left alone.
   for (const [protocol, owner] of Object.entries({ http, https }))
     for (const name of ['get', 'request'] as const)

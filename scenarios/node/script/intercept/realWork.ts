@@ -137,24 +137,18 @@ const onPromise = (promise: Promise<unknown>, parent: Promise<unknown> | undefin
 };
 
 const resourceHook = createHook({ init: onResource, before: onCallback });
-let stopPromiseHook: (() => void) | null = null;
-let scripts = 0;
 
 /**
  * Runs a test body with the async hooks enabled. The hooks slow down all promises, so they are on only while a test
- * body runs.
+ * body runs. Runs take turns, so only one does at a time.
  */
 export const watchRealWork = async (runScript: () => Promise<void>): Promise<void> => {
-  if (scripts++ === 0) {
-    resourceHook.enable();
-    stopPromiseHook = promiseHooks.onInit(onPromise) as () => void;
-  }
+  resourceHook.enable();
+  const stopPromiseHook = promiseHooks.onInit(onPromise) as () => void;
   try {
     await runScript();
   } finally {
-    if (--scripts === 0) {
-      resourceHook.disable();
-      stopPromiseHook?.();
-    }
+    resourceHook.disable();
+    stopPromiseHook();
   }
 };

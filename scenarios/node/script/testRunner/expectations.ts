@@ -16,13 +16,17 @@ export interface ExpectState {
 }
 
 /** A file, suite or test of Vitest. */
-interface Task {
-  readonly file?: Task;
-  readonly tasks?: readonly Task[];
+export interface VitestTask {
+  readonly file?: VitestTask;
+  readonly tasks?: readonly VitestTask[];
   readonly concurrent?: boolean;
   readonly result?: { state: string; errors?: unknown[] };
   /** `_local` is set if the test has used the `expect` of its context. */
-  readonly context?: { readonly _local?: boolean; readonly expect: { getState(): ExpectState } };
+  readonly context?: {
+    readonly _local?: boolean;
+    readonly expect: { getState(): ExpectState };
+    onTestFinished?(hook: () => void): void;
+  };
 }
 
 /** What one run did with `expect`. */
@@ -35,11 +39,15 @@ export interface Expectations {
   undo(): void;
 }
 
-const testsIn = (task: Task): readonly Task[] => task.tasks?.flatMap(testsIn) ?? [task];
+/** Returns the test or suite that Vitest has started last, or undefined outside Vitest. */
+export const currentTask = (): VitestTask | undefined =>
+  (Reflect.get(globalThis, '__vitest_worker__') as { current?: VitestTask } | undefined)?.current;
+
+const testsIn = (task: VitestTask): readonly VitestTask[] => task.tasks?.flatMap(testsIn) ?? [task];
 
 /** Returns the tests of Vitest that may have called `simulate`. Only concurrent tests make it more than one. */
-const runningTests = (): readonly Task[] => {
-  const current = (Reflect.get(globalThis, '__vitest_worker__') as { current?: Task } | undefined)?.current;
+const runningTests = (): readonly VitestTask[] => {
+  const current = currentTask();
   if (current === undefined) return [];
   if (current.tasks === undefined && current.concurrent !== true) return [current];
   return testsIn(current.file ?? current).filter(({ result }) => result?.state === 'run');
@@ -49,7 +57,7 @@ const runningTests = (): readonly Task[] => {
 export const globalExpectState = (): ExpectState | undefined =>
   (Reflect.get(globalThis, Symbol.for('$$jest-matchers-object')) as { state?: ExpectState } | undefined)?.state;
 
-const statesOf = (tests: readonly Task[]): readonly ExpectState[] => {
+const statesOf = (tests: readonly VitestTask[]): readonly ExpectState[] => {
   const global = globalExpectState();
   const local = tests.flatMap(({ context }) => (context?._local === true ? [context.expect.getState()] : []));
   return global === undefined ? local : [global, ...local];
@@ -71,7 +79,7 @@ const watchSnapshots = ({ snapshotState = {} }: Partial<ExpectState>): (() => ()
 };
 
 /** Returns the new failures of a test of Vitest. They are taken from it, unless it may be another than the script's. */
-const watchSoftFailures = ({ result }: Task, isOwn: boolean): (() => readonly unknown[]) => {
+const watchSoftFailures = ({ result }: VitestTask, isOwn: boolean): (() => readonly unknown[]) => {
   const [state = 'run', count] = [result?.state, result?.errors?.length ?? 0];
   return () => {
     if (result?.errors === undefined || !isOwn) return result?.errors?.slice(count) ?? [];

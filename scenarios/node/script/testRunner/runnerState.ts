@@ -57,8 +57,8 @@ export class RunnerState {
   }
 
   /**
-   * Notes the calls and assertions of the last run, which has passed. The runner checks `expect.assertions` only once, after all
-   * seeds, so this throws if two seeds cannot both meet it.
+   * Notes the calls and assertions of the last run, which has passed. The runner checks `expect.assertions` only
+   * once, after all seeds, so this throws if two seeds cannot both meet it.
    */
   pass(seed: number): void {
     liftGuards();

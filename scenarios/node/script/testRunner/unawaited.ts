@@ -2,13 +2,7 @@
  * Fails a test of Vitest or Jest that ends while its call of `simulate()` is still running. Those runners would report a
  * pass, and then end the process. `node --test` waits for the call, and reports its failure.
  */
-import { globalExpectState } from './expectations.ts';
-
-interface VitestTest {
-  readonly concurrent?: boolean;
-  readonly result?: { readonly state: string };
-  readonly context?: { onTestFinished?(hook: () => void): void };
-}
+import { currentTask, globalExpectState } from './expectations.ts';
 
 interface JestTest {
   readonly concurrent?: boolean;
@@ -30,7 +24,7 @@ export const requireAwait = (): (() => void) => {
     'the test ended before simulate() did; await or return its promise, and allow it enough time',
   );
   let isFinished = false;
-  const vitest = (Reflect.get(globalThis, '__vitest_worker__') as { current?: VitestTest } | undefined)?.current;
+  const vitest = currentTask();
   if (vitest?.concurrent !== true)
     vitest?.context?.onTestFinished?.(() => {
       if (!isFinished && vitest.result?.state === 'pass') throw error;
