@@ -123,6 +123,11 @@ test('simulated time waits for a request to the test runner', ({ annotate, task 
     expect([performance.now(), task.annotations.length]).toEqual([start, 1]);
   }));
 
+test('simulate works without a global setImmediate, as under Jest with jsdom', async () => {
+  vi.stubGlobal('setImmediate', undefined);
+  await run(async (sim) => expect(await sim.node('n1').call('PING')).toBe('PONG'));
+});
+
 test('simulate lets a test call its own mock of fetch', async () => {
   vi.stubGlobal('fetch', async () => Response.json(7));
   await run(async () => expect(await (await fetch('http://127.0.0.1:1/')).json()).toBe(7));

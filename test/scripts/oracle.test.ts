@@ -36,7 +36,7 @@ test.for(scripts)(
 );
 
 test(
-  'generated scripts have the same traces when another process runs them concurrently in reverse',
+  'generated scripts have the same traces when another process starts them four at a time, in reverse',
   { timeout: 3_600_000 },
   async () => {
     const loader = new URL('../support/stripTypes.js', import.meta.url).href;

@@ -1,4 +1,4 @@
-/** Prints the digests of generated scripts, which it runs in reverse order, four at a time. */
+/** Prints the digests of generated scripts, which it starts in reverse order, four at a time. */
 import './noNetwork.ts';
 import { generateScripts, runGenerated } from './generatedScripts.ts';
 

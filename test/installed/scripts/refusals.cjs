@@ -4,6 +4,7 @@ const childProcess = require('node:child_process');
 const crypto = require('node:crypto');
 const dgram = require('node:dgram');
 const dns = require('node:dns');
+const { once } = require('node:events');
 const fs = require('node:fs');
 const http = require('node:http');
 const https = require('node:https');
@@ -25,7 +26,7 @@ const original = (call) => {
   return replacement === undefined ? call : original(replacement.original);
 };
 
-/** Each row has the message, the body, and optionally a function that prepares the body's argument outside it. */
+/** Each row has the message, the body, and optionally a function that prepares an argument outside it. */
 const REFUSALS = [
   [/^fetch: .*mock it/, () => fetch('http://127.0.0.1:1/')],
   [/^http.get: .*mock it/, () => http.get('http://127.0.0.1:1/')],
@@ -52,9 +53,42 @@ const REFUSALS = [
   [/^zlib: .*synchronous form/, () => zlib.createGzip().end('x').toArray()],
   [/^Atomics.waitAsync: .*threads/, () => Atomics.waitAsync(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1)],
   [/^Worker: .*real asynchronous work/, () => new Worker('', { eval: true }).unref()],
-  [/^worker.postMessage: .*threads/, (worker) => worker.postMessage(1), () => new Worker('', { eval: true })],
-  [/^the body awaited a promise that real work has settled/, ({ settled }) => settled(), settledOutside],
+  [/^worker.postMessage: .*threads/, (_, worker) => worker.postMessage(1), () => new Worker('', { eval: true })],
+  [/^the body awaited a promise that real work has settled/, (_, { settled }) => settled(), settledOutside],
+  [/^socket.write: .*real connections/, (_, socket) => socket.connect(6379, 'n1'), withRealHandle],
+  [/^this client works only in the run/, (_, [socket]) => socket.write('PING\r\n'), ofAnotherRun],
+  [/^'a' uses a client of the machine 'test'/, borrow],
+  [/^this client belongs to a task of 'a' that was killed/, inherit],
 ];
+
+const connected = async () => {
+  const socket = net.connect(6379, 'n1').on('error', ignore);
+  await once(socket, 'connect');
+  return socket;
+};
+
+/** Returns a socket that has its native handle, but waits for ever for its address. */
+function withRealHandle() {
+  return net.connect({ host: 'waiting', port: 1, lookup: ignore }).unref();
+}
+
+async function ofAnotherRun() {
+  const sockets = [];
+  await run(async () => sockets.push(await connected()));
+  return sockets;
+}
+
+async function borrow(sim) {
+  const socket = await connected();
+  await sim.partition('a');
+  await sim.spawn('a', () => socket.write('PING\r\n'));
+}
+
+async function inherit(sim) {
+  const socket = await sim.spawn('a', connected);
+  await sim.kill('a');
+  await sim.spawn('a', () => socket.write('PING\r\n'));
+}
 
 /** Returns a function whose promise is settled by a callback from outside the body. */
 function settledOutside() {
@@ -69,12 +103,12 @@ function settledOutside() {
 
 module.exports = async () => {
   for (const [message, call, prepare] of REFUSALS) {
-    const prepared = prepare?.();
+    const prepared = await prepare?.();
     const body = async (sim) => {
-      await (async () => call(prepared))().catch(ignore);
+      await (async () => call(sim, prepared))().catch(ignore);
       await sim.sleep(10);
     };
-    await assert.rejects(run(body), { message }, String(message));
+    await assert.rejects(run(body, { machines: ['a'] }), { message }, String(message));
   }
   await run(async () => {
     await assert.rejects(run(ignore), /cannot be called inside the body of another/);
