@@ -1,0 +1,41 @@
+/** Tests `sim.everyFault` with generated programs whose vulnerable commands are known. */
+import { expect, test } from 'vitest';
+import type { Simulation } from '../../scenarios/api/test.ts';
+import { SEED } from '../support/seed.ts';
+import { fewerInCi } from '../support/tiers.ts';
+import { failureOf, run } from './helpers.ts';
+import { bodyOf, generatePrograms, optionsOf, vulnerablePairs } from './vulnerablePrograms.ts';
+
+const programs = generatePrograms(SEED, fewerInCi(120, 8));
+const sweep = (sim: Simulation, work: () => unknown) => sim.everyFault(work);
+
+/** Returns the arguments of the `sim.atCommand` lines in a report. */
+const printedCalls = (message: string) =>
+  [...message.matchAll(/await sim\.atCommand\((.*)\);/g)].map(
+    ([, args]) => new Function(`return [${args}]`)() as Parameters<Simulation['atCommand']>,
+  );
+
+test.for(programs)(
+  'exactly the vulnerable pairs of $pieces are reported ($library on $deployment)',
+  async (program) => {
+    const expected = vulnerablePairs(program);
+    const body = bodyOf(program, false, sweep);
+    if (expected.length === 0) return expect(run(body, optionsOf(program))).resolves.toBeUndefined();
+    const calls = printedCalls((await failureOf(body, optionsOf(program))).message);
+    const pairs = calls.map(([pattern, fault, options]) => [pattern, fault, options?.forMs].join(' ').trim());
+    expect(pairs.sort()).toEqual(expected);
+
+    for (const call of calls) {
+      const single = async (sim: Simulation, work: () => unknown) => {
+        await sim.atCommand(...call);
+        await work();
+      };
+      const error = await failureOf(bodyOf(program, false, single), optionsOf(program));
+      expect(error.name, `the regression test of ${call.join(' ')}: ${error.message}`).toBe('AssertionError');
+    }
+  },
+);
+
+test.for(programs)('the remedies of $pieces pass every fault ($library on $deployment)', (program) =>
+  expect(run(bodyOf(program, true, sweep), optionsOf(program))).resolves.toBeUndefined(),
+);
