@@ -17,8 +17,10 @@ import { currentProcess } from '../node/script/context.ts';
 import { type FailureSetup, explainFailure } from '../node/script/failure.ts';
 import { interceptNode } from '../node/script/intercept/interceptNode.ts';
 import { awaitRealConnections } from '../node/script/intercept/realConnections.ts';
-import { runScript } from '../node/script/runScript.ts';
+import { type ScriptResult, runScript } from '../node/script/runScript.ts';
 import type { Simulation } from '../node/script/simulation.ts';
+import { Sweeps } from '../node/script/sweep/runSweep.ts';
+import { explainSweep } from '../node/script/sweep/sweepFailure.ts';
 import { BODY_MACHINE } from '../node/script/tasks.ts';
 import { RunnerState } from '../node/script/testRunner/runnerState.ts';
 import { requireAwait } from '../node/script/testRunner/unawaited.ts';
@@ -29,7 +31,9 @@ import { type UpTarget, scenarioAt } from './up.ts';
 import { PATTERNS } from './app.ts';
 
 export type { Settings } from '../authoring/settings.ts';
-export type { DnsFault, Fault, FaultOptions, FaultTarget, Faults } from '../node/live/faults.ts';
+export type { CommandFault } from '../../sim/text/stepKindName.ts';
+export type { EveryFaultOptions } from '../node/live/sweep/sweepPlan.ts';
+export type { AtCommandOptions, DnsFault, Fault, FaultOptions, FaultTarget, Faults } from '../node/live/faults.ts';
 export type {
   ChaosKind,
   ChaosOptions,
@@ -135,16 +139,27 @@ const setupOf = (options: SimulateOptions, body: FailureSetup['body']): FailureS
   return { scenario, body, runner, limitMs, servers, modules, saveTo: saveTo === null ? null : pathOf(saveTo) };
 };
 
-const runSeeds = async (setup: FailureSetup, seeds: Iterable<number>, judgesSometimes: boolean): Promise<void> => {
+/** `onlyFault` is the number of the one fault of `sim.everyFault` to try. */
+const runSeeds = async (
+  setup: FailureSetup,
+  seeds: Iterable<number>,
+  judgesSometimes: boolean,
+  onlyFault?: number,
+): Promise<void> => {
   await awaitRealConnections();
-  const sometimes = new Map<string, boolean>();
+  const [sometimes, sweeps] = [new Map<string, boolean>(), new Sweeps(setup, onlyFault)];
+  const passed = (result: ScriptResult): void => {
+    setup.runner.pass(result.report.seed);
+    for (const [name, wasTrue] of result.sometimes) sometimes.set(name, wasTrue || sometimes.get(name) === true);
+  };
   let passedSeed: number | null = null;
   for (const seed of seeds) {
     const result = await runScript(setup, seed);
     if (result.failure !== null) throw await explainFailure(setup, result, passedSeed);
-    setup.runner.pass(seed);
+    passed(result);
+    const failures = await sweeps.run(result, passed);
+    if (failures.length > 0) throw await explainSweep(setup, sweeps, failures, seed);
     passedSeed ??= seed;
-    for (const [name, wasTrue] of result.sometimes) sometimes.set(name, wasTrue || sometimes.get(name) === true);
   }
   setup.runner.finish();
   const never = [...sometimes].flatMap(([name, wasTrue]) => (wasTrue ? [] : [`'${name}'`]));
@@ -152,6 +167,7 @@ const runSeeds = async (setup: FailureSetup, seeds: Iterable<number>, judgesSome
     throw new Error(
       `sim.sometimes: never true in any seed: ${never.join(', ')}. Add seeds, or faults that bring it about`,
     );
+  sweeps.printPass();
 };
 
 /**
@@ -172,10 +188,11 @@ export const simulate = async (options: SimulateOptions, body: (sim: Simulation)
   checkArgument('simulate', 'body', body, FUNCTION);
   if (currentProcess() !== undefined) throw new ScenarioError('simulate: cannot be called inside the body of another');
   const [first, count] = [integerVariable('FAULTLINE_SEED', 0), integerVariable('FAULTLINE_SEEDS', 1)];
+  const fault = integerVariable('FAULTLINE_FAULT', 1);
   const setup = setupOf(options, body);
-  // When a single seed is replayed, it need not satisfy every `sometimes` assertion.
-  const judgesSometimes = first === undefined || count !== undefined;
-  await runSeeds(setup, seedsOf(options.seeds ?? 1, first, count), judgesSometimes).finally(requireAwait());
+  // When a single seed or fault is replayed, it need not satisfy every `sometimes` assertion.
+  const judgesSometimes = (first === undefined || count !== undefined) && fault === undefined;
+  await runSeeds(setup, seedsOf(options.seeds ?? 1, first, count), judgesSometimes, fault).finally(requireAwait());
 };
 
 interceptNode();

@@ -192,6 +192,7 @@ export const INJECT_EXAMPLES = (): string =>
       ['faultline inject partition primary,outside', translate`Separate the primary and your client from all others`],
       ['faultline inject clog replica delayMs=200', translate`Add latency to the links of a replica`],
       ['faultline inject command sentinel SENTINEL FAILOVER mymain', translate`Send a command as an operator`],
+      ["faultline inject replyLost 'INCR stock'", translate`Lose the reply to the next such command`],
       ['faultline inject repair --wait healthy', translate`End all faults, and restart the servers`],
     ],
     translate`Exit status: 0 injected; 1 no match, refused or timed out; 2 invalid usage or no deployment.`,

@@ -3,7 +3,7 @@
  */
 import { ErrorCounts } from '../client/errorCounts.ts';
 import type { AppCallsReport } from '../report.ts';
-import { LATE_MICROS, isHousekeepingCommand, mayBlock, unifiedName } from './appCommands.ts';
+import { LATE_MICROS, isHousekeepingCommand, mayBlock, unifiedName } from '../client/commands/appCommands.ts';
 import type { CallRole, WatchedCall } from './appHost.ts';
 import { append } from './observedCommand.ts';
 import { type WorkRecord, getOrCreateWork } from './workRecord.ts';

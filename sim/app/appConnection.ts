@@ -15,6 +15,9 @@ import type { Subscription } from './uses/messages.ts';
 const CONFIRMATION = /^([ps]?)(un)?subscribe$/;
 const MESSAGE = /^([ps]?)message$/;
 
+/** Decides whether the reply to a command, or a Pub/Sub message on a channel, reaches the application. */
+type ReplyFilter = (about: SentCommand | Bytes, reply: Reply) => boolean;
+
 export class AppConnectionTraffic {
   /** Whether the connection leads to a data node rather than a sentinel. */
   readonly isData: boolean;
@@ -83,7 +86,19 @@ export class AppConnectionTraffic {
       : [];
   }
 
-  wrote(chunk: Bytes): void {
+  /** Whether the connection is open to a data node, and the application has not finished with it. */
+  get isInUse(): boolean {
+    return this.isData && this.connectingSince === null && !this.isLeft;
+  }
+
+  /** Whether the commands ahead of `sent` have their replies, as far as none of them blocks. */
+  isNext(sent: SentCommand): boolean {
+    const oldest = this.unanswered.get(this.answered + 1);
+    return oldest === sent || oldest?.isBlocking !== false;
+  }
+
+  /** Calls `onCommand` for each command that the chunk completes, with the offset at which its part begins. */
+  wrote(chunk: Bytes, onCommand?: (sent: SentCommand, start: number) => void): void {
     this.read(() => {
       this.requests.push(chunk);
       for (let argv = this.requests.next(); argv !== null; argv = this.requests.next()) {
@@ -102,21 +117,22 @@ export class AppConnectionTraffic {
         if (name === 'multi' || isEnd) this.queued = isEnd ? null : [];
         else queued?.push(sent);
         if (name === 'monitor' || (!this.isData && CONFIRMATION.test(name))) this.isPaired = false;
+        onCommand?.(sent, Math.max(0, chunk.length - this.requests.buffered - this.requests.frameLength));
       }
     });
   }
 
-  received(chunk: Bytes): void {
+  /** Returns the part of the chunk before the first frame that `passes` refuses. */
+  received(chunk: Bytes, passes: ReplyFilter = () => true): Bytes {
+    let passed = chunk;
     this.read(() => {
       this.replies.push(chunk);
-      for (let reply = this.replies.next(); reply !== undefined; reply = this.replies.next()) {
-        const sent = this.unanswered.get(this.answered + 1);
-        if (!this.isReply(reply, sent) || sent === undefined) continue;
-        this.unanswered.delete(++this.answered);
-        if (sent.isBlocking) this.unblock();
-        this.traffic.came(sent, reply, this);
+      for (let start = 0, reply = this.replies.next(); reply !== undefined; reply = this.replies.next()) {
+        if (!this.take(reply, passes)) return void (passed = chunk.slice(0, start) as Bytes);
+        start = chunk.length - this.replies.buffered;
       }
     });
+    return passed;
   }
 
   /** Records that the application has finished with the connection, by sending QUIT or shutting down its side. */
@@ -148,22 +164,38 @@ export class AppConnectionTraffic {
     }
   }
 
-  /** Handles Pub/Sub messages and confirmations. Returns whether the frame completes the reply to `sent`. */
-  private isReply(reply: Reply, sent: SentCommand | undefined): boolean {
+  /** Handles one frame, unless `passes` refuses it. Returns whether it has passed. */
+  private take(reply: Reply, passes: ReplyFilter): boolean {
+    const sent = this.unanswered.get(this.answered + 1);
     const isPush = reply instanceof PushReply;
     const mayBePubSub = isPush || this.subscriptions.size > 0 || CONFIRMATION.test(sent?.name ?? '');
     const [frame, first, second, third] = (
       isPush ? reply.items : mayBePubSub ? itemsOf(reply) : []
     ) as readonly Bytes[];
-    const [message, kindOfMessage] = MESSAGE.exec(typeof frame === 'string' ? frame : '') ?? [];
+    const word = typeof frame === 'string' ? frame : '';
+    const [message, kind] = MESSAGE.exec(word) ?? [];
     if (message !== undefined) {
-      const subscription = this.subscriptions.get(`${kindOfMessage} ${first}`);
-      const [channel, payload] = kindOfMessage === 'p' ? [second, third] : [first, second];
-      if (subscription !== undefined) this.traffic.delivered(subscription, channel as Bytes, payload as Bytes, this);
-      return false;
+      const subscription = this.subscriptions.get(`${kind} ${first}`);
+      const [channel, payload] = (kind === 'p' ? [second, third] : [first, second]) as [Bytes, Bytes];
+      if (!passes(channel, reply)) return false;
+      if (subscription !== undefined) this.traffic.delivered(subscription, channel, payload, this);
+      return true;
     }
-    const [confirmed, kind = '', isEnd] = CONFIRMATION.exec(typeof frame === 'string' ? frame : '') ?? [];
-    if (confirmed === undefined) return !isPush;
+    const isConfirmation = CONFIRMATION.test(word);
+    // Of several confirmations for one command, the first counts as its reply.
+    const beginsReply = isConfirmation ? sent?.name === word && this.confirmationsDue === 0 : !isPush;
+    if (sent !== undefined && beginsReply && !passes(sent, reply)) return false;
+    const endsReply = isConfirmation ? this.confirm(word, first as Bytes, sent) : !isPush;
+    if (sent === undefined || !endsReply) return true;
+    this.unanswered.delete(++this.answered);
+    if (sent.isBlocking) this.unblock();
+    this.traffic.came(sent, reply, this);
+    return true;
+  }
+
+  /** Handles the confirmation of a subscription or its end. Returns whether it completes the reply to `sent`. */
+  private confirm(confirmed: string, first: Bytes, sent: SentCommand | undefined): boolean {
+    const [, kind = '', isEnd] = CONFIRMATION.exec(confirmed) ?? [];
     const isAsked = sent?.name === confirmed;
     if (isAsked && this.confirmationsDue === 0) {
       const present = [...this.subscriptions.values()].filter((subscription) => subscription.kind === kind).length;
@@ -171,7 +203,7 @@ export class AppConnectionTraffic {
     }
     const key = `${kind} ${first}`;
     const known = this.subscriptions.get(key);
-    if (isEnd === undefined) this.subscriptions.set(key, known ?? this.traffic.subscribed(kind, first as Bytes, this));
+    if (isEnd === undefined) this.subscriptions.set(key, known ?? this.traffic.subscribed(kind, first, this));
     else if (known !== undefined && this.subscriptions.delete(key)) this.traffic.unsubscribed(known, isAsked);
     return isAsked && --this.confirmationsDue === 0;
   }

@@ -2,7 +2,7 @@
 import type { Bytes } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { OutageTracker } from '../client/probe.ts';
-import { LATE_MICROS, blockMicrosOf } from './appCommands.ts';
+import { LATE_MICROS, blockMicrosOf } from '../client/commands/appCommands.ts';
 import type { AppConnectionTraffic } from './appConnection.ts';
 import type { AppTrafficContext, SentCommand } from './appTraffic.ts';
 import { ConnectAttempts } from './connectAttempts.ts';

@@ -2,7 +2,7 @@
  * Records an application's failed commands and lost servers, at most one per second, to show how each outage began.
  * Also records the periods after such a loss in which the application neither reconnected nor sent anything.
  */
-import { LATE_MICROS } from './appCommands.ts';
+import { LATE_MICROS } from '../client/commands/appCommands.ts';
 import type { ObservedCommand } from './observedCommand.ts';
 
 export interface AppRequestFailure {

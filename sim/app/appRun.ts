@@ -21,6 +21,7 @@ import type { UsageTrackers } from './uses/usageTrackers.ts';
 import type { WriteOutcomes } from './observedCommand.ts';
 import type { AppWait } from './appWaits.ts';
 import { OutsideClient } from './outside/outsideClient.ts';
+import type { CommandTraps } from './traps/commandTraps.ts';
 import { ShardGaps, type Shards } from './outside/shardGaps.ts';
 
 /** The line added to an application's output when the run diverges from its recording. */
@@ -32,6 +33,7 @@ export interface AppEnvironment {
   /** The `address:port` of each sentinel. */
   readonly sentinels: ReadonlySet<string>;
   readonly uses: UsageTrackers;
+  readonly traps: CommandTraps;
   /** Returns the name of the data node at an `address:port`, or null if there is none. */
   readonly serverAt: (endpoint: Bytes) => string | null;
   readonly shards: Shards;
@@ -120,6 +122,7 @@ export class AppRun {
     this.exitedMs = null;
     this.host = host;
     const watched = watchedHost(host, {
+      owner: { name: this.name, traps: this.world.traps, isOutside: this.isOutside },
       traffic: this.traffic,
       sentinels: this.sentinels,
       calls: this.calls,

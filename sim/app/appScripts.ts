@@ -5,7 +5,7 @@
 import { toHex } from '../../engine/core/bytes.ts';
 import { sha1 } from '../../engine/core/sha1.ts';
 import type { Bytes } from '../../engine/index.ts';
-import { LATE_MICROS, isScriptLoad } from './appCommands.ts';
+import { LATE_MICROS, isScriptLoad } from '../client/commands/appCommands.ts';
 import type { ObservedCommand } from './observedCommand.ts';
 
 /** A script call this soon after the reply to its SCRIPT LOAD is assumed to have waited for the load. */

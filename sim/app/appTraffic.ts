@@ -30,7 +30,7 @@ import {
   isScriptLoad,
   isSubscribingCommand,
   unifiedName,
-} from './appCommands.ts';
+} from '../client/commands/appCommands.ts';
 import { hashText } from '../../engine/core/hash.ts';
 import type { AppCalls, LibraryCall } from './appCalls.ts';
 import { AppConnectionTraffic } from './appConnection.ts';
@@ -68,6 +68,8 @@ export interface SentCommand extends ObservedCommand {
   operation: Operation | null;
   /** Whether the command has a reply, or its connection has ended. */
   isOver: boolean;
+  /** Called when a node executes the command as a write, before it replicates it. */
+  onExecuted: (() => void) | null;
 }
 
 /** The application's name and the run's services, as needed to observe the application's traffic. */
@@ -152,6 +154,7 @@ export class AppTraffic implements AppRequestIndex {
     if (isExpiry(nameOf(argv), sent.transaction === 'queued' ? [sent] : [sent, ...sent.transaction])) return null;
     const { name, history, uses, now } = this.context;
     if (sent.operation === null) {
+      sent.onExecuted?.();
       const what = `${++this.writes}: ${describe(sent.name, argv)}`;
       sent.operation = history.invokeCommand(name, keyOf(argv), what, micros(sent.sentAt), cause);
       sent.intent.operations.push(sent.operation);
@@ -227,6 +230,7 @@ export class AppTraffic implements AppRequestIndex {
       turnAt: now(),
       operation: null,
       isOver: false,
+      onExecuted: null,
     };
     if (text === '') return sent;
     this.commands++;

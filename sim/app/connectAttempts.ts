@@ -1,6 +1,6 @@
 /** Tracks an application's attempts to connect to data nodes, since failed attempts show up in no command. */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { LATE_MICROS } from './appCommands.ts';
+import { LATE_MICROS } from '../client/commands/appCommands.ts';
 import type { AppConnectionTraffic } from './appConnection.ts';
 import type { AppTrafficContext } from './appTraffic.ts';
 import { WorkRecord } from './workRecord.ts';

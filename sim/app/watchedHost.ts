@@ -1,11 +1,13 @@
 /** Wraps an application's Host to observe its connections and output. */
-import { type Connection, type Host, bytes } from '../../engine/index.ts';
+import { type Bytes, type Connection, type Host, bytes } from '../../engine/index.ts';
 import type { AppCalls } from './appCalls.ts';
 import { type AppHost, connectionEndpointsOf } from './appHost.ts';
 import type { AppConnectionTraffic } from './appConnection.ts';
 import type { AppTraffic } from './appTraffic.ts';
+import { CommandGate, type GateOwner } from './traps/commandGate.ts';
 
 export interface AppObservers {
+  readonly owner: GateOwner;
   readonly traffic: AppTraffic;
   /** `address:port` of each sentinel. */
   readonly sentinels: ReadonlySet<string>;
@@ -18,7 +20,7 @@ export interface AppObservers {
 
 export const watchedHost = (
   host: Host,
-  { traffic, sentinels, calls, said, exits, onTerminate }: AppObservers,
+  { owner, traffic, sentinels, calls, said, exits, onTerminate }: AppObservers,
 ): AppHost => ({
   pid: host.pid,
   onTerminate,
@@ -40,47 +42,43 @@ export const watchedHost = (
   },
   connect: (address, port, keepAliveMs, handlers, opened, isTls) => {
     const log = traffic.open(bytes(`${address}:${port}`), !sentinels.has(`${address}:${port}`));
+    const gate = new CommandGate(owner, log);
+    const onData = (chunk: Bytes): void => handlers.onData(chunk);
     const attempt = host.connect(
       address,
       port,
       { keepAliveMs, bind: null, ...(isTls !== undefined && { isTls }) },
       {
-        onData: (chunk) => {
-          log.received(chunk);
-          handlers.onData(chunk);
-        },
+        onData: (chunk) => gate.receive(chunk, onData),
         onWritable: () => handlers.onWritable(),
         onClose: (problem) => {
-          log.ended(true);
+          gate.ended(true);
           handlers.onClose(problem);
         },
       },
       (result) => {
-        if (typeof result === 'string') log.ended(true);
-        else log.opened(result);
-        opened(typeof result === 'string' ? result : watchedConnection(result, log));
+        if (typeof result === 'string') gate.ended(true);
+        else gate.opened(result);
+        opened(typeof result === 'string' ? result : watchedConnection(result, log, gate));
       },
     );
     return {
       cancel: (): void => {
-        log.ended(false);
+        gate.ended(false);
         attempt.cancel();
       },
     };
   },
 });
 
-const watchedConnection = (connection: Connection, log: AppConnectionTraffic): Connection => ({
+const watchedConnection = (connection: Connection, log: AppConnectionTraffic, gate: CommandGate): Connection => ({
   ...connectionEndpointsOf(connection),
   keepAlive: (...timing) => connection.keepAlive?.(...timing),
   pause: () => connection.pause(),
   resume: () => connection.resume(),
-  write: (chunk) => {
-    log.wrote(chunk);
-    return connection.write(chunk);
-  },
+  write: (chunk) => gate.write(connection, chunk),
   close: () => {
-    log.ended(false);
+    gate.ended(false);
     connection.close();
   },
   // After a half-close, replies to earlier requests may still arrive.
@@ -89,7 +87,7 @@ const watchedConnection = (connection: Connection, log: AppConnectionTraffic): C
     connection.shutdown?.();
   },
   reset: () => {
-    log.ended(false);
+    gate.ended(false);
     connection.reset();
   },
 });

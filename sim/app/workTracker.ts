@@ -3,15 +3,21 @@
  * that successes in one group do not hide failures in another. It groups by command name, by key pattern, and by the
  * user's `--progress` patterns.
  */
-import { type Bytes, ErrorReply, type KeySpec, type Reply, factOf, keySlot, placesOf } from '../../engine/index.ts';
+import { type Bytes, ErrorReply, type Reply, keySlot } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { Operation } from '../client/history.ts';
-import { mayBlock, unifiedName } from './appCommands.ts';
+import { mayBlock, unifiedName } from '../client/commands/appCommands.ts';
 import type { AppConnectionTraffic } from './appConnection.ts';
 import type { SentCommand } from './appTraffic.ts';
 import { itemsOf, nameOf } from './observedCommand.ts';
 import { AppRequestFailures } from './appRequestFailures.ts';
-import { type ProgressPattern, matchedKey, patternLike, patternOf } from './progress.ts';
+import {
+  type CommandPattern,
+  KeyFinder,
+  matchedKey,
+  patternLike,
+  patternOf,
+} from '../client/commands/commandPattern.ts';
 import { WorkRecord, getOrCreateWork } from './workRecord.ts';
 
 /** The maximum number of key patterns tracked. Commands with further patterns are counted only by name. */
@@ -51,10 +57,10 @@ export interface KeyShapeWork extends WorkRecord {
 
 export class WorkTracker {
   readonly byName: Map<string, WorkRecord> = new Map();
-  readonly declared: Map<DeclaredWork, ProgressPattern>;
+  readonly declared: Map<DeclaredWork, CommandPattern>;
   private readonly byShape: Map<string, KeyShapeWork> = new Map();
   private readonly now: () => number;
-  private readonly specs: Map<string, readonly KeySpec[]> = new Map();
+  private readonly keys: KeyFinder = new KeyFinder();
 
   constructor(patterns: readonly string[], now: () => number) {
     this.declared = new Map(patterns.map((text) => [new DeclaredWork(text), patternOf(text)]));
@@ -144,7 +150,7 @@ export class WorkTracker {
     hash: string | null,
   ): void {
     const [name, nowMs] = [unifiedName(nameOf(argv)), this.now() / MICROS_PER_MS];
-    const keys = this.keysOf(argv);
+    const keys = this.keys.keysOf(argv);
     const shape = patternLike(name, keys[0]);
     if (name !== 'exec' && this.byShape.size < SHAPES_MAX && !this.byShape.has(shape + hash))
       this.byShape.set(
@@ -176,19 +182,11 @@ export class WorkTracker {
 
   private matches(argv: readonly Bytes[]): readonly (readonly [DeclaredWork, Bytes])[] {
     if (this.declared.size === 0) return [];
-    const [name, keys] = [unifiedName(nameOf(argv)), this.keysOf(argv)];
+    const [name, keys] = [unifiedName(nameOf(argv)), this.keys.keysOf(argv)];
     return [...this.declared].flatMap(([work, pattern]) => {
       const key = matchedKey(pattern, name, keys);
       return key === undefined ? [] : [[work, key] as const];
     });
-  }
-
-  private keysOf(argv: readonly Bytes[]): readonly Bytes[] {
-    const name = nameOf(argv);
-    if (name === 'publish' || name === 'subscribe') return argv.slice(1, 2);
-    const specs = this.specs.get(name) ?? factOf(name).keySpecs;
-    if (this.specs.size < SHAPES_MAX) this.specs.set(name, specs);
-    return specs.flatMap((spec) => (placesOf(spec, argv) ?? []).flatMap((position) => argv[position] ?? []));
   }
 }
 

@@ -54,8 +54,10 @@ export const checkEntry = (
   stepPath: string,
   problems: Problems,
 ): KindRow | null => {
+  const before = problems.count;
   const row = checkForm(entry, stepPath, problems);
   if (row === null) return null;
+  if (problems.count === before) checkAtPath(stepPath, problems, () => row.checkIn?.(deps, entry));
   const node = 'after' in entry.when ? entry.when.after.node : undefined;
   if (node !== undefined) checkAtPath(`${stepPath}.when.after.node`, problems, () => checkProcess(deps, node));
   for (const [path, target] of targetsOf(row, entry))

@@ -6,6 +6,7 @@ import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { PlanEntry } from '../scenario.ts';
 import { commandText } from '../schema/commandWords.ts';
 import type { StepKindName } from '../text/stepKindName.ts';
+import { commandFaultOf, effectiveKindOf } from './commandKind.ts';
 
 /**
  * The kind of effect that a step has. `stalls` and `slows` affect a running process; `cuts`, `delays` and `resets`
@@ -110,6 +111,10 @@ const EFFECTS: Readonly<Record<StepKindName, EffectKind | ((entry: PlanEntry) =>
   lossy: (entry) => ({ does: 'delays', delayMs: retransmissionsMs(amount(entry, 'percent') / 100) }),
   bandwidth: (entry) => ({ does: 'delays', delayMs: (QUEUED_BYTES * MS_PER_SECOND) / amount(entry, 'bytesPerSecond') }),
   reset: 'resets',
+  atCommand: (entry) => {
+    const kind = commandFaultOf(entry) === null ? 'reset' : effectiveKindOf(entry);
+    return kind === 'clog' ? { does: 'delays' } : effectOf({ ...entry, do: kind });
+  },
   silentNames: 'failsNames',
   slowNames: (entry) => ({ does: 'failsNames', delayMs: amount(entry, 'delayMs') }),
   wrongName: 'failsNames',

@@ -5,12 +5,40 @@ import type { SentinelView } from '../verify/views/sentinelView.ts';
 import type { AdminTask } from '../client/cluster/clusterAdmin.ts';
 import type { Operator } from '../client/operator.ts';
 import type { Network } from '../net/network.ts';
+import type { SimSocket } from '../net/simSocket.ts';
+import type { PlanEntry } from '../scenario.ts';
 import type { Machine } from '../machine/machine.ts';
 import type { Pods } from '../machine/pods.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import type { Kernel } from '../time/kernel.ts';
 import type { DisruptionLog } from '../verify/causes/disruptionLog.ts';
 import type { Holds } from './holds.ts';
+
+/** A command that a step `atCommand` has waited for. It, or its reply, is being held on its connection. */
+export interface CaughtCommand {
+  /** The command's name and first key, or the channel of a Pub/Sub message. */
+  readonly label: string;
+  readonly isMessage: boolean;
+  readonly sender: SimProcess;
+  /** The sender's end of the connection. */
+  readonly socket: SimSocket;
+  /** The data node that serves the connection, or null if it is unknown. */
+  readonly server: SimProcess | null;
+  /** The replicas that `primaryLost` has kept the command from. */
+  readonly replicas: readonly NodeView[];
+  /** Lets what is held continue. */
+  release(): void;
+}
+
+/** The commands that users' code sends in a run. */
+export interface UserCommands {
+  /** The names of the machines that run users' code. */
+  readonly senders: readonly string[];
+  /** Whether something in the deployment replaces a dead primary with a replica. */
+  readonly failsOver: boolean;
+  /** Calls `caught` at the command that the step waits for. Returns a function that ends the wait. */
+  arm(entry: PlanEntry, caught: (command: CaughtCommand) => void): () => void;
+}
 
 export interface FaultDependencies {
   readonly kernel: Kernel;
@@ -33,6 +61,7 @@ export interface FaultDependencies {
   readonly hindrances: DisruptionLog;
   /** The faults that currently share an effect. */
   readonly holds: Holds;
+  readonly commands: UserCommands;
   readonly pods: Pods;
   readonly proxies?: readonly SimProcess[];
   readonly operator: Operator;

@@ -14,7 +14,7 @@ import type { FaultScope } from '../verify/causes/disruptionLog.ts';
 import type { Parameters } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
 import { resolveMachines, resolveProcesses } from './target.ts';
-import type { FaultDependencies } from './faultDependencies.ts';
+import type { CaughtCommand, FaultDependencies } from './faultDependencies.ts';
 import type { ActionName, FaultName, StepKindName } from '../text/stepKindName.ts';
 
 /**
@@ -31,6 +31,8 @@ export interface ExecutedStep {
   readonly outcome: Wording;
   /** Ends the fault. Absent if the fault cannot be ended. */
   readonly undo?: () => void;
+  /** Called if the step has no `forMs`. It arranges for `end` to be called when the fault ends by itself. */
+  readonly scheduleEnd?: (end: () => void) => void;
   /** What the fault affects. Absent if it cannot stop any node from replying. */
   readonly reach?: FaultScope;
   /** Whether the fault still has an effect. Default: `reach.stands`, or else whether the fault has not ended. */
@@ -67,7 +69,15 @@ export interface KindRow {
   readonly example: Omit<PlanEntry, 'when'>;
   /** Validates a step before the run. Throws `PlanError` if its parameters can never work. */
   check?(entry: PlanEntry): void;
-  strike(deps: FaultDependencies, entry: PlanEntry, report: OutcomeReporter): ExecutedStep | null;
+  /** Like `check`, for what depends on the deployment. */
+  checkIn?(deps: FaultDependencies, entry: PlanEntry): void;
+  /** Executes the step. `caught` is the command that a step `atCommand` has waited for. */
+  strike(
+    deps: FaultDependencies,
+    entry: PlanEntry,
+    report: OutcomeReporter,
+    caught?: CaughtCommand,
+  ): ExecutedStep | null;
 }
 
 /** The description, target and parameters with which a kind of fault or action is defined. */

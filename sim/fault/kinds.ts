@@ -7,12 +7,13 @@ import { phrase } from '../text/phrase.ts';
 import type { PlanEntry } from '../scenario.ts';
 import { type CommandWord, isNodeIdOf, resolveArgv } from '../schema/commandWords.ts';
 import { CLUSTER_KINDS } from './clusterKinds.ts';
+import { COMMAND_KIND } from './commandKind.ts';
 import { CONTAINER_KINDS } from './containerKinds.ts';
 import { DISK_KINDS } from './diskKinds.ts';
 import { LINK_KINDS } from './linkKinds.ts';
 import { DNS_KINDS } from './dnsKinds.ts';
 import { command, flag, number, target } from '../schema/parameters.ts';
-import { keepDown, keepOff } from './outages.ts';
+import { keepDown, keepOff, keepPaused } from './outages.ts';
 import { POD_KINDS } from './podKinds.ts';
 import { PlanError } from './planError.ts';
 import {
@@ -141,21 +142,10 @@ export const KINDS: readonly KindRow[] = [
   ),
   fault(
     'pause',
-    onProcess((process, _entry, { holds }) => {
-      process.pause();
-      const { starts } = process;
-      // A pause ends with its process, and does not apply to the next start.
-      const isPaused = (): boolean => process.state === 'paused' && process.starts === starts;
-      const hold = holds.take(process, 'pause', null, isPaused);
-      return {
-        outcome: phrase(process.state === 'dead' ? 'strike.wasDown' : 'strike.stopped'),
-        reach: { processes: [process] },
-        isActive: () => isPaused() && !hold.isSuperseded(),
-        undo: () => {
-          if (hold.release().length === 0) process.resume();
-        },
-      };
-    }),
+    onProcess((process, _entry, deps) => ({
+      outcome: phrase(process.state === 'dead' ? 'strike.wasDown' : 'strike.stopped'),
+      ...keepPaused(deps, process),
+    })),
     {
       says: 'Pauses the process, like SIGSTOP. The kernel still accepts connections and input.',
       label: 'Pause the process',
@@ -218,6 +208,7 @@ export const KINDS: readonly KindRow[] = [
     },
   ),
   ...LINK_KINDS,
+  COMMAND_KIND,
   ...DNS_KINDS,
   ...DISK_KINDS,
   ...CONTAINER_KINDS,

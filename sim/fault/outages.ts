@@ -1,5 +1,5 @@
 /**
- * Keeps a process down or a machine off on behalf of a step. Steps of different kinds share these effects: a process
+ * Keeps a process down or paused, or a machine off, on behalf of a step. Steps of different kinds share these effects: a process
  * restarts, and a machine boots, only when the last step that keeps it down has ended. A manual start or boot overrides
  * the steps that came before it.
  */
@@ -29,6 +29,22 @@ export const keepDown = ({ holds }: FaultDependencies, process: SimProcess): Out
       const wasStopped = hold.first;
       process.isStoppedByHand = wasStopped;
       if (!wasStopped && process.state === 'dead' && process.machine.isUp) process.start();
+    },
+  };
+};
+
+/** Pauses a process. `undo` resumes it, unless another step keeps it paused. */
+export const keepPaused = ({ holds }: FaultDependencies, process: SimProcess): Outage => {
+  process.pause();
+  const { starts } = process;
+  // A pause ends with its process, and does not apply to the next start.
+  const isPaused = (): boolean => process.state === 'paused' && process.starts === starts;
+  const hold = holds.take(process, 'pause', null, isPaused);
+  return {
+    reach: { processes: [process] },
+    isActive: () => isPaused() && !hold.isSuperseded(),
+    undo: () => {
+      if (hold.release().length === 0) process.resume();
     },
   };
 };

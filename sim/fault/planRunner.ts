@@ -1,6 +1,6 @@
 /**
- * Executes the steps of a plan: at their time, when a node enters a state, or at the nth matching instrumentation
- * event. Records each step's outcome, and ends faults after their duration or when the recovery phase begins.
+ * Executes the steps of a plan: at their time, when a node enters a state, at the nth matching instrumentation event,
+ * or at a command. Records each step's outcome, and ends faults after their duration or when the recovery phase begins.
  */
 import { type Micros, type Note, micros } from '../../engine/index.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
@@ -14,11 +14,12 @@ import { causePhrase } from '../text/causeWords.ts';
 import { Problems } from '../schema/problems.ts';
 import { matchesEventPattern } from './eventPatterns.ts';
 import type { Disruption } from '../verify/causes/disruptionLog.ts';
-import type { ExecutedStep } from './injection.ts';
+import type { ExecutedStep, OutcomeReporter } from './injection.ts';
 import { HEAL, type KindRow, REPAIR } from './kinds.ts';
 import { nodesInState } from './nodeStates.ts';
 import { resolveProcesses } from './target.ts';
-import type { FaultDependencies } from './faultDependencies.ts';
+import { AT_COMMAND, callAfter } from './commandKind.ts';
+import type { CaughtCommand, FaultDependencies } from './faultDependencies.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { plainReply } from '../client/plainReply.ts';
 
@@ -41,6 +42,8 @@ class PlanStep {
   reply: StrikeReport['reply'];
   undo: (() => void) | null = null;
   isActive: (() => boolean) | null = null;
+  /** Ends the wait for a command. Null unless the step is waiting for one. */
+  disarm: (() => void) | null = null;
   disruption: Disruption | null = null;
   /** The scheduled event that executes the step, or null until its time is known. */
   scheduledEvent: ClosureEvent | null = null;
@@ -102,6 +105,7 @@ export class PlanRunner {
   /** Cancels the steps that have not been executed yet. */
   cancel(): void {
     this.awaitedStates.clear();
+    for (const step of this.steps) this.disarm(step);
     for (const { scheduledEvent } of this.steps) if (scheduledEvent !== null) this.deps.kernel.cancel(scheduledEvent);
   }
 
@@ -133,6 +137,7 @@ export class PlanRunner {
         this.deps.kernel.cancel(step.scheduledEvent);
         step.scheduledEvent = null;
       }
+    for (const step of this.steps) this.disarm(step);
     for (const step of this.steps) if (step.row.isFault) this.end(step);
   }
 
@@ -177,17 +182,38 @@ export class PlanRunner {
     }));
   }
 
-  private execute(step: PlanStep): void {
+  private begin(step: PlanStep): void {
+    if (step.row.name !== AT_COMMAND) return this.execute(step);
+    const { kernel, commands } = this.deps;
+    const { command = '', withinMs } = step.entry.with ?? {};
+    step.outcome = phrase('strike.armed', { command: String(command) });
+    step.disarm = commands.arm(step.entry, (caught) => {
+      step.disarm = null;
+      this.schedule(step, kernel.now, () => this.execute(step, caught));
+    });
+    if (typeof withinMs === 'number') callAfter(kernel, withinMs, () => this.disarm(step));
+  }
+
+  private disarm(step: PlanStep): void {
+    if (step.disarm === null) return;
+    step.disarm();
+    step.disarm = null;
+    step.scheduledEvent = null;
+    step.outcome = phrase('strike.noCommand', { command: String(step.entry.with?.['command']) });
+  }
+
+  private execute(step: PlanStep, caught?: CaughtCommand): void {
     const { kernel } = this.deps;
     step.atMicros = kernel.now;
-    const made = step.row.strike(this.deps, step.entry, (outcome, isRefused = false, reply) => {
+    const report: OutcomeReporter = (outcome, isRefused = false, reply) => {
       if (reply !== undefined && step.row.name === 'command')
         step.reply = plainReply(reply, String, (error) => ({ error }));
       step.outcome = outcome;
       step.isRefused = isRefused;
       if (!step.row.isFault) step.endedMicros = kernel.now;
       if (step.row.name === 'moveSlots') step.doneMicros = kernel.now;
-    });
+    };
+    const made = step.row.strike(this.deps, step.entry, report, caught);
     this.deps.pods.noticeNodes();
     step.resolved = made === null ? null : (made.resolved ?? made.targets.join(' '));
     const kind = step.row.isFault ? KIND.fault : KIND.action;
@@ -220,7 +246,7 @@ export class PlanRunner {
     if (step.entry.forMs !== undefined && step.undo !== null) {
       const undoing = new ClosureEvent(KIND.plan, 0, step.ordinal, 1, () => this.end(step));
       kernel.schedule(undoing, micros(kernel.now + Math.floor(step.entry.forMs * MICROS_PER_MS)));
-    }
+    } else made.scheduleEnd?.(() => this.end(step));
   }
 
   private repair(target: string | undefined): void {
@@ -254,7 +280,7 @@ export class PlanRunner {
 
   private scheduleIfTimed(step: PlanStep): void {
     const { when } = step.entry;
-    const act = (): void => ('waitsFor' in when ? this.awaitState(step, when) : this.execute(step));
+    const act = (): void => ('waitsFor' in when ? this.awaitState(step, when) : this.begin(step));
     if ('atMs' in when) this.schedule(step, micros(Math.floor(when.atMs * MICROS_PER_MS)), act);
     else if ('atMicros' in when) this.schedule(step, micros(when.atMicros));
   }
@@ -275,7 +301,7 @@ export class PlanRunner {
     if (this.awaitedStates.size === 0) kernel.afterEvent = null;
   }
 
-  private schedule(step: PlanStep, at: Micros, act: () => void = () => this.execute(step)): void {
+  private schedule(step: PlanStep, at: Micros, act: () => void = () => this.begin(step)): void {
     step.scheduledEvent = new ClosureEvent(KIND.plan, 0, step.ordinal, 0, act);
     this.deps.kernel.schedulePlan(step.scheduledEvent, at, step.ordinal);
   }

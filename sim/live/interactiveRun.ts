@@ -26,7 +26,7 @@ import { DURATION_MS_MAX, PLAN_ENTRIES_MAX } from '../validate/planFields.ts';
 import { LiveEvents } from './liveEvents.ts';
 import { type LiveState, SETTLED_MICROS, isHealthy, liveState } from './liveState.ts';
 import { connectOutside } from './outsideConnection.ts';
-import { type Step, entryOf } from './steps.ts';
+import { type Step, entryOf, isMissed } from './steps.ts';
 
 export interface InteractiveOptions extends Pick<RunOptions, 'realServers' | 'bugs'> {
   /** Receives the trace records. */
@@ -136,7 +136,7 @@ export class InteractiveRun {
 
   /**
    * Injects a fault or an action in the next microsecond, and advances to it. `resolved` is null in the result if the
-   * target matched nothing. Throws `ScenarioError` if the step is invalid.
+   * target matched nothing, or if the step waits for a command. Throws `ScenarioError` if the step is invalid.
    */
   inject(step: Step): StrikeReport {
     const { world } = this;
@@ -146,7 +146,7 @@ export class InteractiveRun {
     this.events.look();
     const report = world.plan.reports().at(-1) as StrikeReport;
     // A step that matched no target is reported to the caller, so it does not fail the run.
-    if (report.resolved === null) world.plan.excuseLast();
+    if (isMissed(report)) world.plan.excuseLast();
     return report;
   }
 

@@ -7,6 +7,8 @@ import { said } from '../../engine/core/said.ts';
 import { findKind } from '../fault/kinds.ts';
 import { THE_OTHERS } from '../fault/linkKinds.ts';
 import type { World } from '../run/world.ts';
+import type { StrikeReport } from '../report.ts';
+import { statusOf } from '../text/planPhrases.ts';
 import type { PlanEntry } from '../scenario.ts';
 import { readAs } from '../schema/readField.ts';
 import { allProcesses } from '../topology/proxies.ts';
@@ -47,6 +49,13 @@ export const mapTargets = (step: Step, replace: (target: string) => string): Ste
   };
 };
 
+/** Whether an injected step found no target. A step that is waiting for its command has not missed. */
+export const isMissed = (step: StrikeReport): boolean => step.resolved === null && statusOf(step) !== 'armed';
+
+/** Returns the steps that are still waiting for their commands, and that fail the run if none comes. */
+export const armedSteps = ({ plan }: World): readonly StrikeReport[] =>
+  plan.reports().filter((step) => statusOf(step) === 'armed' && step.entry.mayMiss !== true);
+
 /** Converts an injected step to a plan step at `atMicros`. Throws `ScenarioError` if it is malformed. */
 export const entryOf = (world: World, step: Step, atMicros: number): PlanEntry => {
   if (typeof step !== 'object' || step === null || Array.isArray(step) || 'when' in step)
@@ -57,13 +66,17 @@ export const entryOf = (world: World, step: Step, atMicros: number): PlanEntry =
     [...allProcesses(world.scenario.topology), ...world.applications.outside].map(({ name }) => name),
   );
   const spelled = mapTargets(step, (target) => (names.has(target) ? target : (ROLES.get(target) ?? fullRole(target))));
-  const { argv, groups } = spelled.with ?? {};
+  const { argv, groups, command } = spelled.with ?? {};
+  const { redactor } = world.applications.secrets;
   const completed = {
+    ...(typeof command === 'string' && { command: redactor.everywhere(command, () => '*') }),
     ...(Array.isArray(argv) && { argv: redacted(world, argv) }),
     ...(Array.isArray(groups) && groups.length === 1 && { groups: [...groups, [THE_OTHERS]] }),
   };
   const parameters = Object.keys(completed).length === 0 ? {} : { with: { ...spelled.with, ...completed } };
-  const entry = { ...spelled, when: { atMicros: 0 }, ...parameters };
+  const { forMs } = step;
+  const rounded = typeof forMs === 'number' && forMs > 0 && { forMs: Math.max(1, Math.round(forMs)) };
+  const entry = { ...spelled, when: { atMicros: 0 }, ...parameters, ...rounded };
   return { ...readAs<PlanEntry>(ENTRY, entry, 'inject'), when: { atMicros } };
 };
 

@@ -44,6 +44,12 @@ const HASTEN_DRAWS = 0x28000000;
 const RESET_DRAW = 0x30000000;
 const WINDOW_DRAW = 0x38000000;
 
+/** The segments that a fault keeps on their way. Each function lets one continue. */
+interface HeldSegments {
+  readonly sends: (() => void)[];
+  isReleased: boolean;
+}
+
 export class Flow {
   readonly sender: SimSocket;
   readonly receiver: SimSocket;
@@ -81,6 +87,8 @@ export class Flow {
   private retransmitTimer: ClosureEvent | null = null;
   /** The pending window update to the sender. */
   private windowUpdate: ClosureEvent | null = null;
+  /** The holds that have not been passed yet, oldest first, or null if there never was one. */
+  private holds: HeldSegments[] | null = null;
   private isClosing = false;
   private isFinSent = false;
   private isDead = false;
@@ -125,6 +133,20 @@ export class Flow {
     if (this.sender.isWriteBlocked && this.windowUpdate === null) {
       this.scheduleWindow(Math.max(departure, this.lineFreeAt), RETRANSMIT_FIRST_MICROS);
     }
+  }
+
+  /**
+   * Keeps all that is sent from now on, including a FIN or RST, on its way until the returned function is called. It
+   * then arrives even if the sender has gone.
+   */
+  hold(): () => void {
+    const holds = (this.holds ??= []);
+    const own: HeldSegments = { sends: [], isReleased: false };
+    holds.push(own);
+    return () => {
+      own.isReleased = true;
+      while (holds[0]?.isReleased === true) for (const send of holds.shift()?.sends ?? []) send();
+    };
   }
 
   /** Sends a segment with flags but no data, to complete the handshake. */
@@ -345,11 +367,19 @@ export class Flow {
     this.ordinal++;
     this.unread += chunk.length;
     if ((flags & FIN) !== 0) this.isFinSent = true;
-    if (this.stalled !== null) {
-      this.stalled.join(chunk, flags);
-      return;
-    }
-    this.depart(new Segment(this, chunk, flags), departure, nextDraw(this.draws, this.ordinal));
+    const { ordinal } = this;
+    const held = this.holds?.at(-1);
+    if (held === undefined) this.send(chunk, flags, departure, ordinal);
+    else this.sendLater(held, chunk, flags, ordinal);
+  }
+
+  private sendLater({ sends }: HeldSegments, chunk: Bytes, flags: number, ordinal: number): void {
+    sends.push(() => this.send(chunk, flags, this.kernel.now, ordinal));
+  }
+
+  private send(chunk: Bytes, flags: number, departure: Micros, ordinal: number): void {
+    if (this.stalled === null) this.depart(new Segment(this, chunk, flags), departure, nextDraw(this.draws, ordinal));
+    else this.stalled.join(chunk, flags);
   }
 
   private depart(segment: Segment, departure: Micros, draw: number): void {
@@ -455,6 +485,12 @@ export class Flow {
 
   /** Sends a RST to `target`. The RST is never retransmitted. `way` is the stream that flows towards `target`. */
   private sendReset(target: SimSocket, way: Flow, departure: Micros): void {
+    const held = this.holds?.at(-1);
+    if (held === undefined) this.departReset(target, way, departure);
+    else held.sends.push(() => this.departReset(target, way, this.kernel.now));
+  }
+
+  private departReset(target: SimSocket, way: Flow, departure: Micros): void {
     if (this.link.cuts > 0) return this.observeDrop(0, 'rst');
     const latency = this.link.latencyMicros(nextDraw(this.draws, RESET_DRAW));
     this.lastArrival = Math.max(this.lastArrival, departure + latency);

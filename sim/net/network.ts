@@ -164,8 +164,7 @@ export class Network {
         const other = socket.out?.receiver;
         if (other === undefined || !right.includes(other.stack) || socket.isClosed()) continue;
         count++;
-        socket.fail('reset');
-        other.fail('reset');
+        socket.sever();
       }
     }
     this.kernel.observe(KIND.link, 0, count, 2, this.kernel.tracing ? { resets: count } : null);

@@ -232,6 +232,12 @@ export class SimSocket implements Connection, TurnWork {
     this.wake();
   }
 
+  /** Resets the connection at both ends. Data in flight is lost. */
+  sever(): void {
+    this.fail('reset');
+    this.out?.receiver.fail('reset');
+  }
+
   becomeWritable(): void {
     this.isWriteBlocked = false;
     this.isWritableDue = true;

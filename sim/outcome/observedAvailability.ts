@@ -13,6 +13,7 @@ import type { LedgerReport, StrikeReport } from '../report.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { availabilityOf } from './availability.ts';
 import type { Availability } from '../results/outcome.ts';
+import { effectiveKindOf } from '../fault/commandKind.ts';
 import { firstStepMsOf, partitionsOf } from './partitions.ts';
 import { type WriteEvidence, servicesOf } from './services.ts';
 import { covers } from './spans.ts';
@@ -42,7 +43,7 @@ export const observedAvailability = (
   const lost = new Set(ledger.lostWrites.map(({ client, operation }) => `${client} ${operation}`));
   const lastEndingMs = Math.max(
     ...strikes.flatMap(({ entry, atMs, resolved }) =>
-      atMs !== null && resolved !== null && TERMINATING_STEPS.includes(entry.do) ? [atMs] : [],
+      atMs !== null && resolved !== null && TERMINATING_STEPS.includes(effectiveKindOf(entry)) ? [atMs] : [],
     ),
   );
   const services = servicesOf({

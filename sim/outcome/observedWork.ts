@@ -9,7 +9,7 @@
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { AppRun } from '../app/appRun.ts';
 import type { AppActivity } from '../app/appHealth.ts';
-import { patternLike } from '../app/progress.ts';
+import { patternLike } from '../client/commands/commandPattern.ts';
 import type { AppWait } from '../app/appWaits.ts';
 import { GAP_MS, type WorkRecord } from '../app/workRecord.ts';
 import { isPassive } from '../app/workTracker.ts';

@@ -8,6 +8,8 @@ import { AppRun } from '../app/appRun.ts';
 import { ClientSecrets } from '../app/clientSecrets.ts';
 import { OutsideClient } from '../app/outside/outsideClient.ts';
 import { translatingHost } from '../app/redactingHost.ts';
+import { CommandTraps, type TrapWorld } from '../app/traps/commandTraps.ts';
+import { topologyTraitsOf } from '../fault/generate/planContext.ts';
 import type { AppRecording } from '../results/recordings.ts';
 import { UsageTrackers } from '../app/uses/usageTrackers.ts';
 import { customClient, every } from '../client/customClient.ts';
@@ -32,6 +34,20 @@ const OUTSIDE_LATENCY = new QuantileTable([2, 2, 2]);
 
 type Options = Pick<RunOptions, 'workloads' | 'tapes' | 'onAppLine'>;
 
+const trapWorldOf = (world: World): TrapWorld => ({
+  get failsOver(): boolean {
+    const { topology } = world.scenario;
+    const isWatched = topologyTraitsOf(topology).deployment !== 'replication';
+    return world.views.length > 1 && (isWatched || topology.managed !== undefined || topology.operator !== undefined);
+  },
+  process: (name) => world.process(name),
+  replicasOf: (server) =>
+    world.views.filter(({ role, primary }) => {
+      const source = role === 'replica' && primary !== null ? world.observers.places.node(primary) : null;
+      return source?.name === server && source.role === 'primary';
+    }),
+});
+
 export class Applications {
   /** Keys of custom workloads. */
   readonly ownKeys: Map<Bytes, OwnKey> = new Map();
@@ -41,6 +57,7 @@ export class Applications {
   readonly outside: OutsideClient[] = [];
   /** When tracking of outside clients' commands stopped to save memory, or null if it never stopped. */
   untrackedFromMs: number | null = null;
+  readonly traps: CommandTraps;
   private readonly world: World;
   private readonly options: Options;
   private readonly runs: AppRun[] = [];
@@ -55,6 +72,7 @@ export class Applications {
   constructor(world: World, options: Options) {
     this.world = world;
     this.options = options;
+    this.traps = new CommandTraps(trapWorldOf(world));
     const { apps = [], outside = [] } = world.scenario.workload;
     for (const make of options.workloads ?? []) this.addCustomWorkload(make);
     for (const tape of apps) this.addApp(tape);
@@ -158,6 +176,7 @@ export class Applications {
     const run = new AppRun(app, this.recorder, {
       sentinels,
       uses: this.uses,
+      traps: this.traps,
       serverAt: (index) => world.observers.places.node(index)?.name ?? null,
       shards,
       isPrimary: (server) =>
@@ -170,6 +189,7 @@ export class Applications {
       onLine: (line) => options.onAppLine?.(app.name, line),
     });
     this.runs.push(run);
+    this.traps.senders.push(app.name);
     const process: SimProcess = world.addRestarted(
       { name: app.name, zone: app.zone, program: (host) => run.start(host, (handler) => process.onTerminate(handler)) },
       'restart' in app ? app.restart : undefined,

@@ -220,6 +220,7 @@ export class World {
             processes.includes(process),
           ),
         ),
+      commands: this.applications.traps,
       pods: this.pods,
       passwordOf: ({ name }) => passwords.get(name) ?? null,
       startTool: (task) => this.startTool(task),

@@ -1,4 +1,5 @@
 /** Builds the explanation steps for disturbances: the start and end of each plan step, and expired certificates. */
+import { commandFaultOf, effectiveKindOf } from '../fault/commandKind.ts';
 import { type Effect, type EffectKind, effectOf } from '../fault/effects.ts';
 import { overlapsOf } from '../fault/holds.ts';
 import { findKind } from '../fault/kinds.ts';
@@ -80,7 +81,7 @@ const addInjection = (runHistory: RunHistory, same: readonly [Injected, ...Injec
   const [one] = same;
   const { entry, does, atMs } = one;
   const nodes = [...new Set(same.flatMap(({ targets }) => targets))];
-  const isProcess = entry.do === 'kill' || entry.do === 'pause' || entry.do === 'command';
+  const isProcess = ['kill', 'pause', 'command'].includes(effectiveKindOf(entry));
   const about = isProcess ? nodes : runHistory.withProcesses(nodes);
   const own = entry.do === 'partition' ? partition(runHistory, one) : sentence(runHistory, one, nodes);
   const isInert = does === 'repairs' || does === 'nothing' || own.code === 'idle' || own.code === 'idle.resumed';
@@ -134,7 +135,7 @@ const untilMsOf = (runHistory: RunHistory, one: Injected, about: readonly string
     const lastMs = isFault(one) || entry.do === 'command' ? Infinity : (endedMs ?? Infinity);
     return Math.max(endedMs ?? atMs, ...about.map((node) => runHistory.backMs(node, atMs, lastMs)));
   }
-  if (findKind(entry.do)?.isOver === null || does === 'stalls')
+  if (findKind(effectiveKindOf(entry))?.isOver === null || does === 'stalls')
     return (endedMs ?? Infinity) + Math.min(delayMs, LINGERS_MS_MAX);
   return (endedMs ?? (does === 'movesSlots' ? Infinity : atMs)) + ORDER_MS;
 };
@@ -195,10 +196,11 @@ const partition = (runHistory: RunHistory, one: Injected): Sentence => {
 
 const sentence = (
   runHistory: RunHistory,
-  { entry, does, atMs, outcome, lastsMs }: Injected,
+  { entry, does, atMs, outcome, lastsMs, phrase: details }: Injected,
   nodes: readonly string[],
 ): Sentence => {
-  const kind = entry.do;
+  const [kind, atCommand] = [entry.do, commandFaultOf(entry)];
+  if (atCommand !== null) return { code: `at.${atCommand}`, values: { ...details?.values, nodes } };
   const { strikes } = runHistory.report;
   if (kind === 'kill' || kind === 'pause') {
     const alive = nodes.filter((node) => runHistory.stateAt(node, justBefore(atMs))?.kind !== 'ended');
@@ -236,7 +238,7 @@ const staysPaused = (runHistory: RunHistory, injected: readonly Injected[], node
   overlapsOf(runHistory.scenario) === 'independent' &&
   injected.some(
     ({ entry, targets, atMs: sinceMs, endedMs = Infinity }) =>
-      entry.do === 'pause' &&
+      effectiveKindOf(entry) === 'pause' &&
       targets.includes(node) &&
       (runHistory.stateAt(node, atMs)?.atMs ?? 0) <= sinceMs &&
       sinceMs <= atMs &&
@@ -269,7 +271,7 @@ const addEnd = (runHistory: RunHistory, one: Injected, began: DraftStep, injecte
     const sides = sidesOf(runHistory, one);
     if (runHistory.last(['healed'], atMs)?.atMs !== atMs)
       end('healed', WEIGHT.healed, { values: sides, facts: [{ is: 'connected', ...sides }] });
-  } else if (entry.do === 'pause') {
+  } else if (effectiveKindOf(entry) === 'pause') {
     const nodes = began.about.filter(
       (node) => runHistory.isPaused(node, atMs) && !staysPaused(runHistory, injected, node, atMs),
     );

@@ -36,6 +36,16 @@ export const STEP_OUTCOMES = {
   'strike.fromTo': 'from {from} to {to}',
   'strike.everyone': 'all other machines',
   'strike.reset': '{count,} {count|connection|connections} reset',
+  'strike.armed': 'waiting for {command}',
+  'strike.noCommand': 'no {command} came',
+  'strike.reply': 'the reply to {command}',
+  'strike.message': 'a message on {channel}',
+  'strike.at.requestLost': '{command} lost with its connection',
+  'strike.at.replyLost': '{reply} lost with its connection',
+  'strike.at.delayed': '{command} held on its way',
+  'strike.at.paused': 'paused at {reply}',
+  'strike.at.killed': 'killed before {reply}',
+  'strike.at.primaryLost': 'killed after {reply}, before replicating it',
   'strike.namesSilent': 'silent',
   'strike.namesSlow': 'slow',
   'strike.unresolved': '{name} does not resolve',
@@ -121,12 +131,13 @@ export const STEP_OUTCOMES = {
 
 /**
  * The status of a plan step that is incomplete or had no effect. `unanswered`: its command has no reply yet.
- * `unfinished`: it is still waiting for pods. `idle`: it changed nothing.
+ * `unfinished`: it is still waiting for pods. `idle`: it changed nothing. `armed`: it is waiting for its command.
  */
-export type StepStatus = 'unanswered' | 'unfinished' | 'idle';
+export type StepStatus = 'unanswered' | 'unfinished' | 'idle' | 'armed';
 
 const STATUSES: Readonly<Record<string, StepStatus>> = {
   'strike.unanswered': 'unanswered',
+  'strike.armed': 'armed',
   'strike.podsWaiting': 'unfinished',
   'strike.scaling': 'unfinished',
   'strike.notUpdated': 'idle',

@@ -5,7 +5,7 @@
 
 export type FaultName =
   | ('power' | 'kill' | 'pause' | 'slow' | 'clockJump' | 'drift')
-  | ('partition' | 'clog' | 'jitter' | 'lossy' | 'bandwidth' | 'reset')
+  | ('partition' | 'clog' | 'jitter' | 'lossy' | 'bandwidth' | 'reset' | 'atCommand')
   | ('silentNames' | 'slowNames' | 'wrongName')
   | ('slowDisk' | 'stuckDisk' | 'fullDisk' | 'ioError' | 'lyingFsync' | 'tornWrites' | 'undoneRename' | 'bitRot')
   | ('recreate' | 'newAddress' | 'terminate');
@@ -14,6 +14,9 @@ export type ActionName =
   | ('boot' | 'start' | 'stop' | 'upgrade' | 'command' | 'promote' | 'follow' | 'point' | 'heal' | 'repair')
   | ('deletePod' | 'rollingUpdate' | 'drain' | 'scale')
   | ('moveSlots' | 'fixSlots' | 'addNode' | 'moveReplica' | 'removeNode');
+
+/** What the step `atCommand` can do to a command. */
+export type CommandFault = 'requestLost' | 'replyLost' | 'delayed' | 'paused' | 'killed' | 'primaryLost';
 
 export type StepKindName = FaultName | ActionName;
 

@@ -66,6 +66,24 @@ export const STEPS = {
   'story.reset': 'Connections are reset on {nodes}.',
   'story.reset.why': 'It ends with "{outcome}".',
   'story.reset.past': 'the connections of {nodes} were reset',
+  'story.at.requestLost': 'A connection of {sender} is reset before {command} reaches Redis.',
+  'story.at.requestLost.why': 'The command is not executed, but the client cannot know that.',
+  'story.at.requestLost.past': 'a command of {sender} was lost',
+  'story.at.replyLost': 'A connection of {sender} is reset before {reply} arrives.',
+  'story.at.replyLost.why': 'The client cannot know what Redis has sent.',
+  'story.at.replyLost.past': 'a reply to {sender} was lost',
+  'story.at.delayed': 'The network holds {command} of {sender} on its way.',
+  'story.at.delayed.why': 'Later commands on that connection wait behind it. Other connections keep working.',
+  'story.at.delayed.past': 'a command of {sender} was delayed',
+  'story.at.paused': '{sender} is paused as {reply} arrives.',
+  'story.at.paused.why': 'It acts on that only after the pause.',
+  'story.at.paused.past': '{sender} was paused',
+  'story.at.killed': '{sender} is killed before it reads {reply}.',
+  'story.at.killed.why': 'As with kill -9, it cleans nothing up.',
+  'story.at.killed.past': '{sender} was killed',
+  'story.at.primaryLost': '{server} is killed right after {reply}.',
+  'story.at.primaryLost.why': 'The command has not reached its replicas.',
+  'story.at.primaryLost.past': '{server} was killed',
   'story.silentNames': 'DNS stops responding.',
   'story.silentNames.why': 'Name lookups time out.',
   'story.silentNames.past': 'DNS stopped responding',
@@ -447,7 +465,7 @@ export const STEPS = {
 
 type CodeOf<Key> = Key extends `story.${infer Code}.why` ? Code : never;
 
-/** The code of a step in an explanation. Every kind of plan step must have a code of the same name. */
-export type StepCode = Covering<CodeOf<keyof typeof STEPS>, StepKindName>;
+/** The code of a step in an explanation. Every kind of plan step has a code of its name, or one for each fault. */
+export type StepCode = Covering<CodeOf<keyof typeof STEPS>, Exclude<StepKindName, 'atCommand'>>;
 
 export const isStepCode = (code: string): code is StepCode => Object.hasOwn(STEPS, `story.${code}.why`);

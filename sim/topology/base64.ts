@@ -3,6 +3,7 @@
  * 4648, section 4; RFC 3629 for UTF-8.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
+import { decodeUtf8 } from '../text/decodeUtf8.ts';
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
@@ -12,19 +13,15 @@ export const fromBase64 = (text: string): string | null => {
   if (/[^A-Za-z0-9+/]/.test(digits) || digits.length % 4 === 1) return null;
   let bits = 0;
   let count = 0;
-  let escaped = '';
+  let raw = '';
   for (const digit of digits) {
     bits = ((bits << 6) | DIGITS.indexOf(digit)) & 0xffff;
     count += 6;
     if (count < 8) continue;
     count -= 8;
-    escaped += `%${((bits >> count) & 0xff).toString(16).padStart(2, '0')}`;
+    raw += String.fromCharCode((bits >> count) & 0xff);
   }
-  try {
-    return decodeURIComponent(escaped);
-  } catch {
-    return null;
-  }
+  return decodeUtf8(raw as Bytes);
 };
 
 /** Encodes bytes as Base64, with padding. */

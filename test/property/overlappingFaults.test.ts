@@ -181,7 +181,10 @@ const generateIntervals = (random: RandomStream, faults: readonly Fault[]): read
 
 test('the generated overlaps cover every kind of fault that has a duration', () => {
   const covered = new Set(Object.values(EFFECTS).flatMap(({ faults }) => faults.map((fault) => fault.do)));
-  const lasting = KINDS.filter(({ isFault, isOver }) => isFault && isOver === null).map(({ name }) => name);
+  // test/scripts/atCommand.test.ts has the overlaps of faults at commands, which need a client.
+  const lasting = KINDS.flatMap(({ name, isFault, isOver }) =>
+    isFault && isOver === null && name !== 'atCommand' ? name : [],
+  );
   expect([...covered].sort()).toEqual(lasting.sort());
 });
 

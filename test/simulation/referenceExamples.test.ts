@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { scenarioPage } from '../tools/reference/scenarioPage.ts';
 import { readerIn } from '../../scenarios/node/io/files.ts';
 import { readScenario } from '../../scenarios/index.ts';
+import { scriptedClient } from '../../sim/app/outside/scriptedClient.ts';
 import { KINDS } from '../../sim/fault/kinds.ts';
 import { runScenario } from '../../sim/index.ts';
 
@@ -47,7 +48,9 @@ describe('the examples in the scenario reference', () => {
         name,
         readerIn(null),
       );
-      const { strikes } = runScenario(scenario, 1);
+      const outside = [scriptedClient('shop', scenario.topology, 10, [[faultMs, 'n1', 'INCR stock']])];
+      const workload = { ...scenario.workload, ...(name === 'atCommand' && { outside }) };
+      const { strikes } = runScenario({ ...scenario, workload }, 1);
       expect(strikes.at(-1)).toMatchObject({ atMs: faultMs, resolved: expect.any(String) as unknown });
       expect(strikes.at(-1)).not.toHaveProperty('refused');
     },

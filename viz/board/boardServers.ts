@@ -46,7 +46,7 @@ const newBadge = (): SVGElement => svg('g', { class: 'badge' }, svg('circle', { 
 export const podText = ({ pod }: BoardServer): string => (pod === undefined ? '' : text(`pod.${pod}`));
 
 /** The text keys of the faults that need a label. The excluded faults are shown graphically. */
-type TroubleKey = `trouble.${Exclude<FaultName, 'power' | 'kill' | 'pause' | 'partition'>}`;
+type TroubleKey = `trouble.${Exclude<FaultName, 'power' | 'kill' | 'pause' | 'partition' | 'atCommand'>}`;
 
 const isTroubleKey = (key: string): key is TroubleKey => Object.hasOwn(TABLES.en, key);
 

@@ -2,6 +2,7 @@
 import type { StrikeReport } from '../../sim/report.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { KIND } from '../../sim/time/kinds.ts';
+import { COMMAND_FAULTS, commandFaultOf } from '../../sim/fault/commandKind.ts';
 import { findKind } from '../../sim/fault/kinds.ts';
 import type { Lane } from './lanes.ts';
 import { NONE, type Recording } from './recording.ts';
@@ -74,10 +75,14 @@ const spanOf = (
   const from = recording.rows.at[row] as number;
   const kind = findKind(entry.do);
   // A step that has no duration is drawn as an instant, not as a span.
-  const isInstant = typeof kind?.isOver === 'string' || (entry.do === 'kill' && entry.forMs === undefined);
+  const atCommand = commandFaultOf(entry);
+  const isInstant =
+    atCommand === null
+      ? typeof kind?.isOver === 'string' || (entry.do === 'kill' && entry.forMs === undefined)
+      : !COMMAND_FAULTS[atCommand].lasts && atCommand !== 'primaryLost';
   return {
     ordinal,
-    kind: entry.do,
+    kind: atCommand ?? entry.do,
     isAction: kind?.isFault === false,
     names: targets,
     groups: entry.do === 'partition' ? sides : [],

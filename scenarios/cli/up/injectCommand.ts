@@ -3,6 +3,7 @@ import { request } from 'node:http';
 import { text as readText } from 'node:stream/consumers';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { Said, said } from '../../../engine/core/said.ts';
+import { AT_COMMAND, COMMAND_FAULT_NAMES } from '../../../sim/fault/commandKind.ts';
 import { findKind } from '../../../sim/fault/kinds.ts';
 import type { LiveEvent, PlanValue, Step, StrikeReport } from '../../../sim/index.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
@@ -43,10 +44,16 @@ const valueOf = (type: string | undefined, text: string): PlanValue => {
 
 /**
  * Builds a plan step from the arguments of `inject`. `NAME=value` arguments are parameters. The other arguments name
- * the target, with two exceptions. For `partition`, they are the groups. For `command`, they are the target and then
- * the Redis command.
+ * the target, with three exceptions. For `partition`, they are the groups. For `command`, they are the target and then
+ * the Redis command. For a fault at a command, such as `replyLost`, they are the pattern.
  */
 const stepOf = (kind: string, args: readonly string[], forMs?: number): Step => {
+  if (COMMAND_FAULT_NAMES.some((name) => name === kind)) {
+    const isOption = (word: string): boolean => /^(?:nth|machine)=/.test(word);
+    const options = args.filter(isOption).map((word) => word.replace(/^machine=/, ''));
+    const pattern = args.filter((word) => !isOption(word)).join(' ');
+    return stepOf(AT_COMMAND, [`command=${pattern}`, `fault=${kind}`, ...options], forMs);
+  }
   const takes = findKind(kind)?.takes ?? {};
   const isParameter = (word: string): boolean => kind !== 'command' && /^\w+=/.test(word);
   const given = args.filter(isParameter).map((word) => {
@@ -116,7 +123,8 @@ export const injectCommand = async (kind: string, args: readonly string[], flags
   try {
     const injected = await post<StrikeReport>(url, '/inject', step);
     const { atMs, resolved, phrase, outcome, refused } = injected;
-    print(`${seconds(atMs ?? 0)}  ${kind} ${escapeControls(resolved ?? '')}: ${localize(phrase, outcome)}`);
+    const subject = atMs === null ? kind : `${seconds(atMs)}  ${kind} ${escapeControls(resolved ?? '')}`;
+    print(`${subject}: ${localize(phrase, outcome)}`);
     const waited =
       wait === undefined || refused === true
         ? null

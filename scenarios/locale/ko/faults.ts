@@ -36,6 +36,13 @@ export const faultsKorean: Readonly<Record<string, string>> = {
   'the limit in each direction': '방향마다 최대',
   'Resets open connections. Data in flight is lost.': '열린 연결이 끊기고(RST), 전송 중이던 데이터는 유실됩니다.',
   'connections are reset once and then reopened': '연결은 한 번 끊긴 뒤 다시 열립니다',
+  "Waits for a command of an application, and injects a fault at it. A target restricts it to that application's commands.":
+    '애플리케이션의 명령을 기다렸다가 그 명령에서 장애를 일으킵니다. 대상을 지정하면 그 애플리케이션의 명령만 해당합니다.',
+  'the command and an optional key pattern, such as `SET order:*`': '명령과 키 패턴(생략 가능). 예: `SET order:*`',
+  'what happens at the command': '그 명령에서 일어나는 일',
+  'which match is hit, counted from 1 (default: the next)':
+    '일치하는 명령 중 몇 번째인지(1부터). 없으면 바로 다음 명령',
+  'how long to wait for the command (default: until the plan ends)': '명령을 기다리는 시간. 없으면 계획이 끝날 때까지',
   'Makes the DNS server stop responding.': '네임 서버가 아무에게도 응답하지 않습니다.',
   'Delays DNS responses.': '네임 서버가 늦게 응답합니다.',
   'extra delay': '평소보다 늦는 시간',

@@ -2,6 +2,28 @@
 export const liveKorean: Readonly<Record<string, string>> = {
   "--require: 'survives' applies only to check, which runs every fault; use rpo, lost or rto":
     "--require: 'survives'는 모든 장애를 실행하는 check에만 적용됩니다. rpo, lost, rto를 사용하세요",
+  'fault at a command': '명령 장애',
+  'machine of an application': '애플리케이션의 서버',
+  'client libraries send {0} themselves, so no fault begins at it; name a command that reads or writes data':
+    '{0:은} 클라이언트 라이브러리가 스스로 보내므로 장애를 걸 수 없습니다. 데이터를 읽거나 쓰는 명령을 지정하세요',
+  '{0} has no duration; only delayed and paused take forMs':
+    '{0}에는 지속 시간이 없습니다. forMs는 delayed와 paused에만 쓸 수 있습니다',
+  "'atCommand' needs an application: it does not apply to the built-in clients":
+    "'atCommand'에는 애플리케이션이 필요합니다. 내장 클라이언트에는 적용되지 않습니다",
+  'primaryLost needs a deployment that fails over, such as sentinel, cluster or managed':
+    'primaryLost에는 sentinel, cluster, managed처럼 페일오버하는 배포가 필요합니다',
+  '{0} cannot be done to a real process; use it in simulate()':
+    '{0:은} 실제 프로세스에 적용할 수 없습니다. simulate()에서 사용하세요',
+  'the sweep has no fault {0}; begin with a round without a number':
+    '{0}번 장애가 없습니다. 번호 없는 라운드로 시작하세요',
+  'no round of a sweep is running': '실행 중인 라운드가 없습니다',
+  'this round did not send the command {0}, which the first round sent':
+    '첫 라운드가 보낸 {0} 명령을 이번 라운드는 보내지 않았습니다',
+  'no command was sent, so no fault was tried; handshakes, PING and commands to sentinels do not count':
+    '보낸 명령이 없어 장애를 시도하지 않았습니다. 핸드셰이크, PING, 센티널에 보낸 명령은 세지 않습니다',
+  'none of the kinds applies; primaryLost needs a write on a deployment that fails over':
+    '적용할 수 있는 장애가 없습니다. primaryLost에는 페일오버하는 배포에서의 쓰기가 필요합니다',
+  'Lose the reply to the next such command': '다음에 오는 그 명령의 응답을 유실',
   sent: '전송됨',
   '--require: rto must be at least 1s, because a reply that takes up to a second is not counted as downtime':
     '--require: 1초 이내의 응답 지연은 중단 시간으로 세지 않으므로 rto는 1s 이상이어야 합니다',

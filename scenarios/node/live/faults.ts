@@ -1,11 +1,13 @@
 /** The faults of the scenario language as methods, for `simulate` and `up`. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import type { StepKindName } from '../../../sim/text/stepKindName.ts';
+import { AT_COMMAND } from '../../../sim/fault/commandKind.ts';
+import type { CommandFault, StepKindName } from '../../../sim/text/stepKindName.ts';
 import { CURRENT_PRIMARY } from '../../../sim/fault/roles.ts';
 import type { InteractiveRun, Step, StrikeReport } from '../../../sim/index.ts';
 import { mapTargets } from '../../../sim/live/steps.ts';
 import type { Strike, Target } from '../../../sim/validate/planInput.ts';
-import { isObject } from '../../authoring/checkOptions.ts';
+import { FREE_TEXT } from '../../../sim/schema/stored.ts';
+import { checkArgument, checkOptions, integer, isObject, predicateField } from '../../authoring/checkOptions.ts';
 
 /** The name of a server or machine, or a role. `primary` means the current primary, unless a server has that name. */
 export type FaultTarget = 'primary' | 'replica' | 'sentinel' | Target;
@@ -50,6 +52,27 @@ const stepOf = (name: StepKindName, target: string | undefined, options: unknown
     ...(forMs !== undefined && { forMs }),
     ...(parameters.length > 0 && { with: Object.fromEntries(parameters) }),
   } as Step;
+};
+
+/** Options for the `atCommand` method of `Faults`. */
+export interface AtCommandOptions {
+  /** Only the commands of this machine count. Default: those of all machines. */
+  readonly machine?: string;
+  /** Which match is hit, counted from 1. Default: the next. */
+  readonly nth?: number;
+  /** The length of a delay or a pause. Default: 3 s. */
+  readonly forMs?: number;
+}
+
+const LENGTH = predicateField('a positive number of milliseconds', (value) => typeof value === 'number' && value > 0);
+
+/** Returns the step for a call of `atCommand`. */
+export const atCommandStep = (command: string, fault: CommandFault, options: AtCommandOptions): Step => {
+  checkArgument(AT_COMMAND, 'pattern', command, FREE_TEXT);
+  checkArgument(AT_COMMAND, 'fault', fault, FREE_TEXT);
+  checkOptions(AT_COMMAND, options, { machine: FREE_TEXT, nth: integer(1), forMs: LENGTH });
+  const { machine, nth, forMs } = options;
+  return stepOf(AT_COMMAND, machine, { command, fault, nth, forMs });
 };
 
 /** The faults of `simulate` and `up`. docs/reference/scenarios.md has their details. */
@@ -117,6 +140,16 @@ export class Faults {
     const { from = 'the others', ...rest } = options;
     return this.injectStep(stepOf('partition', undefined, { ...rest, groups: [[side].flat(), [from].flat()] }));
   };
+
+  /**
+   * Arms one fault for the next command that matches a pattern, such as `INCR stock` or `SET order:*`, and resolves
+   * once it is armed. The test fails if no such command comes.
+   */
+  readonly atCommand = async (
+    pattern: string,
+    fault: CommandFault,
+    options: AtCommandOptions = {},
+  ): Promise<StrikeReport> => this.injectStep(atCommandStep(pattern, fault, options));
 
   /**
    * Ends all faults and starts the servers that are down. With a target, it affects only that target's processes and

@@ -5,7 +5,7 @@
  * disk. After `stop` or `close`, no port, thread or timer is left.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { ConfigError } from '../../../engine/core/errors.ts';
+import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MICROS_PER_MS, MICROS_PER_SECOND } from '../../../engine/core/units.ts';
 import {
@@ -19,6 +19,8 @@ import {
   openScenario,
 } from '../../../sim/index.ts';
 import { type RecordingPart, incrementAfter } from '../../../sim/live/increments.ts';
+import { commandFaultOf } from '../../../sim/fault/commandKind.ts';
+import { armedSteps, isMissed } from '../../../sim/live/steps.ts';
 import { runInSteps } from '../../../sim/run/run.ts';
 import { type SavedRun, saveRun } from '../../index.ts';
 import { serviceEnv } from '../app/serviceEnv.ts';
@@ -32,11 +34,12 @@ import { type LiveResult, LiveResults, completed } from './liveResults.ts';
 import type { UpOptions } from './upOptions.ts';
 import { Pacer } from './pacer.ts';
 import { LOOPBACK } from './realPort.ts';
+import { LIVE_FAULTS, LiveSweep } from './sweep/liveSweep.ts';
 import { ServerTls } from './serverTls.ts';
 import { LiveError, type WaitOptions, type WaitedFor, Waits } from './waits.ts';
 import { warmRun } from './warmRun.ts';
 import { PROGRESS_FIELDS, SKIPPED, WAIT_OPTIONS } from './routes.ts';
-import { checkArgument, checkOptions } from '../../authoring/checkOptions.ts';
+import { checkArgument, checkOptions, isObject } from '../../authoring/checkOptions.ts';
 import { Faults, type NamedStep, withCurrentPrimary } from './faults.ts';
 
 /** How an outside client reaches the deployment. */
@@ -53,6 +56,8 @@ export interface ClientAccess {
 /** The current servers, faults and outside clients of a live deployment. */
 export interface DeploymentState extends LiveState {
   readonly clients: readonly ClientAccess[];
+  /** The steps `atCommand` that are still waiting for their commands. */
+  readonly armed: readonly StrikeReport[];
   /** The `id` of the latest event. */
   readonly lastEvent: number;
 }
@@ -87,6 +92,8 @@ export class LiveDeployment extends Faults {
   readonly ended: Promise<Error | null>;
   /** Checks requirements against the reports that the control API has returned. */
   readonly judgements: Judgements;
+  /** The sweep of faults at commands that the control API runs. */
+  readonly sweep: LiveSweep = new LiveSweep(this);
   private readonly scenario: ResolvedScenario;
   private readonly options: UpOptions;
   private readonly gateway: Gateway;
@@ -179,7 +186,12 @@ export class LiveDeployment extends Faults {
 
   /** The servers, their roles and the active faults. */
   state(): DeploymentState {
-    return { ...this.run.state(), clients: this.clients, lastEvent: this.run.events.lastId };
+    return {
+      ...this.run.state(),
+      clients: this.clients,
+      armed: armedSteps(this.run.world),
+      lastEvent: this.run.events.lastId,
+    };
   }
 
   /** The latest thousand events whose `id` is greater than `after`. */
@@ -195,9 +207,12 @@ export class LiveDeployment extends Faults {
     const { run, waits } = this.serving();
     this.act(() => undefined);
     waits.mark();
-    const { resolved, entry } = run.inject(step);
-    const index = run.world.plan.length - 1;
-    if (resolved === null) throw new LiveError(said`${entry.do}: nothing matches '${entry.target ?? ''}' now`);
+    const fault = isObject(step) ? commandFaultOf(step) : null;
+    if (fault !== null && !LIVE_FAULTS.includes(fault))
+      throw new ScenarioError(said`${fault} cannot be done to a real process; use it in simulate()`);
+    const injected = run.inject(step);
+    const [{ entry }, index] = [injected, run.world.plan.length - 1];
+    if (isMissed(injected)) throw new LiveError(said`${entry.do}: nothing matches '${entry.target ?? ''}' now`);
     run.advance(run.nowMicros + REPLY_MICROS);
     await this.gateway.syncPorts();
     return run.world.plan.reports()[index] as StrikeReport;

@@ -38,6 +38,7 @@ const REPLIES: Readonly<Record<ControlRoute['returns'] | 'Event' | 'Server' | 'E
       }),
     ),
     faults: listOf(ref('Injection')),
+    armed: { ...listOf(ref('Injection')), description: 'the steps `atCommand` that still wait for their commands' },
     lastEvent: typed('integer', 'the id of the latest event'),
     untrackedFromMs: typed(['number', 'null'], 'when the recording reached its limit'),
   }),
@@ -62,8 +63,8 @@ const REPLIES: Readonly<Record<ControlRoute['returns'] | 'Event' | 'Server' | 'E
   Waited: having({ event: { oneOf: [ref('Event'), typed('null', 'after waiting for `healthy`')] } }),
   Injection: having({
     entry: typed('object', 'the step as it stands in the plan'),
-    atMs: typed('number', 'simulated time'),
-    resolved: typed('string', 'the names that the target matched'),
+    atMs: typed(['number', 'null'], 'simulated time; null while a step `atCommand` waits for its command'),
+    resolved: typed(['string', 'null'], 'the names that the target matched; null like `atMs`'),
     outcome: typed('string', 'what happened'),
   }),
   Report: {
@@ -80,6 +81,27 @@ const REPLIES: Readonly<Record<ControlRoute['returns'] | 'Event' | 'Server' | 'E
     ok: typed('boolean', 'whether the requirements are met'),
     line: typed('string', 'the verdict, for people'),
     reasons: listOf(having({ text: typed('string', 'why they are not met') })),
+  }),
+  RoundBegun: having({
+    fault: {
+      oneOf: [
+        having({
+          kind: typed('string', 'the fault, such as `replyLost`'),
+          pattern: typed('string', 'the pattern of its command'),
+          client: typed('string', 'the outside client that sends it'),
+          nth: typed('integer', 'which match of the pattern it is'),
+          forMs: typed(['integer', 'null'], 'the length of a delay'),
+          text: typed('string', 'the fault, for people'),
+        }),
+        typed('null', 'in the first round'),
+      ],
+    },
+  }),
+  RoundEnded: having({
+    faults: typed('integer', 'the number of faults in the sweep'),
+    summary: typed('string', 'what the sweep tries and leaves out, for people'),
+    reaction: typed('string', 'what the client did after the fault, for people; empty if nothing is known'),
+    applies: typed('boolean', 'false if no replica replaced the lost primary, so that the round shows nothing'),
   }),
   Nothing: { type: 'object' },
   Saved: {

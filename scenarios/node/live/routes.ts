@@ -7,6 +7,7 @@ import { type SchemaFields, needed } from '../../../sim/schema/field.ts';
 import { name, target, text, whole } from '../../../sim/schema/parameters.ts';
 import { quotedAccount } from '../io/accountText.ts';
 import type { LiveDeployment } from './liveDeployment.ts';
+import { ROUND_FIELDS, type RoundRequest } from './sweep/liveSweep.ts';
 import { AWAITED, type WaitOptions, type WaitedFor } from './waits.ts';
 
 export interface ControlRoute {
@@ -25,6 +26,8 @@ export interface ControlRoute {
     | 'Saved'
     | 'Recording'
     | 'Judgement'
+    | 'RoundBegun'
+    | 'RoundEnded'
     | 'Nothing';
   /** Handles the request. `given` holds its parameters, as described by `takes`. */
   handle(live: LiveDeployment, given: never): unknown;
@@ -103,6 +106,23 @@ export const ROUTES: readonly ControlRoute[] = [
     takes: {},
     returns: 'State',
     handle: (live) => live.reset().then(() => live.state()),
+  },
+  {
+    method: 'POST',
+    path: '/sweep/begin',
+    summary:
+      'Begin a round of a sweep: the first records the commands, and each later one has one fault at one of them',
+    takes: ROUND_FIELDS,
+    returns: 'RoundBegun',
+    handle: (live, request: RoundRequest) => ({ fault: live.sweep.begin(request) }),
+  },
+  {
+    method: 'POST',
+    path: '/sweep/end',
+    summary: 'End the round, and wait until the deployment and the clients have recovered',
+    takes: {},
+    returns: 'RoundEnded',
+    handle: (live) => live.sweep.end(),
   },
   {
     method: 'GET',

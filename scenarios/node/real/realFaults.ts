@@ -436,6 +436,7 @@ const FAULTS: Readonly<Record<StepKindName, RealFaultHandler>> = {
   bitRot: unsupported('disk corruption cannot be injected'),
   undoneRename: unsupported('renames cannot be undone'),
   jitter: simulatedOnly,
+  atCommand: simulatedOnly,
   upgrade: simulatedOnly,
   deletePod: simulatedOnly,
   rollingUpdate: simulatedOnly,

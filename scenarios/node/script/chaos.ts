@@ -1,5 +1,5 @@
 /**
- * Generates the random faults of `sim.chaos`, using the chaos plan generator.
+ * Generates the random faults of `sim.chaos`, using the chaos plan generator. Some begin earlier, at a command.
  *
  * Invariant: a fault and its delay depend only on the seed, the fault's sequence number and the arguments of
  * `sim.chaos`. Shrinking a failure can therefore omit faults without changing the others.
@@ -16,10 +16,14 @@ import {
   randomDurationMs,
 } from '../../../sim/fault/generate/planContext.ts';
 import { CURRENT_PRIMARY } from '../../../sim/fault/roles.ts';
-import type { PlanEntry, StrikeReport } from '../../../sim/index.ts';
+import { append } from '../../../sim/app/observedCommand.ts';
+import { COMMAND_FAULTS } from '../../../sim/fault/commandKind.ts';
+import type { PlanEntry, Step, StrikeReport } from '../../../sim/index.ts';
 import { mapTargets } from '../../../sim/live/steps.ts';
 import { count as between, listOf } from '../../../sim/schema/stored.ts';
 import { FLAG, checkArgument, checkOptions, oneOfNames } from '../../authoring/checkOptions.ts';
+import { atCommandStep } from '../live/faults.ts';
+import { type Aim, CommandKinds, drawAim } from './aims.ts';
 import { type EventLoop, PHASE } from './eventLoop.ts';
 import type { ChaosKind, ChaosOptions } from './simulation.ts';
 
@@ -36,10 +40,13 @@ const COUNT_MAX = 200;
 const FIRST_MS = 100;
 const MEAN_GAP_MS = 3000;
 const DOWN_MS_MIN = 500;
+/** The longest time before its own for which an aimed fault waits for a command. */
+const AIM_MS_MAX = 10_000;
 
 export class Chaos {
-  /** The plan steps injected so far for each random fault, keyed by the fault's sequence number. */
-  readonly injected: Map<number, StrikeReport[]> = new Map();
+  /** The indexes of the plan steps of each random fault so far, keyed by the fault's sequence number. */
+  private readonly steps: Map<number, number[]> = new Map();
+  private readonly commandKinds = new CommandKinds();
   private readonly loop: EventLoop;
   private readonly kept: readonly number[] | null;
   private generatedCount = 0;
@@ -51,9 +58,18 @@ export class Chaos {
     this.kept = kept;
   }
 
+  /** The plan steps that have had an effect, for each random fault that has any. */
+  get injected(): ReadonlyMap<number, readonly StrikeReport[]> {
+    const reports = this.loop.run.world.plan.reports();
+    const effective = (index: number): readonly StrikeReport[] =>
+      reports[index] === undefined || reports[index].resolved === null ? [] : [reports[index]];
+    const all = [...this.steps].map(([number, indexes]) => [number, indexes.flatMap(effective)] as const);
+    return new Map(all.filter(([, steps]) => steps.length > 0));
+  }
+
   /** Throws if the test body ended before its first random fault, since it then did not test what was intended. */
   checkBegun(): void {
-    if (this.generatedCount > 0 && !this.hasBegun)
+    if (this.generatedCount > 0 && !this.hasBegun && this.injected.size === 0)
       throw new ScenarioError('sim.chaos: the body ended before the first fault; await the result of sim.chaos()');
   }
 
@@ -81,6 +97,7 @@ export class Chaos {
       firstMs: FIRST_MS,
       lastMs: count * MEAN_GAP_MS,
     };
+    world.applications.traps.observers.add(this.commandKinds.observe);
     const rows = fitting.filter(({ name }) => kinds.some((wanted) => wanted === name));
     return Math.max(
       ...Array.from({ length: count }, () => this.scheduleFault(this.generatedCount++, rows, planContext)),
@@ -88,26 +105,50 @@ export class Chaos {
   }
 
   private scheduleFault(number: number, rows: readonly ChaosRow[], planContext: PlanContext): number {
-    const random = this.loop.run.world.kernel.streams.named(`chaos/${number}`);
+    const { streams } = this.loop.run.world.kernel;
+    const random = streams.named(`chaos/${number}`);
     const entries = random.pick(rows).draw(random, planContext);
     // Add a random offset. Faults at round times would always occur at the same point in a task's periodic timers.
     const shiftMicros = random.below(FIRST_MS * MICROS_PER_MS);
     const ends = entries.map((entry) => {
       const atMs = 'atMs' in entry.when ? entry.when.atMs : 0;
       const forMs = entry.forMs ?? (entry.do === 'kill' ? randomDurationMs(random, DOWN_MS_MIN) : 0);
-      this.loop.schedule(atMs * MICROS_PER_MS + shiftMicros, () => this.inject(number, entry, forMs), PHASE.timers);
+      const schedule = (ms: number, call: () => void): void =>
+        void this.loop.schedule(ms * MICROS_PER_MS + shiftMicros, call, PHASE.timers);
+      const aim = drawAim(streams.named(`chaos/${number}/aim`), entry.do);
+      const withinMs = Math.min(Math.floor(atMs / 2), AIM_MS_MAX);
+      if (aim !== null) schedule(atMs - withinMs - 1, () => this.arm(number, aim, planContext, { withinMs, forMs }));
+      schedule(atMs, () => this.inject(number, entry, forMs, aim !== null));
       return atMs + FIRST_MS + forMs;
     });
     return Math.max(...ends);
   }
 
-  private inject(number: number, { when: _when, mayMiss: _mayMiss, ...step }: PlanEntry, forMs: number): void {
+  /** Lets the fault begin at a command, if one comes before the fault's own time. */
+  private arm(number: number, aim: Aim, planContext: PlanContext, times: { withinMs: number; forMs: number }): void {
+    const kind = this.commandKinds.choose(aim, planContext);
+    if (kind === undefined || this.kept?.includes(number) === false) return;
+    const length = COMMAND_FAULTS[aim.fault].lasts && { forMs: times.forMs };
+    const step = atCommandStep(kind.pattern, aim.fault, { machine: kind.machine, ...length });
+    this.add(number, { ...step, with: { ...step.with, withinMs: times.withinMs } });
+    this.loop.run.world.plan.excuseLast();
+  }
+
+  private add(number: number, step: Step): StrikeReport {
     const { run } = this.loop;
+    append(this.steps, number, run.world.plan.length);
+    return run.inject(step);
+  }
+
+  private inject(number: number, entry: PlanEntry, forMs: number, isAimed: boolean): void {
+    const { when: _when, mayMiss: _mayMiss, ...step } = entry;
     this.hasBegun = true;
-    if (this.kept?.includes(number) === false) return;
-    const report = run.inject(mapTargets(step, (target) => (target === 'the primary' ? CURRENT_PRIMARY : target)));
+    if (this.kept?.includes(number) === false || (isAimed && this.injected.has(number))) return;
+    const report = this.add(
+      number,
+      mapTargets(step, (target) => (target === 'the primary' ? CURRENT_PRIMARY : target)),
+    );
     if (report.resolved === null) return;
-    this.injected.set(number, [...(this.injected.get(number) ?? []), report]);
     if (['kill', 'power', 'newAddress'].includes(step.do))
       this.loop.schedule(forMs * MICROS_PER_MS + 1, () => this.restart(number, report.targets ?? []), PHASE.timers);
   }
@@ -125,6 +166,6 @@ export class Chaos {
         machine.isUp &&
         (targets.includes(name) || targets.includes(machine.name))
       )
-        this.injected.get(number)?.push(run.inject({ do: 'start', target: name }));
+        this.add(number, { do: 'start', target: name });
   }
 }

@@ -8,6 +8,7 @@
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { failureClasses } from '../../../sim/explore/failureClass.ts';
 import { minimise } from '../../../sim/explore/minimise.ts';
+import { commandFaultOf } from '../../../sim/fault/commandKind.ts';
 import { THE_OTHERS } from '../../../sim/fault/linkKinds.ts';
 import type { StrikeReport } from '../../../sim/index.ts';
 import { thrownText } from '../../../sim/run/property.ts';
@@ -33,7 +34,7 @@ export const timeText = (ms: number): string => renderMessage(instant(ms));
  * Returns a key that is equal for runs that fail in the same way. The key is the violated invariant, or the error's
  * location in the test. An error without a location is identified by its message, ignoring numbers.
  */
-const signatureOf = ({ failure, report }: ScriptResult): string | null => {
+export const signatureOf = ({ failure, report }: ScriptResult): string | null => {
   if (failure === null) return null;
   if (failure.isInvariant === true) return failureClasses(report)[0]?.check ?? '';
   const { error } = failure;
@@ -78,7 +79,10 @@ const shrink = async (
   return { smallest, passed };
 };
 
-const faultLine = ({ atMs, entry, resolved, sides = [] }: StrikeReport): string => {
+const faultLine = ({ atMs, entry, resolved, outcome, sides = [] }: StrikeReport): string => {
+  const aimed = commandFaultOf(entry);
+  if (aimed !== null)
+    return `  ${timeText(atMs ?? 0)}  ${aimed} ${resolved}: ${outcome}${entry.forMs === undefined ? '' : `, forMs: ${entry.forMs}`}`;
   const { groups, ...parameters } = entry.with ?? {};
   const options = Object.entries({ ...parameters, ...(entry.forMs !== undefined && { forMs: entry.forMs }) });
   const target = Array.isArray(groups)
@@ -103,7 +107,7 @@ const shrinkLines = (
 };
 
 /** Repeats a run that has passed. If it now fails, returns the lines that say so, since no rerun can then be trusted. */
-const outlivingLines = async (setup: ScriptSetup, passed: PassedRun | null): Promise<readonly string[]> => {
+export const outlivingLines = async (setup: ScriptSetup, passed: PassedRun | null): Promise<readonly string[]> => {
   const again = passed === null ? null : await runScript(setup, passed.seed, passed);
   if (passed === null || again === null || again.failure === null) return [];
   return [

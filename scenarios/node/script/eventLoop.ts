@@ -16,6 +16,7 @@ import { KIND } from '../../../sim/time/kinds.ts';
 import { ClosureEvent } from '../../../sim/time/simEvent.ts';
 import { isClientCode } from './context.ts';
 import { Drain, isAssertion } from './drain.ts';
+import type { CommandOrigins } from './sweep/commandOrigins.ts';
 
 /** How long, in real time, the script may wait for a module or other real work before it is assumed to hang. */
 const STALL_MS_MAX = 30_000;
@@ -57,6 +58,10 @@ export class EventLoop {
   readonly realWork: Map<object, () => Error> = new Map();
   /** The promises of the commands that Redis clients have been given since the current turn began. */
   readonly commands: unknown[] = [];
+  /** Receives the calls of Redis clients, while their source lines are wanted. */
+  origins: CommandOrigins | null = null;
+  /** What the body is waiting for, if that is known. The error for running out of time names it. */
+  unsettled: string | null = null;
   /** Callbacks that run when the script has ended. */
   readonly cleanups: (() => void)[] = [];
   /**
@@ -245,7 +250,7 @@ export class EventLoop {
       const seconds = this.limitMs / MS_PER_SECOND;
       this.fail(
         new ScenarioError(
-          `the body did not finish within ${seconds} s of simulated time. It may await a reply or an event that never comes, or a promise from outside the body; if it only needs longer, raise limitMs`,
+          `${this.unsettled ?? 'the body'} did not finish within ${seconds} s of simulated time. It may await a reply or an event that never comes, or a promise from outside the body; if it only needs longer, raise limitMs`,
         ),
       );
       return;

@@ -40,9 +40,13 @@ const seedLine = ({ failure, report, endedMicros }: ScriptResult): string => {
     : `${start}: its body finished, but the run violates a built-in invariant.`;
 };
 
-const saveLines = ({ saveTo, modules, servers }: FailureSetup, result: ScriptResult): readonly string[] => {
+/** Saves a failed run. Returns the command that opens it, or why it was not saved, or null if there is nothing to save. */
+export const saveRecording = (
+  { saveTo, modules, servers }: FailureSetup,
+  result: ScriptResult,
+): { readonly command: string } | { readonly problem: string } | null => {
   const { recording, report, failure, steps, endedMicros } = result;
-  if (saveTo === null || recording === null) return [];
+  if (saveTo === null || recording === null) return null;
   // `faultline replay` cannot rerun the test's assertions. A failed assertion is therefore saved as a property without
   // code, which a replay reports as not evaluated.
   const isOwn = failure?.isInvariant !== true;
@@ -57,11 +61,19 @@ const saveLines = ({ saveTo, modules, servers }: FailureSetup, result: ScriptRes
   });
   try {
     const file = shownPath(saveUnderFreeName(saveTo, saved));
-    return [[`Open the recording:  ${FAULTLINE} view`, quoteArgument(file), ...customModuleFlags(modules)].join(' ')];
+    return { command: [`${FAULTLINE} view`, quoteArgument(file), ...customModuleFlags(modules)].join(' ') };
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
-    return [`The recording was not saved: ${error.message}`];
+    return { problem: error.message };
   }
+};
+
+const saveLines = (setup: FailureSetup, result: ScriptResult): readonly string[] => {
+  const saved = saveRecording(setup, result);
+  if (saved === null) return [];
+  return [
+    'command' in saved ? `Open the recording:  ${saved.command}` : `The recording was not saved: ${saved.problem}`,
+  ];
 };
 
 const otherFailureLines = ({ otherErrors }: ScriptResult): readonly string[] =>
@@ -82,7 +94,7 @@ export const explainFailure = async (
   const account = quotedAccount(explanation?.account);
   const paragraphs = [
     otherFailureLines(shown),
-    [seedLine(shown), ...faultLines],
+    [seedLine(shown), ...(shown.sweep.hasBegun ? ['sim.everyFault has not injected a fault yet.'] : []), ...faultLines],
     testLines,
     // Omit the run summary if the error message already contains it, or if there was no fault or command to describe.
     messageOf(error).includes(account) || strikes.length + apps.length === 0 ? [] : [account],

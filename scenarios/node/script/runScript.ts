@@ -21,9 +21,11 @@ import { addDeployment } from './intercept/simulatedAddresses.ts';
 import { rejectFakeTimers } from './intercept/timers.ts';
 import { Script } from './script.ts';
 import type { Simulation } from './simulation.ts';
+import { EveryFault, type SweepTarget } from './sweep/everyFault.ts';
 import { BODY_MACHINE, Tasks } from './tasks.ts';
 import type { RunnerState } from './testRunner/runnerState.ts';
 import { TestSteps } from './testSteps.ts';
+import { unfiredError } from './unfired.ts';
 
 /**
  * How long a healthy deployment keeps running after the test body ends, before its data is checked. It only has to
@@ -40,10 +42,14 @@ export interface ScriptSetup {
   readonly servers: Pick<RunOptions, 'realServers' | 'bugs'>;
 }
 
-/** Options for rerunning a `simulate()` test with the same seed. The rerun prints nothing. */
+/** Options for rerunning a `simulate()` test with the same seed. */
 export interface Rerun {
   /** The sequence numbers of the `sim.chaos` faults to inject, or null for all. */
   readonly faults: readonly number[] | null;
+  /** The fault of `sim.everyFault` to inject. */
+  readonly target?: SweepTarget;
+  /** Whether the test's output is printed. By default, only that of the first run is. */
+  readonly isShown?: boolean;
 }
 
 export interface ScriptResult {
@@ -59,6 +65,7 @@ export interface ScriptResult {
   /** The recording of the run, or null if the run exceeded the size limit for recordings. */
   readonly recording: ExpandedScenario | null;
   readonly randomFaults: Chaos['injected'];
+  readonly sweep: EveryFault;
   readonly sometimes: ReadonlyMap<string, boolean>;
   readonly steps: TestSteps;
   /** Removes the secrets of the run from a text. */
@@ -131,8 +138,9 @@ const checkTracked = ({ world }: InteractiveRun): void => {
 const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): Promise<ScriptResult> => {
   const { redactor } = run.world.applications.secrets;
   for (const secret of secretsOf({ env: process.env as Record<string, string> })) redactor.add(secret);
-  const loop = new EventLoop(run, setup.limitMs, rerun !== undefined);
+  const loop = new EventLoop(run, setup.limitMs, rerun !== undefined && rerun.isShown !== true);
   const [tasks, chaos] = [new Tasks(loop), new Chaos(loop, rerun?.faults ?? null)];
+  const sweep = new EveryFault(loop, tasks, rerun?.target ?? null);
   const sometimes = new Map<string, boolean>();
   const replay = (): RunReport => {
     checkTracked(run);
@@ -141,27 +149,33 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
     return withOrigin({ ...report, replay: `FAULTLINE_SEED=${report.seed}` }, { reproduce: () => [] });
   };
   const steps = new TestSteps(() => run.nowMicros, redactor);
-  const sim = new Script({ loop, tasks, chaos, steps, sometimes, replay });
+  const sim = new Script({ loop, tasks, chaos, sweep, steps, sometimes, replay });
   const ended = (result: object | null): void => {
     if (result === null)
       loop.fail(
         new ScenarioError(`the body was killed with its machine '${BODY_MACHINE}'; kill a task of sim.spawn() instead`),
       );
     loop.guard(() => chaos.checkBegun());
+    loop.guard(() => sweep.checkFinished());
     loop.end();
   };
   loop.watchers.push(rejectFakeTimers, () => checkTracked(run));
   loop.schedule(0, () => tasks.start(BODY_MACHINE, () => setup.body(sim), ended));
   await watchRealWork(() => loop.complete());
   const [endedMicros, recording] = [run.nowMicros, run.recording()];
+  const unfired = loop.failure === null ? unfiredError(run) : null;
   const report = run.finish();
   return {
-    failure: loop.failure ?? (report.ok ? null : { error: new Error(report.failures.join('\n')), isInvariant: true }),
+    failure:
+      loop.failure ??
+      (unfired && { error: unfired }) ??
+      (report.ok ? null : { error: new Error(report.failures.join('\n')), isInvariant: true }),
     otherErrors: [],
     endedMicros,
     report,
     recording,
     randomFaults: chaos.injected,
+    sweep,
     sometimes,
     steps,
     redact: (text) => redactor.text(text),

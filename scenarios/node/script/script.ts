@@ -4,6 +4,7 @@ import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { CLUSTER_KINDS } from '../../../sim/fault/clusterKinds.ts';
 import type { InteractiveRun, RunReport, Step, StrikeReport } from '../../../sim/index.ts';
 import { SETTLED_MICROS, isHealthy } from '../../../sim/live/liveState.ts';
+import { isMissed } from '../../../sim/live/steps.ts';
 import { FREE_TEXT } from '../../../sim/schema/stored.ts';
 import { FUNCTION, checkArgument, checkOptions, integer, predicateField } from '../../authoring/checkOptions.ts';
 import { Faults, withCurrentPrimary } from '../live/faults.ts';
@@ -17,6 +18,7 @@ import type { EventLoop } from './eventLoop.ts';
 import { NodeCalls } from './nodeCalls.ts';
 import type { ScriptProcess } from './scriptProcess.ts';
 import type { NodeAddress, SentinelAccess, Simulation } from './simulation.ts';
+import type { EveryFault } from './sweep/everyFault.ts';
 import type { Tasks } from './tasks.ts';
 import type { TestSteps } from './testSteps.ts';
 
@@ -38,6 +40,7 @@ export interface ScriptDependencies {
   readonly loop: EventLoop;
   readonly tasks: Tasks;
   readonly chaos: Chaos;
+  readonly sweep: EveryFault;
   readonly steps: TestSteps;
   /** The map in which the script records whether each `sometimes` assertion has been true. */
   readonly sometimes: Map<string, boolean>;
@@ -96,8 +99,9 @@ export class Script extends Faults implements Simulation {
     this.#await(stepText(step), async () => {
       const run = this.#run;
       this.#waits.mark();
-      const { resolved, entry } = runOutsideScript(() => run.inject(withCurrentPrimary(run, step)));
-      if (resolved === null)
+      const injected = runOutsideScript(() => run.inject(withCurrentPrimary(run, step)));
+      const { resolved, entry } = injected;
+      if (isMissed(injected))
         throw new ScenarioError(`${entry.do}: nothing matches ${JSON.stringify(entry.target ?? entry.with)} now`);
       const index = run.world.plan.length - 1;
       const report = (): StrikeReport => run.world.plan.reports()[index] as StrikeReport;
@@ -114,6 +118,15 @@ export class Script extends Faults implements Simulation {
       await this.#sleep(lengthMs);
       for (let ms = 0; ms < TIMEOUT_MS && !isHealthy(this.#run.world); ms += POLL_MS) await this.#sleep(POLL_MS);
     });
+
+  readonly everyFault: Simulation['everyFault'] = (work, options = {}) => {
+    const origin = new Error();
+    return this.#await('everyFault', ({ simulated, loop }) =>
+      this.#parts.sweep
+        .run(simulated.name, work, options, (ms) => this.#sleep(ms))
+        .catch((error: Error) => Promise.reject(loop.fail(withFrames(error, framesOf(origin))))),
+    );
+  };
 
   readonly spawn: Simulation['spawn'] = (machine, task) =>
     this.#await(`spawn ${machine}`, () => {

@@ -3,6 +3,7 @@ import type { FaultName } from '../../../sim/text/stepKindName.ts';
 import type { LiveEvent, LiveState, RunReport, StrikeReport } from '../../../sim/index.ts';
 import type { Strike } from '../../../sim/validate/planInput.ts';
 import type { FaultTarget, Faults } from '../live/faults.ts';
+import type { EveryFaultOptions } from '../live/sweep/sweepPlan.ts';
 import type { WaitOptions, WaitedFor } from '../live/waits.ts';
 
 /** The address at which a server listens. `url` includes the password. */
@@ -39,7 +40,10 @@ export interface SentinelAccess {
 }
 
 /** A kind of fault that `chaos` can generate. */
-export type ChaosKind = Exclude<FaultName, 'jitter' | 'terminate'> | 'sentinelFailover' | 'clusterFailover';
+export type ChaosKind =
+  | Exclude<FaultName, 'jitter' | 'terminate' | 'atCommand'>
+  | 'sentinelFailover'
+  | 'clusterFailover';
 
 /** Options for the `chaos` method of `Simulation`. */
 export interface ChaosOptions {
@@ -75,6 +79,14 @@ export interface Simulation extends Faults {
    * to be healthy, and then resolves.
    */
   chaos(count: number, options?: ChaosOptions): Promise<void>;
+  /**
+   * Runs `work`, and resolves to its `PromiseSettledResult` once the deployment and the clients have recovered.
+   * `simulate` runs the body once without a fault, and then once for each fault at each command of `work`.
+   *
+   *     const { status } = await sim.everyFault(() => placeOrder(redis));
+   *     if (status === 'fulfilled') expect(await redis.get('stock')).toBe('4');
+   */
+  everyFault<Result>(work: () => Result, options?: EveryFaultOptions): Promise<PromiseSettledResult<Awaited<Result>>>;
   /**
    * Runs a task on one of the `machines`. Resolves to its result, or to undefined if it is killed. If the task throws,
    * the test fails.

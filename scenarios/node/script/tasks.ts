@@ -9,6 +9,8 @@ import { ScriptProcess } from './scriptProcess.ts';
 export const BODY_MACHINE = 'test';
 
 export class Tasks {
+  /** The machine of each task so far, in order. */
+  readonly started: string[] = [];
   private readonly loop: EventLoop;
   private readonly processes: Map<SimProcess, ScriptProcess> = new Map();
 
@@ -33,6 +35,7 @@ export class Tasks {
         () => this.start(machine, task, ended),
       );
     if (simulated.state === 'dead') runOutsideScript(() => loop.run.inject({ do: 'start', target: machine }));
+    this.started.push(machine);
     let isOver = false;
     const end: typeof ended = (result) => {
       if (!isOver) ended(result);

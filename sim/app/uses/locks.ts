@@ -14,7 +14,7 @@ import type { Bytes, Reply } from '../../../engine/index.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { Operation } from '../../client/history.ts';
 import type { AppLocksReport } from '../../report.ts';
-import { LATE_MICROS } from '../appCommands.ts';
+import { LATE_MICROS } from '../../client/commands/appCommands.ts';
 import { type ObservedCommand, type UsageTracker, type WriteOutcomes, append, nameOf } from '../observedCommand.ts';
 
 /** Converts a Unix time on a data node's clock to the run's time, in microseconds. */

@@ -181,6 +181,7 @@ const ROW_FACTORIES: Readonly<Record<FaultName, RowFactory | null>> = {
     },
   }),
   jitter: null,
+  atCommand: null,
   terminate: null,
 };
 

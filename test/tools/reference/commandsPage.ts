@@ -24,6 +24,7 @@ const VARIABLES: readonly (readonly [name: string, meaning: string])[] = [
   ['FAULTLINE_LANG', 'The output language, `en` or `ko`. `--lang` overrides it. JSON is the same in every language.'],
   ['FAULTLINE_URL', 'The control address of a running `up`, which sets it for its command. `inject` reads it.'],
   ['FAULTLINE_SEED', 'The one seed that `simulate` runs, or the first of `FAULTLINE_SEEDS`.'],
+  ['FAULTLINE_FAULT', 'The number of the one fault that `sim.everyFault` tries, as its report prints it.'],
   ['FAULTLINE_SEEDS', 'The number of seeds that `simulate` runs, in place of its option.'],
   ['FAULTLINE_DEBUG', '`1` prints the stack trace of an internal error.'],
   ['FAULTLINE_VERSION', `The version that \`server\` emulates: ${VERSION_NAMES.map(code).join(', ')}.`],

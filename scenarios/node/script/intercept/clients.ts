@@ -67,12 +67,13 @@ const connect = ({ self, args, real }: InterceptedCall): unknown => {
   return process === undefined ? real(...args) : runAsClient(() => real(...args));
 };
 
-const send = (process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
+const send = (method: string, process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
   const client = clientOf(self as Client);
   // A client of ioredis with `lazyConnect` connects at its first command.
   if (client.status !== 'wait') checkUse(owners.get(client) ?? refuse(process, client), process);
   const [command] = args;
   if (command instanceof Object && 'promise' in command) scriptCommands.add(command);
+  process.loop.origins?.add(owners.get(client)?.simulated.name ?? process.simulated.name, method, args);
   const result = real(...args);
   if (types.isPromise(result) && process.loop.state !== 'ended') process.loop.commands.push(result);
   return result;
@@ -90,7 +91,7 @@ const guardClass = (prototype: object): void => {
   intercept(prototype, 'connect', (_, call) => connect(call), connect);
   for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(prototype)))
     if (SENDER.test(name) || (name !== 'constructor' && sourceOf(value).includes(COMMAND_METHOD)))
-      intercept(prototype, name, send, sendOutside);
+      intercept(prototype, name, (process, call) => send(name, process, call), sendOutside);
 };
 
 export const guardClients = (): void => {

@@ -10,7 +10,7 @@
  */
 import type { Bytes, Reply } from '../../../../engine/index.ts';
 import type { Operation } from '../../../client/history.ts';
-import { blockedKeys } from '../../appCommands.ts';
+import { blockedKeys } from '../../../client/commands/appCommands.ts';
 import {
   type ObservedCommand,
   RetryDeduplicator,

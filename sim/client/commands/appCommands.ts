@@ -1,5 +1,5 @@
 /** Classifies Redis commands for the statistics about an application. */
-import { MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
+import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 /** Commands that client libraries send for handshakes and discovery. They do not count as application requests. */
 const HOUSEKEEPING_COMMANDS: ReadonlySet<string> = new Set([
@@ -83,6 +83,9 @@ export const isScriptLoad = (name: string, argv: readonly string[]): boolean =>
 export const isSubscribingCommand = (name: string): boolean => SUBSCRIBING_COMMANDS.has(name);
 export const isHousekeepingCommand = (name: string): boolean =>
   HOUSEKEEPING_COMMANDS.has(name) || SUBSCRIBING_COMMANDS.has(name) || name.endsWith('unsubscribe');
+
+/** Whether a client library sends the command to open, check or close a connection, or to discover servers. */
+export const isHandshake = (name: string): boolean => HOUSEKEEPING_COMMANDS.has(name) && name !== 'script';
 
 /** Maps EVALSHA to EVAL, because a library may send the same script call in either form. */
 export const unifiedName = (name: string): string => (name.startsWith('evalsha') ? name.replace('sha', '') : name);

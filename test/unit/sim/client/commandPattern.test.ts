@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { patternLike } from '../../../../sim/app/progress.ts';
+import { patternLike } from '../../../../sim/client/commands/commandPattern.ts';
 
 test.each([
   ['order:17', 'SET order:*'],

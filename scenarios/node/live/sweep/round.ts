@@ -1,0 +1,156 @@
+/**
+ * One execution of the code that a sweep tests, without a fault or with one. It records the commands of that code, and
+ * afterwards waits until the fault is over and the clients are back.
+ */
+import { MICROS_PER_MS } from '../../../../engine/core/units.ts';
+import { patternOf } from '../../../../sim/client/commands/commandPattern.ts';
+import { type Passage, matchesPassage } from '../../../../sim/app/traps/passage.ts';
+import type { SentCommand } from '../../../../sim/app/appTraffic.ts';
+import { COMMAND_FAULTS } from '../../../../sim/fault/commandKind.ts';
+import type { InteractiveRun, StrikeReport } from '../../../../sim/index.ts';
+import { isHealthy } from '../../../../sim/live/liveState.ts';
+import type { CommandFault } from '../../../../sim/text/stepKindName.ts';
+import { atCommandStep } from '../faults.ts';
+
+/** One fault at one command, as `atCommand` takes it. */
+export interface AimedFault {
+  readonly pattern: string;
+  readonly fault: CommandFault;
+  readonly machine: string;
+  readonly nth: number;
+  readonly forMs?: number;
+}
+
+/** How a round lets simulated time pass. */
+export interface RoundClock {
+  /** Waits while the clients are at work. */
+  sleep(ms: number): Promise<void>;
+  /** Waits for the servers, which needs no real time. */
+  skip(ms: number): Promise<void>;
+}
+
+/** The commands that are sent within this time after the code has finished still count as its own. */
+const TRAILING_MS = 10;
+const POLL_MS = 10;
+const SERVER_POLL_MS = 100;
+const RECONNECT_MS_MAX = 5000;
+/** How long a lost primary may stay unreplaced before the deployment is found not to fail over. */
+export const FAILOVER_MS_MAX = 180_000;
+const HEALTHY_MS_MAX = 60_000;
+/** The longest time that `finish` takes beyond the length of a delay or a pause. */
+export const recoveryMsMax = ({ fault }: AimedFault): number =>
+  2 * RECONNECT_MS_MAX + (fault === 'primaryLost' ? FAILOVER_MS_MAX + HEALTHY_MS_MAX : 0);
+
+/** Returns the passages that `atCommand` counts for this fault, in order. */
+export const countedFor = (
+  passages: readonly Passage[],
+  { pattern, fault, machine }: Pick<AimedFault, 'pattern' | 'fault'> & { readonly machine?: string },
+): readonly Passage[] => {
+  const parsed = patternOf(pattern);
+  return passages.filter(
+    (passage) =>
+      passage.side === COMMAND_FAULTS[fault].side &&
+      passage.machine === (machine ?? passage.machine) &&
+      matchesPassage(parsed, passage),
+  );
+};
+
+export class Round {
+  readonly aimed: AimedFault | null;
+  /** All passages from the start of the round to the end of its recovery. */
+  readonly passages: Passage[] = [];
+  /** The requests that went to a primary which can be lost. */
+  readonly toPrimaries: Set<Passage> = new Set();
+  private readonly run: InteractiveRun;
+  private readonly stepIndex: number;
+  /** The commands that may still await a reply. */
+  private pending: SentCommand[] = [];
+  /** When the tested code's time ended, and how many passages it had by then. */
+  private end: { readonly atMicros: number; readonly count: number } | null = null;
+
+  /** Begins to record, and arms the fault. */
+  constructor(run: InteractiveRun, aimed: AimedFault | null) {
+    const { applications, plan } = run.world;
+    this.run = run;
+    this.aimed = aimed;
+    this.stepIndex = plan.length;
+    // Arming takes a microsecond. So must the round without a fault, or its commands could come in another order.
+    applications.traps.missingConnections.clear();
+    applications.traps.observers.add(this.observe);
+    if (aimed === null) run.advance(run.nowMicros + 1);
+    else {
+      const { pattern, fault, machine, nth, forMs } = aimed;
+      run.inject(atCommandStep(pattern, fault, { machine, nth, ...(forMs !== undefined && { forMs }) }));
+    }
+  }
+
+  /** The step of the fault, or undefined in the round without one. */
+  get step(): StrikeReport | undefined {
+    return this.aimed === null ? undefined : this.run.world.plan.reports()[this.stepIndex];
+  }
+
+  /** Whether the fault has not begun, because its command has not come. */
+  get isUnhit(): boolean {
+    return this.step?.atMs === null;
+  }
+
+  /** Whether a primary was lost long ago, and no replica has taken its place. */
+  get isUnreplaced(): boolean {
+    if (this.aimed?.fault !== 'primaryLost') return false;
+    const { atMs = null, endedMs } = this.step ?? {};
+    return atMs !== null && endedMs === undefined && this.run.nowMicros / MICROS_PER_MS > atMs + FAILOVER_MS_MAX;
+  }
+
+  /** The passages of the tested code: what was sent or answered in its time, and the later replies to what it sent. */
+  get own(): readonly Passage[] {
+    const { atMicros = Infinity, count = Infinity } = this.end ?? {};
+    return this.passages.filter(
+      ({ side, command }, index) => index < count || (side === 'reply' && (command?.sentAt ?? Infinity) <= atMicros),
+    );
+  }
+
+  /** Call it when the tested code has finished. It resolves when assertions can begin. */
+  async finish({ sleep, skip }: RoundClock): Promise<void> {
+    const { run, aimed } = this;
+    await sleep(TRAILING_MS);
+    this.end = { atMicros: run.nowMicros, count: this.passages.length };
+    if (this.isUnhit) await this.awaitClients(sleep);
+    const isActive = (): boolean => run.world.plan.active()[this.stepIndex] === true && !this.isUnreplaced;
+    if (aimed?.forMs !== undefined)
+      while (isActive()) await skip(Math.max(1, (this.step?.atMs ?? 0) + aimed.forMs - run.nowMicros / MICROS_PER_MS));
+    if (aimed?.fault === 'primaryLost' && !this.isUnhit) {
+      while (isActive()) await skip(SERVER_POLL_MS);
+      for (let ms = 0; ms < HEALTHY_MS_MAX && !isHealthy(run.world); ms += SERVER_POLL_MS) await skip(SERVER_POLL_MS);
+    }
+    await this.awaitClients(sleep);
+    this.stop();
+  }
+
+  stop(): void {
+    this.run.world.applications.traps.observers.delete(this.observe);
+  }
+
+  private readonly observe = (passage: Passage): void => {
+    const { traps } = this.run.world.applications;
+    this.passages.push(passage);
+    if (passage.side !== 'request' || passage.command === null) return;
+    if (!passage.command.isBlocking) this.pending.push(passage.command);
+    if (traps.failsOver && traps.applies('primaryLost', passage)) this.toPrimaries.add(passage);
+  };
+
+  /** Waits until, at two polls in a row, no broken connection lacks a successor and no earlier command a reply. */
+  private async awaitClients(sleep: RoundClock['sleep']): Promise<void> {
+    const { run } = this;
+    const isAlive = (machine: string): boolean => run.world.process(machine)?.state !== 'dead';
+    const { missingConnections } = run.world.applications.traps;
+    for (let [ms, calm] = [0, 0]; ms < RECONNECT_MS_MAX && calm < 2; ms += POLL_MS) {
+      const polledAt = run.nowMicros;
+      await sleep(POLL_MS);
+      this.pending = this.pending.filter(({ isOver, by, turnAt }) => !isOver && isAlive(by) && turnAt < Infinity);
+      const isBusy =
+        this.pending.some(({ sentAt }) => sentAt <= polledAt) ||
+        [...missingConnections].some(([machine, count]) => count > 0 && isAlive(machine));
+      calm = isBusy ? 0 : calm + 1;
+    }
+  }
+}

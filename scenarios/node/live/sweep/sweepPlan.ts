@@ -1,0 +1,155 @@
+/** Lists the faults that a sweep tries, from the commands of its round without a fault. */
+import { ErrorReply, type Reply, Status } from '../../../../engine/index.ts';
+import { MS_PER_DAY } from '../../../../engine/core/units.ts';
+import { said } from '../../../../engine/core/said.ts';
+import type { SentCommand } from '../../../../sim/app/appTraffic.ts';
+import { itemsOf } from '../../../../sim/app/observedCommand.ts';
+import { type Passage, passageLabel, patternFor } from '../../../../sim/app/traps/passage.ts';
+import { COMMAND_FAULTS, COMMAND_FAULT_NAMES } from '../../../../sim/fault/commandKind.ts';
+import { groupBy } from '../../../../sim/groupBy.ts';
+import type { SchemaFields } from '../../../../sim/schema/field.ts';
+import { listOf } from '../../../../sim/schema/stored.ts';
+import type { CommandFault } from '../../../../sim/text/stepKindName.ts';
+import { oneOfNames, predicateField } from '../../../authoring/checkOptions.ts';
+import { type AimedFault, type Round, countedFor } from './round.ts';
+
+/** Options for the `everyFault` method of `Simulation`. */
+export interface EveryFaultOptions {
+  /** The faults to try at each command. Default: all that apply. */
+  readonly kinds?: readonly CommandFault[];
+  /** The lengths with which each delay and each pause is tried. Default: 200 ms, 3 s and 40 s. */
+  readonly lengthsMs?: readonly number[];
+  /** At how many of the commands that are alike the faults are tried, or `Infinity` for all. Default: 3. */
+  readonly repeats?: number;
+}
+
+export const EVERY_FAULT_OPTIONS: SchemaFields = {
+  kinds: listOf(oneOfNames(said`fault at a command`, COMMAND_FAULT_NAMES), Infinity, 1),
+  lengthsMs: listOf(
+    predicateField(
+      'a number of milliseconds from 1 to one day',
+      (value) => typeof value === 'number' && value >= 1 && value <= MS_PER_DAY,
+    ),
+    Infinity,
+    1,
+  ),
+  repeats: predicateField(
+    'a positive integer or Infinity',
+    (value) => value === Infinity || (Number.isSafeInteger(value) && (value as number) > 0),
+  ),
+};
+
+const LENGTHS_MS: readonly number[] = [200, 3000, 40_000];
+const REPEATS = 3;
+
+/** A command or a Pub/Sub message of the round without a fault. */
+export interface SweptCommand {
+  readonly machine: string;
+  readonly label: string;
+  /** Null for a message. */
+  readonly sent: SentCommand | null;
+  /** Absent if the command was sent before the round. */
+  readonly request: Passage | undefined;
+  readonly reply: Passage | undefined;
+  /** Equal for commands that are alike: in machine, name, script, key pattern and kind of reply. */
+  readonly shape: string;
+}
+
+export interface PlannedFault extends AimedFault {
+  readonly command: SweptCommand;
+  /** Whether `atCommand` needs the machine to find the same command. */
+  readonly needsMachine: boolean;
+}
+
+export interface SweepPlan {
+  readonly faults: readonly PlannedFault[];
+  /** The number of commands that were sent or answered. */
+  readonly seen: number;
+  /** The commands that were left out as repeats, by pattern. */
+  readonly repeats: ReadonlyMap<string, number>;
+}
+
+/** Which machines a sweep may pause and kill. */
+export interface SweepTargets {
+  mayPause(machine: string): boolean;
+  mayKill(machine: string): boolean;
+}
+
+const kindOfReply = (reply: Reply | undefined): string => {
+  if (reply instanceof ErrorReply) return reply.code;
+  if (reply instanceof Status) return reply.text;
+  if (typeof reply === 'number' || typeof reply === 'bigint') return `:${Math.sign(Number(reply))}`;
+  return typeof reply === 'object' && reply !== null ? `*${Math.sign(itemsOf(reply).length)}` : typeof reply;
+};
+
+const commandsOf = (passages: readonly Passage[]): readonly SweptCommand[] => {
+  const groups = new Map<object, Passage[]>();
+  for (const passage of passages) {
+    const key = passage.command ?? passage;
+    groups.set(key, [...(groups.get(key) ?? []), passage]);
+  }
+  // MULTI is described by the transaction that it begins, which the next EXEC of its connection has.
+  const execs = new Map<object, Passage>();
+  return [...groups.values()]
+    .toReversed()
+    .map((group): SweptCommand => {
+      const [first] = group as [Passage];
+      const { machine, command: sent } = first;
+      if (sent?.name === 'exec') execs.set(sent.connection, first);
+      const whole = (sent?.name === 'multi' && execs.get(sent.connection)) || first;
+      const [request, reply] = (['request', 'reply'] as const).map((side) => group.find((one) => one.side === side));
+      const patterns = whole.subjects.map((subject) => patternFor(subject));
+      const shape = JSON.stringify([machine, sent?.name, sent?.hash, patterns, kindOfReply(reply?.reply)]);
+      const label = passageLabel({ ...whole, command: sent });
+      return { machine, label, sent, request, reply, shape };
+    })
+    .toReversed();
+};
+
+/** Of commands that are alike, the first ones and the last are tried. */
+const chosenOf = (alike: readonly SweptCommand[], repeats: number): readonly SweptCommand[] =>
+  alike.filter((_, index) => index < Math.max(1, repeats - 1) || (repeats > 1 && index === alike.length - 1));
+
+const applies = (fault: CommandFault, command: SweptCommand, round: Round, targets: SweepTargets): boolean => {
+  const { machine, sent, request, reply } = command;
+  // The reply to MULTI matters only if it is lost, together with those of the whole transaction.
+  const isResult = reply !== undefined && sent?.name !== 'multi';
+  switch (fault) {
+    case 'requestLost':
+    case 'delayed':
+      return request !== undefined;
+    case 'replyLost':
+      return reply !== undefined;
+    case 'paused':
+      return isResult && targets.mayPause(machine);
+    case 'killed':
+      return isResult && targets.mayKill(machine);
+    case 'primaryLost':
+      return isResult && request !== undefined && round.toPrimaries.has(request) && sent?.operation !== null;
+  }
+};
+
+export const planSweep = (round: Round, options: EveryFaultOptions, targets: SweepTargets): SweepPlan => {
+  const { kinds = COMMAND_FAULT_NAMES, lengthsMs = LENGTHS_MS, repeats = REPEATS } = options;
+  const lengths = [...new Set(lengthsMs.map(Math.round))].sort((left, right) => left - right);
+  const commands = commandsOf(round.own);
+  const chosen = new Set(groupBy(commands, ({ shape }) => shape).flatMap((alike) => chosenOf(alike, repeats)));
+  const leftOut = new Map<string, number>();
+  const faults = commands.flatMap((command) => {
+    const { machine, request, reply } = command;
+    const pattern = patternFor(((request ?? reply) as Passage).subjects[0]);
+    if (!chosen.has(command)) leftOut.set(pattern, (leftOut.get(pattern) ?? 0) + 1);
+    const tried = COMMAND_FAULT_NAMES.filter(
+      (fault) => chosen.has(command) && kinds.includes(fault) && applies(fault, command, round, targets),
+    );
+    return tried.flatMap((fault): readonly PlannedFault[] => {
+      const counted = countedFor(round.passages, { pattern, fault });
+      const upToIt = counted.slice(0, counted.indexOf(command[COMMAND_FAULTS[fault].side] as Passage) + 1);
+      const nth = upToIt.filter((passage) => passage.machine === machine).length;
+      const needsMachine = counted.some((passage) => passage.machine !== machine);
+      const planned = { pattern, fault, machine, nth, command, needsMachine };
+      return COMMAND_FAULTS[fault].lasts ? lengths.map((forMs) => ({ ...planned, forMs })) : [planned];
+    });
+  });
+  return { faults, seen: commands.length, repeats: leftOut };
+};

@@ -1,0 +1,123 @@
+/** Describes a sweep and its rounds for people. Keys are quoted, but of values only numbers, nil and status replies. */
+import { ErrorReply, NULL_ARRAY, type Reply, Status } from '../../../../engine/index.ts';
+import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
+import type { SentCommand } from '../../../../sim/app/appTraffic.ts';
+import type { Passage } from '../../../../sim/app/traps/passage.ts';
+import { type Round, countedFor } from './round.ts';
+import type { PlannedFault, SweepPlan } from './sweepPlan.ts';
+
+const PATTERNS_SHOWN = 3;
+
+export const counted = (count: number, noun: string): string =>
+  `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
+
+export const lengthText = (ms: number): string => (ms < MS_PER_SECOND ? `${ms} ms` : `${ms / MS_PER_SECOND} s`);
+
+export const listText = (items: readonly string[], word: 'and' | 'or'): string =>
+  items.length < 2 ? items.join() : `${items.slice(0, -1).join(', ')} ${word} ${items.at(-1)}`;
+
+/** Names a fault's command, as in `INCR stock` or `a message on news`. */
+export const commandText = ({ command: { sent, label } }: PlannedFault): string =>
+  sent === null ? `a message on ${label}` : label;
+
+/** Says what the fault does. `length` describes its length, if it has one. */
+export const faultSentence = (planned: PlannedFault, length: string = lengthText(planned.forMs ?? 0)): string => {
+  const { machine, command } = planned;
+  const [isMessage, isMulti] = [command.sent === null, command.sent?.name === 'multi'];
+  switch (planned.fault) {
+    case 'requestLost':
+      return 'The connection was reset before Redis executed the command.';
+    case 'replyLost':
+      if (isMulti) return 'The connection was reset before any reply of the transaction arrived.';
+      return isMessage
+        ? 'The connection was reset before the message arrived.'
+        : 'Redis executed the command, and the connection was reset before its reply.';
+    case 'delayed':
+      return `The network held the command for ${length}, while other connections kept working.`;
+    case 'paused':
+      return `The process on '${machine}' froze for ${length} as the ${isMessage ? 'message' : 'reply'} arrived.`;
+    case 'killed':
+      return isMessage
+        ? `The process on '${machine}' was killed before it read the message.`
+        : `Redis executed the command, and the process on '${machine}' was killed before it read the reply.`;
+    case 'primaryLost':
+      return 'The primary replied and crashed before it replicated the write, and a replica took its place.';
+  }
+};
+
+const replyText = (reply: Reply | undefined): string | null => {
+  if (reply === null || reply === NULL_ARRAY) return 'nil';
+  if (reply instanceof Status) return reply.text;
+  if (reply instanceof ErrorReply) return reply.code;
+  return typeof reply === 'number' || typeof reply === 'bigint' ? String(reply) : null;
+};
+
+const isSameCommand = (one: SentCommand, other: SentCommand): boolean =>
+  one.by === other.by && (one.text || one.argv.join()) === (other.text || other.argv.join());
+
+/** Returns the commands that were sent with the same arguments, leaving out those that got NOSCRIPT or a redirection. */
+const attemptsOf = (passages: readonly Passage[], command: SentCommand): readonly SentCommand[] => {
+  const same = passages.filter((one) => one.command !== null && isSameCommand(one.command, command));
+  const isDetour = ({ reply }: Passage): boolean =>
+    reply instanceof ErrorReply && /^(?:NOSCRIPT|MOVED|ASK)$/.test(reply.code);
+  const detours = new Set(same.filter(isDetour).map((one) => one.command));
+  return [...new Set(same.flatMap((one) => (one.command === null || detours.has(one.command) ? [] : one.command)))];
+};
+
+const RUN_COUNTS: readonly string[] = ['', 'it ran once', 'it ran twice'];
+
+const retrySentence = (round: Round, clean: Round, hit: SentCommand): string => {
+  const [attempts, usual] = [attemptsOf(round.passages, hit), attemptsOf(clean.own, hit).length];
+  if (usual > 1 || attempts[0] !== hit)
+    return attempts.length > usual && usual > 0
+      ? `The client sent this command ${attempts.length} times, and ${usual === 1 ? 'once' : `${usual} times`} without the fault.`
+      : '';
+  if (attempts.length === 1) return round.aimed?.fault === 'delayed' ? '' : 'The client did not send it again.';
+  const replies = attempts.map((one) =>
+    round.passages.find(({ command, side }) => command === one && side === 'reply'),
+  );
+  const runs = attempts.filter(
+    ({ operation }, index) => operation !== null || (replies[index] && !(replies[index].reply instanceof ErrorReply)),
+  ).length;
+  const texts = replies.map((one) => replyText(one?.reply));
+  const ran = runs === 0 ? '' : `; ${RUN_COUNTS[runs] ?? `it ran ${runs} times`}`;
+  const differ = texts.length === 2 && !texts.includes(null) && texts[0] !== texts[1];
+  return `The client sent it again${ran}${differ ? `, with the replies ${texts[0]} and then ${texts[1]}` : ''}.`;
+};
+
+/** Says what the client did after the fault of `round`, as far as its commands show. `clean` had no fault. */
+export const reactionSentence = (round: Round, clean: Round): string => {
+  const { aimed, passages } = round;
+  const passage = aimed === null || round.isUnhit ? undefined : countedFor(passages, aimed)[aimed.nth - 1];
+  if (aimed === null || !passage?.command) return '';
+  const { connection, name } = passage.command;
+  const later = passages.filter(({ command }) => (command?.sentAt ?? 0) >= (passage.command?.sentAt ?? 0));
+  if (aimed.fault === 'primaryLost')
+    return later.some(
+      ({ command, side }) =>
+        side === 'reply' &&
+        command?.name === 'wait' &&
+        command.by === aimed.machine &&
+        command.connection !== connection,
+    )
+      ? 'A later WAIT was answered on another connection, where it does not cover this write.'
+      : '';
+  const exec = later.find(({ command }) => command?.name === 'exec' && command.connection === connection);
+  const hit = name === 'multi' ? exec?.command : passage.command;
+  return aimed.fault === 'paused' || aimed.fault === 'killed' || !hit ? '' : retrySentence(round, clean, hit);
+};
+
+/** Says which commands a sweep has left out as repeats, or returns ''. `option` says how to try them all. */
+export const repeatsSentence = (plans: readonly SweepPlan[], option: string): string => {
+  const repeats = new Map<string, number>();
+  for (const [pattern, count] of plans.flatMap((plan) => [...plan.repeats]))
+    repeats.set(pattern, (repeats.get(pattern) ?? 0) + count);
+  const total = [...repeats.values()].reduce((sum, count) => sum + count, 0);
+  const patterns = [...repeats.keys()];
+  const shown = [...patterns.slice(0, PATTERNS_SHOWN), ...(patterns.length > PATTERNS_SHOWN ? ['others'] : [])];
+  return total === 0 ? '' : `Left out: ${counted(total, 'repeat')} of ${listText(shown, 'and')}; ${option} tries all.`;
+};
+
+/** Counts faults and their commands, as in `12 faults at 2 commands`. */
+export const sweptText = (faults: readonly PlannedFault[]): string =>
+  `${counted(faults.length, 'fault')} at ${counted(new Set(faults.map(({ command }) => command)).size, 'command')}`;
