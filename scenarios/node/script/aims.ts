@@ -12,15 +12,16 @@ import type { PlanContext } from '../../../sim/fault/generate/planContext.ts';
 import type { RandomStream } from '../../../sim/random/streams.ts';
 import type { CommandFault } from '../../../sim/text/stepKindName.ts';
 
-/** What an aimed fault of each kind does. A lost reply leaves more to go wrong than a lost request. */
-const AIMED_FAULTS: Readonly<Record<string, readonly CommandFault[]>> = {
-  reset: ['replyLost', 'replyLost', 'replyLost', 'requestLost'],
-  clog: ['delayed'],
-  pause: ['paused'],
-  kill: ['killed'],
+/**
+ * What a fault of each kind becomes, with equal chances; null leaves it unaimed. A lost reply leaves more to go wrong than
+ * a lost request. Only unaimed faults can hit servers and the links between them.
+ */
+const AIMED_FAULTS: Readonly<Record<string, readonly (CommandFault | null)[]>> = {
+  reset: ['replyLost', 'replyLost', 'replyLost', 'replyLost', 'requestLost', null],
+  clog: ['delayed', 'delayed', 'delayed', null],
+  pause: ['paused', 'paused', null],
+  kill: ['killed', 'killed', null],
 };
-/** Of this many faults of those kinds, one is never aimed. */
-const UNAIMED_EVERY = 3;
 const KINDS_MAX = 1000;
 
 export interface Aim {
@@ -37,9 +38,8 @@ export interface CommandKind {
 
 /** Decides whether a random fault of this kind is aimed, and how. */
 export const drawAim = (random: RandomStream, kind: string): Aim | null => {
-  const faults = AIMED_FAULTS[kind];
-  if (faults === undefined || random.below(UNAIMED_EVERY) === 0) return null;
-  return { fault: random.pick(faults), salt: random.below(2 ** 31) };
+  const fault = random.pick(AIMED_FAULTS[kind] ?? [null]);
+  return fault === null ? null : { fault, salt: random.below(2 ** 31) };
 };
 
 /** The kinds of command that the machines have sent or had answered. */

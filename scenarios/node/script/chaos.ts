@@ -40,8 +40,12 @@ const COUNT_MAX = 200;
 const FIRST_MS = 100;
 const MEAN_GAP_MS = 3000;
 const DOWN_MS_MIN = 500;
-/** The longest time before its own for which an aimed fault waits for a command. */
-const AIM_MS_MAX = 10_000;
+/**
+ * An aimed fault waits for its command during this share of the time before its own, but at most this long. It must
+ * outlast the outages of other faults, in which no command comes. The first part shows which commands there are.
+ */
+const AIM_SHARE = 2 / 3;
+const AIM_MS_MAX = 20_000;
 
 export class Chaos {
   /** The indexes of the plan steps of each random fault so far, keyed by the fault's sequence number. */
@@ -106,7 +110,8 @@ export class Chaos {
 
   private scheduleFault(number: number, rows: readonly ChaosRow[], planContext: PlanContext): number {
     const { streams } = this.loop.run.world.kernel;
-    const random = streams.named(`chaos/${number}`);
+    // The first values of streams whose names differ only in their last character are correlated.
+    const random = streams.named(`chaos/${number}/fault`);
     const entries = random.pick(rows).draw(random, planContext);
     // Add a random offset. Faults at round times would always occur at the same point in a task's periodic timers.
     const shiftMicros = random.below(FIRST_MS * MICROS_PER_MS);
@@ -116,7 +121,7 @@ export class Chaos {
       const schedule = (ms: number, call: () => void): void =>
         void this.loop.schedule(ms * MICROS_PER_MS + shiftMicros, call, PHASE.timers);
       const aim = drawAim(streams.named(`chaos/${number}/aim`), entry.do);
-      const withinMs = Math.min(Math.floor(atMs / 2), AIM_MS_MAX);
+      const withinMs = Math.min(Math.floor(atMs * AIM_SHARE), AIM_MS_MAX);
       if (aim !== null) schedule(atMs - withinMs - 1, () => this.arm(number, aim, planContext, { withinMs, forMs }));
       schedule(atMs, () => this.inject(number, entry, forMs, aim !== null));
       return atMs + FIRST_MS + forMs;
