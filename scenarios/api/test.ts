@@ -148,8 +148,8 @@ const runSeeds = async (
 ): Promise<void> => {
   await awaitRealConnections();
   const [sometimes, sweeps] = [new Map<string, boolean>(), new Sweeps(setup, onlyFault)];
-  const passed = (result: ScriptResult): void => {
-    setup.runner.pass(result.report.seed);
+  const passed = (result: ScriptResult, fault?: number): void => {
+    setup.runner.pass({ seed: result.report.seed, ...(fault !== undefined && { fault }) });
     for (const [name, wasTrue] of result.sometimes) sometimes.set(name, wasTrue || sometimes.get(name) === true);
   };
   let passedSeed: number | null = null;

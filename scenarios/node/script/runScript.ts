@@ -9,6 +9,7 @@ import {
   type RunReport,
   runScenario,
 } from '../../../sim/index.ts';
+import { SETTLED_MICROS } from '../../../sim/live/liveState.ts';
 import { secretsOf } from '../app/js/appSecrets.ts';
 import { quotedAccount } from '../io/accountText.ts';
 import { warmUpLimitMs } from '../live/warmRun.ts';
@@ -162,8 +163,10 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   loop.watchers.push(rejectFakeTimers, () => checkTracked(run));
   loop.schedule(0, () => tasks.start(BODY_MACHINE, () => setup.body(sim), ended));
   await watchRealWork(() => loop.complete());
-  const [endedMicros, recording] = [run.nowMicros, run.recording()];
-  const unfired = loop.failure === null ? unfiredError(run) : null;
+  const [endedMicros, unfired] = [run.nowMicros, loop.failure === null ? unfiredError(run) : null];
+  // A run that ends right after a fault gets the long recovery phase, which costs more than the wait.
+  if (sweep.round !== null) run.advance(run.world.plan.changedAt + SETTLED_MICROS);
+  const recording = run.recording();
   const report = run.finish();
   return {
     failure:

@@ -141,6 +141,8 @@ export class CommandGate {
       trap.caught({ ...caught, replicas, release: () => held.forEach((release) => release()) });
     };
     command.onExecuted = hold;
+    // A real server's writes are noticed late, and those of its scripts not at all.
+    if (server?.hasRunBinary === true && !command.isBlocking) hold();
     caught.release();
     if (command.isOver) call();
     else this.waiters.add({ isDue: () => command.isOver, call });

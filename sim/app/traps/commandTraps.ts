@@ -4,7 +4,7 @@
  *
  * Invariant: an observer sees exactly the passages that a trap counts, so counting a recorded list gives a trap's `nth`.
  */
-import type { Bytes, Reply } from '../../../engine/index.ts';
+import { type Bytes, type Reply, factOf } from '../../../engine/index.ts';
 import { isHandshake } from '../../client/commands/appCommands.ts';
 import { type CommandPattern, KeyFinder, patternName, patternOf } from '../../client/commands/commandPattern.ts';
 import { COMMAND_FAULTS, commandFaultOf } from '../../fault/commandKind.ts';
@@ -102,6 +102,15 @@ export class CommandTraps implements UserCommands {
   /** Whether a fault can begin at this passage. Only a primary with a replica can be lost. */
   applies(fault: CommandFault, { command }: Passage): boolean {
     return fault !== 'primaryLost' || this.world.replicasOf(command?.connection.server ?? '').length > 0;
+  }
+
+  /** Whether the command has written. On a real server, scripts and the commands of modules may do so unnoticed. */
+  mayHaveWritten({ command, subjects }: Passage): boolean {
+    const isHidden = ({ name }: Subject): boolean =>
+      /^(?:eval|fcall)$/.test(name) || factOf(name).categories.length === 0;
+    if (command === null) return false;
+    const server = this.world.process(command.connection.server ?? '');
+    return command.operation !== null || (server?.hasRunBinary === true && subjects.some(isHidden));
   }
 
   /** Notes that a connection to a data node has opened or broken. */

@@ -60,7 +60,7 @@ export class Round {
   /** All passages from the start of the round to the end of its recovery. */
   readonly passages: Passage[] = [];
   /** The requests that went to a primary which can be lost. */
-  readonly toPrimaries: Set<Passage> = new Set();
+  private readonly toPrimaries: Set<Passage> = new Set();
   private readonly run: InteractiveRun;
   private readonly stepIndex: number;
   /** The commands that may still await a reply. */
@@ -107,6 +107,11 @@ export class Round {
     return this.passages.filter(
       ({ side, command }, index) => index < count || (side === 'reply' && (command?.sentAt ?? Infinity) <= atMicros),
     );
+  }
+
+  /** Whether the request has written on a primary that a replica can replace. */
+  isLosable(request: Passage): boolean {
+    return this.toPrimaries.has(request) && this.run.world.applications.traps.mayHaveWritten(request);
   }
 
   /** Call it when the tested code has finished. It resolves when assertions can begin. */

@@ -125,7 +125,7 @@ const applies = (fault: CommandFault, command: SweptCommand, round: Round, targe
     case 'killed':
       return isResult && targets.mayKill(machine);
     case 'primaryLost':
-      return isResult && request !== undefined && round.toPrimaries.has(request) && sent?.operation !== null;
+      return isResult && request !== undefined && round.isLosable(request);
   }
 };
 

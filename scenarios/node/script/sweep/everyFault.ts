@@ -37,7 +37,7 @@ export interface SweptCall {
 const FLOOD_COMMANDS = 2000;
 const FLOOD_FACTOR = 10;
 
-export const missedError = (): Error =>
+const missedError = (): Error =>
   new ScenarioError(
     "sim.everyFault: a rerun did not send the command that the first run sent. Look for state that outlives the body, such as a module's cache, and import 'faultline/test' before libraries that keep Math.random or Date",
   );
@@ -60,6 +60,10 @@ export class EveryFault {
     this.loop = loop;
     this.tasks = tasks;
     this.target = target;
+  }
+
+  get taskErrors(): ReadonlySet<unknown> {
+    return this.tasks.errors;
   }
 
   get hasBegun(): boolean {

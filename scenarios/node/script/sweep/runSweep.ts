@@ -4,47 +4,32 @@ import { FAILOVER_MS_MAX } from '../../live/sweep/round.ts';
 import type { PlannedFault, SweepPlan } from '../../live/sweep/sweepPlan.ts';
 import { counted, lengthText, repeatsSentence, sweptText } from '../../live/sweep/sweepText.ts';
 import { signatureOf } from '../diagnose.ts';
-import { type ScriptResult, type ScriptSetup, runScript } from '../runScript.ts';
-import type { SweepTarget } from './everyFault.ts';
-
-/** The failures with the same error, the same fault, and commands that are alike. */
-export interface FailureKind {
-  /** The first of them, with its number for `FAULTLINE_FAULT`. */
-  readonly number: number;
-  readonly target: SweepTarget;
-  /** Its run, or null beyond the kinds that a report describes in full. */
-  readonly result: ScriptResult | null;
-  readonly faults: PlannedFault[];
-}
-
-/** The number of kinds of failure whose runs are kept. */
-const RESULTS_MAX = 20;
-const PROGRESS_MS = 5000;
-
-/** Test runners give their workers pipes, and tell them through these variables that the user has a terminal. */
-const hasTerminal = ({ env, stderr }: NodeJS.Process): boolean =>
-  stderr.isTTY || Boolean(env['FORCE_TTY']) || (env['FORCE_COLOR'] === '1' && env['CI'] === undefined);
-
-const print = (line: string): void => void process.stderr.write(`sim.everyFault: ${line}\n`);
+import type { FailureSetup } from '../failure.ts';
+import { type ScriptResult, runScript } from '../runScript.ts';
+import { type FailureKind, failureKindOf } from './failureKind.ts';
+import { printLine, progressPrinter } from './sweepOutput.ts';
 
 /** The sweeps of one `simulate` call, over all its seeds. */
 export class Sweeps {
   /** The faults that were tried with the latest seed. */
   tried: readonly PlannedFault[] = [];
-  private readonly setup: ScriptSetup;
+  private readonly setup: FailureSetup;
   /** The number of the one fault to try, if `FAULTLINE_FAULT` is set. */
   private readonly only: number | undefined;
   private readonly totals = { seeds: 0, faults: 0, rejected: 0, unreplaced: 0 };
   private plans: readonly SweepPlan[] = [];
-  private shownAt = performance.now();
+  private readonly showProgress = progressPrinter(() => performance.now());
 
-  constructor(setup: ScriptSetup, only: number | undefined) {
+  constructor(setup: FailureSetup, only: number | undefined) {
     this.setup = setup;
     this.only = only;
   }
 
   /** Tries the faults that `clean` has planned, calls `passed` for each run that passes, and returns the failures. */
-  async run(clean: ScriptResult, passed: (result: ScriptResult) => void): Promise<readonly FailureKind[]> {
+  async run(
+    clean: ScriptResult,
+    passed: (result: ScriptResult, fault: number) => void,
+  ): Promise<readonly FailureKind[]> {
     const { only, totals } = this;
     const { seed } = clean.report;
     const targets = clean.sweep.calls.flatMap((call) => call.plan.faults.map((fault) => ({ call, fault })));
@@ -56,22 +41,19 @@ export class Sweeps {
     const [kinds, tried] = [new Map<string, FailureKind>(), [] as PlannedFault[]];
     for (const [index, target] of targets.entries()) {
       if (only !== undefined && only !== index + 1) continue;
-      this.showProgress(`seed ${seed}, ${index} of ${counted(targets.length, 'fault')} tried`, kinds.size);
+      const failures = kinds.size === 0 ? '' : `, ${counted(kinds.size, 'kind')} of failure so far`;
+      this.showProgress(`seed ${seed}, ${index} of ${counted(targets.length, 'fault')} tried${failures}`);
       const result = await runScript(this.setup, seed, { faults: null, target, isShown: only !== undefined });
       const { fault, call } = target;
       if (result.sweep.isUnreplaced) totals.unreplaced++;
       else tried.push(fault);
       if (result.sweep.outcome?.status === 'rejected') totals.rejected++;
-      if (result.failure === null) passed(result);
+      if (result.failure === null) passed(result, index + 1);
       if (result.failure === null || result.sweep.isUnreplaced) continue;
       const key = JSON.stringify([call.index, fault.command.shape, fault.fault, signatureOf(result)]);
-      const kind = kinds.get(key) ?? {
-        number: index + 1,
-        target,
-        result: kinds.size < RESULTS_MAX ? result : null,
-        faults: [],
-      };
-      kinds.set(key, kind).get(key)?.faults.push(fault);
+      const kind = kinds.get(key) ?? failureKindOf(this.setup, result, { ...target, number: index + 1 }, kinds.size);
+      kinds.set(key, kind);
+      kind.faults.push(fault);
     }
     if (tried.length === 0) throw new ScenarioError(`sim.everyFault: no fault was tried. ${this.unreplacedSentence()}`);
     [this.tried, this.plans] = [tried, clean.sweep.calls.map(({ plan }) => plan)];
@@ -92,7 +74,7 @@ export class Sweeps {
     if (seeds === 0) return;
     const last = sweptText(this.tried);
     const passed = seeds === 1 ? last : `${counted(faults, 'fault')} in ${seeds} seeds, ${last} in the last`;
-    print(
+    printLine(
       [
         `passed ${passed}${rejected === 0 ? '' : `; the function rejected with ${rejected} of them`}.`,
         ...this.leftOutLines(),
@@ -105,11 +87,5 @@ export class Sweeps {
     return unreplaced === 0
       ? ''
       : `Left out: primaryLost at ${counted(unreplaced, 'command')}, since the deployment did not fail over within ${lengthText(FAILOVER_MS_MAX)}.`;
-  }
-
-  private showProgress(text: string, failures: number): void {
-    if (performance.now() - this.shownAt < PROGRESS_MS || !hasTerminal(process)) return;
-    this.shownAt = performance.now();
-    print(`${text}${failures === 0 ? '' : `, ${counted(failures, 'kind')} of failure so far`}`);
   }
 }

@@ -1,33 +1,15 @@
 /** Builds the error of a test that passes without a fault, but fails with some faults of `sim.everyFault`. */
-import { withoutAnsi } from '../../../../sim/text/withoutAnsi.ts';
 import type { PlannedFault } from '../../live/sweep/sweepPlan.ts';
-import {
-  commandText,
-  counted,
-  faultSentence,
-  lengthText,
-  listText,
-  reactionSentence,
-  sweptText,
-} from '../../live/sweep/sweepText.ts';
+import { commandText, counted, faultSentence, lengthText, listText, sweptText } from '../../live/sweep/sweepText.ts';
 import { outlivingLines } from '../diagnose.ts';
-import { messageOf, withText } from '../errorText.ts';
-import { type FailureSetup, saveRecording } from '../failure.ts';
-import type { ScriptResult } from '../runScript.ts';
+import { withText } from '../errorText.ts';
+import type { FailureSetup } from '../failure.ts';
 import { BODY_MACHINE } from '../tasks.ts';
-import { sourceLineOf } from './commandOrigins.ts';
-import type { FailureKind, Sweeps } from './runSweep.ts';
+import { runVariables } from '../testRunner/runName.ts';
+import type { FailureKind } from './failureKind.ts';
+import type { Sweeps } from './runSweep.ts';
 
-const MESSAGE_LENGTH_MAX = 300;
 const LABEL_WIDTH = 11;
-
-/** Returns the start of an error's message on one line. Runners put the compared values on its next lines. */
-const summaryOf = (error: unknown, { redact }: ScriptResult): string => {
-  const text = redact(withoutAnsi(messageOf(error)))
-    .replace(/\s+/g, ' ')
-    .trim();
-  return text.length > MESSAGE_LENGTH_MAX ? `${text.slice(0, MESSAGE_LENGTH_MAX)}…` : text;
-};
 
 const callText = ({ pattern, fault, machine, needsMachine, nth, forMs }: PlannedFault): string => {
   const options = [
@@ -38,55 +20,29 @@ const callText = ({ pattern, fault, machine, needsMachine, nth, forMs }: Planned
   return `await sim.atCommand('${pattern}', '${fault}'${options.length === 0 ? '' : `, { ${options.join(', ')} }`});`;
 };
 
-const headingOf = ({ target: { fault, call }, faults }: FailureKind): string => {
-  const { machine, sent } = fault.command;
-  const all = call.round.passages.flatMap(({ side, command }) =>
-    side === 'request' && command !== null ? command : [],
-  );
-  const line = sent === null ? undefined : call.origins.lineOf(sent, all);
+const headingOf = ({ faults, line }: FailureKind): string => {
+  const [first] = faults as [PlannedFault];
   const others = new Set(faults.map(({ command }) => command)).size - 1;
   return [
-    `${fault.fault} at ${commandText(fault)}`,
-    machine === BODY_MACHINE ? '' : ` of '${machine}'`,
-    line === undefined ? '' : ` (${line})`,
+    `${first.fault} at ${commandText(first)}`,
+    first.machine === BODY_MACHINE ? '' : ` of '${first.machine}'`,
+    line === undefined ? '' : `, ${line}`,
     others === 0 ? '' : `, and at ${others} more like it`,
   ].join('');
 };
 
-const outcomeSentence = (result: ScriptResult): string => {
-  const { outcome } = result.sweep;
-  if (outcome === null || outcome.status === 'fulfilled') return outcome === null ? '' : 'The function resolved.';
-  return outcome.reason === result.failure?.error ? '' : `The function rejected: ${summaryOf(outcome.reason, result)}`;
-};
+const row = (label: string, text: string): string => `${`${label}:`.padEnd(LABEL_WIDTH)} ${text}`;
 
-const kindLines = (setup: FailureSetup, kind: FailureKind, seed: number): readonly string[] => {
-  const { number, target, result, faults } = kind;
-  const row = (label: string, text: string): string => `${`${label}:`.padEnd(LABEL_WIDTH)} ${text}`;
-  const lengths = faults.flatMap(({ command, forMs }) =>
-    command === target.fault.command && forMs ? lengthText(forMs) : [],
-  );
-  const repeat = [
-    row('Repeat', `run the test with FAULTLINE_SEED=${seed} FAULTLINE_FAULT=${number}`),
-    row('As a test', callText(target.fault)),
-  ];
-  if (result === null) return repeat;
-  const { round } = result.sweep;
-  const { error } = result.failure ?? {};
-  const [line, saved] = [sourceLineOf(error), saveRecording(setup, result)];
-  const story =
-    round === null || round.isUnhit
-      ? ['The fault never began.']
-      : [
-          faultSentence(target.fault, listText(lengths, 'or')),
-          reactionSentence(round, target.call.round),
-          outcomeSentence(result),
-        ];
+const kindLines = ({ faults, number, sequel, failure, recording }: FailureKind, seed: number): readonly string[] => {
+  const [first] = faults as [PlannedFault];
+  const lengths = faults.flatMap(({ command, forMs }) => (command === first.command && forMs ? lengthText(forMs) : []));
   return [
-    ...story.filter((sentence) => sentence !== ''),
-    row('Failure', `${summaryOf(error, result)}${line === undefined ? '' : ` (${line})`}`),
-    ...repeat,
-    ...(saved === null ? [] : [row('Recording', 'command' in saved ? saved.command : `not saved: ${saved.problem}`)]),
-  ];
+    ...(sequel === null ? ['The fault never began.'] : [faultSentence(first, listText(lengths, 'or')), ...sequel]),
+    row('Failure', failure),
+    row('Repeat', `run the test with ${runVariables({ seed, fault: number })}`),
+    row('As a test', callText(first)),
+    recording === null ? '' : row('Recording', recording),
+  ].filter((line) => line !== '');
 };
 
 /** Returns the error of the first failure, extended with a description of every kind of failure. */
@@ -99,7 +55,7 @@ export const explainSweep = async (
   const failed = kinds.reduce((sum, { faults }) => sum + faults.length, 0);
   const sections = kinds.map((kind, index) => {
     const mark = `${index + 1}. `;
-    return [mark + headingOf(kind), ...kindLines(setup, kind, seed).map((line) => ' '.repeat(mark.length) + line)];
+    return [mark + headingOf(kind), ...kindLines(kind, seed).map((line) => ' '.repeat(mark.length) + line)];
   });
   const ways = kinds.length === failed ? '' : `, in ${counted(kinds.length, 'way')}`;
   const paragraphs = [
@@ -111,5 +67,5 @@ export const explainSweep = async (
     sweeps.leftOutLines(),
   ];
   const text = paragraphs.flatMap((lines) => (lines.length === 0 ? [] : [lines.join('\n')])).join('\n\n');
-  return withText(kinds[0]?.result?.failure?.error, text);
+  return withText(kinds[0]?.error, text);
 };

@@ -5,6 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { callSites } from '../callSites.ts';
 import { globalExpectState } from './expectations.ts';
+import { type RunName, runText } from './runName.ts';
 import type { OuterMock } from './savedMocks.ts';
 
 const GUARDED = ['calls', 'results', 'callCount'];
@@ -48,28 +49,25 @@ const guard = (state: object, problem: string): void => {
 };
 
 export class DifferingCalls {
-  #first: { readonly seed: number; readonly mocks: ReadonlyMap<object, OuterMock> } | null = null;
-  /** For each mock, the first seed that called it differently from the first run. */
-  readonly #seeds = new Map<object, number>();
+  #first: { readonly run: RunName; readonly mocks: ReadonlyMap<object, OuterMock> } | null = null;
+  /** For each mock, the first run that called it differently from the very first. */
+  readonly #runs = new Map<object, RunName>();
   readonly #states = new Map<object, object>();
 
   /** Notes the calls of a run that has passed. */
-  add(seed: number, mocks: ReadonlyMap<object, OuterMock>): void {
-    const first = (this.#first ??= { seed, mocks });
+  add(run: RunName, mocks: ReadonlyMap<object, OuterMock>): void {
+    const first = (this.#first ??= { run, mocks });
     for (const [mock, { state }] of mocks) this.#states.set(mock, state);
     for (const mock of this.#states.keys())
-      if (
-        !this.#seeds.has(mock) &&
-        !isDeepStrictEqual(first.mocks.get(mock)?.added ?? [], mocks.get(mock)?.added ?? [])
-      )
-        this.#seeds.set(mock, seed);
+      if (!this.#runs.has(mock) && !isDeepStrictEqual(first.mocks.get(mock)?.added ?? [], mocks.get(mock)?.added ?? []))
+        this.#runs.set(mock, run);
   }
 
   guard(): void {
-    for (const [mock, seed] of this.#seeds)
+    for (const [mock, run] of this.#runs)
       guard(
         this.#states.get(mock) as object,
-        `the calls of this mock differ between seed ${this.#first?.seed} and seed ${seed}, and only the last seed's are left after simulate(); check them inside the body`,
+        `the calls of this mock differ between ${runText(this.#first?.run ?? run)} and ${runText(run)}, and only the last run's are left after simulate(); check them inside the body`,
       );
   }
 }

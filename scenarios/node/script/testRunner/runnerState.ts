@@ -10,6 +10,7 @@ import { DifferingCalls, liftGuards } from './differingCalls.ts';
 import { type ExpectState, type Expectations, watchExpectations } from './expectations.ts';
 import { jestOf, saveJestMocks } from './jestMocks.ts';
 import { saveNodeMocks, watchNodeMocks } from './nodeMocks.ts';
+import { type RunName, runText, runVariables } from './runName.ts';
 import type { SavedMocks } from './savedMocks.ts';
 import { saveVitestMocks, watchVitestMocks } from './vitestMocks.ts';
 
@@ -24,9 +25,9 @@ export const watchMocks = (): void => {
   else if (jestOf() === undefined) watchNodeMocks();
 };
 
-/** The seed whose run made this many assertions. */
+/** The run that made this many assertions. */
 interface Count {
-  readonly seed: number;
+  readonly run: RunName;
   readonly count: number;
 }
 
@@ -60,16 +61,16 @@ export class RunnerState {
    * Notes the calls and assertions of the last run, which has passed. The runner checks `expect.assertions` only
    * once, after all seeds, so this throws if two seeds cannot both meet it.
    */
-  pass(seed: number): void {
+  pass(run: RunName): void {
     liftGuards();
-    this.#calls.add(seed, this.#mocks.outer());
+    this.#calls.add(run, this.#mocks.outer());
     for (const [state, count] of this.#last?.assertions ?? []) {
-      const [fewest = { seed, count }, expected] = [this.#fewest.get(state), state.expectedAssertionsNumber];
-      this.#fewest.set(state, count < fewest.count ? { seed, count } : fewest);
+      const [fewest = { run, count }, expected] = [this.#fewest.get(state), state.expectedAssertionsNumber];
+      this.#fewest.set(state, count < fewest.count ? { run, count } : fewest);
       if (count === fewest.count || typeof expected !== 'number') continue;
-      const wrong = state.assertionCalls === expected ? fewest.seed : seed;
+      const wrong = state.assertionCalls === expected ? fewest.run : run;
       throw new Error(
-        `expect.assertions(${expected}) cannot hold for every seed: the body made ${fewest.count} with seed ${fewest.seed}, and ${count} with seed ${seed}. Repeat it with FAULTLINE_SEED=${wrong}`,
+        `expect.assertions(${expected}) cannot hold for every seed: the body made ${fewest.count} with ${runText(fewest.run)}, and ${count} with ${runText(run)}. Repeat it with ${runVariables(wrong)}`,
       );
     }
   }
@@ -81,10 +82,10 @@ export class RunnerState {
   finish(): void {
     this.#calls.guard();
     for (const [state, count] of this.#last?.assertions ?? []) {
-      const { seed, count: fewest } = this.#fewest.get(state) as Count;
+      const { run, count: fewest } = this.#fewest.get(state) as Count;
       state.assertionCalls += fewest - count;
       if (state.assertionCalls === 0 && state.isExpectingAssertionsError)
-        withText(state.isExpectingAssertionsError, `The body made no assertion with seed ${seed}.`);
+        withText(state.isExpectingAssertionsError, `The body made no assertion with ${runText(run)}.`);
     }
   }
 }

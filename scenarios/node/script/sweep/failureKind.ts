@@ -1,0 +1,75 @@
+/** Takes from a failed run of a sweep what its report needs, so that the run itself need not be kept. */
+import { withoutAnsi } from '../../../../sim/text/withoutAnsi.ts';
+import type { PlannedFault } from '../../live/sweep/sweepPlan.ts';
+import { reactionSentence } from '../../live/sweep/sweepText.ts';
+import { isAssertion } from '../drain.ts';
+import { messageOf } from '../errorText.ts';
+import { type FailureSetup, saveRecording } from '../failure.ts';
+import type { ScriptResult } from '../runScript.ts';
+import { sourceLineOf } from './commandOrigins.ts';
+import type { SweepTarget } from './everyFault.ts';
+
+/** The failures with the same error, the same fault, and commands that are alike. All but `faults` is of the first. */
+export interface FailureKind {
+  readonly faults: PlannedFault[];
+  /** The value of `FAULTLINE_FAULT` that repeats it. */
+  readonly number: number;
+  readonly error: unknown;
+  /** The source line of the command. */
+  readonly line: string | undefined;
+  /** What the client and the function did after the fault, or null if the fault never began. */
+  readonly sequel: readonly string[] | null;
+  /** The error on one line, with its source line. */
+  readonly failure: string;
+  /** The command that opens the recording, or why there is none. Null if none is wanted. */
+  readonly recording: string | null;
+}
+
+const MESSAGE_LENGTH_MAX = 300;
+/** The number of kinds of failure whose runs are saved. `FAULTLINE_FAULT` saves any other. */
+const RECORDINGS_MAX = 10;
+
+/** Returns the start of an error's message on one line. Runners put the compared values on its next lines. */
+const summaryOf = (error: unknown, { redact }: ScriptResult): string => {
+  const text = redact(withoutAnsi(messageOf(error)))
+    .replace(/\s+/g, ' ')
+    .trim();
+  return text.length > MESSAGE_LENGTH_MAX ? `${text.slice(0, MESSAGE_LENGTH_MAX)}…` : text;
+};
+
+const outcomeSentence = (result: ScriptResult): string => {
+  const { outcome, round, taskErrors } = result.sweep;
+  const { error } = result.failure ?? {};
+  if (taskErrors.has(error) && !isAssertion(error))
+    return 'A task threw, which fails the test. If this error is acceptable, catch it inside the task.';
+  if (outcome === null) return '';
+  if (outcome.status === 'fulfilled')
+    return round?.aimed?.fault === 'killed'
+      ? 'The function resolved, since sim.spawn resolves to undefined for a killed task.'
+      : 'The function resolved.';
+  return outcome.reason === error ? '' : `The function rejected: ${summaryOf(outcome.reason, result)}`;
+};
+
+/** Describes a failure, and saves its run. `earlier` is the number of kinds before it. */
+export const failureKindOf = (
+  setup: FailureSetup,
+  result: ScriptResult,
+  { call, fault, number }: SweepTarget & { readonly number: number },
+  earlier: number,
+): FailureKind => {
+  const [{ round }, { error } = {}] = [result.sweep, result.failure ?? undefined];
+  const { sent } = fault.command;
+  const all = call.round.passages.flatMap(({ side, command }) =>
+    side === 'request' && command !== null ? command : [],
+  );
+  const [place, saved] = [sourceLineOf(error), earlier < RECORDINGS_MAX ? saveRecording(setup, result) : null];
+  return {
+    faults: [],
+    number,
+    error,
+    line: sent === null ? undefined : call.origins.lineOf(sent, all),
+    sequel: round === null || round.isUnhit ? null : [reactionSentence(round, call.round), outcomeSentence(result)],
+    failure: `${summaryOf(error, result)}${place === undefined ? '' : ` (${place})`}`,
+    recording: saved && ('command' in saved ? saved.command : `not saved: ${saved.problem}`),
+  };
+};

@@ -1,0 +1,429 @@
+/** Tests which faults `sim.everyFault` tries, when it resolves, why it cannot pass by accident, and what it reports. */
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Redis } from 'ioredis';
+import { createClient } from 'redis';
+import { type MockInstance, afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import type { EveryFaultOptions, SimulateOptions, Simulation } from '../../scenarios/api/test.ts';
+import { shapeTopology } from '../../scenarios/authoring/shapes.ts';
+import { progressPrinter } from '../../scenarios/node/script/sweep/sweepOutput.ts';
+import { withTls } from '../../sim/importers/tlsLines.ts';
+import { withProxy } from '../../sim/topology/writtenProxies.ts';
+import { faultlineAt } from '../support/inProcess.ts';
+import { requireTool } from '../support/requireTool.ts';
+import { requireVersions, serverOf } from '../support/versionPrograms.ts';
+import { ignore } from './clients.ts';
+import { type Body, failureOf, run } from './helpers.ts';
+
+const SENTINEL = { deployment: 'sentinel' } as const;
+const LOST: EveryFaultOptions = { kinds: ['replyLost'] };
+const io = (sim: Simulation, options = {}) => new Redis(sim.url, options).on('error', ignore);
+const nodeRedis = (sim: Simulation) => createClient({ url: sim.url }).on('error', ignore).connect();
+
+let printed = '';
+let write: MockInstance;
+beforeEach(() => {
+  printed = '';
+  write = vi.spyOn(process.stderr, 'write').mockImplementation((text) => Boolean((printed += String(text))));
+});
+afterEach(() => {
+  write.mockRestore();
+  vi.unstubAllEnvs();
+});
+
+/** Returns the faults that a sweep tries, in order, as `FAULT COMMAND`. */
+const faultsOf = async (body: Body, options?: SimulateOptions): Promise<readonly string[]> => {
+  const tried: string[] = [];
+  await run(async (sim) => {
+    await body(sim);
+    for (const { entry, phrase } of sim.report().strikes)
+      if (entry.do === 'atCommand') tried.push(`${entry.with?.['fault']} ${phrase?.values['command']}`);
+  }, options);
+  return tried;
+};
+
+describe('the faults of a sweep', () => {
+  test('handshakes, sentinels, the set-up and the assertions are not hit, and only a write loses its primary', async () => {
+    const faults = await faultsOf(async (sim) => {
+      const outer = new Redis(sim.sentinel).on('error', ignore);
+      await outer.set('before', 1);
+      const work = () =>
+        new Redis({ ...sim.sentinel, db: 1 }).on('error', ignore).pipeline().get('a').set('b', 1).exec();
+      await sim.everyFault(work, { lengthsMs: [10] });
+      expect(await outer.get('before')).toBe('1');
+    }, SENTINEL);
+    const network = ['requestLost', 'replyLost', 'delayed'];
+    expect(faults).toEqual([
+      ...network.map((name) => `${name} GET a`),
+      ...[...network, 'primaryLost'].map((name) => `${name} SET b`),
+    ]);
+    expect(printed).toBe('sim.everyFault: passed 7 faults at 2 commands.\n');
+  });
+
+  test('any task can be paused, only one that the function spawned is killed, and the body is neither', async () => {
+    const faults = await faultsOf(async (sim) => {
+      void sim.spawn('a', () => io(sim).blpop('q', 0));
+      await sim.sleep(10);
+      const work = () => Promise.all([io(sim).rpush('q', 1), sim.spawn('b', () => io(sim).get('k'))]);
+      await sim.everyFault(work, { kinds: ['paused', 'killed'], lengthsMs: [10] });
+    });
+    expect(faults.toSorted()).toEqual(['killed GET k', 'paused BLPOP q', 'paused GET k']);
+  });
+
+  test('a transaction is hit at MULTI and at EXEC, and a message and an unawaited command count', async () => {
+    const faults = await faultsOf(async (sim) => {
+      const [redis, listener] = [io(sim), io(sim)];
+      await listener.subscribe('news');
+      const work = async () => {
+        await redis.multi().incr('a').exec().catch(ignore);
+        void redis.publish('news', 'x');
+      };
+      await sim.everyFault(work, LOST);
+    });
+    expect(faults.toSorted()).toEqual(
+      ['EXEC (INCR a)', 'MULTI', 'PUBLISH news', 'news'].map((text) => `replyLost ${text}`),
+    );
+  });
+
+  test('of commands that are alike, the first two and the last are tried, unless repeats asks for more', async () => {
+    const body = (options: EveryFaultOptions) => async (sim: Simulation) => {
+      const redis = io(sim);
+      await redis.set('k:4', 1);
+      await sim.everyFault(
+        async () => {
+          for (let n = 1; n <= 7; n++) await redis.get(`k:${n}`);
+          for (let n = 1; n <= 4; n++) await redis.eval(`return 1 -- ${n}`, 1, 'k');
+        },
+        { ...LOST, ...options },
+      );
+    };
+    const keysOf = async (options: EveryFaultOptions) =>
+      (await faultsOf(body(options))).map((text) => text.at(-1)).join('');
+    // The fourth has another kind of reply, and each script is a command of its own.
+    expect(await keysOf({})).toBe('1247kkkk');
+    expect(printed).toContain('Left out: 3 repeats of GET k:*; { repeats: Infinity } tries all.');
+    expect([await keysOf({ repeats: Infinity }), await keysOf({ repeats: 1 })]).toEqual(['1234567kkkk', '14kkkk']);
+  });
+
+  test('each call of a body is swept, with each seed', async () => {
+    const body: Body = async (sim) => {
+      const redis = io(sim);
+      for (const key of ['a', 'b']) await sim.everyFault(() => redis.get(key), LOST);
+    };
+    expect(await faultsOf(body, { seeds: 2 })).toEqual(['a', 'b', 'a', 'b'].map((key) => `replyLost GET ${key}`));
+    expect(printed).toContain('passed 4 faults in 2 seeds');
+  });
+
+  test.for(['a b', 'ключ:1', 'x*[y]', "it's", 'x'.repeat(300), '', '\u0000\r\n'])(
+    'a command with the key %j is hit',
+    async (key) => {
+      const { message } = await failureOf(async (sim) => {
+        const redis = io(sim);
+        await sim.everyFault(() => redis.incr('other').then(() => redis.incr(key)), LOST);
+        expect(await redis.get(key)).toBe('1');
+      });
+      expect(message).toContain('fails with 1 of 2 faults');
+    },
+  );
+
+  const countsTwice = (connect: (sim: Simulation) => Redis) => async (sim: Simulation) => {
+    const redis = connect(sim);
+    await sim.everyFault(() => redis.eval("return redis.call('incr', KEYS[1])", 1, 'n'), { lengthsMs: [10] });
+    expect(await redis.get('n')).toBe('1');
+  };
+  const kindsIn = ({ message }: Error) => [...message.matchAll(/^\d+\. (\w+) at EVAL n/gm)].map(([, kind]) => kind);
+
+  test('faults reach a client through TLS, and through a proxy', async () => {
+    const topology = shapeTopology('standalone');
+    const deployment = { ...topology, processes: topology.processes.map((process) => withTls(process)) };
+    expect(kindsIn(await failureOf(countsTwice(io), { deployment }))).toEqual(['replyLost']);
+    expect(
+      kindsIn(await failureOf(countsTwice(io), { deployment: withProxy(shapeTopology('sentinel'), 'haproxy') })),
+    ).toEqual(['replyLost', 'primaryLost']);
+  });
+
+  requireTool('gcc', () =>
+    requireVersions(() => {
+      test("a real binary's script is hit like any write", async () => {
+        const body = countsTwice((sim) => new Redis(sim.sentinel).on('error', ignore));
+        const error = await failureOf(body, { ...SENTINEL, binary: serverOf('redis-7.4') });
+        expect(kindsIn(error)).toEqual(['replyLost', 'primaryLost']);
+      });
+    }),
+  );
+
+  test('primaryLost is left out, with a remark, if the deployment does not fail over', async () => {
+    const body = (options: EveryFaultOptions) => async (sim: Simulation) => {
+      const redis = new Redis({ ...sim.sentinel, maxRetriesPerRequest: null }).on('error', ignore);
+      await sim.everyFault(() => redis.set('k', 1).then(() => redis.get('k')), options);
+    };
+    const options = { ...SENTINEL, settings: { 'replica-priority': 0 } };
+    await run(body({ kinds: ['replyLost', 'primaryLost'] }), options);
+    expect(printed).toMatch(
+      /passed 2 faults at 2 commands\. Left out: primaryLost at 1 command, since the deployment did not/,
+    );
+    await expect(run(body({ kinds: ['primaryLost'] }), options)).rejects.toThrow('no fault was tried');
+  });
+});
+
+describe('the end of the call', () => {
+  test('it resolves only when a held command has been executed, although the client gave up', () =>
+    run(async (sim) => {
+      const redis = io(sim, { commandTimeout: 100 });
+      await sim.everyFault(() => redis.set('k', 'v'), { kinds: ['delayed'] });
+      expect(await sim.node('n1').call('GET', 'k')).toBe('v');
+    }));
+
+  test('it waits for a client to reconnect, but for no more than 5 s', async () => {
+    const waits: number[] = [];
+    for (const retryMs of [2000, null])
+      await run(async (sim) => {
+        const redis = io(sim, { enableOfflineQueue: false, commandTimeout: 20, retryStrategy: () => retryMs });
+        await sim.sleep(10);
+        const start = Date.now();
+        await sim.everyFault(() => redis.set('k', 1), LOST);
+        waits.push(Math.round((Date.now() - start) / 1000));
+        expect(redis.status).toBe(retryMs === null && waits.length === 4 ? 'end' : 'ready');
+      });
+    expect(waits).toEqual([0, 2, 0, 5]);
+  });
+
+  test("the deployment is healthy again, and the test's own faults remain", () =>
+    run(async (sim) => {
+      const redis = new Redis(sim.sentinel).on('error', ignore);
+      await sim.clog('test', { delayMs: 5 });
+      // This needs the old primary back while the function still runs.
+      const work = async () => {
+        do await redis.set('k', 1);
+        while ((await redis.wait(2, 500)) < 2);
+      };
+      await sim.everyFault(work, { kinds: ['primaryLost'] });
+      expect(sim.state()).toMatchObject({ isHealthy: true, faults: [{ entry: { do: 'clog' } }] });
+      expect(await redis.get('k')).toBe('1');
+    }, SENTINEL));
+
+  test('a rejection under a fault is the result, and the line of a pass counts it', async () => {
+    const results: string[] = [];
+    await run(async (sim) => {
+      const redis = await nodeRedis(sim);
+      const result = await sim.everyFault(() => redis.incr('n'), LOST);
+      results.push(result.status === 'fulfilled' ? `${result.value}` : result.reason.code);
+    });
+    expect(results).toEqual(['1', 'ECONNRESET']);
+    expect(printed).toContain('the function rejected with 1 of them');
+  });
+});
+
+describe('what fails a sweep', () => {
+  let runs = 0;
+  beforeEach(() => void (runs = 0));
+
+  test.for<[string, RegExp, Body]>([
+    ['no command', /sent no command/, (sim) => sim.everyFault(() => io(sim).ping()).catch(ignore)],
+    [
+      'no kind that applies',
+      /none of the kinds applies/,
+      (sim) => sim.everyFault(() => io(sim).get('k'), { kinds: ['killed'] }),
+    ],
+    [
+      'a rejection without a fault',
+      /^ERR unknown command.*must succeed when there is no fault/s,
+      (sim) => sim.everyFault(() => io(sim).call('NOPE')),
+    ],
+    [
+      'a promise for a function',
+      /first argument: must be a function/,
+      (sim) => sim.everyFault(io(sim).get('k') as never),
+    ],
+    [
+      'an unknown kind',
+      /no fault at a command named 'reset'/,
+      (sim) => sim.everyFault(ignore, { kinds: ['reset' as never] }),
+    ],
+    ['no length', /lengthsMs/, (sim) => sim.everyFault(ignore, { lengthsMs: [] })],
+    ['a missing await', /await the result of sim.everyFault/, (sim) => void sim.everyFault(() => io(sim).get('k'))],
+    ['a call inside another', /another call is still running/, (sim) => sim.everyFault(() => sim.everyFault(ignore))],
+    [
+      'a rerun that sends another command',
+      /a rerun did not send the command.*The fault never began/s,
+      (sim) => sim.everyFault(() => io(sim).get(runs++ === 0 ? 'a' : 'b'), LOST),
+    ],
+    [
+      'a rerun that skips the call',
+      /a rerun did not send the command/,
+      (sim) => runs++ === 0 && sim.everyFault(() => io(sim).get('k'), LOST),
+    ],
+    [
+      'an assertion inside the function',
+      /^expected 2 to be 1.*1\. replyLost at INCR n/s,
+      (sim) => sim.everyFault(async () => expect(await io(sim).incr('n')).toBe(1), LOST),
+    ],
+    [
+      'a function that never settles',
+      /^the function of sim.everyFault did not finish within 20 s.*1\. replyLost at GET k.*did not send it again/s,
+      (sim) => sim.everyFault(() => io(sim, { autoResendUnfulfilledCommands: false }).get('k'), LOST),
+    ],
+    [
+      'a flood',
+      /floods the server: it sent 2,0\d0 commands within a second.*1\. replyLost at SET lock/s,
+      (sim) => {
+        const redis = io(sim);
+        return sim.everyFault(async () => {
+          while ((await redis.set('lock', 1, 'NX')) === null);
+        }, LOST);
+      },
+    ],
+    [
+      "a task's error",
+      /A task threw, which fails the test/,
+      (sim) => sim.everyFault(() => sim.spawn('a', async () => (await nodeRedis(sim)).get('k')), LOST),
+    ],
+    [
+      'state that outlives the body',
+      /State outlives the body/,
+      (sim) => sim.everyFault(() => io(sim).get('k'), LOST).then(() => expect(runs++).toBe(0)),
+    ],
+  ])('%s', async ([, expected, body]) => {
+    expect((await failureOf(body, { limitMs: 20_000 })).message).toMatch(expected);
+    expect(printed).toBe('');
+  });
+
+  test('expect.assertions names the fault with which it does not hold', async () => {
+    const body: Body = async (sim) => {
+      expect.assertions(1);
+      const redis = await nodeRedis(sim);
+      const { status } = await sim.everyFault(() => redis.get('k'), LOST);
+      if (status === 'fulfilled') expect(status).toBeDefined();
+    };
+    const { message } = await failureOf(body);
+    expect(message).toMatch(/0 with fault 1 of seed 1.*FAULTLINE_SEED=1 FAULTLINE_FAULT=1/);
+  });
+});
+
+describe('the report', () => {
+  const order: Body = async (sim) => {
+    const redis = io(sim);
+    await sim.everyFault(
+      async () => {
+        await redis.set('lease', 'private value', 'PX', 1000);
+        await redis.multi().decr('stock').get('x').exec().catch(ignore);
+        await redis.eval("return redis.call('exists', KEYS[1]) > 0 and redis.call('set', 'done', 1)", 1, 'lease');
+      },
+      { kinds: ['replyLost', 'delayed'] },
+    );
+    expect(await redis.get('stock')).toBe('-1');
+    expect(await redis.exists('done')).toBe(1);
+  };
+
+  test("it is the test's own error, and has each kind of failure with its line, story and recording", async () => {
+    const saveTo = mkdtempSync(join(tmpdir(), 'faultline-sweep-'));
+    const error = await failureOf(order, { saveTo });
+    expect(error).toMatchObject({ name: 'AssertionError', actual: '-2', expected: '-1' });
+    expect(error.message).not.toContain('private value');
+    expect(error.message.replace(/\.ts:\d+/g, '.ts:N').replaceAll(/view .*/g, 'view FILE')).toMatchInlineSnapshot(`
+      "expected '-2' to be '-1' // Object.is equality
+
+      With seed 1, the test passes without a fault, but fails with 7 of 16 faults at 4 commands, in 4 ways.
+
+      1. replyLost at MULTI (DECR stock, GET x), test/scripts/everyFault.test.ts:N
+         The connection was reset before any reply of the transaction arrived.
+         The client sent it again; it ran twice.
+         The function resolved.
+         Failure:    expected '-2' to be '-1' // Object.is equality (test/scripts/everyFault.test.ts:N)
+         Repeat:     run the test with FAULTLINE_SEED=1 FAULTLINE_FAULT=5
+         As a test:  await sim.atCommand('MULTI', 'replyLost');
+         Recording:  npx --no -- faultline view FILE
+
+      2. delayed at MULTI (DECR stock, GET x), test/scripts/everyFault.test.ts:N
+         The network held the command for 3 s or 40 s, while other connections kept working.
+         The function resolved.
+         Failure:    expected +0 to be 1 // Object.is equality (test/scripts/everyFault.test.ts:N)
+         Repeat:     run the test with FAULTLINE_SEED=1 FAULTLINE_FAULT=7
+         As a test:  await sim.atCommand('MULTI', 'delayed', { forMs: 3000 });
+         Recording:  npx --no -- faultline view FILE
+
+      3. delayed at EXEC (DECR stock, GET x), test/scripts/everyFault.test.ts:N
+         The network held the command for 3 s or 40 s, while other connections kept working.
+         The function resolved.
+         Failure:    expected +0 to be 1 // Object.is equality (test/scripts/everyFault.test.ts:N)
+         Repeat:     run the test with FAULTLINE_SEED=1 FAULTLINE_FAULT=11
+         As a test:  await sim.atCommand('EXEC', 'delayed', { forMs: 3000 });
+         Recording:  npx --no -- faultline view FILE
+
+      4. delayed at EVAL lease, test/scripts/everyFault.test.ts:N
+         The network held the command for 3 s or 40 s, while other connections kept working.
+         The function resolved.
+         Failure:    expected +0 to be 1 // Object.is equality (test/scripts/everyFault.test.ts:N)
+         Repeat:     run the test with FAULTLINE_SEED=1 FAULTLINE_FAULT=15
+         As a test:  await sim.atCommand('EVAL lease', 'delayed', { forMs: 3000 });
+         Recording:  npx --no -- faultline view FILE
+      "
+    `);
+    const [file = '', ...others] = readdirSync(saveTo);
+    expect(others).toHaveLength(3);
+    const { out } = await faultlineAt({ cwd: saveTo }, 'replay', file, '--json');
+    expect(JSON.parse(out)).toMatchObject({ replayed: { hashAsSaved: true }, strikes: [{ resolved: 'test' }] });
+    rmSync(saveTo, { recursive: true });
+  });
+
+  test('all of many kinds of failure are listed, and the first ten are saved', async () => {
+    const saveTo = mkdtempSync(join(tmpdir(), 'faultline-sweep-'));
+    const keys = [...'abcdefghijkl'];
+    const body: Body = async (sim) => {
+      const redis = io(sim);
+      await sim.everyFault(async () => {
+        for (const key of keys) await redis.incr(key);
+      }, LOST);
+      expect(await redis.mget(keys)).not.toContain('2');
+    };
+    const { message } = await failureOf(body, { saveTo });
+    expect([message.match(/it ran twice/g)?.length, readdirSync(saveTo).length]).toEqual([12, 10]);
+    rmSync(saveTo, { recursive: true });
+  });
+
+  test('FAULTLINE_FAULT runs one fault, after the run without one', async () => {
+    const number = /FAULTLINE_FAULT=(\d+)/.exec((await failureOf(order)).message)?.[1];
+    vi.stubEnv('FAULTLINE_FAULT', number);
+    expect((await failureOf(order)).message).toMatch(
+      /fails with 1 of 1 fault at 1 command\.\n\n1\. replyLost at MULTI/,
+    );
+    vi.stubEnv('FAULTLINE_FAULT', '99');
+    expect((await failureOf(order)).message).toMatch(/FAULTLINE_FAULT is 99, but seed 1 of this test has 16 faults/);
+  });
+
+  test.for([
+    ['ioredis', async (sim: Simulation) => io(sim)],
+    ['node-redis', nodeRedis],
+  ] as const)('with %s, equal commands get their own source lines, machines and numbers', async ([, connect]) => {
+    const first = Number(/:(\d+):\d+\)?$/m.exec(new Error().stack?.split('\n')[1] ?? '')?.[1]) + 5;
+    const { message } = await failureOf(async (sim) => {
+      const count = async () => {
+        const redis = await connect(sim);
+        const start = Date.now();
+        await redis.incr('n');
+        await redis.incr('n');
+        return Date.now() - start;
+      };
+      const work = async () => [await sim.spawn('a', count), await sim.spawn('b', count)];
+      const result = await sim.everyFault(work, { kinds: ['delayed'], lengthsMs: [200] });
+      expect(result.status === 'fulfilled' && result.value[1]).toBeLessThan(100);
+    });
+    expect(message).toContain(
+      `1. delayed at INCR n of 'b', test/scripts/everyFault.test.ts:${first}, and at 1 more like it`,
+    );
+    expect(message).toContain("sim.atCommand('INCR n', 'delayed', { machine: 'b', forMs: 200 })");
+  });
+
+  test.for([
+    ['true', 'sim.everyFault: 6 s\nsim.everyFault: 12 s\n'],
+    ['', ''],
+  ])('progress is shown every few seconds, and only at a terminal (FORCE_TTY=%j)', ([variable, expected]) => {
+    vi.stubEnv('FORCE_TTY', variable);
+    vi.stubEnv('FORCE_COLOR', '');
+    let seconds = 0;
+    const show = progressPrinter(() => seconds * 1000);
+    while ((seconds += 3) < 15) show(`${seconds} s`);
+    expect(printed).toBe(expected);
+  });
+});
