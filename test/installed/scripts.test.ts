@@ -63,7 +63,7 @@ test('no way of using a client from outside the body sends a byte to its real se
 
 test('each example fails with its bug and passes the same seeds with its fix', () => {
   cpSync(EXAMPLES, join(PROJECT, 'remedies'), { recursive: true });
-  expect(runNode(PROJECT, [...VITEST, '--no-isolate', 'remedies/']).output).toContain('10 passed (10)');
+  expect(runNode(PROJECT, [...VITEST, '--no-isolate', 'remedies/']).output).toContain('16 passed (16)');
 });
 
 test('the starter tests that faultline new writes pass', () => {
@@ -98,6 +98,11 @@ test('mistakes', () => simulate({ deployment: { processes: [{ name: 'n1' }] } },
   await sim.chaos(1, { kinds: ['kil'] });
   // @ts-expect-error
   await sim.wait('failovr');
+  // @ts-expect-error
+  await sim.atCommand('GET', 'replylost');
+  const result = await sim.everyFault(async () => 1);
+  // @ts-expect-error
+  result.value;
 }));`;
 
 test.each(['mts', 'cts'])(

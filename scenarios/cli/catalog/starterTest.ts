@@ -1,5 +1,5 @@
 /**
- * Generates the example test that `faultline new NAME.test.ts` writes. The test passes as written, and uses the
+ * Generates the example tests that `faultline new NAME.test.ts` writes. They pass as written, and use the
  * project's test runner (Vitest or Jest).
  */
 import { existsSync } from 'node:fs';
@@ -21,8 +21,18 @@ const isInstalled = (name: string, directory: string): boolean =>
   existsSync(join(directory, 'node_modules', name)) ||
   (dirname(directory) !== directory && isInstalled(name, dirname(directory)));
 
-/** Returns the test's body. It waits for a failover if the deployment supports one, and otherwise for a fixed time. */
-const bodyFor = (topology: Topology): readonly string[] => {
+const TAKE_ONCE = "if redis.call('SADD', KEYS[2], ARGV[1]) == 1 then redis.call('DECR', KEYS[1]) end";
+
+const SWEEP_BODY: readonly string[] = [
+  "await redis.set('{shop}stock', 5);",
+  "// Put your own code here. With redis.decr('{shop}stock') instead, a lost reply takes two items.",
+  "await sim.everyFault(() => redis.eval(TAKE_ONCE, 2, '{shop}stock', '{shop}orders', 'order-1'));",
+  '// A failover can still lose the order.',
+  "expect(['4', '5']).toContain(await redis.get('{shop}stock'));",
+];
+
+/** Returns the statement that creates a client for the deployment. */
+const clientFor = (topology: Topology): string => {
   const env = serviceEnv(topology);
   const isCluster = 'REDIS_NODES' in env;
   const options = [
@@ -33,8 +43,14 @@ const bodyFor = (topology: Topology): readonly string[] => {
   const client = isCluster
     ? `Redis.Cluster(sim.nodes${login})`
     : `Redis(sim.${'REDIS_URL' in env ? 'url' : 'sentinel'})`;
+  return `const redis = new ${client}.on('error', () => {});`;
+};
+
+/** Returns the body that waits for a failover if the deployment supports one, and otherwise for a fixed time. */
+const partitionBodyFor = (topology: Topology): readonly string[] => {
+  const env = serviceEnv(topology);
+  const isCluster = 'REDIS_NODES' in env;
   return [
-    `const redis = new ${client}.on('error', () => {});`,
     "await redis.set('k', 'v');",
     'await sim.sleep(100); // Replication is asynchronous.',
     `await sim.partition('${isCluster ? 'primary of key k' : 'primary'}');`,
@@ -59,16 +75,22 @@ export const starterTest = (path: string, deployment: string, topology: Topology
       ? `const { ${names} } = require('${from}');`
       : `import { ${names} } from '${from}';`;
   const missing = ['ioredis', isJest ? 'jest' : 'vitest'].filter((name) => !has(name));
+  const testOf = (title: string, options: string, body: readonly string[]): readonly string[] => [
+    '',
+    `test('${title}', () =>`,
+    `  simulate({ deployment: '${deployment.replace(/['\\]/g, '\\$&')}'${options} }, async (sim) => {`,
+    ...[clientFor(topology), ...body].map((line) => `    ${line}`),
+    '  }), 120_000);',
+  ];
   return {
     text: [
       load('simulate', 'faultline/test'),
       load('Redis', 'ioredis'),
       load('expect, test', isJest ? '@jest/globals' : 'vitest'),
       '',
-      "test('a key survives a partition of the primary', () =>",
-      `  simulate({ deployment: '${deployment.replace(/['\\]/g, '\\$&')}', seeds: 5 }, async (sim) => {`,
-      ...bodyFor(topology).map((line) => `    ${line}`),
-      '  }), 120_000);',
+      `const TAKE_ONCE = "${TAKE_ONCE}";`,
+      ...testOf('no fault makes an order take two items', '', SWEEP_BODY),
+      ...testOf('a key survives a partition of the primary', ', seeds: 5', partitionBodyFor(topology)),
     ].join('\n'),
     commands: [
       ...(missing.length === 0 ? [] : [`npm install --save-dev ${missing.join(' ')}`]),
