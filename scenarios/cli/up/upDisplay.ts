@@ -1,5 +1,5 @@
 /** What `faultline up` prints: the addresses, then roles and events as they change, and the report. */
-import type { LiveEvent, ServerState } from '../../../sim/index.ts';
+import type { LiveEvent, ServerState, Step } from '../../../sim/index.ts';
 import { locatorProblem } from '../../../sim/topology/serviceLocator.ts';
 import { passwordOf } from '../../../sim/topology/topology.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
@@ -26,6 +26,7 @@ const REDRAW_MS = 250;
 const MAIN_EVENTS: readonly LiveEvent['type'][] = ['fault', 'failover', 'aborted', 'untracked'];
 
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
+const tell = (text: string): void => void process.stderr.write(`faultline: ${text}\n`);
 const printJson = (line: JsonDocuments['up']): void => print(JSON.stringify(line));
 
 export const displayFor = (live: LiveDeployment, flags: UpFlags, hasCommand: boolean): Display =>
@@ -41,13 +42,14 @@ const jsonDisplay = (live: LiveDeployment, { view }: UpFlags): Display => ({
     live.onEvent = (event) => printJson({ event });
   },
   end: () => undefined,
-  result: ({ ok, usedRuns, reportedRun, requirement, report }, status) =>
-    printJson({ result: { ok, commandStatus: status, usedRuns, reportedRun, requirement, report } }),
+  result: ({ ok, usedRuns, reportedRun, requirement, report, unfired = [] }, status) => {
+    for (const step of unfired) tell(unfiredText(step));
+    printJson({ result: { ok, commandStatus: status, usedRuns, reportedRun, requirement, report } });
+  },
 });
 
 const textDisplay = (live: LiveDeployment, flags: UpFlags, hasCommand: boolean): Display => {
   const style = styleFor(process.stdout);
-  const tell = (text: string): void => void process.stderr.write(`faultline: ${text}\n`);
   const board = new ServerTable(live, style);
   return {
     ownsStdout: false,
@@ -185,9 +187,12 @@ class ServerTable {
   }
 }
 
+const unfiredText = ({ with: { fault, command } = {} }: Step): string =>
+  translate`the fault ${String(fault)} at '${escapeControls(String(command))}' never began, because its command did not come`;
+
 const resultText = (
   style: Style,
-  { report, scenario, usedRuns, reportedRun, requirement }: LiveResult,
+  { report, scenario, usedRuns, reportedRun, requirement, unfired = [] }: LiveResult,
   { quiet, verbose = false, hasCommand, status }: UpFlags & { readonly hasCommand: boolean; readonly status: number },
 ): string => {
   const { colours } = style;
@@ -207,6 +212,9 @@ const resultText = (
       : ['', runReportText(reportStyle(process.stdout), scenario, report, { verbose })]),
     ...(usedRuns > 1 && quiet !== true ? [which] : []),
     ...(usedRuns === 0 ? [unused] : []),
+    ...unfired.map((step) =>
+      hasCommand ? colours.red(translate`FAILED: ${unfiredText(step)}`) : colours.yellow(unfiredText(step)),
+    ),
     ...(requirement === null ? [] : [verdict(localize(requirement.phrase))]),
     ...(requirement?.reasons ?? []).map(({ phrase }) => indent(wrap(style, localize(phrase), 2))),
     ...(status === 0 ? [] : [colours.red(translate`FAILED: the command exited with status ${status}`)]),

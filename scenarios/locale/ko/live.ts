@@ -16,6 +16,10 @@ export const liveKorean: Readonly<Record<string, string>> = {
     '{0:은} 실제 프로세스에 적용할 수 없습니다. simulate()에서 사용하세요',
   'the sweep has no fault {0}; begin with a round without a number':
     '{0}번 장애가 없습니다. 번호 없는 라운드로 시작하세요',
+  'kinds, lengthsMs and repeats belong to the first round, which has no number':
+    'kinds, lengthsMs, repeats는 번호가 없는 첫 라운드에만 지정할 수 있습니다',
+  "the fault {0} at '{1}' never began, because its command did not come":
+    "'{1}' 명령이 오지 않아 {0} 장애가 시작되지 않았습니다",
   'no round of a sweep is running': '실행 중인 라운드가 없습니다',
   'this round did not send the command {0}, which the first round sent':
     '첫 라운드가 보낸 {0} 명령을 이번 라운드는 보내지 않았습니다',
@@ -118,6 +122,7 @@ export const liveKorean: Readonly<Record<string, string>> = {
   'No client connected.': '연결한 클라이언트가 없습니다.',
   'This report is about the last of {0} runs between resets.':
     '이 보고서는 초기화 사이의 실행 {0}개 중 마지막 실행에 대한 것입니다.',
+  'FAILED: {0}': '실패: {0}',
   'FAILED: the command exited with status {0}': '실패: 명령의 종료 상태 {0}',
   'TLS requires both --tls-cert and --tls-key': 'TLS에는 --tls-cert와 --tls-key가 모두 필요합니다',
   "--max-recording: expected a size such as 512MB, got '{0}'":

@@ -1,6 +1,7 @@
 /** The result of a live deployment, over all its runs. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { ExpandedScenario, InteractiveRun, RunReport } from '../../../sim/index.ts';
+import type { ExpandedScenario, InteractiveRun, RunReport, Step } from '../../../sim/index.ts';
+import { armedSteps } from '../../../sim/live/steps.ts';
 import type { Judgement, Requirements } from '../../check/requirements.ts';
 import {
   type RunEvidence,
@@ -14,7 +15,10 @@ import type { UpOptions } from './upOptions.ts';
 
 /** What the `stop` method of `LiveDeployment` returns. */
 export interface LiveResult {
-  /** True if a client connected, each `progress` pattern matched a command, and `require` (if given) is met. */
+  /**
+   * True if a client connected, each `progress` pattern matched a command, each fault of `atCommand` began, and
+   * `require` (if given) is met.
+   */
   readonly ok: boolean;
   /** The number of runs in which a client connected. Each reset begins a run. */
   readonly usedRuns: number;
@@ -30,6 +34,8 @@ export interface LiveResult {
   readonly requirement: Judgement | null;
   /** The patterns of `progress` that no command of any run matched. Absent if there are none. */
   readonly unmatched?: readonly string[];
+  /** The steps `atCommand` whose commands had not come when their runs ended. Absent if there are none. */
+  readonly unfired?: readonly Step[];
 }
 
 /** Drives a stepwise run to its end, yielding to the event loop between steps so that connections are still served. */
@@ -42,6 +48,15 @@ export const completed = async (steps: Generator<number, RunReport>): Promise<Ru
 const isUsed = ({ world }: InteractiveRun): boolean =>
   world.applications.outside.some(({ connections, works }) => connections + works.size > 0);
 
+const UNFIRED_MAX = 100;
+
+/** A reset arms the scenario's own steps again, so they count only in a run in which a client connected. */
+const unfiredSteps = (run: InteractiveRun): readonly Step[] => {
+  const { plan, scenario } = run.world;
+  const ignored = plan.reports().slice(0, isUsed(run) ? 0 : scenario.plan.length);
+  return armedSteps(run.world).flatMap(({ entry }) => (ignored.some((step) => step.entry === entry) ? [] : entry));
+};
+
 type Reported = Pick<LiveResult, 'reportedRun' | 'report' | 'scenario' | 'saved'>;
 
 export class LiveResults {
@@ -49,6 +64,7 @@ export class LiveResults {
   private readonly accepted: UpOptions['accept'];
   private readonly evidence: RunEvidence[] = [];
   private readonly unmatched: Set<string>;
+  private readonly unfired: Step[] = [];
   private usedRuns = 0;
   /**
    * The latest run in which a client connected. Its report is built only when the next run with a client has ended, or
@@ -68,6 +84,7 @@ export class LiveResults {
 
   /** Adds a run that has ended. Resolves once earlier background evaluation is done, so that runs do not pile up. */
   async add(run: InteractiveRun): Promise<void> {
+    this.unfired.push(...unfiredSteps(run).slice(0, UNFIRED_MAX - this.unfired.length));
     if (!isUsed(run)) return;
     for (const { title, isMatched } of run.world.applications.apps.flatMap(({ declared }) => declared))
       if (isMatched) this.unmatched.delete(title);
@@ -87,12 +104,19 @@ export class LiveResults {
   async finish(last: InteractiveRun): Promise<LiveResult> {
     await this.add(last);
     await this.finishing;
-    const { requirements, usedRuns } = this;
+    const { requirements, usedRuns, unfired } = this;
     const latest = await this.judge(this.latest ?? last, usedRuns);
     const requirement = requirements === null ? null : judgeRuns(requirements, this.evidence, this.accepted);
     const unmatched = [...this.unmatched];
-    const ok = usedRuns > 0 && requirement?.ok !== false && unmatched.length === 0;
-    return { ok, usedRuns, ...(this.failed ?? latest), requirement, ...(unmatched.length > 0 && { unmatched }) };
+    const ok = usedRuns > 0 && requirement?.ok !== false && unmatched.length + unfired.length === 0;
+    return {
+      ok,
+      usedRuns,
+      ...(this.failed ?? latest),
+      requirement,
+      ...(unmatched.length > 0 && { unmatched }),
+      ...(unfired.length > 0 && { unfired }),
+    };
   }
 
   /** Finishes and evaluates a run, and keeps it if it is the first to fail the requirements. */

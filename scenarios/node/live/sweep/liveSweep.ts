@@ -3,6 +3,7 @@
  * deployment in between, so the plan outlives a run.
  */
 import { setTimeout as delay } from 'node:timers/promises';
+import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
 import { MS_PER_MINUTE } from '../../../../engine/core/units.ts';
 import type { InteractiveRun } from '../../../../sim/index.ts';
@@ -87,6 +88,8 @@ export class LiveSweep {
   /** Begins a round, and returns its fault. */
   begin({ number, ...options }: RoundRequest): RoundFault | null {
     const { live } = this;
+    if (number !== undefined && Object.keys(options).length > 0)
+      throw new ScenarioError(said`kinds, lengthsMs and repeats belong to the first round, which has no number`);
     const fault = number === undefined ? null : this.clean?.plan.faults[number - 1];
     if (fault === undefined)
       throw new LiveError(said`the sweep has no fault ${number ?? 0}; begin with a round without a number`);
@@ -105,10 +108,13 @@ export class LiveSweep {
     const check = (): void => {
       if (run !== live.run) throw new LiveError(said`the deployment was reset or stopped`);
     };
-    await round.finish({
-      sleep: (ms) => delay(ms).then(() => (check(), live.act(() => {}))),
-      skip: (ms) => live.skip(Math.ceil(ms)).then(check),
-    });
+    const skip = async (ms: number): Promise<void> => {
+      check();
+      await live.skip(Math.ceil(ms));
+      check();
+    };
+    // Skipping no time brings the run up to the real clock, and rejects if the deployment has stopped.
+    await round.finish({ sleep: (ms) => delay(ms).then(() => skip(0)), skip });
     if (round.isUnhit)
       throw new LiveError(
         said`this round did not send the command ${round.aimed?.pattern ?? ''}, which the first round sent`,
@@ -116,7 +122,7 @@ export class LiveSweep {
     const { plan, round: first } = (this.clean ??= { round, plan: this.plan(round) });
     return {
       faults: plan.faults.length,
-      summary: `${sweptText(plan.faults)}. ${repeatsSentence([plan], 'a larger repeats')}`.trim(),
+      summary: `${sweptText(plan.faults)}. ${repeatsSentence([plan], 'raising `repeats`')}`.trim(),
       reaction: reactionSentence(round, first),
       applies: !round.isUnreplaced,
     };
@@ -130,7 +136,9 @@ export class LiveSweep {
       );
     if (plan.faults.length === 0)
       throw new LiveError(said`none of the kinds applies; primaryLost needs a write on a deployment that fails over`);
-    return plan;
+    // A caller may have to give up at a primary that is not replaced. It has then tried all other kinds.
+    const rank = ({ fault }: PlannedFault): number => Number(fault === 'primaryLost');
+    return { ...plan, faults: [0, 1].flatMap((place) => plan.faults.filter((one) => rank(one) === place)) };
   }
 }
 
