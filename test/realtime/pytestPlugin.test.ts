@@ -29,13 +29,14 @@ const TIMED = 'skipped_time or gap_between_successes';
 
 if (hasToolchain(PYTEST)) {
   test(
-    "the pytest guide's examples run, and its failing test prints a report and saves its run",
+    "the pytest guide's examples run, and its failing tests print a report and save their runs",
     { tags: 'nightly' },
     async () => {
-      const line = 'pytest -n 2; echo REPLAY; faultline replay faultline-failures/*';
+      const line = 'pytest -n 2; echo REPLAY; faultline replay faultline-failures/*partition*';
       const { output } = await runInCopy(guideFolder(), ['/bin/sh', '-c', line], {}, parent);
       const [report, replay] = output.split('REPLAY');
-      expect(report).toContain('1 failed, 2 passed');
+      expect(report).toContain('2 failed, 2 passed');
+      expect(report).toContain("faultline.at_command('DECRBY stock', 'replyLost')");
       expect(report).toMatch(
         /-+ Faultline -+\n.*Redis lost 1 acknowledged write .*was lost because .*faultline view faultline-failures/s,
       );

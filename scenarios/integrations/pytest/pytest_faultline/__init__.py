@@ -3,5 +3,6 @@
 from .command import FaultlineError
 from .deployment import Address, Faultline, Outcome
 from .load import Load
+from .sweep import Fault
 
-__all__ = ["Address", "Faultline", "FaultlineError", "Load", "Outcome"]
+__all__ = ["Address", "Fault", "Faultline", "FaultlineError", "Load", "Outcome"]

@@ -1,20 +1,25 @@
 """What a test can do with its deployment, through the control API."""
 
 import json
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 from urllib.error import HTTPError
 from urllib.request import ProxyHandler, Request, build_opener
 
+import pytest
+
 from .command import FaultlineError
 from .load import Load
+from .sweep import Fault, Json, Sweep
 
 Address = tuple[str, int]
-Json = dict[str, Any]
 
 # A proxy from the environment cannot reach this machine's loopback interface.
 _OPENER = build_opener(ProxyHandler({}))
+_AT_COMMAND = "atCommand"
+# The largest `repeats` that the control API accepts.
+_REPEATS_MAX = 1_000_000
 
 
 def _address(text: str) -> Address:
@@ -71,6 +76,8 @@ class Faultline:
         """Resets the deployment, so that it is empty and healthy, unless `reset` is false."""
         self._control_url = control_url
         self._loads: list[Load] = []
+        self._sweeps: list[Sweep] = []
+        self._has_armed = False
         client = (self._request("/reset", {}) if reset else self.state())["clients"][0]
         self.env: Mapping[str, str] = {**client["env"], "FAULTLINE_URL": control_url}
         """The variables that `faultline up` gives its command."""
@@ -99,6 +106,45 @@ class Faultline:
     def inject(self, fault: str, target: str | None = None, *, seconds: float | None = None, **parameters: Any) -> None:
         """Injects any fault or action of a scenario. It lasts `seconds`, or until `heal`."""
         self._request("/inject", {"do": fault, "target": target, "forMs": _ms(seconds), "with": parameters or None})
+        self._has_armed |= fault == _AT_COMMAND
+
+    def at_command(
+        self,
+        pattern: str,
+        fault: str,
+        *,
+        nth: int | None = None,
+        seconds: float | None = None,
+        client: str | None = None,
+    ) -> None:
+        """Arms `requestLost`, `replyLost`, `delayed` or `primaryLost` for the next match of a pattern like `SET a:*`.
+
+        `nth` picks a later match, `seconds` is the length of a delay, and `client` names one outside client. The test
+        fails if no such command comes.
+        """
+        __tracebackhide__ = True
+        parameters = {"command": pattern, "fault": fault, **({} if nth is None else {"nth": nth})}
+        self._request("/inject", {"do": _AT_COMMAND, "target": client, "forMs": _ms(seconds), "with": parameters})
+        self._has_armed = True
+
+    def every_fault(
+        self, *, kinds: Iterable[str] | None = None, lengths: Iterable[float] | None = None, repeats: int | None = 3
+    ) -> Iterator[Fault]:
+        """Yields a round without a fault, and then one for each fault at each command of that round's `with` block.
+
+        The deployment is reset before each round. `lengths` are those of delays, in seconds. Of commands that are
+        alike, `repeats` are tried, or all with `None`.
+        """
+        __tracebackhide__ = True
+        if any(not sweep.is_finished for sweep in self._sweeps):
+            pytest.fail("every_fault: an earlier loop has not ended; loops cannot be nested or left early")
+        options = {
+            "kinds": None if kinds is None else [kinds] if isinstance(kinds, str) else list(kinds),
+            "lengthsMs": None if lengths is None else [_ms(seconds) for seconds in lengths],
+            "repeats": _REPEATS_MAX if repeats is None else repeats,
+        }
+        self._sweeps.append(Sweep(self._request, self._reset, options, len(self.state()["clients"])))
+        return self._sweeps[-1].rounds()
 
     def kill(self, target: str = "primary", *, seconds: float | None = None) -> None:
         """Kills a server with SIGKILL. It starts again after `seconds`, or with `heal`."""
@@ -166,6 +212,24 @@ class Faultline:
     def saved_run(self) -> str:
         """The run so far, as a file for `faultline replay`."""
         return json.dumps(self._request("/saved"))
+
+    def _reset(self) -> None:
+        __tracebackhide__ = True
+        self._check_fired()
+        self._request("/reset", {})
+
+    def _check_fired(self) -> None:
+        """Fails the test if a fault of `at_command` still waits for its command."""
+        __tracebackhide__ = True
+        has_armed, self._has_armed = self._has_armed, False
+        for step in self.state()["armed"] if has_armed else ():
+            given, client = step["entry"]["with"], step["entry"].get("target")
+            which = "no command" if given.get("nth", 1) == 1 else f"fewer than {given['nth']} commands"
+            whose = "" if client is None else f" of '{client}'"
+            pytest.fail(
+                f"at_command: the fault {given['fault']} never began, "
+                f"because {which}{whose} matched '{given['command']}' after the call"
+            )
 
     def _variable(self, name: str) -> str:
         if name not in self.env:

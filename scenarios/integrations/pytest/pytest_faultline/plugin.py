@@ -7,16 +7,26 @@ import shlex
 import subprocess
 from collections.abc import Generator, Iterator, Sequence
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import pytest
 
 from .command import FaultlineError, command
 from .deployment import Faultline
 from .server import Server
+from .sweep import Sweep
+
+if TYPE_CHECKING:
+    # pytest exports this name only since 8.4.
+    from pytest import TerminalReporter
 
 _DEPLOYMENT = pytest.StashKey[Faultline]()
+_SESSION = pytest.StashKey[Faultline]()
+_SWEEPS = pytest.StashKey[list[Sweep]]()
 _SERVERS = pytest.StashKey[dict[tuple[str, ...], Server]]()
 _NAME_LENGTH_MAX = 180
+# The summary of a sweep is a user property, which reaches the terminal from parallel workers too.
+_PROPERTY = "faultline"
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -68,7 +78,8 @@ def pytest_load_initial_conftests(early_config: pytest.Config) -> Generator[None
 @pytest.fixture(scope="session")
 def faultline_session(pytestconfig: pytest.Config) -> Faultline:
     """The deployment of the ini option, for fixtures of any scope. Its addresses stay the same."""
-    return _for_test(pytestconfig, pytestconfig.getini("faultline"), reset=False)
+    deployment = pytestconfig.stash[_SESSION] = _for_test(pytestconfig, pytestconfig.getini("faultline"), reset=False)
+    return deployment
 
 
 def _arguments(marker: pytest.Mark) -> Sequence[object]:
@@ -89,21 +100,66 @@ def faultline(request: pytest.FixtureRequest) -> Iterator[Faultline]:
         load.stop()
 
 
+def _deployments(item: pytest.Item) -> list[Faultline]:
+    return [one for one in (item.stash.get(_DEPLOYMENT, None), item.config.stash.get(_SESSION, None)) if one]
+
+
+def _take_sweeps(item: pytest.Item) -> list[Sweep]:
+    """Moves the sweeps to their test, because the deployment of `faultline_session` outlives it."""
+    item.stash[_SWEEPS] = [sweep for deployment in _deployments(item) for sweep in deployment._sweeps]
+    for deployment in _deployments(item):
+        deployment._sweeps = []
+    return item.stash[_SWEEPS]
+
+
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_call(item: pytest.Item) -> Generator[None, None, None]:
-    """An assertion that has failed on the thread of `keep_calling` fails the test."""
+    """Fails a test that has not had its faults, or whose assertion has failed on the thread of `keep_calling`."""
     __tracebackhide__ = True
-    yield
+    try:
+        yield
+    except BaseException as error:
+        sweeps = _take_sweeps(item)
+        for deployment in _deployments(item):
+            deployment._has_armed = False
+        # A loop cannot be resumed after an exception. Only rounds of primaryLost remain, because they come last.
+        if isinstance(error, (Exception, pytest.fail.Exception)) and sweeps and sweeps[-1].is_void:
+            item.user_properties += [(_PROPERTY, sweep.summary()) for sweep in sweeps]
+            pytest.skip(f"every_fault stopped in a round that does not apply. {sweeps[-1].summary()}")
+        raise
+    sweeps = _take_sweeps(item)
+    for deployment in _deployments(item):
+        deployment._check_fired()
+    for sweep in sweeps:
+        sweep.check()
     for load in item.stash[_DEPLOYMENT].loads if _DEPLOYMENT in item.stash else ():
         load.check()
+    item.user_properties += [(_PROPERTY, sweep.summary()) for sweep in sweeps]
 
 
 @pytest.hookimpl(wrapper=True, tryfirst=True)
 def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, pytest.TestReport, pytest.TestReport]:
     report = yield
-    if report.when == "call" and report.failed and _DEPLOYMENT in item.stash:
-        report.sections.append(("Faultline", _saved_report(item, item.stash[_DEPLOYMENT])))
+    if report.when == "call" and report.failed:
+        stories = [sweep.story() for sweep in item.stash.get(_SWEEPS, [])[-1:]]
+        if stories or _DEPLOYMENT in item.stash:
+            report.sections.append(("Faultline", "\n\n".join([*stories, _saved_report(item, _deployments(item)[0])])))
     return report
+
+
+def pytest_terminal_summary(terminalreporter: "TerminalReporter") -> None:
+    """Prints one line for each loop of `every_fault` in a test that has not failed."""
+    lines = [
+        f"{report.nodeid} {outcome}: {text}"
+        for outcome in ("passed", "skipped")
+        for report in terminalreporter.getreports(outcome)
+        for name, text in getattr(report, "user_properties", ())
+        if name == _PROPERTY
+    ]
+    if lines:
+        terminalreporter.section("Faultline")
+    for line in sorted(lines):
+        terminalreporter.line(line)
 
 
 def _saved_report(item: pytest.Item, deployment: Faultline) -> str:

@@ -1,0 +1,176 @@
+"""The loop of `Faultline.every_fault`: one round without a fault, then one for each fault at each of its commands."""
+
+import contextlib
+import unittest
+from collections.abc import Callable, Iterator
+from typing import Any, NoReturn
+
+import pytest
+
+from .command import FaultlineError
+
+Json = dict[str, Any]
+Request = Callable[[str, Json], Json]
+
+_UNREPLACED = "no replica replaced the lost primary"
+
+
+def _fail(problem: str) -> NoReturn:
+    """Fails the test with an outcome, which neither `with fault` nor `except Exception` catches."""
+    __tracebackhide__ = True
+    raise pytest.fail.Exception(f"every_fault: {problem}") from None
+
+
+def _is_verdict(error: BaseException) -> bool:
+    """Whether an exception comes from the test or its runner, and not from the code under test."""
+    own = (AssertionError, pytest.exit.Exception, unittest.SkipTest)
+    if not isinstance(error, Exception) or isinstance(error, own):
+        return True
+    # Python 3.10 has no name for the class of an exception group.
+    members = getattr(error, "exceptions", ())
+    return isinstance(members, tuple) and any(isinstance(one, BaseException) and _is_verdict(one) for one in members)
+
+
+def _counted(count: int) -> str:
+    return f"{count} fault{'' if count == 1 else 's'}"
+
+
+class Fault:
+    """One round of `Faultline.every_fault`. Only the commands of its `with` block are hit."""
+
+    def __init__(self, request: Request, begin: Json) -> None:
+        self.error: Exception | None = None
+        """The exception that the block has raised, and that was suppressed."""
+        self._request = request
+        self._begin = begin
+        self._entries = 0
+        self._planned: Json | None = None
+        self._result: Json | None = None
+        self._problem = ""
+
+    @property
+    def kind(self) -> str | None:
+        """The fault, such as `replyLost`, once the block has begun. `None` in the round without a fault."""
+        return None if self._planned is None else str(self._planned["kind"])
+
+    def __repr__(self) -> str:
+        if self._planned is not None:
+            return f"<Fault {self._planned['kind']} at {self._planned['pattern']}>"
+        return f"<Fault {self._begin.get('number', 'none')}>"
+
+    def __enter__(self) -> "Fault":
+        __tracebackhide__ = True
+        self._entries += 1
+        if self._entries > 1:
+            _fail("a round entered `with fault` twice; put all that is to be hit in one block")
+        self._planned = self._request("/sweep/begin", self._begin)["fault"]
+        return self
+
+    def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> bool:
+        """Returns when held commands are delivered, the deployment is healthy, and clients had time to reconnect."""
+        __tracebackhide__ = True
+        if error is not None and (self._planned is None or _is_verdict(error)):
+            if isinstance(error, (AssertionError, pytest.fail.Exception)) and self._planned is not None:
+                # The report needs the client's reaction.
+                with contextlib.suppress(FaultlineError):
+                    self._result = self._request("/sweep/end", {})
+            return False
+        self.error = error if isinstance(error, Exception) else None
+        try:
+            self._result = self._request("/sweep/end", {})
+        except FaultlineError as problem:
+            self._problem = str(problem)
+        if self._problem:
+            _fail(self._problem)
+        if self._is_void and self.error is None:
+            self.error = FaultlineError(_UNREPLACED)
+        return True
+
+    @property
+    def _is_void(self) -> bool:
+        """Whether the fault has turned out not to apply, so that the round shows nothing."""
+        return self._result is not None and not self._result["applies"]
+
+    def _story(self, clients: int) -> list[str]:
+        """The lines that describe this round for a failing test."""
+        planned = self._planned
+        if planned is None:
+            return []
+        options = [
+            *([f"nth={planned['nth']}"] if planned["nth"] > 1 else []),
+            *([f"seconds={planned['forMs'] / 1000:g}"] if planned["forMs"] else []),
+            *([f"client={planned['client']!r}"] if clients > 1 else []),
+        ]
+        arguments = ", ".join([repr(planned["pattern"]), repr(planned["kind"]), *options])
+        if self._result is None:
+            lines = [f"The round of {planned['kind']} at {planned['pattern']} was not completed."]
+        else:
+            lines = [planned["text"], self._result["reaction"]]
+        if self.error is not None:
+            lines.append(f"The block raised {type(self.error).__name__}: {self.error}")
+        repeat = f"To repeat it, call this in place of `with fault`: faultline.at_command({arguments})"
+        lines.append(repeat)
+        if planned["forMs"]:
+            lines.append(f"Before the assertions, end the delay with faultline.skip({planned['forMs'] / 1000:g}).")
+        elif planned["kind"] == "primaryLost":
+            lines.append("Before the assertions, let the deployment recover with faultline.wait().")
+        return [*filter(None, lines)]
+
+
+class Sweep:
+    """The state of one loop, from which the plugin judges and describes the test."""
+
+    def __init__(self, request: Request, reset: Callable[[], None], options: Json, clients: int) -> None:
+        self._request = request
+        self._reset = reset
+        self._options = options
+        self._clients = clients
+        self._rounds: list[Fault] = []
+        self._plan: Json = {}
+        self.is_finished = False
+
+    def rounds(self) -> Iterator[Fault]:
+        __tracebackhide__ = True
+        while len(self._rounds) <= self._plan.get("faults", 0):
+            self._reset()
+            fault = Fault(self._request, {"number": len(self._rounds)} if self._rounds else self._options)
+            self._rounds.append(fault)
+            yield fault
+            if fault._entries == 0:
+                _fail("a round never entered `with fault`, so its fault was not tried")
+            if fault._result is None:
+                _fail(fault._problem or "an exception left `with fault` and was caught, so the round shows nothing")
+            self._plan = fault._result
+        self.is_finished = True
+
+    def check(self) -> None:
+        """Fails the test unless every round has run."""
+        __tracebackhide__ = True
+        if not self.is_finished:
+            _fail("the loop was left before its end, so not every fault was tried; remove `break` or `return`")
+
+    @property
+    def is_void(self) -> bool:
+        """Whether the loop has stopped in a round whose fault does not apply."""
+        return not self.is_finished and any(fault._is_void for fault in self._rounds[-1:])
+
+    def summary(self) -> str:
+        """One line about a loop that has ended, or that has stopped in a round whose fault does not apply."""
+        void = sum(fault._is_void for fault in self._rounds)
+        untried = self._plan["faults"] + 1 - len(self._rounds)
+        sentences = [
+            self._plan["summary"],
+            *([f"Not applicable: {_counted(void)}, because {_UNREPLACED}."] if void else []),
+            *([f"Not tried: {_counted(untried)} of the kind primaryLost."] if untried else []),
+        ]
+        return " ".join(sentences)
+
+    def story(self) -> str:
+        """Says how far the loop came, for a failing test."""
+        number = len(self._rounds) - 1
+        if self.is_finished:
+            return f"The test failed after the loop of every_fault, which had passed: {self.summary()}"
+        if number < 1:
+            return "The test failed before every_fault injected any fault."
+        lines = self._rounds[-1]._story(self._clients) or ["The round had not entered `with fault`."]
+        return "\n".join([f"The test failed in the round of fault {number} of {self._plan['faults']}.", *lines])

@@ -1,0 +1,70 @@
+/** Runs the Python tests of `every_fault` and `at_command` once, and checks the result and the report of each. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { PYTEST, hasToolchain, runInCopy } from '../support/examples.ts';
+import { reportMissing } from '../support/requireTool.ts';
+
+/** What the report of each failing test contains, in order. */
+const FAILURES: Readonly<Record<string, readonly string[]>> = {
+  retried: [
+    "assert b'3' == b'4'",
+    '- Faultline -',
+    'The test failed in the round of fault 2 of 4.',
+    'replyLost at DECRBY stock. Redis executed the command, and the connection was reset before its reply.',
+    'The client sent it again; it ran twice, with the replies 4 and then 3.',
+    "faultline.at_command('DECRBY stock', 'replyLost')",
+    'The run is saved.',
+  ],
+  assertion_in_block: ['AssertionError', 'OK and then nil', "faultline.at_command('SET lock:*', 'replyLost', nth=2)"],
+  outcome_in_block: ['my own verdict', "faultline.at_command('INCRBY a', 'delayed', seconds=0.05)"],
+  lost_write: ["assert None == b'paid'", "faultline.at_command('SET order', 'primaryLost')"],
+  error_without_fault: ['ValueError: a plain bug', 'The test failed before every_fault injected any fault.'],
+  swallowed: ['an exception left `with fault` and was caught'],
+  never_entered: ['a round never entered `with fault`'],
+  entered_twice: ['a round entered `with fault` twice'],
+  left_early: ['the loop was left before its end'],
+  never_iterated: ['the loop was left before its end'],
+  nested: ['loops cannot be nested'],
+  no_command: ['no command was sent'],
+  missed_command: ['this round did not send the command INCRBY a, which the first round sent'],
+  unknown_kind: ['FaultlineError', 'kinds', 'primaryLost'],
+  unfired: ["the fault delayed never began, because fewer than 2 commands of 'outside' matched 'GET a'"],
+  unfired_before_reset: ["the fault replyLost never began, because no command matched 'GET a'"],
+};
+
+const UNREPLACED = '3 faults at 2 commands. Not applicable: 1 fault, because no replica replaced the lost primary.';
+const SUMMARY = [
+  'errors_are_kept passed: 2 faults at 1 command.',
+  'idempotent passed: 3 faults at 1 command.',
+  'repeats[2] passed: 2 faults at 2 commands. Left out: 2 repeats of SET item:*; raising `repeats` tries all.',
+  'repeats[None] passed: 4 faults at 4 commands.',
+  `unreplaced[False] skipped: ${UNREPLACED}`,
+  `unreplaced[True] passed: ${UNREPLACED}`,
+];
+
+if (hasToolchain(PYTEST)) {
+  const parent = mkdtempSync(join(tmpdir(), 'faultline-pytest-'));
+  let output = '';
+  beforeAll(async () => {
+    ({ output } = await runInCopy('test/support/pythonSweeps', ['pytest', '-n', '2', '--tb=short'], {}, parent));
+  }, 180_000);
+  afterAll(() => rmSync(parent, { recursive: true }));
+
+  test('only the expected Python tests of faults at commands fail', () => {
+    expect(output).toContain(`${Object.keys(FAILURES).length} failed, 6 passed, 1 skipped`);
+  });
+
+  test('the summary of pytest has one line for each sweep that has not failed', () => {
+    expect(output).toContain(`=\n${SUMMARY.map((line) => `test_sweeps.py::test_${line}\n`).join('')}=`);
+  });
+
+  test.each(Object.entries(FAILURES))('the report of the Python test %s explains its failure', (name, pieces) => {
+    let rest = output.split(/^[_=]{3,} /m).find((section) => section.startsWith(`test_${name} _`)) ?? '';
+    for (const piece of pieces) {
+      expect(rest).toContain(piece);
+      rest = rest.slice(rest.indexOf(piece));
+    }
+  });
+} else reportMissing('the plugin: see install_python in .ci/install');

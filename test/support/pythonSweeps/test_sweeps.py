@@ -1,0 +1,182 @@
+"""Tests of `every_fault` and `at_command`. test/realtime/pytestSweeps.test.ts has the result that each must have."""
+
+import contextlib
+
+import pytest
+from redis import ConnectionError, Redis, Sentinel
+from redis.backoff import NoBackoff
+from redis.retry import Retry
+
+LOST = ["requestLost", "replyLost"]
+
+
+def connect(faultline, retries=1):
+    return Redis(*faultline.addresses["n1"], retry=Retry(NoBackoff(), retries))
+
+
+def primary(faultline):
+    return Sentinel(faultline.sentinels).master_for(faultline.sentinel_name, retry=Retry(NoBackoff(), 1))
+
+
+@pytest.fixture
+def client(faultline):
+    return connect(faultline)
+
+
+def test_idempotent(faultline, client):
+    kinds = []
+    for fault in faultline.every_fault(lengths=[0.05]):
+        assert client.dbsize() == 0
+        with fault:
+            client.sadd("orders", 1)
+        assert (fault.error, client.scard("orders")) == (None, 1)
+        kinds.append(fault.kind)
+    assert kinds == [None, *LOST, "delayed"]
+
+
+def test_errors_are_kept(faultline):
+    client, seen = connect(faultline, retries=0), []
+    for fault in faultline.every_fault(kinds=LOST):
+        with fault:
+            try:
+                client.incr("a")
+            finally:
+                client.ping()  # A client that has reconnected is not waited for.
+        seen.append((type(fault.error), client.get("a")))
+    assert seen == [(type(None), b"1"), (ConnectionError, None), (ConnectionError, b"1")]
+
+
+@pytest.mark.parametrize("repeats", [2, None])
+def test_repeats(faultline, client, repeats):
+    for fault in faultline.every_fault(kinds=["requestLost"], repeats=repeats):
+        with fault:
+            for number in range(4):
+                client.set(f"item:{number}", 1)
+
+
+def test_retried(faultline, client):
+    for fault in faultline.every_fault():
+        client.set("stock", 5)
+        with fault:
+            client.decr("stock")
+        if fault.error is None:
+            assert client.get("stock") == b"4"
+
+
+def test_repeated(faultline, client):
+    client.set("stock", 5)
+    faultline.at_command("DECRBY stock", "replyLost")
+    assert client.decr("stock") == 3
+
+
+def test_assertion_in_block(faultline, client):
+    for fault in faultline.every_fault(kinds=["replyLost"]):
+        with fault:
+            client.set("lock:1", 1)
+            assert client.set("lock:2", 1, nx=True)
+
+
+def test_outcome_in_block(faultline, client):
+    for fault in faultline.every_fault(kinds=["delayed"], lengths=[0.05]):
+        with fault:
+            client.incr("a")
+            if fault.kind:
+                pytest.fail("my own verdict")
+
+
+@pytest.mark.faultline("sentinel")
+def test_lost_write(faultline):
+    for fault in faultline.every_fault(kinds=["primaryLost"]):
+        with fault:
+            primary(faultline).set("order", "paid")
+        assert primary(faultline).get("order") == b"paid"
+
+
+@pytest.mark.faultline("sentinel")
+@pytest.mark.parametrize("is_guarded", [True, False])
+def test_unreplaced(faultline, is_guarded):
+    for fault in faultline.every_fault(kinds=["primaryLost", "requestLost"]):
+        client = primary(faultline)
+        client.ping()
+        faultline.kill("s2")
+        faultline.kill("s3")
+        with fault:
+            client.set("a", 1)
+            if fault.kind != "primaryLost":
+                client.get("a")
+            client.close()
+        if fault.error is None or not is_guarded:
+            assert client.get("a") == b"1"
+
+
+def test_error_without_fault(faultline, client):
+    for fault in faultline.every_fault():
+        with fault:
+            client.incr("a")
+            raise ValueError("a plain bug")
+
+
+def test_swallowed(faultline, client):
+    for fault in faultline.every_fault():
+        with contextlib.suppress(ValueError), fault:
+            client.incr("a")
+            raise ValueError
+
+
+def test_never_entered(faultline, client):
+    for _ in faultline.every_fault():
+        client.incr("a")
+
+
+def test_entered_twice(faultline, client):
+    for fault in faultline.every_fault():
+        for _ in range(2):
+            with fault:
+                client.incr("a")
+
+
+def test_left_early(faultline, client):
+    for fault in faultline.every_fault():
+        with fault:
+            client.incr("a")
+        break
+
+
+def test_never_iterated(faultline_session):
+    faultline_session.every_fault()
+
+
+def test_nested(faultline):
+    for _ in faultline.every_fault():
+        faultline.every_fault()
+
+
+def test_no_command(faultline, client):
+    for fault in faultline.every_fault():
+        with fault:
+            client.ping()
+
+
+def test_missed_command(faultline, client):
+    for fault in faultline.every_fault():
+        with fault:
+            client.incr("b" if fault.kind else "a")
+
+
+def test_unknown_kind(faultline, client):
+    for fault in faultline.every_fault(kinds=["killed"]):
+        with fault:
+            client.incr("a")
+
+
+def test_unfired(faultline, client):
+    faultline.at_command("GET a", "delayed", nth=2, seconds=0.05, client="outside")
+    client.get("a")
+    faultline.heal()
+
+
+def test_unfired_before_reset(faultline, client):
+    faultline.at_command("GET a", "replyLost")
+    for fault in faultline.every_fault():
+        with fault:
+            client.get("a")
