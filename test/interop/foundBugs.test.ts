@@ -11,7 +11,8 @@ import { isFree } from '../support/redisServer.ts';
 import { reportMissing } from '../support/requireTool.ts';
 import { REAL_VERSIONS, requireVersions, serverOf } from '../support/versionPrograms.ts';
 
-const PAGE = readPage('docs/reference/found-bugs.md');
+/** The page up to the libraries' bugs, which `test/installed/libraries.test.ts` covers. */
+const [PAGE = ''] = readPage('docs/reference/found-bugs.md').split(/^## Bugs in libraries$/m);
 const SHELLCHECK = 'build/tools/bin/shellcheck';
 const NODES_MAX = 5;
 const SCRIPT_MS_MAX = 300_000;
