@@ -91,10 +91,9 @@ export class AppConnectionTraffic {
     return this.isData && this.connectingSince === null && !this.isLeft;
   }
 
-  /** Whether the commands ahead of `sent` have their replies, as far as none of them blocks. */
+  /** Whether the commands ahead of `sent` have their replies. */
   isNext(sent: SentCommand): boolean {
-    const oldest = this.unanswered.get(this.answered + 1);
-    return oldest === sent || oldest?.isBlocking !== false;
+    return (this.unanswered.get(this.answered + 1) ?? sent) === sent;
   }
 
   /** Calls `onCommand` for each command that the chunk completes, with the offset at which its part begins. */

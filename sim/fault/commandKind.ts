@@ -166,7 +166,7 @@ export const COMMAND_KIND: KindRow = {
       fault: { ...text('what happens at the command', COMMAND_FAULT_NAMES), isLookedUp: true },
     },
     may: {
-      nth: whole('', 'which match is hit, counted from 1 (default: the next)', { min: 1, max: NTH_MAX }),
+      nth: whole('matches', 'which match is hit, counted from 1 (default: the next)', { min: 1, max: NTH_MAX }),
       withinMs: whole('ms', 'how long to wait for the command (default: until the plan ends)', { max: MS_PER_DAY }),
     },
     example: { with: { command: 'INCR stock', fault: 'delayed' } },

@@ -75,7 +75,7 @@ export const entryOf = (world: World, step: Step, atMicros: number): PlanEntry =
   };
   const parameters = Object.keys(completed).length === 0 ? {} : { with: { ...spelled.with, ...completed } };
   const { forMs } = step;
-  const rounded = typeof forMs === 'number' && forMs > 0 && { forMs: Math.max(1, Math.round(forMs)) };
+  const rounded = typeof forMs === 'number' && forMs > 0 && { forMs: Math.max(1, Math.floor(forMs + 0.5)) };
   const entry = { ...spelled, when: { atMicros: 0 }, ...parameters, ...rounded };
   return { ...readAs<PlanEntry>(ENTRY, entry, 'inject'), when: { atMicros } };
 };

@@ -1,6 +1,7 @@
+/** Decodes UTF-8 without `TextDecoder`, which is not part of ECMAScript. */
 import { type Bytes, toHex } from '../../engine/core/bytes.ts';
 
-/** Decodes UTF-8, or returns null if the bytes are not valid UTF-8. `TextDecoder` is not part of ECMAScript. */
+/** Returns the text, or null if the bytes are not valid UTF-8. */
 export const decodeUtf8 = (data: Bytes): string | null => {
   try {
     return decodeURIComponent(toHex(data).replace(/../g, '%$&'));

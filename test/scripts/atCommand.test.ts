@@ -46,7 +46,7 @@ describe('the faults on a connection', () => {
       ),
   );
 
-  test('a lost request does not wait for a blocking command ahead, and waits a second at most for another', () =>
+  test('a lost request waits briefly for a blocking command ahead, and a second at most for another', () =>
     run(async (sim) => {
       for (const [ahead, waitMs] of [
         ['BLPOP q 0', 0],
@@ -60,6 +60,15 @@ describe('the faults on a connection', () => {
         expect(Date.now() - start - waitMs).toBeLessThanOrEqual(50);
       }
       expect(await get(sim, 'n')).toBe(null);
+    }));
+
+  test('a blocking command that has data is answered before a later request is lost', () =>
+    run(async (sim) => {
+      const { socket, seen } = await raw(sim);
+      await sim.atCommand('INCR', 'requestLost');
+      socket.write('RPUSH q j\r\nBLPOP q 0\r\nINCR n\r\n');
+      await sim.until(() => seen.error);
+      expect(seen.text).toMatch(/j\r\n$/);
     }));
 
   test.for(['destroy', 'resetAndDestroy', 'kill', 'power'] as const)(
@@ -161,6 +170,15 @@ describe('primaryLost', () => {
   ])('with %s, exactly its write is lost, and the old primary returns', ([, options, connect]) =>
     run(losesOnlyItsCommand(connect), { ...options, seeds: 3 }),
   );
+
+  test('it begins even if the sender dies before the reply', () =>
+    run(async (sim) => {
+      await sim.atCommand('SET k', 'killed');
+      await sim.atCommand('SET k', 'primaryLost');
+      await sim.spawn('a', () => bySentinel(sim).set('k', 1));
+      await sim.wait('failover');
+      expect(await get(sim, 'k')).toBe(null);
+    }, SENTINEL));
 
   test('its write is also lost if the client is far away', () =>
     run(async (sim) => {

@@ -39,6 +39,7 @@ export const faultsKorean: Readonly<Record<string, string>> = {
   "Waits for a command of an application, and injects a fault at it. A target restricts it to that application's commands.":
     '애플리케이션의 명령을 기다렸다가 그 명령에서 장애를 일으킵니다. 대상을 지정하면 그 애플리케이션의 명령만 해당합니다.',
   'the command and an optional key pattern, such as `SET order:*`': '명령과 키 패턴(생략 가능). 예: `SET order:*`',
+  matches: '번째',
   'what happens at the command': '그 명령에서 일어나는 일',
   'which match is hit, counted from 1 (default: the next)':
     '일치하는 명령 중 몇 번째인지(1부터). 없으면 바로 다음 명령',

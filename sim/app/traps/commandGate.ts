@@ -16,6 +16,8 @@ import { type Passage, passageLabel } from './passage.ts';
 
 /** How long a command waits for the replies to the commands ahead of it, before its fault begins anyway. */
 const TURN_MS_MAX = 1000;
+/** The same, behind a blocking command, which may well have no reply for long. */
+const BLOCKED_TURN_MS_MAX = 20;
 
 /** The application that a gate belongs to. */
 export interface GateOwner {
@@ -122,7 +124,7 @@ export class CommandGate {
     };
     if (waiter.isDue()) return waiter.call();
     this.waiters.add(waiter);
-    callAfter(sender.kernel, TURN_MS_MAX, () => this.wake(waiter));
+    callAfter(sender.kernel, command.turnAt === Infinity ? BLOCKED_TURN_MS_MAX : TURN_MS_MAX, () => this.wake(waiter));
   }
 
   /** Lets the command go, and holds the primary's traffic to its replicas from the command's first write on. */
@@ -144,8 +146,10 @@ export class CommandGate {
     // A real server's writes are noticed late, and those of its scripts not at all.
     if (server?.hasRunBinary === true && !command.isBlocking) hold();
     caught.release();
-    if (command.isOver) call();
-    else this.waiters.add({ isDue: () => command.isOver, call });
+    if (command.isOver || caught.sender.state === 'dead') return call();
+    const waiter = { isDue: () => command.isOver, call };
+    this.waiters.add(waiter);
+    caught.sender.whenEnded(() => this.wake(waiter));
   }
 
   private wake(waiter: Waiter): void {

@@ -74,9 +74,9 @@ export class Round {
     this.run = run;
     this.aimed = aimed;
     this.stepIndex = plan.length;
-    // Arming takes a microsecond. So must the round without a fault, or its commands could come in another order.
     applications.traps.missingConnections.clear();
     applications.traps.observers.add(this.observe);
+    // Arming takes a microsecond. So must the round without a fault, or its commands could come in another order.
     if (aimed === null) run.advance(run.nowMicros + 1);
     else {
       const { pattern, fault, machine, nth, forMs } = aimed;
