@@ -228,7 +228,10 @@ const checkTypedCommands = (source: Source): readonly string[] =>
             : `'${found}': use FAULTLINE of ${COMMAND_FILE}`,
       );
 
-const LOCKS: readonly string[] = ['package-lock.json', 'test/installed/commonjs/package-lock.json'];
+const LOCKS: readonly string[] = [
+  'package-lock.json',
+  ...['commonjs', 'libraries'].map((name) => `test/installed/${name}/package-lock.json`),
+];
 
 /** Reports lock file entries that resolve outside the public npm registry, since users configure their own registry. */
 const checkRegistries = (): readonly string[] =>

@@ -266,13 +266,27 @@ describe('what fails a sweep', () => {
     ],
     [
       'a flood',
-      /floods the server: it sent 2,0\d0 commands within a second.*1\. replyLost at SET lock/s,
+      /floods the server: 2,010 commands were sent within a second.*1\. replyLost at SET lock/s,
       (sim) => {
         const redis = io(sim);
         return sim.everyFault(async () => {
           while ((await redis.set('lock', 1, 'NX')) === null);
         }, LOST);
       },
+    ],
+    [
+      'a flood after the function',
+      /floods the server.*1\. replyLost at INCR n/s,
+      async (sim) => {
+        const redis = io(sim);
+        await sim.everyFault(() => redis.incr('n'), LOST);
+        while ((await redis.get('n')) !== '1');
+      },
+    ],
+    [
+      'an unhandled rejection',
+      /An error was not handled/,
+      (sim) => sim.everyFault(async () => void (await nodeRedis(sim)).incr('n'), LOST),
     ],
     [
       "a task's error",
@@ -367,6 +381,29 @@ describe('the report', () => {
     rmSync(saveTo, { recursive: true });
   });
 
+  test('a retry of a command that also repeats without a fault is mentioned, and scripts are told apart', async () => {
+    const { message } = await failureOf(async (sim) => {
+      const [redis, popped] = [io(sim), [] as unknown[]];
+      await redis.rpush('q', 'a', 'b');
+      const pop = () => redis.eval("return redis.call('lpop', KEYS[1])", 1, 'q');
+      await sim.everyFault(async () => {
+        await redis.script('LOAD', 'return 1');
+        popped.push(await redis.eval('return 1', 1, 'q'), await pop(), await pop());
+      }, LOST);
+      expect(popped).toEqual([1, 'a', 'b']);
+    });
+    expect(message).toMatch(
+      /1\. replyLost at EVAL q \(script \w{6}\).*After reconnecting, the client first sent the same/s,
+    );
+  });
+
+  test('many commands that are also sent without a fault are no flood', () =>
+    run(async (sim) => {
+      const redis = io(sim);
+      await sim.everyFault(() => redis.set('k', 1), LOST);
+      expect(await Promise.all(Array.from({ length: 3000 }, () => redis.get('k')))).not.toContain(null);
+    }));
+
   test('all of many kinds of failure are listed, and the first ten are saved', async () => {
     const saveTo = mkdtempSync(join(tmpdir(), 'faultline-sweep-'));
     const keys = [...'abcdefghijkl'];
@@ -385,9 +422,7 @@ describe('the report', () => {
   test('FAULTLINE_FAULT runs one fault, after the run without one', async () => {
     const number = /FAULTLINE_FAULT=(\d+)/.exec((await failureOf(order)).message)?.[1];
     vi.stubEnv('FAULTLINE_FAULT', number);
-    expect((await failureOf(order)).message).toMatch(
-      /fails with 1 of 1 fault at 1 command\.\n\n1\. replyLost at MULTI/,
-    );
+    expect((await failureOf(order)).message).toMatch(/fails with this fault\.\n\n1\. replyLost at MULTI/);
     vi.stubEnv('FAULTLINE_FAULT', '99');
     expect((await failureOf(order)).message).toMatch(/FAULTLINE_FAULT is 99, but seed 1 of this test has 16 faults/);
   });

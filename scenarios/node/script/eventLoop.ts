@@ -36,6 +36,12 @@ const EVENTS_MAX = 2 ** 30;
 /** Marks an event that still fires after the body has returned. */
 const DRAINS = 1;
 
+export interface ScriptFailure {
+  readonly error: unknown;
+  /** Set if a task of `sim.spawn` threw the error, or if nothing caught it. */
+  readonly escaped?: 'task' | 'uncaught' | undefined;
+}
+
 interface Waiter {
   readonly isMet: () => boolean;
   readonly call: () => void;
@@ -44,7 +50,7 @@ interface Waiter {
 export class EventLoop {
   readonly run: InteractiveRun;
   /** The first failure. It is wrapped, because a script can throw `undefined`. */
-  failure: { readonly error: unknown } | null = null;
+  failure: ScriptFailure | null = null;
   /**
    * The state of the event loop. `ending` means that the test body has returned or failed, and this iteration is the
    * last of the test proper. While `draining`, only an assertion can fail the test.
@@ -115,8 +121,8 @@ export class EventLoop {
   }
 
   /** Fails the script, whether or not it catches the error. Returns the error, for `throw`. */
-  fail<Failure>(error: Failure): Failure {
-    if (this.state === 'draining' ? isAssertion(error) : this.state !== 'ended') this.failure ??= { error };
+  fail<Failure>(error: Failure, escaped?: ScriptFailure['escaped']): Failure {
+    if (this.state === 'draining' ? isAssertion(error) : this.state !== 'ended') this.failure ??= { error, escaped };
     this.end();
     return error;
   }

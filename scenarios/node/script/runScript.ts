@@ -15,7 +15,7 @@ import { quotedAccount } from '../io/accountText.ts';
 import { warmUpLimitMs } from '../live/warmRun.ts';
 import { withOrigin } from '../runner/resultOrigin.ts';
 import { Chaos } from './chaos.ts';
-import { EventLoop } from './eventLoop.ts';
+import { EventLoop, type ScriptFailure } from './eventLoop.ts';
 import { interceptNode } from './intercept/interceptNode.ts';
 import { watchRealWork } from './intercept/realWork.ts';
 import { addDeployment } from './intercept/simulatedAddresses.ts';
@@ -58,7 +58,7 @@ export interface ScriptResult {
    * The failure, or null if the seed passed. `isInvariant` means that the script finished but a built-in invariant was
    * violated.
    */
-  readonly failure: { readonly error: unknown; readonly isInvariant?: true } | null;
+  readonly failure: (ScriptFailure & { readonly isInvariant?: true }) | null;
   /** The soft assertions that failed in addition. */
   readonly otherErrors: readonly unknown[];
   readonly endedMicros: number;

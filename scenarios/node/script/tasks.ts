@@ -11,8 +11,6 @@ export const BODY_MACHINE = 'test';
 export class Tasks {
   /** The machine of each task so far, in order. */
   readonly started: string[] = [];
-  /** What the tasks of `sim.spawn` have thrown. */
-  readonly errors: Set<unknown> = new Set();
   private readonly loop: EventLoop;
   private readonly processes: Map<SimProcess, ScriptProcess> = new Map();
 
@@ -47,10 +45,7 @@ export class Tasks {
     this.processOf(simulated).enter(() => {
       Promise.resolve(task()).then(
         (value) => end({ value }),
-        (error: unknown) => {
-          if (machine !== BODY_MACHINE) this.errors.add(error);
-          loop.fail(error);
-        },
+        (error: unknown) => void loop.fail(error, machine === BODY_MACHINE ? undefined : 'task'),
       );
     });
   }

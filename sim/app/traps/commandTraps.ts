@@ -124,6 +124,9 @@ export class CommandTraps implements UserCommands {
   }
 
   private subjectOf({ name, argv }: SentCommand): Subject {
-    return { name: patternName(name), keys: this.keys.keysOf(argv) };
+    // The subcommand takes the place of a key, as in `SCRIPT LOAD`.
+    const keys =
+      name === 'script' ? argv.slice(1, 2).map((word) => word.toUpperCase() as Bytes) : this.keys.keysOf(argv);
+    return { name: patternName(name), keys };
   }
 }

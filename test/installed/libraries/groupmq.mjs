@@ -4,7 +4,7 @@ import { Queue, Worker } from 'groupmq';
 const brokenBy = [
   "'EVAL groupmq:orders', 'replyLost'",
   "'EVAL groupmq:orders', 'killed'",
-  "'SCRIPT', 'killed', { nth: 2 }",
+  "'SCRIPT LOAD', 'killed', { nth: 2 }",
   "'EVAL groupmq:orders', 'replyLost', { nth: 2 }",
   "'EVAL groupmq:orders', 'killed', { nth: 2 }",
 ];

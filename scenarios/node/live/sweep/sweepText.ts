@@ -66,12 +66,21 @@ const attemptsOf = (passages: readonly Passage[], command: SentCommand): readonl
 
 const RUN_COUNTS: readonly string[] = ['', 'it ran once', 'it ran twice'];
 
+/** For a command that also repeats without a fault, a retry cannot be told from the next call. */
+const repeatSentence = ({ passages, aimed }: Round, hit: SentCommand): string => {
+  const next = passages.find(
+    ({ command }) =>
+      command?.by === hit.by && command.connection.openedAt > hit.sentAt && command.transaction !== 'queued',
+  )?.command;
+  const isReset = aimed?.fault === 'requestLost' || aimed?.fault === 'replyLost';
+  return isReset && next && isSameCommand(next, hit)
+    ? 'After reconnecting, the client first sent the same command again.'
+    : '';
+};
+
 const retrySentence = (round: Round, clean: Round, hit: SentCommand): string => {
   const [attempts, usual] = [attemptsOf(round.passages, hit), attemptsOf(clean.own, hit).length];
-  if (usual > 1 || attempts[0] !== hit)
-    return attempts.length > usual && usual > 0
-      ? `The client sent this command ${attempts.length} times, and ${usual === 1 ? 'once' : `${usual} times`} without the fault.`
-      : '';
+  if (usual > 1 || attempts[0] !== hit) return repeatSentence(round, hit);
   if (attempts.length === 1) return round.aimed?.fault === 'delayed' ? '' : 'The client did not send it again.';
   const replies = attempts.map((one) =>
     round.passages.find(({ command, side }) => command === one && side === 'reply'),

@@ -77,7 +77,7 @@ const interceptUncaughtErrors = (): void => {
     const [event, error] = args;
     if (loop.state === 'ended' || (event !== 'unhandledRejection' && event !== 'uncaughtException'))
       return runOutsideScript(() => real(...args));
-    loop.fail(error);
+    loop.fail(error, 'uncaught');
     return true;
   });
 };

@@ -31,9 +31,11 @@ export interface SweptCall {
   readonly round: Round;
   readonly plan: SweepPlan;
   readonly origins: CommandOrigins;
+  /** The most commands in one second, from the call to the end of the body. */
+  readonly peak: { commands: number };
 }
 
-/** The commands in one second that count as a flood: this many, and ten for each that was sent without the fault. */
+/** The commands in one second that count as a flood: this many, and ten times the most without the fault. */
 const FLOOD_COMMANDS = 2000;
 const FLOOD_FACTOR = 10;
 
@@ -60,10 +62,6 @@ export class EveryFault {
     this.loop = loop;
     this.tasks = tasks;
     this.target = target;
-  }
-
-  get taskErrors(): ReadonlySet<unknown> {
-    return this.tasks.errors;
   }
 
   get hasBegun(): boolean {
@@ -97,7 +95,9 @@ export class EveryFault {
     const own = target?.call.index === index ? target : null;
     const round = runOutsideScript(() => new Round(loop.run, own?.fault ?? null));
     const [origins, firstTask] = [new CommandOrigins(), this.tasks.started.length];
+    const peak = { commands: 0 };
     if (own !== null) this.watch(round, own);
+    else if (target === null) this.countCommands((count) => (peak.commands = Math.max(peak.commands, count)));
     this.isRunning = true;
     loop.origins = target === null ? origins : null;
     loop.unsettled = 'the function of sim.everyFault';
@@ -109,7 +109,8 @@ export class EveryFault {
     loop.origins = null;
     this.isRunning = false;
     if (round.isUnhit) throw missedError();
-    if (target === null) this.plan({ index, round, origins }, options, machine, this.tasks.started.slice(firstTask));
+    if (target === null)
+      this.plan({ index, round, origins, peak }, options, machine, this.tasks.started.slice(firstTask));
     return outcome;
   }
 
@@ -143,23 +144,30 @@ export class EveryFault {
   /** Gives the fault its time, and ends the run if the client floods the server or the deployment does not fail over. */
   private watch(round: Round, { fault, call }: SweepTarget): void {
     const { loop } = this;
-    const limit = FLOOD_COMMANDS + FLOOD_FACTOR * call.plan.seen;
-    let second = { fromMicros: loop.run.nowMicros, commands: 0 };
+    const limit = FLOOD_COMMANDS + FLOOD_FACTOR * call.peak.commands;
     this.round = round;
     loop.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
-    loop.run.world.applications.traps.observers.add(({ side }) => {
-      const { nowMicros } = loop.run;
-      if (nowMicros - second.fromMicros > MICROS_PER_SECOND) second = { fromMicros: nowMicros, commands: 0 };
-      if (side === 'request' && this.isRunning && ++second.commands === limit)
-        loop.fail(
-          new ScenarioError(
-            `the function of sim.everyFault floods the server: it sent ${counted(limit, 'command')} within a second. Make it wait between attempts`,
-          ),
-        );
+    this.countCommands((count) => {
+      if (count !== limit) return;
+      loop.fail(
+        new ScenarioError(
+          `after the fault, a client floods the server: ${counted(limit, 'command')} were sent within a second. Make it wait between attempts`,
+        ),
+      );
     });
     loop.watchers.push(() => {
       this.isUnreplaced ||= loop.failure === null && round.isUnreplaced;
       if (this.isUnreplaced) throw new ScenarioError('no replica replaced the primary');
+    });
+  }
+
+  /** From now on, calls `onCommand` for each command, with the number of those in the current second. */
+  private countCommands(onCommand: (count: number) => void): void {
+    const { run } = this.loop;
+    let second = { fromMicros: run.nowMicros, commands: 0 };
+    run.world.applications.traps.observers.add(({ side }) => {
+      if (run.nowMicros - second.fromMicros > MICROS_PER_SECOND) second = { fromMicros: run.nowMicros, commands: 0 };
+      if (side === 'request') onCommand(++second.commands);
     });
   }
 }

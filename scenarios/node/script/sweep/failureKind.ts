@@ -38,9 +38,11 @@ const summaryOf = (error: unknown, { redact }: ScriptResult): string => {
 };
 
 const outcomeSentence = (result: ScriptResult): string => {
-  const { outcome, round, taskErrors } = result.sweep;
-  const { error } = result.failure ?? {};
-  if (taskErrors.has(error) && !isAssertion(error))
+  const { outcome, round } = result.sweep;
+  const { error, escaped } = result.failure ?? {};
+  if (escaped === 'uncaught' && !isAssertion(error))
+    return 'An error was not handled, which would end a real process and fails the test.';
+  if (escaped === 'task' && !isAssertion(error))
     return 'A task threw, which fails the test. If this error is acceptable, catch it inside the task.';
   if (outcome === null) return '';
   if (outcome.status === 'fulfilled')

@@ -20,11 +20,19 @@ const callText = ({ pattern, fault, machine, needsMachine, nth, forMs }: Planned
   return `await sim.atCommand('${pattern}', '${fault}'${options.length === 0 ? '' : `, { ${options.join(', ')} }`});`;
 };
 
-const headingOf = ({ faults, line }: FailureKind): string => {
+const HASH_LENGTH = 6;
+
+/** Names a script by its hash if the sweep has another one with the same first key. */
+const scriptText = ({ command: { label, sent } }: PlannedFault, all: readonly PlannedFault[]): string =>
+  sent?.hash && all.some(({ command }) => command.label === label && command.sent?.hash !== sent.hash)
+    ? ` (script ${sent.hash.slice(0, HASH_LENGTH)})`
+    : '';
+
+const headingOf = ({ faults, line }: FailureKind, all: readonly PlannedFault[]): string => {
   const [first] = faults as [PlannedFault];
   const others = new Set(faults.map(({ command }) => command)).size - 1;
   return [
-    `${first.fault} at ${commandText(first)}`,
+    `${first.fault} at ${commandText(first)}${scriptText(first, all)}`,
     first.machine === BODY_MACHINE ? '' : ` of '${first.machine}'`,
     line === undefined ? '' : `, ${line}`,
     others === 0 ? '' : `, and at ${others} more like it`,
@@ -55,13 +63,15 @@ export const explainSweep = async (
   const failed = kinds.reduce((sum, { faults }) => sum + faults.length, 0);
   const sections = kinds.map((kind, index) => {
     const mark = `${index + 1}. `;
-    return [mark + headingOf(kind), ...kindLines(kind, seed).map((line) => ' '.repeat(mark.length) + line)];
+    return [
+      mark + headingOf(kind, sweeps.tried),
+      ...kindLines(kind, seed).map((line) => ' '.repeat(mark.length) + line),
+    ];
   });
   const ways = kinds.length === failed ? '' : `, in ${counted(kinds.length, 'way')}`;
+  const which = sweeps.tried.length === 1 ? 'this fault' : `${failed} of ${sweptText(sweeps.tried)}${ways}`;
   const paragraphs = [
-    [
-      `With seed ${seed}, the test passes without a fault, but fails with ${failed} of ${sweptText(sweeps.tried)}${ways}.`,
-    ],
+    [`With seed ${seed}, the test passes without a fault, but fails with ${which}.`],
     await outlivingLines(setup, { seed, faults: null }),
     ...sections,
     sweeps.leftOutLines(),
