@@ -3,7 +3,6 @@
  * 4648, section 4; RFC 3629 for UTF-8.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
-import { decodeUtf8 } from '../text/decodeUtf8.ts';
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
@@ -13,15 +12,19 @@ export const fromBase64 = (text: string): string | null => {
   if (/[^A-Za-z0-9+/]/.test(digits) || digits.length % 4 === 1) return null;
   let bits = 0;
   let count = 0;
-  let raw = '';
+  let escaped = '';
   for (const digit of digits) {
     bits = ((bits << 6) | DIGITS.indexOf(digit)) & 0xffff;
     count += 6;
     if (count < 8) continue;
     count -= 8;
-    raw += String.fromCharCode((bits >> count) & 0xff);
+    escaped += `%${((bits >> count) & 0xff).toString(16).padStart(2, '0')}`;
   }
-  return decodeUtf8(raw as Bytes);
+  try {
+    return decodeURIComponent(escaped);
+  } catch {
+    return null;
+  }
 };
 
 /** Encodes bytes as Base64, with padding. */

@@ -1,6 +1,6 @@
 /** A command, a reply or a Pub/Sub message at the moment when it passes the sender's end of a connection. */
 import type { Bytes, Reply } from '../../../engine/index.ts';
-import { decodeUtf8 } from '../../text/decodeUtf8.ts';
+import { decodeUtf8Lossy } from '../../trace/commandText.ts';
 import { unifiedName } from '../../client/commands/appCommands.ts';
 import { type CommandPattern, matchedKey, patternLike, patternOf } from '../../client/commands/commandPattern.ts';
 import type { SentCommand } from '../appTraffic.ts';
@@ -35,7 +35,7 @@ export const patternFor = ({ name, keys }: Subject): string => {
 };
 
 const keyText = (key: Bytes): string => {
-  const text = decodeUtf8(key.slice(0, 4 * KEY_LENGTH_MAX) as Bytes) ?? key.replace(/[^ -~]/g, '.');
+  const text = decodeUtf8Lossy(key.slice(0, 4 * KEY_LENGTH_MAX + 1));
   return text.slice(0, KEY_LENGTH_MAX).replace(/\p{Cc}/gu, '.') + (text.length > KEY_LENGTH_MAX ? '…' : '');
 };
 
