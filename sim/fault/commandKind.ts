@@ -74,7 +74,7 @@ const losePrimary: CommandFaultRow['strike'] = (deps, { server, sender, replicas
     release();
     outage.undo();
   };
-  return { ...outage, targets: [primary.name], undo, scheduleEnd: awaitPromotion };
+  return { ...outage, targets: [primary.name], undo, scheduleEnd: awaitPromotion, outlastsPlan: true };
 };
 
 /** The faults at a command, in the order in which a sweep tries them. */

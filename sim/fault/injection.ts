@@ -33,6 +33,8 @@ export interface ExecutedStep {
   readonly undo?: () => void;
   /** Called if the step has no `forMs`. It arranges for `end` to be called when the fault ends by itself. */
   readonly scheduleEnd?: (end: () => void) => void;
+  /** Whether the recovery phase leaves the fault to end by itself. */
+  readonly outlastsPlan?: boolean;
   /** What the fault affects. Absent if it cannot stop any node from replying. */
   readonly reach?: FaultScope;
   /** Whether the fault still has an effect. Default: `reach.stands`, or else whether the fault has not ended. */

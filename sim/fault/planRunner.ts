@@ -44,6 +44,7 @@ class PlanStep {
   isActive: (() => boolean) | null = null;
   /** Ends the wait for a command. Null unless the step is waiting for one. */
   disarm: (() => void) | null = null;
+  outlastsPlan = false;
   disruption: Disruption | null = null;
   /** The scheduled event that executes the step, or null until its time is known. */
   scheduledEvent: ClosureEvent | null = null;
@@ -138,7 +139,7 @@ export class PlanRunner {
         step.scheduledEvent = null;
       }
     for (const step of this.steps) this.disarm(step);
-    for (const step of this.steps) if (step.row.isFault) this.end(step);
+    for (const step of this.steps) if (step.row.isFault && !step.outlastsPlan) this.end(step);
   }
 
   /**
@@ -231,6 +232,7 @@ export class PlanRunner {
     step.hit = { targets: made.targets, ...(made.sides === undefined ? {} : { sides: made.sides }) };
     step.outcome = made.outcome;
     step.undo = made.undo ?? null;
+    step.outlastsPlan = made.outlastsPlan === true;
     step.isActive = made.isActive ?? null;
     if (made.reach !== undefined) {
       step.disruption = this.deps.hindrances.add(

@@ -180,6 +180,17 @@ describe('primaryLost', () => {
       expect(await get(sim, 'k')).toBe(null);
     }, SENTINEL));
 
+  test('if the test ends before the failover, the primary still returns only after it', async () => {
+    const { message } = await failureOf(async (sim) => {
+      const redis = bySentinel(sim);
+      await redis.set('kept', 1);
+      await sim.atCommand('SET k', 'primaryLost');
+      await redis.set('k', 1);
+      throw new Error('planted');
+    }, SENTINEL);
+    expect(message).toMatch(/lost 1 acknowledged write.*is promoted/s);
+  });
+
   test('its write is also lost if the client is far away', () =>
     run(async (sim) => {
       await sim.clog('test', { delayMs: 20 });

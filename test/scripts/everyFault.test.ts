@@ -58,7 +58,9 @@ describe('the faults of a sweep', () => {
       ...network.map((name) => `${name} GET a`),
       ...[...network, 'primaryLost'].map((name) => `${name} SET b`),
     ]);
-    expect(printed).toBe('sim.everyFault: passed 7 faults at 2 commands.\n');
+    expect(printed).toBe(
+      'sim.everyFault: passed 7 faults at 2 commands. Not tried: paused (needs a task of sim.spawn), killed (needs a task that the function spawns).\n',
+    );
   });
 
   test('any task can be paused, only one that the function spawned is killed, and the body is neither', async () => {
@@ -211,7 +213,7 @@ describe('the end of the call', () => {
       results.push(result.status === 'fulfilled' ? `${result.value}` : result.reason.code);
     });
     expect(results).toEqual(['1', 'ECONNRESET']);
-    expect(printed).toContain('the function rejected with 1 of them');
+    expect(printed).toContain('the function rejected with 1 of them (read ECONNRESET)');
   });
 });
 
@@ -258,6 +260,20 @@ describe('what fails a sweep', () => {
       'an assertion inside the function',
       /^expected 2 to be 1.*1\. replyLost at INCR n/s,
       (sim) => sim.everyFault(async () => expect(await io(sim).incr('n')).toBe(1), LOST),
+    ],
+    [
+      'an assertion that another error wraps',
+      /^expected 2 to be 1/,
+      (sim) =>
+        sim.everyFault(
+          () =>
+            Promise.any([
+              io(sim)
+                .incr('n')
+                .then((count) => expect(count).toBe(1)),
+            ]),
+          LOST,
+        ),
     ],
     [
       'a function that never settles',
@@ -372,6 +388,9 @@ describe('the report', () => {
          Repeat:     run the test with FAULTLINE_SEED=1 FAULTLINE_FAULT=15
          As a test:  await sim.atCommand('EVAL lease', 'delayed', { forMs: 3000 });
          Recording:  npx --no -- faultline view FILE
+
+      In a regression test, arm the fault, and run your function with Promise.allSettled. Before the assertions,
+      sleep for the fault's forMs, if it has one, and await sim.wait('healthy').
       "
     `);
     const [file = '', ...others] = readdirSync(saveTo);
@@ -393,8 +412,17 @@ describe('the report', () => {
       expect(popped).toEqual([1, 'a', 'b']);
     });
     expect(message).toMatch(
-      /1\. replyLost at EVAL q \(script \w{6}\).*After reconnecting, the client first sent the same/s,
+      /1\. replyLost at EVAL q \(script \w{6}\).*The next command on a new connection was the same/s,
     );
+  });
+
+  test('a command that Redis refuses is not said to be executed', async () => {
+    const { message } = await failureOf(async (sim) => {
+      const redis = await nodeRedis(sim);
+      const result = await sim.everyFault(() => redis.evalSha('0'.repeat(40)).catch(String), LOST);
+      expect(result).toMatchObject({ value: expect.stringContaining('NOSCRIPT') });
+    });
+    expect(message).toMatch(/replyLost at EVALSHA.*\n +Redis refused the command with NOSCRIPT/);
   });
 
   test('many commands that are also sent without a fault are no flood', () =>

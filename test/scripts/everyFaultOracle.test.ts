@@ -28,7 +28,9 @@ test.for(programs)(
     for (const call of calls) {
       const single = async (sim: Simulation, work: () => unknown) => {
         await sim.atCommand(...call);
-        await work();
+        await Promise.allSettled([work()]);
+        await sim.sleep(call[2]?.forMs ?? 0);
+        await sim.wait('healthy');
       };
       const error = await failureOf(bodyOf(program, false, single), optionsOf(program));
       expect(error.name, `the regression test of ${call.join(' ')}: ${error.message}`).toBe('AssertionError');

@@ -267,7 +267,7 @@ test('a shrunk failure lists the restart that sim.chaos performs after a power l
     await sim.chaos(3, { kinds: ['power'] });
     expect(await sim.node('n1').call('GET', 'k')).toBe('v');
   });
-  expect(message).toMatch(/It needs 1 of the 3 .*\n.* power n1, forMs: \d+\n.* start n1\n/);
+  expect(message).toMatch(/It needs 1 of the 2 .*\n.* power n1, forMs: \d+\n.* start n1\n/);
 });
 
 test('a saved recording contains neither passwords nor secret environment variables', async () => {

@@ -1,7 +1,6 @@
 /** A command, a reply or a Pub/Sub message at the moment when it passes the sender's end of a connection. */
 import type { Bytes, Reply } from '../../../engine/index.ts';
 import { decodeUtf8Lossy } from '../../trace/commandText.ts';
-import { unifiedName } from '../../client/commands/appCommands.ts';
 import { type CommandPattern, matchedKey, patternLike, patternOf } from '../../client/commands/commandPattern.ts';
 import type { SentCommand } from '../appTraffic.ts';
 
@@ -45,7 +44,7 @@ const subjectText = ({ name, keys: [key] }: Subject): string =>
 /** Returns a command's name and first key, as in `EXEC (INCR a, EXPIRE a)`, or a message's channel. It has no values. */
 export const passageLabel = ({ command, subjects: [own, ...queued] }: Passage): string => {
   if (command === null) return own.keys.map(keyText).join();
-  const text = subjectText({ ...own, name: unifiedName(command.name) });
+  const text = subjectText({ ...own, name: command.name });
   const shown = [...queued.slice(0, QUEUED_SHOWN).map(subjectText), ...(queued.length > QUEUED_SHOWN ? ['…'] : [])];
   return shown.length === 0 ? text : `${text} (${shown.join(', ')})`;
 };

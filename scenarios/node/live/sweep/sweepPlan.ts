@@ -65,6 +65,8 @@ export interface SweepPlan {
   readonly faults: readonly PlannedFault[];
   /** The number of commands that were sent or answered. */
   readonly seen: number;
+  /** The wanted kinds of fault that apply to no command. */
+  readonly untried: readonly CommandFault[];
   /** The commands that were left out as repeats, by pattern. */
   readonly repeats: ReadonlyMap<string, number>;
 }
@@ -151,5 +153,6 @@ export const planSweep = (round: Round, options: EveryFaultOptions, targets: Swe
       return COMMAND_FAULTS[fault].lasts ? lengths.map((forMs) => ({ ...planned, forMs })) : [planned];
     });
   });
-  return { faults, seen: commands.length, repeats: leftOut };
+  const untried = kinds.filter((kind) => faults.every(({ fault }) => fault !== kind));
+  return { faults, untried, seen: commands.length, repeats: leftOut };
 };

@@ -3,6 +3,7 @@ import { ErrorReply, NULL_ARRAY, type Reply, Status } from '../../../../engine/i
 import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 import type { SentCommand } from '../../../../sim/app/appTraffic.ts';
 import type { Passage } from '../../../../sim/app/traps/passage.ts';
+import type { CommandFault } from '../../../../sim/text/stepKindName.ts';
 import { type Round, countedFor } from './round.ts';
 import type { PlannedFault, SweepPlan } from './sweepPlan.ts';
 
@@ -24,6 +25,9 @@ export const commandText = ({ command: { sent, label } }: PlannedFault): string 
 export const faultSentence = (planned: PlannedFault, length: string = lengthText(planned.forMs ?? 0)): string => {
   const { machine, command } = planned;
   const [isMessage, isMulti] = [command.sent === null, command.sent?.name === 'multi'];
+  const reply = command.reply?.reply;
+  const executed =
+    reply instanceof ErrorReply ? `Redis refused the command with ${reply.code}` : 'Redis executed the command';
   switch (planned.fault) {
     case 'requestLost':
       return 'The connection was reset before Redis executed the command.';
@@ -31,7 +35,7 @@ export const faultSentence = (planned: PlannedFault, length: string = lengthText
       if (isMulti) return 'The connection was reset before any reply of the transaction arrived.';
       return isMessage
         ? 'The connection was reset before the message arrived.'
-        : 'Redis executed the command, and the connection was reset before its reply.';
+        : `${executed}, and the connection was reset before its reply.`;
     case 'delayed':
       return `The network held the command for ${length}, while other connections kept working.`;
     case 'paused':
@@ -39,7 +43,7 @@ export const faultSentence = (planned: PlannedFault, length: string = lengthText
     case 'killed':
       return isMessage
         ? `The process on '${machine}' was killed before it read the message.`
-        : `Redis executed the command, and the process on '${machine}' was killed before it read the reply.`;
+        : `${executed}, and the process on '${machine}' was killed before it read the reply.`;
     case 'primaryLost':
       return 'The primary replied and crashed before it replicated the write, and a replica took its place.';
   }
@@ -74,7 +78,7 @@ const repeatSentence = ({ passages, aimed }: Round, hit: SentCommand): string =>
   )?.command;
   const isReset = aimed?.fault === 'requestLost' || aimed?.fault === 'replyLost';
   return isReset && next && isSameCommand(next, hit)
-    ? 'After reconnecting, the client first sent the same command again.'
+    ? 'The next command on a new connection was the same, so it may have been a retry.'
     : '';
 };
 
@@ -125,6 +129,20 @@ export const repeatsSentence = (plans: readonly SweepPlan[], option: string): st
   const patterns = [...repeats.keys()];
   const shown = [...patterns.slice(0, PATTERNS_SHOWN), ...(patterns.length > PATTERNS_SHOWN ? ['others'] : [])];
   return total === 0 ? '' : `Left out: ${counted(total, 'repeat')} of ${listText(shown, 'and')}; ${option} tries all.`;
+};
+
+const NEEDS: readonly (readonly [CommandFault, string])[] = [
+  ['paused', 'a task of sim.spawn'],
+  ['killed', 'a task that the function spawns'],
+  ['primaryLost', 'a write on a deployment that fails over'],
+];
+
+/** Says which of the wanted kinds applied to no command, and what they need, or returns ''. */
+export const untriedSentence = (plans: readonly SweepPlan[]): string => {
+  const untried = NEEDS.filter(([fault]) => plans.some((plan) => plan.untried.includes(fault)));
+  return untried.length === 0
+    ? ''
+    : `Not tried: ${untried.map(([fault, needs]) => `${fault} (needs ${needs})`).join(', ')}.`;
 };
 
 /** Counts faults and their commands, as in `12 faults at 2 commands`. */

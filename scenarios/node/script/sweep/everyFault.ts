@@ -44,6 +44,16 @@ const missedError = (): Error =>
     "sim.everyFault: a rerun did not send the command that the first run sent. Look for state that outlives the body, such as a module's cache, and import 'faultline/test' before libraries that keep Math.random or Date",
   );
 
+const CAUSES_MAX = 5;
+
+/** Returns the failed assertion that an error is or wraps, as `Promise.any` and the option `cause` do. */
+const assertionIn = (error: unknown, depth: number = CAUSES_MAX): unknown => {
+  if (isAssertion(error)) return error;
+  const { cause, errors } = Object(error) as { cause?: unknown; errors?: unknown };
+  const inner = depth === 0 ? [] : [cause, ...(Array.isArray(errors) ? errors : [])].filter(Boolean);
+  return inner.map((one) => assertionIn(one, depth - 1)).find(Boolean);
+};
+
 export class EveryFault {
   /** The finished calls of a run without a fault. */
   readonly calls: SweptCall[] = [];
@@ -116,7 +126,8 @@ export class EveryFault {
 
   /** A rejection is a result only if a fault can have caused it, and if it is not the test's own assertion. */
   private judgeRejection(reason: unknown): void {
-    if (isAssertion(reason)) this.loop.fail(reason);
+    const assertion = assertionIn(reason);
+    if (assertion !== undefined) this.loop.fail(assertion);
     else if (this.target === null)
       this.loop.fail(withText(reason, 'The function of sim.everyFault must succeed when there is no fault.'));
   }

@@ -9,7 +9,7 @@ import type { ScriptResult } from '../runScript.ts';
 import { sourceLineOf } from './commandOrigins.ts';
 import type { SweepTarget } from './everyFault.ts';
 
-/** The failures with the same error, the same fault, and commands that are alike. All but `faults` is of the first. */
+/** The failures at the same line of the test, with the same fault, and commands that are alike. All but `faults` is of the first. */
 export interface FailureKind {
   readonly faults: PlannedFault[];
   /** The value of `FAULTLINE_FAULT` that repeats it. */
@@ -30,11 +30,11 @@ const MESSAGE_LENGTH_MAX = 300;
 const RECORDINGS_MAX = 10;
 
 /** Returns the start of an error's message on one line. Runners put the compared values on its next lines. */
-const summaryOf = (error: unknown, { redact }: ScriptResult): string => {
+export const summaryOf = (error: unknown, { redact }: ScriptResult, lengthMax: number = MESSAGE_LENGTH_MAX): string => {
   const text = redact(withoutAnsi(messageOf(error)))
     .replace(/\s+/g, ' ')
     .trim();
-  return text.length > MESSAGE_LENGTH_MAX ? `${text.slice(0, MESSAGE_LENGTH_MAX)}…` : text;
+  return text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text;
 };
 
 const outcomeSentence = (result: ScriptResult): string => {
@@ -49,7 +49,7 @@ const outcomeSentence = (result: ScriptResult): string => {
     return round?.aimed?.fault === 'killed'
       ? 'The function resolved, since sim.spawn resolves to undefined for a killed task.'
       : 'The function resolved.';
-  return outcome.reason === error ? '' : `The function rejected: ${summaryOf(outcome.reason, result)}`;
+  return isAssertion(outcome.reason) ? '' : `The function rejected: ${summaryOf(outcome.reason, result)}`;
 };
 
 /** Describes a failure, and saves its run. `earlier` is the number of kinds before it. */

@@ -2,12 +2,15 @@
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { FAILOVER_MS_MAX } from '../../live/sweep/round.ts';
 import type { PlannedFault, SweepPlan } from '../../live/sweep/sweepPlan.ts';
-import { counted, lengthText, repeatsSentence, sweptText } from '../../live/sweep/sweepText.ts';
+import { counted, lengthText, repeatsSentence, sweptText, untriedSentence } from '../../live/sweep/sweepText.ts';
 import { signatureOf } from '../diagnose.ts';
 import type { FailureSetup } from '../failure.ts';
 import { type ScriptResult, runScript } from '../runScript.ts';
-import { type FailureKind, failureKindOf } from './failureKind.ts';
+import { type FailureKind, failureKindOf, summaryOf } from './failureKind.ts';
 import { printLine, progressPrinter } from './sweepOutput.ts';
+
+const REASONS_MAX = 3;
+const REASON_LENGTH_MAX = 60;
 
 /** The sweeps of one `simulate` call, over all its seeds. */
 export class Sweeps {
@@ -17,6 +20,8 @@ export class Sweeps {
   /** The number of the one fault to try, if `FAULTLINE_FAULT` is set. */
   private readonly only: number | undefined;
   private readonly totals = { seeds: 0, faults: 0, rejected: 0, unreplaced: 0 };
+  /** The first reasons with which the function rejected. They may show a bug that the assertions overlook. */
+  private readonly reasons: Set<string> = new Set();
   private plans: readonly SweepPlan[] = [];
   private readonly showProgress = progressPrinter(() => performance.now());
 
@@ -36,7 +41,7 @@ export class Sweeps {
     if (targets.length === 0) return [];
     if (only !== undefined && only > targets.length)
       throw new ScenarioError(
-        `FAULTLINE_FAULT is ${only}, but seed ${seed} of this test has ${counted(targets.length, 'fault')}`,
+        `FAULTLINE_FAULT is ${only}, but seed ${seed} of this test has ${counted(targets.length, 'fault')}; run only the test whose report printed it`,
       );
     const [kinds, tried] = [new Map<string, FailureKind>(), [] as PlannedFault[]];
     for (const [index, target] of targets.entries()) {
@@ -47,7 +52,7 @@ export class Sweeps {
       const { fault, call } = target;
       if (result.sweep.isUnreplaced) totals.unreplaced++;
       else tried.push(fault);
-      if (result.sweep.outcome?.status === 'rejected') totals.rejected++;
+      this.countRejection(result);
       if (result.failure === null) passed(result, index + 1);
       if (result.failure === null || result.sweep.isUnreplaced) continue;
       const key = JSON.stringify([call.index, fault.command.shape, fault.fault, signatureOf(result)]);
@@ -64,8 +69,10 @@ export class Sweeps {
 
   /** Says what the latest seed has left out. */
   leftOutLines(): readonly string[] {
-    const repeats = this.only === undefined ? repeatsSentence(this.plans, '{ repeats: Infinity }') : '';
-    return [repeats, this.unreplacedSentence()].filter((line) => line !== '');
+    const plans = this.only === undefined ? this.plans : [];
+    return [untriedSentence(plans), repeatsSentence(plans, '{ repeats: Infinity }'), this.unreplacedSentence()].filter(
+      (line) => line !== '',
+    );
   }
 
   /** Prints the line of a test that has passed, if it called `sim.everyFault`. */
@@ -76,10 +83,17 @@ export class Sweeps {
     const passed = seeds === 1 ? last : `${counted(faults, 'fault')} in ${seeds} seeds, ${last} in the last`;
     printLine(
       [
-        `passed ${passed}${rejected === 0 ? '' : `; the function rejected with ${rejected} of them`}.`,
+        `passed ${passed}${rejected === 0 ? '' : `; the function rejected with ${rejected} of them (${[...this.reasons].join('; ')})`}.`,
         ...this.leftOutLines(),
       ].join(' '),
     );
+  }
+
+  private countRejection(result: ScriptResult): void {
+    const { outcome } = result.sweep;
+    if (outcome?.status !== 'rejected') return;
+    this.totals.rejected++;
+    if (this.reasons.size < REASONS_MAX) this.reasons.add(summaryOf(outcome.reason, result, REASON_LENGTH_MAX));
   }
 
   private unreplacedSentence(): string {

@@ -10,6 +10,10 @@ import type { FailureKind } from './failureKind.ts';
 import type { Sweeps } from './runSweep.ts';
 
 const LABEL_WIDTH = 11;
+const REGRESSION_LINES: readonly string[] = [
+  'In a regression test, arm the fault, and run your function with Promise.allSettled. Before the assertions,',
+  "sleep for the fault's forMs, if it has one, and await sim.wait('healthy').",
+];
 
 const callText = ({ pattern, fault, machine, needsMachine, nth, forMs }: PlannedFault): string => {
   const options = [
@@ -74,6 +78,7 @@ export const explainSweep = async (
     [`With seed ${seed}, the test passes without a fault, but fails with ${which}.`],
     await outlivingLines(setup, { seed, faults: null }),
     ...sections,
+    REGRESSION_LINES,
     sweeps.leftOutLines(),
   ];
   const text = paragraphs.flatMap((lines) => (lines.length === 0 ? [] : [lines.join('\n')])).join('\n\n');
