@@ -271,6 +271,7 @@ describe('what fails a sweep', () => {
               io(sim)
                 .incr('n')
                 .then((count) => expect(count).toBe(1)),
+              Promise.reject(new Error('the fallback failed')),
             ]),
           LOST,
         ),
