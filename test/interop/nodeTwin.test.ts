@@ -15,7 +15,7 @@ const COUNT = fewerInCi(1000, 150);
 
 requireRedis(() =>
   forEachNode((node, name) => {
-    test(`sockets, timers and clocks behave in a body as they do in ${name}`, { timeout: 1_800_000 }, () =>
+    test(`sockets, servers, timers and clocks behave in a body as they do in ${name}`, { timeout: 1_800_000 }, () =>
       withServers([startServerProcess('redis')], async ({ port }) => {
         const words = [port, await freePort(), SEED, COUNT, ...(IS_NIGHTLY ? ['nightly'] : [])].map(String);
         const observed = async (side: string): Promise<Record<string, string[]>> => {

@@ -6,6 +6,7 @@
  */
 import { ask, opened, show } from './observe.mjs';
 import { generatePrograms } from './generatedPrograms.mjs';
+import { SERVER_PROGRAMS } from './serverPrograms.mjs';
 import { SOCKET_PROGRAMS } from './socketPrograms.mjs';
 import { TIMER_PROGRAMS } from './timerPrograms.mjs';
 
@@ -47,7 +48,12 @@ const observeInBody = async (program) => {
   );
 };
 
-const programs = { ...SOCKET_PROGRAMS, ...TIMER_PROGRAMS, ...generatePrograms(seed, count, words[4] === 'nightly') };
+const programs = {
+  ...SOCKET_PROGRAMS,
+  ...SERVER_PROGRAMS,
+  ...TIMER_PROGRAMS,
+  ...generatePrograms(seed, count, words[4] === 'nightly'),
+};
 const observed = {};
 for (const [title, program] of Object.entries(programs))
   observed[title] = await (side === 'real'
