@@ -56,6 +56,11 @@ export interface Connection {
 export interface ConnectionHandlers {
   onData(chunk: Bytes): void;
   onWritable(): void;
+  /**
+   * Called when the peer has finished sending. If it returns true, the connection stays open for writing, and `onClose`
+   * follows only on an error. Available only in the simulation.
+   */
+  onEnd?(): boolean;
   /** Called once when the connection ends. `error` is `null` if the peer closed it after all its data was delivered. */
   onClose(error: NetError | null): void;
 }

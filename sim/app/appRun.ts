@@ -293,7 +293,7 @@ export class AppRun {
       host.say(RECORDING_DIVERGED);
     };
     // An external client needs no redacting Host, because its input is redacted before it is recorded.
-    if (app instanceof OutsideClient) app.start(host, onDiverged);
+    if (app instanceof OutsideClient) app.start(host, this.host as Host, onDiverged);
     else if ('start' in app) app.start(redactingHost(host, this.secrets));
     else new RecordingPlayer(host, app.starts[this.starts - 1] ?? [], onDiverged).start();
   }

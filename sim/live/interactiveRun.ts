@@ -26,6 +26,7 @@ import { DURATION_MS_MAX, PLAN_ENTRIES_MAX } from '../validate/planFields.ts';
 import { LiveEvents } from './liveEvents.ts';
 import { type LiveState, SETTLED_MICROS, isHealthy, liveState } from './liveState.ts';
 import { connectOutside } from './outsideConnection.ts';
+import { PeerNetwork } from './peerNetwork.ts';
 import { type Step, entryOf, isMissed } from './steps.ts';
 
 export interface InteractiveOptions extends Pick<RunOptions, 'realServers' | 'bugs'> {
@@ -68,6 +69,8 @@ const SAMPLE_MICROS = SAMPLE_MS * MICROS_PER_MS;
 export class InteractiveRun {
   readonly world: World;
   readonly events: LiveEvents;
+  /** Connections between the external clients. */
+  readonly peers: PeerNetwork;
   private readonly recordingBytesMax: number;
   private readonly healthySettlingMs: number | undefined;
   private arrivalBytes = 0;
@@ -86,6 +89,12 @@ export class InteractiveRun {
     this.healthySettlingMs = options.healthySettlingMs;
     this.recordingBytesMax = options.recordingBytesMax ?? RECORDING_BYTES_MAX;
     this.events = new LiveEvents(this.world);
+    this.peers = new PeerNetwork({
+      client: (name) => this.client(name),
+      advance: (toMicros) => void this.advance(toMicros),
+      redact: (text) => this.world.applications.secrets.redactor.text(text),
+      arrived: (length) => void (this.arrivalBytes += ARRIVAL_BYTES + length),
+    });
     this.world.start();
   }
 

@@ -7,24 +7,27 @@ import { connectionEndpointsOf } from '../app/appHost.ts';
 import type { ClientSecrets } from '../app/clientSecrets.ts';
 import type { OutsideClient } from '../app/outside/outsideClient.ts';
 import { redactingConnection, restoringSecrets } from '../app/redactingHost.ts';
+import type { Arrival } from '../results/recordings.ts';
 
 /** Backpressure starts when this many written bytes are waiting to enter the simulation. */
 const QUEUED_BYTES_MAX = 256 * 1024;
 
-/**
- * Opens a connection for an external client. `arrived` is called for each socket operation, with the length of its
- * data.
- */
-export const connectOutside = (
-  client: OutsideClient,
-  secrets: ClientSecrets,
-  destination: readonly [host: Bytes, port: number] | readonly [host: Bytes, port: number, isTls: boolean],
+/** One connection of an external client. */
+export interface OutsideEnd {
+  readonly client: OutsideClient;
+  readonly number: number;
+  /** Called for each socket operation, with the length of its data. */
+  readonly arrived: (length: number) => void;
+  /** Returns the socket operation that writes a chunk. */
+  readonly writing: (atMicros: number, chunk: Bytes) => Arrival;
+}
+
+/** Passes the events of the connection to `handlers`, and the connection itself to `opened` once it is open. */
+export const attachOutside = (
+  { client, number, arrived, writing }: OutsideEnd,
   handlers: ConnectionHandlers,
   opened: (connection: Connection) => void,
-  arrived: (length: number) => void,
 ): { cancel(): void } => {
-  const number = client.connections;
-  const inData = secrets.guardsData;
   let queued = 0;
   let hasRoom = true;
   let isWaiting = false;
@@ -43,7 +46,7 @@ export const connectOutside = (
   const write = (chunk: Bytes): boolean => {
     if (!client.listeners.has(number)) return true;
     queued += chunk.length;
-    client.arrive([client.nextMicros, 'write', number, chunk]);
+    client.arrive(writing(client.nextMicros, chunk));
     arrived(chunk.length);
     isWaiting ||= !isWritable();
     return !isWaiting;
@@ -52,19 +55,13 @@ export const connectOutside = (
     client.arrive([client.nextMicros, 'keepAlive', number, ...timing]);
     arrived(0);
   };
-  const onData = (chunk: Bytes): void => handlers.onData(chunk);
   client.listeners.set(number, {
     onOpened: (inner) => {
       const acts = { close: act('close'), reset: act('reset'), pause: act('pause'), resume: act('resume') };
-      opened(
-        redactingConnection(
-          { ...connectionEndpointsOf(inner), ...acts, shutdown: act('shutdown'), keepAlive, write },
-          secrets,
-          inData,
-        ),
-      );
+      opened({ ...connectionEndpointsOf(inner), ...acts, shutdown: act('shutdown'), keepAlive, write });
     },
-    onData: inData ? restoringSecrets(onData, secrets) : onData,
+    onData: (chunk) => handlers.onData(chunk),
+    onEnd: () => handlers.onEnd?.() ?? false,
     onWritten: (length, isFree) => {
       queued -= length;
       hasRoom = isFree;
@@ -76,7 +73,30 @@ export const connectOutside = (
     },
     onClose: (problem) => handlers.onClose(problem),
   });
+  return { cancel: act('reset') };
+};
+
+/** Opens a connection from an external client to a server. Its secrets are redacted before they enter the run. */
+export const connectOutside = (
+  client: OutsideClient,
+  secrets: ClientSecrets,
+  destination: readonly [host: Bytes, port: number] | readonly [host: Bytes, port: number, isTls: boolean],
+  handlers: ConnectionHandlers,
+  opened: (connection: Connection) => void,
+  arrived: OutsideEnd['arrived'],
+): { cancel(): void } => {
+  const [number, inData] = [client.connections, secrets.guardsData];
+  const onData = (chunk: Bytes): void => handlers.onData(chunk);
+  const attempt = attachOutside(
+    { client, number, arrived, writing: (atMicros, chunk) => [atMicros, 'write', number, chunk] },
+    {
+      onData: inData ? restoringSecrets(onData, secrets) : onData,
+      onWritable: () => handlers.onWritable(),
+      onClose: (problem) => handlers.onClose(problem),
+    },
+    (connection) => opened(redactingConnection(connection, secrets, inData)),
+  );
   client.arrive([client.nextMicros, 'connect', number, ...destination]);
   arrived(0);
-  return { cancel: act('reset') };
+  return attempt;
 };

@@ -45,6 +45,7 @@ export const acceptTls =
         if (received.length > CLIENT_HELLO.length) handlers.onData(bytes(received.slice(CLIENT_HELLO.length)));
       },
       onWritable: () => handlers?.onWritable(),
+      onEnd: () => handlers?.onEnd?.() ?? false,
       onClose: (error) => handlers?.onClose(error),
     };
   };
@@ -95,6 +96,7 @@ export const connectTls = (
       onWritable: () => {
         if (state === 'open') handlers.onWritable();
       },
+      onEnd: () => state === 'open' && handlers.onEnd?.() === true,
       onClose: (error) => (state === 'open' ? handlers.onClose(error) : fail(error ?? 'reset')),
     },
     cancel: () => {

@@ -9,6 +9,8 @@
  * As on Linux, a lost connection (RST or timeout) still delivers the data that arrived earlier, and accepts no more. If
  * the program writes instead of reading, it learns of the loss immediately and the unread data is discarded.
  *
+ * A program whose `onEnd` asks for it keeps the socket open after the peer's FIN, and closes it itself.
+ *
  * If a child process also holds the socket, `close` only detaches the program. The peer sees the connection close when
  * the child exits.
  *
@@ -297,6 +299,10 @@ export class SimSocket implements Connection, TurnWork {
       if (this.in?.sender.isShut === true || this.owner.defersClose) return this.wake();
     }
     if (this.state === CLOSED) return;
+    if (this.receivedBytes === 0 && this.isFinReceived && handlers.onEnd?.() === true) {
+      this.isFinReceived = false;
+      return this.wake();
+    }
     if (this.receivedBytes === 0 && (this.error !== null || this.isFinReceived)) {
       const error = this.isFinReceived ? null : this.error;
       const isAwaited = error === null && this.in?.sender.isShut === true;

@@ -43,10 +43,14 @@ export interface AppRecording {
 /**
  * A socket operation of an external client on one of its connections, which are numbered from 0. `connect` may end with
  * the client's choice of TLS. `keepAlive` has the idle time, and may end with the time between probes and their number.
+ *
+ * `listen`, `unlisten`, `dial` and `send` are for connections between external clients. Their data is not recorded.
  */
 export type Arrival =
   | readonly [atMicros: number, what: 'connect', connection: number, host: Bytes, port: number]
   | readonly [atMicros: number, what: 'connect', connection: number, host: Bytes, port: number, isTls: boolean]
+  | readonly [atMicros: number, what: 'listen' | 'dial', connection: number, host: Bytes, port: number, isTls: boolean]
+  | readonly [atMicros: number, what: 'send', connection: number, length: number, label: string]
   | readonly [atMicros: number, what: 'write', connection: number, chunk: Bytes]
   | readonly [atMicros: number, what: 'keepAlive', connection: number, idleMs: number]
   | readonly [
@@ -57,7 +61,11 @@ export type Arrival =
       intervalMs: number,
       probes: number,
     ]
-  | readonly [atMicros: number, what: 'close' | 'shutdown' | 'reset' | 'pause' | 'resume', connection: number];
+  | readonly [
+      atMicros: number,
+      what: 'close' | 'shutdown' | 'reset' | 'pause' | 'resume' | 'unlisten',
+      connection: number,
+    ];
 
 /** A period of simulated time that was fast-forwarded, while the external client's own clock hardly moved. */
 export type SkippedPeriod = readonly [fromMicros: number, toMicros: number];

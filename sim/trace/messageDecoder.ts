@@ -8,6 +8,7 @@
 import { ballastBytes } from '../../engine/core/ballast.ts';
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { SENTINEL_COMMAND, busText, splitBusMessages } from '../../engine/index.ts';
+import { beginsOpaque, labelsIn } from '../net/opaqueData.ts';
 import { isPasswordParameter, mapCommand } from '../secrets/mapPasswords.ts';
 import { Redactor } from '../secrets/redactor.ts';
 import { commandText, decodeUtf8Lossy } from './commandText.ts';
@@ -22,6 +23,7 @@ const WORD_LENGTH_MAX = 60;
 const LINE_LENGTH_MAX = 160;
 const SECRETS_MAX = 64;
 const BUS_SIGNATURE = 'RCmb';
+const TLS_SIGNATURE = 'TLS ';
 const HELLO_CHANNEL = '__sentinel__:hello';
 const INFO_FIELDS = /^(?:role|cluster_state|cluster_slots_ok|\w+_link_status|[a-z]+_repl_offset|\w+_priority):\w+/gm;
 
@@ -48,6 +50,8 @@ const shortened = (text: string, lengthMax: number): string =>
 
 export class MessageDecoder {
   private readonly connections: Map<unknown, Connection> = new Map();
+  /** The connections between users' machines. */
+  private readonly opaque: Set<unknown> = new Set();
   private readonly redactor: Redactor;
   private readonly learned: Set<string> = new Set();
 
@@ -59,6 +63,10 @@ export class MessageDecoder {
   /** Returns a one-line description of a segment. Must be called for every segment of the trace, in order. */
   decode({ connection: id, from, dropped, fin }: TraceDetail, payload: string): string {
     if (payload === '') return fin === true ? 'FIN' : '';
+    const isNew = !this.connections.has(id) && !this.opaque.has(id);
+    if (isNew && payload.startsWith(TLS_SIGNATURE)) return 'TLS handshake';
+    if (isNew && beginsOpaque(payload)) this.opaque.add(id);
+    if (this.opaque.has(id)) return labelsIn(payload).slice(0, FRAMES_MAX).join('; ') || `<${payload.length}B>`;
     const connection = this.connections.get(id) ?? {
       client: from,
       isBus: payload.startsWith(BUS_SIGNATURE),

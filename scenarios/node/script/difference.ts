@@ -16,7 +16,9 @@ interface Action {
 }
 
 const describe = (arrival: Arrival): string => {
-  if (arrival[1] === 'connect') return `connects to ${arrival[3]}:${arrival[4]}`;
+  if (arrival[1] === 'connect' || arrival[1] === 'dial') return `connects to ${arrival[3]}:${arrival[4]}`;
+  if (arrival[1] === 'listen') return `listens on port ${arrival[4]}`;
+  if (arrival[1] === 'send') return `sends ${arrival[3]} bytes${arrival[4] === '' ? '' : ` (${arrival[4]})`}`;
   if (arrival[1] !== 'write') return `calls ${arrival[1]} on connection ${arrival[2]}`;
   const words = arrival[3].replace(/^[*$]\d+\r\n/gm, '').replaceAll('\r\n', ' ');
   return `sends ${JSON.stringify(Buffer.from(words, 'latin1').toString().trim())}`;

@@ -19,6 +19,7 @@ import { callSites, isInLoader } from './callSites.ts';
 import { runInScript } from './context.ts';
 import { type EventLoop, PHASE, type Phase } from './eventLoop.ts';
 import { outlivingConnection } from './outlivingConnection.ts';
+import { Peers } from './peers.ts';
 import { addSimulatedAddress } from './intercept/simulatedAddresses.ts';
 
 /** Enough stack frames to reach from a library's `Math.random` call to the module loader that evaluates the library. */
@@ -35,6 +36,7 @@ export class ScriptProcess {
   readonly realm: RuntimeRealm;
   readonly timers: AppTimers;
   readonly destinations: Destinations;
+  readonly peers: Peers;
   isKilled = false;
   /** The callbacks that became due while this process was paused. */
   private readonly held: (() => void)[] = [];
@@ -61,6 +63,7 @@ export class ScriptProcess {
       { name: simulated.name, env: {}, isScript: true },
       loop.run.world.scenario.topology,
     );
+    this.peers = new Peers(this);
     simulated.whenEnded(() => void (this.isKilled = true));
   }
 
@@ -146,7 +149,9 @@ export class ScriptProcess {
       entropy: (count) => this.entropy(count),
       resolve: (host, done) => {
         const { addresses, delayMicros, isUnanswered } = resolver.lookup(host);
-        this.post(() => done(addresses, isUnanswered), delayMicros);
+        // The script's machines have no records, which would change the traces of earlier recordings.
+        const own = isUnanswered ? undefined : this.peers.machineAt(host);
+        this.post(() => done(own === undefined ? addresses : [own as Bytes], isUnanswered), delayMicros);
       },
       connect: (host, port, _keepAliveMs, handlers, opened, isTls) => {
         let isOpen = false;

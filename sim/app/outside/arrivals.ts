@@ -5,6 +5,8 @@
 import { isBytes } from '../../../engine/core/bytes.ts';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
+import { BYTES_PER_MIB } from '../../../engine/core/units.ts';
+import { LABEL_LENGTH_MAX, OPAQUE_BYTES_MAX } from '../../net/opaqueData.ts';
 import { type Field, generated } from '../../schema/field.ts';
 import { type Parameter, name, text } from '../../schema/parameters.ts';
 import { readAs } from '../../schema/readField.ts';
@@ -15,30 +17,38 @@ import { type Arrival, type SkippedPeriod, WORK_RESULTS, type WorkResult } from 
 export const OUTSIDE_CLIENTS_MAX = 16;
 /** The maximum number of recorded socket operations of one external client. */
 export const ARRIVALS_MAX = 0x40_0000;
+/** The most data that a client's `send` operations may stand for. A replay needs memory for it. */
+const SENT_BYTES_MAX = 512 * BYTES_PER_MIB;
 const PORT_MAX = 65_535;
 
 const isCount = (value: unknown, max: number = Number.MAX_SAFE_INTEGER): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= max;
 const isText = (value: unknown): boolean => typeof value === 'string' && isBytes(value);
 
+const isLabel = (value: unknown): boolean =>
+  typeof value === 'string' && value.length <= LABEL_LENGTH_MAX && /^[ -~]*$/.test(value);
+
 const isArrival = (value: unknown): value is Arrival => {
   const [at, what, connection, ...rest]: readonly unknown[] = Array.isArray(value) ? value : [];
   if (!isCount(at) || !isCount(connection, ARRIVALS_MAX)) return false;
-  if (what === 'connect') {
-    const isKnown = rest.length === 2 || (rest.length === 3 && typeof rest[2] === 'boolean');
+  if (what === 'connect' || what === 'listen' || what === 'dial') {
+    const isKnown = (rest.length === 2 && what === 'connect') || (rest.length === 3 && typeof rest[2] === 'boolean');
     return isKnown && isText(rest[0]) && isCount(rest[1], PORT_MAX);
   }
   if (what === 'keepAlive') return (rest.length === 1 || rest.length === 3) && rest.every((one) => isCount(one));
   if (what === 'write') return rest.length === 1 && isText(rest[0]);
-  return rest.length === 0 && ['close', 'shutdown', 'reset', 'pause', 'resume'].includes(String(what));
+  if (what === 'send') return rest.length === 2 && isCount(rest[0], OPAQUE_BYTES_MAX) && isLabel(rest[1]);
+  return rest.length === 0 && ['close', 'shutdown', 'reset', 'pause', 'resume', 'unlisten'].includes(String(what));
 };
 
 /** Validates a client's recorded socket operations. Stops at the first invalid one, because there may be millions. */
 const readArrivals = (value: unknown, path: string): readonly Arrival[] => {
-  let lastAt = 0;
+  let [lastAt, sent] = [0, 0];
   return readAs<unknown[]>(listOf(ANYTHING, ARRIVALS_MAX), value, path).map((arrival, index) => {
     if (!isArrival(arrival)) throw new ScenarioError(said`${path}[${index}]: is not a valid arrival`);
     if (arrival[0] < lastAt) throw new ScenarioError(said`${path}[${index}]: is earlier than the previous arrival`);
+    if (arrival[1] === 'send' && (sent += arrival[3]) > SENT_BYTES_MAX)
+      throw new ScenarioError(said`${path}[${index}]: is not a valid arrival`);
     [lastAt] = arrival;
     return arrival;
   });

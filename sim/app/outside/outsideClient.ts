@@ -9,6 +9,7 @@ import {
   type Bytes,
   type Connection,
   type ConnectionHandlers,
+  type Host,
   NO_CAUSE,
   type NetError,
   MICROS_PER_MS,
@@ -26,6 +27,8 @@ import type { AppHost } from '../appHost.ts';
 import { PATTERNS_MAX } from '../progress.ts';
 import { DeclaredWork } from '../workTracker.ts';
 import { ARRIVALS_MAX } from './arrivals.ts';
+import { opaqueData } from '../../net/opaqueData.ts';
+import { OutsidePorts, isPeerNumber } from './outsidePorts.ts';
 import type { Arrival, OutsideSpec, SkippedPeriod, WorkResult } from '../../results/recordings.ts';
 
 /** Receives the events of a simulated connection on behalf of the external client. */
@@ -53,6 +56,7 @@ export class OutsideClient {
   readonly hasLatency: boolean;
   /** The listener of each connection, by connection number. */
   readonly listeners: Map<number, OutsideListener> = new Map();
+  readonly ports: OutsidePorts = new OutsidePorts();
   readonly skipped: SkippedPeriod[];
   readonly progress: readonly string[];
   /** The operations whose successes and failures the external client reports itself, by the name that it gave them. */
@@ -68,6 +72,8 @@ export class OutsideClient {
     { arrivals: [], heard: [], results: [] };
   private process: SimProcess | null = null;
   private host: AppHost | null = null;
+  /** The host for connections to other external clients, whose traffic is not read as commands. */
+  private plainHost: Host | null = null;
   private onDiverged: (() => void) | null = null;
   private isSilent = false;
   private hash = 0;
@@ -96,7 +102,8 @@ export class OutsideClient {
    * The entry point of the client's process. During a replay, `onDiverged` is called if the servers' replies differ
    * from those that the client received when it was recorded.
    */
-  start(host: AppHost, onDiverged: () => void): void {
+  start(host: AppHost, plainHost: Host, onDiverged: () => void): void {
+    this.plainHost = plainHost;
     this.host = host;
     this.onDiverged = onDiverged;
   }
@@ -106,9 +113,9 @@ export class OutsideClient {
     return Math.max(this.lastAt, this.running.kernel.now) + 1;
   }
 
-  /** When the client's last connection ended, or `Infinity` while it has one. */
+  /** When the client's last connection to a server ended, or `Infinity` while it has one. */
   get leftMicros(): number {
-    return this.links.size > 0 ? Infinity : this.unlinkedAt;
+    return [...this.links.keys()].some((number) => !isPeerNumber(number)) ? Infinity : this.unlinkedAt;
   }
 
   get isScripted(): boolean {
@@ -213,39 +220,72 @@ export class OutsideClient {
     if (this.recorded !== null) this.recorded.heard[index] = this.hash;
     const number = arrival[2];
     const connection = this.links.get(number)?.connection;
-    if (arrival[1] === 'connect') this.connect(number, arrival[3], arrival[4], arrival[5]);
-    else if (arrival[1] === 'keepAlive') {
-      const [, , , ...timing] = arrival;
-      connection?.keepAlive?.(...(timing as KeepAliveTiming));
-    } else if (arrival[1] === 'write') {
-      const hasRoom = connection?.write(arrival[3]) ?? true;
-      this.listeners.get(number)?.onWritten(arrival[3].length, hasRoom);
-    } else if (arrival[1] === 'close' || arrival[1] === 'reset') this.drop(number, arrival[1]);
-    else connection?.[arrival[1]]?.();
+    switch (arrival[1]) {
+      case 'connect':
+      case 'dial':
+        return this.connect(number, arrival[3], arrival[4], arrival[5]);
+      case 'listen':
+        return this.listen([number, arrival[3], arrival[4], arrival[5]]);
+      case 'unlisten':
+        return this.ports.close(number);
+      case 'keepAlive':
+        return connection?.keepAlive?.(...(arrival.slice(3) as unknown as KeepAliveTiming));
+      case 'write':
+      case 'send': {
+        const chunk = arrival[1] === 'write' ? arrival[3] : opaqueData(arrival[3], arrival[4]);
+        const hasRoom = connection?.write(chunk) ?? true;
+        return this.listeners.get(number)?.onWritten(chunk.length, hasRoom);
+      }
+      case 'close':
+      case 'reset':
+        return this.drop(number, arrival[1]);
+      default:
+        return connection?.[arrival[1]]?.();
+    }
   }
 
-  private connect(number: number, host: Bytes, port: number, isTls?: boolean): void {
-    const { listeners, links } = this;
-    const handlers: ConnectionHandlers = {
+  private handlersOf(number: number): ConnectionHandlers {
+    const { listeners } = this;
+    return {
       onData: (chunk) => {
         this.hash = hashText(chunk, this.hash ^ number) >>> 0;
         listeners.get(number)?.onData(chunk);
       },
       onWritable: () => listeners.get(number)?.onWritable(),
+      // The result must not depend on a listener, since a replay has none.
+      onEnd: () => {
+        listeners.get(number)?.onEnd?.();
+        return isPeerNumber(number);
+      },
       onClose: (problem) => this.ended(number, problem),
     };
+  }
+
+  private connect(number: number, host: Bytes, port: number, isTls?: boolean): void {
+    const { listeners, links } = this;
     const opened = (result: Connection | NetError): void => {
       const link = links.get(number);
       if (typeof result === 'string') return this.ended(number, result);
       if (link !== undefined) link.connection = result;
       listeners.get(number)?.onOpened(result);
     };
-    const attempt = this.host?.connect(host, port, ms(0), handlers, opened, isTls);
+    const handlers = this.handlersOf(number);
+    const attempt = isPeerNumber(number)
+      ? this.plainHost?.connect(host, port, { keepAliveMs: ms(0), bind: null, isTls: isTls === true }, handlers, opened)
+      : this.host?.connect(host, port, ms(0), handlers, opened, isTls);
     if (attempt !== undefined) links.set(number, { attempt, connection: null });
   }
 
+  private listen(place: readonly [number, Bytes, number, boolean]): void {
+    this.ports.listen(this.plainHost as Host, place, (number, connection) => {
+      this.links.set(number, { attempt: { cancel: () => connection.reset() }, connection });
+      this.listeners.get(number)?.onOpened(connection);
+      return this.handlersOf(number);
+    });
+  }
+
   private unlink(number: number): void {
-    if (this.links.delete(number)) this.unlinkedAt = this.running.kernel.now;
+    if (this.links.delete(number) && !isPeerNumber(number)) this.unlinkedAt = this.running.kernel.now;
   }
 
   private drop(number: number, how: 'close' | 'reset'): void {

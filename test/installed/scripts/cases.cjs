@@ -1,5 +1,6 @@
 /** The same cases for every test runner. The client libraries are loaded before Faultline, which is the harder order. */
 const assert = require('node:assert');
+const { createServer } = require('node:http');
 const { Queue, Worker } = require('bullmq');
 const { Redis } = require('ioredis');
 const { Cluster } = require('iovalkey');
@@ -32,6 +33,24 @@ module.exports = ({ load, fakeTimers, ...mocks }) => ({
     };
     await run(body, { deployment: 'cluster', seeds: [1, 1] });
     assert.equal(seen.size, 1);
+  },
+  'machines speak HTTP, with the same trace in any order of seeds': async () => {
+    const traces = new Set();
+    const body = async (sim) => {
+      await sim.spawn('web', () => {
+        const redis = new Redis(sim.url);
+        createServer(async (_, response) => response.end(String(await redis.incr('n')))).listen(80);
+      });
+      const count = async () => (await fetch('http://web/')).text();
+      assert.equal(await count(), '1');
+      await sim.sleep(60_000);
+      assert.equal(await count(), '2');
+      await sim.partition('web');
+      await assert.rejects(count(), /fetch failed/);
+      traces.add(`${sim.seed} ${Date.now()} ${sim.report().traceHash}`);
+    };
+    await run(body, { machines: ['web'], seeds: [1, 2, 2, 1], limitMs: 900_000 });
+    assert.equal(traces.size, 2);
   },
   'uncaught errors fail only their script': async () => {
     const ways = [

@@ -152,18 +152,18 @@ const attempt = async (open, transport, state, title) => {
 };
 
 /** Checks a client of `server`, which must not get a request from the body. `open` returns the function that sends one. */
-const attemptHttp = async (server, open) => {
+const attemptHttp = async (server, open, refusal) => {
   const paths = [];
   server.on('request', (request, response) => response.end(String(paths.push(request.url))));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { get, close } = open(`http://127.0.0.1:${server.address().port}`);
   try {
     await get('/before');
-    assert.match(await refusalOf(() => get(`/${MARK}`)), /the simulation does not support/);
+    assert.match(await refusalOf(() => get(`/${MARK}`)), refusal);
     assert.deepEqual(paths, ['/before']);
   } finally {
     close();
-    server.close();
+    server.close().closeAllConnections?.();
   }
 };
 
@@ -175,6 +175,8 @@ const keptAlive = (url) => {
   };
   return { get, close: () => agent.destroy() };
 };
+
+const fetching = (url) => ({ get: async (path) => (await fetch(url + path)).text(), close: ignore });
 
 const session = (url) => {
   const client = http2.connect(url);
@@ -188,6 +190,7 @@ module.exports = async (stride) => {
     for (const [name, open] of Object.entries({ ...LIBRARIES, ...OTHERS }))
       for (const state of ['ready', 'connecting', ...(name in LIBRARIES ? ['reconnecting'] : [])])
         if (count++ % stride === 0) await attempt(open, transport, state, `${name} on ${transport}, ${state}`);
-  await attemptHttp(http.createServer(), keptAlive);
-  await attemptHttp(http2.createServer(), session);
+  await attemptHttp(http.createServer(), keptAlive, /nothing is simulated at/);
+  await attemptHttp(http.createServer(), fetching, /nothing is simulated at/);
+  await attemptHttp(http2.createServer(), session, /does not support HTTP\/2/);
 };

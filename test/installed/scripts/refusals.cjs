@@ -28,15 +28,15 @@ const original = (call) => {
 
 /** Each row has the message, the body, and optionally a function that prepares an argument outside it. */
 const REFUSALS = [
-  [/^fetch: .*mock it/, () => fetch('http://127.0.0.1:1/')],
-  [/^http.get: .*mock it/, () => http.get('http://127.0.0.1:1/')],
-  [/^https.request: .*mock it/, () => https.request('https://127.0.0.1:1/')],
+  [/^net.connect: nothing is simulated at 127.0.0.1:2; mock .* start its server/, () => fetch('http://127.0.0.1:2/')],
+  [/^net.connect: nothing is simulated at absent:80; mock/, () => http.get('http://absent/')],
+  [/^net.connect: nothing is simulated at absent:443; mock/, () => https.request('https://absent/')],
   [/^net.connect: nothing is simulated at 127.0.0.1:1; mock/, () => net.connect(1, '127.0.0.1')],
   [/connects to absent:6379, but the deployment has no such host/, () => net.connect(6379, 'absent')],
   [/^net.connect: .*Unix sockets such as .*absent.*needs up\(\)/, () => net.connect(ABSENT)],
   [/^tls.connect: .*real TLS/, () => original(tls.connect)(6379, 'n1')],
   [/^tls.connect: .*existing socket/, () => tls.connect({ socket: net.connect(6379, 'n1') })],
-  [/^server.listen: /, () => net.createServer().listen(0, '127.0.0.1')],
+  [/^server.listen: .*Unix sockets/, () => net.createServer().listen(ABSENT)],
   [/^dgram.send: .*UDP/, () => dgram.createSocket('udp4').send('x', 1, '127.0.0.1')],
   [/^dns.resolve: .*mock it/, () => dns.promises.resolve4('n1')],
   [/^dns.lookupService: .*mock it/, () => dns.lookupService('127.0.0.1', 1, ignore)],

@@ -6,6 +6,7 @@ import { text } from 'node:stream/consumers';
 import { closed, opened, stateOf, watch } from './observe.mjs';
 
 const HOST = '127.0.0.1';
+const UNCOUNTED = Symbol('uncounted');
 const BIG = 20_000_000;
 
 const listening = async (server) => {
@@ -37,8 +38,8 @@ const withHttp = (options, handle, use) => async (context) => {
   const place = await listening(server);
   let connections = 0;
   server.on('connection', () => connections++);
-  await use({ ...context, server, place, url: `http://${HOST}:${place.port}` });
-  context.log('connections', connections);
+  const result = await use({ ...context, server, place, url: `http://${HOST}:${place.port}` });
+  if (result !== UNCOUNTED) context.log('connections', connections);
   server.closeAllConnections();
   await stop(server);
 };
@@ -253,7 +254,8 @@ const HTTP_PROGRAMS = {
         controller.abort();
         log(await result, await once(response, 'close'), response.writableFinished);
       }
-      server.removeAllListeners('connection');
+      // Whether fetch has connected again by now is a race.
+      return UNCOUNTED;
     },
   ),
   'a request times out': withHttp(

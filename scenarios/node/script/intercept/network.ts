@@ -4,16 +4,17 @@
  * Invariant: a script never uses a real socket, and other code never connects a real socket to a simulated address.
  */
 import dgram from 'node:dgram';
-import http from 'node:http';
-import https from 'node:https';
 import net from 'node:net';
 import timers from 'node:timers';
 import tls from 'node:tls';
 import { connectOptionsOf } from '../../app/js/nodeTcp.ts';
 import { wakingProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
+import { ANY_ADDRESS } from '../peers.ts';
+import { interceptHttpClients } from './httpClients.ts';
+import { ServerHandle, type ServerInternals } from './serverHandle.ts';
 import { refuseRealConnection } from './realConnections.ts';
-import { type InterceptedCall, intercept, sourceOf } from './replace.ts';
+import { type InterceptedCall, intercept } from './replace.ts';
 import { isSimulatedAddress, onlySimulated } from './simulatedAddresses.ts';
 import { hasRealHandle, secureSocket, simulateSocket } from './simulatedSocket.ts';
 
@@ -57,8 +58,8 @@ const connectSimulated = (process: ScriptProcess, { self, args, real }: Intercep
     );
   simulateSocket(socket);
   const [name, number] = [host || 'localhost', Number(port)];
-  // Node.js throws for a port that is not valid.
-  if (!(number >= 0 && number <= PORT_MAX)) return real(...args);
+  // Node.js throws for a port that is not valid. A machine of the script has every port.
+  if (!(number >= 0 && number <= PORT_MAX) || process.peers.addressOf(name, number) !== undefined) return real(...args);
   const route = process.destinations.route(name, number);
   if ('problem' in route) {
     process.abort(route.problem);
@@ -71,7 +72,7 @@ const connectSimulated = (process: ScriptProcess, { self, args, real }: Intercep
 const connectSecurely = ({ refuse }: ScriptProcess, { args }: InterceptedCall): net.Socket => {
   const [given] = args.slice(1).filter((arg) => typeof arg === 'object');
   const options: tls.ConnectionOptions = { ...(connectOptionsOf(args) as object), ...given };
-  if (options.socket !== undefined) refuse('tls.connect', 'TLS on an existing socket', 'specify a host and port');
+  if (options.socket) refuse('tls.connect', 'TLS on an existing socket', 'specify a host and port');
   const socket = secureSocket(options);
   const secured = args.at(-1);
   if (typeof secured === 'function') socket.once('secureConnect', secured as () => void);
@@ -79,25 +80,26 @@ const connectSecurely = ({ refuse }: ScriptProcess, { args }: InterceptedCall): 
   return socket.connect(options as net.TcpNetConnectOpts);
 };
 
+/** Lets Node.js listen, on a handle that uses the simulated network. It has resolved the arguments of `listen` by now. */
+const listenSimulated = (process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
+  const server = self as ServerInternals;
+  const [given, port, ...rest] = args as readonly [string | null, number | null, ...unknown[]];
+  if (port === null || port < 0)
+    process.refuse('server.listen', 'Unix sockets, handles and file descriptors', 'specify a port');
+  const address = given || ANY_ADDRESS;
+  server._handle = new ServerHandle(process, server, address, port ?? 0);
+  return real(address, port, ...rest);
+};
+
 const interceptSockets = (): void => {
   intercept(tls, 'connect', connectSecurely, connectUnlessSimulated);
   intercept(net.Socket.prototype, 'connect', connectSimulated, connectUnlessSimulated);
-  intercept(net.Server.prototype, 'listen', ({ refuse }) =>
-    refuse('server.listen', 'servers in a test', 'call the handler directly, or run the whole program with app()'),
-  );
+  intercept(net.Server.prototype, '_listen2', listenSimulated);
   for (const name of ['bind', 'connect', 'send'])
     intercept(dgram.Socket.prototype, name, ({ refuse }) => refuse(`dgram.${name}`, 'UDP', MOCK_IT));
 };
 
 export const interceptNetwork = (): void => {
   interceptSockets();
-  // A function whose source differs from Node.js's is a mock installed by the test, and is left alone.
-  for (const [protocol, owner] of Object.entries({ http, https }))
-    for (const name of ['get', 'request'] as const)
-      if (
-        /return new ClientRequest\(|ReflectConstruct\(ClientRequest|const req = request\(/.test(sourceOf(owner[name]))
-      )
-        intercept(owner, name, ({ refuse }) => refuse(`${protocol}.${name}`, 'HTTP requests', MOCK_IT));
-  if (/undici/i.test(sourceOf(globalThis.fetch)))
-    intercept(globalThis, 'fetch', async ({ refuse }) => refuse('fetch', 'HTTP requests', MOCK_IT));
+  interceptHttpClients();
 };

@@ -58,7 +58,9 @@ export const guardRealConnections = (): void => {
     return data && typeof data !== 'function' ? guardedWrite(process, call) : call.real(...call.args);
   });
   // An HTTP/2 session writes in native code, without its socket's methods.
-  guardCalls(http2SessionPrototype() ?? {}, 'request', refuseRealConnection);
+  guardCalls(http2SessionPrototype() ?? {}, 'request', ({ refuse }) =>
+    refuse('session.request', 'HTTP/2', 'use HTTP/1.1, or mock that client'),
+  );
 };
 
 const awaited = new WeakSet<net.Socket>();

@@ -128,3 +128,20 @@ export const refuse = (owner: object, name: string, ...refusal: Parameters<Scrip
 
 export const invoke = (module: object, name: string, args: readonly unknown[]): unknown =>
   Reflect.apply(Reflect.get(module, name) as AnyFunction, module, args);
+
+/** Returns one of Node's internal bindings without a deprecation warning, or null if Node.js denies it. */
+export const nodeBinding = (name: string): object | null => {
+  const { noDeprecation } = realProcess;
+  Reflect.set(realProcess, 'noDeprecation', true);
+  try {
+    return invoke(realProcess, 'binding', [name]) as object;
+  } catch {
+    return null;
+  } finally {
+    Reflect.set(realProcess, 'noDeprecation', noDeprecation);
+  }
+};
+
+/** Returns the value of an internal property of one of Node's objects, whose key is a symbol. */
+export const internalOf = (owner: object, name: string): unknown =>
+  Object.getOwnPropertySymbols(owner).flatMap((key) => (key.description === name ? [Reflect.get(owner, key)] : []))[0];

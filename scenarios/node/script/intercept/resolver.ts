@@ -14,7 +14,7 @@ import { runInThisContext } from 'node:vm';
 import { utf8 } from '../../../../engine/index.ts';
 import { LOOKUP_ERRNOS, dnsOf, withOneResult } from '../../app/js/appNet.ts';
 import { currentProcess } from '../context.ts';
-import { type AnyFunction, type InterceptedCall, intercept, invoke, realProcess } from './replace.ts';
+import { type AnyFunction, type InterceptedCall, intercept, nodeBinding } from './replace.ts';
 import { isSimulatedAddress, onlySimulated } from './simulatedAddresses.ts';
 
 interface Request {
@@ -23,20 +23,7 @@ interface Request {
   oncomplete(status: number, addresses: readonly string[]): void;
 }
 
-/** Returns the binding without a deprecation warning, or null if Node.js denies it. */
-const loadBinding = (): object | null => {
-  const { noDeprecation } = realProcess;
-  Reflect.set(realProcess, 'noDeprecation', true);
-  try {
-    return invoke(realProcess, 'binding', ['cares_wrap']) as object;
-  } catch {
-    return null;
-  } finally {
-    Reflect.set(realProcess, 'noDeprecation', noDeprecation);
-  }
-};
-
-const binding = loadBinding();
+const binding = nodeBinding('cares_wrap');
 
 /** The prototypes of Node's requests by the name of their call, shared by all copies of this module in the process. */
 const PROTOTYPES = Symbol.for('faultline.dnsRequests');

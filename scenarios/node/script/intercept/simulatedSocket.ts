@@ -62,10 +62,8 @@ export const simulateSocket = (given: net.Socket): void => {
   });
 };
 
-/** Returns a socket for `tls.connect`. Its handshake is simulated, but it has no certificates and encrypts nothing. */
-export const secureSocket = (options: tls.ConnectionOptions): net.Socket => {
-  const { allowHalfOpen, highWaterMark, signal, onread } = options as Readonly<Record<string, unknown>>;
-  const socket = new net.Socket({ allowHalfOpen, highWaterMark, signal, onread } as net.SocketConstructorOpts);
+/** Makes a socket look like a `TLSSocket`. Its handshake is simulated, but it has no certificates and encrypts nothing. */
+export const makeSecure = (socket: net.Socket, servername: string | undefined): net.Socket => {
   Object.setPrototypeOf(socket, tls.TLSSocket.prototype);
   defineMethods(socket, { getPeerCertificate: () => ({}), getProtocol: () => 'TLSv1.3', getCipher: () => undefined });
   // That of `TLSSocket` expects a native handle.
@@ -73,11 +71,20 @@ export const secureSocket = (options: tls.ConnectionOptions): net.Socket => {
     ({ description }) => description === 'kReinitializeHandle',
   );
   for (const key of reinitialize) Reflect.set(socket, key, Reflect.get(prototype, key));
-  Object.assign(socket, {
+  return Object.assign(socket, {
     encrypted: true,
     authorized: false,
     authorizationError: null,
-    servername: options.servername,
+    alpnProtocol: false,
+    servername,
   });
-  return socket.on('ready', () => Object.assign(socket, { authorized: true }).emit('secureConnect'));
+};
+
+/** Returns a socket for `tls.connect`. */
+export const secureSocket = (options: tls.ConnectionOptions): net.Socket => {
+  const { allowHalfOpen, highWaterMark, signal, onread } = options as Readonly<Record<string, unknown>>;
+  const socket = new net.Socket({ allowHalfOpen, highWaterMark, signal, onread } as net.SocketConstructorOpts);
+  return makeSecure(socket, options.servername).on('ready', () =>
+    Object.assign(socket, { authorized: true }).emit('secureConnect'),
+  );
 };

@@ -17,7 +17,9 @@ import { SOCKET_ERROR_CODES, keepAliveOf } from '../../app/js/nodeTcp.ts';
 import { checkUse } from '../borrowing.ts';
 import { currentProcess, runOutsideScript } from '../context.ts';
 import { PHASE, type Phase } from '../eventLoop.ts';
+import type { PeerEnd } from '../peers.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
+import { internalOf } from './replace.ts';
 
 export type WriteCallback = (error?: Error | null) => void;
 
@@ -38,31 +40,31 @@ interface Endpoint {
 
 const ERRNOS = new Map([...getSystemErrorMap()].map(([errno, [code]]) => [code, errno]));
 
-const errnoOf = (code: string): number => ERRNOS.get(code) as number;
+export const errnoOf = (code: string): number => ERRNOS.get(code) as number;
 
 const systemError = (syscall: string, code: string): Error =>
   Object.assign(new Error(`${syscall} ${code}`), { errno: errnoOf(code), code, syscall });
 
-const describe = (out: object, endpoint: Endpoint | null): number => {
+export const describeEndpoint = (out: object, endpoint: Endpoint | null): number => {
   if (endpoint === null) return errnoOf('ENOTCONN');
   const { address, port } = endpoint;
   Object.assign(out, { address, family: address.includes(':') ? 'IPv6' : 'IPv4', port });
   return 0;
 };
 
-/** Returns the value of one of a socket's internal properties, whose keys are symbols. */
-const internalOf = (socket: object, name: string): unknown =>
-  Object.getOwnPropertySymbols(socket).flatMap((key) =>
-    key.description === name ? [Reflect.get(socket, key)] : [],
-  )[0];
+/** Returns a function that runs calls as code of the process, in the current asynchronous context. */
+export const contextOf = (process: ScriptProcess): ((call: () => void) => void) =>
+  process.realm.inContext((call: () => void) => call());
 
 export class TcpHandle {
   /** Whether the socket wants data. Node.js sets it. */
   reading = false;
   bytesRead = 0;
   bytesWritten = 0;
+  /** Called after the socket has been handed data. */
+  afterRead: (() => void) | null = null;
   readonly #process: ScriptProcess;
-  readonly #socket: SocketInternals;
+  #socket: SocketInternals;
   readonly #inContext: (call: () => void) => void;
   #attempt: { cancel(): void } | null = null;
   #connection: Connection | null = null;
@@ -72,9 +74,12 @@ export class TcpHandle {
   #unread = '';
   /** How the peer has ended the connection: null for a FIN. Undefined until it has. */
   #ending: NetError | null | undefined;
+  /** Whether the peer has only finished sending, so that it may still read. */
+  #isHalfClosed = false;
   #isEndReported = false;
   /** Whether the peer's machine has reset the connection, and the program has been told or has caused it. */
   #isBroken = false;
+  #isToServer = false;
   #isShut = false;
   #isPaused = false;
   #isClosed = false;
@@ -83,40 +88,64 @@ export class TcpHandle {
   /** The buffer of the option `onread`. */
   #userBuffer: Uint8Array | null = null;
 
-  constructor(process: ScriptProcess, socket: SocketInternals) {
+  /** An accepted connection gets its socket later. */
+  constructor(
+    process: ScriptProcess,
+    socket?: SocketInternals,
+    inContext: (call: () => void) => void = contextOf(process),
+  ) {
     this.#process = process;
-    this.#socket = socket;
+    this.#socket = socket as SocketInternals;
     this.#lastWriter = process;
-    this.#inContext = process.realm.inContext((call: () => void) => call());
+    this.#inContext = inContext;
   }
 
   connect(request: Request, address: string, port: number): number {
-    const { host, destinations, abort, loop } = this.#process;
-    const route =
-      isLoopback(address) || address === '0.0.0.0' ? destinations.route(address, port) : { name: address, port };
+    const { host, destinations, peers, abort, loop } = this.#process;
+    const isSecure = 'encrypted' in this.#socket;
+    const peer = peers.addressOf(address, port);
+    const isLocal = peer === undefined && (isLoopback(address) || address === '0.0.0.0');
+    const route = isLocal ? destinations.route(address, port) : { name: address, port };
     if ('problem' in route) abort(route.problem);
     if ('problem' in route || loop.state === 'ended') return 0;
+    const end = this.endFor({ address, port }, (status) =>
+      request.oncomplete?.(status, this, request, status === 0, status === 0),
+    );
+    this.#local ??= { address: this.#process.simulated.machine.address, port: 0 };
+    if (peer !== undefined) {
+      this.#attempt = peers.dial({ address: peer, port, isTls: isSecure }, end);
+      return 0;
+    }
     const target = loop.run.world.process(route.name)?.machine.address ?? route.name;
+    const isTls = destinations.tlsFor(target, route.port, isSecure);
+    this.#isToServer = true;
+    this.#attempt = host.connect(bytes(target), route.port, ms(0), end.handlers, end.opened, isTls);
+    return 0;
+  }
+
+  /** Returns the callbacks for this handle's connection. `done` gets libuv's status for opening it. */
+  endFor(remote: Endpoint | null, done: (status: number) => void): PeerEnd {
     const handlers = {
       onData: (chunk: Bytes) => this.#enter(() => this.#receive(chunk)),
       onWritable: () => this.#enter(() => this.#finishWrite(null)),
+      onEnd: () => (this.#enter(() => this.#halfClose()), true),
       onClose: (problem: NetError | null) => this.#enter(() => this.#end(problem)),
     };
     const opened = (result: Connection | NetError): void =>
       this.#enter(() => {
-        if (typeof result !== 'string') {
-          this.#connection = result;
-          if (this.#keepAlive !== null) result.keepAlive?.(...this.#keepAlive);
-          this.#remote = { address, port };
-          this.#local = { address: result.localAddress, port: this.#local?.port || result.localPort };
-        }
-        const status = typeof result === 'string' ? errnoOf(SOCKET_ERROR_CODES[result]) : 0;
-        request.oncomplete?.(status, this, request, status === 0, status === 0);
+        if (typeof result === 'string') return done(errnoOf(SOCKET_ERROR_CODES[result]));
+        this.#connection = result;
+        if (this.#keepAlive !== null) result.keepAlive?.(...this.#keepAlive);
+        this.#remote = remote ?? { address: result.remoteAddress, port: result.remotePort };
+        this.#local = { address: result.localAddress, port: this.#local?.port || result.localPort };
+        done(0);
       });
-    const isTls = destinations.tlsFor(target, route.port, 'encrypted' in this.#socket);
-    this.#local ??= { address: this.#process.simulated.machine.address, port: 0 };
-    this.#attempt = host.connect(bytes(target), route.port, ms(0), handlers, opened, isTls);
-    return 0;
+    return { handlers, opened };
+  }
+
+  /** Gives an accepted connection its socket. */
+  adopt(socket: SocketInternals): void {
+    this.#socket = socket;
   }
 
   connect6(request: Request, address: string, port: number): number {
@@ -133,12 +162,12 @@ export class TcpHandle {
   }
 
   getsockname(out: object): number {
-    return describe(out, this.#local);
+    return describeEndpoint(out, this.#local);
   }
 
   getpeername(out: object): number {
     const isOver = this.#ending === null ? this.#isShut || this.#isBroken : this.#ending !== undefined;
-    return describe(out, isOver ? null : this.#remote);
+    return describeEndpoint(out, isOver ? null : this.#remote);
   }
 
   /** Linux's default idle time of two hours, which applies if none is given, is not simulated. */
@@ -147,6 +176,11 @@ export class TcpHandle {
     const intervalMs = intervalSeconds ? intervalSeconds * MS_PER_SECOND : undefined;
     this.#keepAlive = keepAliveOf(isOn ? idleSeconds * MS_PER_SECOND : 0, intervalMs, probes || undefined);
     if (this.#process.loop.state !== 'ended') this.#connection?.keepAlive?.(...this.#keepAlive);
+    return 0;
+  }
+
+  /** The handle is no async resource. Its callbacks get their context from `#inContext`. */
+  getAsyncId(): number {
     return 0;
   }
 
@@ -173,7 +207,7 @@ export class TcpHandle {
     this.#socket._unrefTimer();
     if (this.#isBroken || this.#isShut) return done(systemError('write', 'EPIPE'));
     // A peer that has closed answers the first data with a reset.
-    this.#isBroken = this.#ending === null ? data.length > 0 : this.#ending !== undefined;
+    this.#isBroken = this.#ending === null ? data.length > 0 && !this.#isHalfClosed : this.#ending !== undefined;
     if (this.#ending) return done(systemError('write', SOCKET_ERROR_CODES[this.#ending]));
     this.bytesWritten += data.length;
     if (data.length === 0 || this.#connection?.write(data.toString('latin1') as Bytes) !== false) return done();
@@ -226,7 +260,7 @@ export class TcpHandle {
   }
 
   #receive(chunk: Bytes): void {
-    this.#process.destinations.hasReceived = true;
+    this.#process.destinations.hasReceived ||= this.#isToServer;
     checkUse(this.#process, this.#lastWriter);
     this.#unread += chunk;
     if (this.reading) return this.#read();
@@ -235,10 +269,20 @@ export class TcpHandle {
     this.#isPaused = true;
   }
 
-  #end(problem: NetError | null): void {
-    this.#ending = problem;
+  #halfClose(): void {
+    this.#isHalfClosed = true;
+    this.#ending = null;
     if (this.reading) this.#read();
-    this.#finishWrite(systemError('write', problem === null ? 'EPIPE' : SOCKET_ERROR_CODES[problem]));
+  }
+
+  #end(problem: NetError | null): void {
+    // A reset that follows the peer's FIN shows only at the next write.
+    if (this.#isHalfClosed) this.#isBroken = true;
+    else this.#ending = problem;
+    if (this.reading) this.#read();
+    this.#finishWrite(
+      systemError('write', this.#ending === null || problem === null ? 'EPIPE' : SOCKET_ERROR_CODES[problem]),
+    );
   }
 
   #readLater(): void {
@@ -256,6 +300,7 @@ export class TcpHandle {
       socket._unrefTimer();
       if (!(this.#userBuffer === null ? socket.push(chunk) : this.#fill(this.#userBuffer, chunk))) this.reading = false;
       else this.#readLater();
+      this.afterRead?.();
     } else if (this.#ending !== undefined && !this.#isEndReported) {
       this.#isEndReported = true;
       socket._unrefTimer();

@@ -1,0 +1,90 @@
+/**
+ * Stands in for the native TCP handle of a `net.Server` in a script (a `simulate()` test body). All else is Node's own
+ * code. Source: the calls that `lib/net.js` makes in Node.js 20 to 26.
+ */
+import type net from 'node:net';
+import tls from 'node:tls';
+import type { PeerPlace } from '../../../../sim/live/peerNetwork.ts';
+import { SOCKET_ERROR_CODES } from '../../app/js/nodeTcp.ts';
+import type { PeerEnd } from '../peers.ts';
+import type { ScriptProcess } from '../scriptProcess.ts';
+import { watchRequests } from './requestTimeouts.ts';
+import { makeSecure, simulateSocket } from './simulatedSocket.ts';
+import { type SocketInternals, TcpHandle, contextOf, describeEndpoint, errnoOf } from './tcpHandle.ts';
+
+export interface ServerInternals extends net.Server {
+  _handle: object | null;
+  _connections: number;
+}
+
+/** Replaces the listener with which a `tls.Server` would begin a real handshake. A real connection still gets one. */
+const skipHandshakes = (server: tls.Server): void => {
+  const real = server.listeners('connection').find(({ name }) => name === 'tlsConnectionListener');
+  if (real === undefined) return;
+  server.off('connection', real as () => void).prependListener('connection', (socket: SocketInternals) => {
+    if (socket._handle instanceof TcpHandle) server.emit('secureConnection', makeSecure(socket, undefined));
+    else real.call(server, socket);
+  });
+};
+
+export class ServerHandle {
+  /** Creates the socket of an accepted connection. Node.js sets it. */
+  onconnection: ((status: number, handle: TcpHandle) => void) | null = null;
+  readonly #process: ScriptProcess;
+  readonly #server: ServerInternals;
+  readonly #inContext: (call: () => void) => void;
+  #place: PeerPlace;
+  #unlisten: (() => void) | null = null;
+
+  constructor(process: ScriptProcess, server: ServerInternals, address: string, port: number) {
+    this.#process = process;
+    this.#server = server;
+    this.#inContext = contextOf(process);
+    this.#place = { address, port, isTls: server instanceof tls.Server };
+    if (server instanceof tls.Server) skipHandshakes(server);
+    // A server that was created outside the body can then listen again in the next run.
+    process.loop.cleanups.push(() => this.#forget());
+    process.simulated.whenEnded(() => this.#forget());
+  }
+
+  listen(): number {
+    const result = this.#process.peers.listen(this.#place, () => this.#accept());
+    if (typeof result === 'string') return errnoOf(SOCKET_ERROR_CODES[result]);
+    [this.#place, this.#unlisten] = [result.place, result.close];
+    return 0;
+  }
+
+  getsockname(out: object): number {
+    return describeEndpoint(out, this.#place);
+  }
+
+  close(): void {
+    this.#unlisten?.();
+    this.#unlisten = null;
+  }
+
+  /** A run ends with its body, whatever is still open. */
+  ref(): void {}
+
+  unref(): void {}
+
+  #forget(): void {
+    if (this.#server._handle === this) Object.assign(this.#server, { _handle: null, _connections: 0 });
+  }
+
+  #accept(): PeerEnd {
+    const server = this.#server;
+    const handle = new TcpHandle(this.#process, undefined, this.#inContext);
+    const adopt = (socket: SocketInternals): void => {
+      handle.adopt(socket);
+      simulateSocket(socket);
+      watchRequests(this.#process, server, socket, handle);
+    };
+    return handle.endFor(null, () => {
+      if (this.#unlisten === null) return void handle.reset(() => {});
+      server.prependOnceListener('connection', adopt);
+      this.onconnection?.(0, handle);
+      server.off('connection', adopt);
+    });
+  }
+}
