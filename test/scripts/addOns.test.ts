@@ -12,6 +12,8 @@ import { failureOf } from './helpers.ts';
 const PROGRAM = `
 const { simulate } = require('faultline/test');
 const work = require(process.argv[1]);
+// A library that was loaded before Faultline may have kept this function.
+const unordered = work[Symbol.for('faultline.replacement')].original;
 const run = (body) => simulate({ deployment: 'standalone', saveTo: null }, body);
 const year = () => new Date().getUTCFullYear();
 
@@ -19,9 +21,13 @@ run(async (sim) => {
   const start = performance.now();
   const worked = Promise.all([new Promise(work), new Promise((end) => work(() => work(() => end(year()))))]);
   console.log(await Promise.race([sim.sleep(1), worked]), performance.now() - start);
+  const order = [];
+  for (let index = 0; index < 8; index++) work(() => order.push(index));
+  await sim.sleep(1);
+  console.log(order.join(''));
 }).then(() =>
   run(() => {
-    work(() => console.log(year()));
+    unordered(() => console.log(year()));
     throw new Error('failed');
   }).catch(() => {}),
 );`;
@@ -37,9 +43,9 @@ const compile = (): string => {
 
 requireTool('gcc', () => {
   forEachNode((node, name) => {
-    test(`simulated time stands still while an add-on works, and its callbacks are the body's, in ${name}`, () => {
+    test(`simulated time stands still while an add-on works, and its callbacks are the body's and in order, in ${name}`, () => {
       const output = execFileSync(node, ['--input-type=commonjs', '--eval', PROGRAM, compile()], { encoding: 'utf8' });
-      expect(output).toBe('[ undefined, 2023 ] 0\n2023\n');
+      expect(output).toBe('[ undefined, 2023 ] 0\n01234567\n2023\n');
     });
   });
 

@@ -1,5 +1,5 @@
-/* A Node.js add-on, for the tests of `simulate`. `work(callback)` sleeps on the thread pool for 30 ms, and then
-   calls back. Without a callback, its job never starts. */
+/* A Node.js add-on, for the tests of `simulate`. `work(callback)` sleeps on the thread pool, and then calls
+   back. Every other job takes 30 ms, and the next one none. Without a callback, its job never starts. */
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -18,7 +18,8 @@ int napi_queue_async_work(handle, handle);
 
 static void execute(handle env, void *reference) {
   (void)env, (void)reference;
-  usleep(30000);
+  static int count;
+  if (__atomic_fetch_add(&count, 1, __ATOMIC_SEQ_CST) % 2 == 0) usleep(30000);
 }
 
 static void complete(handle env, int status, void *reference) {

@@ -1,7 +1,6 @@
 /** Intercepts the randomness, side effects, output and uncaught errors of a script (a `simulate()` test body). */
 import childProcess from 'node:child_process';
 import crypto from 'node:crypto';
-import fs from 'node:fs';
 import { randomFraction } from '../../app/js/appCrypto.ts';
 import { runOutsideScript } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
@@ -9,7 +8,6 @@ import { type AnyFunction, type InterceptedCall, intercept, invoke, realProcess,
 
 const CRYPTO = ['randomBytes', 'randomInt', 'randomFill', 'randomFillSync', 'randomUUID', 'pbkdf2', 'scrypt', 'hkdf'];
 const UUID_TIME_DIGITS = 12;
-const WRITES = ['writeFile', 'appendFile', 'copyFile', 'rename', 'mkdir', 'mkdtemp', 'rm', 'unlink'];
 const CONSOLE = [
   'log',
   'info',
@@ -42,8 +40,6 @@ const interceptRandomness = (): void => {
 };
 
 const refuseSideEffects = (): void => {
-  for (const owner of [fs, fs.promises])
-    for (const name of WRITES) refuse(owner, name, `fs.${name}`, 'asynchronous writes to files', `use fs.${name}Sync`);
   const children = ['child processes', 'mock the call, or use up(), which has real ports'] as const;
   refuse(childProcess.ChildProcess.prototype, 'spawn', 'child_process.spawn', ...children);
   for (const name of ['exec', 'execFile', 'fork', 'spawnSync', 'execSync', 'execFileSync'])

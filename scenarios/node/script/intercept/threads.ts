@@ -1,51 +1,13 @@
 /**
- * Replaces the functions with which a script (a `simulate()` test body) would start work on another thread. That work is
- * done on this thread, so that it completes in the order of the calls, or it is refused.
+ * Replaces the functions with which a script (a `simulate()` test body) would start work on another thread. That work
+ * completes in the order of the calls, or it is refused.
  */
-import fs from 'node:fs';
 import { MessagePort, Worker } from 'node:worker_threads';
-import zlib from 'node:zlib';
-import { zlibOf } from '../../app/js/appCrypto.ts';
-import { callBackOnTick } from '../../app/js/callBackOnTick.ts';
+import { interceptAddOns } from './addOns.ts';
+import { interceptFiles } from './files.ts';
 import { awaitNextIteration } from './realWork.ts';
-import { intercept, invoke, redirect, refuse } from './replace.ts';
-
-const READS = ['readFile', 'readdir', 'readlink', 'stat', 'lstat', 'access'];
-const USE_SYNCHRONOUS = [
-  'real asynchronous work',
-  'use its synchronous form, mock it, or call it before simulate()',
-] as const;
-
-const interceptZlib = (): void => {
-  const compressors = Object.keys(zlib).filter((name) => `${name}Sync` in zlib);
-  redirect(zlib, compressors, ({ realm }) => zlibOf(realm));
-  // All compression streams inherit from one class that is not exported.
-  const base = Object.getPrototypeOf(Object.getPrototypeOf(Reflect.get(zlib, 'Gzip').prototype)) as object;
-  refuse(base, '_transform', 'zlib', ...USE_SYNCHRONOUS);
-};
-
-const interceptReads = (): void => {
-  for (const name of READS) {
-    const read = (args: readonly unknown[]): unknown => invoke(fs, `${name}Sync`, args);
-    intercept(fs, name, ({ realm }, { args }) => callBackOnTick(realm, args, () => read(args.slice(0, -1))));
-    intercept(fs.promises, name, async (_, { args: [file, ...rest] }) =>
-      read([(file as Partial<fs.promises.FileHandle> | undefined)?.fd ?? file, ...rest]),
-    );
-  }
-  intercept(fs, 'open', ({ realm }, { args }) =>
-    callBackOnTick(realm, args, () => invoke(fs, 'openSync', args.slice(0, -1))),
-  );
-  // Streams call `fs.read` with all six arguments.
-  intercept(fs, 'read', ({ realm }, { args, real }) => {
-    const [, buffer, , , , done] = args;
-    if (typeof done !== 'function') return real(...args);
-    const withBuffer = (error: unknown, count: unknown): unknown => done(error, count, buffer);
-    return callBackOnTick(realm, [withBuffer], () => invoke(fs, 'readSync', args.slice(0, -1)));
-  });
-  intercept(fs, 'close', ({ realm }, { args: [file, done = () => {}] }) =>
-    callBackOnTick(realm, [done], () => fs.closeSync(file as number)),
-  );
-};
+import { intercept, refuse } from './replace.ts';
+import { interceptThreadPool } from './threadPool.ts';
 
 type Constructor = new (...args: readonly unknown[]) => object;
 
@@ -67,8 +29,9 @@ const interceptWebAssembly = (): void => {
 };
 
 export const interceptThreads = (): void => {
-  interceptZlib();
-  interceptReads();
+  interceptThreadPool();
+  interceptFiles();
+  interceptAddOns();
   interceptWebAssembly();
   intercept(Atomics, 'waitAsync', (script) =>
     script.refuse('Atomics.waitAsync', 'threads', 'mock the code that uses it'),
