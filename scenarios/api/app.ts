@@ -8,7 +8,7 @@ import { FREE_TEXT } from '../../sim/schema/stored.ts';
 import { RESTART_POLICIES } from '../../sim/topology/topology.ts';
 import { VARIABLES, checkArgument, checkOptions, integer, oneOfNames } from '../authoring/checkOptions.ts';
 import type { AppOptions } from '../node/app/js/loadApp.ts';
-import { type FilePath, PATH, urlOf } from './paths.ts';
+import { type FilePath, PATH, urlOf } from '../node/io/paths.ts';
 
 /** Options for `app`. */
 export interface TestAppOptions extends AppOptions {

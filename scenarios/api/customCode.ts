@@ -14,7 +14,7 @@ import {
   loadCustomModules,
 } from '../node/runner/customModules.ts';
 import { App } from './app.ts';
-import { type FilePath, isPath, urlOf } from './paths.ts';
+import { type FilePath, isPath, urlOf } from '../node/io/paths.ts';
 import { realServers } from '../node/binary/realServers.ts';
 import { testedBinaries } from '../node/binary/selfTest.ts';
 

@@ -14,7 +14,7 @@ import {
   sentinelTopology as buildSentinels,
 } from '../authoring/topologies.ts';
 import { readTextFile, readerBeside } from '../node/io/files.ts';
-import { type FilePath, PATH, pathOf } from './paths.ts';
+import { type FilePath, PATH, pathOf } from '../node/io/paths.ts';
 import { VERSION_FIELD } from '../../sim/topology/topologyFields.ts';
 
 /**

@@ -41,7 +41,7 @@ import { CODE, CUSTOM_CODE, type CustomCode, type LoadedCode, isFunction, loadCo
 import { deployment } from './deployment.ts';
 import { type FailedRun, failureText } from './libraryFailure.ts';
 import { type ReplaySetup, SAVE_DIRECTORY_DEFAULT, canBeSaved, commandFor, saveSeed } from './librarySave.ts';
-import { type FilePath, PATH, isPath, pathOf, urlOf } from './paths.ts';
+import { type FilePath, PATH, isPath, pathOf, urlOf } from '../node/io/paths.ts';
 import { SCENARIO, type ScenarioSource, builtInName, scenarioOf } from './scenarioOf.ts';
 import { checkBinaryNames } from '../node/binary/binaries.ts';
 

@@ -11,7 +11,7 @@ import { withFittedPlan } from '../node/runner/fittedPlan.ts';
 import { runTrials } from '../node/runner/trials.ts';
 import { CUSTOM_CODE, type CustomCode, isFunction, loadCode } from './customCode.ts';
 import { SAVE_DIRECTORY_DEFAULT, commandFor } from './librarySave.ts';
-import { type FilePath, PATH, pathOf } from './paths.ts';
+import { type FilePath, PATH, pathOf } from '../node/io/paths.ts';
 import { type ScenarioSource, builtInName, scenarioOf } from './scenarioOf.ts';
 
 /** Options for `findCauses`. */

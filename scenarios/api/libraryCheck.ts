@@ -17,7 +17,7 @@ import { CheckRuns } from '../node/runner/checkRuns.ts';
 import { type ResultOrigin, withOrigin } from '../node/runner/resultOrigin.ts';
 import { BINARY_OPTIONS, type BinaryOptions, type LoadedCode, loadCode } from './customCode.ts';
 import { SAVE_DIRECTORY_DEFAULT, commandFor } from './librarySave.ts';
-import { type FilePath, isPath, pathOf } from './paths.ts';
+import { type FilePath, isPath, pathOf } from '../node/io/paths.ts';
 
 /** Options for `checkDeployment` on Node.js. */
 export interface NodeCheckOptions

@@ -11,7 +11,7 @@ import { replayCommandFor, saveUnderFreeName } from '../node/runner/failureFiles
 import { type SeedResult, runSeed } from '../node/runner/seedResult.ts';
 import { recordLoadedApps } from '../node/runner/recordApps.ts';
 import { type LoadedCode, isFunction, moduleUrlsOf } from './customCode.ts';
-import { isPath, pathOf } from './paths.ts';
+import { isPath, pathOf } from '../node/io/paths.ts';
 import { savedBinaries } from '../node/binary/binaries.ts';
 import { customModuleFlags } from '../node/runner/savedModules.ts';
 

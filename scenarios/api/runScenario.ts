@@ -49,7 +49,7 @@ import {
   loadCode,
 } from './customCode.ts';
 import { SAVE_DIRECTORY_DEFAULT, commandFor } from './librarySave.ts';
-import { isPath, pathOf } from './paths.ts';
+import { isPath, pathOf } from '../node/io/paths.ts';
 import { type ScenarioSource, builtInName, scenarioOf } from './scenarioOf.ts';
 import { checkBinaryNames } from '../node/binary/binaries.ts';
 

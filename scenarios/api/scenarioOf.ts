@@ -9,7 +9,7 @@ import { checkArgument, isObject, predicateField } from '../authoring/checkOptio
 import { findScenario, readScenario, resolve, scenarios } from '../index.ts';
 import { readTextFile, readerIn } from '../node/io/files.ts';
 import { parseJson } from '../node/io/parseJson.ts';
-import { isPath, pathOf } from './paths.ts';
+import { isPath, pathOf } from '../node/io/paths.ts';
 import { isThenable } from '../../sim/client/synchronous.ts';
 
 /**

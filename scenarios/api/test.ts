@@ -26,7 +26,7 @@ import { RunnerState } from '../node/script/testRunner/runnerState.ts';
 import { requireAwait } from '../node/script/testRunner/unawaited.ts';
 import { BINARY_OPTIONS, type BinaryOptions, CUSTOM_CODE, type LoadedCode, inlineCode } from './customCode.ts';
 import { SAVE_DIRECTORY_DEFAULT } from './librarySave.ts';
-import { type FilePath, isPath, pathOf } from './paths.ts';
+import { type FilePath, isPath, pathOf } from '../node/io/paths.ts';
 import { type UpTarget, scenarioAt } from './up.ts';
 import { PATTERNS } from './app.ts';
 
@@ -42,6 +42,8 @@ export type {
   SentinelAccess,
   SimulatedNode,
   Simulation,
+  StartOptions,
+  StartedProgram,
   TypedStep,
 } from '../node/script/simulation.ts';
 
@@ -58,7 +60,7 @@ export interface SimulateOptions extends BinaryOptions {
   readonly settings?: Settings;
   /** The number of seeds, from 1, or a list of them. `FAULTLINE_SEED` and `FAULTLINE_SEEDS` override it. Default: 1. */
   readonly seeds?: number | readonly number[];
-  /** Up to 15 machines for `sim.spawn`, each as `NAME` or `NAME@ZONE`. The body runs on a machine named `test`. */
+  /** Up to 15 machines for `sim.spawn` and `sim.start`, each as `NAME` or `NAME@ZONE`. The body runs on a machine named `test`. */
   readonly machines?: readonly string[];
   /** The simulated time in which the test body must finish, excluding the time of `sim.chaos`. Default: 5 minutes. */
   readonly limitMs?: number;

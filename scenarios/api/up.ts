@@ -20,7 +20,7 @@ import type { UpOptions } from '../node/live/upOptions.ts';
 import type { ScenarioFile } from '../../sim/validate/scenarioFile.ts';
 import { PATTERNS } from './app.ts';
 import { deployment } from './deployment.ts';
-import { isPath, pathOf } from './paths.ts';
+import { isPath, pathOf } from '../node/io/paths.ts';
 import { type ScenarioSource, scenarioOf } from './scenarioOf.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { unknownName } from '../../sim/text/nearest.ts';

@@ -159,6 +159,19 @@ export class InteractiveRun {
     return report;
   }
 
+  /** Makes the process of an external client handle SIGTERM itself, until it ends. `onTerminate` runs during `advance`. */
+  trap(name: string, onTerminate: () => void): void {
+    const client = Object.assign(this.client(name), { onTerminate });
+    client.arrive([client.nextMicros, 'trap', 0]);
+    this.advance(client.nextMicros - 1);
+  }
+
+  /** Makes the process of an external client exit, after its earlier socket operations. */
+  exit(name: string, status: number): void {
+    const client = this.client(name);
+    client.arrive([client.nextMicros, 'exit', 0, status]);
+  }
+
   /**
    * Connects an external client to a host of the deployment. On success, `opened` receives the connection. On failure,
    * `handlers.onClose` receives the reason. Callbacks run during `advance`, and must not call it. Passwords are

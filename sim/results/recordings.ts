@@ -45,12 +45,14 @@ export interface AppRecording {
  * the client's choice of TLS. `keepAlive` has the idle time, and may end with the time between probes and their number.
  *
  * `listen`, `unlisten`, `dial` and `send` are for connections between external clients. Their data is not recorded.
+ * `trap` (the process now handles SIGTERM itself) and `exit` concern its process, and have the connection number 0.
  */
 export type Arrival =
   | readonly [atMicros: number, what: 'connect', connection: number, host: Bytes, port: number]
   | readonly [atMicros: number, what: 'connect', connection: number, host: Bytes, port: number, isTls: boolean]
   | readonly [atMicros: number, what: 'listen' | 'dial', connection: number, host: Bytes, port: number, isTls: boolean]
   | readonly [atMicros: number, what: 'send', connection: number, length: number, label: string]
+  | readonly [atMicros: number, what: 'exit', connection: number, status: number]
   | readonly [atMicros: number, what: 'write', connection: number, chunk: Bytes]
   | readonly [atMicros: number, what: 'keepAlive', connection: number, idleMs: number]
   | readonly [
@@ -63,7 +65,7 @@ export type Arrival =
     ]
   | readonly [
       atMicros: number,
-      what: 'close' | 'shutdown' | 'reset' | 'pause' | 'resume' | 'unlisten',
+      what: 'close' | 'shutdown' | 'reset' | 'pause' | 'resume' | 'unlisten' | 'trap',
       connection: number,
     ];
 

@@ -162,8 +162,8 @@ describe('recordings', () => {
     const saved = JSON.parse(readFileSync(file, 'utf8'));
     saved.scenario.workload.outside[0].arrivals = arrivals;
     writeFileSync(file, JSON.stringify(saved));
-    const { err } = await faultlineAt({ cwd: saveTo }, 'replay', file);
-    expect(err).toContain(`arrivals[${arrivals.length - 1}]: is not a valid arrival`);
+    const { errors } = await faultlineAt({ cwd: saveTo }, 'replay', file);
+    expect(errors).toContain(`arrivals[${arrivals.length - 1}]: is not a valid arrival`);
   });
 
   const FAULTS = ['partition', 'pause', 'resetConnections', 'kill', 'power', 'heal'] as const;

@@ -17,6 +17,8 @@ interface Action {
 
 const describe = (arrival: Arrival): string => {
   if (arrival[1] === 'connect' || arrival[1] === 'dial') return `connects to ${arrival[3]}:${arrival[4]}`;
+  if (arrival[1] === 'exit') return `exits with status ${arrival[3]}`;
+  if (arrival[1] === 'trap') return 'starts';
   if (arrival[1] === 'listen') return `listens on port ${arrival[4]}`;
   if (arrival[1] === 'send') return `sends ${arrival[3]} bytes${arrival[4] === '' ? '' : ` (${arrival[4]})`}`;
   if (arrival[1] !== 'write') return `calls ${arrival[1]} on connection ${arrival[2]}`;

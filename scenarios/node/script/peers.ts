@@ -50,6 +50,11 @@ export class Peers {
     return this.used.has(port) ? LOOPBACK : undefined;
   }
 
+  /** The ports on which this process listens. */
+  get places(): readonly PeerPlace[] {
+    return [...this.bound];
+  }
+
   dial(place: PeerPlace, end: PeerEnd): { cancel(): void } {
     const { loop, simulated } = this.process;
     return loop.run.peers.dial(simulated.name, place, this.handlersOf(end));

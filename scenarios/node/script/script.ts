@@ -16,6 +16,7 @@ import type { Chaos } from './chaos.ts';
 import { currentProcess, runInScript, runOutsideScript } from './context.ts';
 import type { EventLoop } from './eventLoop.ts';
 import { NodeCalls } from './nodeCalls.ts';
+import type { Programs } from './program/programs.ts';
 import type { ScriptProcess } from './scriptProcess.ts';
 import type { NodeAddress, SentinelAccess, Simulation } from './simulation.ts';
 import type { EveryFault } from './sweep/everyFault.ts';
@@ -39,6 +40,7 @@ const stepText = (step: Step | undefined): string => [step?.do, step?.target].jo
 export interface ScriptDependencies {
   readonly loop: EventLoop;
   readonly tasks: Tasks;
+  readonly programs: Programs;
   readonly chaos: Chaos;
   readonly sweep: EveryFault;
   readonly steps: TestSteps;
@@ -131,8 +133,15 @@ export class Script extends Faults implements Simulation {
   readonly spawn: Simulation['spawn'] = (machine, task) =>
     this.#await(`spawn ${machine}`, () => {
       checkArgument('sim.spawn', 'task', task, FUNCTION);
+      if (this.#parts.programs.runsOn(machine))
+        throw new ScenarioError(
+          `sim.spawn: '${machine}' runs a program of sim.start; add another machine for the task`,
+        );
       return new Promise((resolve) => this.#parts.tasks.start(machine, task, (result) => resolve(result?.value)));
     });
+
+  readonly start: Simulation['start'] = (machine, file, options = {}) =>
+    this.#await(`start ${machine}`, (caller) => this.#parts.programs.start(caller, machine, file, options));
 
   readonly sleep: Simulation['sleep'] = (ms) =>
     new Promise((resolve) => {

@@ -29,6 +29,14 @@ interface ScriptTimer extends Timer {
   cancel(): void;
 }
 
+/** What a program of `sim.start` does in place of the test. */
+export interface ProcessOwner {
+  readonly directory: string;
+  /** The class of its errors, whose stacks have its source lines. */
+  readonly Error: ErrorConstructor;
+  uncaught(error: unknown, origin: 'uncaughtException' | 'unhandledRejection', promise?: unknown): void;
+}
+
 export class ScriptProcess {
   readonly loop: EventLoop;
   readonly simulated: SimProcess;
@@ -38,6 +46,9 @@ export class ScriptProcess {
   readonly destinations: Destinations;
   readonly peers: Peers;
   isKilled = false;
+  program: ProcessOwner | null = null;
+  /** Callbacks that undo what the process has left in Node.js. They run when it or its run ends. */
+  readonly cleanups: Set<() => void> = new Set();
   /** The callbacks that became due while this process was paused. */
   private readonly held: (() => void)[] = [];
   private cryptoModule: Readonly<Record<string, unknown>> | null = null;
@@ -64,15 +75,39 @@ export class ScriptProcess {
       loop.run.world.scenario.topology,
     );
     this.peers = new Peers(this);
-    simulated.whenEnded(() => void (this.isKilled = true));
+    simulated.whenEnded(() => {
+      this.isKilled = true;
+      this.cleanUp();
+    });
+  }
+
+  cleanUp(): void {
+    for (const cleanup of this.cleanups) cleanup();
+    this.cleanups.clear();
+  }
+
+  /** Calls code of this process. An error fails the test, unless it is a program's to handle. */
+  guard(call: () => void): void {
+    this.loop.guard(() => {
+      try {
+        call();
+      } catch (error) {
+        if (this.program === null) throw error;
+        this.program.uncaught(error, 'uncaughtException');
+      }
+    });
   }
 
   /** Fails the test with this message and the current stack. */
   readonly abort = (problem: Said): void => void this.loop.fail(new ScenarioError(problem));
 
-  /** Throws an error about an unsupported feature, which fails the test even if it is caught. */
+  /**
+   * Throws an error about an unsupported feature, which fails the test even if it is caught. A program may catch it, since
+   * its packages probe for features.
+   */
   readonly refuse = (call: string, what: string, wayOut: string): never => {
-    throw this.loop.fail(unsupportedError(call, what, wayOut));
+    const error = unsupportedError(call, what, wayOut);
+    throw this.program === null ? this.loop.fail(error) : error;
   };
 
   /** `node:crypto`, with seeded randomness. */
@@ -105,7 +140,7 @@ export class ScriptProcess {
   /** Calls `call` as code of this process: now, or after the callbacks that a pause has delayed. */
   enter(call: () => void): void {
     if (this.isKilled || this.loop.state === 'ended') return;
-    if (this.simulated.state === 'running' && this.held.length === 0) runInScript(this, () => this.loop.guard(call));
+    if (this.simulated.state === 'running' && this.held.length === 0) runInScript(this, () => this.guard(call));
     else if (this.held.push(call) === 1) this.awaitResumption();
   }
 
@@ -124,7 +159,7 @@ export class ScriptProcess {
         const call = this.held.shift();
         if (this.isKilled || call === undefined) return;
         if (this.held.length > 0) this.awaitResumption();
-        runInScript(this, () => this.loop.guard(call));
+        runInScript(this, () => this.guard(call));
       },
     );
   }
@@ -179,7 +214,7 @@ export class ScriptProcess {
    * in the first run, so a shared stream would give the test different values in a rerun.
    */
   private entropy(count: number): Bytes {
-    const name = this.isLoading() ? 'script modules' : `script/${this.simulated.name}`;
+    const name = this.program === null && this.isLoading() ? 'script modules' : `script/${this.simulated.name}`;
     return this.loop.run.world.kernel.streams.named(name).bytes(count);
   }
 }

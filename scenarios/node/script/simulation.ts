@@ -49,7 +49,7 @@ export type ChaosKind =
 export interface ChaosOptions {
   /** The kinds of fault to choose from. Default: `kill`, `power`, `pause`, `partition`, `clog` and `reset`. */
   readonly kinds?: readonly ChaosKind[];
-  /** Whether random `kill` faults may also hit the machines that run `sim.spawn` tasks. Default: false. */
+  /** Whether random `kill` faults may also hit the machines that run tasks or programs. Default: false. */
   readonly killTasks?: boolean;
 }
 
@@ -57,6 +57,28 @@ type Untimed<Entry> = Entry extends unknown ? Omit<Entry, 'when' | 'mayMiss'> : 
 
 /** A step of the scenario language without its time, such as `{ do: 'promote', target: 'n2' }`. */
 export type TypedStep = Untimed<Strike>;
+
+/** Options for `sim.start`. */
+export interface StartOptions {
+  /** Environment variables. They override those that locate Redis, such as `REDIS_URL`. */
+  readonly env?: Readonly<Record<string, string>>;
+  /** The command-line arguments. */
+  readonly args?: readonly string[];
+  /** A port to wait for, until other machines can connect to it. */
+  readonly port?: number;
+  /** Whether the program starts again a second after it has crashed or exited. By default, a crash fails the test. */
+  readonly restart?: boolean;
+  /** A module that exports mocks as `modules` and `globals`, like that of `--mocks`. */
+  readonly mocks?: string | URL;
+}
+
+/** A program of `sim.start`, over all its starts. */
+export interface StartedProgram {
+  /** The last 1,000 lines that it has printed. */
+  readonly output: readonly string[];
+  /** The status of each of its exits. A kill has none. */
+  readonly exits: readonly number[];
+}
 
 /** A simulated deployment, with the methods of `Faults`. All times are simulated. */
 export interface Simulation extends Faults {
@@ -92,6 +114,13 @@ export interface Simulation extends Faults {
    * the test fails.
    */
   spawn<Result>(machine: string, task: () => Result): Promise<Awaited<Result> | undefined>;
+  /**
+   * Runs a program in JavaScript or TypeScript on one of the `machines`, with fresh modules and its own globals and
+   * `process`. `file` is a URL, or a path from the working directory. Resolves after its top-level `await`.
+   *
+   *     await sim.start('web', 'src/server.ts', { env: { PORT: '3000' }, port: 3000 });
+   */
+  start(machine: string, file: string | URL, options?: StartOptions): Promise<StartedProgram>;
   /** Waits for `ms` milliseconds of simulated time. */
   sleep(ms: number): Promise<void>;
   /** Waits for `healthy`, or for an event since the last fault, such as `failover`. Rejects after the timeout. */

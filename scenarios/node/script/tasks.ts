@@ -16,6 +16,7 @@ export class Tasks {
 
   constructor(loop: EventLoop) {
     this.loop = loop;
+    loop.cleanups.push(() => this.processes.forEach((process) => process.cleanUp()));
   }
 
   /**
@@ -24,11 +25,7 @@ export class Tasks {
    */
   start<Result>(machine: string, task: () => Result, ended: (result: { value: Awaited<Result> } | null) => void): void {
     const { loop } = this;
-    const simulated = loop.run.world.applications.outside.find(({ name }) => name === machine)?.running;
-    if (simulated === undefined)
-      throw new ScenarioError(
-        `sim.spawn: unknown machine '${machine}'; add it to the options: machines: ['${machine}']`,
-      );
+    const simulated = this.machine('sim.spawn', machine);
     if (!simulated.machine.isUp)
       return loop.when(
         () => simulated.machine.isUp,
@@ -50,7 +47,14 @@ export class Tasks {
     });
   }
 
-  private processOf(simulated: SimProcess): ScriptProcess {
+  /** Returns the simulated process of one of the script's machines. `call` names the caller in the error. */
+  machine(call: string, machine: string): SimProcess {
+    const simulated = this.loop.run.world.applications.outside.find(({ name }) => name === machine)?.running;
+    if (simulated !== undefined) return simulated;
+    throw new ScenarioError(`${call}: unknown machine '${machine}'; add it to the options: machines: ['${machine}']`);
+  }
+
+  processOf(simulated: SimProcess): ScriptProcess {
     const known = this.processes.get(simulated);
     const process = known?.isKilled === false ? known : new ScriptProcess(this.loop, simulated);
     this.processes.set(simulated, process);

@@ -20,6 +20,7 @@ export const ARRIVALS_MAX = 0x40_0000;
 /** The most data that a client's `send` operations may stand for. A replay needs memory for it. */
 const SENT_BYTES_MAX = 512 * BYTES_PER_MIB;
 const PORT_MAX = 65_535;
+const STATUS_MAX = 255;
 
 const isCount = (value: unknown, max: number = Number.MAX_SAFE_INTEGER): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= max;
@@ -36,9 +37,12 @@ const isArrival = (value: unknown): value is Arrival => {
     return isKnown && isText(rest[0]) && isCount(rest[1], PORT_MAX);
   }
   if (what === 'keepAlive') return (rest.length === 1 || rest.length === 3) && rest.every((one) => isCount(one));
+  if (what === 'exit') return rest.length === 1 && isCount(rest[0], STATUS_MAX);
   if (what === 'write') return rest.length === 1 && isText(rest[0]);
   if (what === 'send') return rest.length === 2 && isCount(rest[0], OPAQUE_BYTES_MAX) && isLabel(rest[1]);
-  return rest.length === 0 && ['close', 'shutdown', 'reset', 'pause', 'resume', 'unlisten'].includes(String(what));
+  return (
+    rest.length === 0 && ['close', 'shutdown', 'reset', 'pause', 'resume', 'unlisten', 'trap'].includes(String(what))
+  );
 };
 
 /** Validates a client's recorded socket operations. Stops at the first invalid one, because there may be millions. */

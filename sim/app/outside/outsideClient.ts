@@ -45,6 +45,8 @@ export interface OutsideListener extends ConnectionHandlers {
  */
 const SKIP_GAP_MICROS = 100_000;
 
+const isOfProcess = ([, what]: Arrival): boolean => what === 'trap' || what === 'exit';
+
 interface Link {
   readonly attempt: { cancel(): void };
   connection: Connection | null;
@@ -57,6 +59,8 @@ export class OutsideClient {
   /** The listener of each connection, by connection number. */
   readonly listeners: Map<number, OutsideListener> = new Map();
   readonly ports: OutsidePorts = new OutsidePorts();
+  /** Receives SIGTERM, once the process has trapped it. */
+  onTerminate: (() => void) | null = null;
   readonly skipped: SkippedPeriod[];
   readonly progress: readonly string[];
   /** The operations whose successes and failures the external client reports itself, by the name that it gave them. */
@@ -135,7 +139,8 @@ export class OutsideClient {
     this.recorded?.arrivals.push(arrival);
     this.recorded?.heard.push(this.hash);
     const event = new ClosureEvent(KIND.action, running.node, arrival[2], 0, () => {
-      if (!running.submitNow(() => this.perform(arrival, index))) this.ended(arrival[2], 'reset');
+      if (!running.submitNow(() => this.perform(arrival, index)) && !isOfProcess(arrival))
+        this.ended(arrival[2], 'reset');
     });
     const ordinal = (this.clientIndex + 1) * ARRIVALS_MAX + (index % ARRIVALS_MAX);
     running.kernel.schedulePlan(event, micros(arrival[0]), ordinal);
@@ -207,6 +212,8 @@ export class OutsideClient {
     for (const number of [...this.links.keys()]) this.ended(number, 'reset');
     const listeners = [...this.listeners.values()];
     this.listeners.clear();
+    this.ports.forget();
+    this.onTerminate = null;
     for (const listener of listeners) listener.onClose('reset');
   }
 
@@ -226,6 +233,10 @@ export class OutsideClient {
         return this.connect(number, arrival[3], arrival[4], arrival[5]);
       case 'listen':
         return this.listen([number, arrival[3], arrival[4], arrival[5]]);
+      case 'trap':
+        return this.host?.onTerminate(() => this.onTerminate?.());
+      case 'exit':
+        return this.host?.exit(arrival[3]);
       case 'unlisten':
         return this.ports.close(number);
       case 'keepAlive':

@@ -42,6 +42,12 @@ export class OutsidePorts {
     });
   }
 
+  /** Forgets the ports of a process that has ended. */
+  forget(): void {
+    this.open.clear();
+    this.acceptors.clear();
+  }
+
   close(number: number): void {
     this.open.get(number)?.close();
     this.open.delete(number);

@@ -94,7 +94,7 @@ const httpOf = ({ inside, refuse }: BuiltinDependencies, name: string): unknown 
 };
 
 /** Builds the `os` module, which describes the same small machine on every real host. */
-const osOf = (hostname: string): Readonly<Record<string, unknown>> => ({
+export const osOf = (hostname: string): Readonly<Record<string, unknown>> => ({
   EOL: '\n',
   constants: os.constants,
   hostname: () => hostname,

@@ -3,7 +3,7 @@
  * from the simulation. CommonJS and ES modules can load each other, as in Node.
  */
 import { readFileSync } from 'node:fs';
-import { isBuiltin } from 'node:module';
+import { createRequire, isBuiltin } from 'node:module';
 import { dirname, extname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { AppModule } from '../appSpec.ts';
@@ -11,8 +11,9 @@ import type { Compiled, CompiledModules } from './modules/compiledModules.ts';
 import { EsModule, ForeignModule, type Importable } from './modules/esModule.ts';
 import { type ImportSite, type LoadProblems, packageOf } from './modules/loadProblems.ts';
 import { needsCompiling } from './modules/moduleKind.ts';
-import type { Realm } from './realm.ts';
-import { plainName } from './appMocks.ts';
+import type { LoaderRealm } from './runtime.ts';
+import { shownPath } from '../../io/files.ts';
+import { type AppMocks, NO_MOCKS, mocksOf, plainName } from './appMocks.ts';
 
 interface Module {
   exports: unknown;
@@ -59,7 +60,7 @@ const THREAD_MODULE_USERS: ReadonlyMap<string, readonly string[]> = new Map([
 const ADD_ON = /\.node$|-linux-x64/;
 
 export class AppModules {
-  private readonly realm: Realm;
+  private readonly realm: LoaderRealm;
   private readonly compiled: CompiledModules;
   private readonly problems: LoadProblems;
   private readonly builtin: (name: string) => unknown;
@@ -69,11 +70,32 @@ export class AppModules {
   /** The last native add-on that a module has asked for. */
   private addOn: { readonly path: string; readonly asker: ImportSite } | null = null;
   /** The user's mocks of built-in modules and packages, by module name. */
-  standIns: ReadonlyMap<string, unknown> = new Map();
+  private standIns: ReadonlyMap<string, unknown> = new Map();
   /** Called with the exports of each CommonJS module as soon as it has loaded. */
   loaded: (path: string, exports: unknown) => void = () => {};
+  /** Loads a native add-on. Without it, add-ons are refused. */
+  loadAddOn: ((path: string) => unknown) | null = null;
+  /** The file that is `require.main`, if any. */
+  main: string | null = null;
+  /** `require.cache`, in which a package can look up or forget a module. */
+  private readonly cache: object = new Proxy(
+    {},
+    {
+      get: (_, path: string) => this.modules.get(path),
+      deleteProperty: (_, path: string) => {
+        this.modules.delete(path);
+        this.importables.delete(path);
+        return true;
+      },
+    },
+  );
 
-  constructor(realm: Realm, compiled: CompiledModules, problems: LoadProblems, builtin: (name: string) => unknown) {
+  constructor(
+    realm: LoaderRealm,
+    compiled: CompiledModules,
+    problems: LoadProblems,
+    builtin: (name: string) => unknown,
+  ) {
     this.realm = realm;
     this.compiled = compiled;
     this.problems = problems;
@@ -106,6 +128,20 @@ export class AppModules {
       );
   }
 
+  /**
+   * Loads the user's mocks module, installs its mocks and calls `done`. The mocks module's own imports are not mocked,
+   * because they load before the mocks are installed.
+   */
+  installMocks(module: AppModule | undefined, done: (mocks: AppMocks) => void): void {
+    if (module === undefined) return done(NO_MOCKS);
+    this.start(module, (exports) => {
+      const mocks = mocksOf(shownPath(module.file), exports);
+      this.standIns = mocks.modules;
+      Object.assign(this.realm.global, mocks.globals);
+      done(mocks);
+    });
+  }
+
   /** Loads a file as `require` does. */
   load(path: string, asker: ImportSite = { path }): unknown {
     const known = this.modules.get(path);
@@ -116,11 +152,12 @@ export class AppModules {
       return exports;
     }
     if (extname(path) === '.node') {
+      if (this.loadAddOn !== null) return this.loadAddOn(path);
       this.addOn = { path, asker };
       throw this.problems.native(path, asker);
     }
     const module = this.importable(path, asker);
-    if (!(module instanceof EsModule)) return this.run(path, this.compile({ file: path, bundle: null }));
+    if (!(module instanceof EsModule)) return this.run(path, this.compile({ file: path, bundle: null }), asker.path);
     if (module.isAsync()) throw this.problems.asynchronous(path, asker);
     void module.evaluate();
     return module.exports();
@@ -129,13 +166,22 @@ export class AppModules {
   /** Returns the `require` function for the module at `path`. */
   requireFor(path: string): (name: string) => unknown {
     const asker = { path };
-    const resolve = (name: string): string => (isBuiltin(name) ? name : this.resolve(name, asker, 'require'));
+    const resolve = (name: string, options?: { readonly paths?: string[] }): string => {
+      if (options?.paths !== undefined) return createRequire(path).resolve(name, options);
+      return isBuiltin(name) ? name : this.resolve(name, asker, 'require');
+    };
+    const paths = (name: string): string[] | null => createRequire(path).resolve.paths(name);
     const require = (name: string): unknown => {
-      if (ADD_ON.test(name)) this.addOn = { path: name, asker };
+      if (this.loadAddOn === null && ADD_ON.test(name)) this.addOn = { path: name, asker };
       const provided = this.provided(name, path);
       return provided === null ? this.load(resolve(name), asker) : provided();
     };
-    return Object.assign(require, { resolve, cache: {}, main: undefined });
+    return Object.assign(require, {
+      resolve: Object.assign(resolve, { paths }),
+      cache: this.cache,
+      extensions: { '.js': true, '.json': true, '.node': true },
+      main: this.modules.get(this.main ?? ''),
+    });
   }
 
   /**
@@ -168,13 +214,16 @@ export class AppModules {
     return compiled;
   }
 
-  private run(path: string, { script }: Compiled): unknown {
+  private run(path: string, { script }: Compiled, parent = ''): unknown {
     const module: Module = { exports: this.realm.run('({})'), id: path, filename: path, loaded: false, children: [] };
     this.modules.set(path, module);
+    const require = this.requireFor(path);
+    if (this.main !== null)
+      Object.assign(module, { require, parent: this.modules.get(parent) ?? null, path: dirname(path), paths: [] });
     const wrapped = script.runInContext(this.realm.context) as Wrapped;
     const { exports } = module;
     try {
-      wrapped.call(exports, exports, this.requireFor(path), module, path, dirname(path), this.importFor(path));
+      wrapped.call(exports, exports, require, module, path, dirname(path), this.importFor(path));
     } catch (error) {
       this.modules.delete(path);
       // Add-on loaders try several files and then throw their own error, so report the unsupported add-on instead.
@@ -203,7 +252,13 @@ export class AppModules {
   private link(path: string, script: Compiled['script'], text: NonNullable<Compiled['es']>): EsModule {
     const resolve = (name: string): string =>
       isBuiltin(name) ? `node:${plainName(name)}` : pathToFileURL(this.resolve(name, { path }, 'import')).href;
-    const meta = { url: pathToFileURL(path).href, filename: path, dirname: dirname(path), resolve };
+    const meta = {
+      url: pathToFileURL(path).href,
+      filename: path,
+      dirname: dirname(path),
+      main: path === this.main,
+      resolve,
+    };
     const module = new EsModule(script, text, {
       realm: this.realm,
       importer: Object.assign(this.importFor(path), { meta }),

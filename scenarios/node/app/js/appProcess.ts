@@ -3,7 +3,6 @@
  * error terminates it, as in Node.
  */
 import { EventEmitter } from 'node:events';
-import { constants } from 'node:os';
 import type stream from 'node:stream';
 import { utf8 } from '../../../../engine/core/bytes.ts';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
@@ -22,13 +21,13 @@ import type { AppSpec } from '../appSpec.ts';
 import { CLASSES, fetchClasses } from './appClasses.ts';
 import { type ConsoleDependencies, consoleOf } from './appConsole.ts';
 import { AppTimers, hrtimeOf } from './appTimers.ts';
-import { shownPath } from '../../io/files.ts';
-import { isFaultlineFile, userFrames } from './userFrames.ts';
+import { userFrames } from './userFrames.ts';
 import { mockAdviceFor, unsupportedError } from './unsupportedError.ts';
-import { processFacts } from './processFacts.ts';
+import { SIGNAL_STATUS_BASE, processFacts, signalNumber } from './processFacts.ts';
 import { Realm, type UncaughtErrorOrigin } from './realm.ts';
+import type { InsideGlobals } from './runtime.ts';
 import type { SourceMaps } from './sourceMaps.ts';
-import { type AppMocks, NO_MOCKS, mocksOf } from './appMocks.ts';
+import type { AppMocks } from './appMocks.ts';
 import { MICROS_PER_MS, MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../../../engine/core/units.ts';
 
 export interface AppProcessDependencies {
@@ -42,20 +41,11 @@ export interface AppProcessDependencies {
   readonly destinations: Destinations | null;
 }
 
-/** The function that `inside/globals.cjs` exports. */
-type InsideGlobals = (
-  now: () => number,
-  random: () => number,
-  shown: (path: string, line: number, column: number) => string | null,
-) => void;
 /** The function that `inside/calls.cjs` exports. */
 type InsideCalls = (
   asked: AppHost['call'],
   subscribes: (channel: string, isWanted: boolean) => void,
 ) => (path: string, exports: unknown) => void;
-
-/** The base exit status of a process terminated by a signal. The signal's number is added to it. */
-const SIGNAL_STATUS_BASE = 128;
 
 const IN_PACKAGE = /[\\/]node_modules[\\/]/;
 
@@ -94,7 +84,7 @@ export class AppProcess {
       realm.waiting > 0 || ((modules.exportsOf(insidePath('http')) as InsideHttp | undefined)?.servers.size ?? 0) > 0;
     host.onTerminate(() => this.signal('SIGTERM'));
     realm.enter(() =>
-      this.installMocks(modules, ({ users }) => {
+      modules.installMocks(this.life.spec.standIns, ({ users }) => {
         modules.start(spec, () => {});
         if (users === null) return;
         const { request } = modules.load(insidePath('http')) as InsideHttp;
@@ -111,29 +101,11 @@ export class AppProcess {
     const modules = this.installGlobals();
     let found: AppMocks | null = null;
     this.realm.enter(() =>
-      this.installMocks(modules, (standIns) => {
+      modules.installMocks(this.life.spec.standIns, (standIns) => {
         found = standIns;
       }),
     );
     return found;
-  }
-
-  /**
-   * Loads the user's mocks module, installs its mocks and calls `done`. The mocks module's own imports are not mocked,
-   * because they load before the mocks are installed.
-   */
-  private installMocks(modules: AppModules, done: (standIns: AppMocks) => void): void {
-    const { standIns: module } = this.life.spec;
-    if (module === undefined) {
-      done(NO_MOCKS);
-      return;
-    }
-    modules.start(module, (exports) => {
-      const standIns = mocksOf(shownPath(module.file), exports);
-      modules.standIns = standIns.modules;
-      Object.assign(this.realm.global, standIns.globals);
-      done(standIns);
-    });
   }
 
   /** Installs the application's globals and built-in modules, and returns its module loader. */
@@ -167,10 +139,12 @@ export class AppProcess {
       crypto: webcrypto,
       fetch: () => refuse('fetch', 'HTTP requests', mockAdviceFor('fetch')),
     });
-    (inside('globals') as InsideGlobals)(
+    const globals = inside('globals') as InsideGlobals;
+    globals.isolate();
+    globals.simulate(
       () => host.wallMs(),
       () => randomFraction(host),
-      (...place) => this.originalLocation(...place),
+      this.life.sources.shown,
     );
     modules.loaded = (inside('calls') as InsideCalls)(
       (command, role) => host.call(command, role),
@@ -218,13 +192,6 @@ export class AppProcess {
   /** Returns a deeper stack than `frames`, to reach past library code, and drops the frames that have no file. */
   private locatedFrames(): readonly string[] {
     return this.realm.withLongStacks(() => this.frames()).filter((frame) => /[\\/].*:\d+:\d+\)?$/.test(frame));
-  }
-
-  /** Maps a stack position to `file:line:column` in the original source. Returns null for Faultline's own code. */
-  private originalLocation(path: string, line: number, column: number): string | null {
-    if (isFaultlineFile(path)) return null;
-    const place = this.life.sources.original({ path, line, column });
-    return `${place.path}:${place.line}:${place.column}`;
   }
 
   private describeProcess(say: (text: string) => void): void {
@@ -301,13 +268,13 @@ export class AppProcess {
       if (this.isOver) return;
       this.isOver = true;
       this.say(`[terminated by ${name}]`);
-      host.exit(SIGNAL_STATUS_BASE + (constants.signals[name as NodeJS.Signals] ?? 0));
+      host.exit(SIGNAL_STATUS_BASE + signalNumber(name));
       return;
     }
     realm.atRest = () => {
       if (!this.isWaiting()) this.end(this.exitCode());
     };
-    realm.enter(() => void process.emit(name, name, constants.signals[name as NodeJS.Signals]));
+    realm.enter(() => void process.emit(name, name, signalNumber(name)));
   }
 
   private exitCode(): number {

@@ -7,6 +7,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import { basename, dirname, extname, isAbsolute, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { runInThisContext } from 'node:vm';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { type Said, type Sentence, said } from '../../../../engine/core/said.ts';
 import { checkedPatterns } from '../../../../sim/app/progress.ts';
@@ -226,12 +227,18 @@ const reasonOf = (error: unknown, path: string): Sentence => {
     : said`line ${loc.line} of ${shownPath(loc.file)}: ${reason}`;
 };
 
+/** Loads a file with Node's own `require`, whatever test runner this runs in. */
+export const nodeRequire = (path: string): unknown =>
+  (runInThisContext('process') as NodeJS.Process).getBuiltinModule('node:module').createRequire(path)(path);
+
 /** Imports Vite. If it is not installed, returns `null` for JavaScript and throws for a file that needs compiling. */
 const viteFor = async (path: string, file: string): Promise<Vite | null> => {
   const places = [file, import.meta.url];
   for (const place of places) {
     try {
-      return (await import(pathToFileURL(createRequire(place).resolve('vite')).href)) as Vite;
+      const found = createRequire(place).resolve('vite');
+      // Jest refuses `import()`, and replaces `require`.
+      return (await import(pathToFileURL(found).href).catch(() => nodeRequire(found))) as Vite;
     } catch {
       // Vite was not found from here; try the next location.
     }

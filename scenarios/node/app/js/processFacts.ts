@@ -2,6 +2,12 @@
  * The members of a simulated application's `process` that describe resource usage, the OS user and the Node.js build.
  * They are the same in every run. CPU usage is always 0, because running code takes no simulated time.
  */
+import { constants } from 'node:os';
+
+/** The base exit status of a process terminated by a signal. The signal's number is added to it. */
+export const SIGNAL_STATUS_BASE = 128;
+
+export const signalNumber = (name: string): number => constants.signals[name as NodeJS.Signals] ?? 0;
 
 const RESOURCES = [
   'userCPUTime',

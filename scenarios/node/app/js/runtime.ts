@@ -12,3 +12,16 @@ export interface RuntimeHost extends Pick<
 }
 
 export type RuntimeRealm = Pick<Realm, 'global' | 'waiting' | 'isUsers' | 'enter' | 'tick' | 'inContext'>;
+
+/** What the module loader needs of a realm. */
+export type LoaderRealm = Pick<Realm, 'context' | 'global' | 'run' | 'tick' | 'withLongStacks'>;
+
+/** What `inside/globals.cjs` exports. */
+export interface InsideGlobals {
+  simulate(
+    now: () => number,
+    random: () => number,
+    shown: (path: string, line: number, column: number) => string | null,
+  ): void;
+  isolate(): void;
+}

@@ -6,13 +6,7 @@ import { SourceMap, type SourceMapPayload } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import type { AppModule } from '../appSpec.ts';
 import { HEAD_LENGTH } from './modules/moduleText.ts';
-
-export interface AppSourcePosition {
-  readonly path: string;
-  /** The line number. Lines and columns start at 1. */
-  readonly line: number;
-  readonly column: number;
-}
+import { type AppSourcePosition, isFaultlineFile } from './userFrames.ts';
 
 const MAP = /\n\/\/# sourceMappingURL=data:application\/json;(?:charset=[\w-]+;)?base64,([\w+/=]+)\s*$/;
 
@@ -36,6 +30,13 @@ export class SourceMaps {
       column: found.originalColumn + 1,
     };
   }
+
+  /** Maps a stack position to `file:line:column` in the original source. Returns null for Faultline's own code. */
+  readonly shown = (path: string, line: number, column: number): string | null => {
+    if (isFaultlineFile(path)) return null;
+    const place = this.original({ path, line, column });
+    return `${place.path}:${place.line}:${place.column}`;
+  };
 
   private mapOf(path: string): SourceMap | null {
     const bundle = this.modules.get(path);

@@ -6,8 +6,14 @@ import { sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../../../engine/node/packageRoot.ts';
 import { messageOf } from '../../../../sim/explore/failureClass.ts';
-import type { AppSourcePosition } from './sourceMaps.ts';
 import { shownPath } from '../../io/files.ts';
+
+export interface AppSourcePosition {
+  readonly path: string;
+  /** The line number. Lines and columns start at 1. */
+  readonly line: number;
+  readonly column: number;
+}
 
 /** Matches a stack frame, and captures the function name (if any), file, line and column. */
 const FRAME = /^\s+at (?:(.+?) \()?((?:file:\/\/|\/|[A-Za-z]:\\).+?):(\d+):(\d+)\)?$/;

@@ -73,7 +73,12 @@ const send = (method: string, process: ScriptProcess, { self, args, real }: Inte
   if (client.status !== 'wait') checkUse(owners.get(client) ?? refuse(process, client), process);
   const [command] = args;
   if (command instanceof Object && 'promise' in command) scriptCommands.add(command);
-  process.loop.origins?.add(owners.get(client)?.simulated.name ?? process.simulated.name, method, args);
+  process.loop.origins?.add(
+    owners.get(client)?.simulated.name ?? process.simulated.name,
+    method,
+    args,
+    process.program?.Error,
+  );
   const result = real(...args);
   if (types.isPromise(result) && process.loop.state !== 'ended') process.loop.commands.push(result);
   return result;
@@ -94,6 +99,15 @@ const guardClass = (prototype: object): void => {
       intercept(prototype, name, (process, call) => send(name, process, call), sendOutside);
 };
 
+/** Guards the class that a loaded module exports, if it is one of a Redis client. */
+export const guardModule = (file: string, exportsOf: () => unknown): void => {
+  const path = file.replaceAll('\\', '/');
+  if (!IOREDIS_FILE.test(path) && !NODE_REDIS_FILE.test(path)) return;
+  const exported = exportsOf() as Readonly<Record<string, { prototype?: object } | undefined>> | undefined;
+  const prototype = (exported?.['default'] ?? exported?.['RedisClientPool'])?.prototype;
+  if (prototype !== undefined && !guarded.has(prototype)) guardClass(prototype);
+};
+
 export const guardClients = (): void => {
   // Every client is an event emitter, whose constructor calls this.
   intercept(EventEmitter, 'init', (process, { self, args, real }) => {
@@ -101,11 +115,5 @@ export const guardClients = (): void => {
     createdByScripts.add(self as Client);
     return real(...args);
   });
-  for (const file of Object.keys(cache)) {
-    const path = file.replaceAll('\\', '/');
-    if (!IOREDIS_FILE.test(path) && !NODE_REDIS_FILE.test(path)) continue;
-    const exported = cache[file]?.exports as Readonly<Record<string, { prototype?: object } | undefined>> | undefined;
-    const prototype = (exported?.['default'] ?? exported?.['RedisClientPool'])?.prototype;
-    if (prototype !== undefined && !guarded.has(prototype)) guardClass(prototype);
-  }
+  for (const file of Object.keys(cache)) guardModule(file, () => cache[file]?.exports);
 };

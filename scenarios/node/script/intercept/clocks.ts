@@ -60,6 +60,8 @@ const interceptPerformance = (): void => {
   for (const owner of new Set([performance, nodePerformance])) {
     intercept(owner, 'now', monotonicMs);
     intercept(owner, 'measure', measure);
+    // Computing takes no time. A server that sheds load by this value would depend on the speed of the test.
+    intercept(owner, 'eventLoopUtilization', (script) => ({ idle: monotonicMs(script), active: 0, utilization: 0 }));
     intercept(owner, 'mark', (script, { args, real }) => {
       const { startTime = monotonicMs(script), ...others } = (args[1] ?? {}) as { startTime?: number };
       return args.length === 0 ? real() : real(args[0], { ...others, startTime });

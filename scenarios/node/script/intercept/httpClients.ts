@@ -34,8 +34,7 @@ const poolOf = perProcess((process) => {
           Reflect.deleteProperty(lists, key);
         }
   };
-  process.loop.cleanups.push(forget);
-  process.simulated.whenEnded(forget);
+  process.cleanups.add(forget);
   return { name, agents };
 });
 

@@ -3,7 +3,6 @@
  * They do not use the global `setTimeout`, so they are taken over when an async hook reports them.
  */
 import type { Timeout } from '../../app/js/appTimers.ts';
-import type { EventLoop } from '../eventLoop.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 
 /** The longest delay of a real timer, 24 days. */
@@ -18,23 +17,24 @@ interface NodeTimeout extends NodeJS.Timeout {
   _onTimeout(...args: readonly unknown[]): void;
 }
 
-const adopted = new WeakMap<EventLoop, Map<NodeTimeout, Timeout>>();
+const adopted = new WeakMap<ScriptProcess, Map<NodeTimeout, Timeout>>();
 
-/** Returns the timers that a run has adopted. The real ones are cleared when it ends, since they would hold its memory. */
-const timersOf = (loop: EventLoop): Map<NodeTimeout, Timeout> => {
-  const known = adopted.get(loop);
+/** Returns the timers that a process has adopted. The real ones are cleared when it ends, since they would hold its memory. */
+const timersOf = (process: ScriptProcess): Map<NodeTimeout, Timeout> => {
+  const known = adopted.get(process);
   if (known !== undefined) return known;
   const timers = new Map<NodeTimeout, Timeout>();
-  adopted.set(loop, timers);
-  loop.cleanups.push(() => timers.forEach((_, timeout) => timeout.close()));
+  adopted.set(process, timers);
+  process.cleanups.add(() => timers.forEach((_, timeout) => timeout.close()));
   return timers;
 };
 
 export const adoptTimeout = (process: ScriptProcess, resource: object): void => {
   const timeout = resource as NodeTimeout;
-  const timers = timersOf(process.loop);
+  const timers = timersOf(process);
   const fire = (): void => (timeout._destroyed ? timer.stop() : timeout._onTimeout(...(timeout._timerArgs ?? [])));
   const timer = process.timers.set(timeout._idleTimeout, fire, timeout._repeat !== null);
+  timer.unref();
   // Node.js reuses the object of a timer that has been cleared.
   timers.get(timeout)?.stop();
   timers.set(timeout, timer);

@@ -133,7 +133,7 @@ const onPromise = (promise: Promise<unknown>, parent: Promise<unknown> | undefin
   if (loop.imports.size + loop.requireDepth > 0) loaderPromises.add(promise);
   // An endless promise loop cannot be stopped by throwing from this hook, so make its next promise never settle.
   if (loop.countStep() !== null) divert(promise, NEVER);
-  else if (parent === undefined) watchImport(process, promise, onPromise);
+  else if (parent === undefined && process.program === null) watchImport(process, promise, onPromise);
 };
 
 const resourceHook = createHook({ init: onResource, before: onCallback });

@@ -5,6 +5,7 @@
 import type net from 'node:net';
 import tls from 'node:tls';
 import type { PeerPlace } from '../../../../sim/live/peerNetwork.ts';
+import { Handle } from '../../app/js/handle.ts';
 import { SOCKET_ERROR_CODES } from '../../app/js/nodeTcp.ts';
 import type { PeerEnd } from '../peers.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
@@ -33,24 +34,26 @@ export class ServerHandle {
   readonly #process: ScriptProcess;
   readonly #server: ServerInternals;
   readonly #inContext: (call: () => void) => void;
+  readonly #alive: Handle;
   #place: PeerPlace;
   #unlisten: (() => void) | null = null;
 
   constructor(process: ScriptProcess, server: ServerInternals, address: string, port: number) {
     this.#process = process;
     this.#server = server;
+    this.#alive = new Handle(process.realm);
     this.#inContext = contextOf(process);
     this.#place = { address, port, isTls: server instanceof tls.Server };
     if (server instanceof tls.Server) skipHandshakes(server);
     // A server that was created outside the body can then listen again in the next run.
-    process.loop.cleanups.push(() => this.#forget());
-    process.simulated.whenEnded(() => this.#forget());
+    process.cleanups.add(() => this.#forget());
   }
 
   listen(): number {
     const result = this.#process.peers.listen(this.#place, () => this.#accept());
     if (typeof result === 'string') return errnoOf(SOCKET_ERROR_CODES[result]);
     [this.#place, this.#unlisten] = [result.place, result.close];
+    this.#alive.setActive(true);
     return 0;
   }
 
@@ -61,12 +64,16 @@ export class ServerHandle {
   close(): void {
     this.#unlisten?.();
     this.#unlisten = null;
+    this.#alive.setActive(false);
   }
 
-  /** A run ends with its body, whatever is still open. */
-  ref(): void {}
+  ref(): void {
+    this.#alive.setRef(true);
+  }
 
-  unref(): void {}
+  unref(): void {
+    this.#alive.setRef(false);
+  }
 
   #forget(): void {
     if (this.#server._handle === this) Object.assign(this.#server, { _handle: null, _connections: 0 });

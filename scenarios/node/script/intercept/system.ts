@@ -65,15 +65,16 @@ const interceptOutput = (): void => {
 };
 
 const interceptUncaughtErrors = (): void => {
-  const guarded = ({ loop }: ScriptProcess, { args: [callback, ...rest], real }: InterceptedCall): unknown =>
-    real(() => loop.guard(() => void (callback as AnyFunction)(...rest)));
+  const guarded = (script: ScriptProcess, { args: [callback, ...rest], real }: InterceptedCall): unknown =>
+    real(() => script.guard(() => void (callback as AnyFunction)(...rest)));
   intercept(globalThis, 'queueMicrotask', guarded);
   for (const owner of new Set([process, realProcess])) intercept(owner, 'nextTick', guarded);
-  intercept(realProcess, 'emit', ({ loop }, { args, real }) => {
-    const [event, error] = args;
-    if (loop.state === 'ended' || (event !== 'unhandledRejection' && event !== 'uncaughtException'))
-      return runOutsideScript(() => real(...args));
-    loop.fail(error, 'uncaught');
+  intercept(realProcess, 'emit', ({ loop, program }, { args, real }) => {
+    const [event, error, promise] = args;
+    const isUncaught = event === 'unhandledRejection' || event === 'uncaughtException';
+    if (!isUncaught || (loop.state === 'ended' && program === null)) return runOutsideScript(() => real(...args));
+    if (program === null) loop.fail(error, 'uncaught');
+    else program.uncaught(error, event, promise);
     return true;
   });
 };
@@ -83,6 +84,8 @@ export const interceptSystem = (): void => {
   refuseSideEffects();
   interceptOutput();
   interceptUncaughtErrors();
+  // `path.resolve` asks the real `process`.
+  intercept(realProcess, 'cwd', ({ program }, { real }) => program?.directory ?? real());
   // Use the real `node:module`, since a test runner may give its tests a substitute.
   intercept(realProcess.getBuiltinModule('node:module').prototype, 'require', ({ loop }, { args, real }) => {
     loop.requireDepth++;

@@ -13,6 +13,7 @@ import type { KeepAliveTiming } from '../../../../engine/host.ts';
 import { type Bytes, type Connection, type NetError, bytes, ms } from '../../../../engine/index.ts';
 import { READ_BYTES_MAX } from '../../../../sim/net/limits.ts';
 import { isLoopback } from '../../../../sim/topology/addresses.ts';
+import { Handle } from '../../app/js/handle.ts';
 import { SOCKET_ERROR_CODES, keepAliveOf } from '../../app/js/nodeTcp.ts';
 import { checkUse } from '../borrowing.ts';
 import { currentProcess, runOutsideScript } from '../context.ts';
@@ -66,6 +67,7 @@ export class TcpHandle {
   readonly #process: ScriptProcess;
   #socket: SocketInternals;
   readonly #inContext: (call: () => void) => void;
+  readonly #alive: Handle;
   #attempt: { cancel(): void } | null = null;
   #connection: Connection | null = null;
   #local: Endpoint | null = null;
@@ -98,6 +100,7 @@ export class TcpHandle {
     this.#socket = socket as SocketInternals;
     this.#lastWriter = process;
     this.#inContext = inContext;
+    this.#alive = new Handle(process.realm);
   }
 
   connect(request: Request, address: string, port: number): number {
@@ -125,6 +128,8 @@ export class TcpHandle {
 
   /** Returns the callbacks for this handle's connection. `done` gets libuv's status for opening it. */
   endFor(remote: Endpoint | null, done: (status: number) => void): PeerEnd {
+    this.#alive.setActive(true);
+    this.#process.cleanups.add(this.#freeParser);
     const handlers = {
       onData: (chunk: Bytes) => this.#enter(() => this.#receive(chunk)),
       onWritable: () => this.#enter(() => this.#finishWrite(null)),
@@ -184,6 +189,14 @@ export class TcpHandle {
     return 0;
   }
 
+  ref(): void {
+    this.#alive.setRef(true);
+  }
+
+  unref(): void {
+    this.#alive.setRef(false);
+  }
+
   useUserBuffer(buffer: Uint8Array): void {
     this.#userBuffer = buffer;
   }
@@ -234,6 +247,8 @@ export class TcpHandle {
   #close(how: 'close' | 'reset', done?: () => void): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
+    this.#alive.setActive(false);
+    this.#process.cleanups.delete(this.#freeParser);
     if (this.#connection === null) this.#attempt?.cancel();
     else this.#connection[how]();
     this.#later(PHASE.close, () => {
@@ -241,6 +256,15 @@ export class TcpHandle {
       done?.();
     });
   }
+
+  /** The native HTTP parser of a socket that is never closed would keep its whole process in memory. */
+  readonly #freeParser = (): void => {
+    const socket = this.#socket as { parser?: { remove?(): void; close(): void } | null } | undefined;
+    if (!socket?.parser) return;
+    socket.parser.remove?.();
+    socket.parser.close();
+    socket.parser = null;
+  };
 
   #enter(call: () => void): void {
     if (!this.#isClosed) this.#inContext(call);

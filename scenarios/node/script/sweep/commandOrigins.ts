@@ -32,11 +32,11 @@ const commandsIn = (given: object, isTransaction: boolean): readonly (readonly u
   return isTransaction ? [['multi'], ['exec']] : queued;
 };
 
-const stackHere = (): Error => {
-  const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = FRAMES_MAX;
-  const error = new Error();
-  Error.stackTraceLimit = stackTraceLimit;
+const stackHere = (Own: ErrorConstructor): Error => {
+  const { stackTraceLimit } = Own;
+  Own.stackTraceLimit = FRAMES_MAX;
+  const error = new Own();
+  Own.stackTraceLimit = stackTraceLimit;
   return error;
 };
 
@@ -50,14 +50,14 @@ export class CommandOrigins {
   private readonly seen: WeakSet<object> = new WeakSet();
   private count = 0;
 
-  /** Notes a call of a client's method that queues commands. */
-  add(machine: string, method: string, args: readonly unknown[]): void {
+  /** Notes a call of a client's method that queues commands. The stack is that of an error of the class `Own`. */
+  add(machine: string, method: string, args: readonly unknown[], Own: ErrorConstructor = Error): void {
     for (const given of args) {
       if (typeof given !== 'object' || given === null || this.seen.has(given) || this.count >= CALLS_MAX) continue;
       this.seen.add(given);
       for (const words of commandsIn(given, /multi/i.test(method))) {
         const compared = words.map((word, index) => (index > WORDS_COMPARED ? '' : bytesOf(word)));
-        append(this.calls, keyOf(machine, compared), stackHere());
+        append(this.calls, keyOf(machine, compared), stackHere(Own));
         this.count++;
       }
     }

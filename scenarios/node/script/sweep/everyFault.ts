@@ -15,6 +15,7 @@ import { runOutsideScript } from '../context.ts';
 import { isAssertion } from '../drain.ts';
 import { withText } from '../errorText.ts';
 import type { EventLoop } from '../eventLoop.ts';
+import type { Programs } from '../program/programs.ts';
 import { BODY_MACHINE, type Tasks } from '../tasks.ts';
 import { CommandOrigins } from './commandOrigins.ts';
 
@@ -64,13 +65,15 @@ export class EveryFault {
   isUnreplaced = false;
   private readonly loop: EventLoop;
   private readonly tasks: Tasks;
+  private readonly programs: Programs;
   private readonly target: SweepTarget | null;
   private count = 0;
   private isRunning = false;
 
-  constructor(loop: EventLoop, tasks: Tasks, target: SweepTarget | null) {
+  constructor(loop: EventLoop, tasks: Tasks, programs: Programs, target: SweepTarget | null) {
     this.loop = loop;
     this.tasks = tasks;
+    this.programs = programs;
     this.target = target;
   }
 
@@ -108,6 +111,7 @@ export class EveryFault {
     const peak = { commands: 0 };
     if (own !== null) this.watch(round, own);
     else if (target === null) this.countCommands((count) => (peak.commands = Math.max(peak.commands, count)));
+    const restarted = own?.fault.fault === 'killed' ? this.programs.restartAfterKill(own.fault.machine) : null;
     this.isRunning = true;
     loop.origins = target === null ? origins : null;
     loop.unsettled = 'the function of sim.everyFault';
@@ -116,6 +120,7 @@ export class EveryFault {
     if (own !== null) this.outcome = outcome;
     if (outcome.status === 'rejected') this.judgeRejection(outcome.reason);
     await round.finish({ sleep, skip: sleep });
+    await restarted?.();
     loop.origins = null;
     this.isRunning = false;
     if (round.isUnhit) throw missedError();
@@ -139,7 +144,8 @@ export class EveryFault {
     spawned: readonly string[],
   ): void {
     const mayPause = (machine: string): boolean => machine !== BODY_MACHINE && machine !== caller;
-    const mayKill = (machine: string): boolean => mayPause(machine) && spawned.includes(machine);
+    const mayKill = (machine: string): boolean =>
+      mayPause(machine) && (spawned.includes(machine) || this.programs.runsOn(machine));
     const plan = planSweep(call.round, options, { mayPause, mayKill });
     if (plan.seen === 0)
       throw new ScenarioError(

@@ -6,7 +6,9 @@ import { mockAdviceFor } from '../unsupportedError.ts';
 import type { AppDisk } from './appDisk.ts';
 import { FILE_CALLS, FileCalls, IGNORED_CALLS } from './fileCalls.ts';
 
-export interface FileDependencies extends Pick<BuiltinDependencies, 'host' | 'realm' | 'refuse' | 'inside'> {
+export interface FileDependencies extends Pick<BuiltinDependencies, 'refuse' | 'inside'> {
+  readonly host: Pick<BuiltinDependencies['host'], 'wallMs'>;
+  readonly realm: Pick<BuiltinDependencies['realm'], 'global' | 'tick' | 'inContext'>;
   readonly disk: AppDisk;
   readonly say: (text: string) => void;
 }
@@ -56,6 +58,7 @@ export const filesOf = (deps: FileDependencies): Functions => {
       );
     };
   const callbacks = Object.fromEntries([...calls].map(([name, call]) => [name, later(name, call)]));
+  for (const call of [calls.get('realpath'), callbacks['realpath']]) Object.assign(call as Sync, { native: call });
   const { Readable, Writable } = inside('streams') as Streams;
   const WriteStream = (inside('fileStreams') as (fs: Functions, base: unknown) => Constructor)(callbacks, Writable);
   function* contents(path: string, options?: BufferEncoding): Generator<unknown> {

@@ -48,6 +48,11 @@ const NULL_DEVICE = '/dev/null';
 
 const pathOf = (path: Path): string => resolve(path instanceof URL ? fileURLToPath(path) : String(path));
 
+/** The working directory of Faultline's own process. A program of `sim.start` can change only its own. */
+const REAL_DIRECTORY = process.cwd();
+
+const onDisk = (path: Path): Path => (resolve() === REAL_DIRECTORY ? path : pathOf(path));
+
 const optionsOf = (given?: OptionsArgument): Options =>
   typeof given === 'string' ? { encoding: given } : typeof given === 'object' && given !== null ? given : {};
 
@@ -116,7 +121,7 @@ export class FileCalls {
   stat(path: Path, options?: Options, real: typeof fs.statSync = fs.statSync): unknown {
     if (options?.throwIfNoEntry === false && !this.exists(path)) return undefined;
     const entry = this.overlayEntry(path, 'stat');
-    return entry === null ? real(path, options) : statsOf(entry);
+    return entry === null ? real(onDisk(path), options) : statsOf(entry);
   }
 
   lstat(path: Path, options?: Options): unknown {
@@ -124,18 +129,18 @@ export class FileCalls {
   }
 
   readlink(path: Path, options?: BufferEncoding): unknown {
-    return fs.readlinkSync(path, options);
+    return fs.readlinkSync(onDisk(path), options);
   }
 
   realpath(path: Path, options?: BufferEncoding): unknown {
-    return this.overlayEntry(path, 'realpath') === null ? fs.realpathSync(path, options) : pathOf(path);
+    return this.overlayEntry(path, 'realpath') === null ? fs.realpathSync(onDisk(path), options) : pathOf(path);
   }
 
   readdir(path: Path, given?: OptionsArgument): unknown {
     const { disk } = this;
     const { recursive = false, withFileTypes = false } = optionsOf(given);
     const directory = pathOf(path);
-    if (!disk.hasChanged(directory)) return fs.readdirSync(path, given as BufferEncoding);
+    if (!disk.hasChanged(directory)) return fs.readdirSync(onDisk(path), given as BufferEncoding);
     if (this.overlayEntry(path, 'scandir')?.kind === 'file') throw fileError('ENOTDIR', 'scandir', String(path));
     const below = (inner: string): readonly unknown[] =>
       disk.names(join(directory, inner)).flatMap((name) => {
@@ -150,7 +155,8 @@ export class FileCalls {
   readFile(path: Path | number, given?: OptionsArgument): string | Buffer {
     const entry = typeof path === 'number' ? this.file(path, 'read').entry : this.overlayEntry(path, 'open');
     if (entry?.kind === 'directory') throw fileError('EISDIR', 'read');
-    const bytes = entry === null ? fs.readFileSync(path) : Buffer.from(entry.bytes.subarray(0, entry.size));
+    const bytes =
+      entry === null ? fs.readFileSync(onDisk(path as Path)) : Buffer.from(entry.bytes.subarray(0, entry.size));
     const { encoding } = optionsOf(given);
     return encoding === undefined || encoding === null ? bytes : bytes.toString(encoding);
   }

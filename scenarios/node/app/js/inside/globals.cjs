@@ -11,15 +11,19 @@
  */
 
 /** @type {(now: () => number, random: () => number, shown: Shown) => void} */
-module.exports = (now, random, shown) => {
+exports.simulate = (now, random, shown) => {
   globalThis.Date = ownDate(now);
   Math.random = random;
+  Reflect.set(Error, 'prepareStackTrace', stacksWith(shown));
+};
+
+/** Replaces what would use Node's own microtask queue or timers, in a context that has a queue of its own. */
+exports.isolate = () => {
   globalThis.queueMicrotask = (call) => {
     void Promise.resolve().then(call);
   };
   globalThis.AbortSignal = ownSignal();
   callAllHandlersHere();
-  Reflect.set(Error, 'prepareStackTrace', stacksWith(shown));
   // @ts-expect-error: the mock of fetch supports neither streams nor redirects.
   globalThis.Response = Response;
 };

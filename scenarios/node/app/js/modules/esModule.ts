@@ -4,7 +4,7 @@
  * Source: ECMA-262, "Cyclic Module Records". A graph without top-level `await` is evaluated synchronously, so `require`
  * can load it.
  */
-import type { Realm } from '../realm.ts';
+import type { LoaderRealm } from '../runtime.ts';
 import type { Compiled } from './compiledModules.ts';
 import type { EsText, Imported } from './moduleText.ts';
 
@@ -61,7 +61,7 @@ const namespaceOf = (module: Importable, extra: PropertyDescriptorMap = {}): obj
 
 /** The services that an ES module needs from its simulated process. */
 export interface EsModuleDependencies {
-  readonly realm: Realm;
+  readonly realm: LoaderRealm;
   /** The function behind `import(…)`, with `import.meta` as its property. */
   readonly importer: object;
   /** Finds the module `name`, which the statement on `line` imports. */

@@ -7,7 +7,7 @@ import { type Sentence, said } from '../../../../../engine/core/said.ts';
 import { ApplicationError } from '../../../../../sim/app/applicationError.ts';
 import { shownPath } from '../../../io/files.ts';
 import { userFrames } from '../userFrames.ts';
-import type { Realm } from '../realm.ts';
+import type { LoaderRealm } from '../runtime.ts';
 import type { SourceMaps } from '../sourceMaps.ts';
 import type { SyntaxProblem } from './compiledModules.ts';
 import type { Imported } from './moduleText.ts';
@@ -30,11 +30,11 @@ export const notFound = (place: string, name: string): Sentence =>
     : said`${place}: cannot find package '${name}'; install it, or provide a mock (--mocks FILE, or the standIns option of app())`;
 
 export class LoadProblems {
-  private readonly realm: Realm;
+  private readonly realm: LoaderRealm;
   private readonly sources: SourceMaps;
   private readonly explanations: WeakMap<object, ApplicationError> = new WeakMap();
 
-  constructor(realm: Realm, sources: SourceMaps) {
+  constructor(realm: LoaderRealm, sources: SourceMaps) {
     this.realm = realm;
     this.sources = sources;
   }

@@ -1,9 +1,9 @@
 /** Validates and converts the file paths and URLs that tests pass to the library. */
 import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { said } from '../../engine/core/said.ts';
-import type { Field } from '../../sim/schema/field.ts';
-import { predicateField } from '../authoring/checkOptions.ts';
+import { said } from '../../../engine/core/said.ts';
+import type { Field } from '../../../sim/schema/field.ts';
+import { predicateField } from '../../authoring/checkOptions.ts';
 
 /**
  * A file. A string is relative to the current working directory. For a path relative to the test file, use

@@ -1,0 +1,158 @@
+/**
+ * One start of a program of `sim.start`: its modules, globals and `process`, until it exits or is killed.
+ *
+ * Invariant: modules load synchronously and in no simulated time. So a top-level `await` is ordinary code of the process,
+ * and a cached compilation cannot be told from a new one.
+ */
+import type { EventEmitter } from 'node:events';
+import { resolve } from 'node:path';
+import { ScenarioError } from '../../../../engine/core/errors.ts';
+import { consoleOf } from '../../app/js/appConsole.ts';
+import { randomFraction } from '../../app/js/appCrypto.ts';
+import { AppModules, insidePath } from '../../app/js/appModules.ts';
+import type { AppDisk } from '../../app/js/disk/appDisk.ts';
+import { nodeRequire } from '../../app/js/loadApp.ts';
+import { LoadProblems } from '../../app/js/modules/loadProblems.ts';
+import { SIGNAL_STATUS_BASE, signalNumber } from '../../app/js/processFacts.ts';
+import type { InsideGlobals } from '../../app/js/runtime.ts';
+import { framesOf } from '../callSites.ts';
+import { runOutsideScript } from '../context.ts';
+import { guardModule } from '../intercept/clients.ts';
+import type { ProcessOwner, ScriptProcess } from '../scriptProcess.ts';
+import { builtinsOf } from './programBuiltins.ts';
+import type { ProgramCode } from './programCode.ts';
+import { createProcess } from './programProcess.ts';
+import { bridgeClasses, createRealm } from './programRealm.ts';
+
+const STATUS_MASK = 0xff;
+
+/** How a program has ended by itself. */
+export interface ProgramExit {
+  readonly status: number;
+  /** The error that nothing caught. `isFatal` means that the program cannot run in the simulation. */
+  readonly crash?: { readonly error: unknown; readonly isFatal: boolean };
+}
+
+export interface ProgramSetup {
+  readonly code: ProgramCode;
+  readonly env: Readonly<Record<string, string>>;
+  readonly args: readonly string[];
+  readonly disk: AppDisk;
+  readonly say: (text: string) => void;
+  readonly exited: (exit: ProgramExit) => void;
+}
+
+/** Thrown by `process.exit`, so that the code after the call does not run. */
+class Exited extends Error {}
+
+export class Program implements ProcessOwner {
+  readonly script: ScriptProcess;
+  readonly Error: ErrorConstructor;
+  directory: string = runOutsideScript(() => resolve());
+  /** Whether its modules have been evaluated, including their top-level `await`. */
+  isLoaded = false;
+  private readonly setup: ProgramSetup;
+  private readonly process: NodeJS.Process;
+  private readonly modules: AppModules;
+  private readonly problems: LoadProblems;
+  private isSignalled = false;
+  private isExiting = false;
+
+  constructor(script: ScriptProcess, setup: ProgramSetup) {
+    const { code, env, args, disk } = setup;
+    const realm = createRealm(script);
+    const say = (text: string): void => void (script.isKilled || setup.say(text));
+    const builtin = builtinsOf(() => ({ script, realm, modules: this.modules, disk, say }));
+    this.script = script;
+    this.setup = setup;
+    this.Error = realm.global['Error'] as ErrorConstructor;
+    this.problems = new LoadProblems(realm, code.sources);
+    this.modules = Object.assign(new AppModules(realm, code.compiled, this.problems, builtin), {
+      main: code.entry.file,
+      loaded: (path: string, exports: unknown) => guardModule(path, () => exports),
+      // An add-on loads once for the whole test process.
+      loadAddOn: (path: string) => runOutsideScript(() => nodeRequire(path)),
+    });
+    this.process = createProcess(script, {
+      ...{ env, builtin, say, argv: [code.entry.file, ...args] },
+      cwd: () => this.directory,
+      chdir: (path) => void (this.directory = resolve(this.directory, path)),
+      signal: (name) => this.signal(name),
+      exit: (status) => {
+        this.exit({ status: Number(status ?? this.process.exitCode ?? 0) });
+        throw new Exited('process.exit');
+      },
+    });
+    const { stdout, stderr } = this.process;
+    const stack = (): string => framesOf(new this.Error()).join('\n');
+    const console = consoleOf({ stdout, stderr, nowMs: () => performance.now(), stack });
+    Object.assign(realm.global, { global: realm.global, process: this.process, console });
+    const globals = this.modules.load(insidePath('globals')) as InsideGlobals;
+    globals.simulate(Date.now, () => randomFraction(script.host), code.sources.shown);
+    bridgeClasses(realm);
+  }
+
+  /** Runs the program's modules. Call it as code of its process. */
+  start(): void {
+    const { script, modules, setup } = this;
+    script.program = this;
+    runOutsideScript(() =>
+      script.loop.run.trap(script.simulated.name, () => script.post(() => this.signal('SIGTERM'))),
+    );
+    modules.installMocks(setup.code.mocks, () => modules.start(setup.code.entry, () => (this.isLoaded = true)));
+  }
+
+  /** After a signal, the program exits as soon as nothing keeps it alive. Call it after each turn. */
+  exitIfIdle(): void {
+    const { script } = this;
+    if (!this.isSignalled || script.realm.waiting > 0) return;
+    this.isSignalled = false;
+    // Callbacks that are already due, such as those of closed sockets, come first.
+    script.post(() => {
+      if (script.realm.waiting > 0) this.isSignalled = true;
+      else this.exit({ status: Number(this.process.exitCode ?? 0) });
+    }, 1);
+  }
+
+  uncaught(error: unknown, origin: 'uncaughtException' | 'unhandledRejection', promise?: unknown): void {
+    const emitter: EventEmitter = this.process;
+    if (error instanceof Exited || this.script.isKilled || this.script.loop.state === 'ended') return;
+    const fatal = error instanceof ScenarioError ? error : this.problems.explanationOf(error);
+    const listened = [origin, 'uncaughtException'].find((name) => emitter.listenerCount(name) > 0);
+    let last = fatal ?? error;
+    try {
+      if (fatal === null && listened !== undefined)
+        return void emitter.emit(listened, error, listened === 'unhandledRejection' ? promise : origin);
+    } catch (other) {
+      last = other;
+    }
+    if (!(last instanceof Exited)) this.exit({ status: 1, crash: { error: last, isFatal: fatal !== null } });
+  }
+
+  private signal(name: string): void {
+    this.isSignalled = true;
+    if (!(this.process as EventEmitter).emit(name, name, signalNumber(name)))
+      this.end({ status: SIGNAL_STATUS_BASE + signalNumber(name) });
+  }
+
+  private exit(exit: ProgramExit): void {
+    try {
+      if (!this.isExiting && !this.script.isKilled) {
+        this.isExiting = true;
+        this.process.emit('exit', exit.status);
+      }
+    } catch {
+      // The process ends all the same.
+    }
+    this.end(exit);
+  }
+
+  private end(exit: ProgramExit): void {
+    const { script } = this;
+    if (script.isKilled) return;
+    const status = exit.status & STATUS_MASK;
+    script.isKilled = true;
+    script.loop.run.exit(script.simulated.name, status);
+    this.setup.exited({ ...exit, status });
+  }
+}

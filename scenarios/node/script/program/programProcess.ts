@@ -1,0 +1,49 @@
+/** The `process` object of a program of `sim.start`. */
+import { EventEmitter } from 'node:events';
+import { isBuiltin } from 'node:module';
+import { Readable, Writable } from 'node:stream';
+import { plainName } from '../../app/js/appMocks.ts';
+import { processFacts } from '../../app/js/processFacts.ts';
+import type { ScriptProcess } from '../scriptProcess.ts';
+
+/** The members that describe Node.js itself, or that `simulate` intercepts. */
+const SHARED = 'version versions platform arch release features config execPath report hrtime uptime nextTick';
+
+export interface ProcessActions {
+  readonly argv: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  builtin(name: string): unknown;
+  say(text: string): void;
+  cwd(): string;
+  chdir(path: string): void;
+  exit(status?: number | string): never;
+  signal(name: string): void;
+}
+
+export const createProcess = (script: ScriptProcess, actions: ProcessActions): NodeJS.Process => {
+  const { argv, env, builtin, say, cwd, chdir, exit, signal } = actions;
+  const { pid } = script.simulated;
+  const write = (chunk: Buffer, _: unknown, done: () => void): void => {
+    say(String(chunk));
+    done();
+  };
+  const output = (fd: number): Writable => Object.assign(new Writable({ write }), { fd, isTTY: false, _isStdio: true });
+  const variables = new Proxy({}, { set: (own, name, value) => Reflect.set(own, name, String(value)) });
+  const own = Object.defineProperty(new EventEmitter(), Symbol.toStringTag, { value: 'process' });
+  const shared = Object.fromEntries(SHARED.split(' ').map((name) => [name, Reflect.get(process, name)]));
+  return Object.assign(own, processFacts(), shared, {
+    ...{ cwd, chdir, exit, pid, ppid: 1, title: 'node', execArgv: [] },
+    argv: [process.execPath, ...argv],
+    env: Object.assign(variables, env),
+    stdin: Object.assign(Readable.from([]), { fd: 0, isTTY: false }),
+    stdout: output(1),
+    stderr: output(2),
+    getBuiltinModule: (name: string) => (isBuiltin(name) ? builtin(plainName(name)) : undefined),
+    emitWarning: (warning: unknown) => say(`Warning: ${String(warning)}\n`),
+    kill: (target: number, name: string | number = 'SIGTERM') => {
+      if (target !== pid) script.refuse('process.kill', 'signalling other processes', 'use sim.kill or sim.terminate');
+      if (name !== 0) script.post(() => signal(String(name)));
+      return true;
+    },
+  }) as unknown as NodeJS.Process;
+};

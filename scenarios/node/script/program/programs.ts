@@ -1,0 +1,82 @@
+/** Implements `sim.start`: checks its arguments, and gives each machine's program a supervisor. */
+import { ScenarioError } from '../../../../engine/core/errors.ts';
+import type { FieldDescriptions } from '../../../../sim/schema/field.ts';
+import { FLAG, FREE_TEXT, entries, listOf } from '../../../../sim/schema/stored.ts';
+import { checkArgument, checkOptions, integer } from '../../../authoring/checkOptions.ts';
+import { secretsOf } from '../../app/js/appSecrets.ts';
+import { serviceEnv } from '../../app/serviceEnv.ts';
+import { PATH } from '../../io/paths.ts';
+import type { EventLoop } from '../eventLoop.ts';
+import { inOrder } from '../intercept/threadPool.ts';
+import type { ScriptProcess } from '../scriptProcess.ts';
+import type { StartOptions, StartedProgram } from '../simulation.ts';
+import type { Tasks } from '../tasks.ts';
+import { codeOf } from './programCode.ts';
+import { Supervisor } from './supervisor.ts';
+
+const OPTIONS: FieldDescriptions<StartOptions> = {
+  env: entries(Infinity, FREE_TEXT),
+  args: listOf(FREE_TEXT),
+  port: integer(1),
+  restart: FLAG,
+  mocks: PATH,
+};
+
+export class Programs {
+  private readonly loop: EventLoop;
+  private readonly tasks: Tasks;
+  private readonly supervisors: Map<string, Supervisor> = new Map();
+
+  constructor(loop: EventLoop, tasks: Tasks) {
+    this.loop = loop;
+    this.tasks = tasks;
+  }
+
+  runsOn(machine: string): boolean {
+    return this.supervisors.has(machine);
+  }
+
+  async start(
+    caller: ScriptProcess,
+    machine: string,
+    file: string | URL,
+    options: StartOptions,
+  ): Promise<StartedProgram> {
+    const { loop, tasks } = this;
+    const { scenario, applications, servers } = loop.run.world;
+    if (servers.some(({ name }) => name === machine))
+      throw new ScenarioError(
+        `sim.start: '${machine}' is a server of the deployment, and sim.start runs your own programs; to start it again, call sim.heal('${machine}')`,
+      );
+    const simulated = tasks.machine('sim.start', machine);
+    checkArgument('sim.start', 'file', file, PATH);
+    checkOptions('sim.start', options, OPTIONS);
+    if (this.runsOn(machine))
+      throw new ScenarioError(
+        `sim.start: '${machine}' already has a program; add another machine, or call sim.heal('${machine}') to start it again`,
+      );
+    if (tasks.started.includes(machine))
+      throw new ScenarioError(`sim.start: '${machine}' runs the body or a task; add another machine for the program`);
+    const supervisor = new Supervisor(loop, tasks, simulated, options);
+    this.supervisors.set(machine, supervisor);
+    const env = { NODE_ENV: 'production', HOSTNAME: machine, ...serviceEnv(scenario.topology), ...options.env };
+    for (const secret of secretsOf({ env: options.env ?? {} })) applications.secrets.redactor.add(secret);
+    supervisor.start({ code: await inOrder(caller, () => codeOf(file, options.mocks)), env });
+    await supervisor.ready();
+    return supervisor.view;
+  }
+
+  /**
+   * Makes the machine's program start again after a kill, as its container would. Returns a function that ends this, and
+   * resolves when the program is ready.
+   */
+  restartAfterKill(machine: string): () => Promise<void> {
+    const supervisor = this.supervisors.get(machine);
+    if (supervisor !== undefined) supervisor.restartsAfterKill = true;
+    return async () => {
+      if (supervisor === undefined) return;
+      supervisor.restartsAfterKill = false;
+      await supervisor.ready();
+    };
+  }
+}
