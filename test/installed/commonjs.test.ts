@@ -37,7 +37,7 @@ describe('a service in CommonJS', () => {
   });
 
   test('simulate works under Jest, also in a second file of one process', () => {
-    for (const name of ['ioredis', 'iovalkey', 'redis', 'bullmq'])
+    for (const name of ['ioredis', 'iovalkey', 'redis', 'bullmq', 'vite'])
       symlinkSync(resolve('node_modules', name), join(project, 'node_modules', name));
     cpSync(join(import.meta.dirname, 'scripts/onJest.cjs'), join(project, 'scripts/onJestAgain.cjs'));
     const jest = (files: string): readonly string[] => [

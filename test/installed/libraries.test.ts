@@ -5,20 +5,18 @@
  * @module-tag nightly
  */
 import { execFile } from 'node:child_process';
-import { cpSync, readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
 import { readPage } from '../support/manualPages.ts';
 import { startServerProcess, withServers } from '../support/redisServer.ts';
 import { outsideNpm } from './outsideNpm.ts';
-import { runNode } from './scriptRunners.ts';
+import { INSTALL_MS, installLocked, runNode } from './scriptRunners.ts';
 
 const SOURCES = join(import.meta.dirname, 'libraries');
 const PROJECT = join(inject('fromTarball'), '../libraries');
-const INSTALL_MS = 600_000;
 const SCRIPT_MS_MAX = 300_000;
-const NPM_FLAGS = ['--ignore-scripts', '--prefer-offline', '--fetch-timeout=60000', '--no-audit', '--no-fund'];
 
 const TESTS = readdirSync(SOURCES).filter((name) => name.endsWith('.mjs') && name !== 'sweep.mjs');
 const [, SECTION = ''] = readPage('docs/reference/found-bugs.md').split(/^## Bugs in libraries$/m);
@@ -40,11 +38,7 @@ const resultsOf = async (script: string): Promise<readonly string[]> => {
 };
 
 describe('published libraries', () => {
-  beforeAll(async () => {
-    cpSync(SOURCES, PROJECT, { recursive: true });
-    await run('npm', ['ci', ...NPM_FLAGS], INSTALL_MS);
-    await run('npm', ['install', '--no-save', ...NPM_FLAGS, inject('tarball')], INSTALL_MS);
-  }, INSTALL_MS);
+  beforeAll(() => installLocked('libraries', PROJECT), INSTALL_MS);
 
   test('found-bugs.md lists each tested library with its version, and has a script for each broken guarantee', () => {
     const { dependencies } = JSON.parse(readFileSync(join(SOURCES, 'package.json'), 'utf8')) as {

@@ -1,11 +1,12 @@
 /** Runs the cases of the folder `scripts` in a project that has the package. */
-import { spawnSync } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
-import { expect } from 'vitest';
+import { promisify, stripVTControlCharacters } from 'node:util';
+import { expect, inject } from 'vitest';
 import { NEWEST_NODE } from '../support/nodeVersions.ts';
 import { fewerInCi } from '../support/tiers.ts';
+import { outsideNpm } from './outsideNpm.ts';
 
 /** Shell commands that run `$COMMAND` with each kind of standard output, and then print its output. */
 export const OUTPUTS = {
@@ -25,6 +26,20 @@ const run = (cwd: string, program: string, argv: readonly string[], env: object)
 };
 
 export const runNode = (cwd: string, argv: readonly string[], node = process.execPath) => run(cwd, node, argv, {});
+
+export const INSTALL_MS = 600_000;
+const NPM_FLAGS = ['--ignore-scripts', '--prefer-offline', '--fetch-timeout=60000', '--no-audit', '--no-fund'];
+
+/** Copies a folder beside this file to `project`, and installs its locked packages and Faultline's tarball. */
+export const installLocked = async (folder: string, project: string): Promise<void> => {
+  cpSync(join(import.meta.dirname, folder), project, { recursive: true });
+  for (const words of [['ci'], ['install', '--no-save', inject('tarball')]])
+    await promisify(execFile)('npm', [...words, ...NPM_FLAGS], {
+      cwd: project,
+      env: outsideNpm(),
+      timeout: INSTALL_MS,
+    });
+};
 
 export const copyScripts = (project: string): void =>
   cpSync(join(import.meta.dirname, 'scripts'), join(project, 'scripts'), { recursive: true });

@@ -109,8 +109,11 @@ test.each(['mts', 'cts'])(
   "the manual's examples type-check as .%s files, and misspelt API calls are type errors",
   (extension) => {
     const pages = ['README.md', ...guides(), 'docs/reference/library.md', 'docs/reference/app-runtime.md'];
+    const blocks = pages.flatMap(blocksOf).filter(({ language }) => language === 'ts');
+    // One example imports this other one.
+    writeFileSync(join(PROJECT, 'store.ts'), blocks.find(({ mark }) => mark === 'example: store.ts')?.text ?? '');
     const texts = [
-      ...pages.flatMap(blocksOf).flatMap(({ language, text }) => (language === 'ts' ? [text] : [])),
+      ...blocks.map(({ text }) => text),
       ...readdirSync(EXAMPLES).map((name) => readFileSync(join(EXAMPLES, name), 'utf8')),
       MISTAKES,
     ];

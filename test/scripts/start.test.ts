@@ -174,7 +174,9 @@ describe('a start', () => {
       await counter(sim, 'a', { restart: true });
       await sim.chaos(4, { killTasks: true });
       await sim.sleep(5000);
-      seen.add(`${await get('http://a:3000/id')} ${await get('http://a:3000/').catch(String)} ${sim.report().traceHash}`);
+      seen.add(
+        `${await get('http://a:3000/id')} ${await get('http://a:3000/').catch(String)} ${sim.report().traceHash}`,
+      );
     };
     await run(body, { seeds: [1, 2, 3, 3, 2, 1] });
     expect(seen.size).toBe(3);

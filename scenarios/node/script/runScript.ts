@@ -20,7 +20,7 @@ import { interceptNode } from './intercept/interceptNode.ts';
 import { watchRealWork } from './intercept/realWork.ts';
 import { addDeployment } from './intercept/simulatedAddresses.ts';
 import { rejectFakeTimers } from './intercept/timers.ts';
-import { Programs } from './program/programs.ts';
+import { ScriptPrograms } from './program/programs.ts';
 import { Script } from './script.ts';
 import type { Simulation } from './simulation.ts';
 import { EveryFault, type SweepTarget } from './sweep/everyFault.ts';
@@ -142,7 +142,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   for (const secret of secretsOf({ env: process.env as Record<string, string> })) redactor.add(secret);
   const loop = new EventLoop(run, setup.limitMs, rerun !== undefined && rerun.isShown !== true);
   const [tasks, chaos] = [new Tasks(loop), new Chaos(loop, rerun?.faults ?? null)];
-  const programs = new Programs(loop, tasks);
+  const programs = new ScriptPrograms(loop, tasks);
   const sweep = new EveryFault(loop, tasks, programs, rerun?.target ?? null);
   const sometimes = new Map<string, boolean>();
   const replay = (): RunReport => {

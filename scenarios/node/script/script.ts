@@ -16,7 +16,7 @@ import type { Chaos } from './chaos.ts';
 import { currentProcess, runInScript, runOutsideScript } from './context.ts';
 import type { EventLoop } from './eventLoop.ts';
 import { NodeCalls } from './nodeCalls.ts';
-import type { Programs } from './program/programs.ts';
+import type { ScriptPrograms } from './program/programs.ts';
 import type { ScriptProcess } from './scriptProcess.ts';
 import type { NodeAddress, SentinelAccess, Simulation } from './simulation.ts';
 import type { EveryFault } from './sweep/everyFault.ts';
@@ -40,7 +40,7 @@ const stepText = (step: Step | undefined): string => [step?.do, step?.target].jo
 export interface ScriptDependencies {
   readonly loop: EventLoop;
   readonly tasks: Tasks;
-  readonly programs: Programs;
+  readonly programs: ScriptPrograms;
   readonly chaos: Chaos;
   readonly sweep: EveryFault;
   readonly steps: TestSteps;

@@ -1,6 +1,5 @@
 /** The same cases for every test runner. The client libraries are loaded before Faultline, which is the harder order. */
 const assert = require('node:assert');
-const { createServer } = require('node:http');
 const { Queue, Worker } = require('bullmq');
 const { Redis } = require('ioredis');
 const { Cluster } = require('iovalkey');
@@ -34,13 +33,10 @@ module.exports = ({ load, fakeTimers, ...mocks }) => ({
     await run(body, { deployment: 'cluster', seeds: [1, 1] });
     assert.equal(seen.size, 1);
   },
-  'machines speak HTTP, with the same trace in any order of seeds': async () => {
+  'a program serves HTTP, with the same trace in any order of seeds': async () => {
     const traces = new Set();
     const body = async (sim) => {
-      await sim.spawn('web', () => {
-        const redis = new Redis(sim.url);
-        createServer(async (_, response) => response.end(String(await redis.incr('n')))).listen(80);
-      });
+      await sim.start('web', `${__dirname}/counter.ts`, { port: 80 });
       const count = async () => (await fetch('http://web/')).text();
       assert.equal(await count(), '1');
       await sim.sleep(60_000);

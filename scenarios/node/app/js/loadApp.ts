@@ -3,7 +3,7 @@
  * CommonJS unless it needs top-level `await`. CommonJS packages are not bundled. Without Vite, JavaScript is loaded
  * file by file.
  */
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import { basename, dirname, extname, isAbsolute, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -233,10 +233,15 @@ export const nodeRequire = (path: string): unknown =>
 
 /** Imports Vite. If it is not installed, returns `null` for JavaScript and throws for a file that needs compiling. */
 const viteFor = async (path: string, file: string): Promise<Vite | null> => {
-  const places = [file, import.meta.url];
+  // With pnpm, the Vite that comes with Vitest can be found only from there.
+  const places = [
+    () => file,
+    () => import.meta.url,
+    () => realpathSync(createRequire(file).resolve('vitest/package.json')),
+  ];
   for (const place of places) {
     try {
-      const found = createRequire(place).resolve('vite');
+      const found = createRequire(place()).resolve('vite');
       // Jest refuses `import()`, and replaces `require`.
       return (await import(pathToFileURL(found).href).catch(() => nodeRequire(found))) as Vite;
     } catch {

@@ -15,7 +15,7 @@ const callInOrder = (process: ScriptProcess, { args, real }: InterceptedCall): u
   const apply = (callback: AnyFunction, self: unknown, values: unknown[]): unknown =>
     held === null ? callback.apply(self, values) : void held.push(() => callback.apply(self, values));
   const result = real(
-    ...(typeof last === 'function' ? args.with(-1, new Proxy(last as AnyFunction, { apply })) : args),
+    ...(typeof last === 'function' ? args.with(args.length - 1, new Proxy(last as AnyFunction, { apply })) : args),
   );
   if (loop.realWork.size === jobs) return result;
   const calls: (() => void)[] = (held = []);

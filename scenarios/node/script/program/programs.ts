@@ -22,7 +22,7 @@ const OPTIONS: FieldDescriptions<StartOptions> = {
   mocks: PATH,
 };
 
-export class Programs {
+export class ScriptPrograms {
   private readonly loop: EventLoop;
   private readonly tasks: Tasks;
   private readonly supervisors: Map<string, Supervisor> = new Map();

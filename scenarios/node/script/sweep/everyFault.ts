@@ -15,7 +15,7 @@ import { runOutsideScript } from '../context.ts';
 import { isAssertion } from '../drain.ts';
 import { withText } from '../errorText.ts';
 import type { EventLoop } from '../eventLoop.ts';
-import type { Programs } from '../program/programs.ts';
+import type { ScriptPrograms } from '../program/programs.ts';
 import { BODY_MACHINE, type Tasks } from '../tasks.ts';
 import { CommandOrigins } from './commandOrigins.ts';
 
@@ -65,12 +65,12 @@ export class EveryFault {
   isUnreplaced = false;
   private readonly loop: EventLoop;
   private readonly tasks: Tasks;
-  private readonly programs: Programs;
+  private readonly programs: ScriptPrograms;
   private readonly target: SweepTarget | null;
   private count = 0;
   private isRunning = false;
 
-  constructor(loop: EventLoop, tasks: Tasks, programs: Programs, target: SweepTarget | null) {
+  constructor(loop: EventLoop, tasks: Tasks, programs: ScriptPrograms, target: SweepTarget | null) {
     this.loop = loop;
     this.tasks = tasks;
     this.programs = programs;
@@ -153,7 +153,7 @@ export class EveryFault {
       );
     if (plan.faults.length === 0)
       throw new ScenarioError(
-        `sim.everyFault: none of the kinds applies to the function's ${counted(plan.seen, 'command')}. paused needs a task of sim.spawn, killed one that the function spawns, and primaryLost a write on a deployment that fails over`,
+        `sim.everyFault: none of the kinds applies to the function's ${counted(plan.seen, 'command')}. paused needs a program or a task of sim.spawn, killed a program or a task that the function spawns, and primaryLost a write on a deployment that fails over`,
       );
     this.calls.push({ ...call, plan });
   }

@@ -1,0 +1,35 @@
+/**
+ * Runs published services, web frameworks and the manual's SQL recipes in `simulate`. Packages come from the registry, as
+ * the lock file of the folder `services` has them.
+ *
+ * @module-tag nightly
+ */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, inject, test } from 'vitest';
+import { blocksOf } from '../support/manualPages.ts';
+import { NEWEST_NODE } from '../support/nodeVersions.ts';
+import { INSTALL_MS, installLocked, runNode } from './scriptRunners.ts';
+
+const PROJECT = join(inject('fromTarball'), '../services');
+const RECIPES = blocksOf('docs/reference/programs.md').map(({ text }) => text);
+
+const START_RECIPE = `require('faultline/test').simulate({ deployment: 'standalone', machines: ['a'], seeds: 2 },
+  async (sim) => console.log(...(await sim.start('a', 'recipe.mjs')).output));`;
+
+describe('published packages', () => {
+  beforeAll(() => installLocked('services', PROJECT), INSTALL_MS);
+
+  test.each(['published.mjs', 'frameworks.mjs'])('%s passes', (file) => {
+    for (const node of [process.execPath, NEWEST_NODE]) {
+      const { status, output } = runNode(PROJECT, [file], node);
+      expect(status, output).toBe(0);
+    }
+  });
+
+  test.each([0, 1])('the SQL recipe %i runs as a program', (index) => {
+    writeFileSync(join(PROJECT, 'recipe.mjs'), RECIPES[index] ?? '');
+    const argv = ['--no-warnings', '--input-type=commonjs', '-e', START_RECIPE];
+    expect(runNode(PROJECT, argv, NEWEST_NODE)).toEqual({ status: 0, output: '5\n5\n' });
+  });
+});
