@@ -10,26 +10,13 @@ import { CLUSTER_CHANGES, type ClusterChange } from './changes/cluster.ts';
 import { DATA_CHANGES, type DataChange } from './changes/data.ts';
 import { REDIS_7_CHANGES, type Redis7Change } from './changes/redis7.ts';
 import { REPLICATION_CHANGES, type ReplicationChange } from './changes/replication.ts';
+import type { VersionName } from './changes/versionNames.ts';
 
+export { VERSION_NAMES, type VersionName } from './changes/versionNames.ts';
 export { type Circumstance, UNMODELLED } from './changes/unmodelled.ts';
 
 /** The version that the engine implements and reports by default. */
 export const REDIS_VERSION = '7.0.15';
-
-/** The Redis and Valkey versions that the engine can emulate. */
-export const VERSION_NAMES = [
-  'redis-6.2',
-  'redis-7.0',
-  'redis-7.2',
-  'redis-7.4',
-  'redis-8.2',
-  'redis-8.8',
-  'valkey-8',
-  'valkey-8.1',
-  'valkey-9',
-] as const;
-
-export type VersionName = (typeof VERSION_NAMES)[number];
 
 /**
  * The snapshot formats of a version. A snapshot starts with a signature, and a server rejects signatures that it does
