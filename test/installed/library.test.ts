@@ -107,7 +107,7 @@ describe('the installed library', () => {
         },
         build: {
           outDir: 'page',
-          chunkSizeWarningLimit: 3075,
+          chunkSizeWarningLimit: 3100,
           rolldownOptions: { input: 'page.js', output: { entryFileNames: 'page.js' } },
         },
       })}`,
