@@ -163,7 +163,8 @@ const attemptHttp = async (server, open, refusal) => {
     assert.deepEqual(paths, ['/before']);
   } finally {
     close();
-    server.close().closeAllConnections?.();
+    server.close();
+    server.closeAllConnections?.();
   }
 };
 

@@ -53,7 +53,12 @@ const UNDICI = 'internal/deps/undici/undici';
 /** The keys of undici's global dispatcher, one for each version of its interface. */
 const DISPATCHERS = [1, 2].map((version) => Symbol.for(`undici.globalDispatcher.${version}`));
 /** The globals that undici must take from the test, which under Jest are not those of Node's own code. */
-const GLOBALS = ['setTimeout', 'clearTimeout', 'setImmediate', 'queueMicrotask', 'Date', 'performance'];
+const GLOBALS = [
+  ...['Timeout', 'Interval', 'Immediate'].flatMap((kind) => [`set${kind}`, `clear${kind}`]),
+  'queueMicrotask',
+  'Date',
+  'performance',
+];
 
 /** Node's own global object, whose `fetch` Jest passes on to its tests. */
 const nodeGlobal = runInThisContext('globalThis') as Record<string | symbol, unknown>;
