@@ -20,9 +20,9 @@ const START_RECIPE = `require('faultline/test').simulate({ deployment: 'standalo
 describe('published packages', () => {
   beforeAll(() => installLocked('services', PROJECT), INSTALL_MS);
 
-  test.each(['published.mjs', 'frameworks.mjs'])('%s passes', (file) => {
+  test.each(['published.mjs', 'frameworks.mjs', 'memory.mjs'])('%s passes', (file) => {
     for (const node of [process.execPath, NEWEST_NODE]) {
-      const { status, output } = runNode(PROJECT, [file], node);
+      const { status, output } = runNode(PROJECT, ['--expose-gc', file], node);
       expect(status, output).toBe(0);
     }
   });

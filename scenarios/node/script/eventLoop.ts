@@ -100,11 +100,17 @@ export class EventLoop {
 
   /** Calls `call` after a simulated delay, in its own event loop iteration. Returns a function that cancels it. */
   schedule(delayMicros: number, call: () => void, phase: Phase = PHASE.poll): () => void {
-    const event = new ClosureEvent(KIND.timer, 0, phase !== PHASE.timers || isClientCode() ? DRAINS : 0, 0, call);
+    // A cancelled event stays in the queue, and must not keep the process of its callback in memory.
+    let pending: (() => void) | null = call;
+    const drains = phase !== PHASE.timers || isClientCode() ? DRAINS : 0;
+    const event = new ClosureEvent(KIND.timer, 0, drains, 0, () => pending?.());
     event.time = micros(this.run.nowMicros + delayMicros);
     event.sequence = this.sequenceOf(event.time, phase);
     this.queue.push(event);
-    return () => void this.queue.cancel(event);
+    return () => {
+      pending = null;
+      this.queue.cancel(event);
+    };
   }
 
   /** Calls `call` once, as soon as `isMet` returns true. `isMet` runs after every event, so it must be cheap. */

@@ -130,11 +130,18 @@ export class ScriptProcess {
    */
   post(call: () => void, delayMicros: number = 0, phase: Phase = PHASE.poll): () => void {
     let isCancelled = false;
-    const cancel = this.loop.schedule(delayMicros, () => this.enter(() => void (isCancelled || call())), phase);
-    return () => {
-      isCancelled = true;
-      cancel();
+    const fire = (): void => {
+      this.cleanups.delete(cancel);
+      this.enter(() => void (isCancelled || call()));
     };
+    const unschedule = this.loop.schedule(delayMicros, fire, phase);
+    const cancel = (): void => {
+      isCancelled = true;
+      this.cleanups.delete(cancel);
+      unschedule();
+    };
+    this.cleanups.add(cancel);
+    return cancel;
   }
 
   /** Calls `call` as code of this process: now, or after the callbacks that a pause has delayed. */
