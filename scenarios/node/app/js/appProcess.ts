@@ -23,6 +23,7 @@ import { type ConsoleDependencies, consoleOf } from './appConsole.ts';
 import { AppTimers, hrtimeOf } from './appTimers.ts';
 import { userFrames } from './userFrames.ts';
 import { mockAdviceFor, unsupportedError } from './unsupportedError.ts';
+import { withLongStacks } from './longStacks.ts';
 import { SIGNAL_STATUS_BASE, processFacts, signalNumber } from './processFacts.ts';
 import { Realm, type UncaughtErrorOrigin } from './realm.ts';
 import type { InsideGlobals } from './runtime.ts';
@@ -191,7 +192,8 @@ export class AppProcess {
 
   /** Returns a deeper stack than `frames`, to reach past library code, and drops the frames that have no file. */
   private locatedFrames(): readonly string[] {
-    return this.realm.withLongStacks(() => this.frames()).filter((frame) => /[\\/].*:\d+:\d+\)?$/.test(frame));
+    const Own = this.realm.global['Error'] as ErrorConstructor;
+    return withLongStacks(Own, () => this.frames()).filter((frame) => /[\\/].*:\d+:\d+\)?$/.test(frame));
   }
 
   private describeProcess(say: (text: string) => void): void {

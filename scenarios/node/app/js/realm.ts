@@ -18,8 +18,6 @@ type UncaughtErrorHandler = (error: unknown, origin: UncaughtErrorOrigin, promis
 /** Runs the pending ticks. It is a script because the context drains its microtasks whenever a script ends. */
 const PUMP: Script = new Script('__pump()', { filename: 'faultline:pump' });
 
-const FRAMES_MAX = 100;
-
 export class Realm {
   readonly context: Context;
   readonly global: Record<string, unknown>;
@@ -84,18 +82,6 @@ export class Realm {
   /** Ends the run with this error as soon as the application returns. The application cannot catch it. */
   abort(error: Error): void {
     this.abortError ??= error;
-  }
-
-  /** Runs `call` with a higher stack trace limit, so that stacks reach past library code to the user's files. */
-  withLongStacks<Value>(call: () => Value): Value {
-    const Own = this.global['Error'] as ErrorConstructor;
-    const { stackTraceLimit } = Own;
-    Own.stackTraceLimit = FRAMES_MAX;
-    try {
-      return call();
-    } finally {
-      Own.stackTraceLimit = stackTraceLimit;
-    }
   }
 
   /** Queues a callback, like `process.nextTick`. */

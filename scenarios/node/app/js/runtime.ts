@@ -14,7 +14,7 @@ export interface RuntimeHost extends Pick<
 export type RuntimeRealm = Pick<Realm, 'global' | 'waiting' | 'isUsers' | 'enter' | 'tick' | 'inContext'>;
 
 /** What the module loader needs of a realm. */
-export type LoaderRealm = Pick<Realm, 'context' | 'global' | 'run' | 'tick' | 'withLongStacks'>;
+export type LoaderRealm = Pick<Realm, 'context' | 'global' | 'run' | 'tick'>;
 
 /** What `inside/globals.cjs` exports. */
 export interface InsideGlobals {

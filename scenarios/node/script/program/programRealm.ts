@@ -6,8 +6,6 @@ import { Script, constants, createContext, runInThisContext } from 'node:vm';
 import type { LoaderRealm } from '../../app/js/runtime.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 
-const FRAMES_MAX = 100;
-
 const nodeGlobal = runInThisContext('globalThis') as Record<string, unknown>;
 
 /** The globals that `simulate` intercepts. Under Jest, the test has its own. */
@@ -59,15 +57,5 @@ export const createRealm = (process: ScriptProcess): LoaderRealm => {
     const get = (): unknown => set((INTERCEPTED.includes(name) && Reflect.get(globalThis, name)) || nodeGlobal[name]);
     Object.defineProperty(global, name, { get, set, configurable: true });
   }
-  const Own = global['Error'] as ErrorConstructor;
-  const withLongStacks = <Value>(call: () => Value): Value => {
-    const { stackTraceLimit } = Own;
-    Own.stackTraceLimit = FRAMES_MAX;
-    try {
-      return call();
-    } finally {
-      Own.stackTraceLimit = stackTraceLimit;
-    }
-  };
-  return { context, global, run, tick: process.realm.tick, withLongStacks };
+  return { context, global, run, tick: process.realm.tick };
 };

@@ -5,10 +5,9 @@
 import type { SentCommand } from '../../../../sim/app/appTraffic.ts';
 import { patternName } from '../../../../sim/client/commands/commandPattern.ts';
 import { append } from '../../../../sim/app/observedCommand.ts';
+import { withLongStacks } from '../../app/js/longStacks.ts';
 import { userFrames } from '../../app/js/userFrames.ts';
 
-/** Enough frames to reach from a client library, through one on top of it, to the user's code. */
-const FRAMES_MAX = 40;
 const CALLS_MAX = 10_000;
 const WORDS_COMPARED = 6;
 const WORD_LENGTH_MAX = 100;
@@ -32,14 +31,6 @@ const commandsIn = (given: object, isTransaction: boolean): readonly (readonly u
   return isTransaction ? [['multi'], ['exec']] : queued;
 };
 
-const stackHere = (Own: ErrorConstructor): Error => {
-  const { stackTraceLimit } = Own;
-  Own.stackTraceLimit = FRAMES_MAX;
-  const error = new Own();
-  Own.stackTraceLimit = stackTraceLimit;
-  return error;
-};
-
 /** Returns the innermost line of the user's code in an error's stack, as `file:line`. */
 export const sourceLineOf = (error: unknown): string | undefined =>
   /^(?:.+? \()?(.+:\d+):\d+\)?$/.exec(userFrames(error)[0] ?? '')?.[1];
@@ -57,7 +48,11 @@ export class CommandOrigins {
       this.seen.add(given);
       for (const words of commandsIn(given, /multi/i.test(method))) {
         const compared = words.map((word, index) => (index > WORDS_COMPARED ? '' : bytesOf(word)));
-        append(this.calls, keyOf(machine, compared), stackHere(Own));
+        append(
+          this.calls,
+          keyOf(machine, compared),
+          withLongStacks(Own, () => new Own()),
+        );
         this.count++;
       }
     }

@@ -6,6 +6,7 @@ import { extname } from 'node:path';
 import { type Sentence, said } from '../../../../../engine/core/said.ts';
 import { ApplicationError } from '../../../../../sim/app/applicationError.ts';
 import { shownPath } from '../../../io/files.ts';
+import { withLongStacks } from '../longStacks.ts';
 import { userFrames } from '../userFrames.ts';
 import type { LoaderRealm } from '../runtime.ts';
 import type { SourceMaps } from '../sourceMaps.ts';
@@ -108,7 +109,7 @@ export class LoadProblems {
   private error(kind: 'Error' | 'SyntaxError', message: string, code?: string): Error {
     const Own = this.realm.global[kind] as ErrorConstructor;
     return Object.assign(
-      this.realm.withLongStacks(() => new Own(message)),
+      withLongStacks(this.realm.global['Error'] as ErrorConstructor, () => new Own(message)),
       code === undefined ? {} : { code },
     );
   }
