@@ -51,6 +51,14 @@ test.each(['--permission --allow-fs-read=*', '--pending-deprecation --throw-depr
   },
 );
 
+test("fetch is refused under Node's permission model, even if the body catches the error", () => {
+  const program = `require('faultline/test')
+    .simulate({ deployment: 'standalone', saveTo: null }, () => fetch('http://test/').catch(() => {}))
+    .catch(({ message }) => console.log(message));`;
+  const argv = ['--permission', '--allow-fs-read=*', '--input-type=commonjs', '-e', program];
+  expect(runNode(PROJECT, argv, NEWEST_NODE).output).toMatch(/^fetch: .*permission model; use http.request/);
+});
+
 test('no way of using a client from outside the body sends a byte to its real server', () => {
   copyScripts(PROJECT);
   const program = "require('./scripts/realConnections.cjs')(1).then(() => console.log('refused'))";
