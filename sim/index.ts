@@ -15,6 +15,7 @@ export type {
   ClientGroup,
   DataLoss,
   Downtime,
+  GroupOutcome,
   LossExtent,
   Measurement,
   NodeHistory,

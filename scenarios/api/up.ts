@@ -13,7 +13,6 @@ import { type FieldDescriptions, hasField, needed } from '../../sim/schema/field
 import { FREE_TEXT, count, listOf, record } from '../../sim/schema/stored.ts';
 import { FLAG, checkOptions, integer, isObject, oneOfNames } from '../authoring/checkOptions.ts';
 import { SHAPES, type Shape, isShape, shapeTopology } from '../authoring/shapes.ts';
-import { largestService } from '../check/importedScenario.ts';
 import { isDeploymentFile } from '../node/io/files.ts';
 import { LiveDeployment } from '../node/live/liveDeployment.ts';
 import type { UpOptions } from '../node/live/upOptions.ts';
@@ -64,10 +63,9 @@ export const scenarioAt = (
   if (isPath(target) && isDeploymentFile(pathOf(target))) return scenarioAt(caller, deployment(target), change);
   if (isObject(target) && hasField(target, 'processes')) {
     const isComplete = hasField(target, 'machines') && hasField(target, 'warnings');
-    const topology = isComplete
-      ? target
-      : scenarioOf(caller, { name: 'deployment', topology: target } as unknown as Scenario).topology;
-    return idleScenario(change(largestService(topology as Topology)));
+    const written = { name: 'deployment', topology: target, workload: { clients: [] } };
+    const topology = isComplete ? target : scenarioOf(caller, written as unknown as Scenario).topology;
+    return idleScenario(change(topology as Topology));
   }
   const scenario = scenarioOf(caller, target as ScenarioSource, false);
   return { ...scenario, topology: change(scenario.topology) };

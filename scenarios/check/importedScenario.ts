@@ -9,7 +9,7 @@
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { Expectations, PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
-import { servicesOf } from '../../sim/importers/services.ts';
+import { serverGroupsOf } from '../../sim/topology/serverGroups.ts';
 import { type ProcessSpec, type Topology, directiveOf, hostOf, downAfterMsOf } from '../../sim/topology/topology.ts';
 import { nodeTimeoutMsOf } from './caseScenario.ts';
 import { clusterClients } from '../catalog/cluster/deployment.ts';
@@ -24,7 +24,7 @@ import { phrasesOf } from '../../sim/text/phrase.ts';
  * unclear which server the clients should connect to.
  */
 export const scenarioFor = (deployment: Topology): ResolvedScenario => {
-  const topology = largestService(deployment);
+  const topology = onlyMainGroup(deployment);
   const { cluster, machines, processes } = topology;
   const nodes = processes.filter(({ kind }) => kind === 'redis');
   const primary = nodes.find((process) =>
@@ -53,12 +53,10 @@ export const scenarioFor = (deployment: Topology): ResolvedScenario => {
 
 type DefaultPlan = Pick<ResolvedScenario, 'teaches' | 'plan' | 'durationMs' | 'settlingMs' | 'expects'>;
 
-/** Returns the independent service with the most processes (the first if tied), with a warning about any others. */
-export const largestService = (deployment: Topology): Topology => {
-  const services = servicesOf(deployment);
-  const largest = services.reduce((most, service) =>
-    service.processes.length > most.processes.length ? service : most,
-  );
+/** Returns the main group of servers, with a warning about any others. */
+const onlyMainGroup = (deployment: Topology): Topology => {
+  const services = serverGroupsOf(deployment).map(({ topology }) => topology);
+  const [largest = deployment] = services;
   if (services.length === 1) return largest;
   const namesOf = ({ processes }: Topology): string => processes.map(({ name }) => name).join(', ');
   const others = services.filter((service) => service !== largest).map(namesOf);

@@ -1,6 +1,6 @@
 /** Which data node replicates from which primary when a deployment starts. */
 import { clusterRolesOf } from '../../sim/topology/clusterSetup.ts';
-import { dataNodeAt } from '../../sim/importers/services.ts';
+import { dataNodeAt } from '../../sim/topology/serverGroups.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../sim/topology/topology.ts';
 
 export interface Replication {

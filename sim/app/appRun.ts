@@ -4,6 +4,7 @@ import type { Recorder } from '../client/work/operationSource.ts';
 import type { AppHost, AppWorkload } from './appHost.ts';
 import type { AppLine, AppReport, LedgerReport } from '../report.ts';
 import { AppCalls } from './appCalls.ts';
+import type { GroupOf } from './observedCommand.ts';
 import { AppOutput } from './appOutput.ts';
 import { withoutAnsi } from '../text/withoutAnsi.ts';
 import { type AppActivity, waitingSince } from './appHealth.ts';
@@ -39,6 +40,7 @@ export interface AppEnvironment {
   readonly shards: Shards;
   /** Returns whether a data node is the current primary. A primary that is down counts until another replaces it. */
   readonly isPrimary: (server: string) => boolean;
+  readonly groupOf: GroupOf;
   /** The store for the applications' recordings, or null if they are not recorded. */
   readonly tapes: Tapes | null;
   readonly secrets: ClientSecrets;
@@ -108,6 +110,7 @@ export class AppRun {
       calls: this.calls,
       serverAt,
       isPrimary: world.isPrimary,
+      groupOf: world.groupOf,
       progress: app.progress ?? [],
       gaps: this.isOutside ? new ShardGaps(world.shards) : null,
       now: () => recorder.now(),

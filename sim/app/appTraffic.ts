@@ -34,7 +34,7 @@ import {
 import { hashText } from '../../engine/core/hash.ts';
 import type { AppCalls, LibraryCall } from './appCalls.ts';
 import { AppConnectionTraffic } from './appConnection.ts';
-import { type ObservedCommand, itemsOf, nameOf } from './observedCommand.ts';
+import { type GroupOf, type ObservedCommand, itemsOf, nameOf } from './observedCommand.ts';
 import { Retries } from './retries.ts';
 import { AppScripts } from './appScripts.ts';
 import { AppHealth } from './appHealth.ts';
@@ -81,6 +81,7 @@ export interface AppTrafficContext {
   /** Returns the name of the data node at an `address:port`, or null if there is none. */
   serverAt(place: Bytes): string | null;
   isPrimary(server: string): boolean;
+  readonly groupOf: GroupOf;
   readonly progress: readonly string[];
   /** Tracks the shards that an external client has lost. Null for applications inside the simulation. */
   readonly gaps: ShardGaps | null;
@@ -203,7 +204,8 @@ export class AppTraffic implements AppRequestIndex {
     const text = isHousekeepingCommand(name)
       ? ''
       : [...(isQueued ? [] : transaction.map((command) => command.text)), ...own.map(abridged)].join(' ');
-    const repeated = text === '' || isQueued ? null : this.retries.repeated(unified, text);
+    const repeated =
+      text === '' || isQueued ? null : this.retries.repeated(unified, this.retryText({ text, connection }));
     const call = calls.written(unified);
     if (call !== null && isBullWait(name, argv)) call.isInternal = true;
     this.health.failures.attempted(now());
@@ -259,11 +261,11 @@ export class AppTraffic implements AppRequestIndex {
     if (!isData && now() - sentAt > LATE_MICROS) health.unheard(sentAt);
     if (text === '') return health.greeted(name, isData && error === null);
     this.health.waits.end(sent, error === null ? 'answered' : 'interrupted');
-    if (error !== null && sent.isRetry) this.retries.orphaned(text, sent);
+    if (error !== null && sent.isRetry) this.retries.orphaned(this.retryText(sent), sent);
     if (error !== null && REDIRECTION.test(error)) {
       // The library resends a redirected command to the right node, so do not count it twice.
       this.commands--;
-      this.retries.redirected(text);
+      this.retries.redirected(this.retryText(sent));
       return;
     }
     this.answered++;
@@ -299,7 +301,7 @@ export class AppTraffic implements AppRequestIndex {
     if (!isData && !isSubscribingCommand(sent.name) && sent.name !== 'quit') this.health.unheard(sent.sentAt);
     if (sent.text === '') return;
     this.unanswered++;
-    if (sent.transaction !== 'queued') this.retries.orphaned(sent.text, sent);
+    if (sent.transaction !== 'queued') this.retries.orphaned(this.retryText(sent), sent);
     this.health.abandoned(sent, isBroken);
   }
 
@@ -344,6 +346,11 @@ export class AppTraffic implements AppRequestIndex {
     if (operation !== null || earlier?.outcome !== 'unknown') return;
     const { history, now, cause } = this.context;
     if (this.executedOn.get(earlier) === connection.server) history.confirm(earlier, micros(now()), cause());
+  }
+
+  /** Returns the text by which a retry is recognised. The same command to an independent server is no retry. */
+  private retryText({ text, connection }: Pick<SentCommand, 'text' | 'connection'>): string {
+    return `${this.context.groupOf(connection.server)} ${text}`;
   }
 
   private complete(sent: SentCommand, outcome: 'ok' | 'failed' | 'unknown'): void {

@@ -10,6 +10,9 @@ export interface LogicalRequest {
   readonly operations: Operation[];
 }
 
+/** Returns the name of a data node's group of servers. The same key in another group is another key. */
+export type GroupOf = (server: string | null) => string;
+
 export interface ObservedCommand {
   /** The name of the application instance. */
   readonly by: string;

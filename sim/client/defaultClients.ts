@@ -6,6 +6,7 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import type { ClientSpec, ProbeSpec, WorkloadKind, WorkloadSpec } from '../scenario.ts';
 import { type Locator, serviceLocator } from '../topology/serviceLocator.ts';
 import { clusterEndpoints, shardHashTags } from '../topology/clusterSetup.ts';
+import { serverGroupsOf } from '../topology/serverGroups.ts';
 import { type Topology, passwordOf } from '../topology/topology.ts';
 
 /** The default settings of a client. */
@@ -22,6 +23,16 @@ export const clientsFor = (topology: Topology, zones: readonly string[]): Worklo
     clients: (['setAdd', 'setAdd', 'register'] as const).map((kind, index) => clientIn(zones, index, kind, locator)),
     probes: zones.map((zone, index) => ({ name: `P${index + 1}`, zone, ...locator })),
   };
+};
+
+/** Returns the default availability probes. If there are several groups of servers, their names end with the group's. */
+export const probesFor = (topology: Topology, zones: readonly string[]): readonly ProbeSpec[] => {
+  const groups = serverGroupsOf(topology);
+  return groups.flatMap((group) =>
+    clientsFor(group.topology, zones).probes.map((probe) =>
+      groups.length === 1 ? probe : { ...probe, name: `${probe.name}-${group.name}` },
+    ),
+  );
 };
 
 const clientIn = (

@@ -1,5 +1,6 @@
 /** The parts of a simulation that faults and actions operate on. */
 import type { ClusterWatch } from '../verify/watch/clusterWatch.ts';
+import type { GroupViews } from '../verify/views/groupViews.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import type { SentinelView } from '../verify/views/sentinelView.ts';
 import type { AdminTask } from '../client/cluster/clusterAdmin.ts';
@@ -53,6 +54,8 @@ export interface FaultDependencies {
   readonly views: readonly NodeView[];
   /** The sentinels, sorted by name. */
   readonly sentinels: readonly SentinelView[];
+  /** Roles such as `the primary` refer to the main group. Default: all servers are one group. */
+  readonly groups?: GroupViews;
   /** Returns the most recently elected sentinel, running or not, or `null` if none has been elected. */
   sentinelLeader(): SentinelView | null;
   /** The cluster nodes and slot owners. Empty if there is no cluster. */

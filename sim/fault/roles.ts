@@ -22,6 +22,8 @@ export interface RosterDataNode extends RosterMember {
   readonly place: string;
   /** The `address:port` of the node's primary, or null if it has none or it is unknown. */
   readonly primary: string | null;
+  /** False outside the main group of servers, where roles such as `the primary` do not match. */
+  readonly hasRoles?: boolean;
 }
 
 /** The owners of a cluster's slots, whether they are running or not. */
@@ -150,14 +152,14 @@ const machineGroup = (roster: Roster, target: string): Names | null => {
 const currentPrimary = ({ nodes, sentinels, beliefs, slots }: Roster): RosterDataNode | undefined => {
   const primaries = nodes.filter(({ isAlive, role }) => isAlive && role === 'primary');
   const owner = slots?.owner(0) ?? null;
-  if (owner !== null) return primaries.find(({ name }) => name === owner);
+  if (nodes.some(({ name }) => name === owner)) return primaries.find(({ name }) => name === owner);
   const rank = ({ promotedAt, place }: RosterDataNode): number =>
     promotedAt ?? sentinels.filter(({ name }) => beliefs.get(name) === place).length;
   return primaries.find((node) => primaries.every((other) => rank(other) <= rank(node)));
 };
 
 const nodeRole = (roster: Roster, target: string): Names | null => {
-  const { nodes, beliefs } = roster;
+  const nodes = roster.nodes.filter(({ hasRoles }) => hasRoles !== false);
   const replicas = nodes.filter(({ isAlive, role }) => isAlive && role === 'replica');
   const firstAt = (offset: number): Names => living([replicas.find((replica) => replica.offset === offset)]);
   const offsets = replicas.map(({ offset }) => offset);
@@ -165,7 +167,7 @@ const nodeRole = (roster: Roster, target: string): Names | null => {
     case 'the primary':
       return living(nodes.filter(({ role }) => role === 'primary')).slice(0, 1);
     case CURRENT_PRIMARY:
-      return living([currentPrimary(roster)]);
+      return living([currentPrimary({ ...roster, nodes })]);
     case 'a replica':
       return living(replicas).slice(0, 1);
     case 'the most advanced replica':
@@ -175,8 +177,8 @@ const nodeRole = (roster: Roster, target: string): Names | null => {
     default: {
       const believer = BELIEF.exec(target)?.[1];
       if (believer === undefined) return nthOf(living(replicas), 'replica', target);
-      return nodes
-        .filter(({ place }) => place === beliefs.get(believer))
+      return roster.nodes
+        .filter(({ place }) => place === roster.beliefs.get(believer))
         .slice(0, 1)
         .map(({ name }) => name);
     }

@@ -39,7 +39,7 @@ const memberOf = ({ process, isAlive }: NodeView | SentinelView): RosterMember =
 });
 
 const rosterOf = (deps: FaultDependencies): Roster => {
-  const { views, sentinels, beliefs, processes, machines, clients, cluster, proxies = [] } = deps;
+  const { views, sentinels, beliefs, processes, machines, clients, cluster, groups, proxies = [] } = deps;
   const zones = new Map([...machines].map(([name, { zone }]) => [name, zone]));
   return {
     nodes: views.map((view) => ({
@@ -49,6 +49,7 @@ const rosterOf = (deps: FaultDependencies): Roster => {
       promotedAt: view.promotedAt,
       place: `${view.process.machine.address}:${view.port}`,
       primary: view.primary,
+      hasRoles: groups?.of(view.name) === groups?.main,
     })),
     sentinels: sentinels.map(memberOf),
     proxies: proxies.map(({ name, machine, state }) => ({ name, machine: machine.name, isAlive: state !== 'dead' })),

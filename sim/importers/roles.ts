@@ -1,6 +1,6 @@
 /** Queries about the role of each server when a deployment starts. */
 import { type ProcessSpec, type Topology, directiveOf } from '../topology/topology.ts';
-import { dataNodeAt } from './services.ts';
+import { dataNodeAt } from '../topology/serverGroups.ts';
 
 export const sentinelsOf = ({ processes }: Topology): readonly ProcessSpec[] =>
   processes.filter(({ kind }) => kind === 'sentinel');

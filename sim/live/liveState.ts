@@ -68,7 +68,7 @@ export const serverStates = (world: World): readonly ServerState[] =>
   ].flatMap(([process, view]) => (isDeployed(world, process) ? [serverState(world, process, view)] : []));
 
 export const isHealthy = (world: World): boolean => {
-  const { probes, sentinels, observers, clusterWaitsFor } = world;
+  const { probes, sentinels, groups, observers, clusterWaitsFor } = world;
   const servers = serverStates(world);
   const isPrimary = (name: string | null | undefined): boolean =>
     servers.some((server) => server.name === name && server.role === 'primary');
@@ -79,7 +79,9 @@ export const isHealthy = (world: World): boolean => {
     servers.every(({ state }) => state === 'running') &&
     servers.every(({ kind, role, isInSync }) => kind !== 'redis' || role === 'primary' || isInSync === true) &&
     [...watched].every(isPrimary) &&
-    (sentinels.length === 0 || servers.every(({ name, role }) => role !== 'primary' || watched.has(name))) &&
+    servers.every(
+      ({ name, role }) => role !== 'primary' || watched.has(name) || groups.of(name).sentinels.length === 0,
+    ) &&
     sentinels.every(
       (view) =>
         !view.isTilted && [...view.watched.values()].every((primary) => !primary.isSdown && !primary.isFailingOver),

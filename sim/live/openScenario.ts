@@ -3,7 +3,7 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { OUTSIDE_CLIENTS_MAX } from '../app/outside/arrivals.ts';
 import { checkedPatterns } from '../app/progress.ts';
-import { clientsFor, zonesOf } from '../client/defaultClients.ts';
+import { probesFor, zonesOf } from '../client/defaultClients.ts';
 import { SERVED_CHECK, SERVICE_CHECK } from '../run/judge.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { PATTERNS } from '../schema/parameters.ts';
@@ -35,7 +35,7 @@ export const idleScenario = (topology: Topology): ResolvedScenario => ({
   topology,
   workload: {
     clients: [],
-    probes: clientsFor(topology, zonesOf(topology)).probes.map((probe) => ({ ...probe, leavesNoKey: true })),
+    probes: probesFor(topology, zonesOf(topology)).map((probe) => ({ ...probe, leavesNoKey: true })),
   },
   plan: [],
   durationMs: SETTLING_MS,

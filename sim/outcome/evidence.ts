@@ -56,7 +56,7 @@ export const acknowledgedWrites = (
       sentMs: operation.invokedAt / MICROS_PER_MS,
       acknowledgedMs: (operation.completedAt ?? 0) / MICROS_PER_MS,
       executed: observers.ledger.write(operation) ?? null,
-      shard: serving.of(operation.key),
+      shard: observers.ledger.servingOf(serving, operation),
       lost: lost.get(`${operation.client} ${describeOperation(operation)}`) ?? null,
     }))
     .sort((left, right) => left.sentMs - right.sentMs);
@@ -72,9 +72,13 @@ const livingOwner = (world: FinishedWorld, key: Bytes): NodeView | null => {
  * history lacks the write, or else null.
  */
 const primaryWithout = ({ world, serving }: FinishedRun, write: ExecutedWrite): NodeView | null => {
-  const { key } = write.operation;
+  const {
+    operation: { key },
+    executedBy,
+  } = write;
+  const isInCluster = world.groups.of(executedBy.name).topology.cluster !== undefined;
   // `serving` knows only the slots that the clients used, and an availability probe may use another slot.
-  const primary = serving.of(key) ?? livingOwner(world, key);
+  const primary = serving.of(key, executedBy) ?? (isInCluster ? livingOwner(world, key) : null);
   return primary === null ||
     primary.id === null ||
     world.observers.ledger.moves.passes(primary.id, primary.offset, write)
@@ -146,7 +150,7 @@ export const writeEvidenceOf = (ended: FinishedRun): WriteEvidence => {
     firstStepMs,
     firstFailoverMs: firstFailoverMsOf(world),
     endMs,
-    shardOf: (key) => serving.of(key),
+    shardOf: (operation) => world.observers.ledger.servingOf(serving, operation),
     isDiscarded: (operation, atMs) => {
       const write = world.observers.ledger.write(operation);
       // An application's command may have had nothing to write.

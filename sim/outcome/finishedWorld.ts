@@ -3,6 +3,7 @@ import type { ExpandedScenario } from '../scenario.ts';
 import type { Kernel } from '../time/kernel.ts';
 import type { History } from '../client/history.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
+import type { GroupViews } from '../verify/views/groupViews.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import type { SentinelView } from '../verify/views/sentinelView.ts';
 import type { ProbeRecord } from '../client/probe.ts';
@@ -29,6 +30,7 @@ export interface FinishedWorld {
   readonly views: readonly NodeView[];
   readonly sentinels: readonly SentinelView[];
   readonly probes: readonly ProbeRecord[];
+  readonly groups: GroupViews;
   readonly probeWrites: ProbeWrites;
   readonly nodeLog: NodeLog;
   readonly plan: PlanRunner;

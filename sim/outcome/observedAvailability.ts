@@ -52,7 +52,7 @@ export const observedAvailability = (
     workload,
     firstStepMs: firstStepMsOf(strikes),
     endMs,
-    shardOf: (key) => (topology.cluster === undefined ? null : keySlot(key)),
+    shardOf: ({ key }) => (topology.cluster === undefined ? null : keySlot(key)),
     isDiscarded: (operation, atMs) =>
       lost.has(`${operation.client} ${describeOperation(operation)}`) &&
       (atMs > lastEndingMs || partitions.some((partition) => covers(partition, atMs))),

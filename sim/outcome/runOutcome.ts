@@ -1,7 +1,8 @@
 /** Computes the outcome of a finished run. */
 import type { NodeView } from '../verify/views/nodeView.ts';
-import { type AppService, availabilityOf } from './availability.ts';
-import { dataLossOf } from './dataLoss.ts';
+import { type AppService, type AvailabilityEvidence, availabilityOf } from './availability.ts';
+import { type LossEvidence, dataLossOf } from './dataLoss.ts';
+import { groupOutcomesOf } from './groupOutcomes.ts';
 import { type FinishedRun, acknowledgedWrites, probedWrites, writeEvidenceOf } from './evidence.ts';
 import { servicesOf } from './services.ts';
 import { type RunOutcome, notMeasured } from '../results/outcome.ts';
@@ -40,14 +41,50 @@ const slotOwners = ({ world }: FinishedRun): readonly NodeView[] =>
     .filter(({ node, ownsSlots }) => ownsSlots && node.isAlive && node.role === 'primary')
     .map(({ node }) => node);
 
-export const outcomeOf = (ended: FinishedRun, { apps, restarted }: RunEnd, events: SummarySource): RunOutcome => {
-  const { world, serving, partitions, clientsEndMs, endMs } = ended;
+const lossEvidenceOf = (ended: FinishedRun, ledger: SummarySource['ledger']): LossEvidence => {
+  const { world, partitions, clientsEndMs } = ended;
   const { scenario, history } = world;
+  return {
+    ledger,
+    writes: acknowledgedWrites(ended, ledger),
+    // Ignore the probes' writes in the recovery phase, when the clients have stopped and have nothing to lose.
+    probed: ledger.lost === 0 ? [] : probedWrites(ended).filter(({ sentMs }) => sentMs <= clientsEndMs),
+    crashed: world.nodeLog.crashed,
+    unfollowed: [...new Set(history.calls.filter(({ what }) => what !== 'read').map(({ client }) => client))].sort(),
+    partitions,
+    topology: scenario.topology,
+    loading: world.views.filter(({ process }) => process.server?.phase() === 'loading').map(({ name }) => name),
+    isIrregular: scenario.workload.probes.some(({ leavesNoKey }) => leavesNoKey === true),
+  };
+};
+
+/** `done` lists the steps that took effect. */
+const availabilityEvidenceOf = (
+  ended: FinishedRun,
+  apps: RunEnd['apps'],
+  done: SummarySource['strikes'],
+  size: RunOutcome['size'],
+): AvailabilityEvidence => {
+  const { world, partitions, clientsEndMs, endMs } = ended;
+  return {
+    ...servicesOf(writeEvidenceOf(ended)),
+    apps,
+    partitions,
+    targets: new Set(done.filter(({ entry }) => entry.do === 'power').flatMap(({ targets = [] }) => targets)),
+    loopKillsMs: (size === undefined || size.loops.length === 0 ? [] : size.interruptions)
+      .filter(({ cause, during }) => during === 'service' && cause !== 'grace')
+      .map(({ atMs }) => atMs),
+    interruptions: world.managed?.report().interruptions,
+    repairMs: world.repairs ? clientsEndMs : Infinity,
+    endMs,
+  };
+};
+
+export const outcomeOf = (ended: FinishedRun, { apps, restarted }: RunEnd, events: SummarySource): RunOutcome => {
+  const { world, serving, clientsEndMs } = ended;
+  const { scenario } = world;
   const { strikes, ledger } = events;
   const done = strikes.filter(({ targets }) => targets !== undefined);
-  const unfollowed = [
-    ...new Set(history.calls.filter(({ what }) => what !== 'read').map(({ client }) => client)),
-  ].sort();
   // A rolling update that replaced no pod is no evidence of availability.
   const idle = done.every((step) => statusOf(step) === 'idle') ? done[0]?.phrase : undefined;
   const unmodelled = world.binaries?.isMixed === false ? [] : unmodelledIn(world, events, ended.firstStepMs);
@@ -57,34 +94,12 @@ export const outcomeOf = (ended: FinishedRun, { apps, restarted }: RunEnd, event
   );
   const size = world.sized?.outcome();
   const race = raceIn(ended);
+  const [loss, service] = [lossEvidenceOf(ended, ledger), availabilityEvidenceOf(ended, apps, done, size)];
+  const unmeasured = untracked(world.applications.untrackedFromMs, ledger) ?? hiddenWrites(ended);
+  const groups = world.groups.all.length === 1 ? [] : groupOutcomesOf(ended, ledger, loss, service);
   const facts = {
-    data:
-      untracked(world.applications.untrackedFromMs, ledger) ??
-      hiddenWrites(ended) ??
-      dataLossOf({
-        ledger,
-        writes: acknowledgedWrites(ended, ledger),
-        // Ignore the probes' writes in the recovery phase, when the clients have stopped and have nothing to lose.
-        probed: ledger.lost === 0 ? [] : probedWrites(ended).filter(({ sentMs }) => sentMs <= clientsEndMs),
-        crashed: world.nodeLog.crashed,
-        unfollowed,
-        partitions,
-        topology: scenario.topology,
-        loading: world.views.filter(({ process }) => process.server?.phase() === 'loading').map(({ name }) => name),
-        isIrregular: scenario.workload.probes.some(({ leavesNoKey }) => leavesNoKey === true),
-      }),
-    availability: availabilityOf({
-      ...servicesOf(writeEvidenceOf(ended)),
-      apps,
-      partitions,
-      targets: new Set(done.filter(({ entry }) => entry.do === 'power').flatMap(({ targets = [] }) => targets)),
-      loopKillsMs: (size === undefined || size.loops.length === 0 ? [] : size.interruptions)
-        .filter(({ cause, during }) => during === 'service' && cause !== 'grace')
-        .map(({ atMs }) => atMs),
-      interruptions: world.managed?.report().interruptions,
-      repairMs: world.repairs ? clientsEndMs : Infinity,
-      endMs,
-    }),
+    data: unmeasured ?? dataLossOf(loss),
+    availability: availabilityOf(service),
     redundancy: world.nodeLog.redundancy(ended.firstStepMs, clientsEndMs, [...serving.primaries, ...slotOwners(ended)]),
     scope: {
       ...withRunOmissions(scopeOf(scenario, upgrades), [{ omissions }]),
@@ -92,6 +107,7 @@ export const outcomeOf = (ended: FinishedRun, { apps, restarted }: RunEnd, event
       ...(unmodelled.length === 0 ? {} : { unmodelled }),
     },
     restarted,
+    ...(groups.length > 0 && { serverGroups: groups.map((group) => ({ ...group, data: unmeasured ?? group.data })) }),
     ...(size === undefined ? {} : { size }),
     ...(race === null ? {} : { race }),
   };

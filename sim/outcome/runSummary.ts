@@ -8,6 +8,7 @@ import { groupBy } from '../groupBy.ts';
 import {
   type Availability,
   type ClientGroup,
+  type GroupOutcome,
   type RunOutcome,
   type RunTopic,
   type SizeOutcome,
@@ -63,6 +64,7 @@ export const summarise = (facts: Facts, events: SummarySource, servers: ServerFa
     line('faults', 'neutral', faultsOf(events)),
     dataLine(facts, events),
     downtimeLine(facts.availability),
+    ...(facts.serverGroups ?? []).map(groupLine),
     ...beyondDelayLines(facts.availability),
     ...appLines(events),
     ...crashLines(events),
@@ -151,9 +153,9 @@ const faultsOf = ({ strikes }: SummarySource): Phrase => {
   return steps.length === 0 ? phrase('summary.noFaults') : phrase('summary.faults', { steps: listPhrase(steps, 2) });
 };
 
-const dataLine = ({ data, restarted, availability }: Facts, { ledger: { acknowledged } }: SummarySource): Line => {
-  const probedMs = probesLostMs(availability);
-  const loss = describeMeasurement(data, (value) =>
+/** `probedMs` is the time for which only the availability probes lost writes. */
+const lossPhrase = (data: Facts['data'], acknowledged: number, probedMs: number = 0): Phrase =>
+  describeMeasurement(data, (value) =>
     value.extent === 'none'
       ? probedMs === 0
         ? phrase('loss.none', { acknowledged })
@@ -166,6 +168,24 @@ const dataLine = ({ data, restarted, availability }: Facts, { ledger: { acknowle
             value.isUnsaved === true ? phrase('extent.unsaved', { later: extentPhrase(value) }) : extentPhrase(value),
         }),
   );
+
+const groupLine = ({ name, acknowledged, data, downtime }: GroupOutcome): Line => {
+  const [rank, amount] = downtimeSeverity(downtime);
+  const isLost = data.measured && data.value.writes > 0;
+  return line(
+    'group',
+    isLost || rank > 1 ? 'bad' : rank === 1 || amount > 0 ? 'warning' : data.measured ? 'good' : 'neutral',
+    phrase('summary.group', {
+      name,
+      loss: lossPhrase(data, acknowledged),
+      downtime: describeMeasurement(downtime, downtimePhrase),
+    }),
+  );
+};
+
+const dataLine = ({ data, restarted, availability }: Facts, { ledger: { acknowledged } }: SummarySource): Line => {
+  const probedMs = probesLostMs(availability);
+  const loss = lossPhrase(data, acknowledged, probedMs);
   const description =
     restarted.length === 0 || !data.measured
       ? loss

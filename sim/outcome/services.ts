@@ -3,7 +3,6 @@
  * whether an acknowledged write survived. A simulation knows that exactly. A run on real servers finds it out by
  * reading the data back at the end.
  */
-import type { Bytes } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { type History, type Operation, isWaited } from '../client/history.ts';
 import { type OutageTracker, PROBE_PERIOD_MS, type ProbeRecord } from '../client/probe.ts';
@@ -26,8 +25,8 @@ export interface WriteEvidence {
   readonly firstFailoverMs?: number;
   /** When the recovery phase ended. */
   readonly endMs: number;
-  /** Returns a value that identifies the key's shard. */
-  shardOf(key: Bytes): unknown;
+  /** Returns a value that identifies the shard of an operation's key. */
+  shardOf(operation: Operation): unknown;
   /**
    * Returns whether a write acknowledged at `atMs` counts as downtime, because it went to a primary whose writes were
    * later discarded.
@@ -118,7 +117,7 @@ export const attemptsOf = (
   evidence: WriteEvidence,
   operations: readonly Operation[],
 ): readonly (readonly Attempt[])[] =>
-  groupBy(operations, ({ key }) => evidence.shardOf(key)).map((shard) =>
+  groupBy(operations, (operation) => evidence.shardOf(operation)).map((shard) =>
     shard.map((operation) =>
       operation.outcome === 'ok'
         ? acknowledgedAttempt(evidence, operation.invokedAt, operation.completedAt ?? 0, (atMs) =>
@@ -174,7 +173,7 @@ export const withoutFirstSyncs = (
 const firstWaitsOf = (evidence: WriteEvidence, operations: readonly Operation[]): readonly Span[] =>
   groupBy(
     operations.filter(({ waitReplicas }) => waitReplicas > 0),
-    ({ key }) => evidence.shardOf(key),
+    (operation) => evidence.shardOf(operation),
   ).map((shard) => {
     const at = shard.find(isWaited)?.waitedAt;
     return { fromMs: shard[0].invokedAt / MICROS_PER_MS, toMs: at === undefined ? null : at / MICROS_PER_MS };

@@ -237,6 +237,19 @@ export interface Race {
   readonly about: 'data' | 'failover';
 }
 
+/** The outcome for one of several independent groups of servers, such as a cache beside a queue. */
+export interface GroupOutcome {
+  /** The name of the group's first primary. */
+  readonly name: string;
+  /** The group's data nodes. */
+  readonly nodes: readonly string[];
+  /** The number of writes that they acknowledged. */
+  readonly acknowledged: number;
+  readonly data: Measurement<DataLoss>;
+  /** The downtime that the group's availability probes measured. */
+  readonly downtime: Measurement<Downtime>;
+}
+
 /** One line of a summary. */
 export interface SummaryLine<Topic extends string> extends Statement {
   readonly topic: Topic;
@@ -244,7 +257,16 @@ export interface SummaryLine<Topic extends string> extends Statement {
   readonly tone: 'good' | 'neutral' | 'warning' | 'bad';
 }
 
-export type RunTopic = 'faults' | 'data' | 'downtime' | 'applications' | 'cause' | 'redundancy' | 'size' | 'scope';
+export type RunTopic =
+  | 'faults'
+  | 'data'
+  | 'downtime'
+  | 'group'
+  | 'applications'
+  | 'cause'
+  | 'redundancy'
+  | 'size'
+  | 'scope';
 
 /** The data loss, downtime and redundancy of a run. */
 export interface RunOutcome {
@@ -263,6 +285,8 @@ export interface RunOutcome {
    * `restartsIfDown`.
    */
   readonly restarted: readonly string[];
+  /** The loss and downtime of each independent group of servers. Absent if there is only one. */
+  readonly serverGroups?: readonly GroupOutcome[];
   /** The effects of the declared data size. Absent if no size is declared. */
   readonly size?: SizeOutcome;
   /** A race between a server's return and a failover. Absent if the run had none. */

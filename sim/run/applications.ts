@@ -7,9 +7,10 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { AppRun } from '../app/appRun.ts';
 import { ClientSecrets } from '../app/clientSecrets.ts';
 import { OutsideClient } from '../app/outside/outsideClient.ts';
+import { withGroups } from '../app/outside/shardGaps.ts';
 import { translatingHost } from '../app/redactingHost.ts';
 import { CommandTraps, type TrapWorld } from '../app/traps/commandTraps.ts';
-import { topologyTraitsOf } from '../fault/generate/planContext.ts';
+import type { GroupView } from '../verify/views/groupViews.ts';
 import type { AppRecording } from '../results/recordings.ts';
 import { UsageTrackers } from '../app/uses/usageTrackers.ts';
 import { customClient, every } from '../client/customClient.ts';
@@ -34,15 +35,17 @@ const OUTSIDE_LATENCY = new QuantileTable([2, 2, 2]);
 
 type Options = Pick<RunOptions, 'workloads' | 'tapes' | 'onAppLine'>;
 
+const failsOver = ({ topology, views, sentinels }: GroupView): boolean =>
+  views.length > 1 &&
+  (sentinels.length > 0 || (topology.cluster ?? topology.managed ?? topology.operator) !== undefined);
+
 const trapWorldOf = (world: World): TrapWorld => ({
   get failsOver(): boolean {
-    const { topology } = world.scenario;
-    const isWatched = topologyTraitsOf(topology).deployment !== 'replication';
-    return world.views.length > 1 && (isWatched || topology.managed !== undefined || topology.operator !== undefined);
+    return world.groups.all.some(failsOver);
   },
   process: (name) => world.process(name),
   replicasOf: (server) =>
-    world.views.filter(({ role, primary }) => {
+    (failsOver(world.groups.of(server)) ? world.views : []).filter(({ role, primary }) => {
       const source = role === 'replica' && primary !== null ? world.observers.places.node(primary) : null;
       return source?.name === server && source.role === 'primary';
     }),
@@ -61,7 +64,8 @@ export class Applications {
   private readonly world: World;
   private readonly options: Options;
   private readonly runs: AppRun[] = [];
-  private readonly uses: UsageTrackers = new UsageTrackers((server, unixMs) => {
+  private readonly groupOf = (server: string | null): string => this.world.groups.of(server).name;
+  private readonly uses: UsageTrackers = new UsageTrackers(this.groupOf, (server, unixMs) => {
     const { now } = this.world.kernel;
     const clock = this.world.process(server ?? '')?.machine.clock;
     return clock === undefined ? now : now + unixMs * MICROS_PER_MS - clock.wallMicros(now);
@@ -178,11 +182,14 @@ export class Applications {
       uses: this.uses,
       traps: this.traps,
       serverAt: (index) => world.observers.places.node(index)?.name ?? null,
-      shards,
+      shards: withGroups(shards, world.groups.all),
       isPrimary: (server) =>
-        shards.nodes().length > 0
+        shards.nodes().includes(server)
           ? shards.ownerOf(shards.slotOf(server) ?? -1) === server
-          : world.views.every(({ name, isAlive, role }) => name === server || !isAlive || role !== 'primary'),
+          : world.groups
+              .of(server)
+              .views.every(({ name, isAlive, role }) => name === server || !isAlive || role !== 'primary'),
+      groupOf: this.groupOf,
       tapes: options.tapes ?? null,
       secrets: this.secrets,
       changedAt: () => world.plan.changedAt,

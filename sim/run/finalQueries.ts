@@ -1,6 +1,6 @@
 /**
- * The requests at the end of a run, which go through the simulated network like any others. One client reads back
- * everything that was written, which also identifies the serving primaries. The nodes then get a moment to converge. If
+ * The requests at the end of a run, which go through the simulated network like any others. One client for each
+ * group of servers reads back everything that was written, which also identifies the serving primaries. The nodes then get a moment to converge. If
  * slots were moved, each primary is asked for its keys. Some runs also inspect the servers: see `inspection.ts`.
  */
 import { type Bytes, ScenarioError, bytes, keySlot, micros } from '../../engine/index.ts';
@@ -9,10 +9,18 @@ import { whyNotInSync } from '../verify/invariants/convergence.ts';
 import { finalReaderFor } from '../verify/ledger/clusterFinalRead.ts';
 import { type FinalReadResult, type KeyToRead, newFinalRead } from '../verify/ledger/finalRead.ts';
 import { type Inventory, inventoryTask, newInventory } from '../verify/ledger/keysInPlace.ts';
+import type { GroupView } from '../verify/views/groupViews.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
-import { NO_SERVING_PRIMARY, type Serving, servedByOne, servedByRanges } from '../verify/views/serving.ts';
+import {
+  NO_SERVING_PRIMARY,
+  type Serving,
+  primaryAbove,
+  servedByGroups,
+  servedByOne,
+  servedByRanges,
+} from '../verify/views/serving.ts';
 import { adminProgram, type AdminTask } from '../client/cluster/clusterAdmin.ts';
-import { finalReadKeys } from '../client/work/keys.ts';
+import { type WriterSpec, finalReadKeys } from '../client/work/keys.ts';
 import { isWriter } from '../client/workload.ts';
 import { type Locator, serviceLocator } from '../topology/serviceLocator.ts';
 import { clusterPassword } from '../topology/clusterSetup.ts';
@@ -37,45 +45,66 @@ export interface FinalQueryResults {
   readonly inspection: Inspection | null;
 }
 
-/** Whether the final read found a primary for every key. */
-export const isAllServed = (world: World, read: FinalReadResult): boolean => {
-  const serving = servingAfter(world, read);
-  return serving.primaries.length > 0 && world.history.operations.every(({ key }) => serving.of(key) !== null);
+/** The final read of each group of servers, in the order of the groups. */
+export type GroupReads = ReadonlyMap<GroupView, FinalReadResult>;
+
+/** Whether the final read found a primary for every group and every key. */
+export const isAllServed = (world: World, reads: GroupReads): boolean => {
+  const serving = servingAfter(world, reads);
+  return (
+    [...reads.values()].every((read) => servingIn(world, read).primaries.length > 0) &&
+    world.history.operations.every((operation) => world.observers.ledger.servingOf(serving, operation) !== null)
+  );
 };
 
 /** Sends the requests that follow the final read, and runs the simulation until their replies arrive. */
-export const finalQueries = (world: World, read: FinalReadResult): FinalQueryResults => {
+export const finalQueries = (world: World, reads: GroupReads): FinalQueryResults => {
+  const read = merged([...reads.values()]);
   if (read.isPrimary) recordFinalReads(world.history, world.scenario.workload.clients, read, world.kernel.now);
-  const serving = servingAfter(world, read);
+  const serving = servingAfter(world, reads);
   const inspection = isInspected(world) ? takeInspection(world, serving) : null;
   if (serving.primaries.length > 0) awaitAgreement(world, serving);
   const inventory = takeInventory(world);
   if (inventory !== null && serving.primaries.length > 0) awaitAgreement(world, serving);
   // Recompute the serving primaries, because a server may have been killed in the meantime.
-  return { read, serving: servingAfter(world, read), inventory, inspection };
+  return { read, serving: servingAfter(world, reads), inventory, inspection };
 };
+
+/** Returns the read of the main group, with the values that were read from the primaries of the others. */
+const merged = ([main = newFinalRead(), ...others]: readonly FinalReadResult[]): FinalReadResult => ({
+  ...main,
+  values: new Map([...others.filter(({ isPrimary }) => isPrimary), main].flatMap(({ values }) => [...values])),
+});
+
+export const readBack = (world: World): GroupReads =>
+  new Map(world.groups.all.map((group) => [group, readGroup(world, group)]));
+
+const writersOf = ({ scenario, groups }: World, group: GroupView): readonly WriterSpec[] =>
+  scenario.workload.clients.filter(isWriter).filter((client) => groups.ofClient(client) === group);
 
 /**
  * Starts a client that reads back everything that was written. It reads from the primary that the running sentinels
  * report, or else from the workload's server or cluster. It bypasses any proxy, so that the data can be verified even
  * if the proxy is down.
  */
-export const readBack = (world: World): FinalReadResult => {
+const readGroup = (world: World, group: GroupView): FinalReadResult => {
   const result = newFinalRead();
-  const clients = world.scenario.workload.clients.filter(isWriter);
+  const clients = writersOf(world, group);
   // Custom workloads declare no connection method, so fall back to the method that fits the deployment.
-  const way = clients[0] ?? world.scenario.workload.probes[0] ?? serviceLocator(world.scenario.topology);
+  const way = clients[0] ?? group.probes[0]?.spec ?? serviceLocator(group.topology);
   if (way instanceof ScenarioError) return result;
+  const watched = (way.sentinel ?? way.sentinelOnce)?.name;
   const believed =
-    world.observers.watch.primary((way.sentinel ?? way.sentinelOnce)?.name) ??
+    (group.sentinels.length === 0 ? null : world.observers.watch.primary(watched)) ??
     world.proxies.primaryBehind(way.server) ??
-    primaryOfOutside(world, way);
+    primaryOfOutside(world, group, way);
   const locator = believed === null ? way : directLocator(believed, way);
   const isAlone =
     world.servers.some(({ hasRunBinary }) => hasRunBinary) &&
     world.scenario.topology.processes.some((process) => directiveOf(process, 'maxmemory') !== null);
-  const keys = [...world.applications.ownKeys.values(), ...finalReadKeys(clients), ...keysOfUnreadSlots(world)].map(
-    (key) => (isAlone ? { ...key, isAlone } : key),
+  const ownKeys = group === world.groups.main ? world.applications.ownKeys.values() : [];
+  const keys = [...ownKeys, ...finalReadKeys(clients), ...keysOfUnreadSlots(world, group)].map((key) =>
+    isAlone ? { ...key, isAlone } : key,
   );
   const {
     kernel,
@@ -101,11 +130,17 @@ export const readBack = (world: World): FinalReadResult => {
  * The candidates are the primaries that have the run's last write, or all running primaries if none has it. Of several
  * candidates, the one that executed that write is chosen.
  */
-const primaryOfOutside = ({ applications, history, observers, views }: World, { server }: Locator): string | null => {
+const primaryOfOutside = (world: World, group: GroupView, { server }: Locator): string | null => {
+  const { applications, history, observers, groups } = world;
   if (applications.outside.length === 0 || server === undefined) return null;
-  const last = history.operations.at(-1);
+  const last = history.operations.findLast(
+    (operation) => groups.of(observers.ledger.write(operation)?.executedBy.name ?? null) === group,
+  );
   const write = last === undefined ? undefined : observers.ledger.write(last);
-  const primaries = views.filter(({ isAlive, role }) => isAlive && role === 'primary');
+  // The group may have become replicas of another.
+  const primaries = [
+    ...new Set(group.views.flatMap((view) => primaryAbove(view, (place) => observers.places.node(place)) ?? [])),
+  ];
   const holders = primaries.filter((view) => write !== undefined && observers.ledger.holds(view, write));
   const choices = holders.length > 0 ? holders : primaries;
   const primary = choices.find((view) => view === write?.executedBy || choices.length === 1);
@@ -116,11 +151,11 @@ const primaryOfOutside = ({ applications, history, observers, views }: World, { 
  * In a cluster, returns one key for each slot whose writes are not otherwise read back (applications' writes and
  * expiring keys). Reading such a key shows which node serves its slot, and so should hold those writes.
  */
-const keysOfUnreadSlots = ({ history, scenario: { topology, workload } }: World): readonly KeyToRead[] => {
-  if (topology.cluster === undefined) return [];
+const keysOfUnreadSlots = ({ history, scenario: { workload } }: World, group: GroupView): readonly KeyToRead[] => {
+  if (group.topology.cluster === undefined) return [];
   const read = new Set(finalReadKeys(workload.clients).map(({ key }) => key));
   // Also read the availability probes' keys, because external clients may have written nothing.
-  const probed = workload.outside === undefined ? [] : workload.probes.map(probeKey);
+  const probed = workload.outside === undefined ? [] : group.probes.map(({ spec }) => probeKey(spec));
   const keys = [...probed, ...history.operations.flatMap(({ key }) => (read.has(key) ? [] : [key]))];
   // At least one key is needed to show that the cluster is available.
   if (keys.length + read.size === 0) keys.push(bytes('unwritten'));
@@ -135,7 +170,7 @@ const keysOfUnreadSlots = ({ history, scenario: { topology, workload } }: World)
  * Returns the primaries that the final read found. A node that is still loading replies to ROLE, but is excluded
  * because its data cannot be verified.
  */
-const servingAfter = (world: World, { isPrimary, server, servers }: FinalReadResult): Serving => {
+const servingIn = (world: World, { isPrimary, server, servers }: FinalReadResult): Serving => {
   if (!isPrimary) return NO_SERVING_PRIMARY;
   const loadedAt = (endpoint: Bytes): NodeView | null => {
     const view = world.observers.places.node(endpoint);
@@ -149,6 +184,24 @@ const servingAfter = (world: World, { isPrimary, server, servers }: FinalReadRes
   return servedByRanges(new Map(owners), (endpoint) => world.observers.places.node(endpoint));
 };
 
+const servingAfter = (world: World, reads: GroupReads): Serving => {
+  const { groups } = world;
+  const parts = new Map([...reads].map(([group, read]) => [group, servingIn(world, read)]));
+  const servingOf = (group: GroupView): Serving => parts.get(group) ?? NO_SERVING_PRIMARY;
+  if (parts.size === 1) return servingOf(groups.main);
+  const ofKeys = new Map(
+    groups.all.flatMap((group) =>
+      [
+        ...finalReadKeys(writersOf(world, group)).map(({ key }) => key),
+        ...group.probes.map(({ spec }) => probeKey(spec)),
+      ].map((key) => [key, group] as const),
+    ),
+  );
+  return servedByGroups([...parts.values()], (subject) =>
+    servingOf(typeof subject === 'string' ? (ofKeys.get(subject) ?? groups.main) : groups.of(subject.name)),
+  );
+};
+
 const directLocator = (server: string, { password }: Locator): Locator =>
   password === undefined ? { server } : { server, password };
 
@@ -160,7 +213,9 @@ const takeInventory = (world: World): Inventory | null => {
   } = world;
   if (clusterWatch.views.length === 0 || (world.toolsStarted === 0 && ledger.moves.moved === 0)) return null;
   const inventory = newInventory();
-  const primaries = world.views.filter(({ isAlive, role }) => isAlive && role === 'primary');
+  const primaries = clusterWatch.views
+    .map(({ node }) => node)
+    .filter(({ isAlive, role }) => isAlive && role === 'primary');
   const places = new Map(primaries.map((view) => [view, bytes(`${view.process.machine.address}:${view.port}`)]));
   runTask(world, inventoryTask(places, clusterPassword(topology), inventory));
   return inventory;

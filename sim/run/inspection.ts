@@ -174,7 +174,7 @@ function* inspect(world: World, serving: Serving, inspection: Inspection): Admin
     );
   if (observers.clusterWatch.views.length > 0)
     inspection.members = yield* compareMembers(
-      running.filter(({ name }) => !outside.includes(name)),
+      running.filter(({ name }) => !outside.includes(name) && world.groups.of(name).topology.cluster !== undefined),
       endpointOf,
     );
   inspection.sentinels = yield* compareSentinelLists(

@@ -24,6 +24,7 @@ import { leavesTransactionOpen } from '../verify/watch/openTransaction.ts';
 import { ServerExits } from '../verify/watch/serverExits.ts';
 import { Ledger } from '../verify/ledger/ledger.ts';
 import type { Statements } from '../verify/assertionRecorder.ts';
+import type { GroupViews } from '../verify/views/groupViews.ts';
 import { HistoryTree } from '../verify/views/historyTree.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import { EndpointLookup } from '../verify/views/endpointLookup.ts';
@@ -64,6 +65,7 @@ export interface ObservedWorld {
   /** The data nodes, sorted by name, as are `sentinels`. */
   readonly views: readonly NodeView[];
   readonly sentinels: readonly SentinelView[];
+  readonly groups: GroupViews;
   readonly names: DnsServer;
   readonly hindrances: DisruptionLog;
   readonly probes: readonly ProbeRecord[];
@@ -127,6 +129,7 @@ export class Observers {
       history,
       views,
       sentinels,
+      groups,
       names,
       hindrances,
       probes,
@@ -174,7 +177,7 @@ export class Observers {
       clusterProcess: (id) => this.clusterWatch.processCalled(id),
       clusterName: (process) => this.clusterWatch.nameOf(process),
     });
-    this.ledger = new Ledger(history, this.tree, views, defects, hasWritableReplicas(scenario));
+    this.ledger = new Ledger(history, this.tree, views, defects, hasWritableReplicas(scenario), groups);
     if (this.ledger.hasWritableReplicas) for (const view of views) view.mayDiffer = true;
     this.copies = new Copies(views, this.ledger.positions, this.tree);
     this.readiedMs = (node) =>

@@ -229,9 +229,9 @@ const stalledWorld = (world: World, strikes: readonly StrikeReport[]): StalledWo
 const serviceRestored = (world: World, { serving }: FinalState): CheckResult => {
   const { primaries } = serving;
   if (primaries.length === 0) return resultOf('violated', phrase('service.noPrimary'));
-  const unserved = [...world.history.operations, ...finalReadKeys(world.scenario.workload.clients)].find(
-    ({ key }) => serving.of(key) === null,
-  );
+  const unserved =
+    world.history.operations.find((operation) => world.observers.ledger.servingOf(serving, operation) === null) ??
+    finalReadKeys(world.scenario.workload.clients).find(({ key }) => serving.of(key) === null);
   if (unserved !== undefined) return resultOf('violated', phrase('service.unserved', { key: unserved.key }));
   const open = world.probes.filter((probe) => probe.write.isOpen).map((probe) => probe.spec.zone);
   if (open.length > 0) return resultOf('violated', phrase('service.stillFail', { zones: open.join(', ') }));

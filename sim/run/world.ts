@@ -8,6 +8,7 @@ import { said } from '../../engine/core/said.ts';
 import { EventOrder } from '../verify/evidence/eventOrder.ts';
 import type { WaitingClient } from '../verify/inspection/waitingClients.ts';
 import { AssertionRecorder } from '../verify/assertionRecorder.ts';
+import { GroupViews } from '../verify/views/groupViews.ts';
 import { NodeView } from '../verify/views/nodeView.ts';
 import { SentinelView } from '../verify/views/sentinelView.ts';
 import { checkExpected } from './checkExpected.ts';
@@ -74,6 +75,7 @@ export class World {
   readonly sentinels: readonly SentinelView[];
   readonly observers: Observers;
   readonly probes: readonly ProbeRecord[];
+  readonly groups: GroupViews;
   readonly probeWrites: ProbeWrites = new ProbeWrites();
   readonly nodeLog: NodeLog;
   /** The state for simulating a declared dataset size, or null if no size is declared. */
@@ -150,6 +152,7 @@ export class World {
     this.views = views.filter((view) => view instanceof NodeView);
     this.sentinels = views.filter((view) => view instanceof SentinelView);
     this.probes = scenario.workload.probes.map((spec) => newProbeRecord(spec));
+    this.groups = new GroupViews(scenario.topology, this);
     this.observers = new Observers(
       {
         scenario,
@@ -157,6 +160,7 @@ export class World {
         history: this.history,
         views: this.views,
         sentinels: this.sentinels,
+        groups: this.groups,
         names: this.network.names,
         hindrances,
         probes: this.probes,
@@ -204,6 +208,7 @@ export class World {
       processes: this.processes,
       views: this.views,
       sentinels: this.sentinels,
+      groups: this.groups,
       proxies: this.proxies.processes,
       operator,
       operatorProcess,

@@ -14,7 +14,7 @@
 import { bytes, isBytes, toHex, utf8 } from '../../engine/core/bytes.ts';
 import type { Phrase } from '../../engine/core/message.ts';
 import { type Sentence, Said } from '../../engine/core/said.ts';
-import { toBase64 } from '../topology/base64.ts';
+import { toBase64 } from '../text/base64.ts';
 import type { Topology } from '../topology/topology.ts';
 import { isPlaceholder } from './placeholders.ts';
 import { REDACTED } from './secretNames.ts';

@@ -123,7 +123,8 @@ const fixedAddress = (runHistory: RunHistory, { members }: ClientGroup): Phrase 
     .filter(({ name }) => members.includes(name))
     .map(({ server }) => server?.split(':')[0]);
   const [node] = hosts;
-  const [other] = runHistory.primariesAt(runHistory.endMs);
+  const { processes } = runHistory.around(node ?? '');
+  const other = runHistory.primariesAt(runHistory.endMs).find((one) => processes.some(({ name }) => name === one));
   if (runHistory.isCluster || node === undefined || other === undefined || hosts.some((host) => host !== node))
     return null;
   if (!runHistory.dataNodes.includes(node)) return null;
@@ -158,7 +159,6 @@ const withoutFailover = (
   { group, span }: ExplainedOutage,
   phases: readonly Phase[],
 ): Phrase | null => {
-  const { topology } = runHistory.scenario;
   const lengthMs = endOf(span) - span.fromMs;
   const isStall = phases.some(({ name, ms }) => (name === 'fault' || name === 'restart') && 2 * ms >= lengthMs);
   const isNoticed =
@@ -171,10 +171,13 @@ const withoutFailover = (
       runHistory.primariesAt(justBefore(step.atMs)).some((node) => step.about.includes(node)) && sides.every(hasData),
   )?.fault;
   if (!isStall || isNoticed || lengthMs < LATE_MS || fault === undefined) return null;
-  if (runHistory.dataNodes.length === 1) return phrase('why.noReplica');
-  if (!runHistory.isCluster && runHistory.sentinels.length === 0)
+  const topology = runHistory.around(fault.step.about.find((name) => runHistory.dataNodes.includes(name)) ?? '');
+  const isCluster = topology.cluster !== undefined;
+  const count = (kind: string): number => topology.processes.filter((process) => process.kind === kind).length;
+  if (count('redis') === 1) return phrase('why.noReplica');
+  if (!isCluster && count('sentinel') === 0)
     return (topology.operator ?? topology.managed) === undefined ? phrase('why.noSentinels') : null;
-  const ms = runHistory.isCluster ? Math.max(...nodeTimeouts(topology).values()) : downAfterMsOf(topology);
-  const setting = runHistory.isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds';
+  const ms = isCluster ? Math.max(...nodeTimeouts(topology).values()) : downAfterMsOf(topology);
+  const setting = isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds';
   return isFailing(fault) && lengthMs <= ms + LATE_MS ? phrase('why.tooShort', { setting, ms }) : null;
 };

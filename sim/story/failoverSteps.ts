@@ -210,7 +210,11 @@ const once = (runHistory: RunHistory, { event }: DomainEvent, code: StepCode, ma
 const suspected = (runHistory: RunHistory, suspicion: Suspicion): DraftStep =>
   once(runHistory, suspicion, 'suspected', () => {
     const { node, other, timeoutMs, atMs } = suspicion;
-    const code = runHistory.isCluster ? 'suspected.pfail' : timeoutMs === undefined ? 'suspected.unfit' : 'suspected';
+    const code = runHistory.isInCluster(node)
+      ? 'suspected.pfail'
+      : timeoutMs === undefined
+        ? 'suspected.unfit'
+        : 'suspected';
     const timeout = timeoutMs === undefined ? {} : { timeoutMs };
     const waitedMs = timeoutMs ?? nodeTimeouts(runHistory.scenario.topology).get(node) ?? 0;
     // Search for the fault around the time at which the timeout began to run. The primary stopped replying within one
@@ -286,15 +290,15 @@ const elected = (runHistory: RunHistory, election: EventOf<'elected'>): DraftSte
   );
   const about = [node, other];
   if (isForced)
-    return draft(election, runHistory.isCluster ? 'forced.takeover' : 'forced', WEIGHT.forced, {
+    return draft(election, runHistory.isInCluster(node) ? 'forced.takeover' : 'forced', WEIGHT.forced, {
       about,
       values: { node, other },
       facts: [{ is: 'forced', node, other }],
-      causes: [...orders, ...(runHistory.isCluster ? causesOfSilence(runHistory, election, atMs) : [])],
+      causes: [...orders, ...(runHistory.isInCluster(node) ? causesOfSilence(runHistory, election, atMs) : [])],
     });
   const tally = { votes, known, needed: neededOf(election) };
   const verdict = orders[0] ?? verdictBefore(runHistory, election, node);
-  return draft(election, runHistory.isCluster ? 'elected.cluster' : 'elected', WEIGHT.elected, {
+  return draft(election, runHistory.isInCluster(node) ? 'elected.cluster' : 'elected', WEIGHT.elected, {
     about,
     values: { node, ...tally },
     facts: [{ is: 'elected', node, ...tally }],
@@ -351,7 +355,7 @@ const addStall = (runHistory: RunHistory, { other, suspicions, toMs: lastMs }: S
     (step) => isOneOf(step, ['promoted']) && step.about[1] === other && isWithin(step),
   );
   const toMs = promotion?.atMs ?? lastMs;
-  if (runHistory.replacementOf(other, first.atMs) !== undefined && runHistory.isCluster) return;
+  if (runHistory.replacementOf(other, first.atMs) !== undefined && runHistory.isInCluster(other)) return;
   const verdict = [...runHistory.all('agreed'), ...runHistory.all('failed')].find(
     (one) => one.other === other && isWithin(one),
   );
@@ -360,7 +364,7 @@ const addStall = (runHistory: RunHistory, { other, suspicions, toMs: lastMs }: S
   const usualMs = Math.max(STAGE_MS, nodeTimeouts(runHistory.scenario.topology).get(verdict.node) ?? 0);
   const waiting = suspicions.find(({ atMs }) => atMs + usualMs < verdict.atMs && isGone(runHistory, other, atMs));
   if (waiting !== undefined) addUnconfirmed(runHistory, waiting, verdict.atMs);
-  if (runHistory.isCluster && toMs - verdict.atMs >= STAGE_MS) addUnreplaced(runHistory, verdict, toMs);
+  if (runHistory.isInCluster(other) && toMs - verdict.atMs >= STAGE_MS) addUnreplaced(runHistory, verdict, toMs);
   else if (toMs - verdict.atMs >= STAGE_MS) addDelayed(runHistory, verdict, toMs);
   else if (promotion === undefined) confirmed(runHistory, verdict);
 };
@@ -398,7 +402,7 @@ const addUnconfirmed = (runHistory: RunHistory, first: Suspicion, toMs: number):
   );
   // Nodes on the minority side of a partition mark healthy primaries PFAIL. Those primaries need no failover, so the
   // missing quorum is not reported as an obstacle.
-  const isNeeded = !runHistory.isCluster || isGone(runHistory, other, atMs);
+  const isNeeded = !runHistory.isInCluster(other) || isGone(runHistory, other, atMs);
   if (toMs <= atMs || isOver || !isNeeded) return void suspected(runHistory, first);
   const needs = quorum === undefined ? {} : { quorum };
   const step = addBlocker(
@@ -500,7 +504,7 @@ const addUnreplaced = (runHistory: RunHistory, verdict: Verdict, toMs: number): 
 
 /** Adds a step if a primary with replicas stays down, and no sentinel or operator is running to replace it. */
 const addUnwatched = (runHistory: RunHistory, { node, atMs }: EventOf<'ended'>): void => {
-  if (runHistory.isCluster || (runHistory.report.operator ?? runHistory.report.managed) !== undefined) return;
+  if (runHistory.isInCluster(node) || (runHistory.report.operator ?? runHistory.report.managed) !== undefined) return;
   const wasPrimary = runHistory.roleAt(node, justBefore(atMs))?.isPrimary === true;
   const isWatched = runHistory.sentinels.some((sentinel) => runHistory.isUp(sentinel, atMs));
   const staysDown = atMs + STAGE_MS < runHistory.knownMs && runHistory.stateAt(node, atMs + STAGE_MS)?.atMs === atMs;

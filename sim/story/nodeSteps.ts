@@ -148,7 +148,7 @@ const roleFact = ({ node, isPrimary, primary }: Role): StepFact =>
 
 const restarted = (runHistory: RunHistory, role: Role, endedMs: number): DraftStep => {
   const { node, atMs, isPrimary, primary, isEmpty } = role;
-  const successor = isPrimary && !runHistory.isCluster ? runHistory.replacementOf(node, atMs) : undefined;
+  const successor = isPrimary && !runHistory.isInCluster(node) ? runHistory.replacementOf(node, atMs) : undefined;
   const [rival = node] = successor?.about ?? [];
   const hasRival = rival !== node && runHistory.roleAt(rival, atMs)?.isPrimary === true;
   const code = !isPrimary ? 'back.replica' : hasRival ? 'back.rival' : isEmpty ? 'back.empty' : 'back.primary';
@@ -180,9 +180,9 @@ const promoted = (runHistory: RunHistory, role: Role, old: string | null): Draft
   const election = runHistory.last(
     ['elected', 'forced'],
     atMs,
-    (step) => isRecent(step, FAILOVER_MS) && (!runHistory.isCluster || step.about[0] === node),
+    (step) => isRecent(step, FAILOVER_MS) && (!runHistory.isInCluster(node) || step.about[0] === node),
   );
-  if (runHistory.isCluster && election === undefined)
+  if (runHistory.isInCluster(node) && election === undefined)
     return draft(role, 'detached', WEIGHT.repeated, {
       about: [node],
       values: { node },
@@ -209,7 +209,7 @@ const promoted = (runHistory: RunHistory, role: Role, old: string | null): Draft
     .all('synced')
     .some((one) => one.node === node && one.atMs >= sinceMs && one.atMs <= atMs);
   const { code, facts } =
-    isEmpty && !hasSynced && !runHistory.isCluster
+    isEmpty && !hasSynced && !runHistory.isInCluster(node)
       ? { code: 'promoted.empty' as const, facts: [{ is: 'empty', node } as const] }
       : old === null
         ? { code: 'promoted.alone' as const, facts: [] }
@@ -233,7 +233,13 @@ const hasLeftShard = (runHistory: RunHistory, { node, atMs, primary, change }: R
   const former = runHistory.roleAt(node, justBefore(atMs))?.primary ?? null;
   const hasFollowed = (one: string, other: string): boolean =>
     runHistory.all('role').some((role) => role.node === one && role.primary === other && role.atMs < atMs);
-  if (!runHistory.isCluster || change !== 'unchanged' || former === null || primary === null || former === primary)
+  if (
+    !runHistory.isInCluster(node) ||
+    change !== 'unchanged' ||
+    former === null ||
+    primary === null ||
+    former === primary
+  )
     return false;
   const isOfShard = (other: string): boolean =>
     other === primary || hasFollowed(primary, other) || hasFollowed(other, primary);
@@ -257,7 +263,7 @@ const succession = (
     return { code: 'promoted', facts: [] };
   const rival: StepFact = { is: 'primary', node: old };
   if (runHistory.isPaused(old, atMs)) return { code: 'promoted.paused', facts: [rival, { is: 'paused', node: old }] };
-  if (runHistory.isCluster)
+  if (runHistory.isInCluster(node))
     return { code: 'promoted.rival.slots', facts: [rival, { is: 'sameSlots', node, other: old }] };
   const primaries = runHistory.primariesAt(atMs);
   return primaries.length === 2

@@ -170,7 +170,9 @@ const detectionPeriods = (
   // election was scheduled, because a scheduled election proceeds anyway.
   const withdrawals = runHistory
     .all('cleared')
-    .filter(({ node, atMs }) => !runHistory.isCluster || (node === successor && atMs < electedMs - ELECTION_DELAY_MS));
+    .filter(
+      ({ node, atMs }) => !runHistory.isInCluster(node) || (node === successor && atMs < electedMs - ELECTION_DELAY_MS),
+    );
   const clearedMs =
     withdrawals.findLast((withdrawal) => isOfOld(withdrawal) && withdrawal.atMs < (verdicts.at(-1)?.atMs ?? 0))?.atMs ??
     0;
@@ -187,7 +189,7 @@ const detectionPeriods = (
   const fromMs = Math.min(beganMs, ...faults.map(({ atMs }) => atMs));
   const waitMs = verdict.atMs - fromMs;
   const isTimeout = timeoutMs !== undefined && waitMs >= timeoutMs - LATE_MS && waitMs <= 2 * timeoutMs;
-  const setting = `${runHistory.isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds'} ${timeoutMs}`;
+  const setting = `${runHistory.isInCluster((suspicion ?? verdict).node) ? 'cluster-node-timeout' : 'down-after-milliseconds'} ${timeoutMs}`;
   const retryMs = sentinelTimeoutOf(runHistory.scenario.topology, 'failover-timeout');
   const isRetry =
     electedMs - verdict.atMs >= retryMs &&

@@ -4,6 +4,8 @@ import type { RunReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
 import { allProcesses } from '../topology/proxies.ts';
+import { type ServerGroup, type ServerGroups, probedGroupsOf } from '../topology/serverGroups.ts';
+import type { Topology } from '../topology/topology.ts';
 import type { Copies } from './copies.ts';
 import type { DomainEvent, EventOf } from '../events/domainEvent.ts';
 import type { MilestoneLog } from './milestones.ts';
@@ -48,6 +50,7 @@ export class RunHistory {
    * ended.
    */
   readonly untilMs: Map<DraftStep, number> = new Map();
+  private readonly groups: ServerGroups;
   private readonly byKind: ReadonlyMap<string, readonly DomainEvent[]>;
   private readonly lives: ReadonlyMap<string, readonly DomainEvent[]>;
 
@@ -61,6 +64,7 @@ export class RunHistory {
     const lives = log.milestones.filter(({ kind }) => kind === 'role' || kind === 'ended' || kind === 'sentinelUp');
     this.scenario = scenario;
     this.report = report;
+    this.groups = probedGroupsOf(scenario.topology, scenario.workload.probes);
     this.copies = copies;
     this.readiedMs = readiedMs;
     this.dataNodes = named('redis');
@@ -76,6 +80,16 @@ export class RunHistory {
     this.knownMs = Math.min(this.endMs, log.fullAtMs);
     this.byKind = new Map(groupBy(log.milestones, ({ kind }) => kind).map((same) => [same[0].kind, same]));
     this.lives = new Map(groupBy(lives, ({ node }) => node).map((same) => [same[0].node, same]));
+  }
+
+  /** Returns the deployment without the servers that are independent of this node. */
+  around(node: string): Topology {
+    const has = ({ topology }: ServerGroup): boolean => topology.processes.some(({ name }) => name === node);
+    return (this.groups.find(has) ?? this.groups[0]).topology;
+  }
+
+  isInCluster(node: string): boolean {
+    return this.around(node).cluster !== undefined;
   }
 
   add(step: DraftStep): DraftStep {

@@ -11,6 +11,7 @@ export const OUTCOME = {
   'summary.step': '{what} ({targets}) at {at}',
   'summary.untargeted': '{what} at {at}',
   'summary.data': 'Data loss: {loss}',
+  'summary.group': 'Data loss on {name}: {loss}. Downtime: {downtime}',
   'summary.downtime': 'Downtime: {downtime}',
   // Labels of an application's metrics. An indented metric is a subset of the metric above it.
   'app.outageMs': 'app downtime',
@@ -303,7 +304,7 @@ export const OUTCOME = {
   'unmeasured.appOnlyReads': '{app} completed no write after a failure at {at}',
   'unmeasured.shardQuiet':
     'no command of {app} reached the shard of {node} from {since} to {at}, so it may have been stuck or not have needed it',
-  'unmeasured.shardUnused': '{app} completed no command on the slots of {node} after losing it at {at}',
+  'unmeasured.shardUnused': '{app} completed no command on the keys of {node} after losing it at {at}',
   'unmeasured.untracked': 'commands after {at} were not tracked, because the recording had reached its limit',
   'unmeasured.untrackedWrites':
     'writes after {at} were not tracked, because the recording had reached its limit; of the {acknowledged,} before, {lost,} were lost',

@@ -147,6 +147,11 @@ const SIZE = shape<Outcome.SizeOutcome>(
   { unfilled: STATEMENT },
 );
 
+const SERVER_GROUP = shape<Outcome.GroupOutcome>(
+  { name: FREE_TEXT, nodes: TEXTS, acknowledged: NUMBER, data: measurement(LOSS), downtime: DOWNTIME },
+  {},
+);
+
 const linesOn = (topic: Field): Field =>
   listOf(
     shape<Outcome.SummaryLine<string>>(
@@ -163,10 +168,24 @@ export const OUTCOME: Field = shape<Outcome.RunOutcome>(
     scope: SCOPE,
     restarted: TEXTS,
     summary: linesOn(
-      choice<Outcome.RunTopic>()('faults', 'data', 'downtime', 'applications', 'cause', 'redundancy', 'size', 'scope'),
+      choice<Outcome.RunTopic>()(
+        'faults',
+        'data',
+        'downtime',
+        'group',
+        'applications',
+        'cause',
+        'redundancy',
+        'size',
+        'scope',
+      ),
     ),
   },
-  { size: SIZE, race: shape<Outcome.Race>({ ...texts('node', 'about'), atMs: NUMBER }, {}) },
+  {
+    serverGroups: listOf(SERVER_GROUP),
+    size: SIZE,
+    race: shape<Outcome.Race>({ ...texts('node', 'about'), atMs: NUMBER }, {}),
+  },
 );
 
 const NODE_STATE = choice<Outcome.NodeState>()('primary', 'replica', 'stale', 'paused', 'down');

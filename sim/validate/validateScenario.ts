@@ -10,7 +10,7 @@ import { checkClientLocations } from './checkClientLocations.ts';
 import { type WrittenLines, checkDirectives } from './checkDirectives.ts';
 import { checkExpected } from '../run/checkExpected.ts';
 import { operationsIn } from '../client/rates.ts';
-import { CLIENT_DEFAULTS, clientsFor, zonesOf } from '../client/defaultClients.ts';
+import { CLIENT_DEFAULTS, clientsFor, probesFor, zonesOf } from '../client/defaultClients.ts';
 import { hasField } from '../schema/field.ts';
 import { ENTRY } from './planFields.ts';
 import { Problems, readingFile } from '../schema/problems.ts';
@@ -141,7 +141,9 @@ const defaultWorkload = (topology: Topology | null, part: string, problems: Prob
     problems.add('workload', said`must specify clients and probes if the deployment file has not been loaded`);
   else {
     try {
-      defaults = clientsFor(topology, zonesOf(topology));
+      const zones = zonesOf(topology);
+      defaults =
+        part === 'workload.clients' ? clientsFor(topology, zones) : { clients: [], probes: probesFor(topology, zones) };
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       problems.add(part, said`is missing and cannot be inferred from the deployment: ${error.said}`);

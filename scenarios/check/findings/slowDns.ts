@@ -15,7 +15,7 @@ import type { CaseOutcome } from '../caseRun.ts';
 import type { FindingRule } from './finding.ts';
 import { describeOutage, isDown, originsOf, planProof } from './proofs.ts';
 import { isOlderThan } from '../../../sim/importers/versionNotes.ts';
-import { dataNodeAt } from '../../../sim/importers/services.ts';
+import { dataNodeAt } from '../../../sim/topology/serverGroups.ts';
 import { dataNodesOf, sentinelsOf, serviceOf } from '../../../sim/importers/roles.ts';
 
 /** The assumed time that DNS takes to report an unknown name, unless the user specifies it. */

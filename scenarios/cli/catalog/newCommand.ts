@@ -15,7 +15,7 @@ import { SENTINEL_EXAMPLE } from './scenarioExamples.ts';
 import { scenarioText } from './scenarioText.ts';
 import { deployment as topologyIn } from '../../api/deployment.ts';
 import { shapeTopology } from '../../authoring/shapes.ts';
-import { largestService } from '../../check/importedScenario.ts';
+import { mainGroupOf } from '../../../sim/topology/serverGroups.ts';
 import { isTestFile, starterTest } from './starterTest.ts';
 
 /**
@@ -51,7 +51,7 @@ const newTest = (path: string, file?: string): number => {
   const { text, commands } =
     file === undefined
       ? starterTest(path, 'sentinel', shapeTopology('sentinel'))
-      : starterTest(path, shownPath(file), largestService(topologyIn(file)));
+      : starterTest(path, shownPath(file), mainGroupOf(topologyIn(file)));
   create(path, text);
   process.stdout.write([translate`Created ${path}. To run it:`, ...commands.map((line) => `  ${line}`), ''].join('\n'));
   return 0;

@@ -44,6 +44,8 @@ import { runAs, versionNamed } from './versionFlag.ts';
 
 export interface Input {
   readonly scenario: ResolvedScenario;
+  /** All servers of the deployment files. `scenario` has only their main group. Absent for other inputs. */
+  readonly deployment?: Topology;
   /** The target as the user typed it. The replay command repeats it. */
   readonly argument: string;
   /** The `simulate` test from which the saved run was recorded. */
@@ -269,6 +271,7 @@ const deployed = (imported: Topology, argument: string, given: CustomModules): I
   const { apps = [] } = given;
   return {
     scenario: scenarioFor(topology),
+    deployment: topology,
     argument,
     ...FRESH,
     own: apps.length === 0 ? given : { ...given, apps: assignAppZones(topology, apps) },

@@ -10,7 +10,7 @@ import { withVersions } from '../../authoring/topologies.ts';
 import type { UpOptions } from '../../node/live/upOptions.ts';
 import { type DeploymentFlags, versionChoice } from '../options/deploymentFlags.ts';
 import { withDelay } from '../options/delayFlag.ts';
-import { loadInput, loadMergedFiles } from '../options/inputs.ts';
+import { type Input, loadInput, loadMergedFiles } from '../options/inputs.ts';
 import { parseAccepted, parseSeed } from '../options/options.ts';
 import { parsePort } from '../view/viewCommand.ts';
 import { NO_CUSTOM_MODULES } from '../../node/runner/customModules.ts';
@@ -72,14 +72,14 @@ const scenarioAt = (target: string | undefined, flags: UpFlags): ResolvedScenari
     throw new ConfigError(
       said`up: specify one of ${SHAPES.join(', ')}, a scenario or a deployment file, or else use -f`,
     );
-  if (target === undefined)
-    return idleScenario(loadMergedFiles(file ?? [], NO_CUSTOM_MODULES, flags).scenario.topology);
+  const idle = ({ deployment, scenario }: Input): ResolvedScenario => idleScenario(deployment ?? scenario.topology);
+  if (target === undefined) return idle(loadMergedFiles(file ?? [], NO_CUSTOM_MODULES, flags));
   if (isShape(target)) {
     const { as } = versionChoice(flags);
     return idleScenario(as === undefined ? shapeTopology(target) : withVersions(shapeTopology(target), as));
   }
   if (/^\w+$/.test(target) && !existsSync(target) && nearest(target, SHAPES).length > 0)
     throw new ScenarioError(unknownName(said`deployment`, target, SHAPES));
-  const { scenario } = loadInput(target, NO_CUSTOM_MODULES, flags);
-  return existsSync(target) && !/\.json$/i.test(target) ? idleScenario(scenario.topology) : scenario;
+  const input = loadInput(target, NO_CUSTOM_MODULES, flags);
+  return existsSync(target) && !/\.json$/i.test(target) ? idle(input) : input.scenario;
 };

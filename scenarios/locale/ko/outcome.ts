@@ -14,6 +14,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'summary.noFaults': '주입한 장애: 없음',
   'summary.step': '{at}에 {what}({targets})',
   'summary.data': '데이터 유실: {loss}',
+  'summary.group': '{name}의 데이터 유실: {loss}. 중단 시간: {downtime}',
   'summary.downtime': '중단 시간: {downtime}',
   'harm.lost-jobs': '작업 {count,}개 유실',
   'harm.unprocessed-jobs': '실행되지 않은 작업 {count,}개',
@@ -223,7 +224,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'unmeasured.appOnlyReads': '{app:이} {at}의 실패 뒤로 쓰기를 하나도 완료하지 않음',
   'unmeasured.shardQuiet':
     '{since}부터 {at}까지 {app}의 명령이 {node}의 샤드에 도착하지 않아, 멈춰 있었는지 그 샤드가 필요 없었는지 알 수 없음',
-  'unmeasured.shardUnused': '{app:이} {at}에 {node}의 연결을 잃은 뒤 그 슬롯에서 완료한 명령이 없음',
+  'unmeasured.shardUnused': '{app:이} {at}에 {node}의 연결을 잃은 뒤 그 노드의 키에 대해 완료한 명령이 없음',
   'unmeasured.untracked': '기록이 한도에 도달하여 {at} 이후의 명령은 추적하지 않음',
   'unmeasured.untrackedWrites':
     '기록이 한도에 도달하여 {at} 이후의 쓰기는 추적하지 않음. 그 전의 {acknowledged,}건 중 {lost,}건 유실',

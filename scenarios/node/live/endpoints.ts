@@ -7,6 +7,7 @@ import { parseServerName } from '../../../sim/client/redisClient.ts';
 import type { World } from '../../../sim/run/world.ts';
 import { isLoopback } from '../../../sim/topology/addresses.ts';
 import { allProcesses, portsOf } from '../../../sim/topology/proxies.ts';
+import { serverGroupsOf } from '../../../sim/topology/serverGroups.ts';
 import { serviceLocator } from '../../../sim/topology/serviceLocator.ts';
 import { type Topology, speaksTls } from '../../../sim/topology/topology.ts';
 
@@ -38,12 +39,17 @@ export const endpointsOf = (topology: Topology): readonly Endpoint[] => {
       isSentinel: spec.kind === 'sentinel',
     })),
   );
+  return [...servers, ...serverGroupsOf(topology).flatMap((group) => nameOf(group.topology)), NOWHERE];
+};
+
+/** Returns the endpoint of the name that a group's clients are configured with, unless it always means one server. */
+const nameOf = (topology: Topology): readonly Endpoint[] => {
   const way = serviceLocator(topology);
-  const isAlone = servers.length === 1 && topology.machines.every(({ pod }) => pod === undefined);
-  if (way instanceof ScenarioError || way.server === undefined || isAlone) return [...servers, NOWHERE];
+  const isAlone = allProcesses(topology).length === 1 && topology.machines.every(({ pod }) => pod === undefined);
+  if (way instanceof ScenarioError || way.server === undefined || isAlone) return [];
   const { host, port } = parseServerName(bytes(way.server));
   const isTls = topology.proxies === undefined && topology.processes.some((spec) => speaksTls(spec, port));
-  return [...servers, { kind: 'name', name: host, port, isTls, isSentinel: false }, NOWHERE];
+  return [{ kind: 'name', name: host, port, isTls, isSentinel: false }];
 };
 
 /** Returns the simulated host and port that an endpoint currently leads to. */

@@ -23,6 +23,7 @@ import { commandFaultOf } from '../../../sim/fault/commandKind.ts';
 import { armedSteps, isMissed } from '../../../sim/live/steps.ts';
 import { runInSteps } from '../../../sim/run/run.ts';
 import { type SavedRun, saveRun } from '../../index.ts';
+import { mainGroupOf } from '../../../sim/topology/serverGroups.ts';
 import { serviceEnv } from '../app/serviceEnv.ts';
 import { fullHeapMb } from '../io/heap.ts';
 import { ControlServer } from './controlServer.ts';
@@ -173,7 +174,7 @@ export class LiveDeployment extends Faults {
     const deployed = { ...scenario.topology, processes: processes.filter(({ machine }) => !spares.has(machine)) };
     return applications.outside.map(({ name }) => ({
       name,
-      env: serviceEnv(deployed, (place) => gateway.addressOf(name, place), isTls),
+      env: serviceEnv(mainGroupOf(deployed), (place) => gateway.addressOf(name, place), isTls),
       addresses: Object.fromEntries(
         gateway.ports
           .filter(({ client, endpoint }) => client === name && endpoint.kind === 'server')

@@ -5,29 +5,32 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { parseServerName } from '../../../sim/client/redisClient.ts';
 import { allProcesses } from '../../../sim/topology/proxies.ts';
 import { sentinelServices } from '../../../sim/topology/sentinelService.ts';
+import { mainGroupOf, serverGroupsOf } from '../../../sim/topology/serverGroups.ts';
 import { type Topology, passwordOf, speaksTls } from '../../../sim/topology/topology.ts';
 import { serviceEnv } from '../app/serviceEnv.ts';
 import type { NodeAddress, SentinelAccess } from './simulation.ts';
 
 const wrongAccess = (topology: Topology, problem: string): Error => {
-  const env = serviceEnv(topology);
+  const env = serviceEnv(mainGroupOf(topology));
   const right = 'REDIS_URL' in env ? 'sim.url' : 'REDIS_NODES' in env ? 'sim.nodes' : 'sim.sentinel';
   return new ScenarioError(`${problem}; use ${right}, or sim.node('primary').url for one server`);
 };
 
 export const urlOf = (topology: Topology): string => {
-  const url = serviceEnv(topology)['REDIS_URL'];
+  const url = serviceEnv(mainGroupOf(topology))['REDIS_URL'];
   if (url === undefined)
     throw wrongAccess(topology, `sim.url: the deployment '${topology.name}' has no single address`);
   return url;
 };
 
 export const sentinelOf = (topology: Topology): SentinelAccess => {
-  const [service] = sentinelServices(topology);
+  const watched =
+    serverGroupsOf(topology).find((group) => sentinelServices(group.topology).length > 0)?.topology ?? topology;
+  const [service] = sentinelServices(watched);
   if (service === undefined)
     throw wrongAccess(topology, `sim.sentinel: the deployment '${topology.name}' has no sentinels`);
-  const password = serviceEnv(topology)['REDIS_PASSWORD'];
-  const kinds = topology.processes.flatMap((spec) => (speaksTls(spec) ? [spec.kind] : []));
+  const password = serviceEnv(watched)['REDIS_PASSWORD'];
+  const kinds = watched.processes.flatMap((spec) => (speaksTls(spec) ? [spec.kind] : []));
   return {
     name: service.name,
     sentinels: service.sentinels.map(parseServerName),

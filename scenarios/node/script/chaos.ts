@@ -151,11 +151,19 @@ export class Chaos {
     if (this.kept?.includes(number) === false || (isAimed && this.injected.has(number))) return;
     const report = this.add(
       number,
-      mapTargets(step, (target) => (target === 'the primary' ? CURRENT_PRIMARY : target)),
+      mapTargets(step, (target) => (target === 'the primary' ? this.primaryFor(number) : target)),
     );
     if (report.resolved === null) return;
     if (['kill', 'power', 'newAddress'].includes(step.do))
       this.loop.schedule(forMs * MICROS_PER_MS + 1, () => this.restart(number, report.targets ?? []), PHASE.timers);
+  }
+
+  /** Returns the target that stands for the primary. Each group of servers is equally likely. */
+  private primaryFor(number: number): string {
+    const { groups, kernel } = this.loop.run.world;
+    if (groups.all.length === 1) return CURRENT_PRIMARY;
+    const { name, views } = kernel.streams.named(`chaos/${number}/group`).pick(groups.all);
+    return views.find(({ isAlive, role }) => isAlive && role === 'primary')?.name ?? name;
   }
 
   /**

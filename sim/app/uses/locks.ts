@@ -8,14 +8,22 @@
  *   after the connection was lost.
  *
  * A lock is a key that is set only if absent (by SET NX, SETNX or a script), and that is either released later or named
- * like a lock. This excludes keys that are only markers, such as deduplication keys.
+ * like a lock. This excludes keys that are only markers, such as deduplication keys. A key that is set on
+ * independent servers is not judged: as in Redlock, one server's reply does not tell who holds it.
  */
 import type { Bytes, Reply } from '../../../engine/index.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { Operation } from '../../client/history.ts';
 import type { AppLocksReport } from '../../report.ts';
 import { LATE_MICROS } from '../../client/commands/appCommands.ts';
-import { type ObservedCommand, type UsageTracker, type WriteOutcomes, append, nameOf } from '../observedCommand.ts';
+import {
+  type GroupOf,
+  type ObservedCommand,
+  type UsageTracker,
+  type WriteOutcomes,
+  append,
+  nameOf,
+} from '../observedCommand.ts';
 
 /** Converts a Unix time on a data node's clock to the run's time, in microseconds. */
 export type ToRunTime = (server: string | null, unixMs: number) => number;
@@ -62,8 +70,10 @@ export class Locks implements UsageTracker {
   private readonly freed: WeakMap<Operation, LockHold> = new WeakMap();
   private readonly timeOf: ToRunTime;
   private readonly isIgnored: (key: Bytes) => boolean;
+  private readonly groupOf: GroupOf;
 
-  constructor(isIgnored: (key: Bytes) => boolean, timeOf: ToRunTime) {
+  constructor(isIgnored: (key: Bytes) => boolean, timeOf: ToRunTime, groupOf: GroupOf) {
+    this.groupOf = groupOf;
     this.timeOf = timeOf;
     this.isIgnored = isIgnored;
   }
@@ -154,7 +164,8 @@ export class Locks implements UsageTracker {
     const isReleased = ({ releasedAt }: LockHold): boolean => releasedAt !== null;
     const locks = [...this.holds]
       .filter(([key, holds]) => !this.isIgnored(key) && (LOCK_NAME.test(key) || holds.some(isReleased)))
-      .map(([, holds]) => holds);
+      .map(([, holds]) => holds)
+      .filter((holds) => new Set(holds.map(({ command }) => this.groupOf(command.connection.server))).size === 1);
     const acquired = locks.flat().filter(({ command }) => command.by === by).length;
     if (acquired === 0) return null;
     const areLeases = !locks.flat().some(isReleased);

@@ -2,7 +2,7 @@
 import type { Bytes, Reply } from '../../../engine/index.ts';
 import type { Operation } from '../../client/history.ts';
 import type { AppJobsReport, AppReport, AppStreamsReport } from '../../report.ts';
-import type { ObservedCommand, UsageTracker, WriteOutcomes } from '../observedCommand.ts';
+import type { GroupOf, ObservedCommand, UsageTracker, WriteOutcomes } from '../observedCommand.ts';
 import { jobsReport } from './jobs.ts';
 import { Locks, type ToRunTime } from './locks.ts';
 import { Messages, type Subscription } from './messages.ts';
@@ -23,8 +23,8 @@ export class UsageTrackers implements UsageTracker {
   private readonly streams: StreamTracker = new StreamTracker();
   private readonly all: readonly UsageTracker[];
 
-  constructor(timeOf: ToRunTime) {
-    this.locks = new Locks((key) => this.bull.owns(key), timeOf);
+  constructor(groupOf: GroupOf, timeOf: ToRunTime) {
+    this.locks = new Locks((key) => this.bull.owns(key), timeOf, groupOf);
     this.all = [this.bull, this.lists, this.streams, this.messages, this.locks];
   }
 

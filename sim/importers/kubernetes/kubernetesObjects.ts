@@ -13,7 +13,7 @@ import type { LocatedText } from '../sourceLocation.ts';
 import { ASSUMED_PASSWORDS, type ReadText } from '../../topology/topology.ts';
 import { routine } from '../warnings.ts';
 import { type YamlEntry, entryAt } from '../yamlTree.ts';
-import { fromBase64 } from '../../topology/base64.ts';
+import { fromBase64 } from '../../text/base64.ts';
 import { type Manifest, readManifests } from './manifests.ts';
 
 /** The value of a Secret that is not in the files. */

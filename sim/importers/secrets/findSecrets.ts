@@ -3,7 +3,7 @@
  * that cannot be imported has no topology, and a file may hold secrets that no server uses.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import { fromBase64 } from '../../topology/base64.ts';
+import { fromBase64 } from '../../text/base64.ts';
 import { type YamlEntry, type YamlValue, entryAt, readYamlDocuments, textAt } from '../yamlTree.ts';
 import { URL_PASSWORD } from '../../secrets/redactor.ts';
 import { isSecretName } from '../../secrets/secretNames.ts';

@@ -21,7 +21,9 @@ import type { HistoryTree } from '../views/historyTree.ts';
 import { KeyMoves, type WriteRoute } from './keyMoves.ts';
 import { Loss } from './loss.ts';
 import { type LossExplanation, explainLoss, reportLoss } from './lossExplanation.ts';
+import type { GroupViews } from '../views/groupViews.ts';
 import type { NodeView } from '../views/nodeView.ts';
+import type { Serving } from '../views/serving.ts';
 import { type PlanCommand, PlanCommands, type Removal, removedBy } from './planCommands.ts';
 import { PositionLog } from './positionLog.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
@@ -79,6 +81,8 @@ export class Ledger {
   readonly hasWritableReplicas: boolean;
   /** The writes that `report` would have counted as lost, had their keys not expired first. */
   readonly expired: Set<Operation> = new Set();
+  /** The acknowledged writes whose fate `report` could not determine, because no primary serves them. */
+  readonly unknown: Set<Operation> = new Set();
   private readonly expiries: Expiries;
   private readonly defects: DefectTracker;
   private readonly history: History;
@@ -88,7 +92,8 @@ export class Ledger {
   private readonly writes: (WriteRecord | undefined)[] = [];
   /** The additional executions of writes that were executed more than once. */
   private readonly repeated: WriteRecord[] = [];
-  private readonly groups: (readonly NodeView[])[] = [];
+  private readonly holderSets: (readonly NodeView[])[] = [];
+  private readonly groups: GroupViews | null;
 
   constructor(
     history: History,
@@ -96,7 +101,9 @@ export class Ledger {
     views: readonly NodeView[],
     defects: DefectTracker,
     hasWritableReplicas = false,
+    groups: GroupViews | null = null,
   ) {
+    this.groups = groups;
     this.defects = defects;
     this.hasWritableReplicas = hasWritableReplicas;
     this.history = history;
@@ -137,6 +144,11 @@ export class Ledger {
     return this.writes[operation.index];
   }
 
+  /** Returns the primary that should have an operation's write at the end, or null if none is serving. */
+  servingOf(serving: Serving, operation: Operation): NodeView | null {
+    return serving.of(operation.key, this.write(operation)?.executedBy);
+  }
+
   /** Returns the surviving writes in replication order. Empty if no primary is serving. */
   surviving(state: FinalState): readonly WriteRecord[] {
     return this.inHistories(state).surviving;
@@ -154,8 +166,8 @@ export class Ledger {
       const depths = new DepthsOfPaths(this.tree);
       const inside: Survivor[] = [];
       for (const write of [...this.writes, ...this.repeated]) {
-        if (write === undefined || serving.of(write.operation.key) !== primary || primary.leftOut(write) !== null)
-          continue;
+        if (write === undefined || serving.of(write.operation.key, write.executedBy) !== primary) continue;
+        if (primary.leftOut(write) !== null) continue;
         const way = this.moves.way(primary.id, primary.offset, write);
         if (way !== null) inside.push({ write, moves: way.moves, depth: depths.of(way, write.id) });
       }
@@ -198,6 +210,7 @@ export class Ledger {
     const waited = { acknowledged: 0, lost: 0 };
     const lostWrites: LostWrite[] = [];
     this.expired.clear();
+    this.unknown.clear();
     for (const operation of this.history.operations) {
       const survives = survivors.has(operation);
       if (operation.outcome !== 'ok') {
@@ -208,7 +221,8 @@ export class Ledger {
       counts.acknowledged++;
       if (isWaited(operation)) waited.acknowledged++;
       const removal = removed.get(operation);
-      if (state.serving.of(operation.key) === null && !this.isNowhere(operation)) counts.unknown++;
+      if (this.servingOf(state.serving, operation) === null && !this.isNowhere(operation, state))
+        this.unknown.add(operation);
       else if (survives && (operation.kind !== 'register' || current.has(operation))) counts.survived++;
       else if (
         survives ||
@@ -231,7 +245,7 @@ export class Ledger {
         lostWrites.push(lost);
       }
     }
-    return { ...counts, waited, lostWrites };
+    return { ...counts, unknown: this.unknown.size, waited, lostWrites };
   }
 
   /**
@@ -286,12 +300,14 @@ export class Ledger {
    * Whether every server is up and has loaded its data, and none has the write. The write then counts as lost, not as
    * unknown, even if no node is serving its key.
    */
-  private isNowhere(operation: Operation): boolean {
+  private isNowhere(operation: Operation, state: FinalState): boolean {
     const write = this.write(operation);
     return (
       write !== undefined &&
       operation.kind !== 'command' &&
-      this.views.every((view) => view.process.starts === 0 || (view.id !== null && !this.holds(view, write)))
+      this.stateAround(write, state).views.every(
+        (view) => view.process.starts === 0 || (view.id !== null && !this.holds(view, write)),
+      )
     );
   }
 
@@ -299,12 +315,13 @@ export class Ledger {
    * Whether an application's write is missing only because its key was deleted or expired before the slot migrated.
    * This is inferred if the old shard's history still has the write, so the migration found no key to move.
    */
-  private wasDeletedBeforeMove(operation: Operation, { serving, clusterNodes }: FinalState): boolean {
+  private wasDeletedBeforeMove(operation: Operation, state: FinalState): boolean {
     const write = this.write(operation);
     if (operation.kind !== 'command' || write === undefined) return false;
+    const { serving, clusterNodes } = this.stateAround(write, state);
     return clusterNodes.some(
       ({ node, ownsSlots }) =>
-        ownsSlots && node !== serving.of(operation.key) && node.role === 'primary' && this.holds(node, write),
+        ownsSlots && node !== this.servingOf(serving, operation) && node.role === 'primary' && this.holds(node, write),
     );
   }
 
@@ -318,7 +335,7 @@ export class Ledger {
       const {
         operation: { key },
       } = write;
-      const primary = serving.of(key);
+      const primary = serving.of(key, write.executedBy);
       const eviction =
         primary === null || primary.id === null
           ? null
@@ -343,7 +360,7 @@ export class Ledger {
     const explanation: LossExplanation =
       write === undefined
         ? { permitted: this.hasWritableReplicas, cause: phrase('cause.neverExecuted'), chain: [] }
-        : unlessDisproved(this.explain(write, removal, state), write, doubts);
+        : unlessDisproved(this.explain(write, removal, this.stateAround(write, state)), write, doubts);
     return {
       client: operation.client,
       operation: describeOperation(operation),
@@ -364,6 +381,13 @@ export class Ledger {
       position: write === undefined ? null : `${write.id}:${write.offset}`,
       ...reportLoss(explanation),
     };
+  }
+
+  /** Returns the final state without the servers that are independent of the one that executed the write. */
+  private stateAround({ executedBy }: WriteRecord, state: FinalState): FinalState {
+    if (this.groups === null || this.groups.all.length === 1) return state;
+    const { views, sentinels } = this.groups.of(executedBy.name);
+    return { ...state, views, sentinels, clusterNodes: state.clusterNodes.filter(({ node }) => views.includes(node)) };
   }
 
   private explain(write: WriteRecord, removal: PlanCommand | undefined, state: FinalState): LossExplanation {
@@ -444,10 +468,10 @@ export class Ledger {
 
   /** Interns a list of nodes, because there are many writes but few distinct sets of holders. */
   private internHolders(members: readonly NodeView[]): readonly NodeView[] {
-    for (const group of this.groups) {
+    for (const group of this.holderSets) {
       if (group.length === members.length && group.every((view, index) => view === members[index])) return group;
     }
-    this.groups.push(members);
+    this.holderSets.push(members);
     return members;
   }
 

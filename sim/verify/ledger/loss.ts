@@ -58,7 +58,7 @@ export class Loss {
 
   /** The primary that serves the write's key. */
   get serving(): NodeView | null {
-    return this.state.serving.of(this.write.operation.key);
+    return this.state.serving.of(this.write.operation.key, this.write.executedBy);
   }
 
   /** Whether the deployment has automatic failover, through Sentinel or Cluster. */

@@ -4,6 +4,7 @@ import type { FieldDescriptions } from '../../../../sim/schema/field.ts';
 import { FLAG, FREE_TEXT, entries, listOf } from '../../../../sim/schema/stored.ts';
 import { checkArgument, checkOptions, integer } from '../../../authoring/checkOptions.ts';
 import { secretsOf } from '../../app/js/appSecrets.ts';
+import { mainGroupOf } from '../../../../sim/topology/serverGroups.ts';
 import { serviceEnv } from '../../app/serviceEnv.ts';
 import { PATH } from '../../io/paths.ts';
 import type { EventLoop } from '../eventLoop.ts';
@@ -59,7 +60,12 @@ export class ScriptPrograms {
       throw new ScenarioError(`sim.start: '${machine}' runs the body or a task; add another machine for the program`);
     const supervisor = new Supervisor(loop, tasks, simulated, options);
     this.supervisors.set(machine, supervisor);
-    const env = { NODE_ENV: 'production', HOSTNAME: machine, ...serviceEnv(scenario.topology), ...options.env };
+    const env = {
+      NODE_ENV: 'production',
+      HOSTNAME: machine,
+      ...serviceEnv(mainGroupOf(scenario.topology)),
+      ...options.env,
+    };
     for (const secret of secretsOf({ env: options.env ?? {} })) applications.secrets.redactor.add(secret);
     supervisor.start({ code: await inOrder(caller, () => codeOf(file, options.mocks)), env });
     await supervisor.ready();

@@ -13,7 +13,11 @@ const traffic = () => {
   const log = new AppTraffic({
     name: 'app',
     history: new History(),
-    uses: new UsageTrackers(() => now),
+    uses: new UsageTrackers(
+      () => '',
+      () => now,
+    ),
+    groupOf: () => '',
     calls: new AppCalls(() => now),
     serverAt: () => null,
     gaps: null,

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
-import { fromBase64 } from '../../../../../sim/topology/base64.ts';
+import { fromBase64 } from '../../../../../sim/text/base64.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf } from '../../../../../sim/topology/topology.ts';
 import { validateTopology } from '../../../../../sim/topology/validateTopology.ts';
 import { refusalOf } from '../../topology/refusalOf.ts';
