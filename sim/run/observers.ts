@@ -141,10 +141,8 @@ export class Observers {
     this.kernel = kernel;
     this.views = views;
     this.hindrances = hindrances;
-    const defects = new DefectTracker(scenario.excuses !== false);
-    this.defects = defects;
-    const places = new EndpointLookup(names, views, sentinels);
-    this.places = places;
+    const defects = (this.defects = new DefectTracker(scenario.excuses !== false));
+    const places = (this.places = new EndpointLookup(names, views, sentinels));
     this.watch = new SentinelWatch({
       nodes: views,
       sentinels,

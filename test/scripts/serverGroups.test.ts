@@ -136,7 +136,7 @@ test('a Redlock survives the restart of one server, and its keys are not judged 
       expect(await sim.spawn('b', () => acquire('second'))).toBe(false);
       const { apps, outcome } = sim.report();
       expect(apps?.map(({ locks }) => locks)).toEqual([undefined, undefined]);
-      expect(outcome?.summary.map(({ text }) => text).filter((text) => /^Data loss on/.test(text))).toEqual([
+      expect(outcome?.summary.map(({ text }) => text).filter((text) => text.startsWith('Data loss on'))).toEqual([
         'Data loss on r1: none of 1 acknowledged write. Downtime: none',
         expect.stringMatching(/^Data loss on r2: 1 of 2 acknowledged writes: .*\. Downtime: 1(\.\d)? s$/),
         'Data loss on r3: none of 1 acknowledged write. Downtime: none',

@@ -250,3 +250,48 @@ describe('a test fails', () => {
     expect(readFileSync(join(saveTo, 'standalone-seed-1.json'), 'utf8')).not.toContain(secret);
   });
 });
+
+describe('the watchdog', () => {
+  const PLACES = {
+    'the top level': 'spin();',
+    'a timer': 'setTimeout(spin, 10);',
+    'a tick': 'setTimeout(() => process.nextTick(spin), 10);',
+    'a microtask': 'await new Promise((resolve) => setTimeout(resolve, 10)); spin();',
+    'a tick of a microtask': 'await new Promise((resolve) => setTimeout(resolve, 10)); process.nextTick(spin);',
+    'a microtask and its tick': 'await 0; process.nextTick(spin); spin();',
+    'a timer and its microtask': 'setTimeout(() => spin(Promise.resolve().then(spin)), 10);',
+    'the reply of Redis': `const { Redis } = await import('ioredis'); await new Redis(process.env.REDIS_URL).ping(); spin();`,
+    'the result of the thread pool': `await crypto.subtle.digest('SHA-1', Buffer.from('')); spin();`,
+    'a handler of HTTP': `(await import('node:http')).createServer(spin).listen(80, () => fetch('http://a/'));`,
+  };
+  const stopped = (text: string, options: StartOptions) =>
+    failureOf(async (sim) => {
+      await sim.start('b', fileWith('setInterval(() => {}, 5);'), options);
+      await sim.start('a', fileWith(text), options);
+      await sim.sleep(1000);
+    });
+
+  test.each(Object.entries(PLACES))('stops an endless loop in %s, and later runs work', async (_, text) => {
+    const error = await stopped(`function spin() {\n  for (;;);\n}\n${text}`, { watchdogMs: 1000 });
+    expect(error.message).toMatch(/^a: stopped at 15\.\d+ s of simulated time: it ran for 1 s of CPU time/);
+    expect(error.message).toContain('FAULTLINE_SEED=1');
+    expect(/^ +at .*/m.exec(error.stack ?? '')?.[0]).toMatch(/at .*spin .*program-\d+\.mjs:[12]:/);
+    await run(
+      async (sim) => {
+        await counter(sim);
+        expect(await get('http://a:3000')).toBe('counted');
+      },
+      { seeds: 1 },
+    );
+  });
+
+  test('stops ticks that never end', async () => {
+    const error = await stopped('const again = () => process.nextTick(again); again(); again();', { watchdogMs: 500 });
+    expect(error.message).toContain('without yielding');
+  });
+
+  test('stops a callback that exhausts memory', async () => {
+    const text = 'await 0; const all = []; for (;;) all.push(Buffer.alloc(1e5, 1));';
+    expect((await stopped(text, { watchdogMemoryMb: 100 })).message).toContain('allocated more than 100 MB');
+  });
+});

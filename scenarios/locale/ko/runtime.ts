@@ -34,14 +34,14 @@ export const runtimeKorean: Readonly<Record<string, string>> = {
   'use the sentinels at {0}': '{0}의 센티널을 쓰세요',
   'use the cluster nodes at {0}': '{0}의 클러스터 노드를 쓰세요',
   'use the address {0}': '{0} 주소를 쓰세요',
-  '{0}: stopped at {1} of simulated time: memory has grown by more than {2} MB; look for a leak, or raise the limit (--watchdog-memory, or watchdogMemoryMb in app())':
-    '{0}: 가상 시간 {1}에 중단했습니다. 메모리가 {2} MB 넘게 늘었습니다. 누수를 찾거나 한도를 높이세요(--watchdog-memory 또는 app()의 watchdogMemoryMb)',
-  '{0}: stopped at {1} of simulated time: one callback allocated more than {2} MB; look for an endless loop, or raise the limit (--watchdog-memory, or watchdogMemoryMb in app())':
-    '{0}: 가상 시간 {1}에 중단했습니다. 콜백 하나가 {2} MB 넘게 할당했습니다. 무한 루프를 찾거나 한도를 높이세요(--watchdog-memory 또는 app()의 watchdogMemoryMb)',
-  '{0}: stopped at {1} of simulated time: one event outside the application took more than {2} of CPU time; raise the limit (--watchdog, or watchdogMs in app())':
-    '{0}: 가상 시간 {1}에 중단했습니다. 애플리케이션 밖의 이벤트 하나가 CPU 시간으로 {2} 넘게 걸렸습니다. 한도를 높이세요(--watchdog 또는 app()의 watchdogMs)',
-  '{0}: stopped at {1} of simulated time: it ran for {2} of CPU time without yielding; look for an endless loop or a busy wait (the clock does not advance while code runs), or raise the limit (--watchdog, or watchdogMs in app())':
-    '{0}: 가상 시간 {1}에 중단했습니다. CPU 시간으로 {2} 동안 제어를 넘기지 않았습니다. 무한 루프나 바쁜 대기를 찾거나(코드가 실행되는 동안에는 시계가 가지 않습니다) 한도를 높이세요(--watchdog 또는 app()의 watchdogMs)',
+  '{0}: stopped at {1} of simulated time: memory has grown by more than {2} MB; look for a leak, or raise the limit (--watchdog-memory, or watchdogMemoryMb in app() or sim.start)':
+    '{0}: 가상 시간 {1}에 중단했습니다. 메모리가 {2} MB 넘게 늘었습니다. 누수를 찾거나 한도를 높이세요(--watchdog-memory 또는 app()이나 sim.start의 watchdogMemoryMb)',
+  '{0}: stopped at {1} of simulated time: one callback allocated more than {2} MB; look for an endless loop, or raise the limit (--watchdog-memory, or watchdogMemoryMb in app() or sim.start)':
+    '{0}: 가상 시간 {1}에 중단했습니다. 콜백 하나가 {2} MB 넘게 할당했습니다. 무한 루프를 찾거나 한도를 높이세요(--watchdog-memory 또는 app()이나 sim.start의 watchdogMemoryMb)',
+  '{0}: stopped at {1} of simulated time: one event outside the application took more than {2} of CPU time; raise the limit (--watchdog, or watchdogMs in app() or sim.start)':
+    '{0}: 가상 시간 {1}에 중단했습니다. 애플리케이션 밖의 이벤트 하나가 CPU 시간으로 {2} 넘게 걸렸습니다. 한도를 높이세요(--watchdog 또는 app()이나 sim.start의 watchdogMs)',
+  '{0}: stopped at {1} of simulated time: it ran for {2} of CPU time without yielding; look for an endless loop or a busy wait (the clock does not advance while code runs), or raise the limit (--watchdog, or watchdogMs in app() or sim.start)':
+    '{0}: 가상 시간 {1}에 중단했습니다. CPU 시간으로 {2} 동안 제어를 넘기지 않았습니다. 무한 루프나 바쁜 대기를 찾거나(코드가 실행되는 동안에는 시계가 가지 않습니다) 한도를 높이세요(--watchdog 또는 app()이나 sim.start의 watchdogMs)',
   '{0}: {1} must be an integer from {2} to {3}, got {4}': '{0}: {1} 값은 {2}~{3}의 정수여야 합니다. 받은 값: {4}',
   '{0}: requires --app': '{0}: --app과 함께 쓰세요',
   "--watchdog: expected off or a duration such as 500ms, 30s or 5m (one day at most), got '{0}'":

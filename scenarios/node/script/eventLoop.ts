@@ -68,6 +68,8 @@ export class EventLoop {
   origins: CommandOrigins | null = null;
   /** What the body is waiting for, if that is known. The error for running out of time names it. */
   unsettled: string | null = null;
+  /** Runs the callback of a turn. An error that it throws ends `complete`, and is no failure of the script. */
+  supervise: (turn: () => void) => void = (turn) => turn();
   /** Callbacks that run when the script has ended. */
   readonly cleanups: (() => void)[] = [];
   /**
@@ -77,6 +79,8 @@ export class EventLoop {
   isInTurn = false;
   /** Whether no test code may run, since no iteration is in progress and no real work is awaited. */
   isAsleep = false;
+  /** Whether the script was stopped in the middle of a turn. Its queued callbacks are then dropped. */
+  isAbandoned = false;
   /** The number of `require` calls on the stack. */
   requireDepth = 0;
   /** Whether the test's output is dropped, because an earlier run with the same seed has already printed it. */
@@ -136,7 +140,7 @@ export class EventLoop {
   /** Calls script code, and fails the script if the code throws. */
   guard(call: () => void): void {
     try {
-      call();
+      if (!this.isAbandoned) call();
     } catch (error) {
       if (this.state === 'ended') throw error;
       this.fail(error);
@@ -215,7 +219,7 @@ export class EventLoop {
       else if (event.a === DRAINS) {
         this.current = event;
         drain.countTurn(run.nowMicros);
-        yield event.fire();
+        yield this.supervise(() => event.fire());
         end = drain.endMicros();
       }
     }
@@ -268,11 +272,11 @@ export class EventLoop {
       return;
     }
     const index = waiters.findIndex(({ isMet }) => isMet());
-    if (index >= 0) return waiters.splice(index, 1)[0]?.call();
+    if (index >= 0) return this.supervise(() => waiters.splice(index, 1)[0]?.call());
     const event = this.queue.pop(run.nowMicros);
     if (event === null) return this.advance();
     this.current = event;
-    event.fire();
+    this.supervise(() => event.fire());
   }
 
   /**

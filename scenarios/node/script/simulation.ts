@@ -70,6 +70,10 @@ export interface StartOptions {
   readonly restart?: boolean;
   /** A module that exports mocks as `modules` and `globals`, like that of `--mocks`. */
   readonly mocks?: string | URL;
+  /** The CPU time after which a callback that does not yield is stopped. 0 disables the watchdog. Default: 10,000. */
+  readonly watchdogMs?: number;
+  /** The memory by which one callback, and the whole run, may grow. Default: 512 for a callback, half the heap for a run. */
+  readonly watchdogMemoryMb?: number;
 }
 
 /** A program of `sim.start`, over all its starts. */

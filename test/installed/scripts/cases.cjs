@@ -48,6 +48,12 @@ module.exports = ({ load, fakeTimers, ...mocks }) => ({
     await run(body, { machines: ['web'], seeds: [1, 2, 2, 1], limitMs: 900_000 });
     assert.equal(traces.size, 2);
   },
+  'the watchdog stops a program that never yields': async () => {
+    const body = (sim) => sim.start('web', `${__dirname}/spinning.mjs`, { watchdogMs: 500 });
+    await assert.rejects(run(body, { machines: ['web'] }), ({ stack }) =>
+      /without yielding[^]*spinning.mjs:3/.test(stack),
+    );
+  },
   'uncaught errors fail only their script': async () => {
     const ways = [
       () => Promise.resolve().then(boom),

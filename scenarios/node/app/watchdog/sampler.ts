@@ -4,16 +4,16 @@
  *
  * Each slice of work is started with the inspector's `Runtime.evaluate`, because terminating execution unwinds the
  * stack only as far as the innermost evaluation. The `timeout` of `vm` could also stop it, but counts wall time, not
- * CPU time.
+ * CPU time. The evaluation has its own context, because it would otherwise keep the work from running Node's microtasks.
  *
  * Invariant: terminating a slice of work never aborts code that runs outside that slice.
  */
 import { Session } from 'node:inspector';
-import { runInThisContext } from 'node:vm';
+import { type Context, createContext, runInThisContext } from 'node:vm';
 import { Worker, threadId } from 'node:worker_threads';
 import { builtProgram } from '../../../../engine/node/packageRoot.ts';
 import { cpuFileOfThread } from './cpuTime.ts';
-import { CELLS, CELL_COUNT, STOPPING, type SamplerSetup } from './samplerSetup.ts';
+import { CELLS, CELL_COUNT, STOPPED, STOPPING, type SamplerSetup } from './samplerSetup.ts';
 
 export interface Slice {
   /** The CPU time after which this slice of work is terminated. */
@@ -34,7 +34,9 @@ const SLICE_MASK = 0x3fff_ffff;
 
 export class Sampler {
   private readonly cells: Int32Array = new Int32Array(new SharedArrayBuffer(CELL_COUNT * Int32Array.BYTES_PER_ELEMENT));
-  private readonly hook: string;
+  /** The context in which slices begin. The inspector does not keep it alive. */
+  readonly context: Context;
+  private contextId: number | undefined;
   private slice: Slice | null = null;
   private number = 0;
   private isComplete = false;
@@ -45,15 +47,15 @@ export class Sampler {
     const global = runInThisContext('globalThis') as Record<symbol, unknown>;
     let copy = 0;
     while (Symbol.for(hookName(copy)) in global) copy++;
-    const hook = (this.hook = hookName(copy));
-    const value = { work: () => this.work(), sample: (isLate: boolean) => this.sample(isLate) };
-    Object.defineProperty(global, Symbol.for(hook), { value });
+    const hook = hookName(copy);
+    Object.defineProperty(global, Symbol.for(hook), { value: { sample: (isLate: boolean) => this.sample(isLate) } });
+    this.context = createContext({ work: () => this.work() }, { name: hook, microtaskMode: 'afterEvaluate' });
     const workerData: SamplerSetup = { cells: this.cells, hook, threadId, cpuFile: cpuFileOfThread() };
     const failed = (): void => {
       this.isWorking = false;
     };
     try {
-      connected().disconnect();
+      this.contextId = idOfContext(hook);
       new Worker(builtProgram('samplerWorker'), { workerData, execArgv: [], env: {} }).on('error', failed).unref();
     } catch {
       // Node's permission model may forbid the inspector, in which case sampling is unavailable.
@@ -75,7 +77,7 @@ export class Sampler {
     Atomics.store(cells, CELLS.memoryMb, slice.memoryMb);
     Atomics.store(cells, CELLS.isFull, 0);
     // An inspector session on the same thread is synchronous, so the slice has ended when `post` returns.
-    session.post('Runtime.evaluate', { expression: `globalThis[Symbol.for('${this.hook}')].work()` }, () => {});
+    session.post('Runtime.evaluate', { expression: 'work()', contextId: this.contextId }, () => {});
     session.disconnect();
     this.slice = null;
     if (!this.isComplete) Atomics.store(cells, CELLS.slice, this.number + 1);
@@ -90,9 +92,9 @@ export class Sampler {
     if (Atomics.exchange(cells, CELLS.isAwake, 1) === 0) Atomics.notify(cells, CELLS.isAwake);
     this.slice?.work();
     // If the watchdog thread has begun to terminate this work, wait here, so that it cannot abort later code instead.
-    while (Atomics.compareExchange(cells, CELLS.slice, number, number + 1) === STOPPING)
-      Atomics.wait(cells, CELLS.slice, STOPPING);
-    this.isComplete = true;
+    const leave = (value: number): boolean => Atomics.compareExchange(cells, CELLS.slice, value, number + 1) === value;
+    this.isComplete = leave(number);
+    while (!this.isComplete && !leave(STOPPED)) Atomics.wait(cells, CELLS.slice, STOPPING);
   }
 
   private sample(isLate: boolean): void {
@@ -104,6 +106,17 @@ const connected = (): Session => {
   const session = new Session();
   session.connect();
   return session;
+};
+
+const idOfContext = (name: string): number | undefined => {
+  const session = connected();
+  let id: number | undefined;
+  session.on('Runtime.executionContextCreated', ({ params: { context } }) => {
+    if (context.name === name) id = context.id;
+  });
+  session.post('Runtime.enable');
+  session.disconnect();
+  return id;
 };
 
 const hookName = (copy: number): string => `faultline.sampler.${threadId}.${copy}`;

@@ -12,6 +12,11 @@ export const CELL_COUNT = 5;
  * finishes and changes that cell first, it is not terminated.
  */
 export const STOPPING = -1;
+/**
+ * The value of `CELLS.slice` after a termination. If that has ended only a run of microtasks, the work goes on. The value
+ * is odd, so that the rest of the work is supervised too.
+ */
+export const STOPPED = -3;
 
 export interface SamplerSetup {
   readonly cells: Int32Array;

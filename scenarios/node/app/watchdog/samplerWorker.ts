@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { workerData } from 'node:worker_threads';
 import { cpuMs } from './cpuTime.ts';
 import { BYTES_PER_MB } from './memory.ts';
-import { CELLS, STOPPING, type SamplerSetup } from './samplerSetup.ts';
+import { CELLS, STOPPED, STOPPING, type SamplerSetup } from './samplerSetup.ts';
 
 const POLL_MS = 25;
 /**
@@ -60,7 +60,11 @@ const interrupt = async (slice: number, isLate: boolean): Promise<void> => {
   for (let left = isLate ? STACKS : 1; left > 0; left--) await post('Runtime.evaluate', { expression, silent: true });
   const isOver = isLate || Atomics.load(cells, CELLS.isFull) === 1;
   if (isOver && Atomics.compareExchange(cells, CELLS.slice, slice, STOPPING) === slice) {
-    post('Runtime.terminateExecution').catch(() => {});
+    const stopped = (): void => {
+      Atomics.compareExchange(cells, CELLS.slice, STOPPING, STOPPED);
+      Atomics.notify(cells, CELLS.slice);
+    };
+    post('Runtime.terminateExecution').then(stopped, stopped);
     while (Atomics.load(cells, CELLS.slice) === STOPPING) await sleep(1);
   }
   session.disconnect();
@@ -79,6 +83,7 @@ const monitorSlice = async (slice: number): Promise<void> => {
     if (!isLate && bytesNow - bytes < GROWTH * Atomics.load(cells, CELLS.memoryMb) * BYTES_PER_MB) continue;
     bytes = bytesNow;
     await interrupt(slice, isLate);
+    if (isLate) return;
   }
 };
 

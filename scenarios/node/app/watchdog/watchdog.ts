@@ -11,7 +11,7 @@
 import { executionAsyncId } from 'node:async_hooks';
 import inspector from 'node:inspector';
 import { performance } from 'node:perf_hooks';
-import { runInNewContext } from 'node:vm';
+import { runInNewContext, runInThisContext } from 'node:vm';
 import { type Said, said } from '../../../../engine/core/said.ts';
 import { MICROS_PER_MS, MS_PER_SECOND, msAsSeconds } from '../../../../engine/core/units.ts';
 import { ApplicationError } from '../../../../sim/app/applicationError.ts';
@@ -37,7 +37,8 @@ const HEADROOM = 0.125;
 
 /** The application process whose code is currently running. */
 export interface WatchedProcess {
-  readonly name: string;
+  /** Null between two callbacks. */
+  readonly name: string | null;
   /** The lines of the current stack. */
   frames(): readonly string[];
 }
@@ -59,10 +60,12 @@ export class Watchdog implements EventGuard {
   private bytesAtSlice = 0;
   private bytesOfNextCollection = 0;
   private frames: readonly string[] = [];
+  /** The process that was running at the latest sample of this slice. */
+  private culprit: string | null = null;
   private isFull = false;
 
   /** Adds an application to watch. If its CPU or memory limit is higher than the watchdog's, the higher one applies. */
-  add(spec: AppSpec): this {
+  add(spec: Pick<AppSpec, 'name' | 'watchdogMs' | 'watchdogMemoryMb' | 'stopsAtFirstLine' | 'isDebugged'>): this {
     const { name, watchdogMs = WATCHDOG_MS_DEFAULT, watchdogMemoryMb } = spec;
     this.names.add(name);
     this.isOff ||= watchdogMs === 0 || spec.stopsAtFirstLine === true || spec.isDebugged === true;
@@ -115,6 +118,7 @@ export class Watchdog implements EventGuard {
       },
     };
     this.frames = [];
+    this.culprit = null;
     this.pausesAt = performance.now() + SLICE_MS;
     if (sampler.isAvailable ? sampler.run(slice) : runInRealTime(slice)) return result();
     if (executionAsyncId() !== asyncId) unwindAsyncContexts();
@@ -130,6 +134,7 @@ export class Watchdog implements EventGuard {
     this.isFull ||= usedBytes() > this.bytesAtSlice + this.callbackMb * BYTES_PER_MB;
     const frames = isLate || this.isFull ? (this.running?.frames() ?? []) : [];
     if (frames.length > this.frames.length) this.frames = frames;
+    this.culprit = this.running?.name ?? this.culprit;
     return this.isFull;
   }
 
@@ -142,18 +147,18 @@ export class Watchdog implements EventGuard {
     this.bytesOfNextCollection = this.bytesAtSlice + limit * HEADROOM;
     if (this.bytesAtSlice <= this.bytesAtStart + limit) return;
     throw new ApplicationError(
-      said`${[...this.names].join(', ')}: stopped at ${timeOf(now)} of simulated time: memory has grown by more than ${this.runMb} MB; look for a leak, or raise the limit (--watchdog-memory, or watchdogMemoryMb in app())`,
+      said`${[...this.names].join(', ')}: stopped at ${timeOf(now)} of simulated time: memory has grown by more than ${this.runMb} MB; look for a leak, or raise the limit (--watchdog-memory, or watchdogMemoryMb in app() or sim.start)`,
     );
   }
 
   private stopMessage(time: Said): Said {
-    const name = this.running?.name ?? [...this.names].join(', ');
+    const name = this.culprit ?? this.running?.name ?? [...this.names].join(', ');
     const limit = said`${this.limitMs / MS_PER_SECOND} s`;
     if (this.isFull)
-      return said`${name}: stopped at ${time} of simulated time: one callback allocated more than ${this.callbackMb} MB; look for an endless loop, or raise the limit (--watchdog-memory, or watchdogMemoryMb in app())`;
+      return said`${name}: stopped at ${time} of simulated time: one callback allocated more than ${this.callbackMb} MB; look for an endless loop, or raise the limit (--watchdog-memory, or watchdogMemoryMb in app() or sim.start)`;
     return this.running === null
-      ? said`${name}: stopped at ${time} of simulated time: one event outside the application took more than ${limit} of CPU time; raise the limit (--watchdog, or watchdogMs in app())`
-      : said`${name}: stopped at ${time} of simulated time: it ran for ${limit} of CPU time without yielding; look for an endless loop or a busy wait (the clock does not advance while code runs), or raise the limit (--watchdog, or watchdogMs in app())`;
+      ? said`${name}: stopped at ${time} of simulated time: one event outside the application took more than ${limit} of CPU time; raise the limit (--watchdog, or watchdogMs in app() or sim.start)`
+      : said`${name}: stopped at ${time} of simulated time: it ran for ${limit} of CPU time without yielding; look for an endless loop or a busy wait (the clock does not advance while code runs), or raise the limit (--watchdog, or watchdogMs in app() or sim.start)`;
   }
 }
 
@@ -182,7 +187,8 @@ interface NodeProcess {
  * terminated inside `AsyncLocalStorage` leaves entries there, and Node would abort at the next callback.
  */
 const unwindAsyncContexts = (): void => {
-  const node = process as unknown as NodeProcess;
+  // Under Jest, `process` is a copy.
+  const node = runInThisContext('process') as NodeProcess;
   const { emit } = node;
   node.emit = () => true;
   try {

@@ -6,6 +6,7 @@ import { checkArgument, checkOptions, integer } from '../../../authoring/checkOp
 import { secretsOf } from '../../app/js/appSecrets.ts';
 import { mainGroupOf } from '../../../../sim/topology/serverGroups.ts';
 import { serviceEnv } from '../../app/serviceEnv.ts';
+import type { Watchdog } from '../../app/watchdog/watchdog.ts';
 import { PATH } from '../../io/paths.ts';
 import type { EventLoop } from '../eventLoop.ts';
 import { inOrder } from '../intercept/threadPool.ts';
@@ -13,6 +14,7 @@ import type { ScriptProcess } from '../scriptProcess.ts';
 import type { StartOptions, StartedProgram } from '../simulation.ts';
 import type { Tasks } from '../tasks.ts';
 import { codeOf } from './programCode.ts';
+import { watchTurns } from './programWatchdog.ts';
 import { Supervisor } from './supervisor.ts';
 
 const OPTIONS: FieldDescriptions<StartOptions> = {
@@ -21,12 +23,15 @@ const OPTIONS: FieldDescriptions<StartOptions> = {
   port: integer(1),
   restart: FLAG,
   mocks: PATH,
+  watchdogMs: integer(0),
+  watchdogMemoryMb: integer(1),
 };
 
 export class ScriptPrograms {
   private readonly loop: EventLoop;
   private readonly tasks: Tasks;
   private readonly supervisors: Map<string, Supervisor> = new Map();
+  private watchdog: Watchdog | null = null;
 
   constructor(loop: EventLoop, tasks: Tasks) {
     this.loop = loop;
@@ -58,6 +63,7 @@ export class ScriptPrograms {
       );
     if (tasks.started.includes(machine))
       throw new ScenarioError(`sim.start: '${machine}' runs the body or a task; add another machine for the program`);
+    (this.watchdog ??= watchTurns(loop)).add({ ...options, name: machine });
     const supervisor = new Supervisor(loop, tasks, simulated, options);
     this.supervisors.set(machine, supervisor);
     const env = {

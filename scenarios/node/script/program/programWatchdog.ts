@@ -1,0 +1,64 @@
+/**
+ * Puts the turns of a script under the watchdog of `--app`, from the start of its first program.
+ *
+ * A program shares Node's queues of ticks and microtasks, which Node would run only after the turn has returned. They
+ * are run within the turn instead, so that the watchdog can stop them too.
+ */
+import { AsyncResource } from 'node:async_hooks';
+import { withLongStacks } from '../../app/js/longStacks.ts';
+import { samplerOfThread } from '../../app/watchdog/sampler.ts';
+import { Watchdog } from '../../app/watchdog/watchdog.ts';
+import { framesOf } from '../callSites.ts';
+import { currentProcess, runOutsideScript } from '../context.ts';
+import { withText } from '../errorText.ts';
+import type { EventLoop } from '../eventLoop.ts';
+import { realProcess } from '../intercept/replace.ts';
+
+const runQueues = Reflect.get(realProcess, '_tickCallback') as () => void;
+
+/** Matches a frame that has a file, other than one of Node.js. */
+const FRAME_WITH_FILE = /^(?!.*[( ]node:).*[\\/].*:\d+:\d+\)?$/;
+
+/** Returns the stack of the running code, without the frames of the sampler that has interrupted it. */
+const interruptedFrames = (): readonly string[] => {
+  const Own = currentProcess()?.program?.Error ?? Error;
+  const frames = withLongStacks(Own, () => framesOf(new Own()));
+  const sampler = frames.findIndex((frame) => /^\s+at <anonymous>:/.test(frame));
+  return frames.slice(sampler + 1).filter((frame) => FRAME_WITH_FILE.test(frame));
+};
+
+/** Returns the watchdog, which has yet to be told the limits of each program. */
+export const watchTurns = (loop: EventLoop): Watchdog => {
+  const watchdog = new Watchdog();
+  runOutsideScript(samplerOfThread);
+  watchdog.setRunning({
+    get name(): string | null {
+      return currentProcess()?.simulated.name ?? null;
+    },
+    frames: interruptedFrames,
+  });
+  const run = (turn: () => void): void => {
+    const work = (): true => {
+      turn();
+      runQueues();
+      return true;
+    };
+    // Code that is stopped cannot leave its asynchronous context.
+    new AsyncResource('WatchedTurn').runInAsyncScope(() => watchdog.run(work, () => loop.run.nowMicros));
+  };
+  loop.supervise = (turn) => {
+    try {
+      run(turn);
+    } catch (error) {
+      // What is still queued may not end either.
+      loop.isAbandoned = true;
+      try {
+        run(() => {});
+      } catch {
+        // The first error is the one to report.
+      }
+      throw withText(error, `To repeat it, set FAULTLINE_SEED=${loop.run.world.kernel.seed}.`);
+    }
+  };
+  return watchdog;
+};
