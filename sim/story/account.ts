@@ -59,7 +59,15 @@ export const accountOf = (runHistory: RunHistory, steps: readonly DraftStep[], h
   const isCoveredByStep = [...harms.steps].some((step) =>
     isOneOf(step, ['unsynced', 'loop', 'newId', 'followsItself', 'orderRefused']),
   );
-  const reasons = [...lossReasonsOf(runHistory.report), circumstance, time, isCoveredByStep ? null : harms.unsynced];
+  const reasons = [
+    ...lossReasonsOf(runHistory.report),
+    circumstance,
+    time,
+    isCoveredByStep ? null : harms.unsynced,
+    ...(outcome?.summary ?? []).flatMap((line) =>
+      line.topic === 'group' ? phrase('account.sentence', { claim: line.phrase }) : [],
+    ),
+  ];
   return {
     headline: outcome === undefined ? [] : headlineOf(runHistory, outcome, harms),
     faults: {

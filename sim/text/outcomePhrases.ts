@@ -303,7 +303,7 @@ export const OUTCOME = {
   'unmeasured.appQuiet': '{app} lost its server at {since}, and was either idle or refused until {at}',
   'unmeasured.appOnlyReads': '{app} completed no write after a failure at {at}',
   'unmeasured.shardQuiet':
-    'no command of {app} reached the shard of {node} from {since} to {at}, so it may have been stuck or not have needed it',
+    'no command of {app} reached the keys of {node} from {since} to {at}, so it may have been stuck or not have needed them',
   'unmeasured.shardUnused': '{app} completed no command on the keys of {node} after losing it at {at}',
   'unmeasured.untracked': 'commands after {at} were not tracked, because the recording had reached its limit',
   'unmeasured.untrackedWrites':

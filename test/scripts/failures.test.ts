@@ -1,8 +1,10 @@
 /** Tests which conditions make `simulate` fail, and the contents of its error. */
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
+import { createClient } from 'redis';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Simulation } from '../../scenarios/api/test.ts';
 import { faultlineAt } from '../support/inProcess.ts';
@@ -222,7 +224,7 @@ describe.for(LIBRARIES)('a check with %s that the body does not await', (library
   });
 });
 
-test('after the body, timers do not fire, endless loops stop, and errors other than assertions are ignored', () =>
+test('after the body, timers do not fire, endless loops stop, and errors of closed clients are ignored', () =>
   run(async (sim) => {
     const [busy, closed] = [new Redis(sim.url), new Redis(sim.url)];
     await closed.ping();
@@ -233,6 +235,40 @@ test('after the body, timers do not fire, endless loops stop, and errors other t
     void closed.blpop('queue', 0);
     closed.disconnect();
   }));
+
+test.each([
+  ['a plain error', () => Promise.reject(new Error('expected 200, got 500'))],
+  ['a TypeError', () => JSON.parse('null').field],
+  ['a string', () => Promise.reject('wrong' as unknown as Error)],
+  ['an error with a code', () => Promise.reject(Object.assign(new Error('wrong'), { code: 'E_WRONG' }))],
+])('a check that was not awaited fails the test with %s', async (_, check) => {
+  for (const library of LIBRARIES) {
+    const { message } = await failureOf(async (sim) => {
+      const client = await connect(library, 'standalone', sim);
+      ['k'].forEach(async (key) => client.get(key).then(check));
+    });
+    expect(message).toContain('Nothing caught this error');
+  }
+});
+
+test('after the body, a connection that fails is ignored, also as the cause of another error', () =>
+  run(async (sim) => {
+    await sim.spawn('a', () => createServer((socket) => void socket.resetAndDestroy()).listen(80));
+    void fetch('http://a/');
+    const client = await createClient({ url: sim.url }).connect();
+    void client.blPop('queue', 0).catch((cause) => Promise.reject(new Error('wrapped', { cause })));
+    void client.ping().then(() => client.destroy(), ignore);
+    void new Redis(sim.url).call('NONE');
+  }));
+
+test('a mock of the clock does not outlive the body that it has ended', async () => {
+  const { message } = await failureOf(async (sim) => {
+    vi.spyOn(Date, 'now').mockReturnValue(1);
+    await sim.sleep(10);
+  });
+  expect(message).toContain('fake timers are active');
+  expect(Date.now()).toBeGreaterThan(1);
+});
 
 test('soft assertions fail their seed, and all are listed', async () => {
   const body: Body = (sim) => [1, 2].map((value) => expect.soft(value * sim.seed).toBe(value));

@@ -112,7 +112,9 @@ test.each(fewerInCi(SEEDS, 24))('loss and downtime are counted for each group of
         expect(totalMs, name).toBeLessThanOrEqual(most);
       }
       const { account, steps } = report.explanation as Required<RunExplanation>;
-      const told = [...account.headline, ...account.events, ...account.reasons].map(({ text }) => text).join('\n');
+      const told = [...account.headline, ...account.events, ...account.reasons.slice(0, -names.length)]
+        .map(({ text }) => text)
+        .join('\n');
       for (const name of names) if (faults[name] === 'none') expect(told).not.toContain(name);
       expect(storyFlaws(steps)).toEqual([]);
       if (!Object.values(kinds).includes('cluster') || faults['middle'] === 'none') expect(told).not.toContain('PFAIL');
@@ -144,6 +146,15 @@ test('a Redlock survives the restart of one server, and its keys are not judged 
     },
     { deployment: THREE, seeds: 1 },
   ));
+
+test('a failure has a line on each group', async () => {
+  const body = async (sim: Simulation) => {
+    await sim.node('r2').call('SET', 'key', 'value');
+    await sim.kill('r2');
+    expect.fail('planted');
+  };
+  expect((await failureOf(body, { deployment: THREE })).message).toMatch(/on r1: .*on r2: 1 of 1 .*on r3: /s);
+});
 
 test('the same command to another server is no retry', () =>
   run(

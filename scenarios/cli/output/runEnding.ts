@@ -117,7 +117,6 @@ const summaryNotes = (style: Style, { outcome }: RunReport, isBuiltIn: boolean):
     .filter(({ topic }, index, all) => {
       const isFurther = all[index - 1]?.topic === topic;
       return (
-        topic === 'group' ||
         topic === 'applications' ||
         topic === 'size' ||
         (isFurther && (topic === 'scope' || (topic === 'redundancy' && !isBuiltIn)))

@@ -129,7 +129,8 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   "uses the name '{0}', which services.{1} also uses": "'{0}'{:이라}는 이름을 services.{1}도 씁니다",
   'creates a cluster, but no service runs with cluster-enabled yes':
     '클러스터를 만들려고 하지만 cluster-enabled yes로 실행되는 서비스가 없습니다',
-  'is also set by {0}': '{0}에도 지정되어 있습니다',
+  'creates a cluster, and so does {0}; a deployment can have only one':
+    '클러스터를 만드는데, {0}도 클러스터를 만듭니다. 배포 하나에는 클러스터가 하나만 있을 수 있습니다',
   'a cluster needs {0} primaries, but {1} {1|node|nodes} with {2} {2|replica|replicas} per primary {1|gives|give} only {3}':
     '클러스터에는 프라이머리가 {0}개 필요합니다. 노드 {1}개에 복제본을 {2}개씩 두면 {3}개뿐입니다',
   'is not set by any service, so the cluster is never created':

@@ -223,7 +223,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'unmeasured.appGaveUp': '{app:이} {since}에 시작된 중단 도중 {at}에 명령 전송을 멈춤',
   'unmeasured.appOnlyReads': '{app:이} {at}의 실패 뒤로 쓰기를 하나도 완료하지 않음',
   'unmeasured.shardQuiet':
-    '{since}부터 {at}까지 {app}의 명령이 {node}의 샤드에 도착하지 않아, 멈춰 있었는지 그 샤드가 필요 없었는지 알 수 없음',
+    '{since}부터 {at}까지 {app}의 명령이 {node}의 키에 도착하지 않아, 멈춰 있었는지 그 키가 필요 없었는지 알 수 없음',
   'unmeasured.shardUnused': '{app:이} {at}에 {node}의 연결을 잃은 뒤 그 노드의 키에 대해 완료한 명령이 없음',
   'unmeasured.untracked': '기록이 한도에 도달하여 {at} 이후의 명령은 추적하지 않음',
   'unmeasured.untrackedWrites':

@@ -15,7 +15,7 @@ import { EventQueue } from '../../../sim/time/eventQueue.ts';
 import { KIND } from '../../../sim/time/kinds.ts';
 import { ClosureEvent } from '../../../sim/time/simEvent.ts';
 import { isClientCode } from './context.ts';
-import { Drain, isAssertion } from './drain.ts';
+import { Drain, isFailedCheck } from './drain.ts';
 import type { CommandOrigins } from './sweep/commandOrigins.ts';
 
 /** How long, in real time, the script may wait for a module or other real work before it is assumed to hang. */
@@ -53,7 +53,7 @@ export class EventLoop {
   failure: ScriptFailure | null = null;
   /**
    * The state of the event loop. `ending` means that the test body has returned or failed, and this iteration is the
-   * last of the test proper. While `draining`, only an assertion can fail the test.
+   * last of the test proper. While `draining`, only a failed check can fail the test.
    */
   state: 'running' | 'ending' | 'draining' | 'ended' = 'running';
   /** Callbacks that run after each event loop iteration. They fail the test by throwing. */
@@ -132,7 +132,7 @@ export class EventLoop {
 
   /** Fails the script, whether or not it catches the error. Returns the error, for `throw`. */
   fail<Failure>(error: Failure, escaped?: ScriptFailure['escaped']): Failure {
-    if (this.state === 'draining' ? isAssertion(error) : this.state !== 'ended') this.failure ??= { error, escaped };
+    if (this.state === 'draining' ? isFailedCheck(error) : this.state !== 'ended') this.failure ??= { error, escaped };
     this.end();
     return error;
   }

@@ -14,6 +14,7 @@ import { saveUnderFreeName } from '../runner/failureFiles.ts';
 import type { CustomModules } from '../runner/customModules.ts';
 import { customModuleFlags, savedModuleNames } from '../runner/savedModules.ts';
 import { diagnose, timeText } from './diagnose.ts';
+import { isAssertion } from './drain.ts';
 import { messageOf, withText } from './errorText.ts';
 import type { ScriptResult, ScriptSetup } from './runScript.ts';
 import { failuresOf } from '../../../sim/run/failures.ts';
@@ -76,6 +77,11 @@ const saveLines = (setup: FailureSetup, result: ScriptResult): readonly string[]
   ];
 };
 
+const uncaughtLines = ({ failure }: ScriptResult): readonly string[] =>
+  failure?.escaped === 'uncaught' && !isAssertion(failure.error) && !(failure.error instanceof ScenarioError)
+    ? ['Nothing caught this error. As an unhandled rejection or an uncaught exception, it would end a real process.']
+    : [];
+
 const otherFailureLines = ({ otherErrors }: ScriptResult): readonly string[] =>
   otherErrors.map((error) => `This assertion failed too: ${messageOf(error).split('\n', 1).join()}`);
 
@@ -93,7 +99,7 @@ export const explainFailure = async (
   const { explanation, strikes, apps = [], seed } = shown.report;
   const account = quotedAccount(explanation?.account);
   const paragraphs = [
-    otherFailureLines(shown),
+    [...uncaughtLines(shown), ...otherFailureLines(shown)],
     [seedLine(shown), ...(shown.sweep.hasBegun ? ['sim.everyFault has not injected a fault yet.'] : []), ...faultLines],
     testLines,
     // Omit the run summary if the error message already contains it, or if there was no fault or command to describe.

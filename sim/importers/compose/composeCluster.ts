@@ -47,7 +47,11 @@ export const clusterOf = (
     const key = second.order.nodes.key.includes('environment')
       ? `${path}.environment.REDIS_CLUSTER_CREATOR`
       : second.order.nodes.key;
-    throw reader.error(line, key, said`is also set by ${creator.service.name}`);
+    throw reader.error(
+      line,
+      key,
+      said`creates a cluster, and so does ${creator.service.name}; a deployment can have only one`,
+    );
   }
   const { nodes: named, replicas } = creator.order;
   const create = containersListedBy(reader, creator, members);

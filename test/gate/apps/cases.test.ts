@@ -117,7 +117,7 @@ test('toRecoverWithin passes or fails depending on which commands the progress o
 
 test('faultline up cannot confirm an RTO if the application sends no commands to one cluster shard', async () => {
   const { status, text } = await command('up', 'cluster', '--require', 'rto<=10s', '--', 'node', 'unreached-shard.cjs');
-  expect(text).toMatch(/ok 0, failed 15.*not met: rto<=10s.*no command on the slots of n2/);
+  expect(text).toMatch(/ok 0, failed 15.*not met: rto<=10s.*no command on the keys of n2/);
   expect(status).toBe(1);
 });
 

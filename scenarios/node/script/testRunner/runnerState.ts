@@ -6,6 +6,7 @@
  */
 import timers from 'node:timers/promises';
 import { withText } from '../errorText.ts';
+import { hasFakeTimers } from '../intercept/timers.ts';
 import { DifferingCalls, liftGuards } from './differingCalls.ts';
 import { type ExpectState, type Expectations, watchExpectations } from './expectations.ts';
 import { jestOf, saveJestMocks } from './jestMocks.ts';
@@ -50,6 +51,8 @@ export class RunnerState {
       this.#last?.undo();
       const finish = watchExpectations();
       const value = await run().finally(() => (this.#last = finish()));
+      // A body that is ended for its mock of the clock cannot remove it, and it would fail all later tests.
+      if (hasFakeTimers()) this.#mocks.restore(false);
       return [value, this.#last?.failures ?? []] as const;
     });
     // Let a test whose last run this is make its own assertions first.

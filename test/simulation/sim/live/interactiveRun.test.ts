@@ -178,7 +178,7 @@ describe('an interactive run', () => {
       measured: false,
       reason: { text: expect.stringContaining('not have needed') },
     });
-    expect(outageOf(null)).toMatchObject({ measured: false, reason: { text: expect.stringContaining('slots of n1') } });
+    expect(outageOf(null)).toMatchObject({ measured: false, reason: { text: expect.stringContaining('keys of n1') } });
   });
 
   test("a power loss counts as a client's downtime even if none of its commands failed", () => {

@@ -161,7 +161,11 @@ describe('a cluster in a Compose file', () => {
       three([NODES]),
       /^c\.yaml:2: services\.a\.environment\.REDIS_CLUSTER_CREATOR: is not set by any service/,
     ],
-    ['two services create the cluster', three([NODES, ...CREATOR], [NODES, ...CREATOR]), /is also set by a$/],
+    [
+      'two services create the cluster',
+      three([NODES, ...CREATOR], [NODES, ...CREATOR]),
+      /and so does a; a deployment can have only one$/,
+    ],
     ['a node without REDIS_NODES', three([NODES, ...CREATOR], ['REDIS_PORT_NUMBER=6379']), /REDIS_NODES: is missing/],
     [
       'an unknown node name',
