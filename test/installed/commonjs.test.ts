@@ -47,8 +47,8 @@ describe('a service in CommonJS', () => {
       JSON.stringify({ testRegex: `scripts/${files}.cjs$`, transform: {} }),
     ];
     for (const [kind, node] of outputsAndNodes()) {
-      if (kind === 'pipe') expectCases(project, jest('onJest(Again)?'), /2 failed, 14 passed/, node, kind);
-      else expectCases(project, jest('onJest'), /1 failed, 7 passed/, node, kind);
+      if (kind === 'pipe') expectCases(project, jest('onJest(Again)?'), /2 failed, 16 passed/, node, kind);
+      else expectCases(project, jest('onJest'), /1 failed, 8 passed/, node, kind);
       if (kind === 'file') expectCounts(project, [...jest('countsOnJest'), '--json'], node);
     }
   });

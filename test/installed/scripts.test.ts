@@ -17,8 +17,8 @@ const VITEST = ['node_modules/vitest/vitest.mjs', 'run'];
 
 test('Vitest, node --test and a plain script give the same run and refusals, with any output and Node.js', () => {
   const runners = [
-    [[...VITEST, 'onVitest'], /1 failed \| 7 passed/],
-    [['--test', 'scripts/onNode.mjs'], /pass 7\n. fail 1/],
+    [[...VITEST, 'onVitest'], /1 failed \| 8 passed/],
+    [['--test', 'scripts/onNode.mjs'], /pass 8\n. fail 1/],
     [['scripts/onNode.mjs', 'plain'], /AssertionError/],
   ] as const;
   const seen = runners.flatMap(([argv, summary]) =>
