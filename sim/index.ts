@@ -67,6 +67,7 @@ export { type FailoverOutcome, type FailoverQuestion, observeFailover } from './
 export { type InteractiveOptions, InteractiveRun, type Reach } from './live/interactiveRun.ts';
 export type { LiveEvent, LiveEventType } from './live/liveEvents.ts';
 export type { LiveState, ServerState } from './live/liveState.ts';
+export type { ActionMark, MarkName, TestAction } from './results/testActions.ts';
 export { type OpenOptions, idleScenario, openScenario } from './live/openScenario.ts';
 export type { Step } from './live/steps.ts';
 export type { Arrival, OutsideSpec } from './results/recordings.ts';

@@ -1,6 +1,7 @@
 /**
  * The types of a run's report, which is the JSON document of `faultline run`. Other tools depend on its field names.
  */
+import type { TestAction } from './results/testActions.ts';
 import type { ManagedServiceSpec } from './topology/managed.ts';
 import type { Causes } from './results/experiments.ts';
 import type { RunExplanation } from './results/explanation.ts';
@@ -461,6 +462,8 @@ export interface RunReport {
   readonly managed?: ManagedReport;
   /** One report per application instance. Present only if applications ran. */
   readonly apps?: readonly AppReport[];
+  /** What a `simulate` test did until it ended. Only the replay of its recording has this. */
+  readonly actions?: readonly TestAction[];
   /** The result of each invariant. */
   readonly verdicts: readonly VerdictReport[];
   /** The known defects of the servers' versions that occurred and were tolerated. Absent if there were none. */

@@ -51,6 +51,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'sim/app',
   'sim/outcome',
   'sim/story',
+  'sim/actions',
   'sim/run',
   'sim/validate',
   'sim/live',

@@ -54,7 +54,7 @@ import { type ScenarioSource, builtInName, scenarioOf } from './scenarioOf.ts';
 import { checkBinaryNames } from '../node/binary/binaries.ts';
 
 /** Options for `runScenario`, including applications and custom code that must be loaded from files. */
-export interface SingleRunOptions extends Omit<RunOptions, keyof CustomCode | 'realServers'>, CustomCode {}
+export interface SingleRunOptions extends Omit<RunOptions, keyof CustomCode | 'realServers' | 'test'>, CustomCode {}
 
 const OBJECT = predicateField(said`an object`, isObject);
 const SEED = integer(0);

@@ -3,6 +3,11 @@
  * the hash of the run's event trace, and the run's failure, if any. A saved run is plain JSON and may be untrusted, so
  * it is validated like any scenario.
  */
+import type { BoundReport } from '../../sim/report.ts';
+import type { Wording } from '../../sim/text/phrase.ts';
+import { WORDING } from '../../sim/validate/outcomeFields.ts';
+import { BOUND } from '../../sim/validate/reportFields.ts';
+import type { SavedTest, TestStep } from '../../sim/results/testActions.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
 import type { FailureClass } from '../../sim/explore/failureClass.ts';
@@ -11,7 +16,7 @@ import { overlapsOf, withRecordedOverlaps } from '../../sim/fault/holds.ts';
 import type { Overlaps, PlanEntry, ResolvedScenario, Timers } from '../../sim/scenario.ts';
 import { timersOf, withRecordedTimers } from '../../sim/machine/timers.ts';
 import { validateSaved } from '../../sim/validate/validateScenario.ts';
-import { ANYTHING, FREE_TEXT, TEXT, count, listOf, record } from '../../sim/schema/stored.ts';
+import { ANYTHING, FLAG, FREE_TEXT, TEXT, count, listOf, record } from '../../sim/schema/stored.ts';
 import { readAs } from '../../sim/schema/readField.ts';
 import { readingFile } from '../../sim/schema/problems.ts';
 import { text } from '../../sim/schema/parameters.ts';
@@ -52,29 +57,12 @@ export interface SavedBinary {
   readonly sha256: string;
 }
 
-/** A call such as `sim.kill(…)` that a `simulate` test made, or that test's failure. */
-export interface TestStep {
-  /** The simulated machine on which the test's code made the call. */
-  readonly machine: string;
-  /** The simulated start time of the call, in microseconds. `to` is its end time. */
-  readonly from: number;
-  readonly to: number;
-  /** A description of the call, or the message of the failure. */
-  readonly text: string;
-  /** The source location, such as `failover.test.ts:12`. It is only displayed: the file is never opened. */
-  readonly place?: string;
-  /** The source code at `place`, with secrets removed. */
-  readonly code?: string;
-}
+export type { SavedTest, TestStep };
 
-/** The recorded calls of a `simulate` test, for the timeline. */
-export interface SavedTest {
-  /** The test's calls, sorted by start time. */
-  readonly steps: readonly TestStep[];
-  /** The number of earlier steps that were omitted. */
-  readonly omitted: number;
-  /** The test's own failure. Absent if only a built-in invariant failed. */
-  readonly failure?: TestStep;
+/** Why the command that made a page has failed. The page knows neither its requirements nor the user's code. */
+export interface Judged {
+  readonly failures: readonly Wording[];
+  readonly bounds: readonly BoundReport[];
 }
 
 /** Optional fields of a saved run. */
@@ -87,6 +75,8 @@ export interface SavedExtras {
   readonly planted?: readonly string[];
   /** If a `simulate` test produced the run, the calls that the test made. */
   readonly test?: SavedTest;
+  /** Only the run inside a page of `--html` has this, and only if it has failed. */
+  readonly judged?: Judged;
 }
 
 /** A run that `faultline replay` can reproduce. */
@@ -187,7 +177,16 @@ const TEST_STEP = record(
 /** The schemas of the optional fields that a saved run shares with the run in a trace's header. */
 export const SHARED_EXTRAS: SchemaFields = {
   planted: listOf(TEXT, PLANTED_MAX),
-  test: record({ steps: listOf(TEST_STEP, TEST_STEPS_MAX), omitted: count() }, { failure: TEST_STEP }),
+  test: record(
+    { steps: listOf(TEST_STEP, TEST_STEPS_MAX), omitted: count() },
+    {
+      failure: TEST_STEP,
+      sources: listOf(record({ command: count(), place: FREE_TEXT }, { code: FREE_TEXT })),
+      resent: listOf(record({ command: count(), again: count() }, {})),
+      kept: listOf(count()),
+      isUncaught: FLAG,
+    },
+  ),
 };
 
 const SAVED_RUN = record(
@@ -198,6 +197,7 @@ const SAVED_RUN = record(
     overlaps: text('', ['independent', 'linked']),
     failure: record({ check: TEXT, cause: TEXT }, { code: TEXT }),
     ...SHARED_EXTRAS,
+    judged: record({ failures: listOf(WORDING), bounds: listOf(BOUND) }, {}),
     own: record(
       {},
       {

@@ -20,6 +20,8 @@ import {
   rtoBreach,
   unaccepted,
 } from './requirements.ts';
+import { downtimeMsOf } from '../../sim/outcome/metrics.ts';
+import type { Judged } from '../authoring/savedRun.ts';
 import { LATE_MS } from '../../sim/outcome/spans.ts';
 
 /** The results of a run that are needed to evaluate requirements. */
@@ -155,4 +157,15 @@ export const applyGate = (report: RunReport, gate: RunGate | null): RunReport =>
     failurePhrases: [...(report.failurePhrases ?? report.failures), ...unmet],
     requirement: { ok, line, phrase: verdict, reasons },
   };
+};
+
+/** Returns why a run has failed, for a page that cannot find that out by running it. An `rto` becomes a bound. */
+export const judgementOf = (report: RunReport, gate: RunGate | null): Judged => {
+  const { failures, failurePhrases = failures, bounds = [], outcome, apps } = report;
+  const max = gate?.requirements.outageMsMax ?? null;
+  const downtime = outcome && testedDowntime(outcome, apps);
+  if (max === null || downtime?.measured !== true || rtoBreach(max, downtime) === null)
+    return { failures: failurePhrases, bounds };
+  const value = 'totalMs' in downtime.value ? downtime.value.totalMs : (downtimeMsOf(report) ?? 0);
+  return { failures: failurePhrases, bounds: [{ name: 'downtimeMs', what: 'rto', value, min: null, max }, ...bounds] };
 };

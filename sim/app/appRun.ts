@@ -113,6 +113,7 @@ export class AppRun {
       groupOf: world.groupOf,
       progress: app.progress ?? [],
       gaps: this.isOutside ? new ShardGaps(world.shards) : null,
+      log: app instanceof OutsideClient ? app.log : null,
       now: () => recorder.now(),
       cause: () => (this.host as Host).cause(),
     });

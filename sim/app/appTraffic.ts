@@ -42,6 +42,7 @@ import type { ChannelKind, Subscription } from './uses/messages.ts';
 import { isBullWait } from './uses/queues/bull.ts';
 import type { UsageTrackers } from './uses/usageTrackers.ts';
 import type { AppWait } from './appWaits.ts';
+import type { ActionLog } from './outside/actionLog.ts';
 import type { ShardGaps } from './outside/shardGaps.ts';
 
 const REDIRECTION = /^(?:MOVED|ASK) \d/;
@@ -85,6 +86,8 @@ export interface AppTrafficContext {
   readonly progress: readonly string[];
   /** Tracks the shards that an external client has lost. Null for applications inside the simulation. */
   readonly gaps: ShardGaps | null;
+  /** Receives the commands of a test's machines. */
+  readonly log?: ActionLog | null;
   now(): number;
   cause(): CauseId;
 }
@@ -139,6 +142,7 @@ export class AppTraffic implements AppRequestIndex {
 
   /** Called when the process exits, which ends its connections. `isFinished` is set if the exit status was 0. */
   exited(isFinished: boolean): void {
+    this.context.log?.exited(this.context.name);
     for (const connection of this.connections.values()) {
       for (const sent of connection.pending()) this.health.abandoned(sent, false);
       for (const subscription of connection.subscriptions.values()) this.disconnected(subscription, !isFinished);
@@ -163,6 +167,7 @@ export class AppTraffic implements AppRequestIndex {
       // A paused server may later execute a request from its socket buffer, after the client has stopped waiting.
       if (sent.isOver) history.complete(sent.operation, 'unknown', micros(now()), cause);
     }
+    this.context.log?.executed(sent, argv);
     uses.executed(sourceOf(sent, argv), argv, sent.operation);
     return sent.operation;
   }
@@ -234,6 +239,7 @@ export class AppTraffic implements AppRequestIndex {
       isOver: false,
       onExecuted: null,
     };
+    this.context.log?.sent(sent);
     if (text === '') return sent;
     this.commands++;
     this.commandNames.add(name);
@@ -256,6 +262,7 @@ export class AppTraffic implements AppRequestIndex {
     const { health } = this;
     const error = reply instanceof ErrorReply ? reply.text : null;
     this.complete(sent, error === null ? 'ok' : 'failed');
+    this.context.log?.ended(sent, 'answered', reply);
     if (error === null ? isScriptLoad(name, sent.argv) : error.startsWith('NOSCRIPT'))
       this.scripts.continues(sent, now());
     if (!isData && now() - sentAt > LATE_MICROS) health.unheard(sentAt);
@@ -298,6 +305,7 @@ export class AppTraffic implements AppRequestIndex {
   /** Called when a command's connection ends before its reply. `isBroken` is set unless the application closed it. */
   lost(sent: SentCommand, { isData }: AppConnectionTraffic, isBroken: boolean): void {
     this.complete(sent, 'unknown');
+    this.context.log?.ended(sent, isBroken ? 'broken' : 'closed');
     if (!isData && !isSubscribingCommand(sent.name) && sent.name !== 'quit') this.health.unheard(sent.sentAt);
     if (sent.text === '') return;
     this.unanswered++;
@@ -307,7 +315,8 @@ export class AppTraffic implements AppRequestIndex {
 
   subscribed(kind: ChannelKind, channel: Bytes, connection: AppConnectionTraffic): Subscription {
     const { name, uses, now } = this.context;
-    const subscription = uses.messages.subscribed(name, kind, channel, now());
+    const subscription = uses.messages.subscribed(name, kind, channel, connection, now());
+    this.context.log?.subscribed(subscription);
     this.health.works.subscribed(channel);
     this.health.waits.begin(subscription, `${kind}subscribe ${channel}`, connection, null);
     return subscription;
@@ -315,7 +324,7 @@ export class AppTraffic implements AppRequestIndex {
 
   delivered(subscription: Subscription, channel: Bytes, payload: Bytes, connection: AppConnectionTraffic): void {
     this.health.delivered(channel, connection);
-    this.context.uses.messages.received(subscription, channel, payload);
+    this.context.uses.messages.received(subscription, channel, payload, this.context.now());
   }
 
   /**
@@ -333,6 +342,7 @@ export class AppTraffic implements AppRequestIndex {
    */
   disconnected(subscription: Subscription, isBroken: boolean): void {
     subscription.isConnected = false;
+    this.context.log?.unsubscribed(subscription);
     if (!isBroken) subscription.untilAt = this.context.now();
     this.health.waits.end(subscription, isBroken ? 'interrupted' : 'answered');
   }

@@ -42,6 +42,8 @@ export interface InteractiveOptions extends Pick<RunOptions, 'realServers' | 'bu
    * built-in clients.
    */
   readonly healthySettlingMs?: number;
+  /** Whether the external clients are the machines of a test, whose commands and requests are logged. */
+  readonly isTest?: boolean;
 }
 
 /** What happens to an attempt to connect: it is accepted, refused, or gets no reply. */
@@ -82,9 +84,10 @@ export class InteractiveRun {
    */
   constructor(scenario: ResolvedScenario, seed: number, options: InteractiveOptions = {}) {
     assert(scenario.workload.outside !== undefined, 'an interactive run needs an open scenario');
-    const { sink = null, bugs = [], realServers } = options;
+    const { sink = null, bugs = [], realServers, isTest = false } = options;
     this.world = new World({ ...scenario, durationMs: DURATION_MS_MAX }, seed, injectedBugs(bugs), sink, {
       realServers,
+      isTest,
     });
     this.healthySettlingMs = options.healthySettlingMs;
     this.recordingBytesMax = options.recordingBytesMax ?? RECORDING_BYTES_MAX;

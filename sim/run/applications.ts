@@ -6,6 +6,7 @@ import { type Bytes, type Host, ScenarioError } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { AppRun } from '../app/appRun.ts';
 import { ClientSecrets } from '../app/clientSecrets.ts';
+import { ActionLog, type LoggedRun } from '../app/outside/actionLog.ts';
 import { OutsideClient } from '../app/outside/outsideClient.ts';
 import { withGroups } from '../app/outside/shardGaps.ts';
 import { translatingHost } from '../app/redactingHost.ts';
@@ -33,7 +34,7 @@ import { synchronousHost, withSynchronousMethods } from '../client/synchronous.t
  */
 const OUTSIDE_LATENCY = new QuantileTable([2, 2, 2]);
 
-type Options = Pick<RunOptions, 'workloads' | 'tapes' | 'onAppLine'>;
+type Options = Pick<RunOptions, 'workloads' | 'tapes' | 'onAppLine'> & { readonly isTest?: boolean };
 
 const failsOver = ({ topology, views, sentinels }: GroupView): boolean =>
   views.length > 1 &&
@@ -51,6 +52,16 @@ const trapWorldOf = (world: World): TrapWorld => ({
     }),
 });
 
+const loggedRunOf = (world: World): LoggedRun => ({
+  now: () => world.kernel.now,
+  groupOf: (server) => world.groups.of(server).name,
+  lacks: (server, operation) => {
+    const { ledger } = world.observers;
+    const [view, write] = [world.views.find(({ name }) => name === server), ledger.write(operation)];
+    return view !== undefined && view.id !== null && write !== undefined && !ledger.holds(view, write);
+  },
+});
+
 export class Applications {
   /** Keys of custom workloads. */
   readonly ownKeys: Map<Bytes, OwnKey> = new Map();
@@ -61,11 +72,13 @@ export class Applications {
   /** When tracking of outside clients' commands stopped to save memory, or null if it never stopped. */
   untrackedFromMs: number | null = null;
   readonly traps: CommandTraps;
+  /** The commands and requests of the outside clients, if they are the machines of a test. */
+  readonly log: ActionLog | null;
   private readonly world: World;
   private readonly options: Options;
   private readonly runs: AppRun[] = [];
   private readonly groupOf = (server: string | null): string => this.world.groups.of(server).name;
-  private readonly uses: UsageTrackers = new UsageTrackers(this.groupOf, (server, unixMs) => {
+  readonly uses: UsageTrackers = new UsageTrackers(this.groupOf, (server, unixMs) => {
     const { now } = this.world.kernel;
     const clock = this.world.process(server ?? '')?.machine.clock;
     return clock === undefined ? now : now + unixMs * MICROS_PER_MS - clock.wallMicros(now);
@@ -77,10 +90,11 @@ export class Applications {
     this.world = world;
     this.options = options;
     this.traps = new CommandTraps(trapWorldOf(world));
+    this.log = options.isTest === true ? new ActionLog(loggedRunOf(world)) : null;
     const { apps = [], outside = [] } = world.scenario.workload;
     for (const make of options.workloads ?? []) this.addCustomWorkload(make);
     for (const tape of apps) this.addApp(tape);
-    for (const [index, spec] of outside.entries()) this.addOutside(new OutsideClient(spec, index));
+    for (const [index, spec] of outside.entries()) this.addOutside(new OutsideClient(spec, index, this.log));
   }
 
   /**

@@ -28,6 +28,8 @@ import type { TraceSink } from '../time/traceEvent.ts';
 import { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { FAULTLINE, quoteArgument } from '../text/command.ts';
+import type { SavedTest } from '../results/testActions.ts';
+import { actionsOf } from './actionsOf.ts';
 import { steadyState } from './steadyState.ts';
 
 /** Options for `runScenario`. */
@@ -42,6 +44,8 @@ export interface RunOptions extends OwnParts {
   readonly onServerLine?: (server: string, line: string) => void;
   /** Names of bugs to inject. See `PlantedBugs` and `SentinelBugs`. */
   readonly bugs?: readonly string[];
+  /** The test of which the scenario is a recording. The report then has its `actions`. */
+  readonly test?: SavedTest | undefined;
   /** The command that reproduces this run, to include in the report. */
   readonly replay?: string;
   /** Records what applications do, so that the run can be saved and replayed without them. */
@@ -92,13 +96,17 @@ export function* runInSteps(
   seed: number,
   options: RunOptions = {},
 ): Generator<number, RunReport> {
-  const scenario = expandScenario(resolved, seed);
+  const [scenario, { test }] = [expandScenario(resolved, seed), options];
   if (options.realServers !== undefined && (options.bugs ?? []).length > 0)
     throw new ScenarioError(said`${scenario.name}: --binary does not support ${said`injected bugs`}`);
-  const world = new World(scenario, seed, injectedBugs(options.bugs ?? []), sinkOf(scenario, seed, options), options);
+  const world = new World(scenario, seed, injectedBugs(options.bugs ?? []), sinkOf(scenario, seed, options), {
+    ...options,
+    isTest: test !== undefined,
+  });
   try {
     world.start();
-    return yield* finishInSteps(world, options);
+    const report = yield* finishInSteps(world, options);
+    return test === undefined ? report : { ...report, actions: actionsOf(world, report, test) };
   } finally {
     world.binaries?.close();
   }

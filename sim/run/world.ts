@@ -125,6 +125,8 @@ export class World {
     sink: TraceSink | null,
     own: Pick<RunOptions, keyof OwnParts | 'tapes' | 'onAppLine' | 'onServerLine'> & {
       readonly isThinned?: boolean;
+      /** Whether to log what the outside clients do. */
+      readonly isTest?: boolean;
     } = {},
   ) {
     // Copy the scenario, because a run with a declared size extends its phases.

@@ -51,7 +51,7 @@ export const lossAccountOf = (report: RunReport): LossAccount | undefined => {
  * promoted replica lost it in a crash. Without a promotion, it is usually the event in which the server that executed
  * the write lost it.
  */
-const decisiveStep = ({ node, chain }: LostWrite): CauseStep | undefined => {
+export const decisiveStep = ({ node, chain }: LostWrite): CauseStep | undefined => {
   const promotion = chain.find(isPromotion);
   // CLUSTER RESET erases only a replica's copy, which clients did not use.
   const copies = chain.filter((step) => !isPromotion(step) && step.fate !== 'moved' && step.ruleId !== 'rule.reset');

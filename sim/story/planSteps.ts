@@ -6,7 +6,7 @@ import { findKind } from '../fault/kinds.ts';
 import { groupBy } from '../groupBy.ts';
 import type { StrikeReport } from '../report.ts';
 import { commandText } from '../schema/commandWords.ts';
-import { type Phrase, phrase } from '../text/phrase.ts';
+import { type Phrase, joinMessages, phrase } from '../text/phrase.ts';
 import { type StepCode, isStepCode } from '../text/stepPhrases.ts';
 import { allProcesses } from '../topology/proxies.ts';
 import type { RunHistory } from './runHistory.ts';
@@ -169,6 +169,23 @@ const membersOf = (runHistory: RunHistory, machines: readonly string[]): Phrase 
     : phrase('story.side', { servers: namesPhrase(servers), others });
 };
 
+/** Names every side of a partition, those with a primary first. The last may be called the rest. */
+const severalSides = (runHistory: RunHistory, one: Injected, isWhole: boolean): Sentence => {
+  const primaries = runHistory.primariesAt(justBefore(one.atMs));
+  const rankOf = (side: readonly string[]): number =>
+    runHistory.withProcesses(side).some((name) => primaries.includes(name)) ? 0 : side.length;
+  const sides = (one.sides ?? []).toSorted((left, right) => rankOf(left) - rankOf(right));
+  const parts = sides.map((side, index) =>
+    isWhole && index === sides.length - 1 && rankOf(side) > 0 ? phrase('story.rest') : membersOf(runHistory, side),
+  );
+  const ends = sidesOf(runHistory, { ...one, sides });
+  return {
+    code: 'partition.several',
+    values: { ...ends, count: sides.length, sides: joinMessages(parts) },
+    facts: [{ is: 'cut', ...ends }],
+  };
+};
+
 const partition = (runHistory: RunHistory, one: Injected): Sentence => {
   const { entry, sides = [] } = one;
   const isOneWay = entry.with?.['oneWay'] === true;
@@ -177,6 +194,7 @@ const partition = (runHistory: RunHistory, one: Injected): Sentence => {
   const isWhole = [...runHistory.dataNodes, ...runHistory.sentinels, ...runHistory.clients].every((name) =>
     all.includes(name),
   );
+  if (!isOneWay && sides.length > 2) return severalSides(runHistory, one, isWhole);
   const side = membersOf(runHistory, first);
   const others = isWhole ? phrase('story.rest') : membersOf(runHistory, rest.flat());
   return {

@@ -5,6 +5,7 @@
  */
 import { type Phrase, type PhraseTable, type Wording, render } from '../../engine/core/message.ts';
 import { Said, type Sentence } from '../../engine/core/said.ts';
+import { ACTIONS } from './actionPhrases.ts';
 import { CAUSE_WORDS, causeTable } from './causeWords.ts';
 import { COMPARED, FINDINGS } from './checkPhrases.ts';
 import { EVIDENCE } from './evidencePhrases.ts';
@@ -35,6 +36,7 @@ type Phrases = typeof LOSS_CAUSES &
   typeof PLAIN &
   typeof SIZE &
   typeof STEPS &
+  typeof ACTIONS &
   typeof GATE;
 
 const JOINED = { both: '{first}; {second}', list: '{first}, {second}' } as const;
@@ -56,6 +58,7 @@ export const ENGLISH: Phrases = {
   ...PLAIN,
   ...SIZE,
   ...STEPS,
+  ...ACTIONS,
   ...GATE,
 };
 

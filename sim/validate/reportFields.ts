@@ -2,6 +2,7 @@
  * The schema of a stored run report (`RunReport`), for a reader that displays the report without repeating its run.
  * The compiler checks that it lists every field of the report's types.
  */
+import { type ActionMark, MARK_NAMES, type MarkName, type TestAction } from '../results/testActions.ts';
 import type * as Report from '../report.ts';
 import type { AppReport } from '../results/appReport.ts';
 import { type Field, type ObjectField, either, hasField, orNull } from '../schema/field.ts';
@@ -204,6 +205,34 @@ const INTERRUPTION = shape<Report.EndpointInterruption>(
   {},
 );
 
+const TEST_ACTION = shape<TestAction>(
+  {
+    kind: choice<TestAction['kind']>()('command', 'request', 'fault', 'failure'),
+    ...numbers('index', 'at', 'until'),
+    machine: MAYBE_TEXT,
+    server: MAYBE_TEXT,
+    others: TEXTS,
+    text: WORDING,
+    result: orNull(WORDING),
+    marks: listOf(
+      shape<ActionMark>(
+        { name: choice<MarkName>()(...MARK_NAMES), text: FREE_TEXT, phrase: PHRASE },
+        { gap: shape<ActionMark['gap']>({ machine: FREE_TEXT, ...numbers('from', 'to') }, {}) },
+      ),
+    ),
+    isShown: FLAG,
+  },
+  {
+    repeats: shape<TestAction['repeats']>({ count: NUMBER, text: WORDING, result: orNull(WORDING) }, {}),
+    ...texts('place', 'code'),
+  },
+);
+
+export const BOUND: ObjectField = shape<Report.BoundReport>(
+  { ...texts('name', 'what'), value: NUMBER, min: MAYBE_NUMBER, max: MAYBE_NUMBER },
+  {},
+);
+
 export const REPORT: ObjectField = shape<Report.RunReport>(
   {
     ...texts('scenario', 'traceHash', 'replay'),
@@ -248,15 +277,14 @@ export const REPORT: ObjectField = shape<Report.RunReport>(
       {},
     ),
     apps: listOf(APP),
+    actions: listOf(TEST_ACTION),
     defects: listOf(
       shape<Report.ExcusedDefect>(
         { issue: MAYBE_TEXT, url: MAYBE_TEXT, nodes: TEXTS, detail: FREE_TEXT, phrase: PHRASE },
         {},
       ),
     ),
-    bounds: listOf(
-      shape<Report.BoundReport>({ ...texts('name', 'what'), value: NUMBER, min: MAYBE_NUMBER, max: MAYBE_NUMBER }, {}),
-    ),
+    bounds: listOf(BOUND),
     requirement: shape<Report.RunReport['requirement']>(
       { ok: FLAG, line: FREE_TEXT, phrase: PHRASE, reasons: listOf(STATEMENT) },
       {},

@@ -3,11 +3,12 @@
  * expected values come from a run on Node.js, which `test/simulation/evidence.test.ts` checks against the trace.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { simulate } from '../../scenarios/api/test.ts';
 import { PageTrace } from '../../scenarios/cli/output/pageTrace.ts';
 import { savedRunText } from '../../scenarios/index.ts';
 import { withRecordedOverlaps } from '../../sim/fault/holds.ts';
@@ -17,6 +18,7 @@ import { resolvedScenario } from '../simulation/resolvedScenario.ts';
 import { useHashPage } from '../support/hashInPage.ts';
 import { describeInChromium } from '../support/inChromium.ts';
 import { labelProblems, labelProblemsAtAllSizes } from '../support/labelProblems.ts';
+import { PLANTED, plantedScript } from '../support/plantedScripts.ts';
 import { IS_NIGHTLY, fewerInCi } from '../support/tiers.ts';
 import { shrunkFailure } from '../tools/mutants/shrunkFailure.ts';
 import { MUTANTS } from '../tools/mutants/table.ts';
@@ -93,7 +95,7 @@ describeInChromium('the first view of a failure', () => {
     },
   );
 
-  test('a failed test opens at its assertion, with its steps, their source lines and its last reply', async () => {
+  test('a failed test opens on its actions, with their source lines and replies', async () => {
     const folder = dirname(file);
     writeFileSync(join(folder, 'failover.cjs'), SCRIPT);
     spawnSync(process.execPath, ['failover.cjs', join(packageRoot(), 'package.json')], {
@@ -110,14 +112,92 @@ describeInChromium('the first view of a failure', () => {
       'The test failed',
     ]);
     expect((await seen('.evidence li')).join('\n')).toMatch(
-      /partitionfailover.cjs:4await sim.partition.*GET k.*\(nil\).*fails here.failover.cjs:6require/s,
+      /failover.cjs:4A network split.*failover.cjs:6GET k → \(nil\).*failurefailover.cjs:6Expected values/s,
     );
-    expect(await seen('.labels span')).toContain("await sim.wait('failover');");
     expect([...errors, ...(await labelProblems(page()))]).toEqual([]);
     await page().keyboard.type('/AUTH\n');
     expect(await page().textContent('.results:has(li)')).toContain('AUTH redacted');
     expect(await page().evaluate<boolean>(`document.body.textContent.includes('Xk29-l')`)).toBe(false);
     await open(new URL('/', served).href);
+  });
+
+  /** Runs the command with `--html`, opens the page, and returns the exit status. */
+  const openReport = async (...args: string[]) => {
+    const [folder, served] = [dirname(file), page().url()];
+    const { status } = await faultlineAt({ cwd: folder }, ...args, '--html', 'report.html');
+    await open(`${pathToFileURL(join(folder, 'report.html')).href}?lang=en`);
+    await page().waitForSelector('#verdict .pill');
+    onTestFinished(() => open(new URL('/', served).href));
+    return status;
+  };
+
+  test.each(PLANTED)(
+    'the anomaly "%s" is on the first screen, with its lanes, and its badge leads to it',
+    async (name) => {
+      const { body, options, marks } = plantedScript(name, 4);
+      const saveTo = join(dirname(file), name);
+      await expect(simulate({ ...options, saveTo }, body)).rejects.toThrow('an unrelated failure');
+      await openReport('replay', join(saveTo, readdirSync(saveTo)[0] ?? ''));
+      await page().waitForSelector('#range [data-list]');
+      const [rows, lanes] = [await seen('.actions li.marked'), await seen('.names .lane')];
+      for (const mark of marks) {
+        const row = rows.find((text) => text.includes(mark.replace(/^\S+ /, '')));
+        expect(lanes).toEqual(expect.arrayContaining(/(\w+) → (main|copy)/.exec(row ?? '')?.slice(1) ?? [mark]));
+      }
+      expect(await seen('.actions li.failure')).toEqual([expect.stringContaining('an unrelated failure')]);
+      expect(await page().locator('.actions ol button[tabindex="0"]').count()).toBe(1);
+      await page().click('#verdict .pill:nth-child(2)');
+      await page().waitForSelector('.actions .marked [aria-current]:focus');
+      await page().click('.actions li.gap button');
+      await page().keyboard.press('Enter');
+      await page().waitForSelector('.labels .badge:text-is("•")');
+      await page().click('#all');
+      expect(await page().innerText('body')).not.toMatch(/writes fail|Downtime begins/i);
+      expect(errors).toEqual([]);
+    },
+  );
+
+  const scenarioFile = (name: string, more: object): string => {
+    const processes = [{ name: 'n1' }, { name: 'n2', follows: 'n1' }, { name: 's1', kind: 'sentinel' }];
+    const scenario = {
+      name,
+      topology: { processes, watch: { downAfterMs: 5000 } },
+      durationMs: 20_000,
+      settlingMs: 20_000,
+    };
+    const plan = [{ when: { atMs: 12_000 }, do: 'kill', target: 'n1' }];
+    writeFileSync(join(dirname(file), `${name}.json`), JSON.stringify({ ...scenario, plan, ...more }));
+    return `${name}.json`;
+  };
+  const moduleFile = (text: string): string => {
+    writeFileSync(join(dirname(file), 'own.mjs'), text);
+    return 'own.mjs';
+  };
+
+  test.each<[string, () => string[], RegExp | null]>([
+    ['nothing', () => [scenarioFile('fine', {}), '--require', 'rto<=30s'], null],
+    ['a required RTO', () => [scenarioFile('rto', {}), '--require', 'rto<=2s'], /^Downtime \d\.\d s, limit 2\.0 s$/],
+    ['a required RPO', () => ['sentinel/minority-primary', '--require', 'lost<=0%'], /^The run failed$/],
+    ['a bound on downtime', () => [scenarioFile('slow', { expects: { downtimeMs: { max: 1000 } } })], /limit 1\.0 s$/],
+    ['a lower bound', () => [scenarioFile('few', { expects: { failovers: { min: 3 } } })], /1, at least 3 expected$/],
+    [
+      'a step without a target',
+      () => [scenarioFile('missed', { plan: [{ when: { atMs: 1 }, do: 'kill', target: 'replica 3' }] })],
+      /^The run failed$/,
+    ],
+    [
+      'a property',
+      () => [scenarioFile('own', {}), '--property', moduleFile('export const property = () => false;')],
+      /^Your own code/,
+    ],
+  ])('the page and the exit status agree if %s fails', async (_, args, heading) => {
+    const status = await openReport('run', ...args());
+    expect(status).toBe(heading === null ? 0 : 1);
+    if (heading === null) return expect(await page().locator('#verdict .loss, .evidence').count()).toBe(0);
+    await page().waitForSelector('.evidence h2');
+    expect(await seen('.evidence h2')).toEqual([expect.stringMatching(heading)]);
+    expect(await seen('#verdict .loss:first-child')).toHaveLength(1);
+    expect(await seen('#verdict .good')).toEqual([]);
   });
 
   test('an old link to a run with an invalid cluster election still shows the two vote messages involved', async () => {

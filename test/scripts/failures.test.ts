@@ -18,7 +18,7 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-test("simulate adds the seed, a summary and a replayable recording to the test's own error", async () => {
+test("simulate adds the seed, the actions and a replayable recording to the test's own error", async () => {
   const error = await failureOf(
     async (sim) => {
       const redis = new Redis(sim.sentinel);
@@ -33,13 +33,16 @@ test("simulate adds the seed, a summary and a replayable recording to the test's
   );
   expect(error).toMatchObject({ name: 'AssertionError', actual: null, expected: 'v' });
   expect(error.stack).toMatch(
-    /^AssertionError: expected null to be 'v'.*with seed 1,.*lost 1 acknowledged write.*FAULTLINE_SEED=1.*faultline view .*sentinel-seed-1.json.*failures.test.ts/s,
+    /^AssertionError: expected null to be 'v'.*with seed 1,.*SET k v.*then lost.*FAULTLINE_SEED=1.*faultline view .*sentinel-seed-1.json.*failures.test.ts/s,
   );
   expect(error.message).not.toContain('not deterministic');
   const { out, status } = await faultlineAt({ cwd: saveTo }, 'replay', 'sentinel-seed-1.json', '--json');
   expect(JSON.parse(out)).toMatchObject({ ledger: { lost: 1 }, replayed: { hashAsSaved: true, failsAsSaved: null } });
   expect(out).toContain("a replay does not run the test's assertions; run the test with FAULTLINE_SEED=1");
   expect(status).toBe(1);
+  const replayed = await faultlineAt({ cwd: saveTo }, 'replay', 'sentinel-seed-1.json');
+  expect(replayed.out).toContain(/What the test did:.*?\n\n/s.exec(error.message)?.[0]);
+  expect(replayed.out).not.toMatch(/--progress|[Ww]rites fail/);
   expect(JSON.parse(readFileSync(join(saveTo, 'sentinel-seed-1.json'), 'utf8')).test).toMatchObject({
     steps: ["partition('primary')", "wait('failover')", 'heal()', "wait('healthy')"].map((call) => ({
       code: `await sim.${call};`,

@@ -147,13 +147,15 @@ test('a Redlock survives the restart of one server, and its keys are not judged 
     { deployment: THREE, seeds: 1 },
   ));
 
-test('a failure has a line on each group', async () => {
+test('a failure names the server that lost a write', async () => {
   const body = async (sim: Simulation) => {
     await sim.node('r2').call('SET', 'key', 'value');
     await sim.kill('r2');
     expect.fail('planted');
   };
-  expect((await failureOf(body, { deployment: THREE })).message).toMatch(/on r1: .*on r2: 1 of 1 .*on r3: /s);
+  expect((await failureOf(body, { deployment: THREE })).message).toMatch(
+    /test → r2 +SET key value.*when r2 went down/s,
+  );
 });
 
 test('the same command to another server is no retry', () =>

@@ -2,10 +2,12 @@
  * The current selection: a trace record, a step of the story, or evidence. The timeline zooms to it, and the "Why"
  * panel explains it.
  */
-import type { Evidence } from '../model/story/evidence.ts';
+import type { MarkName, TestAction } from '../../sim/results/testActions.ts';
+import { type Evidence, itemOfAction, lanesOfAction } from '../model/story/evidence.ts';
 import type { RecordView, RunView } from '../model/runStore.ts';
 import { chainOf } from '../model/story/chains.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';
+import { actionsPanel } from '../panels/actionsPanel.ts';
 import { evidencePanel, findingLinks } from '../panels/evidencePanel.ts';
 import { recordPanel } from '../panels/inspector.ts';
 import { WhyPanel } from '../panels/whyPanel.ts';
@@ -149,13 +151,35 @@ export class Selection {
     this.stage.timeline.focus(evidence);
   }
 
+  private panelOf(run: RunView, evidence: Evidence): HTMLElement {
+    return evidence.kind === 'test'
+      ? actionsPanel(run, evidence, (action) => this.showAction(evidence, action))
+      : evidencePanel(evidence, (at) => this.goTo(evidence, at));
+  }
+
+  private showAction(evidence: Evidence, action: TestAction): void {
+    const { items, nodes } = evidence;
+    const added = action.isShown
+      ? {}
+      : { items: [...items, itemOfAction(action)], nodes: [...new Set([...nodes, ...lanesOfAction(action)])] };
+    this.goTo({ ...evidence, ...added, selected: action }, action.at);
+  }
+
+  /** Opens the actions of a failed test, and selects the first that has this mark, or else the failure. */
+  async openMark(name: MarkName | undefined): Promise<void> {
+    await this.openEvidence('test');
+    const row = this.evidence.querySelector<HTMLElement>(
+      name === undefined ? '.failure button' : `[data-marks~=${name}]`,
+    );
+    row?.click();
+    row?.focus();
+  }
+
   private fill(run: RunView, evidence: Evidence | null): void {
     // The chain of causes explains only lost writes and downtime. Hide it for an invariant violation, which it would
     // seem to explain.
     this.why.root.hidden = evidence !== null && evidence.kind !== 'loss';
-    this.evidence.replaceChildren(
-      ...(evidence === null ? [] : [evidencePanel(run, evidence, (at) => this.goTo(evidence, at))]),
-    );
+    this.evidence.replaceChildren(...(evidence === null ? [] : [this.panelOf(run, evidence)]));
     this.findings.replaceChildren(...findingLinks(run, evidence, (key) => void this.openEvidence(key)));
   }
 }

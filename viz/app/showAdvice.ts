@@ -39,6 +39,8 @@ export const showAdvice = async (
   };
   // Skip runs with injected bugs: the reruns would lack the bugs, so any change would seem to fix the problem.
   if (run.origin.kind === 'traceAlone' || run.planted.length > 0) return;
+  // The page cannot tell whether a change would let a test pass.
+  if (run.test?.failure !== undefined) return;
   if (run.records > RECORDS_MAX) show('onRequest');
   else await search();
 };

@@ -136,6 +136,8 @@ export class Stage {
   show(run: RunView): void {
     if (this.timeline.evidence !== null) this.isFull = false;
     this.run = run;
+    const isFailedTest = run.test?.failure !== undefined;
+    document.body.toggleAttribute('data-test', isFailedTest);
     delete document.body.dataset['first'];
     this.player.isLooping = false;
     this.timeline.show(run);
@@ -157,6 +159,7 @@ export class Stage {
       changes,
       planted: run.planted,
       forkTitle: forkTitle(run.board.story, changes),
+      open: isFailedTest ? ({ mark }) => void this.selection.openMark(mark) : undefined,
     });
     showReport(this.report, run.report, branch?.parent === null && source?.kind === 'named');
     const failure = run.evidence.find(({ isFailure }) => isFailure);
@@ -310,6 +313,7 @@ export class Stage {
       to: Math.min(to, (coveredFrom ?? Infinity) - 1),
       around: this.player.now,
       nodes: [...layout.nodeRows.keys()],
+      isOfClients: evidence?.kind === 'test',
       marked: [selected, ...(evidence?.items.map(({ arrow }) => arrow) ?? [])].flatMap((one) => one?.row ?? []),
     };
   }

@@ -3,6 +3,7 @@ import { find } from '../ui/dom.ts';
 import { scenarios } from '../../scenarios/index.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { scenarioDescription, text } from '../texts/text.ts';
+import type { Pill } from '../model/story/verdict.ts';
 import { verdictPills } from '../board/verdictPills.ts';
 
 /** Matches the directories before a file name, which are omitted from the title. */
@@ -17,6 +18,8 @@ export interface ShownRun {
   readonly planted: readonly string[];
   /** The title shown instead of the scenario's description if the user has forked the run with changes. */
   readonly forkTitle?: string;
+  /** Shows what a badge counts. Without it, the badges cannot be clicked. */
+  readonly open?: ((pill: Pill) => void) | undefined;
 }
 
 export class TopBar {
@@ -26,7 +29,7 @@ export class TopBar {
   /** The lesson's title. It replaces the scenario's description, which would give away the answer. */
   title: string | null = null;
 
-  show({ report, file, changes, planted, forkTitle = changes }: ShownRun): void {
+  show({ report, file, changes, planted, forkTitle = changes, open }: ShownRun): void {
     this.say(this.title ?? (changes === '' ? sentenceOf(report, file) : forkTitle));
     const named = text('top.source', {
       name: file === null || file === '' ? report.scenario : file,
@@ -35,7 +38,7 @@ export class TopBar {
     const run = planted.length === 0 ? named : text('top.planted', { run: named, bugs: planted.join(', ') });
     this.source.textContent = changes === '' ? run : text('top.changed', { run, changes });
     this.source.title = this.source.textContent;
-    this.verdict.replaceChildren(...verdictPills(report, changes !== ''));
+    this.verdict.replaceChildren(...verdictPills(report, changes !== '', open));
   }
 
   say(sentence: string): void {

@@ -4,6 +4,7 @@ import { expandScenario } from '../../sim/fault/expandPlan.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { runInSteps } from '../../sim/run/run.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../../sim/scenario.ts';
+import { renderMessage } from '../../sim/text/phrase.ts';
 import { Recording } from './recording.ts';
 import { MessageDecoder } from '../../sim/trace/messageDecoder.ts';
 import { passwordsOf } from '../../sim/secrets/mapPasswords.ts';
@@ -26,6 +27,14 @@ export function* play(
 ): Generator<number, PlayedRun> {
   const scenario = expandScenario(resolved, seed);
   const recording = new Recording(new MessageDecoder(passwordsOf(scenario)));
-  const report = yield* runInSteps(scenario, seed, { sink: recording, bugs: extras.planted ?? [] });
-  return { ...extras, scenario, seed, recording, report };
+  const report = yield* runInSteps(scenario, seed, { sink: recording, bugs: extras.planted ?? [], test: extras.test });
+  const { failures: failurePhrases = [], bounds = [] } = extras.judged ?? {};
+  const judged = { ok: false, failures: failurePhrases.map((one) => renderMessage(one)), failurePhrases, bounds };
+  return {
+    ...extras,
+    scenario,
+    seed,
+    recording,
+    report: extras.judged === undefined ? report : { ...report, ...judged },
+  };
 }

@@ -1,5 +1,5 @@
 /**
- * The panel that lists the events behind an invariant violation, lost write or failed test, numbered as on the
+ * The panel that lists the events behind an invariant violation or a lost write, numbered as on the
  * timeline. It also links to the run's other failures.
  */
 import type { Evidence, EvidenceItem } from '../model/story/evidence.ts';
@@ -7,22 +7,17 @@ import type { RunView } from '../model/runStore.ts';
 import { evidenceTitle, secondsText } from '../ui/evidenceWords.ts';
 import { language, messageText, text } from '../texts/text.ts';
 import { element, linkButton } from '../ui/dom.ts';
+import { oneTabStop } from '../ui/oneTabStop.ts';
 import { operationText } from '../../sim/client/operationText.ts';
 
-const titleOf = (evidence: Evidence): string =>
-  evidence.at === null
+export const titleOf = (evidence: Evidence): string =>
+  evidence.at === null || evidence.kind === 'unmet'
     ? evidenceTitle(evidence)
     : text('evidence.at', { title: evidenceTitle(evidence), time: secondsText(evidence.at, 1).replace(' ', '\u00A0') });
 
-export const evidencePanel = ({ test }: RunView, evidence: Evidence, seek: (at: number) => void): HTMLElement => {
-  const { kind, lead, rule, finding, items } = evidence;
+export const evidencePanel = (evidence: Evidence, seek: (at: number) => void): HTMLElement => {
+  const { kind, lead, rule, finding, items, reasons = [] } = evidence;
   const line = (name: string, said: string): HTMLElement => element('p', {}, element('b', {}, `${name}: `), said);
-  const note =
-    kind === 'saved'
-      ? text('evidence.notRun')
-      : kind === 'test' && test?.omitted
-        ? text('evidence.omitted', { count: test.omitted })
-        : '';
   const list = items.map((item, index) => {
     const isNewMessage =
       kind === 'violation' && items.findIndex(({ arrow }) => arrow?.row === item.arrow?.row) === index;
@@ -41,11 +36,10 @@ export const evidencePanel = ({ test }: RunView, evidence: Evidence, seek: (at: 
     element('h2', { class: 'bad' }, titleOf(evidence)),
     lead === undefined ? '' : element('p', {}, element('b', {}, messageText(lead))),
     rule === undefined || language !== 'en' ? '' : line(text('evidence.rule'), rule),
-    kind === 'test'
-      ? element('pre', { tabindex: '0' }, messageText(finding))
-      : line(text('evidence.found'), findingText(finding)),
-    element('ol', {}, ...list),
-    note === '' ? '' : element('p', { class: 'quiet' }, note),
+    line(text('evidence.found'), findingText(finding)),
+    oneTabStop(element('ol', {}, ...list)),
+    ...reasons.map((reason) => element('p', {}, messageText(reason))),
+    kind === 'saved' ? element('p', { class: 'quiet' }, text('evidence.notRun')) : '',
   );
 };
 
@@ -54,9 +48,8 @@ const findingText = (finding: Evidence['finding']): string =>
     ? text('evidence.more', finding.values)
     : messageText(finding);
 
-const itemText = ({ at, what, arrow, step }: EvidenceItem, hasMessage: boolean): HTMLElement => {
+const itemText = ({ at, what, arrow }: EvidenceItem, hasMessage: boolean): HTMLElement => {
   const made = element('span', {}, element('b', {}, secondsText(at, 3)), ' ', messageText(what));
-  if (step?.place !== undefined) made.append(element('small', {}, step.place), element('code', {}, step.code ?? ''));
   if (arrow !== null && hasMessage) {
     const times = { sent: secondsText(arrow.sentAt, 4), arrived: secondsText(arrow.at, 4) };
     made.append(element('small', {}, text('evidence.message', { from: arrow.from, text: arrow.text, ...times })));
@@ -70,7 +63,7 @@ export const findingLinks = (
   shown: Evidence | null,
   open: (key: string) => void,
 ): readonly HTMLElement[] => {
-  const count = shown?.kind === 'loss' ? 0 : report.ledger.lostWrites.length;
+  const count = shown?.kind === 'loss' || report.actions !== undefined ? 0 : report.ledger.lostWrites.length;
   const command = operationText(report.ledger.lostWrites[0]?.operation ?? '');
   const links = [
     ...evidence.filter(({ key }) => key !== shown?.key).map((one) => linkButton(titleOf(one), () => open(one.key))),

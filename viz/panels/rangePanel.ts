@@ -6,6 +6,7 @@ import type { RangeList, RangeRequest, RangeView } from '../model/window/range.t
 import { secondsText } from '../ui/evidenceWords.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
+import { oneTabStop } from '../ui/oneTabStop.ts';
 
 export interface RangeEvents {
   /** Returns the visible range and the records to highlight, or null if nothing should be listed. */
@@ -68,6 +69,7 @@ export class RangePanel {
     const note =
       total === 0 ? text('range.none') : total > lines.length ? text('range.some', { shown: lines.length, total }) : '';
     const list = element('ol', {}, ...items);
+    oneTabStop(list, list.querySelector('.marked'));
     const heading = element(
       'p',
       {},

@@ -2,12 +2,18 @@
  * Draws the events behind a failure in red on the timeline: a line at the time of the failure, the messages involved,
  * and a numbered badge for each event.
  */
+import type { TestAction } from '../../sim/results/testActions.ts';
+import type { Palette } from '../ui/palette.ts';
 import { messageText } from '../texts/text.ts';
 import { evidenceTitle } from '../ui/evidenceWords.ts';
 import { drawArrow } from './arrowsLayer.ts';
 import type { Drawing, LabelAnchor } from './drawing.ts';
 import { middleOf } from './layout.ts';
 import { type TimelineScene, isKnown, xOf } from './scene.ts';
+
+/** Of a test's actions, only the failure and those with a mark have the colour `bad`. */
+const colourOf = (palette: Palette, action: TestAction | undefined, bad: string): string =>
+  action === undefined || action.kind === 'failure' || action.marks.length > 0 ? bad : palette.quiet;
 
 export const drawEvidence = (drawing: Drawing, scene: TimelineScene): void => {
   const { evidence, palette, layout, height } = scene;
@@ -23,19 +29,26 @@ export const drawEvidence = (drawing: Drawing, scene: TimelineScene): void => {
     ]);
   }
   if (evidence === null) return;
-  const arrows = new Map(evidence.items.map(({ arrow }) => [arrow?.row, arrow]));
-  for (const arrow of arrows.values()) if (arrow !== null) drawArrow(drawing, scene, arrow, palette.bad, 'strong');
-  evidence.items.forEach(({ at, node, what, step }, index) => {
-    const row =
-      step === undefined
-        ? layout.nodeRows.get(node)
-        : layout.rows.find(({ kind, name }) => kind === 'steps' && name === node);
+  const arrows = new Map(evidence.items.map((item) => [item.arrow?.row, item]));
+  for (const { arrow, action } of arrows.values())
+    if (arrow !== null)
+      drawArrow(
+        drawing,
+        scene,
+        action === undefined ? arrow : { ...arrow, text: messageText(action.text) },
+        colourOf(palette, action, palette.bad),
+        'strong',
+      );
+  evidence.items.forEach(({ at, node, what, action }, index) => {
+    const row = layout.nodeRows.get(node);
     const x = xOf(scene, at);
     if (row === undefined || x < 0 || x > scene.width) return;
     const y = middleOf(row);
     drawing.targets.push({ x: x - 9, y: y - 9, width: 18, height: 18, hit: () => ({ at, text: messageText(what) }) });
     // If several events happen at the same instant, the last event's badge is placed there, and the others to its left.
-    drawing.label([String(index + 1)], { ...look, kind: 'badge' }, (width) =>
+    const ground =
+      action !== undefined && action === evidence.selected ? palette.accent : colourOf(palette, action, look.ground);
+    drawing.label([action?.isShown === false ? '•' : String(index + 1)], { ...look, ground, kind: 'badge' }, (width) =>
       [-1, 1].flatMap((side) =>
         Array.from({ length: 24 }, (_, shift): LabelAnchor => [x - width / 2 + side * shift * 10, y]),
       ),

@@ -165,6 +165,8 @@ const drawStep = (drawing: Drawing, scene: TimelineScene, row: Row, step: TestSt
     ...box,
     hit: () => ({ at: step.from, text: [step.place, step.code, step.text].filter(Boolean).join('\n') }),
   });
+  // A loop gets one label.
+  if (row.steps?.findLast(({ place, text: said }) => place === step.place && said === step.text) !== step) return;
   drawing.label(wordings, { colour, ground: palette.ground }, (width) => [
     ...along(box)(width),
     ...[20, -20, 0].flatMap((down) => [[box.x + 4, y + down] as const, [box.x - width - 4, y + down] as const]),

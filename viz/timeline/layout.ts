@@ -66,8 +66,11 @@ export const rowsOf = (run: RunView, only: readonly string[] | null, until: numb
           servers(shard),
         ] as const,
     ),
-    [text('lane.clients'), only === null ? clientRows(run, until) : otherRows(run, only)],
-    [text('lane.test'), stepRows(run)],
+    [
+      text('lane.clients'),
+      only === null && run.test === null ? clientRows(run, until) : otherRows(run, only ?? machinesOf(run)),
+    ],
+    [text('lane.test'), only === null ? stepRows(run) : []],
     [text('lane.proxies'), servers(ofKind('proxy'))],
     [text('lane.sentinels'), servers(ofKind('sentinel'))],
     [text('lane.beliefs'), only === null ? beliefRows(run, beliefs) : []],
@@ -98,6 +101,10 @@ const clientRows = (run: RunView, until: number): readonly RowContent[] => {
     .map(({ name }) => name);
   return others.length === 0 ? rows : [...rows, { kind: 'clients', name: listed(others), nodes: others }];
 };
+
+/** The machines of a test. Their rows show their actions, not the service that the built-in clients measure. */
+const machinesOf = ({ lanes }: RunView): readonly string[] =>
+  lanes.filter(({ kind }) => kind === 'client').map(({ name }) => name);
 
 const otherRows = ({ lanes }: RunView, nodes: readonly string[]): readonly RowContent[] =>
   nodes

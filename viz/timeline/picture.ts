@@ -1,4 +1,5 @@
 /** Turns a scene into shapes and labels, layer by layer. Events that a lesson hides are not included. */
+import { drawActions } from './actionsLayer.ts';
 import { drawMessages } from './arrowsLayer.ts';
 import { Drawing, type Shape, type Target, type TimelineLabel } from './drawing.ts';
 import { drawEvidence } from './evidenceLayer.ts';
@@ -19,7 +20,8 @@ export const pictureOf = (scene: TimelineScene): Picture => {
   const [drawing, ticks] = [new Drawing(), ticksOf(scene)];
   for (const { x } of ticks)
     drawing.shapes.push({ x, y: 0, width: 1, height: scene.height, colour: scene.palette.raised });
-  for (const draw of [drawLanes, drawFaults, drawMarks, drawMessages, drawEvidence, drawCover]) draw(drawing, scene);
+  for (const draw of [drawLanes, drawFaults, drawMarks, drawMessages, drawActions, drawEvidence, drawCover])
+    draw(drawing, scene);
   return { shapes: drawing.shapes, labels: drawing.placeLabels(scene), targets: drawing.targets, ticks };
 };
 

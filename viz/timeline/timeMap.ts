@@ -2,7 +2,7 @@
  * The timeline's time scales: linear, with idle gaps compressed, or with equal space for every trace record. Each is an
  * invertible, piecewise linear map from virtual microseconds to a position between 0 and 1.
  */
-import type { Evidence } from '../model/story/evidence.ts';
+import type { Evidence, EvidenceItem } from '../model/story/evidence.ts';
 import type { Moment } from '../model/moments.ts';
 
 export type TimeMode = 'real' | 'warped' | 'steps';
@@ -16,6 +16,9 @@ export interface TimeMap {
   /** Returns the time at a position on the timeline. It is the inverse of `positionOf`. */
   at(position: number): number;
 }
+
+/** An action of a test that takes longer than this is drawn with its length. */
+export const LASTING_MICROS = 20_000;
 
 /** On the compressed time scale, any longer gap between two markers is drawn as if it had this length. */
 const GAP_SHOWN_MICROS = 1_500_000;
@@ -63,9 +66,13 @@ export const stepOrder = (samples: Float64Array): TimeMap => {
 
 /** Returns the distinct times of the events and messages behind a failure, in ascending order. */
 export const timesOf = ({ items }: Evidence): readonly number[] =>
-  [...new Set(items.flatMap(({ at, arrow }) => (arrow === null ? [at] : [arrow.sentAt, arrow.at, at])))].sort(
-    (left, right) => left - right,
-  );
+  [...new Set(items.flatMap(timesOfItem))].sort((left, right) => left - right);
+
+const timesOfItem = ({ at, arrow, action }: EvidenceItem): readonly number[] => [
+  at,
+  ...(arrow === null ? [] : [arrow.sentAt, arrow.at]),
+  ...(action !== undefined && action.until - at > LASTING_MICROS ? [action.until] : []),
+];
 
 /**
  * The part of the time axis (from 0 to 1) over which `evidenceTime` spreads a failure's events, including a small

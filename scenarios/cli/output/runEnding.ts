@@ -112,12 +112,12 @@ const unservedNotes = ({ outcome, strikes }: RunReport): readonly string[] => {
  * Returns extra summary lines for the end of the report, such as those on applications and dataset size. Advice on
  * redundancy is omitted for built-in scenarios, which users do not edit.
  */
-const summaryNotes = (style: Style, { outcome }: RunReport, isBuiltIn: boolean): readonly string[] =>
+const summaryNotes = (style: Style, { outcome, actions }: RunReport, isBuiltIn: boolean): readonly string[] =>
   (outcome?.summary ?? [])
     .filter(({ topic }, index, all) => {
       const isFurther = all[index - 1]?.topic === topic;
       return (
-        topic === 'applications' ||
+        (topic === 'applications' && actions === undefined) ||
         topic === 'size' ||
         (isFurther && (topic === 'scope' || (topic === 'redundancy' && !isBuiltIn)))
       );

@@ -13,6 +13,8 @@ import type { Wording } from '../../../sim/text/phrase.ts';
 import { accountText, lineCount, paragraphs } from '../../node/io/accountText.ts';
 import { escapeControls, localize, teachesText, translate } from '../../node/io/language.ts';
 import { type Style, grouped, plural, seconds, styleFor, toned, wrap } from '../../node/io/tables.ts';
+import type { TestAction } from '../../../sim/results/testActions.ts';
+import { actionLines, deploymentLines } from '../../node/io/actionText.ts';
 import { appsText } from './appText.ts';
 import { causeDetails, causesTable } from './causesText.ts';
 import { withNodeNames } from './nodeNames.ts';
@@ -67,6 +69,11 @@ export const openingText = (
       .map((untested) => style.colours.red(wrap(style, localize(untested)))),
     ...changes.map((change) => wrap(style, translate`Changed: ${localize(change)}`, 2)),
   ];
+  const failure = verbose ? undefined : testFailureOf(report);
+  if (failure !== undefined) {
+    const lines = [actionLines(report.actions ?? []), deploymentLines(report, failure.at)];
+    return paragraphs([[...lead, titleText(style, report)], ...lines].map((part) => part.join('\n')));
+  }
   if (account === undefined) return [...lead, titleText(style, report)].join('\n');
   const { causes: _causes, ...own } = report;
   const rest = verbose ? '' : closingText(style, scenario, own, { changes }, 0);
@@ -101,12 +108,16 @@ export const closingText = (
   ];
   const details = verbose
     ? [summaryText(style, scenario, report), operatorText(style, report), ...runTables(style, scenario, report)]
-    : [appsText(style, report), evidenceText(style, report, false)];
+    : [testFailureOf(report) === undefined ? appsText(style, report) : '', evidenceText(style, report, false)];
   const rest = paragraphs([...details, ending.filter((part) => part !== '').join('\n')]);
   if (causes === undefined) return rest;
   const linesMax = verbose ? Infinity : LINES_MAX.why - linesBefore - lineCount(rest) - 2;
   return paragraphs([causesTable(style, report, causes, linesMax), verbose ? causeDetails(style, causes) : '', rest]);
 };
+
+/** Returns the failure of the test that the run replays. The account of such a run would include the cleanup. */
+const testFailureOf = ({ actions }: RunReport): TestAction | undefined =>
+  actions?.find(({ kind }) => kind === 'failure');
 
 const titleText = ({ colours }: Style, { scenario, seed }: RunReport): string =>
   `${colours.bold(escapeControls(scenario))}  ${translate`seed ${seed}`}`;

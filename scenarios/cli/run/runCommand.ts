@@ -16,7 +16,7 @@ import { SHOWN_EVENTS_MAX } from '../../../sim/time/traceEvent.ts';
 import { failureClasses } from '../../../sim/explore/failureClass.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { type SavedRun, saveRun, savedRunText } from '../../authoring/savedRun.ts';
-import { applyGate } from '../../check/runRequirements.ts';
+import { applyGate, judgementOf } from '../../check/runRequirements.ts';
 import { optimiseLate } from './optimiseLate.ts';
 import { openAppLog } from './appLog.ts';
 import { campaignSeeds, runCampaign } from './campaign.ts';
@@ -197,10 +197,11 @@ export const runOnce = async (
   if (save !== null) outputs.write(save, () => savedRunText(savedOf(input, report, dirname(save), tapes)));
   if (html !== null && page !== null) {
     outputs.write(html, () => {
-      const saved = savedOf(input, report, dirname(html), tapes);
+      const judged = judgementOf(judgedReport, options.gate);
+      const saved = { ...savedOf(input, report, dirname(html), tapes), ...(!ok && { judged }) };
       // Embed the event trace only if the browser cannot reproduce the result by rerunning the scenario itself.
       if (trace !== null && (needsTrace || (!report.ok && trace.isComplete)))
-        return withTrace(page, trace.text(html, saved, report));
+        return withTrace(page, trace.text(html, saved, { ...judgedReport, bounds: judged.bounds }));
       if (report.events > SHOWN_EVENTS_MAX) throw tooManyEvents(html, SHOWN_EVENTS_MAX, report.events);
       return withRun(page, saved);
     });
@@ -297,6 +298,7 @@ const timedRun = (
       {
         ...parts,
         bugs: input.planted,
+        test: input.test,
         ...(writer === null ? {} : { writeTrace: (line) => writer.line(line) }),
         ...(trace === null ? {} : { sink: trace }),
         ...(tapes === null ? {} : { tapes }),

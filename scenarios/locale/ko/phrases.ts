@@ -5,6 +5,7 @@
  */
 import type { GATE } from '../../../sim/text/gatePhrases.ts';
 import type { PhraseCode } from '../../../sim/text/phrase.ts';
+import { actionsKorean } from './actions.ts';
 import {
   evidenceKorean,
   inspectionKorean,
@@ -20,6 +21,7 @@ import { stallsKorean, stepsKorean } from './steps.ts';
  * separate, so that the web UI loads them only when needed.
  */
 export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GATE>, string>> = {
+  ...actionsKorean,
   ...evidenceKorean,
   ...inspectionKorean,
   ...operatedKorean,

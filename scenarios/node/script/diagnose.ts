@@ -122,6 +122,8 @@ export interface Diagnosis {
   /** What the reruns have shown about the faults that the failure needs, and about the test. */
   readonly faultLines: readonly string[];
   readonly testLines: readonly string[];
+  /** The indexes of the plan's steps that shrinking could not remove. */
+  readonly keptSteps: readonly number[];
   /** Whether the seed alone is expected to repeat the failure. */
   readonly isSeedEnough: boolean;
 }
@@ -132,7 +134,7 @@ export const diagnose = async (
   failed: ScriptResult,
   passedSeed: number | null,
 ): Promise<Diagnosis> => {
-  const asItWas = { shown: failed, faultLines: [], testLines: [], isSeedEnough: true };
+  const asItWas = { shown: failed, faultLines: [], testLines: [], keptSteps: [], isSeedEnough: true };
   // A test body that has enabled fake timers cannot be rerun.
   if (hasFakeTimers()) return asItWas;
   const again = await runScript(setup, failed.report.seed, { faults: null });
@@ -145,5 +147,7 @@ export const diagnose = async (
   const { smallest } = shrunk;
   // If no run has passed, the first may have left something behind that fails all the others.
   if (passed === null && smallest.randomFaults.size === 0) return { ...asItWas, testLines, faultLines: UNPROVEN_LINES };
-  return { ...asItWas, shown: smallest, testLines, faultLines: shrinkLines(failed, smallest) };
+  const needed = [...smallest.randomFaults.values()].flat().map(({ entry }) => entry);
+  const keptSteps = smallest.report.strikes.flatMap(({ entry }, index) => (needed.includes(entry) ? [index] : []));
+  return { ...asItWas, shown: smallest, keptSteps, testLines, faultLines: shrinkLines(failed, smallest) };
 };

@@ -14,9 +14,10 @@ import type { InteractiveRun } from '../../../sim/index.ts';
 import { EventQueue } from '../../../sim/time/eventQueue.ts';
 import { KIND } from '../../../sim/time/kinds.ts';
 import { ClosureEvent } from '../../../sim/time/simEvent.ts';
+import type { ActionLog } from '../../../sim/app/outside/actionLog.ts';
+import { CommandOrigins } from './commandOrigins.ts';
 import { isClientCode } from './context.ts';
 import { Drain, isFailedCheck } from './drain.ts';
-import type { CommandOrigins } from './sweep/commandOrigins.ts';
 
 /** How long, in real time, the script may wait for a module or other real work before it is assumed to hang. */
 const STALL_MS_MAX = 30_000;
@@ -64,8 +65,8 @@ export class EventLoop {
   readonly realWork: Map<object, () => Error> = new Map();
   /** The promises of the commands that Redis clients have been given since the current turn began. */
   readonly commands: unknown[] = [];
-  /** Receives the calls of Redis clients, while their source lines are wanted. */
-  origins: CommandOrigins | null = null;
+  /** Receives the calls of Redis clients. */
+  readonly origins: CommandOrigins;
   /** What the body is waiting for, if that is known. The error for running out of time names it. */
   unsettled: string | null = null;
   /** Runs the callback of a turn. An error that it throws ends `complete`, and is no failure of the script. */
@@ -97,6 +98,7 @@ export class EventLoop {
 
   constructor(run: InteractiveRun, limitMs: number, isSilent: boolean) {
     this.run = run;
+    this.origins = new CommandOrigins(run.world.applications.log as ActionLog);
     this.limitMs = limitMs;
     this.limitMicros = run.nowMicros + limitMs * MICROS_PER_MS;
     this.isSilent = isSilent;

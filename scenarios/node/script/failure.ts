@@ -9,14 +9,16 @@ import { thrownText, withProperty } from '../../../sim/run/property.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { saveRun } from '../../index.ts';
 import { quotedAccount } from '../io/accountText.ts';
+import { actionLines, deploymentLines } from '../io/actionText.ts';
 import { shownPath } from '../io/files.ts';
 import { saveUnderFreeName } from '../runner/failureFiles.ts';
 import type { CustomModules } from '../runner/customModules.ts';
 import { customModuleFlags, savedModuleNames } from '../runner/savedModules.ts';
 import { diagnose, timeText } from './diagnose.ts';
-import { isAssertion } from './drain.ts';
 import { messageOf, withText } from './errorText.ts';
 import type { ScriptResult, ScriptSetup } from './runScript.ts';
+import { toldTest } from './toldTest.ts';
+import type { SavedTest } from '../../../sim/results/testActions.ts';
 import { failuresOf } from '../../../sim/run/failures.ts';
 import { quotedEvidence } from '../io/evidenceText.ts';
 
@@ -33,6 +35,9 @@ const FLAG_NOTES = [
   ['--verbose', `--verbose is a flag of '${FAULTLINE} replay', for the recording.`],
 ] as const;
 
+const UNCAUGHT_LINE =
+  'Nothing caught this error. As an unhandled rejection or an uncaught exception, it would end a real process.';
+
 const seedLine = ({ failure, report, endedMicros }: ScriptResult): string => {
   const start = `The test failed with seed ${report.seed}`;
   if (failure?.isInvariant !== true) return `${start}, at ${timeText(endedMicros / MICROS_PER_MS)} of simulated time.`;
@@ -45,13 +50,13 @@ const seedLine = ({ failure, report, endedMicros }: ScriptResult): string => {
 export const saveRecording = (
   { saveTo, modules, servers }: FailureSetup,
   result: ScriptResult,
+  test: SavedTest,
 ): { readonly command: string } | { readonly problem: string } | null => {
-  const { recording, report, failure, steps, endedMicros } = result;
+  const { recording, report, failure } = result;
   if (saveTo === null || recording === null) return null;
   // `faultline replay` cannot rerun the test's assertions. A failed assertion is therefore saved as a property without
   // code, which a replay reports as not evaluated.
   const isOwn = failure?.isInvariant !== true;
-  const test = steps.save(endedMicros, isOwn ? { text: messageOf(failure?.error), origin: failure?.error } : null);
   const message = thrownText(test.failure?.text.split('\n\n')[0]);
   const [kind] = failureClasses(isOwn ? withProperty(() => message, report) : report);
   const saved = saveRun(recording, report.seed, report.traceHash, {
@@ -69,24 +74,19 @@ export const saveRecording = (
   }
 };
 
-const saveLines = (setup: FailureSetup, result: ScriptResult): readonly string[] => {
-  const saved = saveRecording(setup, result);
+const saveLines = (setup: FailureSetup, result: ScriptResult, test: SavedTest): readonly string[] => {
+  const saved = saveRecording(setup, result, test);
   if (saved === null) return [];
   return [
     'command' in saved ? `Open the recording:  ${saved.command}` : `The recording was not saved: ${saved.problem}`,
   ];
 };
 
-const uncaughtLines = ({ failure }: ScriptResult): readonly string[] =>
-  failure?.escaped === 'uncaught' && !isAssertion(failure.error) && !(failure.error instanceof ScenarioError)
-    ? ['Nothing caught this error. As an unhandled rejection or an uncaught exception, it would end a real process.']
-    : [];
-
 const otherFailureLines = ({ otherErrors }: ScriptResult): readonly string[] =>
   otherErrors.map((error) => `This assertion failed too: ${messageOf(error).split('\n', 1).join()}`);
 
 /**
- * Returns the test's error, extended with the seed, an account of the run and the command that opens its recording.
+ * Returns the test's error, extended with the seed, what the test did, and the command that opens its recording.
  * `passedSeed` is an earlier seed that has passed, if there is one.
  */
 export const explainFailure = async (
@@ -94,23 +94,27 @@ export const explainFailure = async (
   failed: ScriptResult,
   passedSeed: number | null,
 ): Promise<Error> => {
-  const { shown, faultLines, testLines, isSeedEnough } = await diagnose(setup, failed, passedSeed);
+  const { shown, faultLines, testLines, isSeedEnough, keptSteps } = await diagnose(setup, failed, passedSeed);
   const { error } = shown.failure ?? {};
-  const { explanation, strikes, apps = [], seed } = shown.report;
-  const account = quotedAccount(explanation?.account);
+  const { report, endedMicros } = shown;
+  const { explanation, seed } = report;
+  const { test, actions } = toldTest(shown, keptSteps);
+  // The account includes the cleanup after the body, which only a built-in invariant judges.
+  const account = shown.failure?.isInvariant === true ? quotedAccount(explanation?.account) : '';
   const paragraphs = [
-    [...uncaughtLines(shown), ...otherFailureLines(shown)],
+    [...(test.isUncaught === true ? [UNCAUGHT_LINE] : []), ...otherFailureLines(shown)],
     [seedLine(shown), ...(shown.sweep.hasBegun ? ['sim.everyFault has not injected a fault yet.'] : []), ...faultLines],
     testLines,
-    // Omit the run summary if the error message already contains it, or if there was no fault or command to describe.
-    messageOf(error).includes(account) || strikes.length + apps.length === 0 ? [] : [account],
-    shown.failure?.isInvariant === true ? [quotedEvidence(shown.report)].filter(Boolean) : [],
+    actionLines(actions),
+    ...(account === ''
+      ? [deploymentLines(report, endedMicros)]
+      : [[account], [quotedEvidence(report)].filter(Boolean)]),
     FLAG_NOTES.flatMap(([flag, note]) => (account.includes(flag) ? [note] : [])),
     [
       isSeedEnough
         ? `Repeat this seed:    run the test with FAULTLINE_SEED=${seed}`
         : `Try this seed alone: run the test with FAULTLINE_SEED=${seed}`,
-      ...saveLines(setup, shown),
+      ...saveLines(setup, shown, test),
     ],
   ];
   return withText(error, paragraphs.flatMap((lines) => (lines.length === 0 ? [] : [lines.join('\n')])).join('\n\n'));

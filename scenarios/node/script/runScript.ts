@@ -10,11 +10,13 @@ import {
   runScenario,
 } from '../../../sim/index.ts';
 import { SETTLED_MICROS } from '../../../sim/live/liveState.ts';
+import type { World } from '../../../sim/run/world.ts';
 import { secretsOf } from '../app/js/appSecrets.ts';
 import { quotedAccount } from '../io/accountText.ts';
 import { warmUpLimitMs } from '../live/warmRun.ts';
 import { withOrigin } from '../runner/resultOrigin.ts';
 import { Chaos } from './chaos.ts';
+import type { CommandOrigins } from './commandOrigins.ts';
 import { EventLoop, type ScriptFailure } from './eventLoop.ts';
 import { interceptNode } from './intercept/interceptNode.ts';
 import { watchRealWork } from './intercept/realWork.ts';
@@ -70,6 +72,8 @@ export interface ScriptResult {
   readonly sweep: EveryFault;
   readonly sometimes: ReadonlyMap<string, boolean>;
   readonly steps: TestSteps;
+  readonly origins: CommandOrigins;
+  readonly world: World;
   /** Removes the secrets of the run from a text. */
   readonly redact: (text: string) => string;
 }
@@ -97,6 +101,7 @@ const runWorld = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promis
   const run = new InteractiveRun(scenarioFor(setup, seed), seed, {
     ...setup.servers,
     healthySettlingMs: HEALTHY_SETTLING_MS,
+    isTest: true,
   });
   try {
     warmUp(run, warmUpLimitMs(setup.scenario, seed));
@@ -183,6 +188,8 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
     sweep,
     sometimes,
     steps,
+    origins: loop.origins,
+    world: run.world,
     redact: (text) => redactor.text(text),
   };
 };

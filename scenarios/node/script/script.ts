@@ -90,10 +90,10 @@ export class Script extends Faults implements Simulation {
     return {
       ...address,
       call: <Reply>(...words: readonly unknown[]) =>
-        this.#await(
-          `call ${server.name} ${String(words[0])}`,
-          (caller) => this.#calls.call(caller, server, address, words) as Promise<Reply>,
-        ),
+        this.#await(`call ${server.name} ${String(words[0])}`, (caller) => {
+          caller.loop.origins.add(caller.simulated.name, 'call', [words]);
+          return this.#calls.call(caller, server, address, words) as Promise<Reply>;
+        }),
     };
   };
 

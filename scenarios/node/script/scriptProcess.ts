@@ -92,8 +92,9 @@ export class ScriptProcess {
       try {
         call();
       } catch (error) {
-        if (this.program === null) throw error;
-        this.program.uncaught(error, 'uncaughtException');
+        if (this.program !== null) this.program.uncaught(error, 'uncaughtException');
+        else if (this.loop.state === 'ended') throw error;
+        else this.loop.fail(error, 'uncaught');
       }
     });
   }

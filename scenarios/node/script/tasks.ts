@@ -40,10 +40,12 @@ export class Tasks {
     };
     simulated.whenEnded(() => end(null));
     this.processOf(simulated).enter(() => {
-      Promise.resolve(task()).then(
-        (value) => end({ value }),
-        (error: unknown) => void loop.fail(error, machine === BODY_MACHINE ? undefined : 'task'),
-      );
+      const failed = (error: unknown): void => void loop.fail(error, machine === BODY_MACHINE ? undefined : 'task');
+      try {
+        Promise.resolve(task()).then((value) => end({ value }), failed);
+      } catch (error) {
+        failed(error);
+      }
     });
   }
 

@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
 import { passwordsInText } from '../../../sim/importers/secrets/findSecrets.ts';
 import type { Redactor } from '../../../sim/secrets/redactor.ts';
 import { withoutAnsi } from '../../../sim/text/withoutAnsi.ts';
-import type { SavedTest, TestStep } from '../../authoring/savedRun.ts';
+import type { SavedTest, TestStep } from '../../../sim/results/testActions.ts';
 import { userFrames } from '../app/js/userFrames.ts';
 import { BODY_MACHINE } from './tasks.ts';
 
@@ -73,7 +73,8 @@ export class TestSteps {
     return { steps: calls.map(stepOf), omitted: this.count - calls.length, ...(failed && { failure: stepOf(failed) }) };
   }
 
-  private sourceOf(origin: unknown): Pick<TestStep, 'place' | 'code'> {
+  /** Returns the innermost line of the user's code in an error's stack. */
+  sourceOf(origin: unknown): Pick<TestStep, 'place' | 'code'> {
     const [frame = ''] = userFrames(origin);
     const [file, line] = FRAME_LOCATION.exec(frame)?.slice(1).filter(Boolean) ?? [];
     if (file === undefined) return {};

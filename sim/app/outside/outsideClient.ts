@@ -26,6 +26,7 @@ import { ClosureEvent } from '../../time/simEvent.ts';
 import type { AppHost } from '../appHost.ts';
 import { PATTERNS_MAX } from '../progress.ts';
 import { DeclaredWork } from '../workTracker.ts';
+import type { ActionLog } from './actionLog.ts';
 import { ARRIVALS_MAX } from './arrivals.ts';
 import { opaqueData } from '../../net/opaqueData.ts';
 import { OutsidePorts, isPeerNumber } from './outsidePorts.ts';
@@ -56,6 +57,7 @@ export class OutsideClient {
   readonly name: string;
   readonly zone: string;
   readonly hasLatency: boolean;
+  readonly log: ActionLog | null;
   /** The listener of each connection, by connection number. */
   readonly listeners: Map<number, OutsideListener> = new Map();
   readonly ports: OutsidePorts = new OutsidePorts();
@@ -85,7 +87,8 @@ export class OutsideClient {
   private unlinkedAt = 0;
 
   /** `clientIndex` is this client's index among the external clients. */
-  constructor(spec: OutsideSpec, clientIndex: number) {
+  constructor(spec: OutsideSpec, clientIndex: number, log: ActionLog | null = null) {
+    this.log = log;
     this.name = spec.name;
     this.zone = spec.zone;
     this.hasLatency = spec.hasLatency === true;
@@ -209,7 +212,10 @@ export class OutsideClient {
    * hash of what the client has received, since a replay has no listeners.
    */
   exited(): void {
-    for (const number of [...this.links.keys()]) this.ended(number, 'reset');
+    for (const number of [...this.links.keys()]) {
+      this.log?.hungUp(this.name, number, 'exited');
+      this.ended(number, 'reset');
+    }
     const listeners = [...this.listeners.values()];
     this.listeners.clear();
     this.ports.forget();
@@ -244,6 +250,7 @@ export class OutsideClient {
       case 'write':
       case 'send': {
         const chunk = arrival[1] === 'write' ? arrival[3] : opaqueData(arrival[3], arrival[4]);
+        if (arrival[1] === 'send') this.log?.requested(this.name, number, arrival[4]);
         const hasRoom = connection?.write(chunk) ?? true;
         return this.listeners.get(number)?.onWritten(chunk.length, hasRoom);
       }
@@ -260,11 +267,13 @@ export class OutsideClient {
     return {
       onData: (chunk) => {
         this.hash = hashText(chunk, this.hash ^ number) >>> 0;
+        if (isPeerNumber(number)) this.log?.responded(this.name, number, chunk);
         listeners.get(number)?.onData(chunk);
       },
       onWritable: () => listeners.get(number)?.onWritable(),
       // The result must not depend on a listener, since a replay has none.
       onEnd: () => {
+        this.log?.hungUp(this.name, number, 'broken');
         listeners.get(number)?.onEnd?.();
         return isPeerNumber(number);
       },
@@ -281,6 +290,7 @@ export class OutsideClient {
       listeners.get(number)?.onOpened(result);
     };
     const handlers = this.handlersOf(number);
+    if (isPeerNumber(number)) this.log?.dialled(this.name, number, host);
     const attempt = isPeerNumber(number)
       ? this.plainHost?.connect(host, port, { keepAliveMs: ms(0), bind: null, isTls: isTls === true }, handlers, opened)
       : this.host?.connect(host, port, ms(0), handlers, opened, isTls);
@@ -301,6 +311,7 @@ export class OutsideClient {
 
   private drop(number: number, how: 'close' | 'reset'): void {
     const link = this.links.get(number);
+    this.log?.hungUp(this.name, number, 'closed');
     this.unlink(number);
     if (link?.connection === null) link.attempt.cancel();
     else link?.connection[how]();
@@ -308,6 +319,7 @@ export class OutsideClient {
 
   private ended(number: number, problem: NetError | null): void {
     const listener = this.listeners.get(number);
+    this.log?.hungUp(this.name, number, 'broken');
     this.hash = hashText(problem ?? '', this.hash ^ number) >>> 0;
     this.unlink(number);
     this.listeners.delete(number);

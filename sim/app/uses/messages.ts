@@ -4,12 +4,14 @@
  */
 import { type Bytes, globMatch } from '../../../engine/index.ts';
 import type { AppMessagesReport } from '../../report.ts';
+import type { Route } from '../appWaits.ts';
 import {
   IN_FLIGHT_MICROS,
   type LogicalRequest,
   type ObservedCommand,
   type UsageTracker,
   type WriteOutcomes,
+  append,
 } from '../observedCommand.ts';
 import { scriptChannels } from './scriptChannels.ts';
 
@@ -26,11 +28,14 @@ export interface Subscription {
   isConnected: boolean;
   /** When a server last confirmed the subscription. Messages published before then cannot still be in flight. */
   confirmedAt: number;
-  /** How many times the subscription received each message, by channel and payload. */
-  readonly received: Map<string, number>;
+  /** The server on which it was last confirmed. */
+  route: Route;
+  /** When the subscription received each message, by channel and payload. */
+  readonly received: Map<string, number[]>;
 }
 
 interface Published {
+  readonly intent: LogicalRequest;
   readonly by: string;
   readonly kind: ChannelKind;
   readonly channel: Bytes;
@@ -69,13 +74,13 @@ export class Messages implements UsageTracker {
 
   answered({ by, name, argv: [, channel, payload], sentAt, intent }: ObservedCommand): void {
     if ((name !== 'publish' && name !== 'spublish') || channel === undefined || payload === undefined) return;
-    this.published.set(intent, { by, kind: name === 'publish' ? '' : 's', channel, payload, sentAt });
+    this.published.set(intent, { intent, by, kind: name === 'publish' ? '' : 's', channel, payload, sentAt });
   }
 
   /**
    * Called when a server confirms a subscription. Resumes a matching disconnected subscription, or creates a new one.
    */
-  subscribed(by: string, kind: ChannelKind, channel: Bytes, now: number): Subscription {
+  subscribed(by: string, kind: ChannelKind, channel: Bytes, route: Route, now: number): Subscription {
     const known = this.subscriptions.find(
       (subscription) =>
         subscription.by === by &&
@@ -83,11 +88,12 @@ export class Messages implements UsageTracker {
         subscription.channel === channel &&
         !subscription.isConnected,
     );
-    if (known !== undefined) return Object.assign(known, { isConnected: true, untilAt: null, confirmedAt: now });
+    if (known !== undefined) return Object.assign(known, { isConnected: true, untilAt: null, confirmedAt: now, route });
     const fresh = {
       by,
       kind,
       channel,
+      route,
       sinceAt: now,
       confirmedAt: now,
       untilAt: null,
@@ -107,8 +113,16 @@ export class Messages implements UsageTracker {
     return found && Object.assign(found, { untilAt: now });
   }
 
-  received({ received }: Subscription, channel: Bytes, payload: Bytes): void {
-    received.set(`${channel}\0${payload}`, (received.get(`${channel}\0${payload}`) ?? 0) + 1);
+  received({ received }: Subscription, channel: Bytes, payload: Bytes, now: number): void {
+    append(received, `${channel}\0${payload}`, now);
+  }
+
+  /** Returns each message that was published before `endAt`, with each subscription that never received it. */
+  missed(endAt: number): readonly { readonly intent: LogicalRequest; readonly subscription: Subscription }[] {
+    const all = [...this.published.values()];
+    return this.subscriptions.flatMap((subscription) =>
+      missedBy(subscription, all, endAt).map(({ intent }) => ({ intent, subscription })),
+    );
   }
 
   /**
@@ -132,8 +146,8 @@ export class Messages implements UsageTracker {
       [...received.keys()].some((key) => !this.channels.has(key.slice(0, key.indexOf('\0')) as Bytes));
     return {
       published,
-      received: own.flatMap(({ received }) => [...received.values()]).reduce((sum, count) => sum + count, 0),
-      missed: own.reduce((sum, subscription) => sum + missedBy(subscription, all, endAt), 0),
+      received: own.flatMap(({ received }) => [...received.values()]).reduce((sum, { length }) => sum + length, 0),
+      missed: own.reduce((sum, subscription) => sum + missedBy(subscription, all, endAt).length, 0),
       ...((this.scriptUsers.has(by) || own.some(isUnseen)) && { isMissedUnmeasured: true }),
       disconnected: own.filter(
         (subscription) => (subscription.untilAt === null && !subscription.isConnected) || isBroken(subscription),
@@ -142,19 +156,25 @@ export class Messages implements UsageTracker {
   }
 }
 
-const missedBy = (subscription: Subscription, published: readonly Published[], endAt: number): number => {
-  const { kind, channel, sinceAt, confirmedAt, untilAt } = subscription;
-  const left = new Map(subscription.received);
+const missedBy = (subscription: Subscription, published: readonly Published[], endAt: number): readonly Published[] => {
+  const { kind, channel, sinceAt, confirmedAt, untilAt, received } = subscription;
+  const left = new Map<string, number>();
   const isDue = (one: Published): boolean =>
     (kind === 'p'
       ? one.kind === '' && globMatch(channel, one.channel)
       : one.kind === kind && one.channel === channel) &&
     one.sentAt >= sinceAt &&
     one.sentAt < Math.max(confirmedAt, (untilAt ?? endAt) - IN_FLIGHT_MICROS);
-  return published.filter(isDue).filter((one) => {
-    const key = `${one.channel}\0${one.payload}`;
-    const count = left.get(key) ?? 0;
-    left.set(key, count - 1);
-    return count <= 0;
-  }).length;
+  // Of equal messages, a delivery belongs to the latest one that was published before it.
+  return published
+    .filter(isDue)
+    .toReversed()
+    .filter((one) => {
+      const key = `${one.channel}\0${one.payload}`;
+      const times = received.get(key) ?? [];
+      const count = left.get(key) ?? times.length;
+      const isReceived = (times[count - 1] ?? -1) >= one.sentAt;
+      if (isReceived) left.set(key, count - 1);
+      return !isReceived;
+    });
 };

@@ -1,8 +1,8 @@
 /** Collects the events and network messages behind a violated invariant, a lost write or a failed test. */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import type { SavedTest, TestStep } from '../../../scenarios/authoring/savedRun.ts';
 import { operationText } from '../../../sim/client/operationText.ts';
 import type { LostWrite, VerdictReport, ViolationReport } from '../../../sim/report.ts';
+import type { TestAction } from '../../../sim/results/testActions.ts';
 import { type Wording, phrase } from '../../../sim/text/phrase.ts';
 import { CHECKS } from '../../../sim/verify/checkRows.ts';
 import { failedVerdicts } from '../../../sim/verify/evidence/failedVerdicts.ts';
@@ -10,6 +10,7 @@ import { lossEvidence } from '../../../sim/verify/evidence/lossEvidence.ts';
 import type { PlayedRun } from '../play.ts';
 import type { Recording } from '../recording.ts';
 import { type Arrow, arrowAt } from '../window/slice.ts';
+import { brokenLimit, evidenceOfUnmet } from './unmet.ts';
 import { shortId } from '../../../sim/verify/evidence/observations.ts';
 
 export interface EvidenceItem {
@@ -19,12 +20,12 @@ export interface EvidenceItem {
   readonly what: Wording;
   /** The message that the node was handling. */
   readonly arrow: Arrow | null;
-  /** The test step, if the item belongs on the lane of the test's steps. */
-  readonly step?: TestStep;
+  /** The action of a test that the item stands for. */
+  readonly action?: TestAction;
 }
 
 export interface Evidence {
-  readonly kind: 'violation' | 'loss' | 'test' | 'saved';
+  readonly kind: 'violation' | 'loss' | 'test' | 'saved' | 'unmet';
   /** The evidence's key in a URL: the invariant's name, `test`, or `loss-` followed by the write's index. */
   readonly key: string;
   /** Whether the problem that this evidence shows makes the run fail. */
@@ -34,16 +35,17 @@ export interface Evidence {
   /** For a lost write, the description of the client receiving its acknowledgement. */
   readonly lead?: Wording | undefined;
   readonly finding: Wording;
+  /** For a requirement or bound that is not met: its figures, and the sentences that explain them. */
+  readonly title?: Wording;
+  readonly reasons?: readonly Wording[];
   /** The time of the finding, or null if it is unknown, as for some custom invariants. */
   readonly at: number | null;
   readonly nodes: readonly string[];
   /** The items of evidence, sorted by time. */
   readonly items: readonly EvidenceItem[];
+  /** The action of a test that the user has selected. */
+  readonly selected?: TestAction;
 }
-
-/** How many of a failed test's last steps, and how many of its last network messages, are shown as evidence. */
-const TEST_STEPS_MAX = 5;
-const TEST_MESSAGES_MAX = 2;
 
 const microsOf = (ms: number): number => Math.round(ms * MICROS_PER_MS);
 
@@ -153,33 +155,57 @@ export const evidenceOfLoss = ({ recording, report }: PlayedRun, index: number):
   return { kind: 'loss', key: `loss-${index}`, isFailure: false, lead, finding, ...arrange(items, path.nodes) };
 };
 
-const ofTest = ({ recording, scenario }: PlayedRun, { steps }: SavedTest, failure: TestStep): Evidence => {
-  const servers = scenario.topology.processes.filter(({ kind }) => kind === 'redis').map(({ name }) => name);
-  const machines = scenario.workload.outside?.map(({ name }) => name) ?? [];
-  const messages: EvidenceItem[] = [];
-  for (let row = recording.firstAt(failure.to + 1) - 1; row >= 0 && messages.length < TEST_MESSAGES_MAX; row--) {
-    const arrow = recording.word(row) === '' ? null : arrowAt(recording, row);
-    if (arrow === null || arrow.isDropped) continue;
-    const { at, from, to, text } = arrow;
-    if ([servers, machines].every((side) => side.includes(from) || side.includes(to)))
-      messages.unshift({ at, node: to, what: { code: 'evidence.receives', values: { from, to, text } }, arrow });
+/** The most targets of one fault that get a lane. */
+const FAULT_LANES_MAX = 3;
+/** The most trace records that are searched for the message of an action. */
+const SEARCHED_MAX = 20_000;
+/** The time that a machine takes to put a command on the network. */
+const SENDING_MICROS = 50;
+
+/** Returns the first message that a machine sent to its server when an action began, if it ever arrived. */
+const requestOf = (recording: Recording, { at, machine, server }: TestAction): Arrow | null => {
+  if (server === null) return null;
+  const first = recording.firstAt(at);
+  for (let row = first; row < Math.min(recording.count, first + SEARCHED_MAX); row++) {
+    const arrow = recording.nodeName(row) === server ? arrowAt(recording, row) : null;
+    if (arrow?.from === machine && arrow.sentAt >= at && arrow.text !== '')
+      return arrow.sentAt <= at + SENDING_MICROS ? { ...arrow, sentAt: at } : null;
   }
-  const itemOf = (step: TestStep): EvidenceItem => ({
-    at: step.from,
-    node: step.machine,
-    what: step.text,
-    arrow: null,
-    step,
-  });
-  // For steps in a loop, list only the last iteration.
-  const distinct = [...new Map(steps.map((step) => [step.place ?? step.text, step])).values()];
-  const last = distinct.sort((left, right) => left.from - right.from).slice(-TEST_STEPS_MAX);
-  const items = [
-    ...messages,
-    ...last.map(itemOf),
-    { ...itemOf(failure), what: { code: 'evidence.fails', values: {} } },
-  ];
-  return { kind: 'test', key: 'test', isFailure: true, finding: failure.text, ...arrange(items, servers) };
+  return null;
+};
+
+/** Returns the item of an action, on the lane of its machine, or for a fault on that of its first target. */
+export const itemOfAction = (action: TestAction, arrow: Arrow | null = null): EvidenceItem => ({
+  at: action.at,
+  node: action.machine ?? action.others[0] ?? '',
+  what: action.text,
+  arrow,
+  action,
+});
+
+/** Returns the lanes that an action concerns. */
+export const lanesOfAction = ({ machine, server, others }: TestAction): readonly string[] =>
+  [machine, server, ...others].filter((name) => name !== null);
+
+const ofTest = ({ recording, report, test }: PlayedRun, finding: string): Evidence => {
+  const shown = (report.actions ?? []).filter(({ isShown }) => isShown);
+  const items = shown.map((action) => itemOfAction(action, requestOf(recording, action)));
+  const lanes = shown.flatMap((action) =>
+    lanesOfAction(action.kind === 'fault' ? { ...action, others: action.others.slice(0, FAULT_LANES_MAX) } : action),
+  );
+  const probes = new Set(
+    report.outcome?.availability.groups.flatMap(({ kind, members }) => (kind === 'zone' ? members : [])),
+  );
+  const { nodes } = arrange(items, lanes);
+  return {
+    kind: 'test',
+    key: 'test',
+    isFailure: true,
+    finding,
+    at: test?.failure?.to ?? null,
+    items,
+    nodes: nodes.filter((name) => name !== '' && !probes.has(name)),
+  };
 };
 
 /**
@@ -194,9 +220,17 @@ export const recordedFailure = ({ test, own, failure, report }: PlayedRun): stri
 };
 
 /**
- * Returns a run's evidence: first the failure for which it was saved, then other failures, then expected violations.
+ * Returns a run's evidence: first a failed test or a broken bound, then the failure for which it was saved, then other failures, then expected violations.
  */
 export const evidenceOfRun = (played: PlayedRun, isFork: boolean): readonly Evidence[] => {
+  const { report, test } = played;
+  const found = ofFailures(played, isFork);
+  if (report.ok || isFork || test?.failure !== undefined) return found;
+  if (brokenLimit(report) !== null) return [evidenceOfUnmet(report), ...found];
+  return found.some(({ isFailure }) => isFailure) ? found : [evidenceOfUnmet(report), ...found];
+};
+
+const ofFailures = (played: PlayedRun, isFork: boolean): readonly Evidence[] => {
   const { recording, report, test, failure } = played;
   // A fork is a rerun that the user changed, so the scenario's expectations about the end state do not apply to it.
   const failed = failedVerdicts(report).filter(({ event }) => !isFork || event !== undefined);
@@ -206,7 +240,7 @@ export const evidenceOfRun = (played: PlayedRun, isFork: boolean): readonly Evid
     ...report.verdicts.filter(({ verdict, event }) => verdict === 'violated' && event !== undefined),
   ]);
   const violations = [...verdicts].map((verdict) => ofVerdict(recording, verdict, failed.includes(verdict)));
-  if (test?.failure !== undefined) return [ofTest(played, test, test.failure), ...violations];
+  if (test?.failure !== undefined) return [ofTest(played, test.failure.text), ...violations];
   const finding = recordedFailure(played);
   if (finding === null) return violations;
   return [{ kind: 'saved', key: 'test', isFailure: true, finding, ...arrange([], []) }, ...violations];

@@ -3,6 +3,8 @@
  *
  * Invariant: the story also includes every action of the user.
  */
+import { isToldByActions } from '../../../sim/actions/testAccount.ts';
+import type { TestAction } from '../../../sim/results/testActions.ts';
 import { isOneOf } from '../../../sim/story/runHistory.ts';
 import type { ExplanationStep } from '../../../sim/results/explanation.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
@@ -23,10 +25,21 @@ export const buildStory = (source: StorySource): readonly StoryMoment[] => {
   const injected = where((step) => isInjected(source, step) || isPinned(source, step));
   for (const { step, rank } of (account?.events ?? []).toSorted((left, right) => right.rank - left.rank))
     if (!injected.includes(step) && chosen.size < (rank >= 0 ? MOMENTS_MAX : MOMENTS_MIN)) chosen.add(step);
-  return [...chosen, ...injected]
+  const story = [...chosen, ...injected]
     .map((index) => momentOf(source, index))
     .sort((left, right) => left.at - right.at || left.step - right.step);
+  const failure = source.report.actions?.at(-1);
+  return failure?.kind === 'failure' ? untilFailure(story, failure) : story;
 };
+
+/** Ends the story of a test at its failure, and leaves out what its actions tell in the test's own words. */
+const untilFailure = (story: readonly StoryMoment[], { at, text }: TestAction): readonly StoryMoment[] => [
+  ...story.filter((moment) => moment.at <= at && !isToldByActions(moment)),
+  {
+    ...{ at, row: NONE, step: story.at(-1)?.step ?? 0, code: 'testFails', values: { error: text } },
+    ...{ facts: [], tone: 'loss', about: [], isInjected: false, hasWhy: false },
+  },
+];
 
 const isInjected = ({ report: { plan }, injected }: StorySource, { planIndexes }: ExplanationStep): boolean =>
   planIndexes.some((index) => index >= plan.length - injected);

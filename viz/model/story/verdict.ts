@@ -8,9 +8,12 @@ import { type Cohort, cohortsOf, membersPhrase, recoveryOf } from '../cohorts.ts
 import { DOWNTIME_PARTS, downtimeParts } from '../../../sim/outcome/downtimeParts.ts';
 import { LATE_MS } from '../../../sim/outcome/spans.ts';
 import type { RunOutcome } from '../../../sim/results/outcome.ts';
+import { countOf } from '../../../sim/actions/actionWords.ts';
+import { MARK_NAMES, type MarkName, type TestAction } from '../../../sim/results/testActions.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { Phrase, Wording } from '../../../sim/text/phrase.ts';
 import { duration } from '../../../sim/text/formatValues.ts';
+import { brokenLimit } from './unmet.ts';
 import { failedVerdicts } from '../../../sim/verify/evidence/failedVerdicts.ts';
 
 export interface Pill {
@@ -22,11 +25,13 @@ export interface Pill {
   readonly phrase: Phrase;
   /** The full text of the failure, which is too long for the badge. */
   readonly detail?: Wording;
+  /** For a failed test, the mark of the actions that the badge counts. */
+  readonly mark?: MarkName;
 }
 
 export type VerdictSource = Pick<
   RunReport,
-  'ok' | 'outcome' | 'failures' | 'failurePhrases' | 'verdicts' | 'apps' | 'clients'
+  'ok' | 'outcome' | 'failures' | 'failurePhrases' | 'verdicts' | 'apps' | 'clients' | 'actions' | 'bounds'
 >;
 
 const pill = (tone: Pill['tone'], code: `verdict.${string}`, values: Phrase['values'] = {}): Pill => ({
@@ -41,6 +46,7 @@ const pill = (tone: Pill['tone'], code: `verdict.${string}`, values: Phrase['val
 export const verdictOf = (report: VerdictSource, isFork: boolean): readonly Pill[] => {
   const { ok, outcome } = report;
   const broken = ok || isFork ? [] : [failureOf(report)];
+  if (report.actions?.at(-1)?.kind === 'failure') return [...broken, ...marksOf(report.actions)];
   if (outcome === undefined) return broken;
   const damage = damageOf(report);
   const untold = damage.filter(({ phrase }) => JSON.stringify(phrase) !== JSON.stringify(broken[0]?.phrase));
@@ -51,8 +57,18 @@ export const verdictOf = (report: VerdictSource, isFork: boolean): readonly Pill
   return [...broken, ...intact, ...data, ...service, ...redundancyOf(outcome)];
 };
 
+/** Returns a badge for each kind of mark that a test's commands have. Its downtime would include its cleanup. */
+const marksOf = (actions: readonly TestAction[]): readonly Pill[] =>
+  MARK_NAMES.flatMap((mark) => {
+    const count = countOf(actions.filter(({ marks }) => marks.some(({ name }) => name === mark)));
+    const tone = mark === 'late' || mark === 'unanswered' || mark === 'replyLost' ? 'outage' : 'loss';
+    return count === 0 || mark === 'kept' ? [] : [{ ...pill(tone, `verdict.mark.${mark}`, { count }), mark }];
+  });
+
 const failureOf = (report: VerdictSource): Pill => {
   const { failures, failurePhrases = failures } = report;
+  const limit = report.actions === undefined ? brokenLimit(report) : null;
+  if (limit !== null) return { tone: 'loss', phrase: limit };
   const violated = failedVerdicts(report)[0];
   if (violated !== undefined)
     return { ...pill('loss', 'verdict.anomaly', { check: violated.name }), detail: violated.phrase ?? violated.detail };

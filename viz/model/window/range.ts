@@ -1,4 +1,5 @@
 /** The messages and the log lines of some nodes in a range of time. */
+import { isHandshake } from '../../../sim/client/commands/appCommands.ts';
 import { KIND } from '../../../sim/time/kinds.ts';
 import type { PlayedRun } from '../play.ts';
 import { NONE, type Recording } from '../recording.ts';
@@ -14,6 +15,8 @@ export interface RangeRequest {
   readonly to: number;
   readonly around: number;
   readonly nodes: readonly string[];
+  /** Whether to list only the messages of a test's machines, without the handshakes of their clients. */
+  readonly isOfClients?: boolean;
 }
 
 export interface RangeLine {
@@ -37,18 +40,28 @@ const LINES_MAX = 100;
  * Lists the messages and log lines in a range. Omits empty segments, and the traffic of probes that are not among
  * `nodes`.
  */
-export const readRange = ({ recording, scenario }: PlayedRun, { from, to, around, nodes }: RangeRequest): RangeView => {
+export const readRange = (
+  { recording, scenario }: PlayedRun,
+  { from, to, around, nodes, isOfClients = false }: RangeRequest,
+): RangeView => {
   const { rows } = recording;
   const isShown = recording.nodes.map((name) => nodes.includes(name));
   const isHidden = recording.nodes.map(
     (name, node) => !isShown[node] && scenario.workload.probes.some((probe) => probe.name === name),
   );
+  const isClient = recording.nodes.map((name) => scenario.workload.outside?.some((one) => one.name === name));
+  const isSentinel = recording.nodes.map((name) =>
+    scenario.topology.processes.some((one) => one.name === name && one.kind === 'sentinel'),
+  );
+  const isAction = actionFilter(recording);
   const [messages, logs]: [number[], number[]] = [[], []];
   for (let row = recording.firstAt(from), end = recording.firstAt(Math.floor(to) + 1); row < end; row++) {
     const [message, node] = [rows.message[row] as number, rows.node[row] as number];
     if (isShown[node] && rows.kind[row] === KIND.log) logs.push(row);
     if (message === NONE || recording.text(message) === '') continue;
     const sender = recording.messages.from[message] as number;
+    const isOwn = (isClient[node] || isClient[sender]) && !isSentinel[node] && !isSentinel[sender];
+    if (isOfClients && !(isOwn && isAction(message, isClient[sender] === true))) continue;
     if ((isShown[node] || isShown[sender]) && !isHidden[node] && !isHidden[sender]) messages.push(row);
   }
   const listOf = (all: readonly number[]): RangeList => {
@@ -57,6 +70,19 @@ export const readRange = ({ recording, scenario }: PlayedRun, { from, to, around
     return { total: all.length, lines: all.slice(first, first + LINES_MAX).map((row) => lineOf(recording, row)) };
   };
   return { messages: listOf(messages), logs: listOf(logs) };
+};
+
+/** Returns a test for messages in their order. It rejects a client's handshakes with their replies, and its closings. */
+const actionFilter = (recording: Recording): ((message: number, isRequest: boolean) => boolean) => {
+  const greeting = new Set<number>();
+  return (message, isRequest) => {
+    const connection = recording.messages.connection[message] as number;
+    if (recording.text(message) === 'FIN') return false;
+    const commands = recording.text(message).toLowerCase().split('; ');
+    if (isRequest && commands.every((command) => isHandshake(command.split(' ', 1).join()))) greeting.add(connection);
+    else if (isRequest) greeting.delete(connection);
+    return !greeting.has(connection);
+  };
 };
 
 const lineOf = (recording: Recording, row: number): RangeLine => {

@@ -62,7 +62,8 @@ export class Round {
   /** The requests that went to a primary which can be lost. */
   private readonly toPrimaries: Set<Passage> = new Set();
   private readonly run: InteractiveRun;
-  private readonly stepIndex: number;
+  /** The index of the fault's step in the plan. */
+  readonly stepIndex: number;
   /** The commands that may still await a reply. */
   private pending: SentCommand[] = [];
   /** When the tested code's time ended, and how many passages it had by then. */

@@ -73,7 +73,7 @@ const send = (method: string, process: ScriptProcess, { self, args, real }: Inte
   if (client.status !== 'wait') checkUse(owners.get(client) ?? refuse(process, client), process);
   const [command] = args;
   if (command instanceof Object && 'promise' in command) scriptCommands.add(command);
-  process.loop.origins?.add(
+  process.loop.origins.add(
     owners.get(client)?.simulated.name ?? process.simulated.name,
     method,
     args,

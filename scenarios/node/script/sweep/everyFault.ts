@@ -11,13 +11,13 @@ import {
   planSweep,
 } from '../../live/sweep/sweepPlan.ts';
 import { counted } from '../../live/sweep/sweepText.ts';
+import type { CommandOrigins } from '../commandOrigins.ts';
 import { runOutsideScript } from '../context.ts';
 import { isAssertion } from '../drain.ts';
 import { withText } from '../errorText.ts';
 import type { EventLoop } from '../eventLoop.ts';
 import type { ScriptPrograms } from '../program/programs.ts';
 import { BODY_MACHINE, type Tasks } from '../tasks.ts';
-import { CommandOrigins } from './commandOrigins.ts';
 
 /** The fault of a run, and the call of `sim.everyFault` that it belongs to. */
 export interface SweepTarget {
@@ -107,13 +107,12 @@ export class EveryFault {
     const index = this.count++;
     const own = target?.call.index === index ? target : null;
     const round = runOutsideScript(() => new Round(loop.run, own?.fault ?? null));
-    const [origins, firstTask] = [new CommandOrigins(), this.tasks.started.length];
+    const [origins, firstTask] = [loop.origins, this.tasks.started.length];
     const peak = { commands: 0 };
     if (own !== null) this.watch(round, own);
     else if (target === null) this.countCommands((count) => (peak.commands = Math.max(peak.commands, count)));
     const restarted = own?.fault.fault === 'killed' ? this.programs.restartAfterKill(own.fault.machine) : null;
     this.isRunning = true;
-    loop.origins = target === null ? origins : null;
     loop.unsettled = 'the function of sim.everyFault';
     const [outcome] = await Promise.allSettled([(async (): Promise<Awaited<Result>> => await work())()]);
     loop.unsettled = null;
@@ -121,7 +120,6 @@ export class EveryFault {
     if (outcome.status === 'rejected') this.judgeRejection(outcome.reason);
     await round.finish({ sleep, skip: sleep });
     await restarted?.();
-    loop.origins = null;
     this.isRunning = false;
     if (round.isUnhit) throw missedError();
     if (target === null)

@@ -1,12 +1,14 @@
 /** Takes from a failed run of a sweep what its report needs, so that the run itself need not be kept. */
+import type { TestAction } from '../../../../sim/results/testActions.ts';
 import { withoutAnsi } from '../../../../sim/text/withoutAnsi.ts';
 import type { PlannedFault } from '../../live/sweep/sweepPlan.ts';
 import { reactionSentence } from '../../live/sweep/sweepText.ts';
+import { sourceLineOf } from '../commandOrigins.ts';
 import { isAssertion } from '../drain.ts';
 import { messageOf } from '../errorText.ts';
 import { type FailureSetup, saveRecording } from '../failure.ts';
 import type { ScriptResult } from '../runScript.ts';
-import { sourceLineOf } from './commandOrigins.ts';
+import { toldTest } from '../toldTest.ts';
 import type { SweepTarget } from './everyFault.ts';
 
 /** The failures at the same line of the test, with the same fault, and commands that are alike. All but `faults` is of the first. */
@@ -21,6 +23,8 @@ export interface FailureKind {
   readonly sequel: readonly string[] | null;
   /** The error on one line, with its source line. */
   readonly failure: string;
+  /** What the test did. Only the first kind of failure has this. */
+  readonly actions: readonly TestAction[];
   /** The command that opens the recording, or why there is none. Null if none is wanted. */
   readonly recording: string | null;
 }
@@ -61,17 +65,16 @@ export const failureKindOf = (
 ): FailureKind => {
   const [{ round }, { error } = {}] = [result.sweep, result.failure ?? undefined];
   const { sent } = fault.command;
-  const all = call.round.passages.flatMap(({ side, command }) =>
-    side === 'request' && command !== null ? command : [],
-  );
-  const [place, saved] = [sourceLineOf(error), earlier < RECORDINGS_MAX ? saveRecording(setup, result) : null];
+  const told = earlier < RECORDINGS_MAX ? toldTest(result, round === null ? [] : [round.stepIndex]) : null;
+  const [place, saved] = [sourceLineOf(error), told && saveRecording(setup, result, told.test)];
   return {
     faults: [],
     number,
     error,
-    line: sent === null ? undefined : call.origins.lineOf(sent, all),
+    line: sent === null ? undefined : sourceLineOf(call.origins.originOf(sent)),
     sequel: round === null || round.isUnhit ? null : [reactionSentence(round, call.round), outcomeSentence(result)],
     failure: `${summaryOf(error, result)}${place === undefined ? '' : ` (${place})`}`,
+    actions: earlier === 0 ? (told?.actions ?? []) : [],
     recording: saved && ('command' in saved ? saved.command : `not saved: ${saved.problem}`),
   };
 };

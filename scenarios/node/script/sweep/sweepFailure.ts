@@ -1,4 +1,5 @@
 /** Builds the error of a test that passes without a fault, but fails with some faults of `sim.everyFault`. */
+import { actionLines } from '../../io/actionText.ts';
 import type { PlannedFault } from '../../live/sweep/sweepPlan.ts';
 import { commandText, counted, faultSentence, lengthText, listText, sweptText } from '../../live/sweep/sweepText.ts';
 import { outlivingLines } from '../diagnose.ts';
@@ -78,6 +79,7 @@ export const explainSweep = async (
     [`With seed ${seed}, the test passes without a fault, but fails with ${which}.`],
     await outlivingLines(setup, { seed, faults: null }),
     ...sections,
+    actionLines(kinds[0]?.actions ?? [], `What the test did with fault 1:`),
     REGRESSION_LINES,
     sweeps.leftOutLines(),
   ];

@@ -1,0 +1,133 @@
+/**
+ * Finds the source lines of commands. A client may write a command long after it was given, so the stack is taken at
+ * the call, and paired with the command on the wire by its machine and its first arguments.
+ */
+import type { SentCommand } from '../../../sim/app/appTraffic.ts';
+import type { ActionLog, CommandEntry } from '../../../sim/app/outside/actionLog.ts';
+import { groupBy } from '../../../sim/groupBy.ts';
+import type { SavedTest } from '../../../sim/results/testActions.ts';
+import { patternName } from '../../../sim/client/commands/commandPattern.ts';
+import { append } from '../../../sim/app/observedCommand.ts';
+import { withLongStacks } from '../app/js/longStacks.ts';
+import { userFrames } from '../app/js/userFrames.ts';
+
+/** The number of latest calls whose stacks are kept. */
+const STACKS_MAX = 10_000;
+/** The most calls whose lines are compared, if they cannot be paired one by one with their commands. */
+const COMPARED_MAX = 100;
+const WORDS_COMPARED = 6;
+const WORD_LENGTH_MAX = 100;
+
+const keyOf = (machine: string, [command = '', ...args]: readonly string[]): string => {
+  const name = patternName(command.toLowerCase());
+  // A script is sent as its source or as its hash.
+  const words = args.slice(name.startsWith('eval') ? 1 : 0, WORDS_COMPARED);
+  return JSON.stringify([machine, name, args.length, words.map((word) => word.slice(0, WORD_LENGTH_MAX))]);
+};
+
+const bytesOf = (word: unknown): string =>
+  (word instanceof Uint8Array ? Buffer.from(word) : Buffer.from(String(word))).toString('latin1', 0, WORD_LENGTH_MAX);
+
+/** Returns the commands of an argument: an ioredis command, node-redis's words, or its list of queued commands. */
+const commandsIn = (given: object, isTransaction: boolean): readonly (readonly unknown[])[] => {
+  if ('name' in given && 'args' in given && Array.isArray(given.args)) return [[given.name, ...given.args]];
+  if (!Array.isArray(given)) return [];
+  if (typeof given[0] === 'string') return [given];
+  const queued = given.flatMap((one: { args?: unknown } | null) => (Array.isArray(one?.args) ? [one.args] : []));
+  return isTransaction ? [['multi'], ['exec']] : queued;
+};
+
+/** Returns the innermost line of the user's code in an error's stack, as `file:line`. */
+export const sourceLineOf = (error: unknown): string | undefined =>
+  /^(?:.+? \()?(.+:\d+):\d+\)?$/.exec(userFrames(error)[0] ?? '')?.[1];
+
+interface Call {
+  /** An error whose stack leads to the call. */
+  origin: Error | null;
+}
+
+/** The commands with the same machine and first arguments. */
+interface Pairing {
+  readonly calls: readonly Call[];
+  /** The previous attempt of each command that its library has sent again. */
+  readonly previous: ReadonlyMap<CommandEntry, CommandEntry>;
+  readonly firstAttempts: readonly CommandEntry[];
+}
+
+/** A library sends a command again if the wire has one more for each that failed than the library was given. */
+const pair = (entries: readonly CommandEntry[], calls: readonly Call[]): Pairing => {
+  const failed = entries.filter(
+    ({ end }) => end !== null && (end.how === 'broken' || end.how === 'closed' || end.isError),
+  );
+  const previous = new Map<CommandEntry, CommandEntry>();
+  let next = 0;
+  for (const entry of calls.length > 0 && entries.length > calls.length ? entries : []) {
+    const first = failed[next];
+    if (first !== undefined && first !== entry && (first.end?.at ?? Infinity) <= entry.at)
+      previous.set(entry, failed[next++] as CommandEntry);
+  }
+  if (previous.size > entries.length - calls.length) previous.clear();
+  return { calls, previous, firstAttempts: entries.filter((entry) => !previous.has(entry)) };
+};
+
+export class CommandOrigins {
+  private readonly log: ActionLog;
+  private readonly calls: Map<string, Call[]> = new Map();
+  private readonly latest: Call[] = [];
+  /** A command passes through several methods, such as those of a pipeline and of its client. */
+  private readonly seen: WeakSet<object> = new WeakSet();
+  private count = 0;
+  private pairings: ReadonlyMap<string, Pairing> | null = null;
+
+  constructor(log: ActionLog) {
+    this.log = log;
+  }
+
+  /** Notes a call of a client's method that queues commands. The stack is that of an error of the class `Own`. */
+  add(machine: string, method: string, args: readonly unknown[], Own: ErrorConstructor = Error): void {
+    for (const given of args) {
+      if (typeof given !== 'object' || given === null || this.seen.has(given)) continue;
+      this.seen.add(given);
+      for (const words of commandsIn(given, /multi/i.test(method))) {
+        const compared = words.map((word, index) => (index > WORDS_COMPARED ? '' : bytesOf(word)));
+        const [call, slot] = [{ origin: withLongStacks(Own, () => new Own()) }, this.count++ % STACKS_MAX];
+        append(this.calls, keyOf(machine, compared), call);
+        Object.assign(this.latest[slot] ?? {}, { origin: null });
+        this.latest[slot] = call;
+      }
+    }
+  }
+
+  /** Returns an error whose stack leads to the command's call, or null if that is unknown. Call it after the run. */
+  originOf(command: SentCommand): Error | null {
+    const { calls = [], previous, firstAttempts = [] } = this.paired().get(keyOf(command.by, command.argv)) ?? {};
+    let entry = [...(previous?.keys() ?? []), ...firstAttempts].find((one) => one.command === command);
+    while (entry !== undefined && previous?.has(entry) === true) entry = previous.get(entry);
+    if (entry !== undefined && calls.length === firstAttempts.length)
+      return calls[firstAttempts.indexOf(entry)]?.origin ?? null;
+    const own = this.calls.get(keyOf(command.by, command.argv)) ?? [];
+    const lines = new Set(own.length > COMPARED_MAX ? [] : own.map(({ origin }) => sourceLineOf(origin)));
+    return lines.size === 1 ? (own[0]?.origin ?? null) : null;
+  }
+
+  /** Returns the commands that their libraries have sent again. Call it after the run. */
+  resent(): NonNullable<SavedTest['resent']> {
+    return [...this.paired().values()].flatMap(({ previous }) =>
+      [...previous].map(([again, first]) => ({ command: first.index, again: again.index })),
+    );
+  }
+
+  private paired(): ReadonlyMap<string, Pairing> {
+    const commands = this.pairings === null ? this.log.entries.filter((entry) => 'command' in entry) : [];
+    const keyed = commands.map((entry) => ({ entry, key: keyOf(entry.machine, entry.command.argv) }));
+    return (this.pairings ??= new Map(
+      groupBy(keyed, ({ key }) => key).map((same) => [
+        same[0].key,
+        pair(
+          same.map(({ entry }) => entry),
+          this.calls.get(same[0].key) ?? [],
+        ),
+      ]),
+    ));
+  }
+}

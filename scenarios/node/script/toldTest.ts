@@ -1,0 +1,47 @@
+/** Collects what a failed run of a test did, for its error and for its recording. */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { withSources } from '../../../sim/actions/testActions.ts';
+import type { SavedTest, TestAction } from '../../../sim/results/testActions.ts';
+import { actionsOf } from '../../../sim/run/actionsOf.ts';
+import { isAssertion } from './drain.ts';
+import { messageOf } from './errorText.ts';
+import type { ScriptResult } from './runScript.ts';
+
+/** The number of latest commands whose source lines are looked up, beside those that are shown first. */
+const SOURCES_MAX = 300;
+
+export interface ToldTest {
+  readonly test: SavedTest;
+  readonly actions: readonly TestAction[];
+}
+
+/** `kept` has the indexes of the plan's steps without which the test passes. */
+export const toldTest = (result: ScriptResult, kept: readonly number[]): ToldTest => {
+  const { failure, steps, origins, world, report, endedMicros } = result;
+  const own = failure?.isInvariant === true ? null : { text: messageOf(failure?.error), origin: failure?.error };
+  const resent = origins.resent();
+  const { escaped, error } = failure ?? {};
+  const isUncaught = escaped === 'uncaught' && !isAssertion(error) && !(error instanceof ScenarioError);
+  const facts = {
+    ...(isUncaught && { isUncaught }),
+    ...(resent.length > 0 && { resent }),
+    ...(kept.length > 0 && { kept }),
+  };
+  const { entries = [] } = world.applications.log ?? {};
+  const originOf = ({ kind, index }: TestAction): Error | null => {
+    const entry = entries[index];
+    return kind === 'command' && entry !== undefined && 'command' in entry ? origins.originOf(entry.command) : null;
+  };
+  const listed = (): readonly TestAction[] => actionsOf(world, report, { ...steps.save(endedMicros, own), ...facts });
+  const located = listed()
+    .filter(({ isShown }, index, all) => isShown || index >= all.length - SOURCES_MAX)
+    .map((action) => ({ command: action.index, origin: originOf(action) }));
+  // Read all source files first, since one file may reveal that a string in another is a password.
+  for (const { origin } of located) steps.sourceOf(origin);
+  const sources = located.flatMap(({ command, origin }) => {
+    const { place, code } = steps.sourceOf(origin);
+    return place === undefined ? [] : [{ command, place, ...(code !== undefined && { code }) }];
+  });
+  const test = { ...steps.save(endedMicros, own), ...facts, ...(sources.length > 0 && { sources }) };
+  return { test, actions: withSources(listed(), test) };
+};

@@ -1,0 +1,100 @@
+/** The explanation of a failed test: the list of its actions, as in the terminal, and what the deployment did meanwhile. */
+import { actionWords, countOf, hiddenBefore, markWords } from '../../sim/actions/actionWords.ts';
+import { deploymentEventsOf } from '../../sim/actions/testAccount.ts';
+import type { TestAction } from '../../sim/results/testActions.ts';
+import { phrase } from '../../sim/text/phrase.ts';
+import type { RunView } from '../model/runStore.ts';
+import type { Evidence } from '../model/story/evidence.ts';
+import { messageText } from '../texts/text.ts';
+import { element } from '../ui/dom.ts';
+import { secondsText } from '../ui/evidenceWords.ts';
+import { oneTabStop } from '../ui/oneTabStop.ts';
+import { titleOf } from './evidencePanel.ts';
+
+/** The most hidden actions that one click reveals. */
+const REVEALED_MAX = 100;
+
+interface ActionList {
+  readonly actions: readonly TestAction[];
+  select(action: TestAction): void;
+}
+
+const rowOf = (action: TestAction, number: string, { actions, select }: ActionList): HTMLElement => {
+  const { route, text: what, result, time, repeats } = actionWords(action);
+  const { kind, at, marks, place, code, server } = action;
+  const about = [secondsText(at, 3), messageText(route), ...(time === null ? [] : [messageText(time)])];
+  const outcome = result === null ? '' : `${server === null ? '' : ' →'} ${messageText(result)}`;
+  const button = element(
+    'button',
+    {
+      type: 'button',
+      'data-marks': marks.map(({ name }) => name).join(' '),
+      ...(code !== undefined && { title: code }),
+    },
+    element('span', { class: 'badge' }, number),
+    element(
+      'span',
+      {},
+      element(
+        'small',
+        {},
+        element('span', {}, about.join(' · ')),
+        element('span', {}, place?.replace(/^.*[\\/]/, '') ?? ''),
+      ),
+      element(kind === 'fault' ? 'span' : 'code', { class: 'what' }, element('b', {}, messageText(what)), outcome),
+      repeats === null ? '' : element('small', {}, messageText(repeats)),
+      ...markWords(actions, action).map((mark) => element('span', { class: 'mark' }, messageText(mark))),
+    ),
+  );
+  button.addEventListener('click', () => {
+    button.closest('ol')?.querySelector('[aria-current]')?.removeAttribute('aria-current');
+    button.setAttribute('aria-current', 'true');
+    select(action);
+  });
+  return element('li', { class: marks.length > 0 ? `${kind} marked` : kind }, button);
+};
+
+/** Returns a row that stands for hidden actions. A click replaces it with the latest of them. */
+const gapOf = (hidden: readonly TestAction[], list: ActionList): HTMLElement => {
+  const count = countOf(hidden);
+  const button = element('button', { type: 'button' }, `… ${messageText(phrase('action.hidden', { count }))}`);
+  const row = element('li', { class: hidden.some(({ marks }) => marks.length > 0) ? 'gap marked' : 'gap' }, button);
+  button.addEventListener('click', () => {
+    const earlier = hidden.slice(0, -REVEALED_MAX);
+    const rows = hidden.slice(-REVEALED_MAX).map((action) => rowOf(action, '•', list));
+    row.replaceWith(...(earlier.length === 0 ? [] : [gapOf(earlier, list)]), ...rows);
+    rows.at(-1)?.querySelector('button')?.focus();
+  });
+  return row;
+};
+
+export const actionsPanel = (
+  { report }: RunView,
+  evidence: Evidence,
+  select: (action: TestAction) => void,
+): HTMLElement => {
+  const { actions = [] } = report;
+  const list = { actions, select };
+  const rows = actions
+    .filter(({ isShown }) => isShown)
+    .flatMap((action, number) => {
+      const hidden = hiddenBefore(actions, action);
+      return [...(hidden.length === 0 ? [] : [gapOf(hidden, list)]), rowOf(action, String(number + 1), list)];
+    });
+  const events = deploymentEventsOf(report, evidence.at ?? 0).map(({ atMs, phrase: what }) =>
+    element('li', {}, element('span', { class: 'quiet' }, secondsText(atMs * 1000, 1)), messageText(what)),
+  );
+  const [summary = '', ...details] = messageText(evidence.finding).trim().split('\n');
+  const isPlain = actions.every(({ marks }) => marks.length === 0);
+  return element(
+    'section',
+    { class: 'evidence actions' },
+    element('h2', { class: 'bad' }, titleOf(evidence)),
+    actions.length === 0 ? element('pre', {}, summary) : oneTabStop(element('ol', {}, ...rows)),
+    details.length === 0 ? '' : element('pre', { tabindex: '0' }, details.join('\n').trim()),
+    isPlain && actions.length > 0 ? element('p', { class: 'quiet' }, messageText(phrase('action.none'))) : '',
+    ...(events.length === 0
+      ? []
+      : [element('h3', {}, messageText(phrase('action.meanwhile'))), element('ul', { class: 'linked' }, ...events)]),
+  );
+};
