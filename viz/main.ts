@@ -82,25 +82,40 @@ const picker = new ScenarioPicker(client);
 const controller = new AppController({ stage, session, choice: picker });
 stage.listener = controller;
 
+/** Shows the button that leads back to the page from which a run is being opened, if any. */
+const comeFrom = (page: 'check' | 'quorum' | null): void => {
+  checkPage.setOwnsRun(page === 'check');
+  quorum.back.hidden = page !== 'quorum';
+};
+
+const openFrom =
+  (page: 'check' | 'quorum' | null) =>
+  (name: string, content: string, seed?: number): Promise<void> => {
+    comeFrom(page);
+    return controller.openFile(name, content, seed);
+  };
+
 /** Opens a built-in scenario, and resolves to whether its run is shown. */
-const run = (scenario: string, seed: number): Promise<boolean> =>
-  controller.address.open({ kind: 'named', scenario, seed }).then(
+const run = (scenario: string, seed: number): Promise<boolean> => {
+  comeFrom(null);
+  return controller.address.open({ kind: 'named', scenario, seed }).then(
     () => true,
     (error: unknown) => {
       controller.showError(error);
       return false;
     },
   );
+};
 
 const checkPage = new CheckPage({
-  open: (name, scenario, seed) => void controller.openFile(name, scenario, seed),
-  openFile: ({ file, text: content }) => void controller.openFile(file, content),
+  open: (name, scenario, seed) => void openFrom('check')(name, scenario, seed),
+  openFile: ({ file, text: content }) => void openFrom(null)(file, content),
 });
 controller.testing = checkPage;
 const logs = new LogsSheet();
 controller.logs = logs;
 controller.claims = new ClaimsLoader(find('story', HTMLElement));
-const quorum = new QuorumSheet(client, (name, scenario, seed) => controller.openFile(name, scenario, seed));
+const quorum = new QuorumSheet(client, openFrom('quorum'));
 
 /** Starts the custom lesson in the URL. The run stays hidden until the lesson has decided how much to reveal. */
 const startCustomLesson = async (): Promise<void> => {

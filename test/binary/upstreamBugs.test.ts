@@ -26,10 +26,12 @@ const savedExample = (name: string): SavedRun =>
   readSavedRun(JSON.parse(readFileSync(`scenarios/examples/${name}.json`, 'utf8')), name);
 
 test('the saved run late-vote reproduces the election shown in the manual', () => {
-  const { scenario, seed } = savedExample('late-vote');
-  expect(runScenario(scenario, seed).failures).toEqual([
-    expect.stringMatching(/^elected-by-majority: .*n11 took over in epoch 15/),
-  ]);
+  const { scenario, seed, traceHash } = savedExample('late-vote');
+  const report = runScenario(scenario, seed);
+  expect(report.traceHash, 'Save the example again: with another hash, the page warns about its version.').toBe(
+    traceHash,
+  );
+  expect(report.failures).toEqual([expect.stringMatching(/^elected-by-majority: .*n11 took over in epoch 15/)]);
 });
 
 requireVersions(() => {

@@ -7,7 +7,7 @@ import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { accessibilityViolations } from '../support/axe.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
-import { choose, openPanel, showFullTimeline } from '../support/pagePanels.ts';
+import { choose, openFilter, openPanel, showFullTimeline } from '../support/pagePanels.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
@@ -31,13 +31,13 @@ const scrollsAside = (page: Page): Promise<boolean> =>
 
 /** Fills all panels and forces them to be visible together, so that one axe scan covers them. */
 const openAll = async (page: Page): Promise<void> => {
-  for (const name of ['forks', 'files', 'legend', 'own', 'filters', 'events', 'search']) await openPanel(page, name);
-  await page.fill('#panel-search input', 'word:role primary');
+  for (const name of ['forks', 'files', 'legend', 'own']) await openPanel(page, name);
+  await openFilter(page);
+  await page.fill('[role=search] input', 'word:role primary');
   await page.keyboard.press('Enter');
-  await page.waitForSelector('.results li[aria-current]');
+  await page.waitForSelector('[data-list=matches] .marked');
   await page.waitForSelector('#inspector .why', { state: 'attached' });
   await page.waitForSelector('#setting form', { state: 'attached' });
-  await page.waitForSelector('#panel-filters fieldset', { state: 'attached' });
   await page.evaluate(() => {
     for (const panel of document.querySelectorAll<HTMLElement>('.panel, .tabs button')) panel.hidden = false;
     for (const folded of document.querySelectorAll<HTMLDetailsElement>('.panel details')) folded.open = true;

@@ -104,7 +104,7 @@ describeInChromium('true or false', () => {
 
   test.each(['en', 'ko'])('in %s, the navigation links fit in one row on a phone', async (language) => {
     await open('', language, 375);
-    await sees('#pages [data-choice=claims]');
+    await sees('#pages [data-choice=logs]');
     const tops = await page().$$eval('#pages a', (links) => links.map((link) => link.getBoundingClientRect().top));
     expect(new Set(tops).size).toBe(1);
   });

@@ -217,6 +217,10 @@ describeInChromium('the ways in', () => {
       const first = page.locator('.quorum-grid tbody tr').first();
       await first.locator('.counted').first().waitFor({ state: 'detached' });
       expect(await first.locator('button b').allTextContents()).toEqual(['● all slots', '■ down', '■ down']);
+      await page.keyboard.press('Escape');
+      await choose(page, 'explore');
+      await page.locator('#explore button.card').first().click();
+      await page.waitForSelector('#tools .back:visible', { state: 'hidden' });
     },
   );
 

@@ -1,8 +1,7 @@
-/** Tests the Why panel, the advice and the side-by-side view. Needs `dist/page` (npm run build) and Chromium. */
+/** Tests the chain of causes, the advice and the side-by-side view. Needs `dist/page` (npm run build) and Chromium. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
-import { openPanel } from '../support/pagePanels.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
 
 describeInChromium('explanations', () => {
@@ -28,7 +27,7 @@ describeInChromium('explanations', () => {
     await page.waitForSelector('body[data-shown=run] #story li');
   };
 
-  test('the Why panel lists a short chain of causes, and clicking a cause jumps to its time', async () => {
+  test('Why lists a short chain of causes, and clicking a cause jumps to its time', async () => {
     await open('sentinel/minority-primary');
     await page
       .getByRole('button', { name: /There are now two primaries/ })
@@ -53,7 +52,7 @@ describeInChromium('explanations', () => {
     'advice shows its benefit and cost, and both runs play side by side with a shared clock',
     { tags: 'nightly' },
     async () => {
-      await openPanel(page, 'story');
+      await page.click('#close-details');
       await page.waitForSelector('.remedy[data-advice=found]');
       const [, after] = /from 1,405 to (\d+)/.exec((await page.textContent('.remedy .gain')) ?? '') ?? [];
       expect(await page.textContent('.remedy .cost')).toMatch(

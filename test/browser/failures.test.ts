@@ -116,7 +116,7 @@ describeInChromium('the first view of a failure', () => {
     );
     expect([...errors, ...(await labelProblems(page()))]).toEqual([]);
     await page().keyboard.type('/AUTH\n');
-    expect(await page().textContent('.results:has(li)')).toContain('AUTH redacted');
+    expect(await page().textContent('[data-list=matches]:has(li)')).toContain('AUTH redacted');
     expect(await page().evaluate<boolean>(`document.body.textContent.includes('Xk29-l')`)).toBe(false);
     await open(new URL('/', served).href);
   });
@@ -156,6 +156,32 @@ describeInChromium('the first view of a failure', () => {
       expect(errors).toEqual([]);
     },
   );
+
+  test('a failed test has one tab and lists its own traffic, and other panels appear when they are used', async () => {
+    const { body, options } = plantedScript('a stale read', 4);
+    const saveTo = join(dirname(file), 'controls');
+    await expect(simulate({ ...options, saveTo }, body)).rejects.toThrow('an unrelated failure');
+    await openReport('replay', join(saveTo, readdirSync(saveTo)[0] ?? ''));
+    const messages = page().locator('[data-list=messages] li');
+    await messages.first().waitFor();
+    expect(await page().locator('[role=tab]:visible').allTextContents()).toEqual(['Explanation']);
+    expect((await messages.allTextContents()).join()).not.toMatch(/REPLCONF/i);
+    await page().getByLabel('Only the application’s traffic').uncheck();
+    await messages
+      .filter({ hasText: /REPLCONF/i })
+      .first()
+      .waitFor();
+    await page().click('#open-filter');
+    await page().getByLabel('replication', { exact: true }).uncheck();
+    await messages
+      .filter({ hasText: /REPLCONF/i })
+      .first()
+      .waitFor({ state: 'detached' });
+    await page().click('.names .lane:text-is("main")');
+    await page().click('#tab-story');
+    expect(await page().locator('[role=tab]:visible').allTextContents()).toEqual(['Explanation', 'Inspect']);
+    expect(errors).toEqual([]);
+  });
 
   const scenarioFile = (name: string, more: object): string => {
     const processes = [{ name: 'n1' }, { name: 'n2', follows: 'n1' }, { name: 's1', kind: 'sentinel' }];

@@ -87,7 +87,7 @@ describeInChromium('the stage of a lesson', () => {
       const hasValues =
         played.scenario.topology.cluster !== undefined || shows.includes('files') || shows.includes('offsets');
       await page.waitForSelector('body[data-lesson=open]');
-      for (const part of ['#verdict', '#source', '#tab-why'])
+      for (const part of ['#verdict', '#source', '#ledger'])
         expect(await page.isVisible(part), part).toBe(diagram === undefined);
       await page.click('.places [data-kind=intro]');
       expect(await texts('.dead'), 'the setup shows no fault').toEqual([]);

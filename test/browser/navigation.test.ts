@@ -37,6 +37,8 @@ describeInChromium('navigation', () => {
     await page().goBack();
     await page().waitForSelector('#quorum', { state: 'hidden' });
     await page().goBack();
+    await page().waitForSelector('#lessons', { state: 'hidden' });
+    await page().goBack();
     await sees('#welcome');
     await page().goForward();
     expect(await page().textContent('.evidence')).toBe(evidence);

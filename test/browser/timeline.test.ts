@@ -14,7 +14,7 @@ import { RunStore } from '../../viz/model/runStore.ts';
 import { resolvedScenario } from '../simulation/resolvedScenario.ts';
 import { hashOnNode } from '../support/hashOnNode.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
-import { openPanel } from '../support/pagePanels.ts';
+import { openFilter, openPanel } from '../support/pagePanels.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
 import { finished } from '../support/finished.ts';
 import { COMMAND } from '../support/programs.ts';
@@ -188,7 +188,7 @@ describeInChromium('the timeline in the browser', () => {
     },
   );
 
-  test('keys step through events, and the event list and search stay in sync with the inspector', async () => {
+  test('keys step through events, and a search stays in sync with the inspector', async () => {
     await open(`${server.address}?scenario=${NAME}&seed=5&now=6250000&from=0&to=9000000`);
     await page.locator('h1').click();
     const rowShown = (): Promise<string | null> =>
@@ -201,52 +201,23 @@ describeInChromium('the timeline in the browser', () => {
     );
     const last = await rowShown();
     expect(await page.textContent('#inspector h2')).toMatch(/ at 6\.2\d+ s$/);
-    await page.keyboard.press('e');
-    await page.waitForSelector('.event[aria-selected=true]');
-    expect(await page.getAttribute('.event[aria-selected=true]', 'data-row')).toBe(last);
-    await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('Enter');
-    await page.waitForFunction(
-      (old) => document.querySelector('#inspector h2')?.getAttribute('data-row') !== old,
-      last,
-    );
-    await page.locator('h1').click();
-    await page.keyboard.press('/');
-    await page.keyboard.type('kind:kill');
-    await page.keyboard.press('Enter');
-    await page.waitForSelector('.results li[aria-current]');
-    expect(await page.textContent('.results li')).toContain('redis-main was killed');
-    await page.waitForFunction(
-      (row) => document.querySelector('#inspector h2')?.getAttribute('data-row') === row,
-      await page.getAttribute('.results li', 'data-row'),
-    );
+    await page.keyboard.press('.');
+    await page.waitForSelector(`#inspector h2[data-row="${Number(last) + 1}"]`, { state: 'attached' });
+    await page.keyboard.type('/kind:kill\n');
+    expect(await page.textContent('[data-list=matches] .marked')).toContain('redis-main was killed');
+    expect(await page.textContent('#inspector')).toContain('redis-main was killed');
+    await page.fill('[role=search] input', 'word:role primary');
+    for (const [key, place] of [
+      ['Enter', 1],
+      ['Enter', 2],
+      ['Shift+Enter', 1],
+    ] as const) {
+      await page.keyboard.press(key);
+      await page.locator('[role=search] [role=status]', { hasText: `${place} / ` }).waitFor();
+    }
+    await page.fill('[role=search] input', '');
+    await page.waitForSelector('[data-list=messages]');
   });
-
-  test(
-    'a keyboard selection in the event list is not undone by a pending update of the list',
-    { tags: 'nightly' },
-    async () => {
-      await open(`${server.address}?scenario=${NAME}&seed=5&now=6250000&from=0&to=9000000`);
-      await page.locator('h1').click();
-      // The list updates 120 ms after the selected time changes. Lengthen that delay so that the keys come first.
-      await page.evaluate(() => {
-        const original = window.setTimeout.bind(window);
-        Object.assign(window, {
-          setTimeout: (callback: () => void, ms: number) => original(callback, ms === 120 ? 2000 : ms),
-        });
-      });
-      const chosen = (): Promise<string | null> => page.getAttribute('.event[aria-selected=true]', 'data-row');
-      await page.keyboard.press(',');
-      await page.waitForSelector('#inspector h2', { state: 'attached' });
-      await page.keyboard.press('e');
-      const first = await chosen();
-      for (let step = 0; step < 3; step++) await page.keyboard.press('ArrowDown');
-      const moved = await chosen();
-      expect(moved).not.toBe(first);
-      await page.waitForTimeout(2500);
-      expect(await chosen()).toBe(moved);
-    },
-  );
 
   test(
     'the context menu of a message, node or time creates a modified run and shows how it differs',
@@ -299,7 +270,7 @@ describeInChromium('the timeline in the browser', () => {
   );
 
   test('timeline filters are stored in the URL and restored from it', { tags: 'nightly' }, async () => {
-    await openPanel(page, 'filters');
+    await openFilter(page);
     await page.getByLabel('client', { exact: true }).uncheck();
     await page.getByLabel('redis-replica-1', { exact: true }).uncheck();
     await page.waitForFunction(
@@ -308,7 +279,7 @@ describeInChromium('the timeline in the browser', () => {
     const address = page.url();
     await open(address);
     await statusSays('the run is reproduced exactly');
-    await openPanel(page, 'filters');
+    await openFilter(page);
     expect(await page.getByLabel('redis-replica-1', { exact: true }).isChecked()).toBe(false);
     expect(await page.getByLabel('redis-replica-2', { exact: true }).isChecked()).toBe(true);
   });

@@ -8,12 +8,22 @@ export const openPanel = async (page: Page, name: string): Promise<void> => {
   else await choose(page, name);
 };
 
-/** Clicks a page link in the header, or an item of the "More" menu. */
+/** Clicks a page link in the header or under Learn, or an item of the "More" menu. */
 export const choose = async (page: Page, name: string): Promise<void> => {
+  if (name === 'quorum' || name === 'claims') {
+    await choose(page, 'lessons');
+    return page.click(`#lessons [data-choice="${name}"]`);
+  }
   if ((await page.locator(`#pages [data-choice="${name}"]`).count()) === 0) await page.locator('.more summary').click();
   await page.locator(`#top [data-choice="${name}"]`).click();
 };
 
 export const showFullTimeline = async (page: Page): Promise<void> => {
   if ((await page.getAttribute('#full', 'aria-pressed')) !== 'true') await page.click('#full');
+};
+
+export const openFilter = async (page: Page): Promise<void> => {
+  await showFullTimeline(page);
+  await page.click('#open-filter');
+  await page.waitForSelector('#filter fieldset');
 };

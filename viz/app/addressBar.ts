@@ -20,7 +20,7 @@ import type { RootRunSource, Session } from './session.ts';
 import type { RunBranch } from '../panels/forkTree.ts';
 import { type Stage, messageOf } from './stage.ts';
 import { text } from '../texts/text.ts';
-import type { Filter } from '../panels/filters.ts';
+import type { Filter } from '../model/window/filter.ts';
 import { currentPage, ownsAddress, pageAddress, visit, withPage } from '../ui/pages.ts';
 
 const DEBOUNCE_MS = 300;
@@ -151,7 +151,7 @@ export class AddressBar {
     if (view.evidence !== undefined) await selection.openEvidence(view.evidence);
     stage.isFull = view.isFull === true;
     if (view.row !== null && view.row < (stage.current()?.records ?? 0)) {
-      stage.dock.show('why');
+      stage.dock.show('story');
       await selection.openRecord(view.row, 'seek');
     }
     if (view.now !== null) player.seek(view.now);

@@ -1,8 +1,7 @@
 /**
- * Wires together the independent components that act on a run: forks, comparison, search, the event list, filters,
+ * Wires together the independent components that act on a run: forks, comparison, filters,
  * keyboard shortcuts, the address bar and files.
  */
-import { KIND_NAMES } from '../../sim/time/kinds.ts';
 import { AddressBar } from './addressBar.ts';
 import { showAdvice } from './showAdvice.ts';
 import type { ScenarioPicker } from './scenarioPicker.ts';
@@ -23,9 +22,9 @@ import type { ClaimsLoader } from '../claims/claimsLoader.ts';
 import { StoppedError, type RunStoreClient } from '../worker/runStoreClient.ts';
 import { isOneFile } from '../ui/pages.ts';
 import { toggleTheme } from './theme.ts';
-import { EventListView } from '../panels/eventList.ts';
 import { type SaveFormat, acceptDrops, copyLink, filesPanel, saveFile } from '../panels/filesPanel.ts';
-import { type Filter, NO_FILTER, filterPanel } from '../panels/filters.ts';
+import type { Filter } from '../model/window/filter.ts';
+import { filterPanel } from '../panels/filters.ts';
 import type { Hit } from '../timeline/hit.ts';
 import { type KeyRow, keySheet, listenForKeys } from '../panels/keys.ts';
 import { legend } from '../panels/legend.ts';
@@ -34,7 +33,6 @@ import { Menu } from '../panels/menu.ts';
 import { moreMenu } from '../panels/moreMenu.ts';
 import type { Player } from '../timeline/player.ts';
 import { type TimelineScene, xOf } from '../timeline/scene.ts';
-import { SearchPanel } from '../panels/searchPanel.ts';
 import { clearAlert, showAlert } from '../ui/alert.ts';
 import { openSheet } from '../ui/sheet.ts';
 import type { Timeline } from '../timeline/timeline.ts';
@@ -63,13 +61,10 @@ export class AppController {
   /** The form for forking with a changed setting, in the comparison panel. */
   private readonly setting = element('section', { id: 'setting', 'aria-label': text('tool.setting') });
   private readonly menu: Menu;
-  private readonly searching: SearchPanel;
-  private readonly list: EventListView;
   private readonly forking: ForkController;
   private readonly console: NodeConsole;
   readonly address: AddressBar;
   private readonly sheet: HTMLDialogElement;
-  private filter: Filter = NO_FILTER;
   private hit: Hit | null = null;
   /** The deployment check page, which receives files dropped on the web UI. */
   testing: DropTarget | null = null;
@@ -85,14 +80,6 @@ export class AppController {
     this.choice = choice;
     this.session = session;
     this.dock = dock;
-    this.searching = new SearchPanel({
-      search: (query) => this.session.ask((run) => client.ask('search', { run, text: query })),
-      go: (row) => void stage.selection.openRecord(row),
-    });
-    this.list = new EventListView({
-      ask: (request) => this.session.ask((run) => client.ask('events', { run, request })),
-      go: (row) => void stage.selection.openRecord(row),
-    });
     this.menu = new Menu(document.body, {
       chosen: (entries) => void this.forking.inject(entries).catch((error: unknown) => this.showError(error)),
       record: () => {
@@ -109,8 +96,6 @@ export class AppController {
     this.sheet = keySheet(keys);
     document.body.append(this.sheet);
     listenForKeys(keys);
-    dock.panel('search').append(this.searching.root);
-    dock.panel('events').append(this.list.root);
     dock.panel('files').append(...filesPanel(this.files));
     dock.panel('legend').append(...legend());
     dock.panel('own').append(this.editor.root);
@@ -122,6 +107,7 @@ export class AppController {
         element('details', { class: 'setting' }, element('summary', {}, text('tool.setting')), this.setting),
       );
     dock.opened = (name) => this.fill(name);
+    stage.range.onFilterOpened = () => void this.fillFilters();
     acceptDrops(
       (transfer) =>
         void (this.logs?.wants(transfer) === true ? this.logs : this.testing)
@@ -145,24 +131,28 @@ export class AppController {
       stage,
       session,
       forking: this.forking,
-      filter: () => this.filter,
+      filter: () => timeline.filter,
       refilter: (filter) => {
         this.apply(filter);
-        if (dock.current === 'filters') void this.fillFilters();
+        void this.fillFilters();
       },
     });
   }
 
   onRunShown(run: RunView): void {
     this.session.note(run);
-    if (this.session.branches.length === 1) this.console.clear();
+    const isForked = this.session.branches.length > 1;
+    this.dock.keepTab('forks', isForked);
+    if (!isForked) {
+      this.console.clear();
+      this.dock.keepTab('node', false);
+    }
     clearAlert();
     this.choice.show(this.session.source?.kind === 'named' ? run.report.scenario : null, run.report.seed);
     this.claims?.showRun(run.report, this.session.source?.kind === 'named' && run.fork === null);
-    this.searching.forget();
-    this.list.load(run.nodes, KIND_NAMES);
     this.forking.fillTree();
-    if (this.dock.current === 'filters' || this.dock.current === 'forks') this.fill(this.dock.current);
+    this.fill(this.dock.current);
+    void this.fillFilters();
     void this.fillRemedy(run);
     const notice = noticeOf(run.origin, run);
     if (notice !== '') this.stage.say(notice);
@@ -171,7 +161,6 @@ export class AppController {
 
   /** Called when the playback time, the visible range or the selection changes. */
   moved(): void {
-    this.list.seek(this.player.now, this.timeline.selected?.row ?? null);
     this.address.moved();
   }
 
@@ -183,16 +172,11 @@ export class AppController {
     const isOpen = selection.record?.at === this.player.now;
     let row = (selection.record?.row ?? 0) + by;
     if (!isOpen) {
-      const { nowPlace } = await this.session.ask((id) =>
-        this.client.ask('events', {
-          run: id,
-          request: { node: '', kind: '', word: '', text: '', from: null, around: this.player.now, count: 0 },
-        }),
-      );
-      row = by < 0 ? nowPlace : nowPlace + 1;
+      const last = await this.session.ask((id) => this.client.ask('rowAt', { run: id, at: this.player.now }));
+      row = by < 0 ? last : last + 1;
     }
     if (row <= NONE || row >= run.records) return;
-    this.dock.show('why');
+    this.dock.show('story');
     await selection.openRecord(row, 'seek');
   }
 
@@ -213,7 +197,7 @@ export class AppController {
 
   private more(): HTMLElement {
     const { dock, stage } = this;
-    const panels = (['search', 'events', 'filters', 'files', 'own', 'legend'] as const).map((name) => ({
+    const panels = (['files', 'own', 'legend'] as const).map((name) => ({
       name,
       said: text(`dock.${name}`),
       chosen: () => dock.show(name),
@@ -221,6 +205,7 @@ export class AppController {
     return moreMenu([
       ...[
         { name: 'report', said: text('report.title'), chosen: () => openSheet('reports') },
+        { name: 'forks', said: text('tool.setting'), chosen: () => this.revealSetting() },
         ...panels,
         { name: 'violation', said: text('control.violation'), chosen: () => stage.jumpToViolation() },
       ].map((choice) => ({ ...choice, isOfRun: choice.name !== 'files' })),
@@ -312,12 +297,10 @@ export class AppController {
       { keys: ['t'], shown: 't', says: 'tool.lanes', press: () => (stage.isFull = !stage.isFull) },
       { keys: ['v'], shown: 'v', says: 'key.violation', press: () => stage.jumpToViolation() },
       { keys: ['l'], shown: 'l', says: 'key.loss', press: () => this.jumpToLoss() },
-      { keys: ['/'], shown: '/', says: 'key.search', press: () => this.reveal('search') },
+      { keys: ['/'], shown: '/', says: 'key.search', press: () => stage.search() },
       { keys: ['m'], shown: 'm', says: 'key.menu', press: () => this.openMenuByKey() },
       { keys: ['f'], shown: 'f', says: 'key.forks', press: () => this.reveal('forks') },
-      { keys: ['e'], shown: 'e', says: 'key.events', press: () => this.reveal('events') },
       { keys: ['c'], shown: 'c', says: 'key.setting', press: () => this.revealSetting() },
-      { keys: ['g'], shown: 'g', says: 'key.filters', press: () => this.reveal('filters') },
       { keys: ['o'], shown: 'o', says: 'key.files', press: () => this.reveal('files') },
       { keys: ['?'], shown: '?', says: 'key.sheet', press: () => this.sheet.showModal() },
     ];
@@ -344,28 +327,24 @@ export class AppController {
     else void this.stage.selection.openEvidence('loss-0');
   }
 
-  /** Fills or focuses a panel when it becomes visible. */
+  /** Fills a panel when it becomes visible. */
   private fill(name: PanelName): void {
-    if (this.session.current === null) return;
-    if (name === 'forks') {
-      this.forking.fillTree();
-      void this.forking.fillSetting();
-    } else if (name === 'search') this.searching.focus();
-    else if (name === 'events') this.list.focus();
-    else if (name === 'filters') void this.fillFilters();
+    if (this.session.current === null || name !== 'forks') return;
+    this.forking.fillTree();
+    void this.forking.fillSetting();
   }
 
   private async fillFilters(): Promise<void> {
+    const { filter: panel } = this.stage.range;
+    if (panel.hidden) return;
     const words = await this.session.ask((run) => this.client.ask('messageWords', { run }));
     const names = this.session.current?.view.lanes.map(({ name }) => name) ?? [];
-    this.dock
-      .panel('filters')
-      .replaceChildren(...filterPanel(words, names, this.filter, (filter) => this.apply(filter)));
+    panel.replaceChildren(...filterPanel(words, names, this.timeline.filter, (filter) => this.apply(filter)));
   }
 
   private apply(filter: Filter): void {
-    this.filter = filter;
     this.timeline.setFilter(filter);
+    this.stage.range.moved();
     this.address.moved();
   }
 

@@ -13,10 +13,9 @@ export const controls = (stage: Stage, step: (by: 1 | -1) => void): readonly HTM
     button('+', text('control.zoomIn'), () => timeline.zoom(0.5)),
     button('−', text('control.zoomOut'), () => timeline.zoom(2)),
     button('▭', text('control.whole'), () => timeline.showWhole()),
-    button(
-      text('tool.search'),
-      text('control.search'),
-      () => timeline.coveredFrom === null && stage.dock.show('search'),
+    Object.assign(
+      button(text('tool.search'), text('control.search'), () => stage.search()),
+      { id: 'search' },
     ),
     stage.modes,
     stage.slots.root,

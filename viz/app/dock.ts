@@ -1,33 +1,20 @@
 /**
- * The dock on the right, which always shows exactly one panel. Common panels have permanent tabs. The rest are in the
- * "More" menu, and have a tab only while open.
+ * The dock on the right, which always shows exactly one panel. The explanation has a permanent tab. Another panel has a
+ * tab while it is open, or while it holds something to return to.
  */
 import { element } from '../ui/dom.ts';
 import { text } from '../texts/text.ts';
 
-export type PanelName =
-  | 'story'
-  | 'why'
-  | 'ledger'
-  | 'forks'
-  | 'node'
-  | 'lanes'
-  | 'search'
-  | 'events'
-  | 'filters'
-  | 'files'
-  | 'own'
-  | 'legend';
+/** `story` is the explanation of the run. `lanes` is the timeline, which is a panel on phones. */
+const ALL = ['story', 'forks', 'node', 'lanes', 'files', 'own', 'legend'] as const;
 
-/** The panels with a permanent tab. `lanes` is the timeline, which is a panel on phones. */
-const TABS: readonly PanelName[] = ['story', 'why', 'ledger', 'forks', 'node', 'lanes'];
-const MORE_PANELS: readonly PanelName[] = ['search', 'events', 'filters', 'files', 'own', 'legend'];
-const ALL: readonly PanelName[] = [...TABS, ...MORE_PANELS];
+export type PanelName = (typeof ALL)[number];
 
 export class Dock {
   private readonly tabs: ReadonlyMap<PanelName, HTMLButtonElement>;
   private readonly panels: ReadonlyMap<PanelName, HTMLElement>;
   private readonly greeting = element('section', { id: 'welcome' });
+  private readonly kept = new Set<PanelName>(['story', 'lanes']);
   private shown: PanelName = 'story';
   /** Called when a panel becomes visible. */
   opened: (name: PanelName) => void = () => undefined;
@@ -57,7 +44,7 @@ export class Dock {
             'aria-controls': `panel-${name}`,
             'aria-selected': String(name === 'story'),
             tabindex: name === 'story' ? '0' : '-1',
-            ...(MORE_PANELS.includes(name) ? { hidden: '' } : {}),
+            ...(this.kept.has(name) ? {} : { hidden: '' }),
           },
           text(`dock.${name}`),
         );
@@ -92,10 +79,17 @@ export class Dock {
       const tab = this.tabs.get(each) as HTMLButtonElement;
       tab.setAttribute('aria-selected', String(isShown));
       tab.tabIndex = isShown ? 0 : -1;
-      if (MORE_PANELS.includes(each)) tab.hidden = !isShown;
+      tab.hidden = !isShown && !this.kept.has(each);
       if (isShown) tab.scrollIntoView({ block: 'nearest', inline: 'nearest' });
     }
     this.opened(name);
+  }
+
+  /** Sets whether a panel keeps its tab while another is shown. */
+  keepTab(name: PanelName, isKept: boolean): void {
+    if (isKept) this.kept.add(name);
+    else this.kept.delete(name);
+    (this.tabs.get(name) as HTMLButtonElement).hidden = !isKept && name !== this.shown;
   }
 
   /** Shows welcome content instead of the panels until a run is opened. */

@@ -13,8 +13,7 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { type CustomLesson, readCustomLesson } from '../model/customLesson.ts';
 import type { ForkChange } from '../model/runStore.ts';
-import type { Filter } from '../panels/filters.ts';
-import { MESSAGE_FAMILIES } from '../ui/palette.ts';
+import { type Filter, MESSAGE_FAMILIES } from '../model/window/filter.ts';
 import type { TimeMode } from '../timeline/timeMap.ts';
 import { type Commands, EARLIER_MAX } from '../model/console/connectionState.ts';
 

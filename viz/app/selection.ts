@@ -1,6 +1,6 @@
 /**
- * The current selection: a trace record, a step of the story, or evidence. The timeline zooms to it, and the "Why"
- * panel explains it.
+ * The current selection: a trace record, a step of the story, or evidence. The timeline zooms to it, and its details
+ * take the place of the story until they are closed.
  */
 import type { MarkName, TestAction } from '../../sim/results/testActions.ts';
 import { type Evidence, itemOfAction, lanesOfAction } from '../model/story/evidence.ts';
@@ -13,7 +13,7 @@ import { recordPanel } from '../panels/inspector.ts';
 import { WhyPanel } from '../panels/whyPanel.ts';
 import { text } from '../texts/text.ts';
 import { DECISIONS_MICROS } from '../timeline/scene.ts';
-import { element } from '../ui/dom.ts';
+import { element, linkButton } from '../ui/dom.ts';
 import { markOf } from '../ui/symbols.ts';
 import type { Stage } from './stage.ts';
 
@@ -40,13 +40,21 @@ export class Selection {
 
   constructor(stage: Stage) {
     this.stage = stage;
-    stage.dock.panel('why').append(this.evidence, this.why.root, this.findings);
+    const back = linkButton(text('why.back'), () => {
+      this.showDetails(false);
+      stage.dock.panel('story').focus();
+    });
+    back.id = 'close-details';
+    stage.dock
+      .panel('story')
+      .append(element('div', { id: 'details' }, back, this.evidence, this.why.root, this.findings));
   }
 
   /** Clears the selection when another run is shown. */
   reset(run: RunView): void {
     this.record = null;
-    this.inspector.replaceChildren(element('p', { class: 'quiet' }, text('page.clickSomething')));
+    this.showDetails(false);
+    this.inspector.replaceChildren();
     this.why.show(run);
     this.fill(run, null);
   }
@@ -71,8 +79,8 @@ export class Selection {
       stage.followWrite(loss.row);
       this.why.explainRecord(loss.row);
     }
-    stage.dock.show('why');
-    this.evidence.closest('.panels')?.scrollTo(0, 0);
+    stage.dock.show('story');
+    this.showDetails(true);
     if (evidence.at === null) return;
     stage.pauseAt(evidence.at);
     stage.isFull = true;
@@ -80,28 +88,28 @@ export class Selection {
   }
 
   /**
-   * Opens a record in the "Why" panel. For the acknowledgement of a lost write, or for a violation, opens the evidence
+   * Opens the details of a record. For the acknowledgement of a lost write, or for a violation, opens the evidence
    * instead.
    */
   async explain(row: number): Promise<void> {
     const run = this.stage.timeline.coveredFrom === null ? this.stage.current() : null;
     const loss = run?.operations.losses.findIndex((candidate) => candidate.row === row) ?? -1;
     const key = loss >= 0 ? `loss-${loss}` : run?.report.verdicts.find(({ event }) => event === row + 1)?.name;
-    this.stage.dock.show('why');
+    this.stage.dock.show('story');
     await (key === undefined || key === this.stage.timeline.evidence?.key
       ? this.openRecord(row)
       : this.openEvidence(key));
   }
 
-  /** Opens the "Why" panel for a key event of the run, and zooms the timeline to the chain of events that caused it. */
+  /** Opens the details of a key event of the run, and zooms the timeline to the chain of events that caused it. */
   async explainMoment({ row, step, code, values, at }: StoryMoment): Promise<void> {
     const { stage } = this;
     const run = stage.current();
     if (run === null) return;
     const evidence = run.evidence.find(({ key }) => code === 'violated' && key === values['check']);
     if (evidence !== undefined) return this.openEvidence(evidence.key);
-    stage.dock.show('why');
     this.reset(run);
+    this.showDetails(true);
     this.why.explain(step);
     if (row >= 0) await this.openRecord(row, 'seek').then(() => this.why.explain(step));
     const chain = chainOf(run, step);
@@ -127,11 +135,19 @@ export class Selection {
     if (movement === 'fit') this.fit(record);
     if (movement !== 'stay') stage.pauseAt(record.at);
     this.fill(run, null);
+    if (movement !== 'stay') this.showDetails(true);
     this.why.explainRecord(row);
     const sign = markOf(run.moments.find((moment) => moment.row === row)?.kind ?? 'mark');
     this.inspector.replaceChildren(
       ...recordPanel(record, sign && text(sign.says), (other) => void this.openRecord(other)),
     );
+  }
+
+  private showDetails(isShown: boolean): void {
+    const panel = this.stage.dock.panel('story');
+    panel.toggleAttribute('data-details', isShown);
+    if (isShown) panel.parentElement?.scrollTo(0, 0);
+    else this.stage.storyPanel.fit();
   }
 
   private fit({ at, node, arrow }: RecordView): void {

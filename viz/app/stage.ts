@@ -70,9 +70,9 @@ export class Stage {
   private readonly session: Session;
   readonly boardPlayer: BoardPlayer;
   private readonly overview: Overview;
-  private readonly range: RangePanel;
+  readonly range: RangePanel;
   private readonly node = element('section', { id: 'node', 'aria-live': 'polite', 'aria-label': text('dock.node') });
-  private readonly ledger = element('section', { id: 'ledger', 'aria-label': text('ledger.title') });
+  private readonly ledger = element('details', { id: 'ledger' });
   private readonly report = find('report', HTMLElement);
   private readonly status = find('status', HTMLParagraphElement);
   private readonly full = find('full', HTMLButtonElement);
@@ -84,7 +84,7 @@ export class Stage {
     this.dock = dock;
     this.selection = new Selection(this);
     dock.panel('node').append(this.node);
-    dock.panel('ledger').append(this.ledger);
+    dock.panel('story').append(this.ledger);
     this.player = new Player((at) => {
       this.renderAt(at);
       this.moved();
@@ -108,9 +108,10 @@ export class Stage {
       menu: (hit, x, y) => this.listener.openMenu(hit, x, y),
       moved: () => this.moved(),
     });
-    this.range = new RangePanel(find('range', HTMLElement), {
+    this.range = new RangePanel(find('range', HTMLDetailsElement), {
       wanted: () => this.rangeInView(),
       read: (request) => session.ask((run) => client.ask('range', { run, request })),
+      search: (query) => session.ask((run) => client.ask('search', { run, text: query })),
       go: (row) => void this.selection.openRecord(row),
     });
     for (const made of [this.full, this.transport.view])
@@ -146,6 +147,7 @@ export class Stage {
     if (this.slots.slot !== 0) void this.showSlotOwners();
     this.overview.show(run);
     this.selection.reset(run);
+    this.range.reset(run.report.actions !== undefined);
     this.node.replaceChildren(element('p', { class: 'quiet' }, text('node.choose')));
     this.ledger.replaceChildren(
       ...ledgerPanel(run, (loss) => void this.selection.openEvidence(`loss-${run.operations.losses.indexOf(loss)}`)),
@@ -230,6 +232,13 @@ export class Stage {
     else if (document.fullscreenElement !== null) void document.exitFullscreen();
   }
 
+  /** Moves the focus to the search field, unless a lesson hides the rest of the run. */
+  search(): void {
+    if (this.run === null || this.timeline.coveredFrom !== null) return;
+    this.isFull = true;
+    this.range.focusSearch();
+  }
+
   jumpToViolation(): void {
     const first = this.run?.evidence[0];
     if (first === undefined) this.say(text('page.noViolation'));
@@ -259,6 +268,7 @@ export class Stage {
     const { run, node: panel } = this;
     const lane = run?.lanes.find((candidate) => candidate.name === name);
     if (run === null || lane === undefined) return;
+    this.dock.keepTab('node', true);
     this.onInspected(name);
     const commands = commandsFor(lane.kind, isCluster(run));
     this.pauseAt(at);
@@ -313,7 +323,8 @@ export class Stage {
       to: Math.min(to, (coveredFrom ?? Infinity) - 1),
       around: this.player.now,
       nodes: [...layout.nodeRows.keys()],
-      isOfClients: evidence?.kind === 'test',
+      filter: this.timeline.filter,
+      kinds: new Map(scene.run.lanes.map(({ name, kind }) => [name, kind])),
       marked: [selected, ...(evidence?.items.map(({ arrow }) => arrow) ?? [])].flatMap((one) => one?.row ?? []),
     };
   }

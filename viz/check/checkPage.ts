@@ -45,6 +45,8 @@ export class CheckPage {
   private checking: BrowserCheck | null = null;
   private state: CheckState | null = null;
   private redrawTimer = 0;
+  /** Whether the run behind the results belongs to them. A built-in scenario or a lesson never does. */
+  private ownsRun = !/[?&](?:scenario|lesson)=/.test(location.search);
   private localize: Localize = inEnglish;
   /** The report renderer, loaded on demand with the first check. */
   private view: typeof checkView | null = null;
@@ -121,11 +123,17 @@ export class CheckPage {
     }
   }
 
+  /** Says whether the run that is being opened belongs to the results. Only then does a button lead back to them. */
+  setOwnsRun(ownsRun: boolean): void {
+    this.ownsRun = ownsRun;
+    this.reveal();
+  }
+
   /** Shows or hides the results according to the URL. They stay visible behind an open dialog. */
   private reveal(): void {
     const hasResults = this.view !== null;
     if (currentPage() === null || currentPage() === PAGE) this.section.hidden = !hasResults || currentPage() === null;
-    this.back.hidden = !hasResults || !this.section.hidden;
+    this.back.hidden = !hasResults || !this.section.hidden || !this.ownsRun;
   }
 
   private changed(state: CheckState): void {

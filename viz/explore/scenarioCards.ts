@@ -154,7 +154,7 @@ export class ScenarioCards {
   private fillOutcomes(): void {
     for (const { name, outcome } of this.matching) {
       const report = this.seed === null ? undefined : this.outcomes.of(name, this.seed);
-      if (report === undefined) outcome.replaceChildren(element('span', { class: 'quiet' }, text('explore.pending')));
+      if (report === undefined) outcome.replaceChildren();
       else outcome.replaceChildren(...(report instanceof Error ? [report.message] : verdictPills(report, false)));
     }
   }

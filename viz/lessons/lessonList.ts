@@ -5,6 +5,7 @@
 import { chapters, lessons } from '../../scenarios/catalog/lessons/index.ts';
 import type { Lesson } from '../../scenarios/catalog/lessons/lesson.ts';
 import { button, element } from '../ui/dom.ts';
+import { openSheet } from '../ui/sheet.ts';
 import type { LessonProgress } from './lessonProgress.ts';
 import { text, textOf } from '../texts/text.ts';
 
@@ -48,9 +49,20 @@ export const lessonList = (progress: LessonProgress): { readonly root: HTMLEleme
   };
   fill();
   return {
-    root: element('div', { class: 'lesson-list' }, element('div', { class: 'row' }, start, summary, forget), list),
+    root: element(
+      'div',
+      { class: 'lesson-list' },
+      element('div', { class: 'row' }, start, summary, forget, ...(['claims', 'quorum'] as const).map(pageButton)),
+      list,
+    ),
     fill,
   };
+};
+
+const pageButton = (name: 'claims' | 'quorum'): HTMLElement => {
+  const made = element('button', { type: 'button', 'data-choice': name }, text(`nav.${name}`));
+  made.addEventListener('click', () => openSheet(name));
+  return made;
 };
 
 const cardOf = (lesson: Lesson, isDone: boolean): HTMLElement =>

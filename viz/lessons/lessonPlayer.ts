@@ -221,7 +221,6 @@ export class LessonPlayer {
     const place = this.screens[this.at];
     const anchor = place?.kind === 'step' ? this.anchors[place.index] : null;
     if (anchor === undefined || anchor === null) return;
-    if (isAsked) this.stage.dock.show('why');
     void this.stage.selection.openRecord(anchor.row, isAsked ? 'seek' : 'stay');
   }
 

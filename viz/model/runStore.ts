@@ -17,15 +17,7 @@ import { type PrimaryView, buildPrimaryViews } from './primaryViews.ts';
 import { type BoardFacts, buildBoard } from './story/boardFacts.ts';
 import { type ConsoleChange, type ConsoleResult, resultOf, withCommand } from './console/consoleFork.ts';
 import { type Difference, firstDifference } from './difference.ts';
-import {
-  EventList,
-  type EventRequest,
-  type EventRow,
-  type EventWindow,
-  type WordCount,
-  eventRow,
-  messageWords,
-} from './events.ts';
+import { type EventRow, type WordCount, eventRow, messageWords } from './events.ts';
 import { type FaultSpan, buildFaults } from './faults.ts';
 import { type Lane, buildLanes } from './lanes.ts';
 import { CausalLinks } from './causalLinks.ts';
@@ -165,7 +157,6 @@ interface StoredRun {
   messages: MessageIndex | null;
   links: CausalLinks | null;
   decisions: CauseRecords | null;
-  events: EventList | null;
   readonly isTraceAlone: boolean;
   readonly injected: number;
   /** The search for a setting that would have improved this run: in progress, finished, or null if not started. */
@@ -191,7 +182,7 @@ export class RunStore {
   /** Sets the phrase table, and so the language, in which records are described from now on. */
   speak(sentences: PhraseTable): void {
     this.sentences = sentences;
-    for (const run of this.runs.values()) Object.assign(run, { decisions: null, events: null });
+    for (const run of this.runs.values()) run.decisions = null;
   }
 
   /** Opens a run of a scenario. Throws `ScenarioError` if the input is invalid. */
@@ -312,10 +303,9 @@ export class RunStore {
     return [...this.runs.keys()];
   }
 
-  events(run: number, request: EventRequest): EventWindow {
-    const opened = this.run(run);
-    opened.events ??= new EventList(opened.played.recording, this.sentences);
-    return opened.events.window(request);
+  /** Returns the row of the last record at or before `at`, or `NONE` if there is none. */
+  rowAt(run: number, at: number): number {
+    return this.run(run).played.recording.firstAt(Math.floor(at) + 1) - 1;
   }
 
   /** Searches a run's records. Throws `ScenarioError` if the query is invalid. */
@@ -411,7 +401,6 @@ export class RunStore {
       messages: null,
       links: null,
       decisions: null,
-      events: null,
       isTraceAlone: origin.kind === 'traceAlone',
     });
     this.evictIfFull();

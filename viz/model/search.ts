@@ -85,7 +85,7 @@ const parsePattern = (text: string): SearchPattern => {
 /**
  * Returns a predicate for the rows that match a pattern, with texts rendered from `sentences`. Names are resolved once.
  */
-export const matcherOf = (
+const matcherOf = (
   recording: Recording,
   { node, kind, word, words }: SearchPattern,
   sentences: PhraseTable = SENTENCES.en,

@@ -4,16 +4,7 @@
 import { button, element } from '../ui/dom.ts';
 import type { WordCount } from '../model/events.ts';
 import { number, text } from '../texts/text.ts';
-import { MESSAGE_FAMILIES, type MessageFamily } from '../ui/palette.ts';
-
-export interface Filter {
-  readonly hiddenFamilies: ReadonlySet<MessageFamily>;
-  readonly hiddenWords: ReadonlySet<string>;
-  /** The nodes whose messages are hidden, whether they are sender or receiver. */
-  readonly hiddenNodes: ReadonlySet<string>;
-}
-
-export const NO_FILTER: Filter = { hiddenFamilies: new Set(), hiddenWords: new Set(), hiddenNodes: new Set() };
+import { type Filter, MESSAGE_FAMILIES } from '../model/window/filter.ts';
 
 /** Renders the filter panel. `changed` receives the whole filter after each change. */
 export const filterPanel = (

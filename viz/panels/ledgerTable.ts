@@ -7,6 +7,7 @@ import type { Loss } from '../model/operations.ts';
 import type { RunView } from '../model/runStore.ts';
 import { summaryView } from './summary.ts';
 import { element, linkButton } from '../ui/dom.ts';
+import { oneTabStop } from '../ui/oneTabStop.ts';
 import { type TextKey, messageText, number, text } from '../texts/text.ts';
 import { msAsSeconds } from '../../engine/core/units.ts';
 
@@ -43,7 +44,7 @@ const lossTable = (found: readonly Loss[], go: (loss: Loss) => void): HTMLElemen
         ),
       ),
     ),
-    element('tbody', {}, ...rows),
+    oneTabStop(element('tbody', {}, ...rows)),
   );
 };
 
@@ -51,12 +52,10 @@ export const ledgerPanel = (
   { report: { ledger, outcome }, operations: { losses } }: RunView,
   go: (loss: Loss) => void,
 ): readonly HTMLElement[] => {
+  const title = element('summary', {}, text('ledger.title'));
   // Nothing was measured, so omit the totals: zeros would look like a result.
   if (outcome?.data.measured === false && ledger.acknowledged === 0)
-    return [
-      element('h2', {}, text('ledger.title')),
-      summaryView(outcome.summary.filter(({ topic }) => topic === 'data')),
-    ];
+    return [title, summaryView(outcome.summary.filter(({ topic }) => topic === 'data'))];
   const sums: readonly (readonly [TextKey, number])[] = [
     ['ledger.acknowledged', ledger.acknowledged],
     ['ledger.survived', ledger.survived],
@@ -77,7 +76,7 @@ export const ledgerPanel = (
       ),
     ),
   );
-  if (losses.length === 0) return [element('h2', {}, text('ledger.title')), head];
+  if (losses.length === 0) return [title, head];
   const causes = new Map<string, Loss[]>();
   for (const loss of losses) {
     const { permitted, phrase, cause } = loss.write;
@@ -97,5 +96,5 @@ export const ledgerPanel = (
           : []),
       );
     });
-  return [element('h2', {}, text('ledger.title')), head, ...groups];
+  return [title, head, ...groups];
 };

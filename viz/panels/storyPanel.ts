@@ -3,6 +3,7 @@
  * moment shows its reason, so that the whole story stays visible.
  */
 import { element } from '../ui/dom.ts';
+import { oneTabStop } from '../ui/oneTabStop.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';
 import { storyWords } from '../ui/storyWords.ts';
 import { number, text } from '../texts/text.ts';
@@ -16,7 +17,7 @@ export interface StoryEvents {
 export class StoryPanel {
   private readonly root: HTMLElement;
   private readonly events: StoryEvents;
-  private readonly list = element('ol', { class: 'story' });
+  private list = element('ol', { class: 'story' });
   /** The container for content below the story, such as the remedy. */
   private readonly below: HTMLElement = element('div', { class: 'below' });
   private items: readonly HTMLElement[] = [];
@@ -25,7 +26,6 @@ export class StoryPanel {
   constructor(root: HTMLElement, events: StoryEvents) {
     this.root = root;
     this.events = events;
-    root.append(this.list, this.below);
     const around = root.closest('.panels');
     if (around !== null) new ResizeObserver(() => this.fit()).observe(around);
   }
@@ -34,7 +34,8 @@ export class StoryPanel {
     this.momentIndex = -2;
     this.below.replaceChildren();
     this.items = story.map((moment, momentIndex) => this.item(moment, story[momentIndex - 1]));
-    this.list.replaceChildren(...this.items);
+    this.list = oneTabStop(element('ol', { class: 'story' }, ...this.items));
+    this.root.replaceChildren(this.list, this.below);
     this.root.scrollTop = 0;
     this.fit();
   }
@@ -44,7 +45,8 @@ export class StoryPanel {
     this.fit();
   }
 
-  private fit(): void {
+  /** Shows as much of each moment as there is room for. */
+  fit(): void {
     const around = this.root.closest('.panels');
     if (around === null || around.clientHeight === 0) return;
     for (const room of ['', 'dense']) {

@@ -1,21 +1,22 @@
 /**
- * The "Why" panel: a chain of at most seven causes, from the triggering fault onwards. Clicking one moves playback to
+ * Why something happened: a chain of at most seven causes, from the triggering fault onwards. Clicking one moves playback to
  * its time. The selected trace record is shown below.
  */
 import { chainOf, stepOfRecord } from '../model/story/chains.ts';
 import type { StoryMoment, StorySource } from '../model/story/storyMoment.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
+import { oneTabStop } from '../ui/oneTabStop.ts';
 import { momentItem } from './storyPanel.ts';
 
 export class WhyPanel {
   readonly root: HTMLElement = element('div', { id: 'why' });
   private readonly title = element('h2');
-  private readonly list = element('ol', { class: 'story steps' });
+  private readonly list = element('div');
   private readonly record: HTMLDetailsElement;
   private readonly seek: (at: number) => void;
   private source: StorySource | null = null;
-  private chosen: number | null | undefined;
+  private chosen: number | null = null;
   private coveredFrom: number | null = null;
 
   /** `inspector` is the element that displays the selected trace record. */
@@ -25,10 +26,10 @@ export class WhyPanel {
     this.root.append(element('div', { 'aria-live': 'polite' }, this.title, this.list), this.record);
   }
 
-  /** Loads a run and shows the chain of causes of its outcome. */
+  /** Loads a run, and shows no chain. */
   show(source: StorySource): void {
     this.source = source;
-    this.explain(undefined);
+    this.explain(null);
   }
 
   explainRecord(row: number): void {
@@ -44,27 +45,25 @@ export class WhyPanel {
     this.explain(this.chosen);
   }
 
-  /**
-   * Shows the chain for the explanation step with this index. Undefined selects the run's outcome, and null shows no
-   * chain.
-   */
-  explain(step: number | null | undefined): void {
+  /** Shows the chain for the explanation step with this index. Null shows no chain. */
+  explain(step: number | null): void {
     const { source, coveredFrom } = this;
     this.chosen = step;
     const whole = source === null || step === null ? [] : chainOf(source, step);
-    const chain =
-      coveredFrom === null || (whole.every(({ at }) => at < coveredFrom) && step !== undefined) ? whole : [];
-    const isOutcome = step === undefined || step === (source?.report.explanation?.steps.length ?? 0) - 1;
+    const chain = coveredFrom === null || whole.every(({ at }) => at < coveredFrom) ? whole : [];
+    const isOutcome = step === (source?.report.explanation?.steps.length ?? 0) - 1;
     this.title.textContent = text(isOutcome ? 'why.outcome' : 'why.step');
     this.title.hidden = chain.length === 0;
-    this.list.replaceChildren(...chain.map((moment) => this.item(moment)));
+    this.list.replaceChildren(
+      oneTabStop(element('ol', { class: 'story steps' }, ...chain.map((moment) => this.item(moment)))),
+    );
     this.record.open = chain.length === 0;
     this.record.classList.toggle('alone', chain.length === 0);
   }
 
   private item(moment: StoryMoment): HTMLElement {
     const made = momentItem(moment, false, () => {
-      for (const other of this.list.children) other.removeAttribute('aria-current');
+      for (const other of this.list.querySelectorAll('li')) other.removeAttribute('aria-current');
       made.setAttribute('aria-current', 'step');
       this.seek(moment.at);
     });

@@ -12,7 +12,7 @@ import { GRID_SEED, type GridCell } from '../worker/gridCell.ts';
 import type { QuorumGrid } from './quorumGrid.ts';
 
 export class QuorumSheet {
-  /** The button that returns to the grid. It appears once a cell's run has been opened. */
+  /** The button that returns to the grid. It is shown with the run of a cell. */
   readonly back: HTMLButtonElement = element(
     'button',
     { type: 'button', class: 'back', hidden: '' },
@@ -26,7 +26,6 @@ export class QuorumSheet {
     this.back.addEventListener('click', () => openSheet('quorum'));
     watchPage('quorum', (isOpen) => isOpen && this.fill());
     this.watch = async (cell) => {
-      this.back.hidden = false;
       const scenario = await client.ask('quorumScenario', cell);
       await openRun(`${scenario.name}.json`, JSON.stringify(scenario), GRID_SEED);
     };

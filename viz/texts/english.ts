@@ -16,7 +16,6 @@ export const english = {
   'page.noViolation': 'No invariant was violated in this run.',
   'page.welcome':
     'Choose a lesson, or a scenario and a seed, to see the run as a timeline. Click anything for details; right-click it (or press m) to inject a fault. Press ? for keyboard shortcuts.',
-  'page.clickSomething': 'Click a marker, message or lane to see its details, causes and effects.',
   'page.asking': 'Querying {node}…',
 
   'lane.clients': 'Clients',

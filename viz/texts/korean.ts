@@ -18,7 +18,6 @@ export const korean: Readonly<Record<keyof typeof english, string>> = {
   'page.noViolation': '이번 실행에서 위반된 검사는 없습니다.',
   'page.welcome':
     '레슨을 고르거나 시나리오와 시드를 고르세요. 실행이 여기에 타임라인으로 나타납니다. 알고 싶은 것은 클릭하고, 망가뜨리고 싶은 것은 오른쪽 버튼(또는 m)으로 고르세요. ?를 누르면 단축키가 나옵니다.',
-  'page.clickSomething': '표식, 메시지, 레인을 클릭하면 무엇인지, 왜 일어났는지, 무엇이 뒤따랐는지 보여 줍니다.',
   'page.asking': '{node}에 묻는 중…',
 
   'lane.clients': '클라이언트',

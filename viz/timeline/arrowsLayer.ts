@@ -1,6 +1,6 @@
 /** Draws each message as an arrow from its sending to its arrival, labelled with its text if there is space. */
 import type { Arrow } from '../model/window/slice.ts';
-import { familyOf } from '../ui/palette.ts';
+import { familyOf } from '../model/window/filter.ts';
 import type { Drawing, LabelAnchor } from './drawing.ts';
 import { middleOf } from './layout.ts';
 import { type TimelineScene, detailOf, isKnown, xOf } from './scene.ts';

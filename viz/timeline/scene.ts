@@ -7,7 +7,8 @@ import type { RecordView, RunView } from '../model/runStore.ts';
 import type { Evidence } from '../model/story/evidence.ts';
 import type { DrawingSurface, TimelineBox } from './drawing.ts';
 import type { Layout } from './layout.ts';
-import type { MessageFamily, Palette } from '../ui/palette.ts';
+import type { MessageFamily } from '../model/window/filter.ts';
+import type { Palette } from '../ui/palette.ts';
 import type { TimeMap } from './timeMap.ts';
 
 /** The visible part of the timeline, as positions from 0 (the start of the run) to 1 (its end). */

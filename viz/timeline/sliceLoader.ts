@@ -2,12 +2,8 @@
 import { NONE } from '../model/recording.ts';
 import { COLUMNS_MAX, type Slice, type SliceRequest } from '../model/window/slice.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
+import type { Filter } from '../model/window/filter.ts';
 import { type TimeWindow, type TimelineScene, detailOf } from './scene.ts';
-
-export interface HiddenMessages {
-  readonly hiddenWords: ReadonlySet<string>;
-  readonly hiddenNodes: ReadonlySet<string>;
-}
 
 /** The margin prefetched on each side, as a fraction of the visible range, so that panning needs no wait. */
 const PREFETCH_MARGIN = 0.5;
@@ -37,7 +33,7 @@ export class SliceLoader {
     this.requestedWindow = null;
   }
 
-  update(scene: TimelineScene, hidden: HiddenMessages): void {
+  update(scene: TimelineScene, hidden: Filter): void {
     if (this.isAsking || detailOf(scene) === 'roles' || this.covers(scene.window)) return;
     this.isAsking = true;
     this.requestedWindow = scene.window;
@@ -60,7 +56,7 @@ export class SliceLoader {
 
 export const requestOf = (
   { run, layout, map, window, width }: TimelineScene,
-  { hiddenWords, hiddenNodes }: HiddenMessages,
+  { hiddenWords, hiddenNodes }: Omit<Filter, 'hiddenFamilies'>,
 ): SliceRequest => {
   const length = (window.to - window.from) * (1 + 2 * PREFETCH_MARGIN);
   const from = (window.from + window.to - length) / 2;

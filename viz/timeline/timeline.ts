@@ -1,4 +1,5 @@
 /** The timeline's state: the run, the visible rows and time range, the selection, and the failure that is in focus. */
+import { type Filter, NO_FILTER } from '../model/window/filter.ts';
 import type { Evidence } from '../model/story/evidence.ts';
 import type { RunView } from '../model/runStore.ts';
 import { secondsText } from '../ui/evidenceWords.ts';
@@ -10,7 +11,7 @@ import { type Hit, hitAt } from './hit.ts';
 import { type Layout, type RowContent, layOut, rowsOf } from './layout.ts';
 import { pictureOf } from './picture.ts';
 import { type TimeWindow, type TimelineScene, detailOf, xOf } from './scene.ts';
-import { type HiddenMessages, SliceLoader } from './sliceLoader.ts';
+import { SliceLoader } from './sliceLoader.ts';
 import { AXIS_HEIGHT, Surface } from './surface.ts';
 import {
   EVIDENCE_WINDOW,
@@ -36,8 +37,6 @@ export interface TimelineEvents {
   moved(): void;
 }
 
-type Filter = HiddenMessages & Pick<TimelineScene, 'hiddenFamilies'>;
-
 export class Timeline {
   private readonly root: HTMLElement;
   private readonly events: TimelineEvents;
@@ -51,7 +50,7 @@ export class Timeline {
   private mode: TimeMode = 'real';
   private map: TimeMap = realTime(1);
   private window: TimeWindow = WHOLE;
-  private filter: Filter = { hiddenFamilies: new Set(), hiddenWords: new Set(), hiddenNodes: new Set() };
+  filter: Filter = NO_FILTER;
   private targets: readonly Target[] = [];
   private isDrawing = false;
   private now = 0;

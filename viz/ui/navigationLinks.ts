@@ -4,7 +4,7 @@ import { element } from './dom.ts';
 import { isOneFile, pageAddress } from './pages.ts';
 import type { SheetName } from './sheet.ts';
 
-const NAMES = ['lessons', 'explore', 'sandbox', 'test', 'logs', 'quorum', 'claims'] as const;
+const NAMES = ['lessons', 'explore', 'sandbox', 'test', 'logs'] as const;
 
 /**
  * Renders the navigation links. `open` shows a page without a reload; if it is absent, the links lead to `index.html`.

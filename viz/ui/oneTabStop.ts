@@ -21,7 +21,11 @@ export const oneTabStop = <List extends HTMLElement>(list: List, first?: Element
     if (index === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    all[index]?.focus();
+    // Skip the buttons that are hidden.
+    const step = event.key === 'ArrowUp' || event.key === 'End' ? -1 : 1;
+    let next = index;
+    while (all[next]?.offsetParent === null) next += step;
+    all[next]?.focus();
   });
   return list;
 };

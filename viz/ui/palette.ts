@@ -4,28 +4,9 @@
  */
 import type { LaneState } from '../model/lanes.ts';
 import { OPERATION_RESULTS, type OperationResult } from '../model/operations.ts';
+import { MESSAGE_FAMILIES, type MessageFamily } from '../model/window/filter.ts';
 
 export type FillPattern = 'solid' | 'stripes' | 'dots' | 'bars' | 'crosses' | 'line' | 'none';
-
-export type MessageFamily = 'client' | 'reply' | 'replication' | 'sentinel' | 'bus' | 'connection';
-
-export const MESSAGE_FAMILIES: readonly MessageFamily[] = [
-  'client',
-  'reply',
-  'replication',
-  'sentinel',
-  'bus',
-  'connection',
-];
-
-/** Returns a message's family, from its name and the kinds of its sender and receiver. */
-export const familyOf = (word: string, fromKind: string, toKind: string): MessageFamily => {
-  if (word === '') return 'connection';
-  if (word === 'bus') return 'bus';
-  if (fromKind === 'sentinel' || toKind === 'sentinel') return 'sentinel';
-  if (fromKind === 'data' && toKind === 'data') return 'replication';
-  return fromKind === 'data' || (fromKind === 'proxy' && toKind !== 'data') ? 'reply' : 'client';
-};
 
 export interface Palette {
   readonly ground: string;

@@ -7,7 +7,8 @@ import type { LaneState } from '../model/lanes.ts';
 import type { MomentKind } from '../model/moments.ts';
 import type { OperationResult } from '../model/operations.ts';
 import type { TextKey } from '../texts/text.ts';
-import type { FillPattern, MessageFamily } from './palette.ts';
+import type { MessageFamily } from '../model/window/filter.ts';
+import type { FillPattern } from './palette.ts';
 
 export type SymbolGroup = 'stage' | 'dots' | 'lanes' | 'writes' | 'messages' | 'marks' | 'spans';
 

@@ -9,7 +9,7 @@ import type { PrimaryView } from '../model/primaryViews.ts';
 import type { ConsoleChange, ConsoleResult } from '../model/console/consoleFork.ts';
 import type { Difference } from '../model/difference.ts';
 import type { Slice, SliceRequest } from '../model/window/slice.ts';
-import type { EventRequest, EventWindow, WordCount } from '../model/events.ts';
+import type { WordCount } from '../model/events.ts';
 import type { Evidence } from '../model/story/evidence.ts';
 import type { RangeRequest, RangeView } from '../model/window/range.ts';
 import type { Advice } from '../model/remedy.ts';
@@ -67,10 +67,7 @@ export interface WorkerRequests {
     readonly ask: { readonly run: number; readonly slot: number };
     readonly answer: readonly PrimaryView[];
   };
-  readonly events: {
-    readonly ask: { readonly run: number; readonly request: EventRequest };
-    readonly answer: EventWindow;
-  };
+  readonly rowAt: { readonly ask: { readonly run: number; readonly at: number }; readonly answer: number };
   readonly search: { readonly ask: { readonly run: number; readonly text: string }; readonly answer: SearchView };
   readonly messageWords: { readonly ask: { readonly run: number }; readonly answer: readonly WordCount[] };
   readonly presets: { readonly ask: { readonly run: number }; readonly answer: readonly Preset[] };

@@ -4,6 +4,7 @@ import { KIND } from '../../../sim/time/kinds.ts';
 import type { PlayedRun } from '../play.ts';
 import { NONE, type Recording } from '../recording.ts';
 import { arrowAt } from './slice.ts';
+import { type Filter, NO_FILTER, familyOf } from './filter.ts';
 import { firstNot } from '../sorted.ts';
 
 export interface RangeRequest {
@@ -17,6 +18,9 @@ export interface RangeRequest {
   readonly nodes: readonly string[];
   /** Whether to list only the messages of a test's machines, without the handshakes of their clients. */
   readonly isOfClients?: boolean;
+  readonly filter?: Filter;
+  /** The kind of each lane, by name. It decides the family of a message. */
+  readonly kinds?: ReadonlyMap<string, string>;
 }
 
 export interface RangeLine {
@@ -42,17 +46,19 @@ const LINES_MAX = 100;
  */
 export const readRange = (
   { recording, scenario }: PlayedRun,
-  { from, to, around, nodes, isOfClients = false }: RangeRequest,
+  { from, to, around, nodes, isOfClients = false, filter = NO_FILTER, kinds }: RangeRequest,
 ): RangeView => {
   const { rows } = recording;
   const isShown = recording.nodes.map((name) => nodes.includes(name));
   const isHidden = recording.nodes.map(
-    (name, node) => !isShown[node] && scenario.workload.probes.some((probe) => probe.name === name),
+    (name, node) =>
+      filter.hiddenNodes.has(name) || (!isShown[node] && scenario.workload.probes.some((probe) => probe.name === name)),
   );
   const isClient = recording.nodes.map((name) => scenario.workload.outside?.some((one) => one.name === name));
   const isSentinel = recording.nodes.map((name) =>
     scenario.topology.processes.some((one) => one.name === name && one.kind === 'sentinel'),
   );
+  const kindOf = (node: number): string => kinds?.get(recording.nodes[node] ?? '') ?? '';
   const isAction = actionFilter(recording);
   const [messages, logs]: [number[], number[]] = [[], []];
   for (let row = recording.firstAt(from), end = recording.firstAt(Math.floor(to) + 1); row < end; row++) {
@@ -62,6 +68,9 @@ export const readRange = (
     const sender = recording.messages.from[message] as number;
     const isOwn = (isClient[node] || isClient[sender]) && !isSentinel[node] && !isSentinel[sender];
     if (isOfClients && !(isOwn && isAction(message, isClient[sender] === true))) continue;
+    const word = recording.word(row);
+    if (filter.hiddenWords.has(word) || filter.hiddenFamilies.has(familyOf(word, kindOf(sender), kindOf(node))))
+      continue;
     if ((isShown[node] || isShown[sender]) && !isHidden[node] && !isHidden[sender]) messages.push(row);
   }
   const listOf = (all: readonly number[]): RangeList => {
@@ -72,6 +81,9 @@ export const readRange = (
   return { messages: listOf(messages), logs: listOf(logs) };
 };
 
+const isGreeting = (command: string): boolean =>
+  isHandshake(command.split(' ', 1).join()) && !/^select [1-9]/.test(command);
+
 /** Returns a test for messages in their order. It rejects a client's handshakes with their replies, and its closings. */
 const actionFilter = (recording: Recording): ((message: number, isRequest: boolean) => boolean) => {
   const greeting = new Set<number>();
@@ -79,7 +91,7 @@ const actionFilter = (recording: Recording): ((message: number, isRequest: boole
     const connection = recording.messages.connection[message] as number;
     if (recording.text(message) === 'FIN') return false;
     const commands = recording.text(message).toLowerCase().split('; ');
-    if (isRequest && commands.every((command) => isHandshake(command.split(' ', 1).join()))) greeting.add(connection);
+    if (isRequest && commands.every(isGreeting)) greeting.add(connection);
     else if (isRequest) greeting.delete(connection);
     return !greeting.has(connection);
   };
