@@ -183,6 +183,12 @@ export const SHARED_EXTRAS: SchemaFields = {
       failure: TEST_STEP,
       sources: listOf(record({ command: count(), place: FREE_TEXT }, { code: FREE_TEXT })),
       resent: listOf(record({ command: count(), again: count() }, {})),
+      rejected: listOf(
+        record(
+          { at: count(), machine: TEXT, error: FREE_TEXT },
+          { command: count(), text: FREE_TEXT, place: FREE_TEXT },
+        ),
+      ),
       kept: listOf(count()),
       isUncaught: FLAG,
     },

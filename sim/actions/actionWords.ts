@@ -19,7 +19,7 @@ export const actionWords = ({ kind, at, until, machine, server, text, result, re
   const isSent = kind === 'command' || kind === 'request';
   const last = repeats && phrase('action.result', { text: repeats.text, result: repeats.result ?? '' });
   return {
-    route: isSent ? `${machine} → ${server ?? '?'}` : phrase(`action.${kind}Label`),
+    route: isSent ? [machine, ...(server === null ? [] : [server])].join(' → ') : phrase(`action.${kind}Label`),
     text,
     result: !isSent && result !== null ? phrase('action.aside', { text: result }) : result,
     time: isSent && repeats === undefined && ms >= 1 ? duration(ms) : null,

@@ -3,7 +3,9 @@ import type { SentCommand } from '../app/appTraffic.ts';
 import type { LogEntry } from '../app/outside/actionLog.ts';
 import { briefText } from '../trace/briefReply.ts';
 
-const WORDS_MAX = 6;
+const WORDS_MAX = 12;
+/** Once a command's text is this long, its further words are left out. */
+const LENGTH_MAX = 60;
 const QUEUED_MAX = 3;
 const HASH_LENGTH = 6;
 
@@ -15,13 +17,19 @@ const wordText = (word: string): string => {
 const withRest = (shown: readonly string[], count: number): readonly string[] =>
   count > shown.length ? [...shown, '…'] : shown;
 
+/** Formats a command from its words, which are bytes. */
+export const wordsText = (argv: readonly string[], hash: string | null = null): string => {
+  const words = [wordText(argv[0] ?? '').toUpperCase(), ...(hash === null ? [] : [`${hash.slice(0, HASH_LENGTH)}…`])];
+  while (words.length < Math.min(argv.length, WORDS_MAX) && words.join(' ').length < LENGTH_MAX)
+    words.push(wordText(argv[words.length] as string));
+  return withRest(words, argv.length).join(' ');
+};
+
 const commandText = ({ name, argv, hash, transaction }: SentCommand): string => {
   const queued = transaction === 'queued' ? [] : transaction;
   if (name === 'exec' && queued.length > 0)
     return `EXEC (${withRest(queued.slice(0, QUEUED_MAX).map(commandText), queued.length).join('; ')})`;
-  const words = argv.slice(1, WORDS_MAX).map(wordText);
-  if (hash !== null) words[0] = `${hash.slice(0, HASH_LENGTH)}…`;
-  return [wordText(name).toUpperCase(), ...withRest(words, argv.length - 1)].join(' ');
+  return wordsText(argv, hash);
 };
 
 export const entryText = (entry: LogEntry): string => ('command' in entry ? commandText(entry.command) : entry.label);

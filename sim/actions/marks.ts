@@ -59,7 +59,7 @@ export const endIn = ({ endAt }: TestRun, { end }: LogEntry): LogEntry['end'] =>
 
 export class Marks {
   private readonly run: TestRun;
-  private readonly firstFaultAt: number;
+  readonly firstFaultAt: number;
   private readonly lost: ReadonlyMap<string, LostWrite>;
   /** The subscriptions that missed each published message. */
   private readonly missed: Map<object, Subscription[]> = new Map();
@@ -92,7 +92,9 @@ export class Marks {
 
   of(entry: LogEntry): readonly Finding[] {
     const ofCommand =
-      'command' in entry ? [this.twice(entry), this.loss(entry), this.stale(entry), ...this.misses(entry)] : [];
+      'command' in entry
+        ? [this.twice(entry), this.loss(entry), this.stale(entry), ...this.misses(entry), this.rejection(entry)]
+        : [];
     return [...ofCommand, this.silence(entry)].filter((finding) => finding !== null);
   }
 
@@ -101,7 +103,10 @@ export class Marks {
   }
 
   private twice(entry: CommandEntry): Finding | null {
-    let earlier = this.isExecuted(entry) ? this.previous.get(entry) : undefined;
+    // A retry such as that of SET NX is executed without writing anything.
+    const end = endIn(this.run, entry);
+    const isServed = end?.how === 'answered' && !end.isError;
+    let earlier = isServed || this.isExecuted(entry) ? this.previous.get(entry) : undefined;
     while (earlier !== undefined && !this.isExecuted(earlier)) earlier = this.previous.get(earlier);
     return earlier === undefined ? null : found('twice', phrase('mark.twice', { at: timeAt(earlier.at) }), [], earlier);
   }
@@ -155,6 +160,19 @@ export class Marks {
       const to = Math.min(gap.to ?? Infinity, this.run.endAt);
       return { ...found('missed', what, [subscriber]), gap: { machine: subscriber, from: gap.from, to } };
     });
+  }
+
+  private rejection({ index, command: { operation } }: CommandEntry): Finding | null {
+    const rejected = this.run.test.rejected?.find(({ command }) => command === index);
+    if (rejected === undefined || rejected.at < this.firstFaultAt || rejected.at > this.run.endAt) return null;
+    const values = { at: timeAt(rejected.at), error: rejected.error };
+    const executedAt = operation === null ? Infinity : this.run.executedAt(operation);
+    return found(
+      'rejected',
+      executedAt > this.run.endAt
+        ? phrase('mark.gaveUp', values)
+        : phrase('mark.gaveUp.executed', { ...values, executed: timeAt(executedAt) }),
+    );
   }
 
   /** Marks a reply that was late or never came. Without a fault, waiting and hanging up are the test's own doing. */

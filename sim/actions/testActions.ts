@@ -26,13 +26,18 @@ const resultOf = (run: TestRun, entry: LogEntry, server: string | null): Wording
   return end.how === 'answered' ? end.reply : phrase(end.how === 'closed' ? 'action.closed' : 'action.noReply');
 };
 
-const ofEntries = (run: TestRun): readonly DraftAction[] => {
-  const [marks, keys] = [new Marks(run), new KeyFinder()];
+const ofEntries = (run: TestRun, marks: Marks): readonly DraftAction[] => {
+  const keys = new KeyFinder();
+  const hasDatabases = run.log.entries.some((entry) => 'command' in entry && entry.database !== '0');
+  const textOf = (entry: LogEntry): Wording =>
+    hasDatabases && 'command' in entry && entry.command.name !== 'select'
+      ? phrase('action.inDatabase', { text: entryText(entry), database: entry.database })
+      : entryText(entry);
   const shapeOf = (entry: LogEntry): string => {
     if (!('command' in entry)) return patternLike('', entry.label);
     const { name, argv, hash, transaction } = entry.command;
     const [first] = transaction === 'queued' ? [] : transaction;
-    return `${hash ?? first?.name} ${patternLike(name, keys.keysOf(first?.argv ?? argv)[0])}`;
+    return `${entry.database} ${hash ?? first?.name} ${patternLike(name, keys.keysOf(first?.argv ?? argv)[0])}`;
   };
   return run.log.entries
     .filter(({ at }) => at <= run.endAt)
@@ -45,7 +50,7 @@ const ofEntries = (run: TestRun): readonly DraftAction[] => {
           ...({ kind: 'command' in entry ? 'command' : 'request', index, at, machine, server } as const),
           until: end?.at ?? run.endAt,
           others: [...new Set(findings.flatMap(({ others }) => others))],
-          text: entryText(entry),
+          text: textOf(entry),
           result: resultOf(run, entry, server),
           marks: findings.map(({ others: _others, earlier: _earlier, ...mark }) => mark),
           isShown: false,
@@ -58,15 +63,38 @@ const ofEntries = (run: TestRun): readonly DraftAction[] => {
     });
 };
 
+const ofUnsent = ({ test: { rejected = [] }, endAt }: TestRun, { firstFaultAt }: Marks): readonly DraftAction[] =>
+  rejected
+    .filter(({ command, at }) => command === undefined && at <= endAt)
+    .map(({ at, machine, error, text = '', place }) => ({
+      action: {
+        ...({ kind: 'command', index: -1, at, until: at, machine, server: null, others: [], isShown: false } as const),
+        text,
+        result: phrase('action.rejected', { error }),
+        marks: at < firstFaultAt ? [] : [{ name: 'rejected', ...statement(phrase('mark.unsent')) }],
+        ...(place !== undefined && { place }),
+      },
+      shape: `${text.split(' ', 1).join()} ${place}`,
+      ending: error,
+      isError: true,
+      earlier: [],
+    }));
+
 const draftOf = (action: TestAction): DraftAction => ({ action, shape: null, ending: '', isError: false, earlier: [] });
 
-const ofStrike = ({ report, test, endAt }: TestRun, strike: StrikeReport, index: number): readonly DraftAction[] => {
+const ofStrike = (
+  { report, test, endAt, topology }: TestRun,
+  strike: StrikeReport,
+  index: number,
+): readonly DraftAction[] => {
   const { atMs, endedMs, entry, resolved, targets = [], outcome } = strike;
   if (atMs === null || resolved === null || microsOf(atMs) > endAt) return [];
   const step = report.explanation?.steps.find(({ planIndexes }) => planIndexes.includes(index));
   const [at, endedAt] = [microsOf(atMs), endedMs === undefined ? Infinity : microsOf(endedMs)];
   const armedAt = 'atMicros' in entry.when ? entry.when.atMicros : at;
   const { place, code } = test.steps.find(({ from, text }) => from + 1 === armedAt && text.startsWith(entry.do)) ?? {};
+  const isOwnStart = entry.do === 'start' && !topology.processes.some(({ name }) => targets.includes(name));
+  const title = step === undefined ? `${entry.do} ${resolved}: ${outcome}` : stepPhrases(step).title;
   const hasLasted = endedAt > at && endedAt <= endAt;
   const isLasting = endedAt > endAt && (endedAt < Infinity || entry.forMs !== undefined);
   return [
@@ -74,7 +102,7 @@ const ofStrike = ({ report, test, endAt }: TestRun, strike: StrikeReport, index:
       ...({ kind: 'fault', index, at, machine: null, server: null, isShown: false } as const),
       until: hasLasted ? endedAt : isLasting ? endAt : at,
       others: step?.about ?? targets,
-      text: step === undefined ? `${entry.do} ${resolved}: ${outcome}` : stepPhrases(step).title,
+      text: isOwnStart && targets.length === 1 ? phrase('action.started', { machine: targets.join() }) : title,
       result: hasLasted
         ? phrase('action.lasted', { time: timeFor(endedAt - at) })
         : isLasting
@@ -115,6 +143,9 @@ export const withSources = (
 export const testActionsOf = (run: TestRun): readonly TestAction[] => {
   const faults = run.report.strikes.flatMap((strike, index) => ofStrike(run, strike, index));
   // The sort is stable, so a command comes before the fault that begins at it.
-  const drafts = [...ofEntries(run), ...faults].sort((left, right) => left.action.at - right.action.at);
+  const marks = new Marks(run);
+  const drafts = [...ofEntries(run, marks), ...faults, ...ofUnsent(run, marks)].sort(
+    (left, right) => left.action.at - right.action.at,
+  );
   return withSources(withShown(folded([...drafts, ...ofFailure(run)])), run.test);
 };

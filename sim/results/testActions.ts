@@ -17,6 +17,19 @@ export interface TestStep {
   readonly code?: string;
 }
 
+/** A command that its client library rejected by itself, such as after a timeout or without a connection. */
+export interface RejectedCommand {
+  /** When it was rejected, in simulated microseconds. */
+  readonly at: number;
+  readonly machine: string;
+  /** The message of the library's error. */
+  readonly error: string;
+  /** Its number among the commands of the run. Absent if it had not been sent; then `text` and `place` describe it. */
+  readonly command?: number;
+  readonly text?: string;
+  readonly place?: string;
+}
+
 /** The recorded calls of a `simulate` test, for the timeline. */
 export interface SavedTest {
   /** The test's calls, sorted by start time. */
@@ -31,6 +44,8 @@ export interface SavedTest {
   readonly sources?: readonly { readonly command: number; readonly place: string; readonly code?: string }[];
   /** The commands that a client library sent again by itself, each with the number of its next attempt. */
   readonly resent?: readonly { readonly command: number; readonly again: number }[];
+  /** The commands that a client library rejected by itself, without a reply of a server. */
+  readonly rejected?: readonly RejectedCommand[];
   /** The indexes of the plan's steps that `everyFault` injected, or that shrinking could not remove. */
   readonly kept?: readonly number[];
 }
@@ -43,13 +58,24 @@ export interface SavedTest {
  * - `lost`: a write that was acknowledged, and then lost.
  * - `stale`: a read on a server that lacked an acknowledged write to its key.
  * - `missed`: a message that a subscriber did not receive.
+ * - `rejected`: a command that its client library rejected after a fault, without sending it or before its reply.
  * - `replyLost`: a command that was executed, but whose reply never arrived.
  * - `unanswered`: any other command or request that a fault left without a reply.
  * - `late`: a reply that took more than a second after a fault.
  */
 export type MarkName = (typeof MARK_NAMES)[number];
 
-export const MARK_NAMES = ['kept', 'twice', 'lost', 'stale', 'missed', 'replyLost', 'unanswered', 'late'] as const;
+export const MARK_NAMES = [
+  'kept',
+  'twice',
+  'lost',
+  'stale',
+  'missed',
+  'rejected',
+  'replyLost',
+  'unanswered',
+  'late',
+] as const;
 
 /** A fact that the run knows about an action. It does not say that this made the test fail. */
 export interface ActionMark extends Statement {
@@ -61,7 +87,10 @@ export interface ActionMark extends Statement {
 /** A command, HTTP request, fault or failure of a test. Alike ones that repeat are one action. */
 export interface TestAction {
   readonly kind: 'command' | 'request' | 'fault' | 'failure';
-  /** The number of the first command or request among those of the run, or the index of a fault's step. */
+  /**
+   * The number of the first command or request among those of the run, or the index of a fault's step. It is -1 for a
+   * command that was not sent.
+   */
   readonly index: number;
   /** When it began, in simulated microseconds. */
   readonly at: number;

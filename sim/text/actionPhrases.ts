@@ -16,6 +16,13 @@ export const ACTIONS = {
   'action.failureLabel': 'failure',
   'action.hidden': '{count,} more {count|action|actions}',
   'action.server': 'the server',
+  'action.inDatabase': '{text} (database {database})',
+  'action.rejected': 'rejected by the client: {error}',
+  'action.started': 'The process on {machine} starts again.',
+  'mark.unsent': 'Not sent: the client library rejected it by itself.',
+  'mark.gaveUp': 'The client gave up on it at {at}, with the error "{error}".',
+  'mark.gaveUp.executed':
+    'The client gave up on it at {at}, with the error "{error}", but the server executed it at {executed}.',
   'mark.kept': 'The failure needs this fault.',
   'mark.twice': 'Executed twice: the attempt at {at} had been executed too.',
   'mark.lost': 'Acknowledged, then lost at {at}, {when}: {cause}.',

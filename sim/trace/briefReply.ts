@@ -15,7 +15,10 @@ import { decodeUtf8Lossy } from './commandText.ts';
 const TEXT_LENGTH_MAX = 40;
 const ERROR_LENGTH_MAX = 100;
 const ITEMS_MAX = 4;
-const DEPTH_MAX = 2;
+/** The ID of a stream's entry is at this depth in the reply to XREAD. */
+const DEPTH_MAX = 4;
+/** Once a list's text is this long, its further items are left out. */
+const LIST_LENGTH_MAX = 60;
 
 /** Decodes the first bytes of a text. An ellipsis stands for the rest. */
 export const briefText = (text: string, lengthMax: number = TEXT_LENGTH_MAX): string =>
@@ -32,7 +35,9 @@ export const briefReply = (reply: Reply, depth: number = 0): string => {
   if (reply instanceof DoubleReply || reply instanceof BooleanReply) return String(reply.value);
   const items = itemsIn(reply);
   if (items === null) return '(nil)';
-  const shown = items.slice(0, depth < DEPTH_MAX ? ITEMS_MAX : 0).map((item) => briefReply(item, depth + 1));
+  const shown: string[] = [];
+  for (const item of items.slice(0, depth < DEPTH_MAX ? ITEMS_MAX : 0))
+    if (shown.join().length < LIST_LENGTH_MAX) shown.push(briefReply(item, depth + 1));
   return `[${[...shown, ...(items.length > shown.length ? ['…'] : [])].join(', ')}]`;
 };
 

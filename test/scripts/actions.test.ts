@@ -26,7 +26,7 @@ const failed = async (body: Body, options: SimulateOptions = {}) => {
   return {
     message,
     actions,
-    rows: message.split('\n').filter((line) => /^[! ] +\d+\.\d{3} s {2}(?:\S+ → |fa)/.test(line)),
+    rows: message.split('\n').filter((line) => /^[! ] +\d+\.\d{3} s {2}(?:\S+ → |fa|test )/.test(line)),
   };
 };
 
@@ -129,7 +129,7 @@ test('a read in another database is not stale', async () => {
     await new Redis(sim.url, { db: 1 }).get('k');
     fail();
   });
-  expect(marksIn(actions)).toEqual(['lost SET k v']);
+  expect(marksIn(actions)).toEqual(['lost SET k v (database 0)']);
 });
 
 test('a write that is lost only in the cleanup is not marked', async () => {
@@ -225,4 +225,24 @@ test('a partition with three sides names them all, that of the primary first', a
     { deployment: 'sentinel' },
   );
   expect(message).toMatch(/The network splits into 3 parts: n1.*; n2; the rest\./);
+});
+
+test('rows name their database if a test uses several, and show the ID of a stream entry', async () => {
+  const { rows } = await failed(
+    async (sim) => {
+      const redis = connect(sim);
+      await redis.call('SELECT', '2');
+      await redis.xadd('orders', '7-1', 'item', 'mug');
+      await redis.xread('COUNT', 1, 'BLOCK', 1000, 'STREAMS', 'orders', '0');
+      await connect(sim).xlen('orders');
+      throw new Error('the end');
+    },
+    { deployment: 'standalone' },
+  );
+  expect(rows.slice(0, -1)).toEqual([
+    expect.stringContaining('SELECT 2 → OK'),
+    expect.stringContaining('XADD orders 7-1 item mug (database 2)'),
+    expect.stringContaining('STREAMS orders 0 (database 2) → [["orders", [["7-1", […]]]]]'),
+    expect.stringContaining('XLEN orders (database 0) → (integer) 0'),
+  ]);
 });

@@ -351,7 +351,7 @@ describe('the report', () => {
     const saveTo = mkdtempSync(join(tmpdir(), 'faultline-sweep-'));
     const error = await failureOf(order, { saveTo });
     expect(error).toMatchObject({ name: 'AssertionError', actual: '-2', expected: '-1' });
-    expect(error.message).toMatch(/What the test did with fault 1:.*Executed twice/s);
+    expect(error.message).toMatch(/What the test did in the first of these:.*Executed twice/s);
     expect(error.message.replace(/\.ts:\d+/g, '.ts:N').replaceAll(/view .*/g, 'view FILE')).toMatchInlineSnapshot(`
       "expected '-2' to be '-1' // Object.is equality
 
@@ -390,7 +390,7 @@ describe('the report', () => {
          As a test:  await sim.atCommand('EVAL lease', 'delayed', { forMs: 3000 });
          Recording:  npx --no -- faultline view FILE
 
-      What the test did with fault 1:
+      What the test did in the first of these:
         15.001 s  test → n1  SET lease mine PX 1000 → OK  (test/scripts/everyFault.test.ts:N)
       ! 15.001 s  test → n1  EXEC (DECR stock; GET x) → no reply  (test/scripts/everyFault.test.ts:N)
                              Executed, but its reply was lost: the connection broke after 1 ms.

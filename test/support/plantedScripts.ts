@@ -35,6 +35,13 @@ const ANOMALIES = {
       await redis.incr('planted');
     },
   },
+  'a retry that writes nothing': {
+    marks: ['replyLost SET planted v NX', 'twice SET planted v NX'],
+    plant: async (sim: Simulation) => {
+      await sim.atCommand('SET planted', 'replyLost');
+      await connect().set('planted', 'v', 'NX');
+    },
+  },
   'a blocked command': {
     marks: ['unanswered BLPOP planted 0'],
     plant: async (sim: Simulation) => {
@@ -72,6 +79,23 @@ const ANOMALIES = {
       await redis.publish('planted', 'second');
       await sim.sleep(500);
       await redis.publish('planted', 'third');
+    },
+  },
+  'an unsent command': {
+    marks: ['rejected DEL planted'],
+    plant: async (sim: Simulation) => {
+      const redis = connect({ enableOfflineQueue: false });
+      await sim.sleep(100);
+      await sim.resetConnections('test');
+      await sim.sleep(5);
+      await redis.del('planted').catch(ignore);
+    },
+  },
+  'a timeout': {
+    marks: ['rejected INCR planted'],
+    plant: async (sim: Simulation) => {
+      await sim.atCommand('INCR planted', 'delayed', { forMs: 600 });
+      await connect({ commandTimeout: 200 }).incr('planted').catch(ignore);
     },
   },
   'a late reply': {

@@ -119,7 +119,7 @@ const summaryNotes = (style: Style, { outcome, actions }: RunReport, isBuiltIn: 
       return (
         (topic === 'applications' && actions === undefined) ||
         topic === 'size' ||
-        (isFurther && (topic === 'scope' || (topic === 'redundancy' && !isBuiltIn)))
+        (isFurther && (topic === 'scope' || (topic === 'redundancy' && !isBuiltIn && actions === undefined)))
       );
     })
     .map(({ tone, phrase }) => toned(style, tone, localize(phrase)));
@@ -167,14 +167,20 @@ export const nextText = (
   if (replay === '') return '';
   const isOpen = Object.values(explanation?.account?.faults ?? {}).some(({ length }) => length > 1);
   const experiments = isOpen ? translate`Test which of the faults matter:` : translate`Test what would change this:`;
+  // The experiments of `--why` cannot tell whether a test would pass.
+  const isTest = report.actions !== undefined;
   const mayAsk =
-    outcome !== undefined && causes === undefined && changes.length === 0 && harmsIn(observe(report)).length > 0;
+    !isTest &&
+    outcome !== undefined &&
+    causes === undefined &&
+    changes.length === 0 &&
+    harmsIn(observe(report)).length > 0;
   const commands = [
     ...(mayAsk ? [[experiments, `${replay} --why`]] : []),
     ...(outcome === undefined
       ? []
       : [
-          verbose === true || causes !== undefined
+          verbose === true || causes !== undefined || isTest
             ? [translate`Watch it in a browser:`, `${replay} --html run.html`]
             : [translate`See all details:`, `${replay} --verbose`],
         ]),

@@ -8,6 +8,7 @@ import { groupBy } from '../../../sim/groupBy.ts';
 import type { SavedTest } from '../../../sim/results/testActions.ts';
 import { patternName } from '../../../sim/client/commands/commandPattern.ts';
 import { append } from '../../../sim/app/observedCommand.ts';
+import { isHandshake } from '../../../sim/client/commands/appCommands.ts';
 import { withLongStacks } from '../app/js/longStacks.ts';
 import { userFrames } from '../app/js/userFrames.ts';
 
@@ -15,6 +16,8 @@ import { userFrames } from '../app/js/userFrames.ts';
 const STACKS_MAX = 10_000;
 /** The most calls whose lines are compared, if they cannot be paired one by one with their commands. */
 const COMPARED_MAX = 100;
+/** The number of latest rejections that are kept. */
+const REJECTIONS_MAX = 300;
 const WORDS_COMPARED = 6;
 const WORD_LENGTH_MAX = 100;
 
@@ -44,6 +47,17 @@ export const sourceLineOf = (error: unknown): string | undefined =>
 interface Call {
   /** An error whose stack leads to the call. */
   origin: Error | null;
+}
+
+/** A command that ioredis rejected by itself. */
+export interface Rejection {
+  readonly machine: string;
+  readonly at: number;
+  readonly error: Error;
+  readonly words: readonly string[];
+  readonly origin: Error | null;
+  /** The command on the wire that was still waiting for its reply, or null if none was sent. */
+  readonly entry: CommandEntry | null;
 }
 
 /** The commands with the same machine and first arguments. */
@@ -76,6 +90,9 @@ export class CommandOrigins {
   private readonly latest: Call[] = [];
   /** A command passes through several methods, such as those of a pipeline and of its client. */
   private readonly seen: WeakSet<object> = new WeakSet();
+  private readonly rejections: (Omit<Rejection, 'entry'> & { readonly calledAt: number })[] = [];
+  /** The machines that are between MULTI and EXEC. The log has only the EXEC of a transaction. */
+  private readonly queueing: Set<string> = new Set();
   private count = 0;
   private pairings: ReadonlyMap<string, Pairing> | null = null;
 
@@ -94,6 +111,7 @@ export class CommandOrigins {
         append(this.calls, keyOf(machine, compared), call);
         Object.assign(this.latest[slot] ?? {}, { origin: null });
         this.latest[slot] = call;
+        this.watch(machine, given, words, call);
       }
     }
   }
@@ -115,6 +133,44 @@ export class CommandOrigins {
     return [...this.paired().values()].flatMap(({ previous }) =>
       [...previous].map(([again, first]) => ({ command: first.index, again: again.index })),
     );
+  }
+
+  /** Returns the commands that ioredis rejected before it sent them, or before their replies. Call it after the run. */
+  rejected(): readonly Rejection[] {
+    const taken = new Set<CommandEntry>();
+    return this.rejections.flatMap(({ calledAt, ...rejection }): readonly Rejection[] => {
+      const { firstAttempts = [], previous } = this.paired().get(keyOf(rejection.machine, rejection.words)) ?? {};
+      const sent = [...firstAttempts, ...(previous?.keys() ?? [])].filter(
+        ({ at }) => calledAt <= at && at <= rejection.at,
+      );
+      if (sent.length === 0) return [{ ...rejection, entry: null }];
+      // The client has hung up by itself, or the log tells how the connection ended.
+      if (rejection.error.message === 'Connection is closed.') return [];
+      const entry = sent.find((one) => !taken.has(one) && (one.end?.at ?? Infinity) > rejection.at);
+      if (entry !== undefined) taken.add(entry);
+      return entry === undefined ? [] : [{ ...rejection, entry }];
+    });
+  }
+
+  /** Wraps the `reject` of an ioredis command. A handler on its promise would hide an unhandled rejection. */
+  private watch(machine: string, command: object, words: readonly unknown[], call: Call): void {
+    if (!('reject' in command) || typeof command.reject !== 'function') return;
+    const name = String(words[0]).toLowerCase();
+    if (name === 'multi') this.queueing.add(machine);
+    if (name === 'exec' || name === 'discard') this.queueing.delete(machine);
+    // The log has no commands to sentinels, to which a library also subscribes.
+    if (this.queueing.has(machine) || isHandshake(name) || name === 'sentinel' || name === 'subscribe') return;
+    const [reject, calledAt] = [command.reject, this.log.now()];
+    let isFirst = true;
+    command.reject = (error: Error): unknown => {
+      if (isFirst && error?.name !== 'ReplyError' && error?.name !== 'AbortError') {
+        const at = this.log.now();
+        this.rejections.push({ machine, at, calledAt, error, words: words.map(bytesOf), origin: call.origin });
+        if (this.rejections.length > REJECTIONS_MAX) this.rejections.shift();
+      }
+      isFirst = false;
+      return reject.call(command, error);
+    };
   }
 
   private paired(): ReadonlyMap<string, Pairing> {

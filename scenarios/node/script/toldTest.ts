@@ -1,7 +1,8 @@
 /** Collects what a failed run of a test did, for its error and for its recording. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { withSources } from '../../../sim/actions/testActions.ts';
-import type { SavedTest, TestAction } from '../../../sim/results/testActions.ts';
+import { wordsText } from '../../../sim/actions/entryText.ts';
+import type { RejectedCommand, SavedTest, TestAction } from '../../../sim/results/testActions.ts';
 import { actionsOf } from '../../../sim/run/actionsOf.ts';
 import { isAssertion } from './drain.ts';
 import { messageOf } from './errorText.ts';
@@ -15,16 +16,31 @@ export interface ToldTest {
   readonly actions: readonly TestAction[];
 }
 
+const ERROR_LENGTH_MAX = 100;
+
+const rejectedIn = ({ origins, steps, redact, endedMicros }: ScriptResult): readonly RejectedCommand[] =>
+  origins
+    .rejected()
+    .filter(({ at }) => at <= endedMicros)
+    .map(({ machine, at, error, words, origin, entry }) => {
+      const { place } = steps.sourceOf(origin);
+      const known = { at, machine, error: redact(messageOf(error)).replace(/\s+/g, ' ').slice(0, ERROR_LENGTH_MAX) };
+      if (entry !== null) return { ...known, command: entry.index };
+      return { ...known, text: wordsText(words.map(redact)), ...(place !== undefined && { place }) };
+    });
+
 /** `kept` has the indexes of the plan's steps without which the test passes. */
 export const toldTest = (result: ScriptResult, kept: readonly number[]): ToldTest => {
   const { failure, steps, origins, world, report, endedMicros } = result;
   const own = failure?.isInvariant === true ? null : { text: messageOf(failure?.error), origin: failure?.error };
   const resent = origins.resent();
+  const rejected = rejectedIn(result);
   const { escaped, error } = failure ?? {};
   const isUncaught = escaped === 'uncaught' && !isAssertion(error) && !(error instanceof ScenarioError);
   const facts = {
     ...(isUncaught && { isUncaught }),
     ...(resent.length > 0 && { resent }),
+    ...(rejected.length > 0 && { rejected }),
     ...(kept.length > 0 && { kept }),
   };
   const { entries = [] } = world.applications.log ?? {};

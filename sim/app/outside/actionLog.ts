@@ -25,6 +25,8 @@ interface Entry {
 
 export interface CommandEntry extends Entry {
   readonly command: SentCommand;
+  /** The number of the database that its connection had selected. */
+  readonly database: string;
   /** The latest acknowledged write to one of its keys, if the server lacked it both before and after this command. */
   lacked: CommandEntry | null;
 }
@@ -71,15 +73,21 @@ export class ActionLog {
     this.run = run;
   }
 
+  now(): number {
+    return this.run.now();
+  }
+
   sent(command: SentCommand): void {
     const { name, argv, connection, transaction } = command;
-    if (name === 'select') this.databases.set(connection, argv[1] ?? '0');
-    if (!isAction(command)) return;
+    const before = this.databases.get(connection) ?? '0';
+    const database = name === 'select' ? (argv[1] ?? '0') : before;
+    if (database !== before) this.databases.set(connection, database);
+    else if (!isAction(command)) return;
     const lacked = [command, ...(transaction === 'queued' ? [] : transaction)]
       .flatMap((one) => this.keys.keysOf(one.argv))
       .map((key) => this.lastWrites.get(this.placeOf(connection, key)))
       .find((write) => this.lacks(command, write ?? null));
-    const entry: CommandEntry = { ...this.begin(command.by), command, lacked: lacked ?? null };
+    const entry: CommandEntry = { ...this.begin(command.by), command, database, lacked: lacked ?? null };
     this.entries.push(entry);
     this.open.set(command, { entry, written: [] });
   }

@@ -79,7 +79,7 @@ export const explainSweep = async (
     [`With seed ${seed}, the test passes without a fault, but fails with ${which}.`],
     await outlivingLines(setup, { seed, faults: null }),
     ...sections,
-    actionLines(kinds[0]?.actions ?? [], `What the test did with fault 1:`),
+    actionLines(kinds[0]?.actions ?? [], 'What the test did in the first of these:'),
     REGRESSION_LINES,
     sweeps.leftOutLines(),
   ];
