@@ -21,9 +21,9 @@ interface ActionList {
 
 const rowOf = (action: TestAction, number: string, { actions, select }: ActionList): HTMLElement => {
   const { route, text: what, result, time, repeats } = actionWords(action);
-  const { kind, at, marks, place, code, server } = action;
+  const { kind, at, marks, place, code } = action;
   const about = [secondsText(at, 3), messageText(route), ...(time === null ? [] : [messageText(time)])];
-  const outcome = result === null ? '' : `${server === null ? '' : ' →'} ${messageText(result)}`;
+  const outcome = result === null ? '' : `${kind === 'fault' || kind === 'failure' ? '' : ' →'} ${messageText(result)}`;
   const button = element(
     'button',
     {

@@ -35,7 +35,7 @@ export const drawEvidence = (drawing: Drawing, scene: TimelineScene): void => {
       drawArrow(
         drawing,
         scene,
-        action === undefined ? arrow : { ...arrow, text: messageText(action.text) },
+        action === undefined ? arrow : { ...arrow, text: labelOf(action) },
         colourOf(palette, action, palette.bad),
         'strong',
       );
@@ -54,4 +54,13 @@ export const drawEvidence = (drawing: Drawing, scene: TimelineScene): void => {
       ),
     );
   });
+};
+
+/** The longest label of an action that is drawn whole. Longer ones would cross the arrows beside their own. */
+const LABEL_LENGTH_MAX = 30;
+
+/** A long command without a mark is labelled by its name alone. The list beside the timeline has the rest. */
+const labelOf = ({ text, marks }: TestAction): string => {
+  const whole = messageText(text);
+  return marks.length > 0 || whole.length <= LABEL_LENGTH_MAX ? whole : whole.split(' ', 1).join();
 };

@@ -31,7 +31,10 @@ export const actionLines = (
     const first = [
       `${marks.length > 0 ? MARK : ' '} ${timeOf(action).padStart(timeWidth)}`,
       localize(route).padEnd(routeWidth),
-      localize(text) + (result === null ? '' : `${action.server === null ? ' ' : ' → '}${localize(result)}`),
+      localize(text) +
+        (result === null
+          ? ''
+          : `${action.kind === 'fault' || action.kind === 'failure' ? ' ' : ' → '}${localize(result)}`),
       ...(notes.length === 0 ? [] : [`(${notes.join(', ')})`]),
     ];
     return [
