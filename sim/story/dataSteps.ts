@@ -1,4 +1,5 @@
 /** Builds the explanation steps for lost writes and violated invariants. */
+import { decisiveStep } from './lossAccount.ts';
 import { groupBy } from '../groupBy.ts';
 import { LATE_MS } from '../outcome/spans.ts';
 import type { CauseStep, CopyFate, LostWrite, VerdictReport } from '../report.ts';
@@ -208,7 +209,10 @@ const loss = (runHistory: RunHistory, copy: CauseStep, write: LostWrite, writes:
         : own === undefined
           ? fate
           : 'discarded.both';
-  const rule = copy.rulePhrase ?? copy.rule ?? write.phrase ?? write.cause;
+  // Once a replica is promoted without the write, a copy on the dead primary's disk would not have saved it.
+  const decisive = fate === 'destroyed' && write.permitted ? decisiveStep(write) : undefined;
+  const cause = decisive?.fate === 'promoted' ? decisive : copy;
+  const rule = cause.rulePhrase ?? cause.rule ?? write.phrase ?? write.cause;
   const author = code === 'discarded.both' ? own : undefined;
   return draft(isLater ? { atMs } : { atMs, event: copy.event }, code, weight, {
     tone: 'loss',

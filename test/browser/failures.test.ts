@@ -148,6 +148,11 @@ describeInChromium('the first view of a failure', () => {
       expect(await page().locator('.actions ol button[tabindex="0"]').count()).toBe(1);
       await page().click('#verdict .pill:nth-child(2)');
       await page().waitForSelector('.actions .marked [aria-current]:focus');
+      if (name === 'a lost write') {
+        await page().click('h1');
+        await page().keyboard.press('l');
+        await page().waitForSelector('.actions [data-marks~=lost]:focus');
+      }
       await page().click('.actions li.gap button');
       await page().keyboard.press('Enter');
       await page().waitForSelector('.labels .badge:text-is("•")');

@@ -30,7 +30,7 @@ describeInChromium('navigation', () => {
     await page().waitForURL(/evidence=loss-\d\d/);
     const evidence = await page().textContent('.evidence');
     expect(evidence).toMatch(
-      /C1 gets OK from n1 for SADD.*No other server ever gets a copy.*n1: its data was replaced/,
+      /n1 acknowledges SADD.* to C1.*No other server ever gets a copy.*n1: its data was replaced/,
     );
     await choose(page(), 'quorum');
     await sees('.quorum-grid');

@@ -2,6 +2,7 @@
  * The current selection: a trace record, a step of the story, or evidence. The timeline zooms to it, and its details
  * take the place of the story until they are closed.
  */
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { MarkName, TestAction } from '../../sim/results/testActions.ts';
 import { type Evidence, itemOfAction, lanesOfAction } from '../model/story/evidence.ts';
 import type { RecordView, RunView } from '../model/runStore.ts';
@@ -24,6 +25,20 @@ export type Movement = 'fit' | 'seek' | 'stay';
 
 /** The margin shown on each side of a selected message, as a multiple of its transit time. */
 const FLIGHTS_BESIDE = 5;
+
+/** Returns the action of a failed test that tells the lost write with this index, so that the loss has one explanation. */
+const actionOfLoss = ({ report, test }: RunView, index: number): TestAction | undefined => {
+  const write = report.ledger.lostWrites[index];
+  if (write === undefined || test?.failure === undefined) return undefined;
+  const acknowledgedAt = write.acknowledgedMs * MICROS_PER_MS;
+  return report.actions?.findLast(
+    ({ machine, at, until, marks }) =>
+      machine === write.client &&
+      at <= acknowledgedAt &&
+      acknowledgedAt <= until + 1 &&
+      marks.some(({ name }) => name === 'lost'),
+  );
+};
 
 export class Selection {
   private readonly stage: Stage;
@@ -68,6 +83,11 @@ export class Selection {
     const run = stage.current();
     if (run === null || stage.timeline.coveredFrom !== null) return;
     const index = Number(/^loss-(\d+)$/.exec(key)?.[1]);
+    const action = actionOfLoss(run, index);
+    if (action !== undefined) {
+      await this.openEvidence('test');
+      return this.openRow(`[data-index="${action.index}"][data-marks~=lost]`);
+    }
     const evidence =
       run.evidence.find((candidate) => candidate.key === key) ??
       (await stage.client.ask('loss', { run: run.id, index }));
@@ -184,9 +204,11 @@ export class Selection {
   /** Opens the actions of a failed test, and selects the first that has this mark, or else the failure. */
   async openMark(name: MarkName | undefined): Promise<void> {
     await this.openEvidence('test');
-    const row = this.evidence.querySelector<HTMLElement>(
-      name === undefined ? '.failure button' : `[data-marks~=${name}]`,
-    );
+    this.openRow(name === undefined ? '.failure button' : `[data-marks~=${name}]`);
+  }
+
+  private openRow(selector: string): void {
+    const row = this.evidence.querySelector<HTMLElement>(selector);
     row?.click();
     row?.focus();
   }

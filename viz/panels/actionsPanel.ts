@@ -28,6 +28,7 @@ const rowOf = (action: TestAction, number: string, { actions, select }: ActionLi
     'button',
     {
       type: 'button',
+      'data-index': String(action.index),
       'data-marks': marks.map(({ name }) => name).join(' '),
       ...(code !== undefined && { title: code }),
     },
