@@ -23,7 +23,7 @@ export const showFullTimeline = async (page: Page): Promise<void> => {
 };
 
 export const openFilter = async (page: Page): Promise<void> => {
-  await showFullTimeline(page);
+  await choose(page, 'search');
   await page.click('#open-filter');
   await page.waitForSelector('#filter fieldset');
 };

@@ -205,6 +205,7 @@ export class AppController {
     return moreMenu([
       ...[
         { name: 'report', said: text('report.title'), chosen: () => openSheet('reports') },
+        { name: 'search', said: text('tool.search'), chosen: () => stage.search() },
         { name: 'forks', said: text('tool.setting'), chosen: () => this.revealSetting() },
         ...panels,
         { name: 'violation', said: text('control.violation'), chosen: () => stage.jumpToViolation() },

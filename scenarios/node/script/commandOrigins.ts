@@ -50,7 +50,7 @@ interface Call {
 }
 
 /** A command that ioredis rejected by itself. */
-export interface Rejection {
+export interface ClientRejection {
   readonly machine: string;
   readonly at: number;
   readonly error: Error;
@@ -90,7 +90,7 @@ export class CommandOrigins {
   private readonly latest: Call[] = [];
   /** A command passes through several methods, such as those of a pipeline and of its client. */
   private readonly seen: WeakSet<object> = new WeakSet();
-  private readonly rejections: (Omit<Rejection, 'entry'> & { readonly calledAt: number })[] = [];
+  private readonly rejections: (Omit<ClientRejection, 'entry'> & { readonly calledAt: number })[] = [];
   /** The machines that are between MULTI and EXEC. The log has only the EXEC of a transaction. */
   private readonly queueing: Set<string> = new Set();
   private count = 0;
@@ -136,9 +136,9 @@ export class CommandOrigins {
   }
 
   /** Returns the commands that ioredis rejected before it sent them, or before their replies. Call it after the run. */
-  rejected(): readonly Rejection[] {
+  rejected(): readonly ClientRejection[] {
     const taken = new Set<CommandEntry>();
-    return this.rejections.flatMap(({ calledAt, ...rejection }): readonly Rejection[] => {
+    return this.rejections.flatMap(({ calledAt, ...rejection }): readonly ClientRejection[] => {
       const { firstAttempts = [], previous } = this.paired().get(keyOf(rejection.machine, rejection.words)) ?? {};
       const sent = [...firstAttempts, ...(previous?.keys() ?? [])].filter(
         ({ at }) => calledAt <= at && at <= rejection.at,
