@@ -142,7 +142,8 @@ describeInChromium('the first view of a failure', () => {
       const [rows, lanes] = [await seen('.actions li.marked'), await seen('.names .lane')];
       for (const mark of marks) {
         const row = rows.find((text) => text.includes(mark.replace(/^\S+ /, '')));
-        expect(lanes).toEqual(expect.arrayContaining(/(\w+) → (main|copy)/.exec(row ?? '')?.slice(1) ?? [mark]));
+        const route = row?.includes('Not sent') ? ['test'] : /(\w+) → (main|copy)/.exec(row ?? '')?.slice(1);
+        expect(lanes).toEqual(expect.arrayContaining(route ?? [mark]));
       }
       expect(await seen('.actions li.failure')).toEqual([expect.stringContaining('an unrelated failure')]);
       expect(await page().locator('.actions ol button[tabindex="0"]').count()).toBe(1);
