@@ -46,7 +46,7 @@ describeInChromium('a class room', () => {
       await page.getByLabel('What will happen?').fill('What now?');
       await page.getByLabel('Answers, one per line').fill('Nothing\nA failover');
       await page.getByLabel('Correct answer').selectOption('1');
-      await page.getByLabel('Explanation').fill('So it is.');
+      await page.getByRole('textbox', { name: 'Explanation' }).fill('So it is.');
       const [download] = await Promise.all([
         page.waitForEvent('download'),
         page.getByRole('button', { name: 'Save as file' }).click(),

@@ -7,7 +7,7 @@ export const storyEnglish = {
   'story.runCalled': 'the run "{name}"',
   'story.sources': 'Reported at:',
   'why.outcome': 'Why the run ended this way',
-  'why.back': '‹ Back',
+  'why.back': '‹ Overview',
   'why.step': 'What led to this',
   'why.record': 'Trace record',
   'bands.down': 'writes fail',

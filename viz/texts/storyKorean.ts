@@ -9,7 +9,7 @@ export const storyKorean: Readonly<Record<keyof typeof storyEnglish, string>> = 
   'story.runCalled': '"{name}" 실행',
   'story.sources': '보고된 곳:',
   'why.outcome': '이런 결과가 나온 이유',
-  'why.back': '‹ 뒤로',
+  'why.back': '‹ 개요',
   'why.step': '여기에 이른 과정',
   'why.record': '트레이스 레코드',
   'bands.down': '쓰기 실패',
