@@ -73,9 +73,9 @@ test.each(fewerInCi(MUTANTS, { every: 19 }))(
 test.each([
   [
     'incrementNotLoaded',
-    /OK from.*appendfsync \w+, and has (not )?reported.*(killed|power|exited).*starts again, without the write/,
+    /acknowledges.*appendfsync \w+, and has (not )?reported.*(killed|power|exited).*starts again, without the write/,
   ],
-  ['syncLost', /OK from.*lost power.*starts/],
+  ['syncLost', /acknowledges.*lost power.*starts/],
 ])('the evidence for the bug %s shows the process ending and restarting without the write', (bug, sentences) => {
   const { scenario, seed, caughtBy } = MUTANTS.find((one) => one.bug === bug) ?? expect.fail();
   const { violation } =
