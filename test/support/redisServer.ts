@@ -46,7 +46,12 @@ export const startServerProcess = async (
   const log = (): string => (on.files.exists(logFile) ? on.files.read(logFile) : '');
   const stop = async (signal?: NodeJS.Signals): Promise<number | null> => {
     const status = await started.stop(signal);
-    if (ownDirectory === null) on.files.remove(directory);
+    // A child that saves outlives its killed server, and may create its file while the directory is being removed.
+    if (ownDirectory === null)
+      await eventually(
+        () => on.files.remove(directory),
+        () => true,
+      );
     return status;
   };
   try {
