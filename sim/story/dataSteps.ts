@@ -1,5 +1,5 @@
 /** Builds the explanation steps for lost writes and violated invariants. */
-import { decisiveStep } from './lossAccount.ts';
+import { decisiveStep, isPromotion } from './lossAccount.ts';
 import { groupBy } from '../groupBy.ts';
 import { LATE_MS } from '../outcome/spans.ts';
 import type { CauseStep, CopyFate, LostWrite, VerdictReport } from '../report.ts';
@@ -43,8 +43,6 @@ const ON_DISK: Readonly<Partial<Record<LossRule, Symptom['is']>>> = {
 
 /** Without a fault, the replication lag stays below this value. */
 const LAG_MS_MIN = 10;
-
-export const isPromotion = ({ fate }: CauseStep): boolean => fate === 'promoted';
 
 const lossKindOf = ({ fate = 'unexplained' }: CauseStep): LossKind => FATES[fate] ?? 'removed';
 

@@ -8,7 +8,6 @@ import { worstOf } from '../outcome/severity.ts';
 import type { CauseStep, LostWrite, RunReport } from '../report.ts';
 import type { LossRule } from '../text/lossPhrases.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
-import { isPromotion } from './dataSteps.ts';
 import type { LossAccount } from '../results/explanation.ts';
 
 /** For each loss rule, the reason why the acknowledging server's disk did not keep the write. */
@@ -45,6 +44,8 @@ export const lossAccountOf = (report: RunReport): LossAccount | undefined => {
   const shares = classes.map((same) => ({ writes: same.length, cause: statement(classOf(same[0])) }));
   return classes.length === 0 ? undefined : { cause: brief === null ? null : statement(brief), shares };
 };
+
+export const isPromotion = ({ fate }: CauseStep): boolean => fate === 'promoted';
 
 /**
  * Returns the event that made the loss of a write final. Usually a replica was promoted without the write, or the
