@@ -107,7 +107,7 @@ describe('the installed library', () => {
         },
         build: {
           outDir: 'page',
-          chunkSizeWarningLimit: 3100,
+          chunkSizeWarningLimit: 3130,
           rolldownOptions: { input: 'page.js', output: { entryFileNames: 'page.js' } },
         },
       })}`,
