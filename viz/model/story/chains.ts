@@ -59,10 +59,10 @@ export const stepOfRecord = (source: StorySource, row: number): number | null =>
 };
 
 /**
- * Returns the chain of causes for the step `index` of the run's explanation. The default is the last step, which is the
- * run's outcome. If the step is the acknowledgement of a write that is lost later, the chain explains that loss.
+ * Returns the chain of causes for the step `index` of the run's explanation. If the step is the acknowledgement of a
+ * write that is lost later, the chain explains that loss.
  */
-export const chainOf = (source: StorySource, index: number = stepsOf(source).length - 1): readonly StoryMoment[] => {
+export const chainOf = (source: StorySource, index: number): readonly StoryMoment[] => {
   if (index < 0) return [];
   const { code, row } = momentOf(source, index);
   const target = code.startsWith('doomed') ? (stepOfRecord(source, row) ?? index) : index;

@@ -126,7 +126,7 @@ describe('causal chains', () => {
   test('the causal chain of a second primary leads from the partition to the promotion', () => {
     const run = runOf('sentinel/minority-primary');
     const { step, row = -1 } = run.board.story.find(({ code }) => code === 'promoted.rival.two') ?? {};
-    expect(codesOf(chainOf(run, step))).toBe(FAILOVER);
+    expect(codesOf(chainOf(run, step ?? -1))).toBe(FAILOVER);
     expect(stepOfRecord(run, row)).toBe(step);
   });
 
@@ -136,7 +136,9 @@ describe('causal chains', () => {
       expect(codesOf(chainOf(run, stepOfRecord(run, row) ?? -1))).toBe(
         'partition agreed elected promoted.rival.two healed demoted discarded.both',
       );
-    expect(chainOf(run).map(({ step }) => step)).toEqual(run.report.explanation?.why);
+    expect(chainOf(run, (run.report.explanation?.steps.length ?? 0) - 1).map(({ step }) => step)).toEqual(
+      run.report.explanation?.why,
+    );
   });
 });
 
