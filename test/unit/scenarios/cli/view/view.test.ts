@@ -6,7 +6,7 @@ import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, wr
 import { get } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ConfigError, ScenarioError } from '../../../../../engine/core/errors.ts';
 import { readTextFile, readerIn } from '../../../../../scenarios/node/io/files.ts';
 import { readOpened } from '../../../../../scenarios/cli/view/openedFile.ts';
@@ -129,6 +129,9 @@ describe('an HTML report with an embedded run', () => {
       'bugs.json',
       JSON.stringify(saveRun({ ...scenario, plan: [] }, 7, 'ab', { planted: ['votesTwice'] })),
     );
+    // The run fails its expectations, which would read like a failed test in the output.
+    const output = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+    onTestFinished(() => output.mockRestore());
     await runCommand([path], { html: join(directory, 'bugs.html'), quiet: true });
     expect(readFileSync(join(directory, 'bugs.html'), 'utf8').includes('"planted":["votesTwice"]')).toBe(true);
   });
