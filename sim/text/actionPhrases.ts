@@ -8,7 +8,7 @@ export const ACTIONS = {
   'action.closed': 'no reply; the client closed the connection',
   'action.lasted': 'for {time}',
   'action.lasts': 'until the test ends',
-  'action.none': 'Faultline saw nothing abnormal in these actions.',
+  'action.none': 'None of these actions is marked. Faultline marks the effects of faults, not errors of logic.',
   'action.repeats': '{count,} times in {time}; the last: {last}',
   'action.result': '{text} → {result}',
   'action.aside': '({text})',

@@ -64,7 +64,7 @@ test.each(SEEDS)('nothing is marked in script %i without faults on a single serv
   const { body, options } = plantedScript(null, seed);
   const { actions, message } = await failed(body, options);
   expect(marksIn(actions)).toEqual([]);
-  expect(message).toContain('Faultline saw nothing abnormal');
+  expect(message).toContain('None of these actions is marked');
 });
 
 const connect = (sim: Simulation) => new Redis(sim.url).on('error', ignore);
@@ -244,5 +244,42 @@ test('rows name their database if a test uses several, and show the ID of a stre
     expect.stringContaining('XADD orders 7-1 item mug (database 2)'),
     expect.stringContaining('STREAMS orders 0 (database 2) → [["orders", [["7-1", […]]]]]'),
     expect.stringContaining('XLEN orders (database 0) → (integer) 0'),
+  ]);
+});
+
+test.each(['sent', 'not sent'])('no part of a long secret is shown for a command that was %s', async (kind) => {
+  const secret = `Zq81-${'abcdefghij'.repeat(12)}`;
+  vi.stubEnv('REDIS_PASSWORD', secret);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { message, actions } = await failed(
+    async (sim) => {
+      const redis = new Redis(sim.url, { enableOfflineQueue: kind === 'sent' }).on('error', ignore);
+      await redis.set('token', secret).catch(ignore);
+      await redis.get('token').catch(ignore);
+      throw new Error('the end');
+    },
+    { deployment: 'standalone' },
+  );
+  expect(message).toContain('SET token');
+  expect(message + JSON.stringify(actions)).not.toContain('Zq81');
+});
+
+test('a transaction that its client rejects unsent is one row, and a restart is told in the words of the test', async () => {
+  const { rows } = await failed(
+    async (sim) => {
+      const redis = new Redis(sim.url, { enableOfflineQueue: false }).on('error', ignore);
+      await redis.multi().incr('a').incr('b').exec().catch(ignore);
+      await sim.spawn('worker', ignore);
+      await sim.kill('worker');
+      await sim.spawn('worker', ignore);
+      await sim.sleep(10);
+      throw new Error('the end');
+    },
+    { deployment: 'standalone', machines: ['worker'] },
+  );
+  expect(rows.slice(0, -1)).toEqual([
+    expect.stringContaining('EXEC → rejected by the client'),
+    expect.stringContaining('worker is killed'),
+    expect.stringContaining('The process on worker starts again'),
   ]);
 });

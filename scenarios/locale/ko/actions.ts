@@ -9,7 +9,7 @@ export const actionsKorean: Readonly<Record<keyof typeof ACTIONS, string>> = {
   'action.closed': '응답 없음. 클라이언트가 연결을 닫음',
   'action.lasted': '{time} 동안',
   'action.lasts': '테스트가 끝날 때까지',
-  'action.none': 'Faultline은 이 동작들에서 비정상적인 것을 보지 못했습니다.',
+  'action.none': '표시된 동작이 없습니다. Faultline은 장애의 영향만 표시하며, 논리 오류는 표시하지 않습니다.',
   'action.repeats': '{time} 동안 {count,}번. 마지막: {last}',
   'action.result': '{text} → {result}',
   'action.aside': '({text})',

@@ -1,6 +1,7 @@
 /**
- * Finds the source lines of commands. A client may write a command long after it was given, so the stack is taken at
- * the call, and paired with the command on the wire by its machine and its first arguments.
+ * Pairs the calls of client libraries with the commands on the wire, by their machine and first arguments. That gives
+ * the source line of a command, which a client may write long after its call, and shows what a library sent again or
+ * rejected by itself.
  */
 import type { SentCommand } from '../../../sim/app/appTraffic.ts';
 import type { ActionLog, CommandEntry } from '../../../sim/app/outside/actionLog.ts';
@@ -28,7 +29,8 @@ const keyOf = (machine: string, [command = '', ...args]: readonly string[]): str
   return JSON.stringify([machine, name, args.length, words.map((word) => word.slice(0, WORD_LENGTH_MAX))]);
 };
 
-const bytesOf = (word: unknown): string =>
+/** Returns the first bytes of a command's word. */
+export const bytesOf = (word: unknown): string =>
   (word instanceof Uint8Array ? Buffer.from(word) : Buffer.from(String(word))).toString('latin1', 0, WORD_LENGTH_MAX);
 
 /** Returns the commands of an argument: an ioredis command, node-redis's words, or its list of queued commands. */
@@ -54,7 +56,8 @@ export interface ClientRejection {
   readonly machine: string;
   readonly at: number;
   readonly error: Error;
-  readonly words: readonly string[];
+  /** The command's words, whole, so that a secret can be found in them before they are shortened. */
+  readonly words: readonly unknown[];
   readonly origin: Error | null;
   /** The command on the wire that was still waiting for its reply, or null if none was sent. */
   readonly entry: CommandEntry | null;
@@ -139,7 +142,8 @@ export class CommandOrigins {
   rejected(): readonly ClientRejection[] {
     const taken = new Set<CommandEntry>();
     return this.rejections.flatMap(({ calledAt, ...rejection }): readonly ClientRejection[] => {
-      const { firstAttempts = [], previous } = this.paired().get(keyOf(rejection.machine, rejection.words)) ?? {};
+      const { firstAttempts = [], previous } =
+        this.paired().get(keyOf(rejection.machine, rejection.words.map(bytesOf))) ?? {};
       const sent = [...firstAttempts, ...(previous?.keys() ?? [])].filter(
         ({ at }) => calledAt <= at && at <= rejection.at,
       );
@@ -165,7 +169,7 @@ export class CommandOrigins {
     command.reject = (error: Error): unknown => {
       if (isFirst && error?.name !== 'ReplyError' && error?.name !== 'AbortError') {
         const at = this.log.now();
-        this.rejections.push({ machine, at, calledAt, error, words: words.map(bytesOf), origin: call.origin });
+        this.rejections.push({ machine, at, calledAt, error, words, origin: call.origin });
         if (this.rejections.length > REJECTIONS_MAX) this.rejections.shift();
       }
       isFirst = false;

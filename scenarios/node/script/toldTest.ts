@@ -4,6 +4,7 @@ import { withSources } from '../../../sim/actions/testActions.ts';
 import { wordsText } from '../../../sim/actions/entryText.ts';
 import type { RejectedCommand, SavedTest, TestAction } from '../../../sim/results/testActions.ts';
 import { actionsOf } from '../../../sim/run/actionsOf.ts';
+import { bytesOf } from './commandOrigins.ts';
 import { isAssertion } from './drain.ts';
 import { messageOf } from './errorText.ts';
 import type { ScriptResult } from './runScript.ts';
@@ -26,7 +27,11 @@ const rejectedIn = ({ origins, steps, redact, endedMicros }: ScriptResult): read
       const { place } = steps.sourceOf(origin);
       const known = { at, machine, error: redact(messageOf(error)).replace(/\s+/g, ' ').slice(0, ERROR_LENGTH_MAX) };
       if (entry !== null) return { ...known, command: entry.index };
-      return { ...known, text: wordsText(words.map(redact)), ...(place !== undefined && { place }) };
+      return {
+        ...known,
+        text: wordsText(words.map((word) => bytesOf(redact(String(word))))),
+        ...(place !== undefined && { place }),
+      };
     });
 
 /** `kept` has the indexes of the plan's steps without which the test passes. */
