@@ -21,7 +21,8 @@ import type { Behaviour } from '../versions.ts';
 import { ClusterNode } from './clusterNode.ts';
 import { resetManualFailover } from './manualFailover.ts';
 import { NODE_TIMES, createTimesTable } from './nodeTimes.ts';
-import { SLOTS, SlotSet, slotsOf } from './slots.ts';
+import { SLOTS, type SlotRange, SlotSet, slotsIn } from './slots.ts';
+import { SlotTable } from './slotTable.ts';
 import type { CantFailoverReason } from './logCantFailover.ts';
 
 /** Bugs that can be injected into the cluster implementation, to verify that the invariants detect them. */
@@ -62,6 +63,8 @@ export interface ClusterServices {
   /** Returns the time since the primary last sent data or the link went down, at a resolution of one second. */
   dataAgeMs(): number;
   keysInSlot(slot: number): number;
+  /** Returns the slots that have keys, in order. */
+  slotsWithKeys(): readonly number[];
   /** Deletes a slot's keys. Only versions with `tellsOfLostSlots` propagate this to replicas and the AOF. */
   deleteKeysInSlot(slot: number): void;
   /** Pauses client writes for a manual failover until `untilMs`. Null ends the pause. */
@@ -122,17 +125,17 @@ export class ClusterState {
   private readonly byPrefixHash: Map<number, ClusterNode> = new Map();
   /** The nodes removed by CLUSTER FORGET, each with the time until which gossip cannot add it again. */
   readonly forgotten: Map<Bytes, number> = new Map();
-  readonly owners: (ClusterNode | null)[] = new Array<ClusterNode | null>(SLOTS).fill(null);
+  readonly owners: SlotTable<ClusterNode | null> = new SlotTable<ClusterNode | null>(null);
   /**
    * Slots that their recorded owner no longer claims, and whose new owner is not known yet. Clients are still
    * redirected to the old owner, but UPDATE messages omit these slots, and any node's claim is accepted.
    */
   readonly unclaimed: SlotSet = new SlotSet();
   /** The slots whose owner changed since the last call to `takeMovedSlots`, without duplicates. */
-  private movedSlots: number[] = [];
+  private movedSlots: SlotRange[] = [];
   /** The cache of `ownedRanges`. When a primary fails, all clients request the slot map at the same time. */
   private ranges: readonly OwnedRange[] | null = null;
-  private readonly isMoved: Uint8Array = new Uint8Array(SLOTS);
+  private readonly isMoved: SlotTable<boolean> = new SlotTable(false);
   /** The slots whose recent change of owner came from a command such as CLUSTER SETSLOT. A subset of `movedSlots`. */
   readonly commandedSlots: SlotSet = new SlotSet();
   readonly migratingTo: Map<number, ClusterNode> = new Map();
@@ -239,7 +242,7 @@ export class ClusterState {
 
   /** Forgets a node, with its slots, reports and links. */
   removeNode(node: ClusterNode): void {
-    this.dropSlotsOf(node);
+    this.moveSlotsOf(node, null);
     for (const [slot, to] of this.migratingTo) if (to === node) this.migratingTo.delete(slot);
     for (const [slot, from] of this.importingFrom) if (from === node) this.importingFrom.delete(slot);
     for (const other of this.nodes.values()) if (other.hasFailReports) other.failReports.delete(node);
@@ -265,26 +268,25 @@ export class ClusterState {
     this.nodeList = null;
   }
 
-  /** Assigns a slot to a node. Returns false if the slot already has an owner. */
-  assignSlot(slot: number, node: ClusterNode): boolean {
-    if (this.owners[slot] !== null) return false;
-    this.owners[slot] = node;
-    node.slots.add(slot);
-    // With its first slot, a primary becomes a target for replica migration, if any primary has replicas.
-    if (node.slots.count === 1 && this.hasReplicas) node.mayGetReplicas = true;
-    this.noteMoved(slot);
-    return true;
+  /** Gives slots to a node, or with null leaves them without an owner. */
+  setOwner(first: number, last: number, node: ClusterNode | null): void {
+    const { myself } = this;
+    this.owners.update([[first, last]], ({ first: from, last: to, value: owner }) => {
+      if (owner === null && node === null) return null;
+      if (owner !== null && (owner === myself || owner === myself.primary))
+        for (let slot = from; slot <= to; slot++) this.services.slotLost(slot);
+      owner?.slots.delete(from, to);
+      // With its first slot, a primary becomes a target for replica migration, if any primary has replicas.
+      if (node?.slots.count === 0 && this.hasReplicas) node.mayGetReplicas = true;
+      node?.slots.add(from, to);
+      this.noteMoved(from, to);
+      return node;
+    });
   }
 
-  /** Removes a slot from its owner. Returns false if the slot had no owner. */
-  dropSlot(slot: number): boolean {
-    const owner = this.owners[slot];
-    if (owner === null || owner === undefined) return false;
-    if (owner === this.myself || owner === this.myself.primary) this.services.slotLost(slot);
-    owner.slots.delete(slot);
-    this.owners[slot] = null;
-    this.noteMoved(slot);
-    return true;
+  /** Gives all slots of a node to another, or with null leaves them without an owner. */
+  moveSlotsOf(node: ClusterNode, successor: ClusterNode | null): void {
+    for (const [first, last] of node.slots.ranges()) this.setOwner(first, last, successor);
   }
 
   /** Whether any primary has a replica. */
@@ -294,34 +296,32 @@ export class ClusterState {
 
   /** Returns a slot's owner, or null if it has no owner or the owner no longer claims it. */
   claimantOf(slot: number): ClusterNode | null {
-    return this.unclaimed.has(slot) ? null : (this.owners[slot] ?? null);
+    return this.unclaimed.has(slot) ? null : this.owners.at(slot);
   }
 
-  private noteMoved(slot: number): void {
+  private noteMoved(first: number, last: number): void {
     this.ranges = null;
-    if (this.isMoved[slot] !== 0) return;
-    this.isMoved[slot] = 1;
-    this.movedSlots.push(slot);
+    this.isMoved.update([[first, last]], (run) => {
+      if (!run.value) this.movedSlots.push([run.first, run.last]);
+      return true;
+    });
   }
 
   /** The ranges of consecutive slots with the same owner, in slot order. Unassigned slots are omitted. */
   get ownedRanges(): readonly OwnedRange[] {
-    this.ranges ??= rangesOf(this.owners);
+    this.ranges ??= this.owners
+      .runs()
+      .flatMap(({ first, last, value: owner }) => (owner === null ? [] : { first, last, owner }));
     return this.ranges;
   }
 
   /** Returns the slots whose owner changed since the last call, in the order of their first change. */
-  takeMovedSlots(): readonly number[] {
+  takeMovedSlots(): readonly SlotRange[] {
     const { movedSlots } = this;
     if (movedSlots.length === 0) return movedSlots;
     this.movedSlots = [];
-    for (const slot of movedSlots) this.isMoved[slot] = 0;
+    this.isMoved.set(0, SLOTS - 1, false);
     return movedSlots;
-  }
-
-  dropSlotsOf(node: ClusterNode): void {
-    if (node.slots.count === 0) return;
-    for (const slot of slotsOf(node.slots.bitmap)) this.dropSlot(slot);
   }
 
   setAsPrimary(node: ClusterNode): void {
@@ -358,7 +358,7 @@ export class ClusterState {
       myself.mayGetReplicas = false;
     }
     if (behaviour.unsubscribesMovedReplica && myself.primary !== null && myself.primary !== primary)
-      for (const slot of slotsOf(myself.primary.slots.bitmap)) this.services.slotLost(slot);
+      for (const slot of slotsIn(myself.primary.slots.ranges())) this.services.slotLost(slot);
     this.setPrimaryOf(myself, primary);
     if (primary.shard !== EMPTY) myself.shard = primary.shard;
     this.services.follow(primary.ip, primary.port, staysInShard || !behaviour.resyncsAcrossShards);
@@ -416,18 +416,6 @@ export class ClusterState {
     counts[index] = (counts[index] as number) + 1;
   }
 }
-
-const rangesOf = (owners: readonly (ClusterNode | null)[]): readonly OwnedRange[] => {
-  const ranges: OwnedRange[] = [];
-  let first = 0;
-  for (let slot = 1; slot <= SLOTS; slot++) {
-    const owner = owners[first] ?? null;
-    if (slot < SLOTS && owners[slot] === owner) continue;
-    if (owner !== null) ranges.push({ first, last: slot - 1, owner });
-    first = slot;
-  }
-  return ranges;
-};
 
 const BUS_PORT_OFFSET = 10_000;
 

@@ -15,7 +15,6 @@ import { adoptLoadedSlots } from './loadedSlots.ts';
 import { resetManualFailover } from './manualFailover.ts';
 import { broadcastAuthRequest, broadcastPong, sendUpdate, sendVote } from './messenger.ts';
 import { firstStaleClaim, noteEpochs } from './slotConfiguration.ts';
-import { slotsOf } from './slots.ts';
 import { logCantFailover } from './logCantFailover.ts';
 
 const AUTH_TIMEOUTS = 2;
@@ -133,11 +132,7 @@ export const replacePrimary = (state: ClusterState): void => {
   if (myself.isPrimary || old === null) return;
   state.setAsPrimary(myself);
   services.promote();
-  const slots = slotsOf(old.slots.bitmap);
-  for (const slot of slots) {
-    state.dropSlot(slot);
-    state.assignSlot(slot, myself);
-  }
+  state.moveSlotsOf(old, myself);
   noteEpochs(state);
   state.mustUpdate = true;
   state.saveDurably();
@@ -197,7 +192,7 @@ export const handleVoteRequest = (state: ClusterState, candidate: ClusterNode, {
     const newer = firstStaleClaim(state, header.slots, header.configEpoch);
     if (newer !== null) {
       deny(
-        `slot ${newer} epoch (${state.owners[newer]?.configEpoch ?? 0}) > reqEpoch (${header.configEpoch})`,
+        `slot ${newer} epoch (${state.owners.at(newer)?.configEpoch ?? 0}) > reqEpoch (${header.configEpoch})`,
         'clusterVoteRefusedStaleSlots',
       );
       const owner = state.claimantOf(newer);

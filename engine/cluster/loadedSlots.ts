@@ -5,7 +5,6 @@
  * Source: verifyClusterConfigWithData in cluster.c of Redis 7.0.
  */
 import type { ClusterState } from './clusterState.ts';
-import { SLOTS } from './slots.ts';
 
 /**
  * Reconciles a primary's slots with its keys. Called after loading, and in Valkey 9 after a promotion. Replicas are
@@ -14,12 +13,12 @@ import { SLOTS } from './slots.ts';
 export const adoptLoadedSlots = (state: ClusterState): void => {
   const { myself, services } = state;
   if (!myself.isPrimary) return;
-  for (let slot = 0; slot < SLOTS; slot++) {
-    const owner = state.owners[slot] ?? null;
-    if (owner === myself || services.keysInSlot(slot) === 0 || state.importingFrom.has(slot)) continue;
+  for (const slot of services.slotsWithKeys()) {
+    const owner = state.owners.at(slot);
+    if (owner === myself || state.importingFrom.has(slot)) continue;
     if (owner === null) {
       services.host.log('warning', `I have keys for unassigned slot ${slot}. Taking responsibility for it.`);
-      state.assignSlot(slot, myself);
+      state.setOwner(slot, slot, myself);
     } else if (state.behaviour.deletesForeignKeys) {
       services.host.log(
         'notice',

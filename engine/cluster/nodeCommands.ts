@@ -17,7 +17,6 @@ import { reportCount } from './failureDetection.ts';
 import { resetManualFailover, startManualFailover } from './manualFailover.ts';
 import { describeNode } from './nodesConf.ts';
 import { bumpEpoch, noteEpochs } from './slotConfiguration.ts';
-import { SLOTS } from './slots.ts';
 import { saveAndUpdate } from './slotCommands.ts';
 
 const PORT_MAX = 65_535;
@@ -182,7 +181,10 @@ export const reset = (state: ClusterState, argv: readonly Bytes[], keyspace: Key
   state.migratingTo.clear();
   state.importingFrom.clear();
   resetManualFailover(state);
-  for (let slot = 0; slot < SLOTS; slot++) if (state.dropSlot(slot)) state.commandedSlots.add(slot);
+  for (const { first, last } of state.ownedRanges) {
+    state.setOwner(first, last, null);
+    state.commandedSlots.add(first, last);
+  }
   for (const node of [...state.nodes.values()]) if (node !== myself) state.removeNode(node);
   // Otherwise the list of forgotten nodes would spread to the next cluster that this node joins.
   if (state.spreadsForget) state.forgotten.clear();

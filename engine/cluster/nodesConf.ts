@@ -224,7 +224,9 @@ const loadSlots = (state: ClusterState, node: ClusterNode, word: Bytes, location
   if (range === null) throw corruptionError(location, `'${word}' is no slot`);
   const first = slotOf(range[1], location);
   const last = range[2] === undefined ? first : slotOf(range[2], location);
-  for (let slot = first; slot <= last; slot++) state.assignSlot(slot, node);
+  // A slot that an earlier line has named keeps its owner.
+  for (const run of first > last ? [] : state.owners.runs(first, last))
+    if (run.value === null) state.setOwner(run.first, run.last, node);
 };
 
 const slotOf = (word: string | undefined, location: string): number => {

@@ -57,10 +57,9 @@ export const takeAbandoned = (state: ClusterState, sender: ClusterNode, claimed:
       `Slot ${slot} is no longer being imported from node ${sender.name}; Clear my importing source for the slot.`,
     );
     state.importingFrom.delete(slot);
-    if (state.owners[slot] === myself) continue;
+    if (state.owners.at(slot) === myself) continue;
     state.commandedSlots.add(slot);
-    state.dropSlot(slot);
-    state.assignSlot(slot, myself);
+    state.setOwner(slot, slot, myself);
     state.unclaimed.delete(slot);
     hasGained = true;
   }

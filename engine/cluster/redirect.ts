@@ -39,7 +39,7 @@ export const isServedLocally = (state: ClusterState, key: Bytes): boolean =>
   state.isOk &&
   state.migratingTo.size === 0 &&
   state.importingFrom.size === 0 &&
-  state.owners[keySlot(key)] === state.myself;
+  state.owners.at(keySlot(key)) === state.myself;
 
 /**
  * Returns the redirection or error for a request, or null if it may run on this node. `exists` reports whether database
@@ -53,7 +53,7 @@ export const redirection = (
   const [first] = request.keys;
   if (first === undefined) return null;
   const slot = keySlot(first);
-  const owner = state.owners[slot] ?? null;
+  const owner = state.owners.at(slot);
   if (owner === null) return SLOT_NOT_SERVED;
   if (request.keys.some((key) => keySlot(key) !== slot)) return CROSS_SLOT;
   if (!state.isOk) {
@@ -128,7 +128,7 @@ export const preferredEndpoint = ({ services: { settings } }: ClusterState, node
 export const blockedClientRedirection = (state: ClusterState, key: Bytes, mayRead: boolean): ErrorReply | null => {
   if (!state.isOk) return CLUSTER_DOWN;
   const slot = keySlot(key);
-  const owner = state.owners[slot] ?? null;
+  const owner = state.owners.at(slot);
   const { myself } = state;
   const isServed = owner === myself || (mayRead && !myself.isPrimary && myself.primary === owner);
   if (isServed || state.importingFrom.has(slot)) return null;

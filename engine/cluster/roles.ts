@@ -7,7 +7,6 @@ import type { ClusterNode } from './clusterNode.ts';
 import type { ClusterState } from './clusterState.ts';
 import { redirectMoves } from './openSlots.ts';
 import { leaveDemotedPrimary } from './slotConfiguration.ts';
-import { slotsOf } from './slots.ts';
 
 /** Applies the role that the sender announces. Returns false if the message is stale and the rest must be ignored. */
 export const applyRole = (state: ClusterState, sender: ClusterNode, header: Header): boolean => {
@@ -19,7 +18,7 @@ export const applyRole = (state: ClusterState, sender: ClusterNode, header: Head
   const primary = state.nodes.get(header.primary);
   if (sender.isPrimary) {
     if (!behaviour.infersFailover || primary === undefined || primary.isMyself || !primary.sharesShardWith(sender))
-      state.dropSlotsOf(sender);
+      state.moveSlotsOf(sender, null);
     else if (sender.configEpoch <= header.configEpoch) recordFailover(state, sender, primary, header.configEpoch);
     else {
       state.services.host.log(
@@ -51,9 +50,6 @@ const recordFailover = (state: ClusterState, old: ClusterNode, successor: Cluste
   state.setAsPrimary(successor);
   successor.configEpoch = Math.max(successor.configEpoch, configEpoch);
   if (!state.behaviour.inheritsSlots) return;
-  for (const slot of slotsOf(old.slots.bitmap)) {
-    state.dropSlot(slot);
-    state.assignSlot(slot, successor);
-  }
+  state.moveSlotsOf(old, successor);
   if (state.behaviour.replicatesSetSlot) redirectMoves(state, old, successor);
 };

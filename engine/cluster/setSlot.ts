@@ -58,7 +58,7 @@ const readStep = (state: ClusterState, argv: readonly Bytes[]): Step | ErrorRepl
   if (action === 'stable') return { slot, action };
   const name = argv[4];
   if (name === undefined || (action !== 'migrating' && action !== 'importing' && action !== 'node')) return BAD_SETSLOT;
-  const isMine = state.owners[slot] === myself;
+  const isMine = state.owners.at(slot) === myself;
   if (action === 'migrating' && !isMine && myself.isPrimary) return error(`ERR I'm not the owner of hash slot ${slot}`);
   if (action === 'importing' && isMine) return error(`ERR I'm already the owner of hash slot ${slot}`);
   const node = state.nodes.get(name);
@@ -85,11 +85,10 @@ const applyStep = (state: ClusterState, step: Step): Reply => {
 const giveSlot = (state: ClusterState, slot: number, node: ClusterNode): void => {
   const { myself, services } = state;
   const primary = myself.primary ?? myself;
-  const wasOurs = state.owners[slot] === primary;
+  const wasOurs = state.owners.at(slot) === primary;
   if (services.keysInSlot(slot) === 0) state.migratingTo.delete(slot);
   state.commandedSlots.add(slot);
-  state.dropSlot(slot);
-  state.assignSlot(slot, node);
+  state.setOwner(slot, slot, node);
   const follows = services.settings.version.behaviour.followsLastSlot;
   if (follows && wasOurs && primary.slots.count === 0 && services.settings.flag('cluster-allow-replica-migration')) {
     services.host.log('warning', `Configuration change detected. Reconfiguring myself as a replica of ${node.name}`);

@@ -10,7 +10,8 @@ import { arityError, readInt64 } from '../commands/arguments.ts';
 import type { Keyspace } from '../keyspace/keyspace.ts';
 import { ErrorReply, OK, type Reply, error } from '../protocol/reply.ts';
 import type { ClusterState } from './clusterState.ts';
-import { SLOTS, slotsOf } from './slots.ts';
+import { SLOTS, type SlotRange } from './slots.ts';
+import { SlotTable } from './slotTable.ts';
 
 const BAD_SLOT = error('ERR Invalid or out of range slot');
 
@@ -20,29 +21,32 @@ export const readSlot = (argument: Bytes): number | ErrorReply => {
 };
 
 /** Parses single slots if `step` is 1, or pairs of first and last slot if it is 2. */
-const readSlots = (words: readonly Bytes[], step: 1 | 2): readonly number[] | ErrorReply => {
-  const slots: number[] = [];
+const readRanges = (words: readonly Bytes[], step: 1 | 2): readonly SlotRange[] | ErrorReply => {
+  const ranges: SlotRange[] = [];
   for (let index = 0; index < words.length; index += step) {
     const first = readSlot(words[index] as Bytes);
     if (first instanceof ErrorReply) return first;
     const last = step === 1 ? first : readSlot(words[index + 1] as Bytes);
     if (last instanceof ErrorReply) return last;
     if (first > last) return error(`ERR start slot number ${first} is greater than end slot number ${last}`);
-    for (let slot = first; slot <= last; slot++) slots.push(slot);
+    const previous = ranges.at(-1);
+    if (previous?.[1] === first - 1) ranges[ranges.length - 1] = [previous[0], last];
+    else ranges.push([first, last]);
   }
-  return slots;
+  return ranges;
 };
 
 /** Returns the error if the slots cannot be added, or with `isRemoval` removed. Otherwise returns null. */
-const refusalOf = (state: ClusterState, slots: readonly number[], isRemoval: boolean): ErrorReply | null => {
-  const seen = new Uint8Array(SLOTS);
-  for (const slot of slots) {
-    const isOwned = state.owners[slot] !== null;
-    if (isRemoval && !isOwned) return error(`ERR Slot ${slot} is already unassigned`);
-    if (!isRemoval && isOwned) return error(`ERR Slot ${slot} is already busy`);
-    if (seen[slot] !== 0) return error(`ERR Slot ${slot} specified multiple times`);
-    seen[slot] = 1;
-  }
+const refusalOf = (state: ClusterState, ranges: readonly SlotRange[], isRemoval: boolean): ErrorReply | null => {
+  const seen = new SlotTable(false);
+  for (const range of ranges)
+    for (const { first, last, value: owner } of state.owners.runs(...range)) {
+      if (isRemoval && owner === null) return error(`ERR Slot ${first} is already unassigned`);
+      if (!isRemoval && owner !== null) return error(`ERR Slot ${first} is already busy`);
+      const twice = seen.runs(first, last).find(({ value }) => value);
+      if (twice !== undefined) return error(`ERR Slot ${twice.first} specified multiple times`);
+      seen.set(first, last, true);
+    }
   return null;
 };
 
@@ -56,24 +60,23 @@ export const saveAndUpdate = (state: ClusterState): Reply => {
 export const assignSlots = (state: ClusterState, argv: readonly Bytes[], step: 1 | 2, isRemoval: boolean): Reply => {
   const words = argv.slice(2);
   if (words.length % step !== 0) return arityError(`cluster|${isRemoval ? 'del' : 'add'}slotsrange`);
-  const slots = readSlots(words, step);
-  if (slots instanceof ErrorReply) return slots;
-  const refusal = refusalOf(state, slots, isRemoval);
+  const ranges = readRanges(words, step);
+  if (ranges instanceof ErrorReply) return ranges;
+  const refusal = refusalOf(state, ranges, isRemoval);
   if (refusal !== null) return refusal;
-  for (const slot of slots) {
+  for (const [first, last] of ranges) {
     // Adding or deleting a slot clears its importing state.
-    if (state.importingFrom.size > 0) state.importingFrom.delete(slot);
-    state.commandedSlots.add(slot);
-    if (isRemoval) state.dropSlot(slot);
-    else state.assignSlot(slot, state.myself);
+    if (state.importingFrom.size > 0) for (let slot = first; slot <= last; slot++) state.importingFrom.delete(slot);
+    state.commandedSlots.add(first, last);
+    state.setOwner(first, last, isRemoval ? null : state.myself);
   }
   return saveAndUpdate(state);
 };
 
 export const flushSlots = (state: ClusterState, keyspace: Keyspace): Reply => {
   if (keyspace.database(0).size > 0) return error('ERR DB must be empty to perform CLUSTER FLUSHSLOTS.');
-  for (const slot of slotsOf(state.myself.slots.bitmap)) state.commandedSlots.add(slot);
-  state.dropSlotsOf(state.myself);
+  for (const range of state.myself.slots.ranges()) state.commandedSlots.add(...range);
+  state.moveSlotsOf(state.myself, null);
   return saveAndUpdate(state);
 };
 
@@ -85,7 +88,7 @@ const slotOfKeys = (argument: Bytes): number | ErrorReply => {
 };
 
 const hidesKeys = ({ behaviour, owners, myself, importingFrom }: ClusterState, slot: number): boolean =>
-  behaviour.hidesForeignKeys && owners[slot] !== (myself.primary ?? myself) && !importingFrom.has(slot);
+  behaviour.hidesForeignKeys && owners.at(slot) !== (myself.primary ?? myself) && !importingFrom.has(slot);
 
 export const countKeysInSlot = (state: ClusterState, keyspace: Keyspace, argument: Bytes): Reply => {
   const slot = slotOfKeys(argument);

@@ -8,7 +8,21 @@ import type { ClusterNode } from './clusterNode.ts';
 import type { ClusterState } from './clusterState.ts';
 import { sendUpdate } from './messenger.ts';
 import { followClaim, followTarget, takeAbandoned } from './openSlots.ts';
-import { hasSlot, nextSlot, slotsOf } from './slots.ts';
+import { type SlotRange, hasSlot, rangesOf, slotsIn } from './slots.ts';
+import { SlotTable } from './slotTable.ts';
+
+/** Divides the slots of a bitmap into ranges within which this node's state is the same for each slot. */
+const uniformRanges = (state: ClusterState, claimed: Bytes): readonly SlotRange[] => {
+  const { owners, unclaimed, importingFrom, migratingTo } = state;
+  // Each range that differs from its surroundings gets a value of its own.
+  const pieces = new SlotTable<SlotRange | null>(null);
+  for (const range of unclaimed.ranges()) pieces.set(...range, range);
+  for (const slot of [...importingFrom.keys(), ...migratingTo.keys()]) pieces.set(slot, slot, [slot, slot]);
+  return rangesOf(claimed)
+    .flatMap((range) => owners.runs(...range))
+    .flatMap(({ first, last }) => pieces.runs(first, last))
+    .map(({ first, last }) => [first, last]);
+};
 
 /**
  * Applies the slot claims of `sender`. If this shard loses its last slot, this node may become the sender's replica.
@@ -31,26 +45,26 @@ export const applySlotClaims = (
   let moved = 0;
   // Redis ignores claims on a slot that it is importing, and leaves the slot to the operator.
   const isImporting = state.importingFrom.size > 0 && !behaviour.replicatesSetSlot;
-  for (let slot = nextSlot(claimed, 0); slot >= 0; slot = nextSlot(claimed, slot + 1)) {
-    claims++;
-    const owner = state.owners[slot] ?? null;
-    if (owner === sender) state.unclaimed.delete(slot);
-    if (owner === sender || (isImporting && state.importingFrom.has(slot))) continue;
+  for (const [first, last] of uniformRanges(state, claimed)) {
+    const [count, owner] = [last - first + 1, state.owners.at(first)];
+    claims += count;
+    if (owner === sender) state.unclaimed.delete(first, last);
+    if (owner === sender || (isImporting && state.importingFrom.has(first))) continue;
     if (owner !== null && owner.configEpoch >= configEpoch) {
-      // The owner released the slot by command, so the claim needs no higher epoch.
-      if (state.unclaimed.has(slot)) state.commandedSlots.add(slot);
+      // The owner released the slots by command, so the claim needs no higher epoch.
+      if (state.unclaimed.has(first)) state.commandedSlots.add(first, last);
       else if (!services.bugs.staleSlotMap) continue;
     }
-    if (owner === myself && services.keysInSlot(slot) > 0) dirty.push(slot);
-    if (owner !== null && owner === current) taken++;
-    if (behaviour.replicatesSetSlot) followClaim(state, slot, sender);
-    state.dropSlot(slot);
-    state.assignSlot(slot, sender);
-    state.unclaimed.delete(slot);
-    moved++;
+    if (owner === myself)
+      for (let slot = first; slot <= last; slot++) if (services.keysInSlot(slot) > 0) dirty.push(slot);
+    if (owner !== null && owner === current) taken += count;
+    if (behaviour.replicatesSetSlot) followClaim(state, first, sender);
+    state.setOwner(first, last, sender);
+    state.unclaimed.delete(first, last);
+    moved += count;
   }
-  if (behaviour.tracksUnclaimedSlots)
-    for (const slot of slotsOf(sender.slots.bitmap)) if (!hasSlot(claimed, slot)) state.unclaimed.add(slot);
+  if (behaviour.tracksUnclaimedSlots && sender.slots.bitmap !== claimed)
+    for (const slot of slotsIn(sender.slots.ranges())) if (!hasSlot(claimed, slot)) state.unclaimed.add(slot);
   if (behaviour.replicatesSetSlot) {
     followTarget(state, sender, configEpoch, claimed);
     if (takeAbandoned(state, sender, claimed)) {
@@ -105,7 +119,7 @@ export const correctStaleClaims = (
   configEpoch: number,
   claimed: Bytes,
 ): void => {
-  for (let slot = nextSlot(claimed, 0); slot >= 0; slot = nextSlot(claimed, slot + 1)) {
+  for (const [slot] of uniformRanges(state, claimed)) {
     const owner = state.claimantOf(slot);
     if (owner === null || owner === sender || owner.configEpoch <= configEpoch) continue;
     state.services.host.log(
@@ -161,7 +175,7 @@ export const noteEpochs = (state: ClusterState): void => {
 
 /** Returns the first slot in `claimed` whose owner has a higher config epoch, or null if there is none. */
 export const firstStaleClaim = (state: ClusterState, claimed: Bytes, configEpoch: number): number | null => {
-  for (let slot = nextSlot(claimed, 0); slot >= 0; slot = nextSlot(claimed, slot + 1)) {
+  for (const [slot] of uniformRanges(state, claimed)) {
     const owner = state.claimantOf(slot);
     if (owner !== null && owner.configEpoch > configEpoch) return slot;
   }

@@ -6,6 +6,7 @@
  */
 import type { ClusterNode } from './clusterNode.ts';
 import type { ClusterState } from './clusterState.ts';
+import { type SlotRange, rangesIn, slotsIn } from './slots.ts';
 
 /**
  * Emits an instrumentation event per new owner for the slots that changed owner since the last call. Changes made by a
@@ -16,40 +17,25 @@ export const noteMovedSlots = (state: ClusterState): void => {
   const moved = state.takeMovedSlots();
   if (commandedSlots.count === 0) noteSlots(state, moved, false);
   else {
-    noteSlots(
-      state,
-      moved.filter((slot) => commandedSlots.has(slot)),
-      true,
-    );
-    noteSlots(
-      state,
-      moved.filter((slot) => !commandedSlots.has(slot)),
-      false,
-    );
+    noteSlots(state, rangesIn(slotsIn(moved).filter((slot) => commandedSlots.has(slot))), true);
+    noteSlots(state, rangesIn(slotsIn(moved).filter((slot) => !commandedSlots.has(slot))), false);
     commandedSlots.clear();
   }
 };
 
-const noteSlots = (state: ClusterState, moved: readonly number[], byCommand: boolean): void => {
+const noteSlots = (state: ClusterState, moved: readonly SlotRange[], byCommand: boolean): void => {
   if (moved.length === 0) return;
-  const byOwner = new Map<ClusterNode | null, number[]>();
-  // Slots move in ranges, so most have the same owner as the previous slot.
-  let owner: ClusterNode | null | undefined;
-  let slots: number[] = [];
-  for (const slot of moved) {
-    const next = state.owners[slot] ?? null;
-    if (next !== owner) {
-      owner = next;
-      slots = byOwner.get(owner) ?? [];
-      if (slots.length === 0) byOwner.set(owner, slots);
-    }
-    slots.push(slot);
+  const byOwner = new Map<ClusterNode | null, SlotRange[]>();
+  for (const { first, last, value: owner } of moved.flatMap((range) => state.owners.runs(...range))) {
+    const ranges = byOwner.get(owner) ?? [];
+    byOwner.set(owner, ranges);
+    ranges.push([first, last]);
   }
   const { host } = state.services;
   for (const [to, taken] of byOwner) {
     host.note({
       kind: 'slots',
-      slots: taken,
+      slots: slotsIn(taken),
       owner: to?.name ?? null,
       configEpoch: to?.configEpoch ?? 0,
       byCommand,

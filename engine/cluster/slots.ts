@@ -57,6 +57,12 @@ const bitmapText = (bits: Uint8Array): Bytes => {
   return bytes(parts.join(''));
 };
 
+/** The number of bits that are set in each byte. */
+const BIT_COUNTS: Readonly<Uint8Array> = Uint8Array.from(
+  { length: 256 },
+  (_, byte) => byte.toString(2).replaceAll('0', '').length,
+);
+
 export type SlotRange = readonly [first: number, last: number];
 
 /** A set of slots. Its wire bitmap and its ranges are cached until the set changes. */
@@ -74,18 +80,23 @@ export class SlotSet {
     return ((this.bits[slot >> 3] as number) & (1 << (slot & 7))) !== 0;
   }
 
-  add(slot: number): void {
-    if (this.has(slot)) return;
-    this.bits[slot >> 3] = (this.bits[slot >> 3] as number) | (1 << (slot & 7));
-    this.size++;
-    this.wire = null;
-    this.cachedRanges = null;
+  add(first: number, last: number = first): void {
+    this.fill(first, last, true);
   }
 
-  delete(slot: number): void {
-    if (!this.has(slot)) return;
-    this.bits[slot >> 3] = (this.bits[slot >> 3] as number) & ~(1 << (slot & 7));
-    this.size--;
+  delete(first: number, last: number = first): void {
+    if (this.size > 0) this.fill(first, last, false);
+  }
+
+  private fill(first: number, last: number, isIn: boolean): void {
+    const { bits, size } = this;
+    for (let index = first >> 3; index <= last >> 3; index++) {
+      const [from, to] = [Math.max(first - index * 8, 0), Math.min(last - index * 8, 7)];
+      const changed = (0xff << from) & (0xff >> (7 - to)) & (isIn ? ~(bits[index] as number) : (bits[index] as number));
+      bits[index] = (bits[index] as number) ^ changed;
+      this.size += (isIn ? 1 : -1) * (BIT_COUNTS[changed] as number);
+    }
+    if (this.size === size) return;
     this.wire = null;
     this.cachedRanges = null;
   }
@@ -112,47 +123,49 @@ export class SlotSet {
 
   /** Returns the inclusive ranges of consecutive slots. Cached, because each save of nodes.conf reads every node's. */
   ranges(): readonly SlotRange[] {
-    this.cachedRanges ??= this.findRanges();
+    this.cachedRanges ??= this.size === 0 ? [] : rangesOf(this.bitmap);
     return this.cachedRanges;
   }
-
-  private findRanges(): readonly SlotRange[] {
-    const found: SlotRange[] = [];
-    if (this.size === 0) return found;
-    let first = -1;
-    for (let slot = 0; slot <= SLOTS; slot++) {
-      // Eight slots that neither begin nor end a range are skipped together.
-      if ((slot & 7) === 0 && slot < SLOTS && this.bits[slot >> 3] === (first < 0 ? 0 : 0xff)) {
-        slot += 7;
-        continue;
-      }
-      const isIn = slot < SLOTS && this.has(slot);
-      if (isIn && first < 0) first = slot;
-      if (!isIn && first >= 0) {
-        found.push([first, slot - 1]);
-        first = -1;
-      }
-    }
-    return found;
-  }
 }
-
-/** The slots of a bitmap in wire form, in order. */
-export const slotsOf = (bitmap: Bytes): readonly number[] => {
-  const slots: number[] = [];
-  for (let slot = nextSlot(bitmap, 0); slot >= 0; slot = nextSlot(bitmap, slot + 1)) slots.push(slot);
-  return slots;
-};
 
 export const hasSlot = (bitmap: Bytes, slot: number): boolean =>
   (bitmap.charCodeAt(slot >> 3) & (1 << (slot & 7))) !== 0;
 
-/** Returns the first slot at or after `from` in a wire bitmap, or -1. Lets loops avoid building an array of slots. */
-export const nextSlot = (bitmap: Bytes, from: number): number => {
-  for (let index = from >> 3, start = from & 7; index < BITMAP_BYTES; index++, start = 0) {
-    const byte = bitmap.charCodeAt(index);
-    if (byte >>> start === 0) continue;
-    for (let bit = start; bit < 8; bit++) if ((byte & (1 << bit)) !== 0) return index * 8 + bit;
+/** The ranges of consecutive slots in a bitmap in wire form, in order. */
+export const rangesOf = (bitmap: Bytes): readonly SlotRange[] => {
+  const found: SlotRange[] = [];
+  let first = -1;
+  for (let slot = 0; slot <= SLOTS; slot++) {
+    // Eight slots that neither begin nor end a range are skipped together.
+    if ((slot & 7) === 0 && slot < SLOTS && bitmap.charCodeAt(slot >> 3) === (first < 0 ? 0 : 0xff)) {
+      slot += 7;
+      continue;
+    }
+    const isIn = slot < SLOTS && hasSlot(bitmap, slot);
+    if (isIn && first < 0) first = slot;
+    if (!isIn && first >= 0) {
+      found.push([first, slot - 1]);
+      first = -1;
+    }
   }
-  return -1;
+  return found;
+};
+
+/** Groups a list of slots into ranges of consecutive slots, in the order of the list. */
+export const rangesIn = (slots: readonly number[]): readonly SlotRange[] => {
+  const ranges: SlotRange[] = [];
+  for (let from = 0, to = 1; from < slots.length; from = to++) {
+    const first = slots[from] as number;
+    while (to < slots.length && slots[to] === first + to - from) to++;
+    ranges.push([first, first + to - from - 1]);
+  }
+  return ranges;
+};
+
+/** Lists the slots of ranges. */
+export const slotsIn = (ranges: readonly SlotRange[]): number[] => {
+  const slots = new Array<number>(ranges.reduce((count, [first, last]) => count + last - first + 1, 0));
+  let index = 0;
+  for (const [first, last] of ranges) for (let slot = first; slot <= last; slot++) slots[index++] = slot;
+  return slots;
 };

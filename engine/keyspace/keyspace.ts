@@ -163,6 +163,7 @@ export class Keyspace {
   /** The keys by hash slot. A cluster has one database. */
   readonly slotKeys: SlotKeys = {
     count: (slot) => this.slotIndex.count(slot),
+    slots: () => this.slotIndex.used(),
     keys: (slot, max) => this.slotIndex.keys(slot, max),
   };
 

@@ -18,6 +18,8 @@ export interface ImportedSlots {
 /** A node's keys, indexed by slot. Expired keys are included until they are deleted. */
 export interface SlotKeys {
   count(slot: number): number;
+  /** Returns the slots that have keys, in order. */
+  slots(): readonly number[];
   /** Returns up to `max` keys, newest first. */
   keys(slot: number, max: number): readonly Bytes[];
 }
@@ -44,6 +46,11 @@ export class SlotIndex {
 
   count(slot: number): number {
     return this.slots.get(slot)?.count ?? 0;
+  }
+
+  /** Returns the slots that have keys, in order. */
+  used(): readonly number[] {
+    return [...this.slots.keys()].sort((left, right) => left - right);
   }
 
   countIn(slots: ImportedSlots): number {

@@ -105,6 +105,6 @@ export const observeCluster = (question: ClusterQuestion, seed: number): Cluster
 const servedBy = (views: readonly ClusterView[]): number => {
   const serving = views.filter(({ isAlive, isOk, id }) => isAlive && isOk && id !== null);
   let served = 0;
-  for (let slot = 0; slot < SLOTS; slot++) if (serving.some(({ owners, id }) => owners[slot] === id)) served++;
+  for (let slot = 0; slot < SLOTS; slot++) if (serving.some(({ owners, id }) => owners.at(slot) === id)) served++;
   return served;
 };

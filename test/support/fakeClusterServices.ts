@@ -10,7 +10,7 @@ import {
 } from '../../engine/cluster/clusterState.ts';
 import type { Call } from '../../engine/commands/command.ts';
 import type { Reply } from '../../engine/protocol/reply.ts';
-import { keySlot } from '../../engine/cluster/slots.ts';
+import { SLOTS, keySlot } from '../../engine/cluster/slots.ts';
 import { Keyspace } from '../../engine/keyspace/keyspace.ts';
 import { FakeHost } from './fakeHost.ts';
 import { ENGINE_DEFAULT_VERSION, type VersionName, versionOf } from '../../engine/versions.ts';
@@ -68,6 +68,10 @@ export class FakeClusterServices implements ClusterServices {
 
   dataAgeMs(): number {
     return 0;
+  }
+
+  slotsWithKeys(): readonly number[] {
+    return [...Array(SLOTS).keys()].filter((slot) => this.keysInSlot(slot) > 0);
   }
 
   keysInSlot(slot: number): number {

@@ -24,17 +24,9 @@ import { ErrorReply, type Reply } from '../../protocol/reply.ts';
 import { authCommands } from '../../replication/handshake.ts';
 import { addressFor } from '../../replication/primaryConnection.ts';
 import type { ClusterNode } from '../clusterNode.ts';
-import { type SlotRange, keySlot } from '../slots.ts';
+import { type SlotRange, keySlot, slotsIn } from '../slots.ts';
 import { ExportLink, type LinkEvent } from './exportLink.ts';
-import {
-  type FinalState,
-  Job,
-  type JobDependencies,
-  SILENCE_MESSAGE,
-  UNEXPECTED_MESSAGE,
-  slotsIn,
-  syncSlots,
-} from './job.ts';
+import { type FinalState, Job, type JobDependencies, SILENCE_MESSAGE, UNEXPECTED_MESSAGE, syncSlots } from './job.ts';
 
 type ExportState =
   | 'connecting'

@@ -20,16 +20,8 @@ import { encodeCommand } from '../../protocol/encode.ts';
 import { ErrorReply, NO_REPLY, type Reply } from '../../protocol/reply.ts';
 import { broadcastPong } from '../messenger.ts';
 import { bumpEpoch } from '../slotConfiguration.ts';
-import type { SlotRange } from '../slots.ts';
-import {
-  type FinalState,
-  Job,
-  type JobDependencies,
-  SILENCE_MESSAGE,
-  UNEXPECTED_MESSAGE,
-  slotsIn,
-  syncSlots,
-} from './job.ts';
+import { type SlotRange, slotsIn } from '../slots.ts';
+import { type FinalState, Job, type JobDependencies, SILENCE_MESSAGE, UNEXPECTED_MESSAGE, syncSlots } from './job.ts';
 
 type ImportState =
   | 'waiting-for-ack'
@@ -169,11 +161,10 @@ export class ImportJob extends Job<ImportState> {
   private takeSlots(): void {
     const { cluster } = this.deps;
     bumpEpoch(cluster);
-    for (const slot of slotsIn(this.ranges)) {
-      cluster.commandedSlots.add(slot);
-      cluster.dropSlot(slot);
-      cluster.assignSlot(slot, cluster.myself);
-      cluster.unclaimed.delete(slot);
+    for (const range of this.ranges) {
+      cluster.commandedSlots.add(...range);
+      cluster.setOwner(...range, cluster.myself);
+      cluster.unclaimed.delete(...range);
     }
     cluster.saveDurably();
     cluster.mustUpdate = true;
@@ -185,7 +176,7 @@ export class ImportJob extends Job<ImportState> {
     const { cluster, services } = this.deps;
     const { keyspace } = services;
     const keys = slotsIn(this.ranges)
-      .filter((slot) => cluster.owners[slot] !== cluster.myself)
+      .filter((slot) => cluster.owners.at(slot) !== cluster.myself)
       .flatMap((slot) => keyspace.slotKeys.keys(slot, Infinity));
     for (const key of keys) {
       keyspace.database(0).remove(key, true);

@@ -12,7 +12,7 @@ import type { Keyspace } from '../../keyspace/keyspace.ts';
 import { MapReply, type Reply } from '../../protocol/reply.ts';
 import type { ClusterNode } from '../clusterNode.ts';
 import type { ClusterState } from '../clusterState.ts';
-import type { SlotRange } from '../slots.ts';
+import { type SlotRange, slotsIn } from '../slots.ts';
 
 /** The services that the server provides to slot migrations. */
 export interface MigrationServices {
@@ -58,9 +58,6 @@ export const SILENCE_MESSAGE = 'Timed out after too long with no interaction';
 /** Builds a CLUSTER SYNCSLOTS message, sent between source and target, or from the target to its replicas. */
 export const syncSlots = (...words: readonly (string | number)[]): readonly Bytes[] =>
   ['CLUSTER', 'SYNCSLOTS', ...words].map((word) => bytes(String(word)));
-
-export const slotsIn = (ranges: readonly SlotRange[]): number[] =>
-  ranges.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, index) => first + index));
 
 export abstract class Job<State extends string = string> {
   abstract readonly operation: 'IMPORT' | 'EXPORT';
@@ -143,7 +140,7 @@ export abstract class Job<State extends string = string> {
   protected get owner(): ClusterNode | null {
     const { owners, ownedRanges: map } = this.deps.cluster;
     if (this.knownOwner?.map === map) return this.knownOwner.owner;
-    const [owner = null, ...others] = new Set(slotsIn(this.ranges).map((slot) => owners[slot]));
+    const [owner = null, ...others] = new Set(slotsIn(this.ranges).map((slot) => owners.at(slot)));
     this.knownOwner = { map, owner: others.length === 0 ? owner : null };
     return this.knownOwner.owner;
   }

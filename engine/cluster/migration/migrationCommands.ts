@@ -12,10 +12,9 @@ import { NO_CLUSTER } from '../clusterCommands.ts';
 import type { ClusterNode } from '../clusterNode.ts';
 import type { ClusterState } from '../clusterState.ts';
 import { readSlot } from '../slotCommands.ts';
-import type { SlotRange } from '../slots.ts';
+import { type SlotRange, slotsIn } from '../slots.ts';
 import { ExportJob } from './exportJob.ts';
 import { ImportJob } from './importJob.ts';
-import { slotsIn } from './job.ts';
 import type { SlotMigrations } from './slotMigrations.ts';
 
 type MigrationHandler = (migrations: SlotMigrations, argv: readonly Bytes[], call: Call) => Reply;
@@ -57,8 +56,8 @@ const readRanges = (
     const last = readSlot(argv[next + 1] as Bytes);
     if (last instanceof ErrorReply) return last;
     if (first > last) return error(`ERR Start slot number ${first} is greater than end slot number ${last}.`);
-    for (const [index, node] of cluster?.owners.slice(first, last + 1).entries() ?? []) {
-      if (node === null) return error(`ERR Slot ${first + index} has no node served.`);
+    for (const { first: slot, value: node } of cluster?.owners.runs(first, last) ?? []) {
+      if (node === null) return error(`ERR Slot ${slot} has no node served.`);
       owner ??= node;
       if (node !== owner) return error('ERR Requested slots span multiple shards');
     }

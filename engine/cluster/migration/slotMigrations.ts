@@ -6,10 +6,10 @@
  */
 import type { Bytes } from '../../core/bytes.ts';
 import type { ClusterState } from '../clusterState.ts';
-import { SlotSet } from '../slots.ts';
+import { SlotSet, slotsIn } from '../slots.ts';
 import { ExportJob } from './exportJob.ts';
 import { ImportJob } from './importJob.ts';
-import { type Job, type JobDependencies, type MigrationServices, slotsIn } from './job.ts';
+import { type Job, type JobDependencies, type MigrationServices } from './job.ts';
 
 export class SlotMigrations implements JobDependencies {
   readonly cluster: ClusterState;
@@ -92,7 +92,7 @@ export class SlotMigrations implements JobDependencies {
     const { owners, myself, ownedRanges } = this.cluster;
     const hidden = new SlotSet();
     for (const slot of this.imports.flatMap(({ ranges }) => slotsIn(ranges)))
-      if (owners[slot] !== (myself.primary ?? myself)) hidden.add(slot);
+      if (owners.at(slot) !== (myself.primary ?? myself)) hidden.add(slot);
     this.services.keyspace.importedSlots = hidden.count === 0 ? null : hidden;
     this.hiddenFor = ownedRanges;
   }

@@ -76,6 +76,7 @@ export class PubSub {
 
   /** Ends subscriptions to shard channels that other nodes serve now. */
   endShards(isElsewhere: (channel: Bytes) => boolean): void {
+    if (this.listeners.shard.size === 0) return;
     for (const [name, clients] of [...this.listeners.shard]) {
       if (isElsewhere(name)) for (const client of [...clients]) this.unsubscribe(client, 'shard', name);
     }

@@ -152,6 +152,7 @@ const servicesOf = (deps: ClusterModeDependencies): ClusterServices => {
     promote: () => replicaSide.promote(),
     dataAgeMs: () => replicaSide.dataAgeMs,
     keysInSlot: (slot) => slotKeys.count(slot),
+    slotsWithKeys: () => slotKeys.slots(),
     deleteKeysInSlot: (slot) => {
       const keys = slotKeys.keys(slot, Infinity);
       for (const key of keys) {

@@ -105,9 +105,9 @@ const outdatedWin = (world: StalledWorld, { clusterNodes }: FinalState): Wording
   for (const view of clusterNodes.filter(
     ({ ownsSlots, reusedEpoch, configEpoch }) => ownsSlots && reusedEpoch === configEpoch,
   )) {
-    const slot = view.owners.indexOf(view.id);
+    const slot = view.owners.firstWith(view.id) as number;
     for (const { owners } of clusterNodes) {
-      const owner = clusterNodeById(clusterNodes, owners[slot] ?? null);
+      const owner = clusterNodeById(clusterNodes, owners.at(slot));
       const why =
         owner === null || owner.configEpoch <= view.configEpoch ? null : world.whyPermanentlyDown(owner.node.process);
       if (owner !== null && why !== null)
@@ -131,8 +131,8 @@ const stillImporting = (check: string, { defects }: StalledWorld, { clusterNodes
   for (const view of living) {
     if (check !== 'slot-maps-agree' && (check !== 'service-restored' || view.isOk)) continue;
     for (const slot of view.importing) {
-      const owner = living.find(({ id, owners }) => id !== null && owners[slot] === id);
-      if (owner !== undefined && view.owners[slot] !== owner.id)
+      const owner = living.find(({ id, owners }) => id !== null && owners.at(slot) === id);
+      if (owner !== undefined && view.owners.at(slot) !== owner.id)
         return defects.excuse(
           'migrationForgotten',
           view.node.process,
@@ -153,8 +153,8 @@ const unclaimed = ({ clusterNodes }: FinalState): Phrase | null => {
   const living = clusterNodes.filter(({ isAlive }) => isAlive);
   for (const view of living) {
     for (const slot of view.commanded) {
-      const taker = clusterNodeById(living, view.owners[slot] ?? null);
-      if (taker === null || taker === view || living.some(({ id, owners }) => id !== null && owners[slot] === id))
+      const taker = clusterNodeById(living, view.owners.at(slot));
+      if (taker === null || taker === view || living.some(({ id, owners }) => id !== null && owners.at(slot) === id))
         continue;
       return phrase('stall.unclaimed', { slot, node: view.name, taker: taker.name });
     }

@@ -23,7 +23,7 @@ export const forcedSlots = (plan: readonly PlanEntry[]): ReadonlySet<number> => 
 export const forcedSlotExcuse = ({ strikes }: StalledWorld, { clusterNodes }: FinalState): Phrase | null => {
   const forced = forcedSlots(strikes.filter(({ atMs }) => atMs !== null).map(({ entry }) => entry));
   const maps = clusterNodes.filter((view) => view.isAlive && !view.isOutside).map(({ owners }) => owners);
-  const disputed = [...Array(SLOTS).keys()].filter((slot) => maps.some((map) => map[slot] !== maps[0]?.[slot]));
+  const disputed = [...Array(SLOTS).keys()].filter((slot) => maps.some((map) => map.at(slot) !== maps[0]?.at(slot)));
   const [slot] = disputed;
   return slot !== undefined && disputed.every((one) => forced.has(one)) ? phrase('stall.forcedSlot', { slot }) : null;
 };

@@ -18,8 +18,7 @@ export const refusingPrimaries = (
   const primaries = world.refusals().map(({ key, refusal }) => {
     if (refusal !== code) return null;
     const slot = keySlot(key);
-    const owner =
-      living.find(({ owners }) => owners[slot] !== null && owners[slot] !== undefined)?.owners[slot] ?? null;
+    const owner = living.find(({ owners }) => owners.at(slot) !== null)?.owners.at(slot) ?? null;
     return serving.of(key) ?? clusterNodeById(living, owner)?.node ?? null;
   });
   return primaries.includes(null) ? [] : [...new Set(primaries.filter((primary) => primary !== null))];

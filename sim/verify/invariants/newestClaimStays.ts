@@ -9,7 +9,7 @@
  *
  * Source: clusterUpdateSlotsConfigWith in cluster.c of Redis 7.0.
  */
-import { type Bytes, type CauseId, type Note, SLOTS } from '../../../engine/index.ts';
+import { type CauseId, type Note, SLOTS, SlotTable, findSlot, rangesIn } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import { type ClusterView, clusterNodeById } from '../views/clusterView.ts';
@@ -31,7 +31,7 @@ export class NewestClaimStays implements Check {
   readonly hears: readonly Note['kind'][] = ['slots'];
   private readonly views: readonly ClusterView[];
   /** The claim with the highest epoch for each slot. */
-  private readonly claims: (Claim | undefined)[] = new Array<Claim | undefined>(SLOTS).fill(undefined);
+  private readonly claims: SlotTable<Claim | null> = new SlotTable<Claim | null>(null);
 
   private readonly forced: ReadonlySet<number>;
 
@@ -44,13 +44,12 @@ export class NewestClaimStays implements Check {
     if (note.kind !== 'slots' || note.owner === null) return;
     const view = this.views.find((candidate) => candidate.node === node);
     if (view === undefined) return;
-    if (view.id !== note.owner) {
-      if (note.byCommand)
-        for (const slot of note.slots) if (this.claims[slot]?.view === view) this.claims[slot] = undefined;
-      for (const claim of new Set(note.slots.map((slot) => this.claims[slot])))
-        if (claim?.view.id === note.owner) claim.accepted.add(node);
-      return;
-    }
+    const ranges = rangesIn(note.slots);
+    if (view.id !== note.owner)
+      return this.claims.update(ranges, ({ value: known }) => {
+        if (known?.view.id === note.owner) known.accepted.add(node);
+        return note.byCommand && known?.view === view ? null : known;
+      });
     const claim: Claim = {
       view,
       epoch: note.configEpoch,
@@ -58,7 +57,7 @@ export class NewestClaimStays implements Check {
       at: node.process.kernel.now,
       accepted: new Set(),
     };
-    for (const slot of note.slots) if (note.configEpoch > (this.claims[slot]?.epoch ?? 0)) this.claims[slot] = claim;
+    this.claims.update(ranges, ({ value: known }) => (claim.epoch > (known?.epoch ?? 0) ? claim : known));
   }
 
   /**
@@ -66,8 +65,9 @@ export class NewestClaimStays implements Check {
    * have saved them in nodes.conf. If it did save them, it claims the slots again when it restarts.
    */
   ended(node: NodeView): void {
-    for (const [slot, claim] of this.claims.entries())
-      if (claim?.view.node === node && claim.accepted.size === 0) this.claims[slot] = undefined;
+    this.claims.update([[0, SLOTS - 1]], ({ value: claim }) =>
+      claim?.view.node === node && claim.accepted.size === 0 ? null : claim,
+    );
   }
 
   finish(): CheckResult {
@@ -76,18 +76,14 @@ export class NewestClaimStays implements Check {
     for (const view of this.views.filter((candidate) => candidate.isAlive && !candidate.isOutside)) {
       compared++;
       const { importing } = view;
-      // Adjacent slots usually have the same owner, so cache the last lookup.
-      let id: Bytes | null = null;
-      let owner: ClusterView | null = null;
-      for (let slot = 0; slot < SLOTS; slot++) {
-        const claim = this.claims[slot];
-        if ((view.owners[slot] ?? null) !== id) {
-          id = view.owners[slot] ?? null;
-          owner = clusterNodeById(this.views, id);
-        }
-        if (claim === undefined || owner === null || owner.configEpoch >= claim.epoch || importing.includes(slot))
-          continue;
-        if (this.forced.has(slot)) continue;
+      const pieces = view.owners
+        .runs()
+        .flatMap(({ first, last, value: id }) => this.claims.runs(first, last).map((run) => ({ ...run, id })));
+      for (const piece of pieces) {
+        const [claim, owner] = [piece.value, clusterNodeById(this.views, piece.id)];
+        if (claim === null || owner === null || owner.configEpoch >= claim.epoch) continue;
+        const slot = findSlot(piece, (one) => !importing.includes(one) && !this.forced.has(one));
+        if (slot === null) continue;
         if ((!claim.view.isAlive || claim.view.isOutside) && !claim.accepted.has(view.node)) continue;
         if (owner === view && view.reusedEpoch === view.configEpoch && !claim.view.isAlive) continue;
         violations.add(

@@ -8,7 +8,16 @@
  * - Claims in an epoch that one node reached by raising its own epoch without an election. The other node may have
  *   raised its epoch to the same value, or been elected in that epoch.
  */
-import { type Bytes, type CauseId, type Note, SLOTS, type SlotsNote } from '../../../engine/index.ts';
+import {
+  type Bytes,
+  type CauseId,
+  type Note,
+  type SlotRange,
+  SlotTable,
+  type SlotsNote,
+  findSlot,
+  rangesIn,
+} from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { ClusterView } from '../views/clusterView.ts';
@@ -27,11 +36,11 @@ export class OneOwnerPerSlotEpoch implements Check {
   readonly hears: readonly Note['kind'][] = ['slots', 'epoch', 'leader'];
   private readonly views: readonly ClusterView[];
   /** The first node that claimed each slot in each config epoch, keyed by epoch and then by slot. */
-  private readonly owners: Map<number, (Claim | undefined)[]> = new Map();
+  private readonly owners: Map<number, SlotTable<Claim | null>> = new Map();
   /** For each node ID, the epoch in which it has claimed all its slots without a conflict. */
   private readonly settled: Map<Bytes, number> = new Map();
   /** The ID of the node that last claimed each slot. */
-  private readonly holders: (Bytes | undefined)[] = new Array<Bytes | undefined>(SLOTS).fill(undefined);
+  private readonly holders: SlotTable<Bytes | null> = new SlotTable<Bytes | null>(null);
   private readonly moved: Set<number> = new Set();
   /**
    * The `nodeId epoch` pairs in which a node took another node's slots by migration. `voted` holds the pairs in which a
@@ -74,41 +83,44 @@ export class OneOwnerPerSlotEpoch implements Check {
       this.currentEpochs.set(view.id, note.current);
     }
     if (note.kind === 'slots' && note.owner === view.id) {
-      this.taken(view.id, note);
-      const isUndisputed = this.claimed(view, note.slots, note.configEpoch, cause);
+      const ranges = rangesIn(note.slots);
+      this.taken(view.id, ranges, note);
+      const isUndisputed = this.claimed(view, ranges, note.configEpoch, cause);
       if (!isUndisputed || settled.get(view.id) !== note.configEpoch) settled.delete(view.id);
       // With a new config epoch, the node claims all its slots again.
     } else if (note.kind === 'epoch' && note.config !== 0 && view.ownsSlots) {
       if (settled.get(view.id) === note.config) this.compared++;
-      else if (this.claimed(view, slotsOf(view), note.config, cause)) settled.set(view.id, note.config);
+      else if (this.claimed(view, rangesOf(view), note.config, cause)) settled.set(view.id, note.config);
     }
   }
 
-  private taken(id: Bytes, { slots, byCommand, configEpoch }: SlotsNote): void {
-    const { holders, moved } = this;
-    for (const slot of slots) {
-      if (holders[slot] !== undefined && holders[slot] !== id) {
-        if (byCommand) moved.add(slot);
-        (byCommand ? this.unvoted : this.voted).add(`${id} ${configEpoch}`);
-      }
-      holders[slot] = id;
-    }
+  private taken(id: Bytes, ranges: readonly SlotRange[], { byCommand, configEpoch }: SlotsNote): void {
+    this.holders.update(ranges, ({ first, last, value: holder }) => {
+      if (holder === null || holder === id) return id;
+      if (byCommand) for (let slot = first; slot <= last; slot++) this.moved.add(slot);
+      (byCommand ? this.unvoted : this.voted).add(`${id} ${configEpoch}`);
+      return id;
+    });
   }
 
   /** Records a claim to slots. Returns false for epoch 0, or if another node claimed any of them in this epoch. */
-  private claimed({ name, id, node }: ClusterView, slots: readonly number[], epoch: number, cause: CauseId): boolean {
+  private claimed(
+    { name, id, node }: ClusterView,
+    ranges: readonly SlotRange[],
+    epoch: number,
+    cause: CauseId,
+  ): boolean {
     if (id === null || epoch === 0) return false;
-    const owners = this.owners.get(epoch) ?? new Array<Claim | undefined>(SLOTS).fill(undefined);
+    const owners = this.owners.get(epoch) ?? new SlotTable<Claim | null>(null);
     this.owners.set(epoch, owners);
     const claim: Claim = { id, node: name, at: node.process.kernel.now };
-    let other: number | null = null;
-    for (const slot of slots) {
-      const known = owners[slot];
-      if (known === undefined) owners[slot] = claim;
-      else if (known.id !== id && !this.moved.has(slot)) other ??= slot;
-    }
+    let other = null as number | null;
+    owners.update(ranges, (run) => {
+      if (run.value !== null && run.value.id !== id) other ??= findSlot(run, (slot) => !this.moved.has(slot));
+      return run.value ?? claim;
+    });
     if (other !== null) {
-      const [slot, first] = [other, owners[other] as Claim];
+      const [slot, first] = [other, owners.at(other) as Claim];
       this.disputes.push({
         claims: [id, first.id].map((claimant) => `${claimant} ${epoch}`),
         detail: phrase('slots.twoOwners', { node: name, owner: shortId(id), slot, epoch, other: shortId(first.id) }),
@@ -139,8 +151,5 @@ export class OneOwnerPerSlotEpoch implements Check {
   }
 }
 
-const slotsOf = ({ id, owners }: ClusterView): readonly number[] => {
-  const slots: number[] = [];
-  for (let slot = 0; slot < owners.length; slot++) if (owners[slot] === id) slots.push(slot);
-  return slots;
-};
+const rangesOf = ({ id, owners }: ClusterView): readonly SlotRange[] =>
+  owners.runs().flatMap(({ first, last, value }) => (value === id ? [[first, last] as const] : []));

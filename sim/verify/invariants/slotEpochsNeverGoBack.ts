@@ -8,7 +8,7 @@
  * compares with that reported epoch, so it can miss a violation but never reports a false one.
  * Source: clusterUpdateSlotsConfigWith in cluster.c of Redis 7.0.
  */
-import { type Bytes, type CauseId, type Note, SLOTS } from '../../../engine/index.ts';
+import { type Bytes, type CauseId, type Note, SlotTable, findSlot, rangesIn } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import { ElectionWins } from '../views/electionWins.ts';
@@ -28,7 +28,7 @@ export class SlotEpochsNeverGoBack implements Check {
   readonly isSafety = true;
   readonly hears: readonly Note['kind'][] = ['slots', 'leader'];
   /** The slot map of each running node. */
-  private readonly maps: Map<NodeView, (Assignment | null)[]> = new Map();
+  private readonly maps: Map<NodeView, SlotTable<Assignment | null>> = new Map();
   private readonly wins: ElectionWins = new ElectionWins();
   /**
    * The node IDs of replicas that have just promoted themselves again with old votes, and are about to take the slots.
@@ -47,21 +47,22 @@ export class SlotEpochsNeverGoBack implements Check {
     if (note.kind !== 'slots') return;
     const isRepeated = this.repeating.get(view) === note.owner;
     if (isRepeated) this.repeating.delete(view);
-    const map = this.maps.get(view) ?? new Array<Assignment | null>(SLOTS).fill(null);
+    const map = this.maps.get(view) ?? new SlotTable<Assignment | null>(null);
     this.maps.set(view, map);
     const { owner, configEpoch: epoch } = note;
     const next = owner === null ? null : { owner, epoch, at: view.process.kernel.now, event: cause };
     let mayViolate = !note.byCommand && !isRepeated;
-    for (const slot of note.slots) {
-      const known = map[slot] ?? null;
+    map.update(rangesIn(note.slots), (run) => {
+      const known = run.value;
+      if (known !== null && next !== null) {
+        this.compared += run.last - run.first + 1;
+        const slot = mayViolate && epoch < known.epoch ? findSlot(run, (one) => !this.forced.has(one)) : null;
+        mayViolate &&= slot === null;
+        if (slot !== null) this.wentBack(view.name, slot, known, next);
+      }
       // Forget the epoch if a replica gets SETSLOT (Valkey): until the new owner claims the slot, any claim wins.
-      map[slot] = note.byCommand && view.role === 'replica' ? null : next;
-      if (known === null || next === null) continue;
-      this.compared++;
-      if (!mayViolate || epoch >= known.epoch || this.forced.has(slot)) continue;
-      mayViolate = false;
-      this.wentBack(view.name, slot, known, next);
-    }
+      return note.byCommand && view.role === 'replica' ? null : next;
+    });
   }
 
   private wentBack(node: string, slot: number, before: Assignment, after: Assignment): void {

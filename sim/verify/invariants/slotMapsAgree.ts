@@ -2,7 +2,6 @@
  * Liveness invariant: at the end, all running nodes have the same slot map, every slot has an owner, and each owner is
  * running and reports itself as the primary of that slot.
  */
-import { SLOTS } from '../../../engine/index.ts';
 import { type Wording, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, resultOf } from '../check.ts';
 import { type ClusterView, clusterNodeById } from '../views/clusterView.ts';
@@ -38,9 +37,8 @@ export class SlotMapsAgree implements Check {
         );
       }
     }
-    for (let slot = 0; slot < SLOTS; slot++) {
-      if (slot > 0 && first.owners[slot] === first.owners[slot - 1]) continue;
-      const owner = clusterNodeById(this.views, first.owners[slot] ?? null);
+    for (const { first: slot, value: id } of first.owners.runs()) {
+      const owner = clusterNodeById(this.views, id);
       if (owner === null) return resultOf('violated', phrase('slots.unowned', { slot }));
       if (!owner.isAlive || owner.node.role !== 'primary') {
         return resultOf(
@@ -53,12 +51,13 @@ export class SlotMapsAgree implements Check {
   }
 
   private named(view: ClusterView, slot: number): Wording {
-    const id = view.owners[slot] ?? null;
+    const id = view.owners.at(slot);
     return clusterNodeById(this.views, id)?.name ?? id?.slice(0, 8) ?? phrase('found.nobody');
   }
 }
 
-const firstDifference = (left: ClusterView, right: ClusterView): number | null => {
-  for (let slot = 0; slot < SLOTS; slot++) if (left.owners[slot] !== right.owners[slot]) return slot;
-  return null;
-};
+const firstDifference = (left: ClusterView, right: ClusterView): number | null =>
+  left.owners
+    .runs()
+    .flatMap(({ first, last, value }) => right.owners.runs(first, last).filter((run) => run.value !== value))[0]
+    ?.first ?? null;

@@ -1,5 +1,5 @@
 /** The state of a cluster node according to its instrumentation events: node ID, epochs and slot map. */
-import { type Bytes, type Note, SLOTS } from '../../../engine/index.ts';
+import { type Bytes, type Note, SLOTS, SlotTable, type SlotsNote, rangesIn, slotsIn } from '../../../engine/index.ts';
 import { ElectionWins } from './electionWins.ts';
 import type { NodeView } from './nodeView.ts';
 
@@ -18,16 +18,16 @@ export class ClusterView {
   /** Whether this node reports the cluster state as ok. */
   isOk = false;
   /** The owner of each slot in this node's slot map. `null` if the slot is unassigned or the node is down. */
-  readonly owners: (Bytes | null)[] = new Array<Bytes | null>(SLOTS).fill(null);
+  readonly owners: SlotTable<Bytes | null> = new SlotTable<Bytes | null>(null);
   /**
    * The epoch of the node's last election win, if that win reused the votes of an earlier election. Otherwise `null`.
    */
   reusedEpoch: number | null = null;
   /**
-   * For each slot whose owner was set by a command such as CLUSTER SETSLOT, a sequence number that starts at 1 and
-   * gives the order of those changes. 0 for all other slots.
+   * For the slots whose owner was set by a command such as CLUSTER SETSLOT, a sequence number that starts at 1 and gives
+   * the order of those changes. 0 for all other slots.
    */
-  private readonly commandRanks: Uint32Array = new Uint32Array(SLOTS);
+  private readonly commandRanks: SlotTable<number> = new SlotTable<number>(0);
   private commands = 0;
   private readonly wins: ElectionWins = new ElectionWins();
   /** Number of slots per owner. Updated on each change, because invariants read it on every write. */
@@ -79,10 +79,11 @@ export class ClusterView {
 
   /** Slots whose owner in this node's slot map was set by a command, oldest first. */
   get commanded(): readonly number[] {
-    const rankOf = (slot: number): number => this.commandRanks[slot] ?? 0;
-    return [...this.commandRanks.keys()]
-      .filter((slot) => rankOf(slot) > 0)
-      .sort((left, right) => rankOf(left) - rankOf(right));
+    return this.commandRanks
+      .runs()
+      .filter(({ value }) => value > 0)
+      .sort((left, right) => left.value - right.value || left.first - right.first)
+      .flatMap(({ first, last }) => slotsIn([[first, last]]));
   }
 
   /** Applies an instrumentation event. */
@@ -100,9 +101,7 @@ export class ClusterView {
         this.lastPrimary = note.primary;
         break;
       case 'slots':
-        this.moved(note.slots, note.owner);
-        if (note.byCommand) for (const slot of note.slots) this.commandRanks[slot] ||= ++this.commands;
-        else if (this.commands > 0) for (const slot of note.slots) this.commandRanks[slot] = 0;
+        this.moved(note);
         break;
       case 'cluster':
         if (note.event === 'election') this.node.electionAt = this.node.process.kernel.now;
@@ -114,34 +113,23 @@ export class ClusterView {
 
   /** Called when the process exits. After a restart, the node reports the contents of nodes.conf again. */
   ended(): void {
-    this.owners.fill(null);
+    this.owners.set(0, SLOTS - 1, null);
     this.owned.clear();
-    this.commandRanks.fill(0);
+    this.commandRanks.set(0, SLOTS - 1, 0);
     this.commands = 0;
     this.isOk = false;
   }
 
-  private moved(slots: readonly number[], to: Bytes | null): void {
-    const { owners } = this;
-    // Slots change in ranges, so neighbours with the same previous owner are counted together.
-    let owner: Bytes | null = null;
-    let count = 0;
-    for (const slot of slots) {
-      const from = owners[slot] ?? null;
-      if (from === to) continue;
-      owners[slot] = to;
-      if (from !== owner) {
-        this.counted(owner, to, count);
-        owner = from;
-        count = 0;
-      }
-      count++;
-    }
-    this.counted(owner, to, count);
+  private moved({ slots, owner, byCommand }: SlotsNote): void {
+    const ranges = rangesIn(slots);
+    this.owners.update(ranges, ({ first, last, value }) => {
+      if (value !== owner) this.counted(value, owner, last - first + 1);
+      return owner;
+    });
+    this.commandRanks.update(ranges, ({ value }) => (byCommand ? value || ++this.commands : 0));
   }
 
   private counted(from: Bytes | null, to: Bytes | null, count: number): void {
-    if (count === 0) return;
     const { owned } = this;
     if (to !== null) owned.set(to, (owned.get(to) ?? 0) + count);
     if (from === null) return;

@@ -115,7 +115,7 @@ export class ClusterWatch {
     return {
       slotOf: (server) => {
         const view = this.views.find(({ name }) => name === server);
-        if (view?.ownsSlots === true) return view.owners.indexOf(view.id);
+        if (view?.ownsSlots === true) return view.owners.firstWith(view.id);
         // A primary that is down has no slot map, so use its last claim, which is valid until another node takes over.
         return view === undefined || view.node.isAlive ? null : this.claims.slotOf(view);
       },

@@ -35,7 +35,7 @@ const SLOT = keySlot(bytes('key'));
 
 const own = (state: ClusterState, letter: string, ...slots: readonly number[]): void => {
   const node = nodeOf(state, letter);
-  for (const slot of slots) state.assignSlot(slot, node);
+  for (const slot of slots) state.setOwner(slot, slot, node);
 };
 
 const set = ({ state }: { state: ClusterState }, line: string): string =>
@@ -63,7 +63,7 @@ describe('ADDSLOTS and DELSLOTS', () => {
     own(state, 'a', 3);
     own(state, 'm', 4);
     expect(assignSlots(state, argv('CLUSTER DELSLOTS 3 4'), 1, true)).toBe(OK);
-    expect(state.owners.every((owner) => owner === null)).toBe(true);
+    expect(state.ownedRanges).toEqual([]);
     expect(services.asked).toEqual(['lost 4']);
   });
 
@@ -75,8 +75,8 @@ describe('ADDSLOTS and DELSLOTS', () => {
     expect(text(flushSlots(state, services.keyspace))).toBe('ERR DB must be empty to perform CLUSTER FLUSHSLOTS.');
     services.keyspace.flush(-1);
     expect(flushSlots(state, services.keyspace)).toBe(OK);
-    expect(state.owners[3]).toBe(nodeOf(state, 'a'));
-    expect(state.owners[4]).toBeNull();
+    expect(state.owners.at(3)).toBe(nodeOf(state, 'a'));
+    expect(state.owners.at(4)).toBeNull();
   });
 });
 
@@ -108,7 +108,7 @@ describe('SETSLOT', () => {
     state.importingFrom.set(1, nodeOf(state, 'a'));
     expect(set(cluster, '1 NODE m')).toBe('OK');
     expect([state.myself.configEpoch, state.currentEpoch, state.importingFrom.size]).toEqual([6, 6, 0]);
-    expect(state.owners[1]).toBe(state.myself);
+    expect(state.owners.at(1)).toBe(state.myself);
     // This node's config epoch is already the highest.
     state.importingFrom.set(2, nodeOf(state, 'a'));
     expect(set(cluster, '2 NODE m')).toBe('OK');
@@ -131,10 +131,10 @@ describe('SETSLOT', () => {
     expect(set(cluster, `${SLOT} NODE a`)).toBe(
       `ERR Can't assign hashslot ${SLOT} to a different node while I still hold keys for this hash slot.`,
     );
-    expect(state.owners[SLOT]).toBe(state.myself);
+    expect(state.owners.at(SLOT)).toBe(state.myself);
     services.keyspace.database(0).remove(bytes('key'));
     expect(set(cluster, `${SLOT} NODE a`)).toBe('OK');
-    expect(state.owners[SLOT]).toBe(nodeOf(state, 'a'));
+    expect(state.owners.at(SLOT)).toBe(nodeOf(state, 'a'));
     expect(state.migratingTo.size).toBe(0);
     expect(services.asked).toEqual([`lost ${SLOT}`]);
   });
@@ -161,7 +161,7 @@ describe('REPLICATE and FORGET', () => {
     const { state, services } = fakeCluster('a');
     own(state, 'm', 1);
     expect(text(replicate(state, nameOf('a'), services.keyspace))).toMatch(/must be empty and without assigned slots/);
-    state.dropSlot(1);
+    state.setOwner(1, 1, null);
     services.keyspace.database(0).put(bytes('key'), bytes('x'));
     expect(text(replicate(state, nameOf('a'), services.keyspace))).toMatch(/must be empty and without assigned slots/);
     services.keyspace.flush(-1);
@@ -174,7 +174,7 @@ describe('REPLICATE and FORGET', () => {
     const { state, services } = fakeCluster('a');
     own(state, 'a', 1);
     expect(forget(state, nameOf('a'))).toBe(OK);
-    expect([state.nodes.size, state.owners[1]]).toEqual([1, null]);
+    expect([state.nodes.size, state.owners.at(1)]).toEqual([1, null]);
     services.host.nowMs += 59_999;
     expect(state.isForgotten(nameOf('a'))).toBe(true);
     services.host.nowMs += 1;
@@ -240,7 +240,7 @@ describe('FAILOVER', () => {
     ]);
     expect([...state.myself.slots.ranges()]).toEqual([[1, 2]]);
     expect(nodeOf(state, 'a').slots.count).toBe(0);
-    expect(state.owners[3]).toBe(nodeOf(state, 'b'));
+    expect(state.owners.at(3)).toBe(nodeOf(state, 'b'));
     expect(services.asked).toContain('promote');
   });
 
@@ -296,7 +296,7 @@ describe('RESET and epochs', () => {
       expect([state.myself.configEpoch, state.currentEpoch, state.lastVoteEpoch]).toEqual([config, current, voted]);
       expect(state.myself.name === nameOf('m')).toBe(letter === 'm');
       expect([...state.nodes.entries()]).toEqual([[state.myself.name, state.myself]]);
-      expect(state.owners.every((owner) => owner === null)).toBe(true);
+      expect(state.ownedRanges).toEqual([]);
       expect([state.migratingTo.size, state.importingFrom.size, state.manualFailover]).toEqual([0, 0, null]);
       // The clients that the manual failover paused are resumed.
       expect(services.asked).toContain('resume');

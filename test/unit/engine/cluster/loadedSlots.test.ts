@@ -10,8 +10,8 @@ const [MINE, NOBODYS, THEIRS] = [bytes('mine'), bytes('nobodys'), bytes('theirs'
 const setUp = (): ReturnType<typeof fakeCluster> => {
   const made = fakeCluster('a');
   for (const key of [MINE, NOBODYS, THEIRS]) made.services.keyspace.database(0).put(key, bytes('v'));
-  made.state.assignSlot(keySlot(MINE), made.state.myself);
-  made.state.assignSlot(keySlot(THEIRS), nodeOf(made.state, 'a'));
+  made.state.setOwner(keySlot(MINE), keySlot(MINE), made.state.myself);
+  made.state.setOwner(keySlot(THEIRS), keySlot(THEIRS), nodeOf(made.state, 'a'));
   made.state.mustSave = false;
   return made;
 };
@@ -19,8 +19,8 @@ const setUp = (): ReturnType<typeof fakeCluster> => {
 test('at startup, a node claims unowned slots that it has keys for, and marks foreign slots as importing', () => {
   const { state } = setUp();
   adoptLoadedSlots(state);
-  expect(state.owners[keySlot(NOBODYS)]).toBe(state.myself);
-  expect(state.owners[keySlot(THEIRS)]).toBe(nodeOf(state, 'a'));
+  expect(state.owners.at(keySlot(NOBODYS))).toBe(state.myself);
+  expect(state.owners.at(keySlot(THEIRS))).toBe(nodeOf(state, 'a'));
   expect([...state.importingFrom]).toEqual([[keySlot(THEIRS), nodeOf(state, 'a')]]);
   expect([state.mustSave, state.mustSync, state.myself.slots.count]).toEqual([true, true, 2]);
 });

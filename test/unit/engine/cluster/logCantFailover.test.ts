@@ -17,7 +17,7 @@ const setUp = (): {
   services.values.set('cluster-replica-validity-factor', 10);
   services.values.set('repl-ping-replica-period', 10);
   services.values.set('cluster-replica-no-failover', false);
-  for (const [slot, letter] of ['a', 'b', 'c'].entries()) state.assignSlot(slot, nodeOf(state, letter));
+  for (const [slot, letter] of ['a', 'b', 'c'].entries()) state.setOwner(slot, slot, nodeOf(state, letter));
   state.size = 3;
   state.myself.role = 'replica';
   state.setPrimaryOf(state.myself, nodeOf(state, 'a'));

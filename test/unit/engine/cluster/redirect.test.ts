@@ -47,6 +47,7 @@ const bench = (): { state: ClusterState; other: ClusterNode; settings: Map<strin
     promote: () => {},
     dataAgeMs: () => 0,
     keysInSlot: () => 0,
+    slotsWithKeys: () => [],
     deleteKeysInSlot: () => {},
     pauseWrites: () => {},
     publish: () => {},
@@ -58,8 +59,8 @@ const bench = (): { state: ClusterState; other: ClusterNode; settings: Map<strin
   other.ip = bytes('10.0.0.2');
   other.port = 7002;
   state.addNode(other);
-  state.assignSlot(keySlot(OURS), state.myself);
-  state.assignSlot(keySlot(OTHERS), other);
+  state.setOwner(keySlot(OURS), keySlot(OURS), state.myself);
+  state.setOwner(keySlot(OTHERS), keySlot(OTHERS), other);
   state.isOk = true;
   return { state, other, settings };
 };
@@ -138,7 +139,7 @@ describe('redirection', () => {
 
   it('a replica serves the reads of READONLY clients and sharded Pub/Sub, and redirects writes', () => {
     const { state, other } = bench();
-    state.dropSlotsOf(state.myself);
+    state.moveSlotsOf(state.myself, null);
     state.myself.role = 'replica';
     state.setPrimaryOf(state.myself, other);
     expect(text(redirection(state, request([OTHERS]), none))).toBe('MOVED 15495 10.0.0.2:7002');

@@ -15,8 +15,8 @@ const setUp = (
   services.values.set('cluster-migration-barrier', 1);
   const [primary, orphan] = [nodeOf(state, 'a'), nodeOf(state, 'o')];
   state.isOk = true;
-  state.assignSlot(1, primary);
-  state.assignSlot(2, orphan);
+  state.setOwner(1, 1, primary);
+  state.setOwner(2, 2, orphan);
   orphan.mayGetReplicas = true;
   for (const replica of [state.myself, nodeOf(state, sibling)]) {
     replica.role = 'replica';

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Bytes } from '../../../../engine/core/bytes.ts';
-import { SLOTS, SlotSet, crc16, keySlot, slotsOf } from '../../../../engine/cluster/slots.ts';
+import { SLOTS, SlotSet, crc16, keySlot, rangesOf, slotsIn } from '../../../../engine/cluster/slots.ts';
 
 describe('slots of keys', () => {
   test("CRC16 gives the specification's check value, and key slots match those of redis-server", () => {
@@ -24,25 +24,24 @@ describe('slots of keys', () => {
 describe('a set of slots', () => {
   test("a SlotSet's count, bitmap and ranges are correct after any additions and removals", () => {
     fc.assert(
-      fc.property(fc.array(fc.tuple(fc.boolean(), fc.nat(SLOTS - 1)), { maxLength: 200 }), (changes) => {
-        const set = new SlotSet();
-        const model = new Set<number>();
-        for (const [isAdded, slot] of changes) {
-          if (isAdded) {
-            set.add(slot);
-            model.add(slot);
-          } else {
-            set.delete(slot);
-            model.delete(slot);
+      fc.property(
+        fc.array(fc.tuple(fc.boolean(), fc.oneof(fc.nat(60), fc.nat(SLOTS - 1)), fc.nat(20)), { maxLength: 200 }),
+        (changes) => {
+          const set = new SlotSet();
+          const model = new Set<number>();
+          for (const [isAdded, first, more] of changes) {
+            const [method, last] = [isAdded ? 'add' : 'delete', Math.min(first + more, SLOTS - 1)] as const;
+            set[method](first, last);
+            for (let slot = first; slot <= last; slot++) model[method](slot);
           }
-        }
-        const expected = [...model].sort((left, right) => left - right);
-        expect(set.count).toBe(model.size);
-        expect([...slotsOf(set.bitmap)]).toEqual(expected);
-        const ranged: number[] = [];
-        for (const [first, last] of set.ranges()) for (let slot = first; slot <= last; slot++) ranged.push(slot);
-        expect(ranged).toEqual(expected);
-      }),
+          const expected = [...model].sort((left, right) => left - right);
+          expect(set.count).toBe(model.size);
+          expect(slotsIn(rangesOf(set.bitmap))).toEqual(expected);
+          const ranged: number[] = [];
+          for (const [first, last] of set.ranges()) for (let slot = first; slot <= last; slot++) ranged.push(slot);
+          expect(ranged).toEqual(expected);
+        },
+      ),
     );
   });
 });

@@ -14,7 +14,8 @@ test('slotOwners matches a full count of the slot map after any sequence of move
       for (const { slots, owner: to } of moves)
         made.note({ kind: 'slots', slots, owner: to, configEpoch: 1, byCommand: false, because: [] });
       const counted = new Map<Bytes, number>();
-      for (const id of made.owners) if (id !== null) counted.set(id, (counted.get(id) ?? 0) + 1);
+      for (const id of Array.from({ length: 21 }, (_, slot) => made.owners.at(slot)))
+        if (id !== null) counted.set(id, (counted.get(id) ?? 0) + 1);
       expect(new Map(made.slotOwners)).toEqual(counted);
       made.ended();
       expect(made.slotOwners.size).toBe(0);
