@@ -42,10 +42,12 @@ export const rewriteConfig = (
 ): Bytes => {
   const { lines, places, isSigned } = readOld(old ?? EMPTY, optionOf);
   let needsSignature = !isSigned;
+  const rewritten: number[][] = [];
   for (const { name, lines: wanted } of options) {
-    const reusable = places.get(name) ?? [];
+    const reusable = places.get(name);
+    if (reusable !== undefined) rewritten.push(reusable);
     for (const { text, isForced } of wanted) {
-      const lineIndex = reusable.shift();
+      const lineIndex = reusable?.shift();
       if (lineIndex !== undefined) lines[lineIndex] = text;
       else if (isForced || forcesAll) {
         if (needsSignature) lines.push(SIGNATURE);
@@ -54,7 +56,7 @@ export const rewriteConfig = (
       }
     }
   }
-  for (const { name } of options) for (const lineIndex of places.get(name) ?? []) lines[lineIndex] = EMPTY;
+  for (const surplus of rewritten) for (const lineIndex of surplus) lines[lineIndex] = EMPTY;
   return joinLines(lines);
 };
 

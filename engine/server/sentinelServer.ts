@@ -17,7 +17,7 @@ import { type CommandRow, NO_KEYS } from '../commands/command.ts';
 import { PubSub, refusalWhileSubscribed } from '../commands/pubsub/pubsub.ts';
 import { pubsubCommands } from '../commands/pubsub/pubsubCommands.ts';
 import { Keyspace } from '../keyspace/keyspace.ts';
-import { readWhole, replaceFile, rewriteConfig } from '../persistence/configRewrite.ts';
+import { type RewrittenOption, readWhole, replaceFile, rewriteConfig } from '../persistence/configRewrite.ts';
 import { ErrorReply, NO_REPLY, type Reply, SYNTAX_ERROR, error } from '../protocol/reply.ts';
 import { NO_SENTINEL_BUGS, Sentinel, type SentinelBugs } from '../sentinel/sentinel.ts';
 import { sentinelConfigLines, sentinelOptionOf } from '../sentinel/sentinelConfigLines.ts';
@@ -35,7 +35,7 @@ import { CommandTable } from './catalogue/commandTable.ts';
 import { Config } from './config/config.ts';
 import type { Directive } from './config/configFile.ts';
 import { directiveError } from './config/configFile.ts';
-import { configLines, optionOf } from './config/configLines.ts';
+import { directiveLines, optionOf, userLines } from './config/configLines.ts';
 import { HeldHost } from './cluster/heldHost.ts';
 import { ListeningSockets } from './clients/listeningSockets.ts';
 import { bindProcessTitle, bindWorkingDirectory, logStart, startAccess } from './startup.ts';
@@ -112,7 +112,7 @@ const SHUTDOWN_OPTIONS: readonly string[] = ['nosave', 'save', 'now', 'force', '
 /** Builds a sentinel's configuration, excluding the `sentinel` lines. Throws `ConfigError` for an invalid directive. */
 export const sentinelConfig = (directives: readonly Directive[], version?: VersionName): Config => {
   const known = versionOf(version);
-  const config = new Config(sentinelCommandMetadata(known.behaviour), known);
+  const config = new Config(() => sentinelCommandMetadata(known.behaviour), known);
   config.load([...SENTINEL_DEFAULTS, ...directives.filter((directive) => !isSentinelLine(directive))]);
   return config;
 };
@@ -142,6 +142,8 @@ class SentinelServer implements ServerHandle {
   private readonly pause: Pause = new Pause();
   private readonly postponed: PostponedRequests;
   private readonly pace: ThroughputMeter = new ThroughputMeter();
+  /** The lines of the server's directives. A sentinel has no CONFIG SET, so they are the same in each rewrite. */
+  private fixedLines: readonly RewrittenOption[] | null = null;
 
   constructor(host: Host, config: Config, options: SentinelOptions) {
     this.host = host;
@@ -190,7 +192,8 @@ class SentinelServer implements ServerHandle {
         sentinelCommands(this.sentinel),
         this.ownCommands(),
         aclCommands({ host, config, state: this.state, commands: () => this.table.commands, drop }),
-      ].map(knownToSentinels(config.version.behaviour)),
+      ],
+      knownToSentinels(config.version.behaviour),
     );
     let context: CallContext | null = null;
     this.context = (client) => (context ??= new CallContext(host, keyspace, random, client));
@@ -368,8 +371,8 @@ class SentinelServer implements ServerHandle {
     const owner = (words: readonly Bytes[]): string | null =>
       words[0] === SENTINEL ? sentinelOptionOf(words) : isOwn(words);
     try {
-      const own = configLines(this.config).filter(({ name }) => name !== NEVER_WRITTEN);
-      const lines = [...own, ...sentinelConfigLines(this.sentinel)];
+      this.fixedLines ??= directiveLines(this.config).filter(({ name }) => name !== NEVER_WRITTEN);
+      const lines = [...this.fixedLines, userLines(this.config), ...sentinelConfigLines(this.sentinel)];
       replaceFile(this.host, path, rewriteConfig(readWhole(this.host, path), lines, owner));
     } catch (failure) {
       if (!(failure instanceof HostFileError)) throw failure;

@@ -39,10 +39,11 @@ export interface CommandServices {
 /** Builds a data node's command table. Throws `ConfigError` for an invalid `rename-command`. */
 export const serverCommands = (parts: ServerComponents, services: CommandServices): CommandTable => {
   const { clusterMode, config, migrations } = parts;
-  const families = [...dataCommands, migrations.commands, ...serverFamilies(parts, services)].map(
-    knownCommands(parts.behaviour),
+  const known = knownCommands(parts.behaviour);
+  const table = new CommandTable(
+    [...dataCommands, migrations.commands, ...serverFamilies(parts, services)],
+    clusterMode === null ? known : (rows) => withClusterRestrictions(known(rows)),
   );
-  const table = new CommandTable(clusterMode === null ? families : families.map(withClusterRestrictions));
   for (const { directive, from, to } of config.renames) {
     const problem = table.rename(from, to);
     if (problem !== null) throw directiveError(directive, problem);

@@ -33,14 +33,14 @@ export class Acl {
   readonly log: AclLog = new AclLog();
   readonly defaultUser: User;
   private readonly settings: Settings;
-  private readonly facts: readonly string[];
+  private readonly facts: () => readonly string[];
   private known: AclCommandIndex | null = null;
   private users: Map<Bytes, User> = new Map();
   /** Returns the commands known to the ACL system. Built lazily, because only restricted users need them. */
-  private readonly universe = (): AclCommandIndex => (this.known ??= new AclCommandIndex(this.facts));
+  private readonly universe = (): AclCommandIndex => (this.known ??= new AclCommandIndex(this.facts()));
 
   /** `facts` describes the commands for which permissions can be granted. */
-  constructor(settings: Settings, facts: readonly string[]) {
+  constructor(settings: Settings, facts: () => readonly string[]) {
     this.settings = settings;
     this.facts = facts;
     this.defaultUser = this.freshDefault();

@@ -99,38 +99,36 @@ export class Command implements CommandRow, RequestEffects {
   }
 }
 
-/** All commands of a server. It contains their statistics, so each server has its own. */
+/** Turns definitions into those of one server, as for its version. It may drop some. */
+export type AdaptRows = (rows: readonly CommandRow[]) => readonly CommandRow[];
+
+/**
+ * All commands of a server. It contains their statistics, so each server has its own. A short run uses a dozen of the
+ * hundreds of commands, so each entry is made when it is first needed.
+ */
 export class CommandTable {
-  /** The commands, keyed by lower-case name. */
-  readonly commands: Map<string, Command>;
+  private readonly families: readonly (readonly CommandRow[])[];
+  private readonly adapt: AdaptRows;
+  /** The entries that have been made, keyed by lower-case name. */
+  private made: Map<string, Command> = new Map();
+  private isComplete = false;
   /** A cache keyed by lower-case and upper-case name, so that the usual spellings need no conversion. */
   private readonly bySpelling: Map<string, Command> = new Map();
   /** The name in the last cached lookup. Consecutive requests often use the same command. */
   private lastName = EMPTY;
   private last: Command | undefined;
 
-  constructor(families: readonly (readonly CommandRow[])[]) {
-    const commands = new Map<string, Command>();
-    const containers = new Map<string, Map<string, Command>>();
-    for (const family of families) {
-      for (const row of family) {
-        const bar = row.name.indexOf('|');
-        if (bar < 0) {
-          if (commands.has(row.name)) throw new InvariantError(`two rows for ${row.name}`);
-          commands.set(row.name, new Command(row, null));
-          continue;
-        }
-        const container = row.name.slice(0, bar);
-        const subcommands = containers.get(container) ?? new Map<string, Command>();
-        containers.set(container, subcommands);
-        subcommands.set(row.name.slice(bar + 1), new Command(row, null));
-      }
-    }
-    for (const [name, subcommands] of containers) {
-      const own = commands.get(name);
-      commands.set(name, new Command(own ?? containerRow(name), subcommands, own !== undefined));
-    }
-    this.commands = commands;
+  constructor(families: readonly (readonly CommandRow[])[], adapt: AdaptRows = (rows) => rows) {
+    this.families = families;
+    this.adapt = adapt;
+  }
+
+  /** The commands, keyed by lower-case name. */
+  get commands(): Map<string, Command> {
+    if (this.isComplete) return this.made;
+    this.isComplete = true;
+    this.made = new Map([...commandsOf(this.adapt(this.families.flat())), ...this.made]);
+    return this.made;
   }
 
   /** Applies a `rename-command` directive. Returns null on success, or an error message. */
@@ -153,13 +151,47 @@ export class CommandTable {
       return known;
     }
     const lowered = lower(name);
-    const command = this.commands.get(lowered);
+    const command = this.made.get(lowered) ?? this.make(lowered);
     // Only two spellings of each name are cached, so that clients cannot fill the memory with others.
     if (command !== undefined && (name === lowered || name === upper(lowered)))
       this.bySpelling.set(detach(name), command);
     return command;
   }
+
+  private make(name: Bytes): Command | undefined {
+    if (this.isComplete) return undefined;
+    const rows: CommandRow[] = [];
+    for (const family of this.families) for (const row of family) if (row.name.startsWith(name)) rows.push(row);
+    const own = rows.filter((row) => row.name === name || row.name[name.length] === '|');
+    const command = commandsOf(this.adapt(own)).get(name);
+    // After an unknown name the table is completed, so that no client can make it search again and again.
+    if (command === undefined) return this.commands.get(name);
+    this.made.set(detach(name), command);
+    return command;
+  }
 }
+
+const commandsOf = (rows: readonly CommandRow[]): Map<string, Command> => {
+  const commands = new Map<string, Command>();
+  const containers = new Map<string, Map<string, Command>>();
+  for (const row of rows) {
+    const bar = row.name.indexOf('|');
+    if (bar < 0) {
+      if (commands.has(row.name)) throw new InvariantError(`two rows for ${row.name}`);
+      commands.set(row.name, new Command(row, null));
+      continue;
+    }
+    const container = row.name.slice(0, bar);
+    const subcommands = containers.get(container) ?? new Map<string, Command>();
+    containers.set(container, subcommands);
+    subcommands.set(row.name.slice(bar + 1), new Command(row, null));
+  }
+  for (const [name, subcommands] of containers) {
+    const own = commands.get(name);
+    commands.set(name, new Command(own ?? containerRow(name), subcommands, own !== undefined));
+  }
+  return commands;
+};
 
 /** Returns a placeholder definition for a container command such as CONFIG. Only its subcommands are ever called. */
 const containerRow = (name: string): CommandRow => ({

@@ -74,16 +74,19 @@ export class Config implements Settings {
   private readonly computed: Map<string, () => Bytes> = new Map();
 
   /**
-   * `facts` describes the commands for which users can be granted permissions. Default: the commands of a data server.
+   * `facts` describes the commands for which users can be granted permissions. A function is called when they are first needed. Default: the commands of a data server.
    */
-  constructor(facts?: readonly string[], version: Version = ENGINE_DEFAULT_VERSION) {
+  constructor(facts?: readonly string[] | (() => readonly string[]), version: Version = ENGINE_DEFAULT_VERSION) {
     this.version = version;
     this.acl = new Acl(
       this,
-      facts ?? [
-        ...COMMAND_METADATA,
-        ...laterMetadataLines(version.behaviour).filter((fact) => !fact.startsWith('sentinel|')),
-      ],
+      typeof facts === 'function'
+        ? facts
+        : () =>
+            facts ?? [
+              ...COMMAND_METADATA,
+              ...laterMetadataLines(version.behaviour).filter((fact) => !fact.startsWith('sentinel|')),
+            ],
     );
     this.values = new Map(DEFAULT_VALUES);
     this.directives = directivesOf(version);

@@ -45,10 +45,12 @@ const memory = (text: string): string => {
 };
 
 /** Returns the CONFIG REWRITE lines of every directive, followed by the ACL users unless `aclfile` is set. */
-export const configLines = (config: Config): RewrittenOption[] => [
-  ...Array.from(config.present(), (present): RewrittenOption => {
+export const configLines = (config: Config): RewrittenOption[] => [...directiveLines(config), userLines(config)];
+
+export const directiveLines = (config: Config): RewrittenOption[] =>
+  Array.from(config.present(), (present): RewrittenOption => {
     const { parameter, value, isDefault, isComputed } = present;
-    // Reuse precomputed lines for defaults: sentinels rewrite their files often, and most directives never change.
+    // Reuse precomputed lines for defaults: most directives never change.
     const usual = isDefault && !isComputed && value === parameter.default ? DEFAULT_OPTIONS.get(parameter) : undefined;
     if (usual !== undefined) return usual;
     // Omit `replicaof` in cluster mode: nodes.conf records the primary, and the directive is rejected at start-up.
@@ -56,15 +58,15 @@ export const configLines = (config: Config): RewrittenOption[] => [
       name: parameter.name,
       lines: parameter.name === 'replicaof' && config.flag('cluster-enabled') ? [] : linesOf(present),
     };
-  }),
-  {
-    name: 'user',
-    lines:
-      config.text('aclfile') !== EMPTY
-        ? []
-        : config.acl.list().map((user) => ({ text: bytes(`user ${user.name} ${user.describe()}`), isForced: true })),
-  },
-];
+  });
+
+export const userLines = (config: Config): RewrittenOption => ({
+  name: 'user',
+  lines:
+    config.text('aclfile') !== EMPTY
+      ? []
+      : config.acl.list().map((user) => ({ text: bytes(`user ${user.name} ${user.describe()}`), isForced: true })),
+});
 
 /** Returns a function that maps a line of the old configuration file to the name of its directive. */
 export const optionOf =
