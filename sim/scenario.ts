@@ -33,6 +33,9 @@ export type AwaitedState =
   | 'migrating'
   | 'importing';
 
+/** The upper limit of times and durations in a scenario: one simulated day. */
+export const DURATION_MS_MAX = 86_400_000;
+
 /**
  * When a plan step runs: at a fixed time, or a delay after the nth event that matches a pattern. Times are in simulated
  * ms.
@@ -40,9 +43,9 @@ export type AwaitedState =
 export type PlanTime =
   /**
    * A fixed time, plus a random delay of up to `jitterMs`. In one run, every step is delayed by the same fraction of
-   * its own `jitterMs`.
+   * its own `jitterMs`. With `afterSyncs`, the time in which servers have loaded or synced a declared dataset is added.
    */
-  | { readonly atMs: number; readonly jitterMs?: number }
+  | { readonly atMs: number; readonly jitterMs?: number; readonly afterSyncs?: boolean }
   /** From `atMs` on, the step waits until a node is in this state, and then for `delayMs`. */
   | { readonly atMs: number; readonly waitsFor: AwaitedState; readonly delayMs?: number }
   /** An exact time in whole microseconds, as written when a run is forked. */

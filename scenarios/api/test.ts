@@ -11,6 +11,8 @@ import { FREE_TEXT, entries, listOf } from '../../sim/schema/stored.ts';
 import { VERSION_FIELD } from '../../sim/topology/topologyFields.ts';
 import { FUNCTION, checkArgument, checkOptions, integer, isObject, predicateField } from '../authoring/checkOptions.ts';
 import { type Settings, withSettings } from '../authoring/settings.ts';
+import { formedTopology, formsMsOf } from '../authoring/formedShapes.ts';
+import { isShape } from '../authoring/shapes.ts';
 import { withVersions } from '../authoring/topologies.ts';
 import { checkBinaryNames } from '../node/binary/binaries.ts';
 import { currentProcess } from '../node/script/context.ts';
@@ -124,7 +126,8 @@ const setupOf = (options: SimulateOptions, body: FailureSetup['body']): FailureS
   } = options;
   const { modules, parts } = inlineCode(options) as LoadedCode;
   const version = options.version ?? modules.binaries?.servers.find(({ name }) => name === '')?.version;
-  const given = scenarioAt('simulate', deployment, (topology) =>
+  const shape = typeof deployment === 'string' && isShape(deployment) ? deployment : null;
+  const given = scenarioAt('simulate', shape === null ? deployment : formedTopology(shape), (topology) =>
     withSettings(version === undefined ? topology : withVersions(topology, version), settings),
   );
   const scenario = openScenario(redactSecrets(given), {
@@ -138,7 +141,17 @@ const setupOf = (options: SimulateOptions, body: FailureSetup['body']): FailureS
   }
   const servers = { realServers: parts.realServers, bugs };
   const runner = new RunnerState();
-  return { scenario, body, runner, limitMs, servers, modules, saveTo: saveTo === null ? null : pathOf(saveTo) };
+  const formsMs = shape === null ? undefined : formsMsOf(shape);
+  return {
+    scenario,
+    body,
+    runner,
+    limitMs,
+    servers,
+    formsMs,
+    modules,
+    saveTo: saveTo === null ? null : pathOf(saveTo),
+  };
 };
 
 /** `onlyFault` is the number of the one fault of `sim.everyFault` to try. */
@@ -151,7 +164,7 @@ const runSeeds = async (
   await awaitRealConnections();
   const [sometimes, sweeps] = [new Map<string, boolean>(), new Sweeps(setup, onlyFault)];
   const passed = (result: ScriptResult, fault?: number): void => {
-    setup.runner.pass({ seed: result.report.seed, ...(fault !== undefined && { fault }) });
+    setup.runner.pass({ seed: result.seed, ...(fault !== undefined && { fault }) });
     for (const [name, wasTrue] of result.sometimes) sometimes.set(name, wasTrue || sometimes.get(name) === true);
   };
   let passedSeed: number | null = null;

@@ -60,10 +60,9 @@ const withJitter = (scenario: ExpandedScenario, seed: number): ExpandedScenario 
   if (scenario.plan.every(({ when }) => !('jitterMs' in when))) return scenario;
   const share = new RandomStreams(seed).named('plan/jitter').below(MILLION) / MILLION;
   const plan = scenario.plan.map((entry): PlanEntry => {
-    const { when } = entry;
-    return 'jitterMs' in when
-      ? { ...entry, when: { atMs: when.atMs + Math.floor(share * (when.jitterMs ?? 0)) } }
-      : entry;
+    if (!('jitterMs' in entry.when)) return entry;
+    const { jitterMs = 0, ...when } = entry.when;
+    return { ...entry, when: { ...when, atMs: when.atMs + Math.floor(share * jitterMs) } };
   });
   return { ...scenario, plan };
 };

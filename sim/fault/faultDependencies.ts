@@ -78,6 +78,8 @@ export interface FaultDependencies {
   startTool(task: AdminTask): SimProcess;
   /** The password of the cluster nodes. */
   readonly clusterPassword: string | undefined;
+  /** Returns how long servers have loaded or synced a declared dataset so far. */
+  syncingMs(): number;
   /**
    * The primary that each client or sentinel currently sees, as `address:port`. For a sentinel, this is its first
    * monitored primary.

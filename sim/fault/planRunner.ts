@@ -25,6 +25,10 @@ import { plainReply } from '../client/plainReply.ts';
 
 type StateTime = Extract<PlanTime, { readonly waitsFor: unknown }>;
 
+/** Returns when a step is due, if servers have loaded or synced a declared dataset for `syncingMs`. */
+export const dueMsOf = (when: Extract<PlanTime, { readonly atMs: number }>, syncingMs: number): number =>
+  when.atMs + ('afterSyncs' in when && when.afterSyncs ? syncingMs : 0);
+
 /** A plan step with its execution state and outcome. */
 class PlanStep {
   entry: PlanEntry;
@@ -282,9 +286,15 @@ export class PlanRunner {
 
   private scheduleIfTimed(step: PlanStep): void {
     const { when } = step.entry;
-    const act = (): void => ('waitsFor' in when ? this.awaitState(step, when) : this.begin(step));
-    if ('atMs' in when) this.schedule(step, micros(Math.floor(when.atMs * MICROS_PER_MS)), act);
-    else if ('atMicros' in when) this.schedule(step, micros(when.atMicros));
+    if ('atMicros' in when) return this.schedule(step, micros(when.atMicros));
+    if (!('atMs' in when)) return;
+    const dueAt = (): Micros => micros(Math.floor(dueMsOf(when, this.deps.syncingMs()) * MICROS_PER_MS));
+    const act = (): void => {
+      if (dueAt() > this.deps.kernel.now) this.schedule(step, dueAt(), act);
+      else if ('waitsFor' in when) this.awaitState(step, when);
+      else this.begin(step);
+    };
+    this.schedule(step, dueAt(), act);
   }
 
   private awaitState(step: PlanStep, when: StateTime): void {

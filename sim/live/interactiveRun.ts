@@ -18,11 +18,13 @@ import { isAddress } from '../net/netStack.ts';
 import { SAMPLE_MS } from '../outcome/nodeLog.ts';
 import type { RunReport, StrikeReport } from '../report.ts';
 import { type RunOptions, finishInSteps, injectedBugs } from '../run/run.ts';
+import { completed, endInSteps } from '../run/runEnd.ts';
+import { type RunJudgement, judgementOf } from '../run/runReport.ts';
 import { World } from '../run/world.ts';
-import type { ExpandedScenario, ResolvedScenario } from '../scenario.ts';
+import { DURATION_MS_MAX, type ExpandedScenario, type ResolvedScenario } from '../scenario.ts';
 import { unknownName } from '../text/nearest.ts';
 import type { TraceSink } from '../time/traceEvent.ts';
-import { DURATION_MS_MAX, PLAN_ENTRIES_MAX } from '../validate/planFields.ts';
+import { PLAN_ENTRIES_MAX } from '../validate/planFields.ts';
 import { LiveEvents } from './liveEvents.ts';
 import { type LiveState, SETTLED_MICROS, isHealthy, liveState } from './liveState.ts';
 import { connectOutside } from './outsideConnection.ts';
@@ -57,7 +59,7 @@ const COMMAND_BYTES = 700;
 const TEXT_COPIES = 2;
 
 /**
- * The minimum warm-up time. By then, sentinels have discovered all replicas through INFO, and a declared dataset is
+ * The usual warm-up time. By then, sentinels have discovered all replicas through INFO, and a declared dataset is
  * stored.
  */
 export const WARM_UP_MS = 15_000;
@@ -137,10 +139,10 @@ export class InteractiveRun {
 
   /**
    * Advances until the deployment is ready for a failover, or to `limitMs`, and returns whether it is ready. A real
-   * deployment also needs time after its start before it can fail over.
+   * deployment also needs time after its start before it can fail over. That is assumed to be at least `leastMs`.
    */
-  warmUp(limitMs: number = WARM_UP_MS_MAX): boolean {
-    this.advance(Math.min(limitMs, WARM_UP_MS) * MICROS_PER_MS);
+  warmUp(limitMs: number = WARM_UP_MS_MAX, leastMs: number = WARM_UP_MS): boolean {
+    this.advance(Math.min(limitMs, leastMs) * MICROS_PER_MS);
     const limitMicros = Math.min(limitMs, WARM_UP_MS_MAX) * MICROS_PER_MS;
     while (!isHealthy(this.world) && this.nowMicros < limitMicros) this.advance(this.nextSampleMicros);
     return isHealthy(this.world);
@@ -233,20 +235,21 @@ export class InteractiveRun {
 
   /** Ends the faults, lets the deployment recover, and reads the data back. Nothing can be done with the run afterwards. */
   finish(): RunReport {
-    const steps = this.finishInSteps();
-    let step = steps.next();
-    while (step.done !== true) step = steps.next();
-    return step.value;
+    return completed(this.finishInSteps());
   }
 
   /** Like `finish`, but yields after about every simulated second. */
   finishInSteps(): Generator<number, RunReport> {
-    const { world, ending } = this;
-    Object.assign(world.scenario, ending);
-    this.advance(ending.durationMs * MICROS_PER_MS);
-    this.isFinished = true;
-    this.events.close();
-    return finishInSteps(world, {});
+    return finishInSteps(this.close(), {});
+  }
+
+  /**
+   * Like `finish`, but returns only the verdicts, and ends the recovery phase as soon as they can no longer change. For
+   * the report, run the `recording` that was taken before.
+   */
+  judge(): RunJudgement {
+    const world = this.close();
+    return judgementOf(world, completed(endInSteps(world, 'verdicts')));
   }
 
   /** When the state of the servers is next sampled. */
@@ -271,6 +274,16 @@ export class InteractiveRun {
       plan: plan.reports().map(({ entry }) => entry),
       durationMs: Math.ceil(lastMicros / SAMPLE_MICROS) * SAMPLE_MS,
     };
+  }
+
+  /** Advances to the beginning of the recovery phase. */
+  private close(): World {
+    const { world, ending } = this;
+    Object.assign(world.scenario, ending);
+    this.advance(ending.durationMs * MICROS_PER_MS);
+    this.isFinished = true;
+    this.events.close();
+    return world;
   }
 
   private get isOverLimit(): boolean {

@@ -224,11 +224,7 @@ export class SimProcess {
     this.notes = options.notes ?? null;
     if (options.isAgent === true) machine.agent = this;
     else machine.processes.push(this);
-    this.kernel.offer({
-      kind: 'blocked',
-      name: this.name,
-      read: () => (this.running?.isBlocked === true ? 'yes' : ''),
-    });
+    this.kernel.offer({ kind: 'blocked', name: this.name, read: () => (this.isBlocked ? 'yes' : '') });
     this.kernel.offer({
       kind: 'data',
       name: this.name,
@@ -247,6 +243,11 @@ export class SimProcess {
   /** Whether the container keeps running without its server, and has no liveness probe to notice that. */
   get isStranded(): boolean {
     return this.lingers && !this.hasLivenessProbe;
+  }
+
+  /** Whether the event loop is blocked for long, for example by a slow command or a wait for the disk. */
+  get isBlocked(): boolean {
+    return this.running?.isBlocked === true;
   }
 
   /** The PID, or `null` while the process is down. */

@@ -5,22 +5,18 @@
  */
 import { overlapsOf } from '../fault/holds.ts';
 import { drawnByVersionOf } from '../fault/random/generatorVersion.ts';
-import { ScenarioError, micros } from '../../engine/index.ts';
+import { ScenarioError } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { type TapeDifference, Tapes } from '../app/appRecorder.ts';
-import type { FinalState } from '../verify/check.ts';
 import type { FinalReadResult } from '../verify/ledger/finalRead.ts';
 import type { History } from '../client/history.ts';
 import type { ProbeRecord } from '../client/probe.ts';
 import { expandScenario } from '../fault/expandPlan.ts';
-import { finalQueries, isAllServed, readBack } from './finalQueries.ts';
-import { waitingClients } from './inspection.ts';
 import { unknownName } from '../text/nearest.ts';
 import { type Bugs, NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
-import { SAMPLE_MS } from '../outcome/nodeLog.ts';
 import type { OwnParts } from './customCode.ts';
 import type { AppLine, RunReport } from '../report.ts';
-import { reportOf } from './runReport.ts';
+import { isTooEarly, reportOf } from './runReport.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../scenario.ts';
 import { timersOf } from '../machine/timers.ts';
 import { TraceWriter } from '../trace/traceWriter.ts';
@@ -30,7 +26,7 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { FAULTLINE, quoteArgument } from '../text/command.ts';
 import type { SavedTest } from '../results/testActions.ts';
 import { actionsOf } from './actionsOf.ts';
-import { steadyState } from './steadyState.ts';
+import { completed, endInSteps } from './runEnd.ts';
 
 /** Options for `runScenario`. */
 export interface RunOptions extends OwnParts {
@@ -66,15 +62,9 @@ export interface RunOptions extends OwnParts {
   }) => void;
 }
 
-const PROGRESS_STEP_MS = 1000;
-
 /** Runs a scenario with one seed. Throws `ScenarioError` if the scenario cannot be set up. */
-export const runScenario = (resolved: ResolvedScenario, seed: number, options: RunOptions = {}): RunReport => {
-  const run = runInSteps(resolved, seed, options);
-  let step = run.next();
-  while (step.done !== true) step = run.next();
-  return step.value;
-};
+export const runScenario = (resolved: ResolvedScenario, seed: number, options: RunOptions = {}): RunReport =>
+  completed(runInSteps(resolved, seed, options));
 
 /**
  * Like `runScenario`, but ends early once the deployment is stable (see `endsEarly`). If an invariant then had too
@@ -82,9 +72,7 @@ export const runScenario = (resolved: ResolvedScenario, seed: number, options: R
  */
 export const runUntilConverged = (resolved: ResolvedScenario, seed: number, options: RunOptions): RunReport => {
   const report = runScenario(resolved, seed, { ...options, endsEarly: true });
-  return report.verdicts.some(({ phrase }) => phrase?.code === 'list.tooEarly')
-    ? runScenario(resolved, seed, options)
-    : report;
+  return report.verdicts.some(isTooEarly) ? runScenario(resolved, seed, options) : report;
 };
 
 /**
@@ -112,47 +100,16 @@ export function* runInSteps(
   }
 }
 
-/** Runs a started world to the end of its plan, through the recovery phase, and reads the data back. */
+/** Runs a started world to its end, and returns its report. */
 export function* finishInSteps(world: World, options: RunOptions): Generator<number, RunReport> {
   const { kernel, scenario } = world;
-  const { seed } = kernel;
-  const isSteady = options.endsEarly === true ? steadyState(world) : (): boolean => false;
-  let isOver = yield* advance(world, () => scenario.durationMs, isSteady);
-  const settledFrom = kernel.now;
-  world.settle();
-  isOver ||= yield* advance(world, () => scenario.durationMs + scenario.settlingMs, isSteady);
-  if (isOver) world.stopClients(waitingClients(world));
-  const outageEnd = kernel.now;
-  let read = readBack(world);
-  const restarted = scenario.restartsIfDown === true && !isAllServed(world, read) ? world.restartServers() : [];
-  if (restarted.length > 0) {
-    kernel.runUntil(micros(kernel.now + scenario.settlingMs * MICROS_PER_MS));
-    while (world.sized?.isBusy === true) kernel.runUntil(micros(kernel.now + scenario.settlingMs * MICROS_PER_MS + 1));
-    read = readBack(world);
-  }
-  const answers = finalQueries(world, read);
-  const {
-    views,
-    sentinels,
-    observers: { tree, clusterWatch },
-  } = world;
-  const state: FinalState = {
-    tree,
-    views,
-    sentinels,
-    clusterNodes: clusterWatch.views,
-    serving: answers.serving,
-    settledFrom,
-    now: kernel.now,
-    ...(isOver ? { steadyUntil: micros((scenario.durationMs + scenario.settlingMs) * MICROS_PER_MS) } : {}),
-  };
-  options.onEnd?.({ history: world.history, read: answers.read, probes: world.probes });
-  return reportOf(world, state, answers, {
-    seed,
-    outageEnd,
-    restarted,
-    replay: options.replay ?? `${FAULTLINE} run ${quoteArgument(scenario.name)} --seed ${seed}`,
-  });
+  const end = yield* endInSteps(world, options.endsEarly === true ? 'outcome' : 'nothing');
+  options.onEnd?.({ history: world.history, read: end.answers.read, probes: world.probes });
+  return reportOf(
+    world,
+    end,
+    options.replay ?? `${FAULTLINE} run ${quoteArgument(scenario.name)} --seed ${kernel.seed}`,
+  );
 }
 
 export type Verification =
@@ -241,16 +198,3 @@ export const injectedBugs = (names: readonly string[]): Bugs => {
   }
   return bugs;
 };
-
-/** Advances the simulation to `untilMs()`. Returns true if it stopped early because `isSteady` returned true. */
-function* advance(world: World, untilMs: () => number, isSteady: () => boolean): Generator<number, boolean> {
-  const { kernel } = world;
-  const until = (): number => untilMs() * MICROS_PER_MS;
-  while (kernel.now < until()) {
-    const stepEnd = Math.min(until(), kernel.now + PROGRESS_STEP_MS * MICROS_PER_MS);
-    kernel.runSampled(micros(stepEnd), micros(SAMPLE_MS * MICROS_PER_MS), () => world.sample());
-    yield Math.floor(kernel.now / MICROS_PER_MS);
-    if (kernel.now < until() && isSteady()) return true;
-  }
-  return false;
-}

@@ -4,7 +4,6 @@ import { drawnByVersionOf } from '../fault/random/generatorVersion.ts';
 import { type Bytes, lanesHex } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { shortName } from '../verify/causes/causeRecord.ts';
-import type { FinalState } from '../verify/check.ts';
 import { CONSISTENCY_CHECKS } from '../verify/consistency/consistencyChecks.ts';
 import { judgeReads, staleness } from '../verify/consistency/staleReads.ts';
 import { neverServed } from '../verify/evidence/clientsServed.ts';
@@ -26,7 +25,7 @@ import {
   judge,
   planFailures,
 } from './judge.ts';
-import type { FinalQueryResults } from './finalQueries.ts';
+import type { FinalFacts } from './runEnd.ts';
 import { unknownName } from '../text/nearest.ts';
 import { outcomeOf } from '../outcome/runOutcome.ts';
 import { unavailableMsOf, withDiscarded, zoneOutages } from '../outcome/releasedMetrics.ts';
@@ -53,21 +52,31 @@ import { appReports } from './appReports.ts';
 import { violationOf } from './violations.ts';
 import { resultText } from '../verify/evidence/observations.ts';
 
-interface RunFacts {
-  readonly seed: number;
-  /** The end of the period in which outages count, in simulated microseconds. */
-  readonly outageEnd: number;
-  /** Servers that were started for the final read. */
-  readonly restarted: readonly string[];
-  /** The command that repeats this run. */
-  readonly replay: string;
+/** The verdicts of a run, and whether they pass it. */
+export interface RunJudgement {
+  readonly ok: boolean;
+  readonly results: readonly NamedResult[];
 }
 
+/**
+ * Judges a run whose scenario expects only verdicts, as that of an interactive run does. It measures and explains
+ * nothing. A run that has ended too early for a verdict does not pass.
+ */
+export const judgementOf = (world: World, { state, answers }: FinalFacts): RunJudgement => {
+  const strikes = world.plan.reports();
+  const { results, ledger } = verdictsOf(world, state, answers, strikes);
+  const failures = failuresOf(world, { ledger, strikes, failovers: failoversOf(world) }, results);
+  const isFilled = world.sized?.outcome().unfilled === undefined;
+  return { results, ok: failures.length === 0 && isFilled && !results.some(isTooEarly) };
+};
+
+export const isTooEarly = ({ phrase }: Pick<NamedResult, 'phrase'>): boolean => phrase?.code === 'list.tooEarly';
+
+/** `replay` is the command that repeats the run. */
 export const reportOf = (
   world: World,
-  state: FinalState,
-  answers: FinalQueryResults,
-  { seed, outageEnd, restarted, replay }: RunFacts,
+  { state, answers, outageEnd, restarted }: FinalFacts,
+  replay: string,
 ): RunReport => {
   const { scenario, kernel, sentinels, observers } = world;
   const strikes = world.plan.reports();
@@ -113,7 +122,7 @@ export const reportOf = (
   kernel.observe(KIND.verdict, 0, ledger.acknowledged, ledger.lost, null);
   return withExplanation(scenario, observers, {
     scenario: scenario.name,
-    seed,
+    seed: kernel.seed,
     ok: failures.length === 0,
     traceHash: kernel.hash,
     timers: timersOf(scenario),
@@ -192,7 +201,11 @@ const withoutApps = (ledger: LedgerReport, apps: readonly AppReport[]): LedgerRe
 });
 
 /** Returns one message for each reason that the run fails. */
-const failuresOf = (world: World, measured: MetricSource, results: readonly NamedResult[]): readonly Wording[] => {
+const failuresOf = (
+  world: World,
+  measured: Pick<MetricSource, 'ledger' | 'strikes' | 'failovers'>,
+  results: readonly NamedResult[],
+): readonly Wording[] => {
   const {
     scenario: { expects },
     restarts,

@@ -15,13 +15,13 @@ import type { ProcessEnd } from '../machine/simProcess.ts';
 import type { RunSize } from '../net/network.ts';
 import { type SizeOutcome, statement } from '../results/outcome.ts';
 import { SyncLog } from '../outcome/syncLog.ts';
-import type { ExpandedScenario } from '../scenario.ts';
+import { DURATION_MS_MAX, type ExpandedScenario } from '../scenario.ts';
 import { phrase } from '../text/phrase.ts';
 import { KIND } from '../time/kinds.ts';
 import { ClosureEvent } from '../time/simEvent.ts';
 import { serviceLocator } from '../topology/serviceLocator.ts';
-import { sizeModelIn } from '../topology/size.ts';
-import { sizeProblem } from '../topology/sizeProblem.ts';
+import { sizeModelIn, sizeTimesOf } from '../topology/size.ts';
+import { replicasPerShard, sizeProblem } from '../topology/sizeProblem.ts';
 import type { World } from './world.ts';
 
 /** The length of the warm-up, enough for replicas to sync and a cluster to form. An earlier plan step shortens it. */
@@ -55,17 +55,24 @@ export class SizedRun {
   readonly syncs: SyncLog;
   /** Whether a server was loading or syncing at the last sample. */
   isBusy = false;
+  /** For how long that has been so. */
+  extendedMs = 0;
   private readonly world: World;
   private readonly size: RunSize;
   private readonly phases: Phases;
   private readonly filling: BallastFillProgress = { missing: 0, refusal: null };
-  private extendedMs = 0;
+  private readonly extensionMsMax: number;
 
   /** `phases` must be the world's scenario object, whose phase lengths this class extends in place. */
   constructor(world: World, size: RunSize, phases: Phases) {
     this.world = world;
     this.size = size;
     this.phases = phases;
+    const { plan, topology } = world.scenario;
+    const { loadMs, saveMs, inSyncMs } = sizeTimesOf(size, replicasPerShard(topology), false);
+    // Each step that waits for the servers may have to wait for a restart and a full sync.
+    const waits = plan.filter(({ when }) => 'afterSyncs' in when && when.afterSyncs).length;
+    this.extensionMsMax = Math.min(EXTENSION_MS_MAX + waits * (loadMs + saveMs + inSyncMs), DURATION_MS_MAX);
     this.syncs = new SyncLog(world.views, (place) => world.observers.places.node(place));
     this.at(Math.floor(size.warmMicros * SAVED_AT), () => {
       const serving = world.views.filter(({ process }) => process.server?.phase() === 'serving');
@@ -121,7 +128,7 @@ export class SizedRun {
     const nowMs = now / MICROS_PER_MS;
     // Do not extend the duration of an interactive run, whose user decides when it ends.
     const isPlanned = this.world.scenario.workload.outside === undefined;
-    this.isBusy = this.syncs.sample(nowMs) && this.extendedMs < EXTENSION_MS_MAX;
+    this.isBusy = this.syncs.sample(nowMs) && this.extendedMs < this.extensionMsMax;
     if (this.isBusy) {
       this.extendedMs += SAMPLE_MS;
       if (nowMs > phases.durationMs || (nowMs === phases.durationMs && isPlanned)) {

@@ -13,6 +13,7 @@ import { maxmemoryOf } from '../topology/memorySizes.ts';
 import { type Topology, directiveOf, downAfterMsOf } from '../topology/topology.ts';
 import type { World } from './world.ts';
 import { proxiesNoticeWithinMs } from '../topology/proxies.ts';
+import type { ProbeRecord } from '../client/probe.ts';
 import type { Operation } from '../client/history.ts';
 
 /**
@@ -27,14 +28,12 @@ const MIN_REPLICAS_MAX_LAG_DEFAULT = 10;
  */
 const MEMORY_BYTES_MIN = 32 * BYTES_PER_MIB;
 
-/** Returns a function that checks whether the run can end now, with the same outcome as at its planned end. */
-export const steadyState = (world: World): (() => boolean) => {
-  const { scenario } = world;
-  const { topology } = scenario;
-  const { apps, told, outside } = world.applications;
-  // A run with applications never ends early, because they have their own timers.
-  if (scenario.plan.length === 0 || apps.length + told.length + outside.length > 0 || !isPredictable(topology))
-    return () => false;
+/**
+ * Returns a function that checks whether the run can end now, with the same outcome as at its planned end. `probes` are
+ * the availability probes that still run. The deployment must be predictable, and have no applications.
+ */
+export const steadyState = (world: World, probes: readonly ProbeRecord[] = world.probes): (() => boolean) => {
+  const { topology } = world.scenario;
   const detectionMs = detectionMsOf(topology);
   const quietMs = QUIET_MS + proxiesNoticeWithinMs(topology);
   const shards = Math.max(1, clusterRolesOf(topology).filter(({ kind }) => kind === 'primary').length);
@@ -53,10 +52,27 @@ export const steadyState = (world: World): (() => boolean) => {
       primaries.length === shards &&
       views.every((view) => !view.isAlive || view.role === 'primary' || isInSync(world, view)) &&
       sentinels.every((view) => !view.isAlive || isSentinelSteady(world, view)) &&
-      world.probes.every(({ write, read }) => write.successes > 0 && !write.isOpen && !read.isOpen) &&
+      probes.every(({ write, read }) => write.successes > 0 && !write.isOpen && !read.isOpen) &&
       (kernel.now > world.scenario.durationMs * MICROS_PER_MS || isNothingLost(world, primaries))
     );
   };
+};
+
+/** Whether the deployment is down for good: its primary has exited, writes fail, and nothing will restart or replace it. */
+export const isStuck = (world: World): boolean => {
+  const { views, servers, reconciler, scenario } = world;
+  return (
+    world.plan.isOver() &&
+    world.probes.every(({ write }) => write.isOpen) &&
+    servers.length === views.length &&
+    reconciler === null &&
+    scenario.topology.cluster === undefined &&
+    scenario.workload.clients.length === 0 &&
+    servers.every((process) => world.isSettled(process) && !process.isStopping) &&
+    views.every(
+      ({ isAlive, role, sync }) => !isAlive || (role === 'replica' && sync !== 'connected' && sync !== 'transfer'),
+    )
+  );
 };
 
 /**
@@ -64,7 +80,9 @@ export const steadyState = (world: World): (() => boolean) => {
  * it forks for large snapshots, if its certificates expire, or if it is a managed service.
  */
 export const isPredictable = (topology: Topology): boolean =>
-  topology.size === undefined &&
+  topology.size === undefined && isPredictableButForSize(topology);
+
+export const isPredictableButForSize = (topology: Topology): boolean =>
   topology.managed === undefined &&
   topology.tlsExpiresMs === undefined &&
   topology.processes.every((process) =>

@@ -11,12 +11,14 @@ import { RequestThinning } from '../client/requestThinning.ts';
 import { PROBE_PERIOD_MS } from '../client/probe.ts';
 import { operationsIn } from '../client/rates.ts';
 import { CLIENT_DEFAULTS } from '../client/defaultClients.ts';
+import { dueMsOf } from '../fault/planRunner.ts';
 import type { RunReport } from '../report.ts';
 import type { ClientSpec, ExpandedScenario } from '../scenario.ts';
 import { directiveBytes } from '../topology/memorySizes.ts';
 import { savePointsOf } from '../topology/savePoints.ts';
+import { sizeModelIn } from '../topology/size.ts';
 import { type ProcessSpec, directiveOf } from '../topology/topology.ts';
-import { detectionMsOf, isKept, isPredictable, replicaLagMsMax } from './steadyState.ts';
+import { detectionMsOf, isKept, isPredictableButForSize, replicaLagMsMax } from './steadyState.ts';
 import type { World } from './world.ts';
 import { type NodeView } from '../verify/views/nodeView.ts';
 import { LAG_EXCESS_SECONDS } from '../outcome/dataLoss.ts';
@@ -39,25 +41,25 @@ const AFTER_MS = 1200;
 const ELECTION_MS = 10_000;
 /** The most bytes that one write adds to the replication stream or the AOF, including its share of Sentinel traffic. */
 const WRITE_BYTES = 60;
+/** At a declared size, the clients' writes do not matter to buffers if they are at most this share of the write rate. */
+const OWN_SHARE_MAX = 0.01;
 const BACKLOG_BYTES_DEFAULT = BYTES_PER_MIB;
 
 export class Thinning {
   /** The request pacing of each client and probe, by name. */
   readonly paces: ReadonlyMap<string, RequestThinning>;
   private readonly world: World;
-  private readonly stepsMs: readonly number[];
   /** How long a primary takes to start refusing writes after losing its replicas. No event reports that change. */
   private readonly refusesWithinMs: number;
   private readonly failsOverWithinMs: number;
   private stoppingAt = 0;
 
   constructor(world: World) {
-    const { plan, workload, durationMs, topology } = world.scenario;
+    const { plan, workload, topology } = world.scenario;
     const lagMs = replicaLagMsMax(topology);
     this.refusesWithinMs = lagMs === 0 ? 0 : lagMs + LAG_EXCESS_SECONDS * MS_PER_SECOND;
     this.failsOverWithinMs = detectionMsOf(topology) + ELECTION_MS;
     this.world = world;
-    this.stepsMs = [durationMs, ...plan.flatMap(({ when }) => ('atMs' in when ? when.atMs : []))];
     // Clients that the plan names never skip requests: they may be partitioned with a primary that later loses their
     // writes.
     const named = JSON.stringify(plan);
@@ -127,23 +129,28 @@ export class Thinning {
   }
 
   private get wasSurprised(): boolean {
-    return [...this.paces.values()].some(({ wasSurprised }) => wasSurprised);
+    const { views, sized } = this.world;
+    // At a declared size, the platform may end a server for its memory or its probes, which no plan step announces.
+    const isEnded = ({ process }: NodeView): boolean => ['memory', 'probe'].includes(process.lastEnd?.reason ?? '');
+    return [...this.paces.values()].some(({ wasSurprised }) => wasSurprised) || (sized !== null && views.some(isEnded));
   }
 
   private isQuiet(): boolean {
-    const { kernel, observers, plan, views, proxies } = this.world;
+    const { kernel, observers, plan, views, proxies, scenario, sized } = this.world;
     const nowMs = kernel.now / MICROS_PER_MS;
+    const isFarFrom = (atMs: number): boolean => nowMs < atMs - BEFORE_MS || nowMs > atMs + AFTER_MS;
     // Skip no requests while a primary or proxy is stopping: a preStop hook may pause clients, and a stopping proxy
-    // emits no events.
+    // emits no events. Nor does a primary that is blocked, as by the fork of a large dataset.
     if (
-      views.some(({ process, role }) => process.isStopping && role === 'primary') ||
+      views.some(({ process, role }) => (process.isStopping || process.isBlocked) && role === 'primary') ||
       proxies.processes.some(({ isStopping }) => isStopping)
     )
       this.stoppingAt = kernel.now;
     return (
       nowMs - Math.max(observers.changedAt, plan.changedAt, this.stoppingAt) / MICROS_PER_MS >= AFTER_MS &&
       nowMs - plan.changedAt / MICROS_PER_MS >= this.refusesWithinMs &&
-      this.stepsMs.every((atMs) => nowMs < atMs - BEFORE_MS || nowMs > atMs + AFTER_MS)
+      isFarFrom(scenario.durationMs) &&
+      scenario.plan.every(({ when }) => !('atMs' in when) || isFarFrom(dueMsOf(when, sized?.extendedMs ?? 0)))
     );
   }
 }
@@ -166,16 +173,19 @@ const dependsOnShutdownTiming = ({ plan, topology }: ExpandedScenario): boolean 
 const canThin = ({ topology, workload: { clients, probes }, durationMs, settlingMs }: ExpandedScenario): boolean => {
   const probed = (probes.length * (durationMs + settlingMs)) / PROBE_PERIOD_MS;
   const writes = clients.reduce((sum, client) => sum + operationsIn(client, durationMs), probed);
+  const ownBytesPerSecond = (clients.length + probes.length) * CLIENT_DEFAULTS.operationsPerSecond * WRITE_BYTES;
   const nodes = topology.processes.flatMap((process) =>
     process.kind === 'redis' ? [process, process.next ?? process] : [],
   );
   return (
     probes.length > 0 &&
-    isPredictable(topology) &&
+    isPredictableButForSize(topology) &&
     clients.every(isUsual) &&
     // With `appendfsync always`, skipping writes would change the random durations of all later fsyncs.
     nodes.every((node) => directiveOf(node, 'appendfsync')?.[0]?.toLowerCase() !== 'always') &&
-    nodes.every((node) => writes < writesUnnoticed(node, durationMs + settlingMs))
+    (topology.size === undefined
+      ? nodes.every((node) => writes < writesUnnoticed(node, durationMs + settlingMs))
+      : ownBytesPerSecond < OWN_SHARE_MAX * (sizeModelIn(topology)?.writeBytesPerSecond ?? 0))
   );
 };
 

@@ -232,6 +232,7 @@ export class World {
       passwordOf: ({ name }) => passwords.get(name) ?? null,
       startTool: (task) => this.startTool(task),
       clusterPassword: clusterPassword(topology),
+      syncingMs: () => this.sized?.extendedMs ?? 0,
     };
   }
 

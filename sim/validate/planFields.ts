@@ -9,7 +9,14 @@ import { CHAOS_KINDS } from '../fault/generate/chaosKinds.ts';
 import { KINDS, type KindRow } from '../fault/kinds.ts';
 import { type PlanValue, WORDS_MAX, flag, name, target, text, whole } from '../schema/parameters.ts';
 import { unknownName } from '../text/nearest.ts';
-import type { EventPattern, PlanEntry, PlanGenerator, PlanTime, ServerCommand } from '../scenario.ts';
+import {
+  DURATION_MS_MAX,
+  type EventPattern,
+  type PlanEntry,
+  type PlanGenerator,
+  type PlanTime,
+  type ServerCommand,
+} from '../scenario.ts';
 import {
   type EitherField,
   type Field,
@@ -31,8 +38,6 @@ import { GENERATOR_VERSION } from '../fault/random/generatorVersion.ts';
 import { COMMANDS } from './workloadFields.ts';
 
 export const PLAN_ENTRIES_MAX = 1000;
-/** The upper limit of times and durations in a scenario: one simulated day. */
-export const DURATION_MS_MAX = 86_400_000;
 const PARAMETERS_MAX = 16;
 const PATTERN_FIELDS_MAX = 16;
 const OCCURRENCES_MAX = 1_000_000;
@@ -61,6 +66,9 @@ const AT_MS: ObjectField = object<Exclude<Form<'atMs'>, Form<'waitsFor'>>>('AtMs
     'ms',
     'the maximum random delay that is added to `atMs`; in one run, every step is delayed by the same fraction of its own `jitterMs` (default: 0)',
     { max: DURATION_MS_MAX },
+  ),
+  afterSyncs: flag(
+    'whether the time in which servers have loaded or synced a declared dataset is added to `atMs`, so that the step waits for them (default: false)',
   ),
 });
 const AT_MICROS: ObjectField = object<Form<'atMicros'>>('AtMicros', 'a fixed time in the run, in microseconds', {

@@ -82,6 +82,8 @@ interface AtMs {
   readonly atMs: number;
   /** The maximum random delay that is added to `atMs`; in one run, every step is delayed by the same fraction of its own `jitterMs` (default: 0). */
   readonly jitterMs?: number;
+  /** Whether the time in which servers have loaded or synced a declared dataset is added to `atMs`, so that the step waits for them (default: false). */
+  readonly afterSyncs?: boolean;
 }
 
 /** A time relative to an event. */

@@ -1,13 +1,13 @@
 /** The schema of a whole scenario. */
 import { fileName, flag, text, whole } from '../schema/parameters.ts';
-import type { Expectations, Plan, Scenario } from '../scenario.ts';
+import { DURATION_MS_MAX, type Expectations, type Plan, type Scenario } from '../scenario.ts';
 import { DNS } from '../topology/dns.ts';
 import { SIZE } from '../topology/sizeFields.ts';
 import { TOPOLOGY } from '../topology/topologyFields.ts';
 import type { Topology } from '../topology/topology.ts';
 import { EXPECTS } from './expectFields.ts';
 import { type EitherField, type ObjectField, either, hasField, needed, object, or } from '../schema/field.ts';
-import { DURATION_MS_MAX, PLAN } from './planFields.ts';
+import { PLAN } from './planFields.ts';
 import { WORKLOAD, type WrittenWorkload } from './workloadFields.ts';
 
 const FILE: ObjectField = object<Exclude<Scenario['topology'], Topology>>(

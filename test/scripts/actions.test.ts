@@ -118,7 +118,7 @@ test('of equal messages, those in the gap of the subscription are the missed one
   expect(missed.map(({ result, repeats }) => [result, repeats?.count, repeats?.result])).toEqual([
     ['(integer) 0', 5, '(integer) 0'],
   ]);
-  expect(missed[0]?.marks[0]?.text).toMatch(/^Missed: a was not subscribed from 15\.5 s to 16\.0 s/);
+  expect(missed[0]?.marks[0]?.text).toMatch(/^Missed: a was not subscribed from 1\.3 s to 1\.7 s/);
 });
 
 test('a read in another database is not stale', async () => {

@@ -391,16 +391,16 @@ describe('the report', () => {
          Recording:  npx --no -- faultline view FILE
 
       What the test did in the first of these:
-        15.001 s  test → n1  SET lease mine PX 1000 → OK  (test/scripts/everyFault.test.ts:N)
-      ! 15.001 s  test → n1  EXEC (DECR stock; GET x) → no reply  (test/scripts/everyFault.test.ts:N)
-                             Executed, but its reply was lost: the connection broke after 1 ms.
-      ! 15.001 s  fault      A connection of test is reset before the reply to MULTI arrives.
-                             The failure needs this fault.
-      ! 15.051 s  test → n1  EXEC (DECR stock; GET x) → [-2, (nil)]  (test/scripts/everyFault.test.ts:N)
-                             Executed twice: the attempt at 15.0 s had been executed too.
-        15.051 s  test → n1  EVAL 6d7943… 1 lease → OK  (test/scripts/everyFault.test.ts:N)
-        15.081 s  test → n1  GET stock → "-2"  (test/scripts/everyFault.test.ts:N)
-        15.081 s  failure    expected '-2' to be '-1' // Object.is equality  (test/scripts/everyFault.test.ts:N)
+        0.798 s  test → n1  SET lease mine PX 1000 → OK  (test/scripts/everyFault.test.ts:N)
+      ! 0.798 s  test → n1  EXEC (DECR stock; GET x) → no reply  (test/scripts/everyFault.test.ts:N)
+                            Executed, but its reply was lost: the connection broke after 1 ms.
+      ! 0.798 s  fault      A connection of test is reset before the reply to MULTI arrives.
+                            The failure needs this fault.
+      ! 0.848 s  test → n1  EXEC (DECR stock; GET x) → [-2, (nil)]  (test/scripts/everyFault.test.ts:N)
+                            Executed twice: the attempt at 0.8 s had been executed too.
+        0.848 s  test → n1  EVAL 6d7943… 1 lease → OK  (test/scripts/everyFault.test.ts:N)
+        0.878 s  test → n1  GET stock → "-2"  (test/scripts/everyFault.test.ts:N)
+        0.878 s  failure    expected '-2' to be '-1' // Object.is equality  (test/scripts/everyFault.test.ts:N)
 
       In a regression test, arm the fault, and run your function with Promise.allSettled. Before the assertions,
       sleep for the fault's forMs, if it has one, and await sim.wait('healthy').

@@ -130,7 +130,7 @@ test('nondeterminism from state outside the test body is reported with the first
     throw new Error('wrong');
   });
   expect(message).toMatch(
-    /not deterministic.*first run: +at 15[\d.]* s, 'test' sends "SET k 1".*second run: .*"SET k 2"/s,
+    /not deterministic.*first run: +at [01][\d.]* s, 'test' sends "SET k 1".*second run: .*"SET k 2"/s,
   );
 });
 

@@ -152,6 +152,18 @@ test.each([
   vi.restoreAllMocks();
 });
 
+test('a function that one run of a test has replaced is simulated again in the next run', async () => {
+  const [{ uptime }, seen] = [process, [] as number[]];
+  await run(
+    () => {
+      seen.push(process.uptime());
+      process.uptime = () => -1;
+    },
+    { seeds: 2 },
+  ).finally(() => (process.uptime = uptime));
+  expect(seen).toEqual([expect.any(Number), expect.toSatisfy((seconds) => seconds >= 0)]);
+});
+
 test('a client that outlives its run gets errors, and reaches no real socket or resolver', async () => {
   const clients: Redis[] = [];
   await run(async (sim) => {

@@ -23,8 +23,6 @@ test.for(scripts)(
     digests[script.index] = digest;
     expect(result.failure).toBe(null);
     expect(points).toBeGreaterThan(5);
-    const text = savedRunText(saveRun(result.recording ?? expect.fail(), script.seed, ''));
-    expect(runScenario(readSavedRun(JSON.parse(text), 'saved').scenario, script.seed)).toEqual(result.report);
 
     const ways = Object.values(FAILURES);
     const error = new Error('planted');
@@ -32,6 +30,13 @@ test.for(scripts)(
       if (point === script.seed % points) ways[script.index % ways.length]?.(error);
     });
     expect(planted.result.failure?.error).toBe(error);
+
+    // Only the report of a failed body comes from the run itself.
+    const last = await runGenerated(script, (point) => void (point === points - 1 && FAILURES['throw']?.(error)));
+    for (const { recording, report } of [planted.result, last.result]) {
+      const text = savedRunText(saveRun(recording ?? expect.fail(), script.seed, ''));
+      expect(runScenario(readSavedRun(JSON.parse(text), 'saved').scenario, script.seed)).toEqual(report);
+    }
   },
 );
 

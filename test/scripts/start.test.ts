@@ -273,7 +273,7 @@ describe('the watchdog', () => {
 
   test.each(Object.entries(PLACES))('stops an endless loop in %s, and later runs work', async (_, text) => {
     const error = await stopped(`function spin() {\n  for (;;);\n}\n${text}`, { watchdogMs: 1000 });
-    expect(error.message).toMatch(/^a: stopped at 15\.\d+ s of simulated time: it ran for 1 s of CPU time/);
+    expect(error.message).toMatch(/^a: stopped at [01]\.\d+ s of simulated time: it ran for 1 s of CPU time/);
     expect(error.message).toContain('FAULTLINE_SEED=1');
     expect(/^ +at .*/m.exec(error.stack ?? '')?.[0]).toMatch(/at .*spin .*program-\d+\.mjs:[12]:/);
     await run(

@@ -5,6 +5,9 @@ import { atSize } from '../../scenarios/api/atSize.ts';
 import { at, command, fullDisk, kill, terminate } from '../../scenarios/authoring/plan.ts';
 import { clusterTopology, sentinelTopology } from '../../scenarios/authoring/topologies.ts';
 import { baselineScenario } from '../../scenarios/check/caseScenario.ts';
+import { changeOf } from '../../scenarios/check/findings/deploymentChange.ts';
+import { proceduresOf } from '../../scenarios/check/findings/procedures.ts';
+import { rolloutScenario } from '../../scenarios/check/findings/steps.ts';
 import { disconnected } from '../../scenarios/check/sizeScenarios.ts';
 import { runScenario } from '../../sim/index.ts';
 import { SteppedRun, queryServer } from '../../sim/run/steppedRun.ts';
@@ -126,6 +129,28 @@ test.each([
   const { longestLoadMs, report } = sizeOf(planned(deployment({ directives, replicas: 0 }), kill(at(20_000), 'n1')));
   expect(longestLoadMs).toEqual(near(10));
   expect(report.outcome?.availability.downtime).toMatchObject({ value: { totalMs: near(10.5) } });
+});
+
+test.each([
+  [false, 25],
+  [true, 35],
+])('with afterSyncs: %s, a step at 25 s runs at %i s if a server loads for 10 s', (afterSyncs, seconds) => {
+  const later = command({ atMs: 25_000, jitterMs: 1, afterSyncs }, 'n1', 'PING');
+  const { report } = sizeOf(planned(deployment({ replicas: 0 }), kill(at(20_000), 'n1'), later));
+  expect(report.strikes[1]?.atMs).toEqual(near(seconds));
+});
+
+test('each step of a rollout waits until the servers have loaded and synced', () => {
+  const [before, after] = [[NO_LIMIT], [NO_LIMIT, 'timeout 300']].map((directives) =>
+    deployment({ directives, speeds: { load: 20 } }),
+  );
+  const change = changeOf(before, after);
+  const staged = proceduresOf(change, [], null).findLast((steps) => steps.some(({ kind }) => kind === 'failOver'));
+  const scenario = rolloutScenario(change, staged ?? []);
+  const { longestLoadMs, stopsDuringSync, report } = sizeOf(scenario);
+  expect([longestLoadMs, stopsDuringSync, report.failovers.length, report.ledger.lost]).toEqual([near(100), 0, 1, 0]);
+  const hurried = JSON.parse(JSON.stringify(scenario).replaceAll('"afterSyncs":true', '"afterSyncs":false'));
+  expect(runScenario(hurried, 1).failovers).toMatchObject([{ switchedMs: null }]);
 });
 
 test('if the save at shutdown exceeds the grace period, all writes since the previous snapshot are lost', () => {

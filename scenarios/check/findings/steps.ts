@@ -117,13 +117,14 @@ const planStepsOf = (
   beginMs: number,
   failovers: number,
 ): readonly PlanEntry[] => {
-  const inTurn = (entries: readonly Entry[]): readonly PlanEntry[] =>
-    entries.map((entry, ordinal) => ({ when: at(beginMs + ordinal * COMMAND_GAP_MS), ...entry }));
+  const waits = change.before.size === undefined ? {} : { afterSyncs: true };
+  const inTurn = (entries: readonly Entry[], gapMs: number = COMMAND_GAP_MS): readonly PlanEntry[] =>
+    entries.map((entry, ordinal) => ({ when: { atMs: beginMs + ordinal * gapMs, ...waits }, ...entry }));
   switch (step.kind) {
     case 'send':
       return inTurn(step.to.targets.map((target) => command(target, step.argv)));
     case 'deploy':
-      return deployEntries(change, deployed(change, step.only)).map((entry) => ({ when: at(beginMs), ...entry }));
+      return inTurn(deployEntries(change, deployed(change, step.only)), 0);
     case 'failOver':
       return inTurn([
         ...step.from.targets.map((target) => command(target, PAUSE)),
@@ -179,18 +180,30 @@ const updatePods = ({ before, after, both, changed, added, removed }: Deployment
   ];
 };
 
-/** Returns the time until the next step. At a declared size, this includes the step's restarts, syncs or rewrites. */
-const lengthOf = (step: Step, { before, both }: DeploymentChange, isLast: boolean): number => {
+/**
+ * Returns what a declared size adds to a step, beside the loading and syncing that the next step waits for anyway: the
+ * rewrite of an AOF, or the save of a server that stops, and the time until the sync that follows begins.
+ */
+const addedAtSizeMs = (step: Step, change: DeploymentChange): number => {
+  const times = sizedOf(change.before)?.timesOfAll;
+  if (times === undefined) return 0;
+  // The rewrite may have to wait for a save that is in progress.
+  if (step.kind === 'send') return step.argv.includes('appendonly') ? Math.ceil(2 * times.saveMs) : 0;
+  if (step.kind !== 'deploy') return step.kind === 'demote' ? WAIT_MS : 0;
+  const graces = deployed(change, step.only).map(({ kind, graceMs = GRACE_MS }) => (kind === 'redis' ? graceMs : 0));
+  return WAIT_MS + Math.ceil(Math.min(times.saveMs, Math.max(0, ...graces)));
+};
+
+/** Returns the time until the next step, without the time in which servers load or sync a declared dataset. */
+const lengthOf = (step: Step, change: DeploymentChange, isLast: boolean): number => {
   if (step.kind === 'note' || step.kind === 'failOver') return 0;
-  const isSlow =
-    step.kind === 'deploy' || step.kind === 'demote' || (step.kind === 'send' && step.argv.includes('appendonly'));
-  const times = isSlow && !isLast ? sizedOf(before)?.timesOfAll : undefined;
+  const { both } = change;
   const pods = step.kind === 'deploy' ? both.machines.filter(({ pod }) => pod !== undefined) : [];
   const ownMs =
     pods.length === 0
       ? WAIT_MS
       : pods.reduce((sum, { name, pod }) => sum + replacedWithinMs(both, name) + (pod?.update?.minReadyMs ?? 0), 0);
-  return ownMs + (times === undefined ? 0 : Math.ceil(times.loadMs + times.saveMs + times.inSyncMs));
+  return ownMs + (isLast ? 0 : addedAtSizeMs(step, change));
 };
 
 /** A timeout longer than any rollout, which in effect disables the client's timeout. */

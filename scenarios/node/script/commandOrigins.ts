@@ -4,7 +4,7 @@
  * rejected by itself.
  */
 import type { SentCommand } from '../../../sim/app/appTraffic.ts';
-import type { ActionLog, CommandEntry } from '../../../sim/app/outside/actionLog.ts';
+import { type ActionLog, type CommandEntry, isListed } from '../../../sim/app/outside/actionLog.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
 import type { SavedTest } from '../../../sim/results/testActions.ts';
 import { patternName } from '../../../sim/client/commands/commandPattern.ts';
@@ -88,7 +88,7 @@ const pair = (entries: readonly CommandEntry[], calls: readonly Call[]): Pairing
 };
 
 export class CommandOrigins {
-  private readonly log: ActionLog;
+  readonly log: ActionLog;
   private readonly calls: Map<string, Call[]> = new Map();
   private readonly latest: Call[] = [];
   /** A command passes through several methods, such as those of a pipeline and of its client. */
@@ -109,6 +109,7 @@ export class CommandOrigins {
       if (typeof given !== 'object' || given === null || this.seen.has(given)) continue;
       this.seen.add(given);
       for (const words of commandsIn(given, /multi/i.test(method))) {
+        if (!isListed(String(words[0]).toLowerCase(), bytesOf(words[1]))) continue;
         const compared = words.map((word, index) => (index > WORDS_COMPARED ? '' : bytesOf(word)));
         const [call, slot] = [{ origin: withLongStacks(Own, () => new Own()) }, this.count++ % STACKS_MAX];
         append(this.calls, keyOf(machine, compared), call);

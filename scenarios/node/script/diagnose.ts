@@ -34,9 +34,10 @@ export const timeText = (ms: number): string => renderMessage(instant(ms));
  * Returns a key that is equal for runs that fail in the same way. The key is the violated invariant, or the error's
  * location in the test. An error without a location is identified by its message, ignoring numbers.
  */
-export const signatureOf = ({ failure, report }: ScriptResult): string | null => {
+export const signatureOf = (result: ScriptResult): string | null => {
+  const { failure } = result;
   if (failure === null) return null;
-  if (failure.isInvariant === true) return failureClasses(report)[0]?.check ?? '';
+  if (failure.isInvariant === true) return failureClasses(result.report)[0]?.check ?? '';
   const { error } = failure;
   const [frame] = userFrames(error);
   return frame === undefined ? thrownText(error).replace(/\d+/g, '') : `${(error as Error).name} ${frame}`;
@@ -64,7 +65,7 @@ const shrink = async (
   setup: ScriptSetup,
   failed: ScriptResult,
 ): Promise<{ smallest: ScriptResult; passed: PassedRun | null }> => {
-  const { seed } = failed.report;
+  const { seed } = failed;
   let [smallest, passed] = [failed, null as PassedRun | null];
   const search = minimise<number, readonly number[], boolean>([...failed.randomFaults.keys()], function* (faults) {
     return yield faults;
@@ -137,7 +138,7 @@ export const diagnose = async (
   const asItWas = { shown: failed, faultLines: [], testLines: [], keptSteps: [], isSeedEnough: true };
   // A test body that has enabled fake timers cannot be rerun.
   if (hasFakeTimers()) return asItWas;
-  const again = await runScript(setup, failed.report.seed, { faults: null });
+  const again = await runScript(setup, failed.seed, { faults: null });
   const shrunk = signatureOf(again) === signatureOf(failed) ? await shrink(setup, failed) : null;
   const passed = passedSeed === null ? (shrunk?.passed ?? null) : { seed: passedSeed, faults: null };
   const outliving = await outlivingLines(setup, passed);

@@ -17,6 +17,7 @@ import { warmUpLimitMs } from '../live/warmRun.ts';
 import { withOrigin } from '../runner/resultOrigin.ts';
 import { Chaos } from './chaos.ts';
 import type { CommandOrigins } from './commandOrigins.ts';
+import { finished, judged } from './conclude.ts';
 import { EventLoop, type ScriptFailure } from './eventLoop.ts';
 import { interceptNode } from './intercept/interceptNode.ts';
 import { watchRealWork } from './intercept/realWork.ts';
@@ -37,6 +38,12 @@ import { unfiredError } from './unfired.ts';
  */
 const HEALTHY_SETTLING_MS = 3000;
 
+/**
+ * The seed puts the start of the body anywhere in this period after the deployment has formed. It is the period of a
+ * sentinel's PING and of a replica's acknowledgement.
+ */
+const PHASE_MS = 1000;
+
 export interface ScriptSetup {
   /** The scenario to run. The first client in its `workload.outside` is the machine that runs the test body. */
   readonly scenario: ResolvedScenario;
@@ -44,6 +51,8 @@ export interface ScriptSetup {
   readonly runner: RunnerState;
   readonly limitMs: number;
   readonly servers: Pick<RunOptions, 'realServers' | 'bugs'>;
+  /** How long the deployment takes to form, if that is known. Otherwise it gets the usual warm-up. */
+  readonly formsMs?: number | undefined;
 }
 
 /** Options for rerunning a `simulate()` test with the same seed. */
@@ -64,7 +73,9 @@ export interface ScriptResult {
   readonly failure: (ScriptFailure & { readonly isInvariant?: true }) | null;
   /** The soft assertions that failed in addition. */
   readonly otherErrors: readonly unknown[];
+  readonly seed: number;
   readonly endedMicros: number;
+  /** The run after its whole recovery phase. For a run that passed, reading this or `world` replays its recording. */
   readonly report: RunReport;
   /** The recording of the run, or null if the run exceeded the size limit for recordings. */
   readonly recording: ExpandedScenario | null;
@@ -95,17 +106,23 @@ export const runScript = async (setup: ScriptSetup, seed: number, rerun?: Rerun)
   };
 };
 
+/** The secrets of the environment at the first run of each script. */
+const secretsBySetup = new WeakMap<ScriptSetup, readonly string[]>();
+
 const runWorld = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<ScriptResult> => {
   rejectFakeTimers();
-  interceptNode();
+  interceptNode(secretsBySetup.has(setup));
+  const secrets = secretsBySetup.get(setup) ?? secretsOf({ env: process.env as Record<string, string> });
+  secretsBySetup.set(setup, secrets);
   const run = new InteractiveRun(scenarioFor(setup, seed), seed, {
     ...setup.servers,
     healthySettlingMs: HEALTHY_SETTLING_MS,
     isTest: true,
   });
   try {
-    warmUp(run, warmUpLimitMs(setup.scenario, seed));
+    warmUp(run, setup);
     addDeployment(run.world);
+    for (const secret of secrets) run.world.applications.secrets.redactor.add(secret);
     return await runBody(run, setup, rerun);
   } finally {
     addDeployment(run.world);
@@ -126,9 +143,21 @@ const scenarioFor = ({ scenario }: ScriptSetup, seed: number): ResolvedScenario 
   };
 };
 
-const warmUp = (run: InteractiveRun, limitMs: number): void => {
-  const { probes, applications, scenario } = run.world;
-  const isServing = run.warmUp(limitMs) || limitMs < Infinity || probes.some(({ write }) => write.successes > 0);
+/**
+ * Whether the servers are known to stay as they are while nothing happens. A bug, in the engine or in a real server, may
+ * show only after many ordinary commands, so their runs are not shortened.
+ */
+const isTrusted = ({ servers: { bugs = [], realServers } }: ScriptSetup): boolean =>
+  bugs.length === 0 && realServers === undefined;
+
+const warmUp = (run: InteractiveRun, setup: ScriptSetup): void => {
+  const { formsMs, scenario } = setup;
+  const { probes, applications, kernel } = run.world;
+  const limitMs = warmUpLimitMs(scenario, kernel.seed);
+  const leastMs =
+    formsMs === undefined || !isTrusted(setup) ? undefined : formsMs + kernel.streams.named('body').below(PHASE_MS);
+  const isServing =
+    run.warmUp(limitMs, leastMs) || limitMs < Infinity || probes.some(({ write }) => write.successes > 0);
   // In a cluster, clients start only after the cluster has been created.
   if (isServing && applications.outside.every(({ running }) => running.state !== 'dead')) return;
   const account = quotedAccount(run.finish().explanation?.account);
@@ -144,7 +173,6 @@ const checkTracked = ({ world }: InteractiveRun): void => {
 
 const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): Promise<ScriptResult> => {
   const { redactor } = run.world.applications.secrets;
-  for (const secret of secretsOf({ env: process.env as Record<string, string> })) redactor.add(secret);
   const loop = new EventLoop(run, setup.limitMs, rerun !== undefined && rerun.isShown !== true);
   const [tasks, chaos] = [new Tasks(loop), new Chaos(loop, rerun?.faults ?? null)];
   const programs = new ScriptPrograms(loop, tasks);
@@ -173,23 +201,25 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   const [endedMicros, unfired] = [run.nowMicros, loop.failure === null ? unfiredError(run) : null];
   // A run that ends right after a fault gets the long recovery phase, which costs more than the wait.
   if (sweep.round !== null) run.advance(run.world.plan.changedAt + SETTLED_MICROS);
-  const recording = run.recording();
-  const report = run.finish();
+  const [recording, own] = [run.recording(), loop.failure ?? (unfired && { error: unfired })];
+  const { isOk, end } = own === null && recording !== null && isTrusted(setup) ? judged(run, recording) : finished(run);
   return {
-    failure:
-      loop.failure ??
-      (unfired && { error: unfired }) ??
-      (report.ok ? null : { error: new Error(report.failures.join('\n')), isInvariant: true }),
+    failure: own ?? (isOk ? null : { error: new Error(end().report.failures.join('\n')), isInvariant: true }),
     otherErrors: [],
+    seed: run.world.kernel.seed,
     endedMicros,
-    report,
+    get report() {
+      return end().report;
+    },
+    get world() {
+      return end().world;
+    },
     recording,
     randomFaults: chaos.injected,
     sweep,
     sometimes,
     steps,
     origins: loop.origins,
-    world: run.world,
     redact: (text) => redactor.text(text),
   };
 };

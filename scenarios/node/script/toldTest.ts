@@ -48,9 +48,8 @@ export const toldTest = (result: ScriptResult, kept: readonly number[]): ToldTes
     ...(rejected.length > 0 && { rejected }),
     ...(kept.length > 0 && { kept }),
   };
-  const { entries = [] } = world.applications.log ?? {};
   const originOf = ({ kind, index }: TestAction): Error | null => {
-    const entry = entries[index];
+    const entry = origins.log.entries[index];
     return kind === 'command' && entry !== undefined && 'command' in entry ? origins.originOf(entry.command) : null;
   };
   const listed = (): readonly TestAction[] => actionsOf(world, report, { ...steps.save(endedMicros, own), ...facts });

@@ -53,9 +53,12 @@ const ORDER = /^(?:client (?:kill|(?:un)?pause)|(?:cluster|sentinel) (?:failover
 /** The replicated commands in which every key is written. In others, such as SUNIONSTORE, only the first may be. */
 const WRITES_ALL_KEYS = /^(?:mset(?:nx)?|del|unlink|rename(?:nx)?|[ls]move|rpoplpush)$/i;
 
+/** Whether the log lists a command with this lower-case name, if it goes to a data node or else to a sentinel. */
+export const isListed = (name: string, subcommand: string | undefined, isData: boolean = true): boolean =>
+  (isData && !isHandshake(name)) || ORDER.test(`${name} ${subcommand?.toLowerCase()}`);
+
 const isAction = ({ name, argv, connection, transaction }: SentCommand): boolean =>
-  transaction !== 'queued' &&
-  ((connection.isData && !isHandshake(name)) || ORDER.test(`${name} ${argv[1]?.toLowerCase()}`));
+  transaction !== 'queued' && isListed(name, argv[1], connection.isData);
 
 export class ActionLog {
   readonly entries: LogEntry[] = [];

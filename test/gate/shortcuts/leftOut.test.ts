@@ -12,6 +12,7 @@ import type { CheckJob, CheckRunner } from '../../../scenarios/check/runs.ts';
 import type { DeploymentFile, PlanEntry } from '../../../sim/index.ts';
 import { downtimeSeverity, lossSeverity } from '../../../sim/outcome/severity.ts';
 import { runShort } from '../../../sim/run/shortRun.ts';
+import type { WrittenSize } from '../../../sim/topology/sizeFields.ts';
 import { readSeed } from '../../simulation/resolvedScenario.ts';
 import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';
 import { deploymentNumber } from '../../tools/races/deployments.ts';
@@ -57,9 +58,10 @@ const timesOf = ({ outcome, writeOutageMs, readOutageMs }: CaseOutcome) => [
 ];
 
 /** Asserts that the optimised and the full check agree. Returns the number of runs that sharing saved. */
-const expectNothingMissed = async (file: DeploymentFile, only: string) => {
+const expectNothingMissed = async (file: DeploymentFile, only: string, size?: WrittenSize) => {
   const [thinned, full] = [remembering(true), remembering(false)];
-  const check = (run: (job: CheckJob) => CaseOutcome) => checkDeployment([file], { only, runner: runnerOf(run) });
+  const check = (run: (job: CheckJob) => CaseOutcome) =>
+    checkDeployment([file], { only, runner: runnerOf(run), ...(size && { size }) });
   const exact: boolean[] = [];
   const result = await check((job) => {
     const [own, other] = [thinned.run(job), full.run(job)];
@@ -84,6 +86,16 @@ describe('the default check compared with a check that skips nothing', { timeout
   test('check gives the same results for a Sentinel deployment with and without its speed optimisations', async () => {
     const file = { file: 'compose.yaml', text: readSeed('sentinel.compose.yaml') };
     expect(await expectNothingMissed(file, IS_NIGHTLY ? '' : 'redis-main/')).toBeGreaterThan(5);
+  });
+
+  test.each(
+    fewerInCi([
+      { data: '1GB', writeRate: '5MB/s' },
+      { data: '20GB', writeRate: '2MB/s' },
+    ]),
+  )('check gives the same results with and without its speed optimisations at the size %j', async (size) => {
+    const file = { file: 'compose.yaml', text: readSeed('sentinel.compose.yaml') };
+    await expectNothingMissed(file, IS_NIGHTLY ? '' : 'redis-main/kill', size);
   });
 
   describe.each(fewerInCi(['standalone', 'replication', 'sentinel', 'cluster'] as const))(
@@ -166,4 +178,39 @@ describe('the fraction of writes that a shortened run skips', () => {
 
   test('the simulation does not skip client writes for speed if data is reloaded after a power loss', () =>
     expect(leftOut('main/power')).toBe(0));
+});
+
+describe('a shortened run at a declared size', () => {
+  const scenarioAt = (size: WrittenSize, fault: string, more = '') => {
+    const { file, text } = composeFile({
+      kind: 'replication',
+      persistence: 'rdb',
+      hasVolumes: true,
+      restart: 'always',
+    });
+    const files = [{ file, text: text.replaceAll(/^( +)restart:/gm, `$1${more}\n$&`) }];
+    return scenarioByFaultName(loadDeployment({ files, place: null }, { size }), fault, 40_000);
+  };
+  const leftOut = (...given: Parameters<typeof scenarioAt>) =>
+    runShort(scenarioAt(...given), 1, {}).leftOut?.(Infinity) ?? 0;
+
+  test("skips writes only if they are a small share of the dataset's write rate", () => {
+    expect(leftOut({ data: '1GB', writeRate: '5MB/s' }, 'copy1/pause')).toBeGreaterThan(1000);
+    expect(leftOut({ data: '1GB', writeRate: '50KB/s' }, 'copy1/pause')).toBe(0);
+  });
+
+  test('sends every write if a server is ended for its memory', () => {
+    const scenario = scenarioAt({ data: '1GB', writeRate: '50MB/s' }, 'copy1/pause', 'mem_limit: 1150m');
+    const { report, leftOut } = runShort(scenario, 1, {});
+    expect(report.outcome?.size?.interruptions).toContainEqual(expect.objectContaining({ cause: 'memory' }));
+    expect(leftOut?.(Infinity) ?? 0).toBe(0);
+  });
+
+  test('measures the time for which a fork blocks the primary', () => {
+    const scenario = scenarioAt({ data: '4GB', writeRate: '5MB/s', speeds: { fork: '1GB/s' } }, 'copy1/kill');
+    const [thinned, full] = [true, false].map((isThinned) => runFaultCase(scenario, 1, {}, true, isThinned));
+    expect(runShort(scenario, 1, {}).leftOut?.(Infinity)).toBeGreaterThan(0);
+    expect(full.writeOutageMs).toBeGreaterThan(3000);
+    expect(Math.abs(thinned.writeOutageMs - full.writeOutageMs)).toBeLessThan(300);
+  });
 });

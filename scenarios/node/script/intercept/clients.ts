@@ -115,5 +115,9 @@ export const guardClients = (): void => {
     createdByScripts.add(self as Client);
     return real(...args);
   });
+  guardLoadedClients();
+};
+
+export const guardLoadedClients = (): void => {
   for (const file of Object.keys(cache)) guardModule(file, () => cache[file]?.exports);
 };

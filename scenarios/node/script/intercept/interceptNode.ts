@@ -4,11 +4,11 @@
  */
 import { syncBuiltinESMExports } from 'node:module';
 import { watchMocks } from '../testRunner/runnerState.ts';
-import { guardClients } from './clients.ts';
+import { guardClients, guardLoadedClients } from './clients.ts';
 import { interceptClocks } from './clocks.ts';
 import { interceptNetwork } from './network.ts';
 import { guardRealConnections } from './realConnections.ts';
-import { installing } from './replace.ts';
+import { installing, isStillInstalled } from './replace.ts';
 import { interceptSystem } from './system.ts';
 import { interceptThreads } from './threads.ts';
 import { hasFakeTimers, interceptTimers } from './timers.ts';
@@ -16,10 +16,11 @@ import { interceptResolver } from './resolver.ts';
 
 /**
  * Installs the replacements. Call it before each script, because test runners restore the originals when fake timers
- * end.
+ * end. For a further run of the same script (`isRerun`), they are installed again only if one has been changed.
  */
-export const interceptNode = (): void => {
+export const interceptNode = (isRerun: boolean = false): void => {
   if (hasFakeTimers()) return;
+  if (isRerun && isStillInstalled()) return guardLoadedClients();
   installing(() => {
     interceptTimers();
     interceptClocks();

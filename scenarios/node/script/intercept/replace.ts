@@ -38,13 +38,23 @@ interface Replacement {
   installation: object;
 }
 
-let installation = {};
+/** The properties that the latest call of `installing` has looked at, with the values that it left. */
+let installation: (readonly [owner: object, name: string, value: unknown])[] = [];
+let isInstalling = false;
 
 /** Calls `install`, whose replacements supersede those of earlier calls. */
 export const installing = (install: () => void): void => {
-  installation = {};
-  install();
+  [installation, isInstalling] = [[], true];
+  try {
+    install();
+  } finally {
+    isInstalling = false;
+  }
 };
+
+/** Whether nothing has changed a function since the latest call of `installing`. */
+export const isStillInstalled = (): boolean =>
+  installation.every(([owner, name, value]) => Reflect.get(owner, name) === value);
 
 interface Replaced extends AnyFunction {
   readonly [REPLACEMENT]?: Replacement;
@@ -79,9 +89,10 @@ const proxyFor = (current: Replaced, owner: object, name: string, traps: ProxyHa
 /** Replaces `owner[name]` with a proxy, unless the function is missing or the test has mocked it. */
 export const replace = (owner: object, name: string, traps: ProxyHandler<AnyFunction>): void => {
   const current = Reflect.get(owner, name) as Replaced | undefined;
-  if (typeof current !== 'function' || current._isMockFunction === true) return;
-  const proxy = proxyFor(current, owner, name, traps);
+  const isLeft = typeof current !== 'function' || current._isMockFunction === true;
+  const proxy = isLeft ? current : proxyFor(current, owner, name, traps);
   if (proxy !== current) Reflect.set(owner, name, proxy);
+  if (isInstalling) installation.push([owner, name, proxy]);
 };
 
 type InScript = (process: ScriptProcess, call: InterceptedCall) => unknown;

@@ -36,7 +36,7 @@ export class Sweeps {
     passed: (result: ScriptResult, fault: number) => void,
   ): Promise<readonly FailureKind[]> {
     const { only, totals } = this;
-    const { seed } = clean.report;
+    const { seed } = clean;
     const targets = clean.sweep.calls.flatMap((call) => call.plan.faults.map((fault) => ({ call, fault })));
     if (targets.length === 0) return [];
     if (only !== undefined && only > targets.length)

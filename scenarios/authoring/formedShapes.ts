@@ -1,0 +1,48 @@
+/**
+ * The basic deployments as a test gets them. A test makes many short runs, so its servers start with what they would
+ * otherwise take seconds to find out.
+ */
+import type { ProcessSpec, Topology } from '../../sim/topology/topology.ts';
+import { type Shape, shapeTopology } from './shapes.ts';
+import { PRIMARY_NAME } from './topologies.ts';
+
+/** Replicas have synced. */
+const SYNCED_MS = 500;
+const FORMS_MS: Partial<Record<Shape, number>> = {
+  // A sentinel takes longer to fail over if its primary dies within a second of their first connection.
+  sentinel: 1100,
+  // The cluster has been created, and gossip has spread the replicas' offsets.
+  cluster: 7000,
+};
+/** CLUSTER SLOTS omits a replica until it has replicated something. By default, the first PING comes after 10 s. */
+const CLUSTER_DIRECTIVES: readonly (readonly string[])[] = [['repl-ping-replica-period', '1']];
+const ID_LENGTH = 40;
+
+/** Returns how long the deployment of `formedTopology` takes until it can fail over. */
+export const formsMsOf = (shape: Shape): number => FORMS_MS[shape] ?? SYNCED_MS;
+
+/** Returns a basic deployment whose sentinels have the files that they would write after discovering the others. */
+export const formedTopology = (shape: Shape): Topology => {
+  const topology = shapeTopology(shape, { directives: shape === 'cluster' ? CLUSTER_DIRECTIVES : [] });
+  const { processes, machines } = topology;
+  const sentinels = processes.filter(({ kind }) => kind === 'sentinel');
+  const replicas = processes.filter(({ directives }) => directives.some(([name]) => name === 'replicaof'));
+  const idOf = (sentinel: ProcessSpec): string => String(sentinels.indexOf(sentinel) + 1).repeat(ID_LENGTH);
+  const placeOf = ({ machine, port }: ProcessSpec): readonly string[] => [
+    PRIMARY_NAME,
+    machines.find(({ name }) => name === machine)?.address ?? machine,
+    String(port),
+  ];
+  const formed = (sentinel: ProcessSpec): ProcessSpec => ({
+    ...sentinel,
+    directives: [
+      ...sentinel.directives,
+      ['sentinel', 'myid', idOf(sentinel)],
+      ...replicas.map((replica) => ['sentinel', 'known-replica', ...placeOf(replica)]),
+      ...sentinels.flatMap((other) =>
+        other === sentinel ? [] : [['sentinel', 'known-sentinel', ...placeOf(other), idOf(other)]],
+      ),
+    ],
+  });
+  return { ...topology, processes: processes.map((spec) => (spec.kind === 'sentinel' ? formed(spec) : spec)) };
+};
