@@ -26,6 +26,7 @@ import { checkBench } from './check.ts';
 import { serverStartBench } from './serverStart.ts';
 import { scriptsBench } from './scripts.ts';
 import { answersBench } from './answers.ts';
+import { shortRunsBench } from './shortRuns.ts';
 
 const EVENTS = 2_000_000;
 const REPETITIONS = 7;
@@ -66,6 +67,7 @@ const main = async (): Promise<void> => {
     againstBareHeap('kernel with causes and hash', 0, kernelRate),
     ...scenarios,
     ...scriptsBench(progress),
+    ...(await shortRunsBench(progress)),
     ...sizeBench(progress),
     busMessageBench(progress),
     linearizabilityBench(progress),

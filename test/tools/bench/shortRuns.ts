@@ -1,0 +1,98 @@
+/**
+ * Benchmarks short runs of `simulate` against a release and against real processes, and `check` with a declared size
+ * against that release. Can be run on its own. Each ratio is `against / value`: higher is better.
+ */
+import assert from 'node:assert';
+import { execFileSync } from 'node:child_process';
+import { createRequire } from 'node:module';
+import { fileURLToPath } from 'node:url';
+import { Redis } from 'ioredis';
+import { packageRoot } from '../../../engine/node/packageRoot.ts';
+import type * as Test from '../../../scenarios/api/test.ts';
+import { hasRedis } from '../../support/redisServer.ts';
+import { NAME, SentinelDeployment } from '../../support/sentinelDeployment.ts';
+import { buildRelease } from './buildRelease.ts';
+import { commandTimes } from './commandTimes.ts';
+import type { Progress } from './scenario.ts';
+import type { BenchRow } from './server.ts';
+
+const MAIN = fileURLToPath(new URL('shortRunsMain.js', import.meta.url));
+const BASELINE = 'e167be39';
+const ROUNDS = 7;
+const SEEDS = 50;
+const THREE = ['redis', 'redis', 'redis'] as const;
+
+const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN;
+
+const rowOf = (name: string, unit: string, value: number, against: number, target: number): BenchRow => ({
+  ...{ name, unit, value, against, target },
+  ratio: against / value,
+});
+
+const costRows = (progress: Progress): readonly BenchRow[] => {
+  const costsIn = (root: string): Record<string, number> =>
+    JSON.parse(execFileSync(process.execPath, [MAIN, root], { encoding: 'utf8' }));
+  const rounds = Array.from({ length: ROUNDS }, (_, round) => {
+    progress(`simulate: short runs, round ${round + 1} of ${ROUNDS}`);
+    return [costsIn(packageRoot()), costsIn(buildRelease(BASELINE))];
+  });
+  return Object.keys(rounds[0]?.[0] ?? {}).map((name) => {
+    const of = (side: number): number => median(rounds.map((round) => round[side]?.[name] ?? NaN));
+    const target = name.startsWith('standalone') ? 1.5 : 2;
+    return rowOf(`simulate: ${name}, against ${BASELINE}`, 'CPU ms', of(0), of(1), target);
+  });
+};
+
+/** The first test of the README. */
+const survives = async (access: Test.SentinelAccess, kill: () => Promise<unknown>): Promise<void> => {
+  const redis = new Redis(access).on('error', () => {});
+  await redis.set('k', 'v');
+  await redis.wait(2, 1000);
+  await kill();
+  assert.equal(await redis.get('k'), 'v');
+  redis.disconnect();
+};
+
+const timed = async (work: () => Promise<unknown>): Promise<number> => {
+  const began = performance.now();
+  await work();
+  return performance.now() - began;
+};
+
+const onRealProcesses = (): Promise<void> =>
+  SentinelDeployment.with({ servers: THREE, sentinels: THREE, quorum: 2 }, ({ servers: [primary], sentinels }) =>
+    survives({ name: NAME, sentinels: sentinels.map(({ port }) => ({ host: '127.0.0.1', port })) }, async () =>
+      primary?.stop(),
+    ),
+  );
+
+const realRow = async (progress: Progress): Promise<BenchRow> => {
+  progress("simulate: the README's first test, and the same on six real processes");
+  const real = median([await timed(onRealProcesses), await timed(onRealProcesses), await timed(onRealProcesses)]);
+  const { simulate } = createRequire(import.meta.url)('faultline/test') as typeof Test;
+  const simulated = (seeds: number): Promise<void> =>
+    simulate({ seeds }, (sim) => survives(sim.sentinel, () => sim.kill('primary')));
+  await simulated(1);
+  const each = (await timed(() => simulated(SEEDS))) / SEEDS;
+  return rowOf("simulate: the README's first test, against real processes", 'ms', each, real, 100);
+};
+
+const sizeRow = (progress: Progress): BenchRow => {
+  progress('check: the Sentinel sample with 20 GB');
+  const words = ['check', 'scenarios/seeds/sentinel.compose.yaml', '--data', '20GB', '--workers', '2'];
+  const [now, then] = [commandTimes(packageRoot(), words), commandTimes(buildRelease(BASELINE), words)];
+  return rowOf(`check with 20 GB, against ${BASELINE}`, 'CPU s', now.cpu, then.cpu, 2);
+};
+
+export const shortRunsBench = async (progress: Progress): Promise<readonly BenchRow[]> => {
+  if (!hasRedis) progress('simulate against real processes: skipped, redis-server is missing');
+  return [...costRows(progress), ...(hasRedis ? [await realRow(progress)] : []), sizeRow(progress)];
+};
+
+if (process.argv[1] === fileURLToPath(import.meta.url))
+  for (const { name, value, against, ratio, target } of await shortRunsBench((line) =>
+    process.stderr.write(`${line}\n`),
+  ))
+    process.stdout.write(
+      `${name}: ${value.toFixed(1)} against ${against.toFixed(1)}, ratio ${ratio.toFixed(2)} (target ${target})\n`,
+    );
