@@ -141,14 +141,12 @@ test.each([
 });
 
 test('each step of a rollout waits until the servers have loaded and synced', () => {
-  const [before, after] = [[NO_LIMIT], [NO_LIMIT, 'timeout 300']].map((directives) =>
-    deployment({ directives, speeds: { load: 20 } }),
-  );
-  const change = changeOf(before, after);
+  const slow = (...directives: string[]) => deployment({ directives, speeds: { load: 20 } });
+  const change = changeOf(slow(NO_LIMIT), slow(NO_LIMIT, 'timeout 300'));
   const staged = proceduresOf(change, [], null).findLast((steps) => steps.some(({ kind }) => kind === 'failOver'));
   const scenario = rolloutScenario(change, staged ?? []);
   const { longestLoadMs, stopsDuringSync, report } = sizeOf(scenario);
-  expect([longestLoadMs, stopsDuringSync, report.failovers.length, report.ledger.lost]).toEqual([near(100), 0, 1, 0]);
+  expect([longestLoadMs, stopsDuringSync, report.failovers?.length, report.ledger.lost]).toEqual([near(100), 0, 1, 0]);
   const hurried = JSON.parse(JSON.stringify(scenario).replaceAll('"afterSyncs":true', '"afterSyncs":false'));
   expect(runScenario(hurried, 1).failovers).toMatchObject([{ switchedMs: null }]);
 });

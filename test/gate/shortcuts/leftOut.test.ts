@@ -208,7 +208,7 @@ describe('a shortened run at a declared size', () => {
 
   test('measures the time for which a fork blocks the primary', () => {
     const scenario = scenarioAt({ data: '4GB', writeRate: '5MB/s', speeds: { fork: '1GB/s' } }, 'copy1/kill');
-    const [thinned, full] = [true, false].map((isThinned) => runFaultCase(scenario, 1, {}, true, isThinned));
+    const [thinned, full] = [runFaultCase(scenario, 1, {}, true, true), runFaultCase(scenario, 1, {}, true, false)];
     expect(runShort(scenario, 1, {}).leftOut?.(Infinity)).toBeGreaterThan(0);
     expect(full.writeOutageMs).toBeGreaterThan(3000);
     expect(Math.abs(thinned.writeOutageMs - full.writeOutageMs)).toBeLessThan(300);
