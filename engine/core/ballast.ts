@@ -22,6 +22,8 @@ export type BallastWork = 'write' | 'save' | 'load' | 'parse' | 'store' | 'flush
 
 /** A host's cost model for ballast, the placeholder data that has a size but no content. */
 export interface Ballast {
+  /** Whether the dataset is still being stored, all at once. No buffer limit applies to that. */
+  readonly isFilling: boolean;
   /** Blocks the process for the time that this work takes on `size` bytes. */
   spend(work: BallastWork, size: number): void;
   /** Starts this work without blocking the process, and returns how long the caller must wait for it. */

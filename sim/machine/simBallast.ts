@@ -23,6 +23,10 @@ export class SimBallast implements Ballast {
     this.disk = new Bandwidth(size.speeds.disk, size.warmMicros);
   }
 
+  get isFilling(): boolean {
+    return this.running.kernel.now < this.size.warmMicros;
+  }
+
   spend(work: BallastWork, size: number): void {
     this.running.costExact(this.micros(work, size) * NANOS_PER_MICRO);
   }
@@ -72,7 +76,7 @@ export class SimBallast implements Ballast {
 
   private cpuMicros(work: BallastWork, size: number): number {
     const { running } = this;
-    if (work === 'store' || running.kernel.now < this.size.warmMicros) return 0;
+    if (work === 'store' || this.isFilling) return 0;
     const speed = this.size.speeds[work === 'parse' ? 'load' : work];
     return Math.floor((size / speed) * MICROS_PER_SECOND * running.process.slowness);
   }

@@ -151,6 +151,13 @@ test('each step of a rollout waits until the servers have loaded and synced', ()
   expect(runScenario(hurried, 1).failovers).toMatchObject([{ switchedMs: null }]);
 });
 
+test.each([2, 20, 200])('a primary that needs a replica accepts a declared dataset of %i GB', (gigabytes) => {
+  const topology = deployment({ directives: ['min-replicas-to-write 1'] });
+  const size = { writeRate: 5 * MB, data: gigabytes * 1024 * MB };
+  const { unfilled, report } = sizeOf(planned({ ...topology, size }, command(at(20_000), 'n1', 'PING')));
+  expect([unfilled, report.failures]).toEqual([undefined, []]);
+});
+
 test('if the save at shutdown exceeds the grace period, all writes since the previous snapshot are lost', () => {
   const stopped = (graceMs: number) =>
     sizeOf({

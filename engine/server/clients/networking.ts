@@ -267,6 +267,7 @@ export class Networking {
   private isOverLimit(client: Client): boolean {
     const { config } = this;
     const backlogBytes = config.version.behaviour.keepsLimitAboveBacklog ? config.number('repl-backlog-size') : 0;
+    if (this.host.ballast?.isFilling === true && client.type === 'replica') return false;
     return overOutputLimit(client, this.outputLimits, backlogBytes, this.host.wallMs());
   }
 
