@@ -14,7 +14,7 @@ import { partitionsOf, separates } from '../outcome/partitions.ts';
 import type { LostWrite, RunReport } from '../report.ts';
 import { statement } from '../results/outcome.ts';
 import type { ActionMark, MarkName, SavedTest } from '../results/testActions.ts';
-import { decisiveStep } from '../story/lossAccount.ts';
+import { decisiveStep, isPromotion } from '../story/lossAccount.ts';
 import { duration, instant } from '../text/formatValues.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
 import { allProcesses } from '../topology/proxies.ts';
@@ -115,7 +115,10 @@ export class Marks {
     const { operation } = entry.command;
     const write = operation && this.lost.get(`${operation.client} ${describeOperation(operation)}`);
     const step = write && endIn(this.run, entry)?.how === 'answered' ? decisiveStep(write) : undefined;
-    if (!write || step === undefined || step.atMs * MICROS_PER_MS > this.run.endAt) return null;
+    if (!write || step === undefined) return null;
+    // Without a promotion, a write is not lost while a replica still has it.
+    const needed = write.chain.some(isPromotion) ? [step] : write.chain;
+    if (needed.some(({ atMs }) => atMs * MICROS_PER_MS > this.run.endAt)) return null;
     const { node, fate, ruleId, rulePhrase } = step;
     const spec = this.run.topology.processes.find(({ name }) => name === node);
     const isUnsaved = ruleId === 'rule.memoryOnly' && spec !== undefined && savePointsOf(spec).length === 0;

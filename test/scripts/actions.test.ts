@@ -103,6 +103,21 @@ test('a new command with the same text as one whose reply was lost is not execut
   expect(marksIn(actions)).toEqual(['replyLost INCR n']);
 });
 
+test('a write that a replica still has when the test ends is not marked as lost', async () => {
+  const { actions } = await failed(
+    async (sim) => {
+      await sim.node('n1').call('SET', 'k', 'v');
+      await sim.node('n1').call('WAIT', 2, 1000);
+      await sim.kill('n1');
+      await sim.sleep(5000);
+      expect(await sim.node('n2').call('GET', 'k')).toBe('v');
+      fail();
+    },
+    { deployment: 'replication' },
+  );
+  expect(marksIn(actions)).toEqual([]);
+});
+
 test('of equal messages, those in the gap of the subscription are the missed ones', async () => {
   const { actions } = await failed(async (sim) => {
     await sim.spawn('a', () => new Redis(sim.url, { retryStrategy: () => 450 }).on('error', ignore).subscribe('ticks'));
