@@ -141,7 +141,7 @@ const setupOf = (options: SimulateOptions, body: FailureSetup['body']): FailureS
   }
   const servers = { realServers: parts.realServers, bugs };
   const runner = new RunnerState();
-  const formsMs = shape === null ? undefined : formsMsOf(shape);
+  const formsMs = shape === null ? undefined : formsMsOf(shape, Object.keys(settings));
   return {
     scenario,
     body,

@@ -9,8 +9,8 @@ import { PRIMARY_NAME } from './topologies.ts';
 /** Replicas have synced. */
 const SYNCED_MS = 500;
 const FORMS_MS: Partial<Record<Shape, number>> = {
-  // A sentinel takes longer to fail over if its primary dies within a second of their first connection.
-  sentinel: 1100,
+  // The sentinels have had a second reply to PING and INFO. Before that, a failover takes longer.
+  sentinel: 1400,
   // The cluster has been created, and gossip has spread the replicas' offsets.
   cluster: 7000,
 };
@@ -18,8 +18,12 @@ const FORMS_MS: Partial<Record<Shape, number>> = {
 const CLUSTER_DIRECTIVES: readonly (readonly string[])[] = [['repl-ping-replica-period', '1']];
 const ID_LENGTH = 40;
 
-/** Returns how long the deployment of `formedTopology` takes until it can fail over. */
-export const formsMsOf = (shape: Shape): number => FORMS_MS[shape] ?? SYNCED_MS;
+/**
+ * Returns how long the deployment of `formedTopology` takes until it can fail over. That is unknown if one of the
+ * changed `settings` can delay a sync or the gossip.
+ */
+export const formsMsOf = (shape: Shape, settings: readonly string[] = []): number | undefined =>
+  settings.some((name) => /^(?:repl|cluster)-/i.test(name)) ? undefined : (FORMS_MS[shape] ?? SYNCED_MS);
 
 /** Returns a basic deployment whose sentinels have the files that they would write after discovering the others. */
 export const formedTopology = (shape: Shape): Topology => {

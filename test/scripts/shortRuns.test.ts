@@ -21,7 +21,12 @@ import { fewerInCi } from '../support/tiers.ts';
 import { connect, ignore } from './clients.ts';
 import { run } from './helpers.ts';
 
-const setupOf = (topology: Topology, formsMs: number, body: ScriptSetup['body'], bugs: readonly string[] = []) => ({
+const setupOf = (
+  topology: Topology,
+  formsMs: number | undefined,
+  body: ScriptSetup['body'],
+  bugs: readonly string[] = [],
+) => ({
   scenario: openScenario(idleScenario(topology), { clients: ['test'] }),
   body,
   runner: new RunnerState(),
@@ -128,7 +133,7 @@ test.for([0, 1])('if the early verdicts do not pass, the full run decides, expec
 const SEEDS = fewerInCi(300, 40);
 
 /** Returns the time until a write succeeds again after a fault at the very start, and the writes that are lost. */
-const sample = async (topology: Topology, formsMs: number, fault: 'kill' | 'pause' | 'partition') => {
+const sample = async (topology: Topology, formsMs: number | undefined, fault: 'kill' | 'pause' | 'partition') => {
   const [times, losses]: [number[], number[]] = [[], []];
   const body = async (sim: Simulation) => {
     const [primary, start] = [sim.node('n1'), Date.now()];
@@ -189,8 +194,10 @@ test.for(VERSION_NAMES)('the body begins on a deployment of %s that has formed',
         expect(others.map((fields) => fields[fields.indexOf('flags') + 1])).toEqual(
           Array(2).fill(expect.stringMatching(/^(sentinel|slave)$/)),
         );
+      for (const name of ['s1', 's2', 's3'])
+        expect(String(await sim.node(name).call('SENTINEL', 'REPLICAS', 'mymain'))).not.toContain('link-status,err');
     },
-    { deployment: 'sentinel', version, seeds },
+    { deployment: 'sentinel', version, seeds: version === 'redis-7.0' ? 100 : seeds },
   );
   await run(
     async (sim) => {
@@ -208,3 +215,15 @@ test.for(VERSION_NAMES)('the body begins on a deployment of %s that has formed',
     { deployment: 'replication', version, seeds },
   );
 });
+
+test.for([{ 'repl-diskless-sync-delay': 5 }, { 'repl-ping-replica-period': 10 }])(
+  'a cluster with %j lists its replicas when the body begins',
+  (settings) =>
+    run(
+      async (sim) => {
+        const ranges = await sim.node('n1').call<unknown[][]>('CLUSTER', 'SLOTS');
+        expect(ranges.map(({ length }) => length)).toEqual([4, 4, 4]);
+      },
+      { deployment: 'cluster', settings, seeds: 5 },
+    ),
+);
