@@ -2,39 +2,16 @@
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { CLUSTER_MESSAGES } from '../../../../sim/logs/messages/clusterMessages.ts';
-import {
-  type ClusterProcess,
-  SLOTS,
-  follow,
-  freeNodePort,
-  startNode,
-  untilServing,
-} from '../../../support/clusterNodes.ts';
+import { type ClusterProcess, freeNodePort, startNode } from '../../../support/clusterNodes.ts';
 import { machine } from '../../../support/machine/testMachine.ts';
 import { withServers } from '../../../support/redisServer.ts';
 import type { VersionedKind } from '../../../support/versionPrograms.ts';
-import { type RowCase, alarmsOf, exitStatusOf, launch, testRows, untilReply } from './rowCases.ts';
+import { deployCluster } from './deployments.ts';
+import { type RowCase, alarmsOf, exitStatusOf, launch, testRows } from './rowCases.ts';
 
 const PANIC_STATUS = 139;
-const QUICK = ['--cluster-node-timeout', '2000', '--hz', '10', '--repl-ping-replica-period', '1'];
 
 const shortId = ({ name }: ClusterProcess): string => name.slice(0, 8);
-
-/** Starts three primaries and a replica of the first. `makeCluster` needs ADDSLOTSRANGE, which Redis 6.2 lacks. */
-const deploy = async (kind: VersionedKind) => {
-  const start = (): Promise<ClusterProcess> => startNode(kind, QUICK);
-  const [primary, voter, other, replica] = [await start(), await start(), await start(), await start()];
-  const slots = Array.from({ length: SLOTS }, (_, slot) => String(slot));
-  for (const [index, node] of [primary, voter, other].entries()) {
-    node.cli('CLUSTER', 'SET-CONFIG-EPOCH', String(index + 1));
-    node.cli('CLUSTER', 'ADDSLOTS', ...slots.splice(0, Math.ceil(SLOTS / 3)));
-    if (node !== primary) node.cli('CLUSTER', 'MEET', '127.0.0.1', String(primary.port));
-  }
-  await follow(replica, primary);
-  await untilServing([primary, voter, other, replica], 4);
-  for (const node of [voter, other]) await untilReply(node, `CLUSTER REPLICAS ${primary.name}`, replica.name);
-  return { primary, voter, other, replica };
-};
 
 const launchNode = async (kind: VersionedKind, directory: string) =>
   launch(kind, directory, ['--bind', '127.0.0.1', '--port', String(await freeNodePort()), '--cluster-enabled', 'yes']);
@@ -44,7 +21,7 @@ const CASES: readonly RowCase[] = [
     title: 'a paused primary is replaced, and returns as a replica',
     rows: ['node-failed', 'node-failed', 'vote-granted', 'election-won', 'node-reconfigured'],
     run: async (kind, logged) => {
-      const { primary, voter, other, replica } = await deploy(kind);
+      const { primary, voter, other, replica } = await deployCluster(kind);
       expect(alarmsOf([primary, voter, other, replica])).toEqual([]);
       primary.signal('SIGSTOP');
       expect(await logged(voter, 'node-failed')).toContain(shortId(primary));
@@ -61,7 +38,7 @@ const CASES: readonly RowCase[] = [
     title: 'elections without a majority fail until the replica is too stale',
     rows: ['node-failed', 'cluster-down', 'election-waiting', 'election-expired', 'replica-too-stale', 'election-won'],
     run: async (kind, logged) => {
-      const { primary, voter, other, replica } = await deploy(kind);
+      const { primary, voter, other, replica } = await deployCluster(kind);
       replica.cli('CONFIG', 'SET', 'cluster-replica-no-failover', 'yes');
       await primary.stop();
       await logged(replica, 'node-failed');
@@ -81,7 +58,7 @@ const CASES: readonly RowCase[] = [
     title: 'a manual failover times out if a voter does not know the primary',
     rows: ['vote-denied', 'manual-failover-timed-out'],
     run: async (kind, logged) => {
-      const { primary, voter, other, replica } = await deploy(kind);
+      const { primary, voter, other, replica } = await deployCluster(kind);
       await other.stop();
       expect(voter.cli('CLUSTER', 'FORGET', primary.name)).toBe('OK');
       primary.signal('SIGSTOP');

@@ -38,7 +38,7 @@ export class ServerUnderTest {
   /** The IDs of the message table rows that `logs` has matched. */
   readonly found: Set<string> = new Set();
   private started: (Pick<StartedProcess, 'exitStatus' | 'signal'> & { stop(): Promise<unknown> }) | null = null;
-  private log: () => string = () => '';
+  log: () => string = () => '';
 
   constructor(version: VersionName, port: number) {
     this.version = version;
@@ -62,7 +62,7 @@ export class ServerUnderTest {
     }
     const command = ['--core=0', ...UNPRIVILEGED, ...wrapper, serverOf(version), ...words];
     const child = spawn('prlimit', command, { cwd: directory });
-    const [closed, chunks] = [once(child, 'exit'), [] as string[]];
+    const [closed, chunks] = [once(child, 'close'), [] as string[]];
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => chunks.push(String(chunk)));
     this.log = () => chunks.join('');
     this.started = {
@@ -78,6 +78,13 @@ export class ServerUnderTest {
   async start(directives = '', wrapper: readonly string[] = []): Promise<void> {
     this.launch(this.words(directives), wrapper);
     await this.prints(/Ready to accept/);
+  }
+
+  /** Waits until the server is ready or has exited, and returns whether it is ready. */
+  async isReady(): Promise<boolean> {
+    const isReady = (): boolean => this.log().includes('Ready to accept');
+    await eventually(isReady, (is) => is || this.started?.exitStatus() !== null, HANG_MS);
+    return isReady();
   }
 
   cli(command: string, ...more: readonly string[]): string {

@@ -3,37 +3,18 @@ import { expect } from 'vitest';
 import { SENTINEL_MESSAGES } from '../../../../sim/logs/messages/sentinelMessages.ts';
 import { withDirectory } from '../../../support/clusterNodes.ts';
 import { machine, sleep } from '../../../support/machine/testMachine.ts';
-import { type ServerProcess, freePort, startServerProcess, withServers } from '../../../support/redisServer.ts';
-import { type SentinelProcess, startSentinelProcess } from '../../../support/sentinelProcess.ts';
-import type { VersionedKind } from '../../../support/versionPrograms.ts';
+import { freePort, startServerProcess, withServers } from '../../../support/redisServer.ts';
+import { deploySentinel, monitor } from './deployments.ts';
 import { type RowCase, alarmsOf, exitStatusOf, launch, testRows, untilReply } from './rowCases.ts';
 
 const addressOf = ({ port }: { readonly port: number }): string => `127.0.0.1:${port}`;
-
-const monitor = (kind: VersionedKind, { port }: ServerProcess, ...lines: string[]): Promise<SentinelProcess> =>
-  startSentinelProcess(kind, [
-    `sentinel monitor orders 127.0.0.1 ${port} 1`,
-    'sentinel down-after-milliseconds orders 2000',
-    'sentinel failover-timeout orders 4000',
-    ...lines,
-  ]);
-
-/** Starts a primary, a replica with these directives and a sentinel, and waits until the sentinel knows both. */
-const deploy = async (kind: VersionedKind, ...directives: string[]) => {
-  const primary = await startServerProcess(kind, ['--repl-diskless-sync', 'no']);
-  const replica = await startServerProcess(kind, ['--replicaof', '127.0.0.1', String(primary.port), ...directives]);
-  await untilReply(replica, 'INFO replication', 'link_status:up');
-  const sentinel = await monitor(kind, primary);
-  await untilReply(sentinel, 'SENTINEL REPLICAS orders', 'link-status\nok');
-  return { primary, replica, sentinel };
-};
 
 const CASES: readonly RowCase[] = [
   {
     title: 'a paused primary is replaced, and loses its later writes',
     rows: ['sdown-primary', 'odown', 'primary-switched', 'sdown-replica', 'converted-to-replica'],
     run: async (kind, logged) => {
-      const { primary, replica, sentinel } = await deploy(kind);
+      const { primary, replica, sentinel } = await deploySentinel(kind);
       primary.signal('SIGSTOP');
       expect(await logged(sentinel, 'sdown-primary')).toContain(addressOf(primary));
       expect(await logged(sentinel, 'odown')).toContain(addressOf(primary));
@@ -50,7 +31,7 @@ const CASES: readonly RowCase[] = [
     title: 'a sentinel that is gone still counts for the majority',
     rows: ['sdown-sentinel', 'not-elected', 'failover-delayed'],
     run: async (kind, logged) => {
-      const { primary, replica, sentinel } = await deploy(kind);
+      const { primary, replica, sentinel } = await deploySentinel(kind);
       const other = await monitor(kind, primary);
       await untilReply(sentinel, 'INFO sentinel', 'sentinels=2');
       expect(alarmsOf([primary, replica, sentinel, other])).toEqual([]);
@@ -66,7 +47,7 @@ const CASES: readonly RowCase[] = [
     title: 'a replica with priority 0 is not promoted, and a reset without a primary forgets it',
     rows: ['no-good-replica', 'sentinel-reset', 'monitoring-removed'],
     run: async (kind, logged) => {
-      const { primary, replica, sentinel } = await deploy(kind, '--replica-priority', '0');
+      const { primary, replica, sentinel } = await deploySentinel(kind, '--replica-priority', '0');
       await primary.stop();
       await logged(sentinel, 'no-good-replica');
       expect(replica.cli('ROLE')).toMatch(/^slave/);
@@ -82,7 +63,7 @@ const CASES: readonly RowCase[] = [
     title: 'a renamed CONFIG prevents a promotion',
     rows: ['promotion-timed-out'],
     run: async (kind, logged) => {
-      const { primary, replica, sentinel } = await deploy(kind, '--rename-command', 'CONFIG', 'hidden');
+      const { primary, replica, sentinel } = await deploySentinel(kind, '--rename-command', 'CONFIG', 'hidden');
       await primary.stop();
       await logged(sentinel, 'promotion-timed-out');
       expect(replica.cli('ROLE')).toMatch(/^slave/);
@@ -102,7 +83,7 @@ const CASES: readonly RowCase[] = [
     title: 'a replica with the wrong primary is redirected',
     rows: ['replica-redirected'],
     run: async (kind, logged) => {
-      const { primary, replica, sentinel } = await deploy(kind);
+      const { primary, replica, sentinel } = await deploySentinel(kind);
       replica.cli('REPLICAOF', '127.0.0.1', String(await freePort()));
       expect(await logged(sentinel, 'replica-redirected')).toContain(`replicate from ${addressOf(primary)}`);
       await untilReply(replica, 'INFO replication', 'link_status:up');
