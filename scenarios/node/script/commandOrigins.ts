@@ -96,6 +96,8 @@ export class CommandOrigins {
   private readonly rejections: (Omit<ClientRejection, 'entry'> & { readonly calledAt: number })[] = [];
   /** The machines that are between MULTI and EXEC. The log has only the EXEC of a transaction. */
   private readonly queueing: Set<string> = new Set();
+  /** For each machine with a program: the `Error` class of its latest start, and that start's calls by their slots. */
+  private readonly starts: Map<string, { readonly Own: ErrorConstructor; readonly calls: Call[] }> = new Map();
   private count = 0;
   private pairings: ReadonlyMap<string, Pairing> | null = null;
 
@@ -105,6 +107,7 @@ export class CommandOrigins {
 
   /** Notes a call of a client's method that queues commands. The stack is that of an error of the class `Own`. */
   add(machine: string, method: string, args: readonly unknown[], Own: ErrorConstructor = Error): void {
+    const own = Own === Error ? null : this.callsOf(machine, Own);
     for (const given of args) {
       if (typeof given !== 'object' || given === null || this.seen.has(given)) continue;
       this.seen.add(given);
@@ -115,6 +118,7 @@ export class CommandOrigins {
         append(this.calls, keyOf(machine, compared), call);
         Object.assign(this.latest[slot] ?? {}, { origin: null });
         this.latest[slot] = call;
+        if (own !== null) own[slot] = call;
         this.watch(machine, given, words, call);
       }
     }
@@ -155,6 +159,17 @@ export class CommandOrigins {
       if (entry !== undefined) taken.add(entry);
       return entry === undefined ? [] : [{ ...rejection, entry }];
     });
+  }
+
+  /** Returns the calls of a program's start. An error keeps its program in memory, so earlier starts keep only text. */
+  private callsOf(machine: string, Own: ErrorConstructor): Call[] {
+    const known = this.starts.get(machine);
+    if (known?.Own === Own) return known.calls;
+    for (const call of Object.values(known?.calls ?? []))
+      call.origin &&= Object.assign(Object.create(Error.prototype) as Error, { stack: call.origin.stack });
+    const calls: Call[] = [];
+    this.starts.set(machine, { Own, calls });
+    return calls;
   }
 
   /** Wraps the `reject` of an ioredis command. A handler on its promise would hide an unhandled rejection. */
