@@ -45,7 +45,7 @@ const PATTERNS = {
   exiting: '\\w+ is now ready to exit',
   crashed: '(?:Guru Meditation: |==> )(.*?)(?: #\\S+)?$',
   fatal:
-    "((?:\\w+ [\\d.]+ crashed by signal: \\d+|Out Of Memory allocating \\d+ bytes|Fatal: can't update cluster config file|Fatal error loading the DB|Can't recover from AOF write error|Can't persist AOF for fsync error|(?:Bad file format|Unknown command '\\S{1,40}') reading the append only file|Unrecoverable error: corrupted cluster config file|Short read or OOM loading DB|Failed listening on port \\d+))",
+    "((?:\\w+ [\\d.]+ crashed by signal: \\d+|Out Of Memory allocating \\d+ bytes|Fatal: can't update cluster config file|Fatal error loading the DB|Can't recover from AOF write error|Can't persist AOF for fsync error|(?:Bad file format|Unknown command '\\S{1,40}') reading the append only file|Error reading the append only file \\S+ error: unknown command '\\S{1,40}'|Unrecoverable error: corrupted cluster config file|Short read or OOM loading DB|Failed listening on port \\d+))",
 
   saveFailed:
     "(Background saving error|Can't save in background: .*|Background saving terminated by signal (?![13]0\\b)\\d+)",

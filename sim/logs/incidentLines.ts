@@ -1,8 +1,10 @@
 /** Formats a log analysis report as lines for the terminal and the web UI. */
 import type { Phrase } from '../../engine/core/message.ts';
 import { allOf, said } from '../../engine/core/said.ts';
+import { MS_PER_MINUTE } from '../../engine/core/units.ts';
 import { groupBy } from '../groupBy.ts';
 import { statement } from '../results/outcome.ts';
+import { duration } from '../text/formatValues.ts';
 import {
   type Assumption,
   type CitedStatement,
@@ -14,6 +16,7 @@ import {
 } from './incidents/finding.ts';
 import { durationRange } from './incidents/outageBounds.ts';
 import type { LogLocation } from './read/givenSettings.ts';
+import { occurrencesOf } from './messages/loggedMessages.ts';
 import type { LogReport } from './logReport.ts';
 import { clockText, dayText } from './logTime.ts';
 import type { TimelineRow } from './logTimeline.ts';
@@ -35,6 +38,8 @@ const TURNING_POINTS: readonly LogStatement['kind'][] = [
   'truncated',
 ];
 const EVENTS_MIN = 5;
+const FLAPPING_MIN = 3;
+const FLAPPING_GAP_MS_MAX = 15 * MS_PER_MINUTE;
 /**
  * The assumptions that a short report does not print next to a conclusion. They are rarely false, or would not change
  * what the reader does.
@@ -130,8 +135,8 @@ export const bySeverity = (incidents: readonly LogIncident[]): readonly LogIncid
 };
 
 /**
- * Returns a sentence for the headline if an incident lost all data or no data. Other amounts of loss cannot be proven,
- * since they depend on what clients wrote.
+ * Returns a sentence for the headline if an incident lost all data or no data, or rolled a replica back. Other amounts
+ * of loss cannot be proven, since they depend on what clients wrote.
  */
 const provenLoss = ({ loss, statements }: LogIncident, isAlone: boolean): readonly CitedStatement[] => {
   const proof = statements.find(({ topic }) => topic === 'loss');
@@ -140,13 +145,38 @@ const provenLoss = ({ loss, statements }: LogIncident, isAlone: boolean): readon
       ? said`No write from before its shutdown was lost.`
       : said`No acknowledged write was lost.`;
   const sentence =
-    loss?.extent === 'everything' ? said`All its data was likely lost.` : loss?.extent === 'none' && isAlone && none;
+    loss?.extent === 'everything'
+      ? said`All its data was likely lost.`
+      : proof?.kind === 'rolledBack'
+        ? said`It returned with older data, and overwrote a replica's copy.`
+        : loss?.extent === 'none' && isAlone && none;
   return sentence && proof ? [{ ...statement(sentence), lines: proof.lines }] : [];
+};
+
+/** Returns a sentence for the headline if `incident` is one of many failovers of its shard in a short time. */
+const flapping = (incidents: readonly LogIncident[], incident: LogIncident): readonly CitedStatement[] => {
+  const seriesByPrimary = new Map<string, LogIncident[]>();
+  let own: readonly LogIncident[] = [];
+  for (const next of incidents) {
+    if (next.successor === undefined) continue;
+    const known = seriesByPrimary.get(next.node) ?? [];
+    const series = next.fromMs - (known.at(-1)?.fromMs ?? 0) <= FLAPPING_GAP_MS_MAX ? known : [];
+    series.push(next);
+    seriesByPrimary.delete(next.node);
+    seriesByPrimary.set(next.successor, series);
+    if (next === incident) own = series;
+  }
+  const [first, last] = [own[0], own.at(-1)];
+  if (own.length < FLAPPING_MIN || first === undefined || last === undefined) return [];
+  const sentence = said`The primary changed ${own.length} times in ${duration(last.fromMs - first.fromMs)}, last to ${last.successor ?? ''}.`;
+  return [{ ...statement(sentence), lines: last.summary.lines }];
 };
 
 /** Returns the notable log lines that no incident explains, and that are not in the table of known Redis messages. */
 export const unknownLines = ({ unexplained, messages = [] }: LogReport): LogReport['unexplained'] =>
-  unexplained.filter(({ file, line }) => !messages.some((message) => message.file === file && message.line === line));
+  unexplained.filter(
+    ({ file, line }) => !messages.flatMap(occurrencesOf).some((one) => one.file === file && one.line === line),
+  );
 
 /**
  * Returns the report's headline: the worst incident and its data loss. Empty if the report only explains individual
@@ -157,7 +187,7 @@ export const headlineOf = (report: LogReport): readonly CitedStatement[] => {
   const [gravest] = bySeverity(incidents);
   const isAlone =
     unexplained.length === 0 && incidents.every(({ kind, loss }) => kind !== 'primary' || loss?.extent === 'none');
-  if (gravest !== undefined) return [gravest.summary, ...provenLoss(gravest, isAlone)];
+  if (gravest !== undefined) return [gravest.summary, ...provenLoss(gravest, isAlone), ...flapping(incidents, gravest)];
   const count = unknownLines(report).reduce((sum, one) => sum + one.count, 0);
   if (count === 0 && (unexplained.length > 0 || nodes.length === 0)) return [];
   const sentence =

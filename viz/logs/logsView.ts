@@ -128,7 +128,8 @@ const timelineView = (rows: LogReport['timeline'], { nodes }: LogReport, localiz
 
 export const logsView = (report: LogReport, localize: Localize): readonly HTMLElement[] => {
   const [{ incidents, timeline }, unexplained] = [report, unknownLines(report)];
-  const [messages, isFirst] = [messagesView(shownMessages(report, false), localize), opensWithMessages(report)];
+  const explained = shownMessages(report, false);
+  const [messages, isFirst] = [messagesView(explained, localize), opensWithMessages(report, explained)];
   const headline = headlineOf(report).map(({ phrase }) => localize(phrase));
   const isCut = incidents.length > INCIDENTS_MAX || timeline.length > ROWS_MAX;
   const remarks = [

@@ -194,7 +194,7 @@ const headingText = ({ style, folder }: Layout, { phrase, lines }: CitedStatemen
 const textIn = (layout: Layout, report: LogReport, [gravest, ...others]: readonly LogIncident[]): string => {
   const { size } = layout;
   const [{ incidents }, unexplained] = [report, unknownLines(report)];
-  const [messages, isFirst] = [messagesText(layout), opensWithMessages(report)];
+  const [messages, isFirst] = [messagesText(layout), opensWithMessages(report, layout.messages)];
   const briefs = others
     .slice(0, size.rows)
     .sort((left, right) => left.fromMs - right.fromMs)
@@ -217,8 +217,8 @@ const textIn = (layout: Layout, report: LogReport, [gravest, ...others]: readonl
             others.length,
           ),
         ]),
-    isFirst ? '' : messages,
     section(layout, translate`Not explained`, tableText(layout, lines, 0, ''), unexplained.length),
+    isFirst ? '' : messages,
   ]
     .filter((text) => text !== '')
     .join('\n\n');

@@ -131,10 +131,11 @@ export const isTransientLinkError = ({ kind, text = '' }: LogEvent): boolean =>
       text,
     ));
 
-/** Whether an event is a fatal error that can occur only at start-up. */
+/** Whether an event is a fatal error at start-up, by the preceding lines or because it can occur only then. */
 export const isFailedStart = (event: LogEvent): boolean =>
   event.kind === 'crashed' &&
-  /loading the DB|RDB format|reading the append|corrupted cluster|listening/.test(event.reason);
+  (event.isStarting === true ||
+    /loading the DB|RDB format|reading the append|corrupted cluster|listening/.test(event.reason));
 
 export const isVote: (event: LogEvent) => event is Logged<'voted' | 'voteSeen'> = isKind('voted', 'voteSeen');
 

@@ -11,6 +11,7 @@ import {
 } from './aliases.ts';
 import { type Clock, clocksOf } from './clocks.ts';
 import { DataNodeLog } from './dataNodeLog.ts';
+import { withFailedStarts } from './failedStarts.ts';
 import type { GivenSettings } from '../read/givenSettings.ts';
 import type { Entry } from '../read/logCollector.ts';
 import {
@@ -95,7 +96,7 @@ export class LogHistory {
     const all = nodeLogEntries(usable);
     claimByTime(this.aliases, all);
     claimByElimination(this.aliases, all);
-    const decoded = this.nodes.flatMap((node) => this.decode(node)).sort((a, b) => a.atMs - b.atMs);
+    const decoded = this.nodes.flatMap((node) => withFailedStarts(this.decode(node))).sort((a, b) => a.atMs - b.atMs);
     this.events = withLaterNames(withPredecessors(decoded));
     this.byNode = indexed(this.events, ({ node }) => node);
     this.byKind = indexed(this.events, ({ kind }) => kind);

@@ -52,6 +52,11 @@ const describeProcessEvent = (event: LogEvent, who: Wording): Sentence | null =>
     case 'ended':
       return ['stopped', said`${who} exited.`];
     case 'crashed':
+      if (event.reason === '')
+        return [
+          'crashed',
+          said`${who} likely could not start: its last line is a warning that Faultline does not know.`,
+        ];
       return isFailedStart(event)
         ? ['crashed', said`${who} could not start: ${event.reason}.`]
         : ['crashed', said`${who} logged a fatal error: ${event.reason}.`];
@@ -126,7 +131,12 @@ const describeReplicationEvent = (event: LogEvent, who: Wording, other: Wording)
           : said`${who} lost the link to the primary.`,
       ];
     case 'connectFailed':
-      return ['unlinked', said`${who} could not reach the primary: ${text}.`];
+      return [
+        'unlinked',
+        text === '(null)'
+          ? said`${who} could not reach the primary.`
+          : said`${who} could not reach the primary: ${text}.`,
+      ];
     case 'syncFailed':
       return ['syncFailed', said`${who} could not sync: ${text}.`];
     case 'resumeRefused':

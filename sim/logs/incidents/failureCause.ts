@@ -14,7 +14,7 @@ import { type LogEvent, isKind, isMarkedDown, isRefusal } from '../history/logEv
 import type { LogHistory } from '../history/logHistory.ts';
 import { explanationFor } from '../messages/loggedMessages.ts';
 import { BOOT_MS, type OutagePeriod, wasRunning } from './outageBounds.ts';
-import { firstFrom, lastUpTo, within } from '../within.ts';
+import { firstFrom, lastBefore, lastUpTo, within } from '../within.ts';
 
 /**
  * The cause of a primary's failure. `lost` means that the primary restarted without a shutdown. `silent` means that it
@@ -29,7 +29,7 @@ export interface FailureCause {
   readonly statements: readonly LogStatement[];
 }
 
-const { inferred, unknown } = statementsAbout('cause');
+const { inferred, shown, unknown } = statementsAbout('cause');
 /** How long before the first evidence of a failure a slow disk can be logged and still count as its cause. */
 const BEFORE_MS = 60 * MS_PER_SECOND;
 /** The maximum time until peers notice that a server is reachable again. */
@@ -196,6 +196,30 @@ const wrongRole = (history: LogHistory, stretches: readonly OutagePeriod[], name
   return withAdvice(inferred('wrongRole', sentence, ['readOnly'], change, dial), isStart ? cure : undefined);
 };
 
+/** What a primary's error reply says about its state. */
+const STATES_BY_REPLY: readonly (readonly [reply: RegExp, state: Wording])[] = [
+  [/^(?:NO\w+LINK|\w+DOWN) /, said`it was itself a replica, whose own link was down`],
+  [/^LOADING /, said`it was loading data`],
+  [/^BUSY /, said`a script blocked it`],
+  [/^MISCONF /, said`it could not save its data`],
+  [/^(?:NOAUTH|WRONGPASS) /, said`it required another password`],
+  [/max number of clients/, said`it had reached maxclients`],
+];
+const REPLIES_MAX = 50;
+
+/** Reports the state of a primary whose own log is missing, if it told a replica during the failure. */
+const answered = (history: LogHistory, episode: Episode, name: Wording): readonly LogStatement[] => {
+  const { primary, events } = episode;
+  const replies = lastBefore(history.all('syncFailed'), endOfTenure(episode), REPLIES_MAX).filter(
+    ({ subject, untilMs, atMs }) =>
+      subject === primary && untilMs >= events[0].atMs - NOTICED_MS && !history.covers(primary, atMs, atMs),
+  );
+  return STATES_BY_REPLY.flatMap(([words, state]) => {
+    const reply = replies.find(({ text = '' }) => words.test(text));
+    return reply ? shown('answered', said`${name} ran, and told ${reply.node} that ${state}.`, [reply]) : [];
+  });
+};
+
 /** Determines from the logs why a primary failed. `name` is the primary's display name. */
 export const causeOf = (
   history: LogHistory,
@@ -231,5 +255,7 @@ export const causeOf = (
             stretches.find((stretch) => stretch.sign === sign)?.fromMs ?? sign.atMs,
             name,
           ) ?? silentCause(history, episode, stretches, sign, name));
-  return { ...found, statements: [...found.statements, ...wrongRole(history, stretches, name)] };
+  const answers = answered(history, episode, name);
+  const kept = found.statements.filter(({ kind }) => answers.length === 0 || !['silent', 'unreachable'].includes(kind));
+  return { ...found, statements: [...kept, ...answers, ...wrongRole(history, stretches, name)] };
 };

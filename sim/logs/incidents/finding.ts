@@ -40,7 +40,7 @@ export type ShownKind =
   | ('suspected' | 'failed' | 'replicaDown' | 'sentinelsDown' | 'cleared' | 'replicaBack' | 'agreed')
   | ('requested' | 'attempted' | 'announced' | 'converted' | 'notElected' | 'noGoodReplica' | 'notPromoted')
   | ('manualTimedOut' | 'endedByTimeout' | 'delayed' | 'resets' | 'tilt' | 'unresolved' | 'tooOld' | 'voteDenied')
-  | ('clusterDown' | 'clusterUp' | 'priority' | 'barred' | 'replicasDown');
+  | ('clusterDown' | 'clusterUp' | 'priority' | 'barred' | 'replicasDown' | 'answered');
 
 /** The kinds of statement that are inferred from log lines. */
 export type InferredKind =
@@ -48,7 +48,7 @@ export type InferredKind =
   | ('killed' | 'lost' | 'ended' | 'network' | 'notRestarted' | 'slowDisk' | 'wrongRole' | 'writeRate' | 'minority')
   | ('notElected' | 'noQuorum' | 'noMajority' | 'forgotten' | 'promotionUndone' | 'slowDetection' | 'tooOld')
   | ('nothing' | 'saved' | 'inSync' | 'lagging' | 'diverged' | 'cutOff' | 'secondPrimary' | 'overwritten')
-  | ('snapshot' | 'staleAof' | 'everything');
+  | ('snapshot' | 'staleAof' | 'everything' | 'rolledBack');
 
 /** The kinds of statement that describe what the logs cannot determine. */
 export type UnknownKind =

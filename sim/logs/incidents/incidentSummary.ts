@@ -40,7 +40,8 @@ const faultPhrase = ({ node, statements, outage }: IncidentFindings, fault: Faul
   ): true | undefined =>
     statements.some(({ kind, event }) => kinds.includes(kind) && (event?.atMs ?? Infinity) <= byMs) || undefined;
   const demoted = has(['requested']) ? undefined : has(['demoted']) && said`${who} was made a replica`;
-  const unreachable = has(MISSED, Infinity) && said`${who} became unreachable`;
+  const isAnswering = statements.some(({ kind }) => kind === 'answered');
+  const unreachable = isAnswering ? undefined : has(MISSED, Infinity) && said`${who} became unreachable`;
   return {
     requested: has(['ownReplica']) ? said`${who} was made a replica of itself` : demoted,
     shutdown: has(['shutdown', 'stopped']) && said`${who} began to shut down`,
@@ -91,7 +92,10 @@ const describeIncident = (
     ...events,
     ...statements,
   ];
-  return [eventPhrase(lead as LogStatement), lead];
+  const told = eventPhrase(lead as LogStatement);
+  // A sentinel stands for election only for a primary that is objectively down.
+  const isDown = node !== UNNAMED && lead?.lines[0]?.text.startsWith('-failover-abort-not-elected') === true;
+  return [isDown ? said`The primary ${node} was considered down. ${told}` : told, lead];
 };
 
 const withDowntime = (

@@ -267,6 +267,38 @@ const withoutRestart = ({
   return account('none', inferred('nothing', sentence, [], same));
 };
 
+/**
+ * Adds to the loss of a primary that was not replaced, if it returned with another history and a full sync then
+ * overwrote a replica. Only a primary that loaded a snapshot logs how far the replica was ahead.
+ */
+const withOverwrittenReplica = (
+  { history, episode: { primary }, events, name }: LossContext,
+  found: LoggedLossAnalysis,
+): LoggedLossAnalysis => {
+  if (found.loss.extent === 'none') return found;
+  const [fromMs, toMs] = [events[0]?.atMs ?? 0, events.at(-1)?.untilMs ?? 0];
+  const [ahead] = history.between('ahead', fromMs, toMs, primary);
+  const start = ahead && lastUpTo(history.all('role', primary), ahead.atMs);
+  const flushes = events.filter(({ kind, subject }) => kind === 'discarded' && subject === primary);
+  const copy =
+    ahead &&
+    (flushes.find(({ node }) => node === ahead.other) ??
+      history.between('replicaOnline', ahead.atMs, toMs, primary).find(({ other }) => other === ahead.other));
+  if (ahead && copy && start?.change === 'started') {
+    const sentence = said`${name} returned with less data than ${ahead.other} had, by ${grouped(ahead.bytes)} bytes of replication, and a full sync overwrote that copy.`;
+    return account('some', inferred('rolledBack', sentence, ['anyWrites'], ahead, start, copy), ...found.statements);
+  }
+  const flush = flushes.find(({ node, atMs }) => {
+    const [asked, given] = (['resumeAsked', 'historyGiven'] as const).map((kind) =>
+      lastUpTo(history.all(kind, node), atMs),
+    );
+    return asked && given && asked.atMs >= fromMs && asked.replicationId !== given.replicationId;
+  });
+  if (flush === undefined) return found;
+  const sentence = said`${name} returned with another history, and ${flush.node} replaced its data with that. Any write that only ${flush.node} still had is lost.`;
+  return { ...found, statements: [...found.statements, inferred('overwritten', sentence, ['hadData'], flush)] };
+};
+
 export const lossOf = (
   history: LogHistory,
   episode: Episode,
@@ -280,8 +312,9 @@ export const lossOf = (
   const [empty, start] = [starts.findLast(({ isEmpty }) => isEmpty), starts.at(-1)];
   const total = (empty && afterEmptyStart(given, empty)) ?? afterEmptySuccessor(given) ?? afterEmptyCopy(given);
   if (total !== null) return total;
+  if (episode.replaced === null && own.some(isKind('discarded'))) return withoutRestart(given);
   if (episode.replaced === null)
-    return start === undefined || own.some(isKind('discarded')) ? withoutRestart(given) : afterRestart(given, start);
+    return withOverwrittenReplica(given, start === undefined ? withoutRestart(given) : afterRestart(given, start));
   const { loss, statements } = afterRejoining(given) ?? unreplicated(given);
   return { loss, statements: [...statements, ...secondPrimary(given)] };
 };

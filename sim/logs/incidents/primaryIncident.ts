@@ -80,11 +80,13 @@ const withoutOutage = (history: LogHistory, episode: Episode, name: Wording): Lo
   const [verdict, { served }] = [complaints.find(isKind('suspected')), episode];
   const missed =
     verdict !== undefined && served?.kind === 'cleared' && complaints.every(({ node }) => node === served.node)
-      ? said`${observers} missed ${name} for at least ${duration(served.atMs - verdict.atMs)}`
-      : said`${observers} missed ${name}`;
+      ? said`${observers} considered ${name} down for at least ${duration(served.atMs - verdict.atMs)}`
+      : verdict === undefined
+        ? said`${observers} could not reach ${name}`
+        : said`${observers} considered ${name} down`;
   return unknown(
     complaints.some(isKind('suspected')) ? 'disputed' : 'onlyReplicas',
-    said`${missed}, and no other log confirms that.`,
+    said`${missed}. These logs do not show whether writes failed.`,
     ...complaints,
   );
 };

@@ -4,7 +4,7 @@ import { said } from '../../../engine/core/said.ts';
 import type { MessageRow } from './messageRow.ts';
 
 const ELECTION: Phrase = said`The replica's primary was marked as failed, or a manual failover was requested, as with CLUSTER FAILOVER.`;
-const CHECK_VOTERS: Phrase = said`If no replica wins, look for "Failover auth denied" in the primaries' logs, and restore a majority of them. CLUSTER FAILOVER TAKEOVER needs no votes, but can lose writes.`;
+const CHECK_VOTERS: Phrase = said`If no replica wins, look for "Failover auth denied" in the primaries' logs, and start a majority of them. CLUSTER FAILOVER TAKEOVER needs no votes, but can lose writes.`;
 
 export const CLUSTER_MESSAGES: readonly MessageRow[] = [
   // Redis logs this message in markNodeAsFailingIfNeeded and clusterProcessPacket.
@@ -147,7 +147,7 @@ export const CLUSTER_MESSAGES: readonly MessageRow[] = [
     explain: () => ({
       meaning: said`This node exits at its start, because it cannot parse its cluster-config-file, nodes.conf by default. That file holds its ID and the owners of the slots.`,
       causes: said`A crash or a full disk truncated the file, a script edited it, another version wrote it, or cluster-config-file names the wrong file.`,
-      next: said`Back up the data directory, and repair the file from another node's CLUSTER NODES. If a replica has taken over, you can add the node again as an empty replica instead.`,
+      next: said`Keep a copy of the data directory, with this file. Compare the file with CLUSTER NODES on another node, which also shows whether a replica has taken over its slots.`,
     }),
   },
   // Redis logs this message in clusterLockConfig.

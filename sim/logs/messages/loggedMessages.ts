@@ -7,6 +7,7 @@ import type { Citation } from '../incidents/finding.ts';
 import type { MessageExplanation, MessageRow } from './messageRow.ts';
 import { explanationOf, rowOf } from './messageTable.ts';
 import { REPEAT_GAP_MS_MAX, type UnorderedLine } from '../read/logCollector.ts';
+import type { LogLocation } from '../read/givenSettings.ts';
 import { within } from '../within.ts';
 
 /** The general meaning of a log message. It claims nothing about a particular incident. */
@@ -18,8 +19,12 @@ export interface LoggedMessage extends Citation {
    * message that healthy servers log too.
    */
   readonly weight: 'problem' | 'step' | 'notice';
-  /** How often the server logged the message. `line` is the first occurrence. */
+  /** How often the server logged the message. `line` and the explanation are those of its latest wording. */
   readonly count: number;
+  /** The first occurrence, if that is another line. */
+  readonly first?: LogLocation;
+  /** The name under which a sentinel monitors the primary that the message is about. */
+  readonly monitored?: string;
   /**
    * Whether the problem may be ongoing: the server's log ends soon after this message last appears, without a recovery.
    */
@@ -53,7 +58,7 @@ const isOngoing = (history: LogHistory, { node, untilMs }: LogEvent): boolean =>
 
 const toLoggedMessage = (
   row: MessageRow,
-  line: Citation & Pick<LoggedMessage, 'count' | 'isOngoing'>,
+  line: Citation & Pick<LoggedMessage, 'count' | 'isOngoing' | 'first' | 'monitored'>,
   primary: string,
 ): LoggedMessage => {
   const { meaning, causes, next } = explanationOf(row, line.text, primary);
@@ -61,7 +66,11 @@ const toLoggedMessage = (
   return { id: row.id, weight: row.weight, ...line, ...texts };
 };
 
-/** Returns each known message once per server, sorted by time. Messages without a timestamp come last. */
+/** Returns the lines by which other parts of a report may refer to a message. */
+export const occurrencesOf = (message: LoggedMessage): readonly LogLocation[] =>
+  message.first === undefined ? [message] : [message.first, message];
+
+/** Returns each known message once per server and monitored primary, sorted by the time of its latest line. Messages without a timestamp come last. */
 export const loggedMessages = (
   history: LogHistory,
   events: readonly LogEvent[],
@@ -71,12 +80,18 @@ export const loggedMessages = (
     const row = rowFor(event);
     return row === undefined ? [] : { row, event };
   });
-  const dated = groupBy(found, ({ row, event }) => `${row.id} ${event.node}`).map((same) => {
+  const repeats = groupBy(found.toReversed(), ({ row, event }) => `${row.id} ${event.node} ${event.monitored}`);
+  const dated = repeats.toReversed().map((same) => {
     const [{ row, event }] = same;
-    const { file, line, message: text } = event.entry;
-    const count = same.reduce((sum, one) => sum + one.event.entry.count, 0);
-    const last = same.at(-1)?.event ?? event;
-    return toLoggedMessage(row, { file, line, text, count, isOngoing: isOngoing(history, last) }, primaryOf(event));
+    const { entry, monitored } = event;
+    const first = same.at(-1)?.event.entry ?? entry;
+    const line = {
+      ...{ file: entry.file, line: entry.line, text: entry.message, isOngoing: isOngoing(history, event) },
+      count: same.reduce((sum, one) => sum + one.event.entry.count, 0),
+      ...(first !== entry && { first: { file: first.file, line: first.line } }),
+      ...(monitored && { monitored }),
+    };
+    return toLoggedMessage(row, line, primaryOf(event));
   });
   const undated = strays.flatMap(({ row, file, line, count, message = '' }) =>
     row === undefined

@@ -6,11 +6,12 @@ import { PERSISTENCE_MESSAGES } from './persistenceMessages.ts';
 import { PROCESS_MESSAGES } from './processMessages.ts';
 import { REPLICATION_MESSAGES } from './replicationMessages.ts';
 import { SENTINEL_MESSAGES } from './sentinelMessages.ts';
+import { START_FAILURE_MESSAGES } from './startMessages.ts';
 import type { MessageExplanation, MessageRow, WriterState } from './messageRow.ts';
 
 /** The message rows, grouped by their heading in the manual. */
 export const MESSAGE_SECTIONS: Readonly<Record<string, readonly MessageRow[]>> = {
-  'Processes and clients': PROCESS_MESSAGES,
+  'Processes and clients': [...PROCESS_MESSAGES, ...START_FAILURE_MESSAGES],
   Persistence: PERSISTENCE_MESSAGES,
   Replication: REPLICATION_MESSAGES,
   Sentinel: SENTINEL_MESSAGES,

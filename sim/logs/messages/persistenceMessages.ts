@@ -20,7 +20,9 @@ const CUT_WRITE = said`A power loss, a kill or a full disk interrupted a write, 
 
 const CHECK_OOM = said`Look for the kill in dmesg on the host. Give the host or the container more memory, or store less data.`;
 const READ_CHILD = said`Look for the reason in the preceding lines of the child process, which have a C after the process ID. Check the free disk space, permissions and memory.`;
-const CHECK_SNAPSHOT = said`If the server does not start, run redis-check-rdb on its snapshot, and restore a backup or a replica's copy. A primary that starts empty also empties its replicas.`;
+const CHECK_SNAPSHOT = said`Keep the file, run redis-check-rdb on it, and look for the newest intact copy in a replica or a backup. A primary that starts with older data, or none, overwrites that of its replicas.`;
+const REPAIR_AOF = said`Copy all files of the AOF, and then run redis-check-aof --fix on its manifest (before Redis 7, on the file). That discards every write from the unreadable command on, and says how many bytes before it asks. Prefer an intact replica: this server would overwrite its data.`;
+const RETURN_TO_WRITER = said`Return to the product and version that wrote the data file. To start without the data instead, move the snapshot and the whole AOF directory away; a primary that starts empty also empties its replicas.`;
 
 const forkFailureAdvice = (error: string): Omit<MessageExplanation, 'meaning'> =>
   /memory/.test(error)
@@ -65,7 +67,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
     explain: (_, directory) => ({
       meaning: said`This server tried to save a snapshot in ${directory}, which is a place for system settings, cron jobs or SSH keys.`,
       causes: said`An attacker reached the port, and changed dir with CONFIG SET to take over the host. Such attacks often delete all keys too.`,
-      next: said`Do not make ${directory} writable. If you did not choose it, close the port, set a password, and inspect the host; back up the old snapshot before you restore dir.`,
+      next: said`Do not make ${directory} writable. If you did not choose it, close the port, set a password, and inspect the host. Copy the snapshot in the former directory, since the next save there replaces it.`,
     }),
   },
   // Redis logs this message in rdbSaveInternal.
@@ -255,21 +257,72 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
     explain: () => ({
       meaning: said`The AOF ends inside a command or a transaction, so this server cannot start. Either aof-load-truncated is no, or the file could not be shortened.`,
       causes: CUT_WRITE,
-      next: said`Back up the AOF, and repair it with redis-check-aof --fix, or set aof-load-truncated yes. Both discard the incomplete end.`,
+      next: REPAIR_AOF,
+    }),
+  },
+  // Redis logs this in loadSingleAppendOnlyFile, which reads a file as commands unless it has a known signature.
+  {
+    id: 'aof-base-unreadable',
+    names: ['fatal'],
+    words: /^Bad file format reading the append only file (\S*\.base\.rdb)/,
+    weight: 'problem',
+    example:
+      'Bad file format reading the append only file appendonly.aof.2.base.rdb: make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>',
+    explain: (_, file) => ({
+      meaning: said`This server cannot start, because ${file}, the snapshot with which its AOF begins, has no signature that it knows.`,
+      causes: said`Valkey 9 or later wrote the file, which is then intact. Less often, its first bytes are damaged.`,
+      next: said`Do not run the repair that this line suggests: it can empty the file. If head -c 6 on ${file} prints VALKEY, start Valkey 9 or later on the unchanged files.`,
+    }),
+  },
+  // Redis logs this message in loadSingleAppendOnlyFile.
+  {
+    id: 'aof-base-failed',
+    words: /^Error reading the RDB (?:base file|preamble of the AOF file)/,
+    weight: 'step',
+    example: 'Error reading the RDB base file appendonly.aof.1.base.rdb, AOF loading aborted',
+    explain: () => ({
+      meaning: said`This server cannot start, because it could not load the snapshot with which its AOF begins.`,
+      causes: said`The file is from a newer version or another product, or it is damaged.`,
+      next: said`Look for the reason in the preceding line. Keep the files of the AOF together: the server does not start if one is missing.`,
+    }),
+  },
+  // Redis logs this message in getAppendOnlyFileSize and loadAppendOnlyFiles.
+  {
+    id: 'aof-file-missing',
+    words: /^Unable to obtain the AOF file (\S+) length\. stat: No such file/,
+    weight: 'problem',
+    example: 'Unable to obtain the AOF file appendonly.aof.2.base.rdb length. stat: No such file or directory',
+    explain: (_, file) => ({
+      meaning: said`The manifest of the AOF lists ${file}, which does not exist. A server that is starting exits.`,
+      causes: said`The file was moved or deleted alone, or the directory was copied during a rewrite.`,
+      next: said`Look for ${file} where it was moved or backed up. The other files of the AOF hold only a part of the data.`,
+    }),
+  },
+  // Redis logs this in loadSingleAppendOnlyFile. Valkey 8.1 and later also log the arguments, which are not kept.
+  {
+    id: 'aof-unknown-command',
+    names: ['fatal'],
+    words: /[Uu]nknown command '(\S+)'/,
+    weight: 'problem',
+    example: "Unknown command 'hsetex' reading the append only file appendonly.aof.1.incr.aof",
+    explain: (_, command) => ({
+      meaning: said`This server cannot start, because its AOF has the command ${command}, which it does not know.`,
+      causes: said`A newer version or another product wrote the AOF, a module is not loaded, or rename-command has changed. The file is then intact.`,
+      next: said`Start the product and version that wrote the AOF, with the same modules and rename-command settings.`,
     }),
   },
   // Redis logs this message in loadSingleAppendOnlyFile.
   {
     id: 'aof-corrupt',
     names: ['fatal'],
-    words: /^(?:Bad file format|Unknown command)/,
+    words: /^Bad file format/,
     weight: 'problem',
     example:
       'Bad file format reading the append only file appendonly.aof.1.incr.aof: make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>',
     explain: () => ({
-      meaning: said`The AOF contains bytes that are not a known command, so this server cannot start. The setting aof-load-truncated does not cover this.`,
-      causes: said`A power loss or a storage fault damaged the file, or two servers wrote to it. An unknown command may also need a module or a newer version.`,
-      next: said`Back up the AOF, and repair it with redis-check-aof --fix. That discards every write after the damage, so prefer an intact replica if there is one.`,
+      meaning: said`The AOF contains bytes that are not a command, so this server cannot start. The setting aof-load-truncated does not cover this.`,
+      causes: said`A power loss or a storage fault damaged the file, or two servers wrote to it.`,
+      next: REPAIR_AOF,
     }),
   },
   // Redis logs this message in aofOpenIfNeededOnServerStart, openNewIncrAofForAppend, rewriteAppendOnlyFileBackground
@@ -297,7 +350,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
     explain: (_, version) => ({
       meaning: said`This server cannot start, because it cannot read RDB format ${version} of its data file.`,
       causes: NEWER_WRITER,
-      next: said`Return to the product and version that wrote the data file. Or move the file away and lose its data; a primary that starts empty also empties its replicas.`,
+      next: RETURN_TO_WRITER,
     }),
   },
   // Redis logs this message in rdbLoadRioWithLoadingCtx, when called from readSyncBulkPayload.
@@ -324,7 +377,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
     explain: (_, version) => ({
       meaning: said`This server cannot read a snapshot in RDB format ${version}. At startup it exits; in a full sync, the sync fails.`,
       causes: NEWER_WRITER,
-      next: said`Run the product and version that wrote the snapshot. A server also starts if you move its file away, but then without that data.`,
+      next: RETURN_TO_WRITER,
     }),
   },
   // Redis logs this message in rdbLoadRioWithLoadingCtx.
@@ -374,7 +427,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
     explain: () => ({
       meaning: said`This server could not load its snapshot file, and exited during its start.`,
       causes: said`The file is from a newer version or another product, the server's user may not read it, or it is damaged.`,
-      next: said`Look for the reason in the preceding line, and check the snapshot with ls -l and redis-check-rdb. Deleting the file loses its data.`,
+      next: said`Look for the reason in the preceding line, and check the snapshot with ls -l and redis-check-rdb. Keep the file: it may be the only copy of the data.`,
     }),
   },
   // Redis logs this message in loadDataFromDisk.

@@ -118,7 +118,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
     explain: (_, address) => ({
       meaning: said`This server could not listen on ${address}, because another socket has that port. If it was starting, it exits.`,
       causes: said`Another Redis is already running, often as a system service, or the previous process has not exited yet.`,
-      next: said`Find the process on ${address} with ss -ltnp. Use that server, stop it, or choose another port.`,
+      next: said`Find the process on ${address} with ss -ltnp. Use that server, or choose another port.`,
     }),
   },
   // Redis logs this in listenToPort. The pattern excludes IPv6 addresses, because healthy servers log this message for
@@ -315,7 +315,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
     explain: (_, elapsedMs) => ({
       meaning: said`A script had blocked this server for ${elapsedMs} ms. Until the script ends, almost all commands get a BUSY error.`,
       causes: said`The script calls KEYS, works through a large collection, or loops forever.`,
-      next: said`Split the script into shorter ones. SCRIPT KILL or FUNCTION KILL stops it unless it has written; then wait, or use SHUTDOWN NOSAVE and lose unsaved writes.`,
+      next: said`Split the script into shorter ones. SCRIPT KILL or FUNCTION KILL stops it unless it has written; then wait. SHUTDOWN NOSAVE NOW (before Redis 7, without NOW) loses unsaved writes, also on its replicas if it restarts as their primary.`,
     }),
   },
 ];

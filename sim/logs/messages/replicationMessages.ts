@@ -58,13 +58,26 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
   {
     id: 'handshake-broken',
     names: ['connectFailed', 'rejected', 'syncFailed'],
-    words: /^Error condition|-Reading from master|^Failed to read response|^\w+ did not re/,
+    words:
+      /^Error condition.*(?:reset by peer|Broken pipe|SSL|TLS|error:)|-Reading from master|^Failed to read response|^\w+ did not re/,
     weight: 'problem',
     example: "Error reply to PING from master: '-Reading from master: Connection reset by peer'",
     explain: ({ itsPrimary }) => ({
       meaning: said`This server is a replica, so by default it rejects writes. The connection to ${itsPrimary} failed before a sync could begin.`,
       causes: said`The TLS settings of the two sides differ, the primary was stopping, a proxy closed the connection, or the peer is not a Redis server.`,
       next: said`Check tls-replication and the primary's log. If you never configured that primary, this server's port may be open to outsiders: firewall it, and set a password.`,
+    }),
+  },
+  // Redis logs this in syncWithMaster. With tls-replication, it prints no reason for a refused connection.
+  {
+    id: 'primary-connection-failed',
+    names: ['connectFailed'],
+    weight: 'problem',
+    example: 'Error condition on socket for SYNC: (null)',
+    explain: ({ itsPrimary }) => ({
+      meaning: said`This replica could not connect to ${itsPrimary}. It retries every second, and receives no new data meanwhile.`,
+      causes: said`The primary is not running, or its address is wrong. With TLS, Redis logs (null) for a refused connection. Less often, the TLS settings of the two sides differ.`,
+      next: said`Check that the primary is running, and send it PING from the replica's machine. If it replies, compare the TLS settings and ports of both.`,
     }),
   },
   // Redis logs this message in syncWithMaster, quoting the primary's reply from clientAcceptHandler.
@@ -91,7 +104,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
     explain: ({ itsPrimary }) => ({
       meaning: said`This replica sent a password, but ${itsPrimary} has none. It cannot sync until the two settings agree.`,
       causes: said`Only some nodes were given the password, or the primary restarted and forgot a requirepass from CONFIG SET.`,
-      next: said`Set requirepass on the primary, or remove masterauth from the replica.`,
+      next: said`Set requirepass on the primary, or an empty masterauth on the replica. If the primary has restarted, first compare DBSIZE on both: the sync replaces the replica's data.`,
     }),
   },
   // Redis logs this message in syncWithMaster, slaveTryPartialResynchronization and readSyncBulkPayload.
@@ -132,7 +145,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
     explain: ({ itsPrimary }) => ({
       meaning: said`This replica cannot sync, because ${itsPrimary} is itself a replica whose replication link is down.`,
       causes: said`A failover is under way, or replicaof names a former primary. If it lasts, a server may replicate from itself, or two from each other.`,
-      next: said`Run ROLE on every data node. If none is a primary, promote the one with the newest data; writes that it lacks are lost.`,
+      next: said`Run ROLE on every data node. If none is a primary and no failover is under way, send REPLICAOF NO ONE to the one with the newest data, by DBSIZE and master_repl_offset. Writes that it lacks are lost.`,
     }),
   },
   // Redis logs this message in syncWithMaster, slaveTryPartialResynchronization and readSyncBulkPayload.

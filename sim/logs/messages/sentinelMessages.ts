@@ -138,7 +138,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
     explain: (_, host, port) => ({
       meaning: said`This sentinel told the primary ${host}:${port} to become a replica of itself. Such a server can never sync, and by default rejects all writes from then on.`,
       causes: said`The sentinel lists the primary's address as a replica too. Its file has a stale known-replica line, or a replica announces that address.`,
-      next: said`Remove the known-replica line for ${host}:${port} from each sentinel's file while that sentinel is stopped. If no server is a primary, send that one REPLICAOF NO ONE.`,
+      next: said`Check that no replica announces ${host}:${port}. Remove the known-replica line for that address from each sentinel's file while that sentinel is stopped. If no server is a primary, send that one REPLICAOF NO ONE.`,
     }),
   },
   // Redis logs this message in sentinelRefreshInstanceInfo.
@@ -151,7 +151,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
     explain: (_, replica, host, port) => ({
       meaning: said`This sentinel found ${replica} acting as a primary, and told it to replicate from ${host}:${port}. A sync discards any writes that only the demoted server has.`,
       causes: said`A former primary returned after a failover, a replica restarted without replicaof, or an operator promoted it without the sentinels.`,
-      next: said`Check whether clients wrote to ${replica} while there were two primaries. To change the primary on purpose, use SENTINEL FAILOVER.`,
+      next: said`Check whether clients wrote to ${replica} while there were two primaries. To change the primary on purpose, stop the writers and use SENTINEL FAILOVER, which loses the writes that the old primary accepts until it is demoted.`,
     }),
   },
   // Redis logs this message in sentinelRefreshInstanceInfo.

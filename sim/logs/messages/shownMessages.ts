@@ -1,6 +1,7 @@
 /** Selects the log messages whose explanations a report shows, in the terminal and in the web UI. */
 import { groupBy } from '../../groupBy.ts';
-import type { LoggedMessage } from './loggedMessages.ts';
+import { unknownLines } from '../incidentLines.ts';
+import { type LoggedMessage, occurrencesOf } from './loggedMessages.ts';
 import type { LogReport } from '../logReport.ts';
 import type { LogLocation } from '../read/givenSettings.ts';
 import { EXCERPT_LINES_MAX } from './messageTable.ts';
@@ -13,18 +14,23 @@ const RANKS = { notice: 0, step: 4, problem: 5 };
 
 const isAmong = (
   statements: readonly { readonly lines: readonly LogLocation[] }[],
-): ((location: LogLocation) => boolean) => {
+): ((message: LoggedMessage) => boolean) => {
   const keys = new Set(statements.flatMap(({ lines }) => lines.map(({ file, line }) => `${line} ${file}`)));
-  return ({ file, line }) => keys.has(`${line} ${file}`);
+  return (message) => occurrencesOf(message).some(({ file, line }) => keys.has(`${line} ${file}`));
 };
 
 const isExcerpt = ({ lines }: LogReport): boolean => lines.understood + lines.notUnderstood <= EXCERPT_LINES_MAX;
 
-/**
- * Returns whether a report begins with its message explanations, as it does for a short excerpt that shows a problem.
- */
-export const opensWithMessages = (report: LogReport): boolean =>
-  isExcerpt(report) && report.incidents.length + report.unexplained.length > 0;
+/** Returns a test for harmless advice, such as that on the kernel's settings, if it could hide an unknown warning. */
+const isDistracting = (report: LogReport): ((message: LoggedMessage) => boolean) => {
+  const hasUnknown = unknownLines(report).length > 0;
+  const isCited = isAmong([{ lines: report.unexplained }, ...report.incidents.flatMap(({ statements }) => statements)]);
+  return (message) => hasUnknown && message.weight === 'notice' && !isCited(message);
+};
+
+/** Returns whether a report begins with the `shown` explanations, as it does for a short excerpt that shows a problem. */
+export const opensWithMessages = (report: LogReport, shown: readonly LoggedMessage[]): boolean =>
+  isExcerpt(report) && report.incidents.length + report.unexplained.length > 0 && !shown.some(isDistracting(report));
 
 /**
  * Returns the messages to explain, each once, the most relevant first. For a short excerpt, or with `isVerbose`, these
@@ -44,9 +50,11 @@ export const shownMessages = (report: LogReport, isVerbose: boolean): readonly L
     isUntold(message) || (message.weight === 'problem' && message.isOngoing && !isOfPrimary(message));
   const rankOf = (message: LoggedMessage): number =>
     RANKS[message.weight] + (isReason(message) || isUntold(message) ? 2 : 0) + Number(isAdvised(message));
-  const wanted = messages.filter((message) => isVerbose || isExcerpt(report) || isOpen(message));
-  return groupBy(
-    wanted.sort((a, b) => rankOf(b) - rankOf(a)),
-    ({ id }) => id,
-  ).map(([first]) => first);
+  const isLeftOut = isDistracting(report);
+  const wanted = messages.filter((one) => isVerbose || ((isExcerpt(report) || isOpen(one)) && !isLeftOut(one)));
+  // Of the servers that logged a message, the latest speaks for all, with the highest rank that any of them has.
+  return groupBy(wanted, ({ id, monitored }) => `${id} ${monitored}`)
+    .map((same) => ({ latest: same.at(-1) ?? same[0], rank: Math.max(...same.map(rankOf)) }))
+    .sort((a, b) => b.rank - a.rank)
+    .map(({ latest }) => latest);
 };

@@ -76,6 +76,8 @@ const SOURCES_MAX = 2000;
 const TAIL_HEADER = /^(\S+ +\| |)==> (?:\S*\/)?([^\s/]+) <==$/;
 /** Matches the prefix of a pasted message that has lost its timestamp: a collector's label, the pid and the level. */
 const UNDATED_PREFIX = /^(?:\S+ +\|)?[\s>`"]*(?:\S+:[MSCX] +)?(?:[\d:.]+ +)?(?:[#*]+ +)?/;
+/** Matches the user's data that the error for an unknown command quotes. */
+const ARGUMENTS = /, with args beginning with: .*/;
 const TAILED_MAX = 50;
 /** The maximum number of entries with the same timestamp that are compared to find duplicates. */
 const SAME_TIME_MAX = 200;
@@ -114,7 +116,9 @@ interface Source {
  * Returns the part of a message that is safe to keep. Unrecognised text is dropped, since it could contain anything.
  */
 const keptPart = (text: string, isDecoded: boolean = isMessage(text)): string =>
-  copyString(isDecoded ? text.slice(0, MESSAGE_LENGTH_MAX) : knownPart(text.slice(0, MESSAGE_LENGTH_MAX)));
+  copyString(
+    isDecoded ? text.slice(0, MESSAGE_LENGTH_MAX).replace(ARGUMENTS, '') : knownPart(text.slice(0, MESSAGE_LENGTH_MAX)),
+  );
 
 export class LogCollector {
   readonly given: GivenSettings = new GivenSettings();
@@ -265,6 +269,8 @@ export class LogCollector {
     if (kind === 'warning' && line.precision !== 'unix') return this.addWarning(line, text, message);
     if (line.role === 'C' && name !== 'starting' && name !== 'version') return;
     const source = this.sourceOf(line);
+    // In a container, a restarted server has the same pid. Its warnings are not repeats of those before the banner.
+    if (name === 'starting') this.sourceOf({ ...line, role: 'M' }).repeats.clear();
     if (line.precision === 'unix') {
       if (name === 'signalled') source.signal ??= { ...line, message, ...this.location };
       else if (kind === 'warning') this.addStray({ kind: 'message', line: this.line }, text);

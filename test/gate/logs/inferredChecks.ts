@@ -301,6 +301,9 @@ export const INFERRED: Record<InferredKind, Check> = {
       .namedIn(text)
       .every((owners) => owners.includes(role?.node ?? '') || owners.includes(role?.primary ?? ''));
   },
+  rolledBack: ({ truth, text, lines: [refusal, start] }) =>
+    truth.events(['role'], [start?.server ?? ''], 0, refusal?.atMs ?? 0).at(-1)?.change === 'started' &&
+    truth.events(['discarded'], truth.namedIn(text)[1] ?? null, refusal?.atMs ?? 0, Infinity).length > 0,
   snapshot: (claim) => {
     const { ready, end } = restartOf(claim);
     const savedMs = (ready?.atMs ?? 0) - (Number(/It was ([\d.]+) s old/.exec(claim.text)?.[1] ?? 0) - 1) * 1000;

@@ -189,16 +189,20 @@ export class Judge {
    * Checks the headline's sentence about data loss, by applying the matching statement's check to its text and lines.
    */
   private falseHeadlines(): string[] {
-    const [summary, loss] = headlineOf(this.report);
+    const [summary, loss] = headlineOf(this.report).filter(({ text }) => !text.startsWith('The primary changed'));
     const incident = this.report.incidents.find((one) => one.summary === summary);
     if (loss === undefined || incident === undefined) return [];
     const kinds = loss.text.startsWith('All')
       ? ['everything']
       : loss.text.includes('before its shutdown')
         ? ['inSync']
-        : ['nothing', 'saved'];
+        : ['nothing', 'saved', 'rolledBack'];
     const proof = incident.statements.find(({ kind, topic }) => topic === 'loss' && kinds.includes(kind));
-    const verdict = proof && this.verdictOf(this.truth.claim(this.report, incident, { ...proof, ...loss }));
+    const verdict =
+      proof &&
+      this.verdictOf(
+        this.truth.claim(this.report, incident, proof.kind === 'rolledBack' ? proof : { ...proof, ...loss }),
+      );
     // A headline lists no assumptions, so it may rely on a failed assumption only if it contains "likely".
     const isTrue = verdict === 'true' || (verdict === 'conditional' && loss.text.includes('likely'));
     const isDenial =

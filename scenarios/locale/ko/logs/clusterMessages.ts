@@ -3,7 +3,7 @@
 export const clusterMessagesKorean: Readonly<Record<string, string>> = {
   "The replica's primary was marked as failed, or a manual failover was requested, as with CLUSTER FAILOVER.":
     '복제본의 프라이머리가 장애로 표시됐거나, CLUSTER FAILOVER 등으로 수동 페일오버를 요청했습니다.',
-  'If no replica wins, look for "Failover auth denied" in the primaries\' logs, and restore a majority of them. CLUSTER FAILOVER TAKEOVER needs no votes, but can lose writes.':
+  'If no replica wins, look for "Failover auth denied" in the primaries\' logs, and start a majority of them. CLUSTER FAILOVER TAKEOVER needs no votes, but can lose writes.':
     '당선되는 복제본이 없으면 프라이머리의 로그에서 "Failover auth denied"를 찾고, 프라이머리 과반수를 복구하세요. CLUSTER FAILOVER TAKEOVER는 표가 필요 없지만 쓰기가 유실될 수 있습니다.',
   'This node marked {0} as failed, since a majority of the primaries had reported it unreachable. If that is a primary with slots, its replicas may hold an election.':
     '프라이머리 과반수가 연결할 수 없다고 보고해, 이 노드가 {0:을} 장애로 표시했습니다. 슬롯을 가진 프라이머리라면 그 복제본이 선거를 시작할 수 있습니다.',
@@ -61,12 +61,12 @@ export const clusterMessagesKorean: Readonly<Record<string, string>> = {
     'cluster-config-file(기본값 nodes.conf)을 해석할 수 없어 이 노드는 시작하자마자 종료됩니다. 이 파일에는 노드의 ID와 슬롯 소유자가 들어 있습니다.',
   'A crash or a full disk truncated the file, a script edited it, another version wrote it, or cluster-config-file names the wrong file.':
     '크래시나 디스크 부족으로 파일이 잘렸거나, 스크립트가 고쳤거나, 다른 버전이 썼거나, cluster-config-file이 엉뚱한 파일을 가리킵니다.',
-  "Back up the data directory, and repair the file from another node's CLUSTER NODES. If a replica has taken over, you can add the node again as an empty replica instead.":
-    '데이터 디렉터리를 백업하고, 다른 노드의 CLUSTER NODES를 참고해 파일을 고치세요. 복제본이 이미 승격됐다면 이 노드를 빈 복제본으로 다시 추가해도 됩니다.',
   'This node exits at its start, because another process holds the lock on {0}.':
     '다른 프로세스가 {0}의 잠금을 쥐고 있어 이 노드는 시작하자마자 종료됩니다.',
   'Two nodes share a directory or a volume, or the previous process of this node is still running.':
     '두 노드가 디렉터리나 볼륨을 함께 쓰거나, 이 노드의 이전 프로세스가 아직 실행 중입니다.',
   "Find the process that has {0} open with lsof, and give each node its own dir. Do not delete the file: it holds a node's ID and slots.":
     'lsof로 {0:을} 열고 있는 프로세스를 찾고, 노드마다 dir을 따로 지정하세요. 노드의 ID와 슬롯이 들어 있으니 파일을 지우지 마세요.',
+  'Keep a copy of the data directory, with this file. Compare the file with CLUSTER NODES on another node, which also shows whether a replica has taken over its slots.':
+    '이 파일을 포함해 데이터 디렉터리의 사본을 보관하세요. 다른 노드의 CLUSTER NODES와 파일을 비교하면 복제본이 슬롯을 넘겨받았는지도 알 수 있습니다.',
 };

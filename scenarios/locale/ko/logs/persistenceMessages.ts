@@ -21,8 +21,6 @@ export const persistenceMessagesKorean: Readonly<Record<string, string>> = {
     '호스트의 dmesg에서 강제 종료 기록을 찾으세요. 호스트나 컨테이너의 메모리를 늘리거나 데이터를 줄이세요.',
   'Look for the reason in the preceding lines of the child process, which have a C after the process ID. Check the free disk space, permissions and memory.':
     '프로세스 ID 뒤에 C가 붙은 자식 프로세스의 앞선 로그에서 이유를 찾으세요. 디스크 여유 공간, 권한, 메모리를 확인하세요.',
-  "If the server does not start, run redis-check-rdb on its snapshot, and restore a backup or a replica's copy. A primary that starts empty also empties its replicas.":
-    '서버가 시작되지 않으면 스냅샷을 redis-check-rdb로 검사하고, 백업이나 복제본의 사본으로 복원하세요. 프라이머리가 빈 상태로 시작하면 복제본의 데이터도 지워집니다.',
   'Linux refuses to reserve memory for a copy of the process, because vm.overcommit_memory is not 1.':
     'vm.overcommit_memory가 1이 아니어서 Linux가 프로세스 사본에 필요한 메모리 예약을 거부합니다.',
   "Set vm.overcommit_memory to 1 on the server's host, or give it more memory.":
@@ -37,8 +35,6 @@ export const persistenceMessagesKorean: Readonly<Record<string, string>> = {
     '이 서버가 {0}에 스냅샷을 저장하려 했습니다. 시스템 설정, cron 작업 또는 SSH 키를 두는 곳입니다.',
   'An attacker reached the port, and changed dir with CONFIG SET to take over the host. Such attacks often delete all keys too.':
     '공격자가 포트에 접근해 호스트를 장악하려고 CONFIG SET으로 dir을 바꿨습니다. 이런 공격은 흔히 모든 키도 삭제합니다.',
-  'Do not make {0} writable. If you did not choose it, close the port, set a password, and inspect the host; back up the old snapshot before you restore dir.':
-    '{0}에 쓰기 권한을 주지 마세요. 직접 지정한 곳이 아니라면 포트를 막고 비밀번호를 설정한 뒤 호스트를 점검하세요. dir을 되돌리기 전에 기존 스냅샷을 백업하세요.',
   'This server is not allowed to create a snapshot in {0}. {1}': '이 서버는 {0}에 스냅샷을 만들 권한이 없습니다. {1}',
   "If {0} is the intended data directory, make it writable for the server's user, and send BGSAVE. Otherwise, find out who changed dir.":
     '{0} 경로가 의도한 데이터 디렉터리라면 서버의 사용자가 쓸 수 있게 한 뒤 BGSAVE를 보내세요. 아니라면 누가 dir을 바꿨는지 확인하세요.',
@@ -92,30 +88,18 @@ export const persistenceMessagesKorean: Readonly<Record<string, string>> = {
     '이후 서버가 정상적으로 시작되었다면 AOF를 복구할 필요는 없습니다. 마지막 쓰기가 남아 있는지 확인하고, 서버가 멈췄던 이유를 journalctl에서 찾아보세요.',
   'The AOF ends inside a command or a transaction, so this server cannot start. Either aof-load-truncated is no, or the file could not be shortened.':
     'AOF가 명령이나 트랜잭션 도중에 끝나 이 서버가 시작할 수 없습니다. aof-load-truncated가 no이거나 파일을 잘라내지 못했습니다.',
-  'Back up the AOF, and repair it with redis-check-aof --fix, or set aof-load-truncated yes. Both discard the incomplete end.':
-    'AOF를 백업한 뒤 redis-check-aof --fix로 복구하거나 aof-load-truncated yes를 설정하세요. 어느 쪽이든 불완전한 끝부분은 버려집니다.',
-  'The AOF contains bytes that are not a known command, so this server cannot start. The setting aof-load-truncated does not cover this.':
-    'AOF에 알려진 명령이 아닌 바이트가 들어 있어 이 서버가 시작할 수 없습니다. aof-load-truncated 설정으로는 해결되지 않습니다.',
-  'A power loss or a storage fault damaged the file, or two servers wrote to it. An unknown command may also need a module or a newer version.':
-    '정전이나 스토리지 장애로 파일이 손상되었거나, 두 서버가 같은 파일에 썼습니다. 알 수 없는 명령이라면 모듈이나 더 새 버전이 필요할 수도 있습니다.',
-  'Back up the AOF, and repair it with redis-check-aof --fix. That discards every write after the damage, so prefer an intact replica if there is one.':
-    'AOF를 백업한 뒤 redis-check-aof --fix로 복구하세요. 손상 지점 이후의 쓰기는 모두 버려지므로, 온전한 복제본이 있다면 그쪽을 먼저 쓰세요.',
   'This server could not open its AOF or the directory for it. At startup it exits; later, the AOF rewrite fails.':
     '이 서버가 AOF나 그 디렉터리를 열지 못했습니다. 시작 중이면 종료하고, 실행 중이면 AOF 재작성이 실패합니다.',
   "Check the data directory with ls -l and df -h, and give it to the server's user with chown -R. In Kubernetes, set fsGroup in the pod's securityContext.":
     'ls -l과 df -h로 데이터 디렉터리를 확인하고, chown -R로 소유자를 서버의 사용자로 바꾸세요. Kubernetes에서는 파드의 securityContext에 fsGroup을 설정하세요.',
   'This server cannot start, because it cannot read RDB format {0} of its data file.':
     '이 서버는 데이터 파일의 RDB 형식(버전 {0})을 읽지 못해 시작할 수 없습니다.',
-  'Return to the product and version that wrote the data file. Or move the file away and lose its data; a primary that starts empty also empties its replicas.':
-    '데이터 파일을 만든 제품과 버전으로 되돌리세요. 또는 데이터 유실을 감수하고 파일을 다른 곳으로 옮기세요. 프라이머리가 빈 상태로 시작하면 복제본의 데이터도 지워집니다.',
   'This replica cannot read RDB format {0}, so a full sync from {1} in that format fails at every retry. It may already have discarded its own data.':
     '이 복제본은 RDB 형식 버전 {0:을} 읽지 못하므로, {1}에서 이 형식으로 받는 전체 동기화는 재시도해도 실패합니다. 기존 데이터는 이미 버렸을 수 있습니다.',
   'Upgrade that replica to the product and version of its primary, and do not let it be promoted before it has synced.':
     '그 복제본을 프라이머리와 같은 제품과 버전으로 업그레이드하고, 동기화가 끝나기 전에는 승격되지 않게 하세요.',
   'This server cannot read a snapshot in RDB format {0}. At startup it exits; in a full sync, the sync fails.':
     '이 서버는 RDB 형식 버전 {0}의 스냅샷을 읽을 수 없습니다. 시작 중이면 종료하고, 전체 동기화 중이면 동기화가 실패합니다.',
-  'Run the product and version that wrote the snapshot. A server also starts if you move its file away, but then without that data.':
-    '스냅샷을 만든 제품과 버전을 실행하세요. 파일을 다른 곳으로 옮겨도 서버는 시작되지만 그 데이터는 없습니다.',
   'The data does not begin like a snapshot that this server knows. At startup it exits; in a full sync, the sync fails.':
     '데이터의 시작 부분이 이 서버가 아는 스냅샷 형식이 아닙니다. 시작 중이면 종료하고, 전체 동기화 중이면 동기화가 실패합니다.',
   'The file is compressed, damaged or from Valkey 9 or later. In a sync, an attacker may be posing as the primary.':
@@ -134,12 +118,48 @@ export const persistenceMessagesKorean: Readonly<Record<string, string>> = {
     '이 서버가 스냅샷 파일을 읽지 못해 시작 도중 종료했습니다.',
   "The file is from a newer version or another product, the server's user may not read it, or it is damaged.":
     '더 새로운 버전이나 다른 제품이 만든 파일이거나, 서버의 사용자에게 읽기 권한이 없거나, 파일이 손상되었습니다.',
-  'Look for the reason in the preceding line, and check the snapshot with ls -l and redis-check-rdb. Deleting the file loses its data.':
-    '바로 앞 줄에서 이유를 찾고, ls -l과 redis-check-rdb로 스냅샷을 확인하세요. 파일을 삭제하면 그 데이터는 유실됩니다.',
   'This server started from existing files, and took {0} s to load them. During a load, reads and writes wait or get a LOADING error.':
     '이 서버는 기존 파일로 시작했고 로딩에 {0}초가 걸렸습니다. 로딩 중에는 읽기와 쓰기가 대기하거나 LOADING 오류를 받습니다.',
   'Every start with saved data does this. The time grows with the data, and with the writes in an AOF since its last rewrite.':
     '저장된 데이터가 있으면 시작할 때마다 로딩합니다. 데이터가 클수록, 마지막 재작성 이후 AOF에 쌓인 쓰기가 많을수록 오래 걸립니다.',
   'If the restart was unexpected, read the earlier log, as with kubectl logs --previous. Let startup probes outlast the load, and shorten a long AOF with BGREWRITEAOF.':
     '예상하지 못한 재시작이라면 kubectl logs --previous 등으로 이전 로그를 확인하세요. startup 프로브는 로딩보다 오래 기다리게 하고, 긴 AOF는 BGREWRITEAOF로 줄이세요.',
+  'Keep the file, run redis-check-rdb on it, and look for the newest intact copy in a replica or a backup. A primary that starts with older data, or none, overwrites that of its replicas.':
+    '파일을 보관한 채 redis-check-rdb로 검사하고, 복제본이나 백업에서 손상되지 않은 가장 최신 사본을 찾으세요. 프라이머리가 오래된 데이터로 또는 데이터 없이 시작하면 복제본의 데이터를 덮어씁니다.',
+  'Do not make {0} writable. If you did not choose it, close the port, set a password, and inspect the host. Copy the snapshot in the former directory, since the next save there replaces it.':
+    '{0}에 쓰기 권한을 주지 마세요. 직접 고른 디렉터리가 아니라면 포트를 닫고, 비밀번호를 설정하고, 호스트를 조사하세요. 이전 디렉터리의 스냅샷은 그곳에 다시 저장할 때 교체되므로 복사해 두세요.',
+  'Copy all files of the AOF, and then run redis-check-aof --fix on its manifest (before Redis 7, on the file). That discards every write from the unreadable command on, and says how many bytes before it asks. Prefer an intact replica: this server would overwrite its data.':
+    'AOF의 모든 파일을 복사한 뒤 매니페스트(Redis 7 이전에는 그 파일)에 redis-check-aof --fix를 실행하세요. 읽을 수 없는 명령부터 모든 쓰기를 버리며, 확인을 묻기 전에 몇 바이트인지 알려 줍니다. 손상되지 않은 복제본이 있다면 그쪽을 우선하세요. 이 서버가 그 데이터를 덮어쓰게 됩니다.',
+  'The AOF contains bytes that are not a command, so this server cannot start. The setting aof-load-truncated does not cover this.':
+    'AOF에 명령이 아닌 바이트가 있어서 이 서버는 시작할 수 없습니다. aof-load-truncated 설정은 이 경우에 적용되지 않습니다.',
+  'A power loss or a storage fault damaged the file, or two servers wrote to it.':
+    '전원 상실이나 스토리지 장애로 파일이 손상되었거나, 두 서버가 같은 파일에 썼습니다.',
+  'Return to the product and version that wrote the data file. To start without the data instead, move the snapshot and the whole AOF directory away; a primary that starts empty also empties its replicas.':
+    '데이터 파일을 쓴 제품과 버전으로 되돌리세요. 데이터 없이 시작하려면 스냅샷과 AOF 디렉터리 전체를 다른 곳으로 옮기세요. 프라이머리가 빈 채로 시작하면 복제본도 비워집니다.',
+  'Look for the reason in the preceding line, and check the snapshot with ls -l and redis-check-rdb. Keep the file: it may be the only copy of the data.':
+    '바로 앞 줄에서 이유를 찾고, ls -l과 redis-check-rdb로 스냅샷을 확인하세요. 데이터의 유일한 사본일 수 있으므로 파일은 보관하세요.',
+  'This server cannot start, because {0}, the snapshot with which its AOF begins, has no signature that it knows.':
+    'AOF의 첫 부분인 스냅샷 {0}의 시그니처를 알지 못해서 이 서버는 시작할 수 없습니다.',
+  'Valkey 9 or later wrote the file, which is then intact. Less often, its first bytes are damaged.':
+    'Valkey 9 이상이 쓴 파일이며, 이 경우 파일은 손상되지 않았습니다. 드물게는 첫 바이트가 손상된 경우도 있습니다.',
+  'Do not run the repair that this line suggests: it can empty the file. If head -c 6 on {0} prints VALKEY, start Valkey 9 or later on the unchanged files.':
+    '이 줄이 권하는 복구는 파일을 비울 수 있으니 실행하지 마세요. {0}에 head -c 6을 실행해 VALKEY가 나오면, 파일을 그대로 두고 Valkey 9 이상으로 시작하세요.',
+  'This server cannot start, because it could not load the snapshot with which its AOF begins.':
+    'AOF의 첫 부분인 스냅샷을 읽어 들이지 못해서 이 서버는 시작할 수 없습니다.',
+  'The file is from a newer version or another product, or it is damaged.':
+    '더 새로운 버전이나 다른 제품의 파일이거나, 파일이 손상되었습니다.',
+  'Look for the reason in the preceding line. Keep the files of the AOF together: the server does not start if one is missing.':
+    '바로 앞 줄에서 이유를 찾으세요. 하나라도 없으면 서버가 시작하지 않으므로 AOF의 파일들은 함께 두세요.',
+  'The manifest of the AOF lists {0}, which does not exist. A server that is starting exits.':
+    'AOF의 매니페스트에 있는 {0:이} 존재하지 않습니다. 시작 중인 서버는 종료합니다.',
+  'The file was moved or deleted alone, or the directory was copied during a rewrite.':
+    '그 파일만 옮기거나 지웠거나, 재작성 도중에 디렉터리를 복사했습니다.',
+  'Look for {0} where it was moved or backed up. The other files of the AOF hold only a part of the data.':
+    '옮기거나 백업해 둔 곳에서 {0:을} 찾으세요. AOF의 나머지 파일에는 데이터의 일부만 있습니다.',
+  'This server cannot start, because its AOF has the command {0}, which it does not know.':
+    'AOF에 있는 {0} 명령을 알지 못해서 이 서버는 시작할 수 없습니다.',
+  'A newer version or another product wrote the AOF, a module is not loaded, or rename-command has changed. The file is then intact.':
+    '더 새로운 버전이나 다른 제품이 AOF를 썼거나, 모듈이 로드되지 않았거나, rename-command가 바뀌었습니다. 이 경우 파일은 손상되지 않았습니다.',
+  'Start the product and version that wrote the AOF, with the same modules and rename-command settings.':
+    'AOF를 쓴 제품과 버전을 같은 모듈과 rename-command 설정으로 시작하세요.',
 };

@@ -53,8 +53,6 @@ export const processMessagesKorean: Readonly<Record<string, string>> = {
     '다른 소켓이 포트를 쓰고 있어 이 서버가 {0}에서 연결을 받을 수 없었습니다. 시작 중이었다면 종료합니다.',
   'Another Redis is already running, often as a system service, or the previous process has not exited yet.':
     '다른 Redis가 시스템 서비스 등으로 이미 실행 중이거나, 이전 프로세스가 아직 종료되지 않았습니다.',
-  'Find the process on {0} with ss -ltnp. Use that server, stop it, or choose another port.':
-    'ss -ltnp로 {0} 주소를 쓰는 프로세스를 찾으세요. 그 서버를 그대로 쓰거나 중지하거나, 다른 포트를 고르세요.',
   'This server could not listen on {0}, because no network interface of its host or container has that address.':
     '호스트나 컨테이너의 어느 네트워크 인터페이스에도 없는 주소여서, 이 서버가 {0}에서 연결을 받을 수 없었습니다.',
   "The bind setting names a client's address, a public address behind NAT, or an old address. At boot, the network may not be up yet.":
@@ -139,6 +137,26 @@ export const processMessagesKorean: Readonly<Record<string, string>> = {
     '스크립트가 이 서버를 {0}ms 동안 막고 있었습니다. 스크립트가 끝날 때까지 거의 모든 명령이 BUSY 오류를 받습니다.',
   'The script calls KEYS, works through a large collection, or loops forever.':
     '스크립트가 KEYS를 호출하거나, 큰 컬렉션을 순회하거나, 무한 루프에 빠졌습니다.',
-  'Split the script into shorter ones. SCRIPT KILL or FUNCTION KILL stops it unless it has written; then wait, or use SHUTDOWN NOSAVE and lose unsaved writes.':
-    '스크립트를 짧게 나누세요. 아직 쓰기를 하지 않았다면 SCRIPT KILL이나 FUNCTION KILL로 멈출 수 있습니다. 이미 썼다면 기다리거나, 저장되지 않은 쓰기의 유실을 감수하고 SHUTDOWN NOSAVE를 쓰세요.',
+  'This server exits at its start, because the locale that it should use is not installed.':
+    '사용해야 할 로케일이 설치되어 있지 않아서 이 서버는 시작하다가 종료합니다.',
+  'LANG, LC_ALL or locale-collate names a locale that the host or the image lacks.':
+    'LANG, LC_ALL 또는 locale-collate가 호스트나 이미지에 없는 로케일을 가리킵니다.',
+  'Compare LANG, LC_ALL and locale-collate with the output of locale -a. The locale C is always available.':
+    'LANG, LC_ALL, locale-collate를 locale -a의 출력과 비교하세요. C 로케일은 항상 쓸 수 있습니다.',
+  'This server exits at its start, because it could not create a thread.':
+    '스레드를 만들지 못해서 이 서버는 시작하다가 종료합니다.',
+  'The user or the container has reached its limit on processes or memory, or an old Docker forbids the system call clone3.':
+    '사용자나 컨테이너가 프로세스 수나 메모리 한도에 도달했거나, 오래된 Docker가 clone3 시스템 콜을 막고 있습니다.',
+  'Check ulimit -u, TasksMax in systemd, and pids.max of the container. Docker before 20.10.10 needs an upgrade.':
+    'ulimit -u, systemd의 TasksMax, 컨테이너의 pids.max를 확인하세요. 20.10.10 이전의 Docker는 업그레이드해야 합니다.',
+  'This server exits at its start, because it could not load its ACL file.':
+    'ACL 파일을 읽어 들이지 못해서 이 서버는 시작하다가 종료합니다.',
+  'The file that aclfile names is missing or not readable, or one of its lines is not a valid rule.':
+    'aclfile이 가리키는 파일이 없거나 읽을 수 없거나, 올바른 규칙이 아닌 줄이 있습니다.',
+  'Read the rest of this line in your log. It names the file, or the line that was rejected.':
+    '로그에서 이 줄의 나머지를 읽어 보세요. 해당 파일이나 거부된 줄이 적혀 있습니다.',
+  'Find the process on {0} with ss -ltnp. Use that server, or choose another port.':
+    'ss -ltnp로 {0:을} 쓰는 프로세스를 찾으세요. 그 서버를 쓰거나 다른 포트를 고르세요.',
+  'Split the script into shorter ones. SCRIPT KILL or FUNCTION KILL stops it unless it has written; then wait. SHUTDOWN NOSAVE NOW (before Redis 7, without NOW) loses unsaved writes, also on its replicas if it restarts as their primary.':
+    '스크립트를 더 짧게 나누세요. 아직 쓰기를 하지 않았다면 SCRIPT KILL이나 FUNCTION KILL로 멈출 수 있고, 이미 썼다면 기다리세요. SHUTDOWN NOSAVE NOW(Redis 7 이전에는 NOW 없이)는 저장되지 않은 쓰기를 잃으며, 프라이머리로 재시작하면 복제본에서도 잃습니다.',
 };

@@ -43,8 +43,6 @@ export const replicationMessagesKorean: Readonly<Record<string, string>> = {
     '이 복제본은 비밀번호를 보냈지만 {0}에는 비밀번호가 없습니다. 두 설정이 일치할 때까지 동기화할 수 없습니다.',
   'Only some nodes were given the password, or the primary restarted and forgot a requirepass from CONFIG SET.':
     '일부 노드에만 비밀번호를 설정했거나, 프라이머리가 재시작하면서 CONFIG SET으로 지정한 requirepass가 사라졌습니다.',
-  'Set requirepass on the primary, or remove masterauth from the replica.':
-    '프라이머리에 requirepass를 설정하거나, 복제본에서 masterauth를 지우세요.',
   'This replica lacks the password or a permission that {0} requires. It keeps trying to sync.':
     '이 복제본에는 {0:이} 요구하는 비밀번호나 권한이 없습니다. 동기화를 계속 다시 시도합니다.',
   'The masterauth setting is missing or outdated, often on a former primary. NOPERM means that the ACL user may not run the command.':
@@ -61,8 +59,6 @@ export const replicationMessagesKorean: Readonly<Record<string, string>> = {
     '{0}도 복제 연결이 끊긴 복제본이어서, 이 복제본은 동기화할 수 없습니다.',
   'A failover is under way, or replicaof names a former primary. If it lasts, a server may replicate from itself, or two from each other.':
     '페일오버가 진행 중이거나, replicaof가 이전 프라이머리를 가리킵니다. 계속된다면 서버가 자기 자신을 복제하거나 두 서버가 서로를 복제하고 있을 수 있습니다.',
-  'Run ROLE on every data node. If none is a primary, promote the one with the newest data; writes that it lacks are lost.':
-    '모든 데이터 노드에서 ROLE을 실행하세요. 프라이머리가 없으면 데이터가 가장 최신인 노드를 승격하세요. 그 노드에 없는 쓰기는 유실됩니다.',
   'This replica tried to sync, and {0} sent an error or an unexpected reply. The reply describes that server, not this one.':
     '이 복제본이 동기화를 시도했지만 {0:이} 오류나 예상 밖의 응답을 보냈습니다. 응답 내용은 이 서버가 아니라 상대 서버에 관한 것입니다.',
   'The primary cannot save (MISCONF), runs a long script (BUSY), is in a FAILOVER, has reached maxclients, or has SYNC and PSYNC disabled, as in many managed services.':
@@ -137,4 +133,14 @@ export const replicationMessagesKorean: Readonly<Record<string, string>> = {
     '센티널이 승격했거나, 운영자나 도구가 REPLICAOF NO ONE 또는 FAILOVER를 실행했습니다.',
   'Run ROLE on every data node, and check that there is only one primary and that clients write to it.':
     '모든 데이터 노드에서 ROLE을 실행해, 프라이머리가 하나뿐이고 클라이언트가 그곳에 쓰는지 확인하세요.',
+  "Set requirepass on the primary, or an empty masterauth on the replica. If the primary has restarted, first compare DBSIZE on both: the sync replaces the replica's data.":
+    '프라이머리에 requirepass를 설정하거나 복제본의 masterauth를 비우세요. 프라이머리가 재시작했다면 동기화가 복제본의 데이터를 교체하므로 먼저 양쪽의 DBSIZE를 비교하세요.',
+  'Run ROLE on every data node. If none is a primary and no failover is under way, send REPLICAOF NO ONE to the one with the newest data, by DBSIZE and master_repl_offset. Writes that it lacks are lost.':
+    '모든 데이터 노드에서 ROLE을 실행하세요. 프라이머리가 없고 페일오버도 진행 중이 아니라면, DBSIZE와 master_repl_offset으로 보아 데이터가 가장 최신인 노드에 REPLICAOF NO ONE을 보내세요. 그 노드에 없는 쓰기는 유실됩니다.',
+  'This replica could not connect to {0}. It retries every second, and receives no new data meanwhile.':
+    '이 복제본은 {0}에 연결하지 못했습니다. 1초마다 다시 시도하며, 그동안 새 데이터를 받지 못합니다.',
+  'The primary is not running, or its address is wrong. With TLS, Redis logs (null) for a refused connection. Less often, the TLS settings of the two sides differ.':
+    '프라이머리가 실행 중이 아니거나 주소가 틀렸습니다. TLS를 쓰면 Redis는 거부된 연결을 (null)로 기록합니다. 드물게는 양쪽의 TLS 설정이 다른 경우도 있습니다.',
+  "Check that the primary is running, and send it PING from the replica's machine. If it replies, compare the TLS settings and ports of both.":
+    '프라이머리가 실행 중인지 확인하고, 복제본의 서버에서 PING을 보내 보세요. 응답한다면 양쪽의 TLS 설정과 포트를 비교하세요.',
 };

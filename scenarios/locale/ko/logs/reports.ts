@@ -402,8 +402,6 @@ export const logsKorean: Readonly<Record<string, string>> = {
   'Detection took {0}, and the promotion followed {1} later.': '감지에 {0} 걸렸고, {1} 뒤에 승격이 이뤄졌습니다.',
   'Writes were paused from about {0} until the promotion at {1}.':
     '{0} 무렵부터 {1}의 승격까지 쓰기가 일시 중지됐습니다.',
-  '{0} missed {1}': '{0:은} {1}에 접근하지 못했습니다',
-  '{0} missed {1} for at least {2}': '{0:은} 적어도 {2} 동안 {1}에 접근하지 못했습니다',
   '{0} started without data, and then gave a full sync to a replica with another history. If that replica had data, it is gone.':
     '{0:은} 데이터 없이 시작한 뒤, 복제 이력이 다른 복제본에 전체 동기화를 했습니다. 그 복제본에 데이터가 있었다면 사라졌습니다.',
   'It does not reproduce the logs with seeds 1 to {0}: the logs show the loss of all data, and the run shows no such loss.':
@@ -472,7 +470,6 @@ export const logsKorean: Readonly<Record<string, string>> = {
     '클라이언트가 {1}부터 {2}까지 {0}에 썼다면 그 쓰기는 유실됐습니다. 그동안 두 번째 프라이머리였습니다.',
   '{0} may never have reached {1}, as with a wrong address or a missing auth-pass.':
     '{0:은} {1}에 한 번도 접근하지 못했을 수 있습니다. 주소가 틀렸거나 auth-pass가 없을 때 이렇게 됩니다.',
-  '{0}, and no other log confirms that.': '{0}. 이를 뒷받침하는 다른 로그는 없습니다.',
   "{0}'s primary": '{0}의 프라이머리',
   'CLUSTER NODES or the log of {0} would show whether it was a primary with slots.':
     '{0:이} 슬롯을 가진 프라이머리였는지는 CLUSTER NODES나 그 노드의 로그로 알 수 있습니다.',
@@ -504,4 +501,26 @@ export const logsKorean: Readonly<Record<string, string>> = {
     '복제본이 없는 프라이머리가 쓰기를 거부하도록 min-replicas-to-write 1을 설정하고, 클라이언트가 타임아웃 후 프라이머리를 다시 조회하게 하세요. 이때 복제본은 두 개 이상 두세요. 그러지 않으면 승격된 복제본도 쓰기를 거부합니다.',
   'All data that {0} had is lost: it loaded none when it started, and full syncs then emptied {1}.':
     '{0}에 있던 데이터가 모두 유실됐습니다. 시작할 때 아무것도 불러오지 않았고, 이어진 전체 동기화가 {1:을} 비웠습니다.',
+  '{0} likely could not start: its last line is a warning that Faultline does not know.':
+    '{0:은} 시작하지 못한 것으로 보입니다. 마지막 줄이 Faultline이 모르는 경고입니다.',
+  '{0} could not reach the primary.': '{0:이} 프라이머리에 연결하지 못했습니다.',
+  '{0} could not reach {1}': '{0:이} {1}에 연결하지 못했습니다',
+  'The primary {0} was considered down. {1}': '프라이머리 {0:이} 다운으로 판단되었습니다. {1}',
+  'it was itself a replica, whose own link was down': '자신도 링크가 끊긴 복제본이라고',
+  'it was loading data': '데이터를 읽어 들이는 중이라고',
+  'a script blocked it': '스크립트에 막혀 있다고',
+  'it could not save its data': '데이터를 저장할 수 없다고',
+  'it required another password': '다른 비밀번호가 필요하다고',
+  'it had reached maxclients': 'maxclients에 도달했다고',
+  '{0} ran, and told {1} that {2}.': '{0:은} 실행 중이었고, {1}에 {2} 응답했습니다.',
+  '{0} returned with less data than {1} had, by {2} bytes of replication, and a full sync overwrote that copy.':
+    '{0:은} {1}보다 복제 스트림 기준 {2}바이트 적은 데이터로 돌아왔고, 전체 동기화가 그 사본을 덮어썼습니다.',
+  '{0} returned with another history, and {1} replaced its data with that. Any write that only {2} still had is lost.':
+    '{0:은} 다른 이력으로 돌아왔고, {1:은} 자기 데이터를 그것으로 교체했습니다. {2}에만 남아 있던 쓰기는 유실되었습니다.',
+  "It returned with older data, and overwrote a replica's copy.":
+    '더 오래된 데이터로 돌아와 복제본의 사본을 덮어썼습니다.',
+  'The primary changed {0} times in {1}, last to {2}.': '프라이머리가 {1} 동안 {0}번 바뀌었고, 마지막은 {2}입니다.',
+  '{0} considered {1} down for at least {2}': '{0:이} 최소 {2} 동안 {1:을} 다운으로 판단했습니다',
+  '{0} considered {1} down': '{0:이} {1:을} 다운으로 판단했습니다',
+  '{0}. These logs do not show whether writes failed.': '{0}. 쓰기가 실패했는지는 이 로그로 알 수 없습니다.',
 };

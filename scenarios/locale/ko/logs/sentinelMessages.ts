@@ -55,14 +55,10 @@ export const sentinelMessagesKorean: Readonly<Record<string, string>> = {
     '이 센티널이 프라이머리 {0}:{1}에 자기 자신의 복제본이 되라고 명령했습니다. 이런 서버는 동기화할 수 없고, 기본 설정에서는 그때부터 모든 쓰기를 거부합니다.',
   "The sentinel lists the primary's address as a replica too. Its file has a stale known-replica line, or a replica announces that address.":
     '센티널이 프라이머리의 주소를 복제본으로도 알고 있습니다. 설정 파일에 오래된 known-replica 줄이 있거나, 어떤 복제본이 그 주소를 알리고 있습니다.',
-  "Remove the known-replica line for {0}:{1} from each sentinel's file while that sentinel is stopped. If no server is a primary, send that one REPLICAOF NO ONE.":
-    '각 센티널을 중지한 상태에서 설정 파일의 {0}:{1} known-replica 줄을 지우세요. 프라이머리가 하나도 없다면 그 서버에 REPLICAOF NO ONE을 보내세요.',
   'This sentinel found {0} acting as a primary, and told it to replicate from {1}:{2}. A sync discards any writes that only the demoted server has.':
     '이 센티널이 프라이머리로 동작 중인 {0:을} 발견해 {1}:{2:을} 복제하라고 명령했습니다. 강등된 서버에만 있는 쓰기는 동기화할 때 버려집니다.',
   'A former primary returned after a failover, a replica restarted without replicaof, or an operator promoted it without the sentinels.':
     '페일오버 뒤에 이전 프라이머리가 돌아왔거나, 복제본이 replicaof 없이 재시작했거나, 운영자가 센티널을 거치지 않고 승격했습니다.',
-  'Check whether clients wrote to {0} while there were two primaries. To change the primary on purpose, use SENTINEL FAILOVER.':
-    '프라이머리가 둘이던 동안 클라이언트가 {0}에 썼는지 확인하세요. 프라이머리를 일부러 바꾸려면 SENTINEL FAILOVER를 쓰세요.',
   'This sentinel found that the replica {0} had another address for its primary, and told it to replicate from {1}:{2}.':
     '이 센티널이 복제본 {0}에 다른 프라이머리 주소가 설정된 것을 발견해 {1}:{2:을} 복제하라고 명령했습니다.',
   'The replica missed a failover, restarted with an old replicaof, or knows the same primary by another name or address.':
@@ -119,4 +115,8 @@ export const sentinelMessagesKorean: Readonly<Record<string, string>> = {
     '클라이언트가 SENTINEL REMOVE를 보냈습니다. 일부 Kubernetes 오퍼레이터는 임시 주소를 바꿀 때 이렇게 합니다.',
   'If {0} is still in use, check that a +monitor line with the right address follows.':
     '{0:을} 아직 사용 중이라면 올바른 주소의 +monitor 줄이 뒤따르는지 확인하세요.',
+  'Check whether clients wrote to {0} while there were two primaries. To change the primary on purpose, stop the writers and use SENTINEL FAILOVER, which loses the writes that the old primary accepts until it is demoted.':
+    '프라이머리가 둘인 동안 클라이언트가 {0}에 썼는지 확인하세요. 프라이머리를 일부러 바꾸려면 쓰기를 멈춘 뒤 SENTINEL FAILOVER를 쓰세요. 이전 프라이머리가 강등되기 전까지 받은 쓰기는 유실됩니다.',
+  "Check that no replica announces {0}:{1}. Remove the known-replica line for that address from each sentinel's file while that sentinel is stopped. If no server is a primary, send that one REPLICAOF NO ONE.":
+    '{0}:{1:을} 자기 주소로 알리는 복제본이 없는지 확인하세요. 각 센티널을 멈춘 상태에서 그 파일에서 이 주소의 known-replica 줄을 지우세요. 프라이머리인 서버가 없다면 그 서버에 REPLICAOF NO ONE을 보내세요.',
 };

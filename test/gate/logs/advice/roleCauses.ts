@@ -140,7 +140,13 @@ export const ROLE_CAUSES: readonly Cause[] = [
   cause(
     'two servers replicate from each other',
     ['primary-is-replica'],
-    withoutPrimary((primary, near) => (follow(primary, near), primary.cli('CLIENT', 'KILL', 'TYPE', 'replica'))),
+    withoutPrimary((primary, near) => {
+      // Break the link first. While both links are up, neither server refuses a sync.
+      near.cli('CONFIG', 'SET', 'masterauth', 'wrong');
+      primary.cli('CLIENT', 'KILL', 'TYPE', 'replica');
+      follow(primary, near);
+      near.cli('CONFIG', 'SET', 'masterauth', '');
+    }),
   ),
   cause(
     'the first server of a chain has died',

@@ -10,21 +10,21 @@ import { type Case, ServerUnderTest, simulatedDisk, testRows } from './processCa
 /** Saves one key, and restarts the server on a changed snapshot or AOF. */
 const restartOn = async (
   server: ServerUnderTest,
-  kind: 'rdb' | 'aof',
-  change: (text: string) => string,
+  kind: 'rdb' | 'aof' | 'base',
+  change: (text: string) => string | null,
   directives = '',
 ): Promise<void> => {
   const { files } = machine();
-  const mode = kind === 'aof' ? '--appendonly yes' : '';
+  const mode = kind === 'rdb' ? '' : '--appendonly yes';
   const aof = server.version === 'redis-6.2' ? 'appendonly.aof' : 'appendonlydir/appendonly.aof.1.incr.aof';
-  const path = `${server.directory}/${kind === 'aof' ? aof : 'dump.rdb'}`;
+  const path = `${server.directory}/${{ aof, base: 'appendonlydir/appendonly.aof.1.base.rdb', rdb: 'dump.rdb' }[kind]}`;
   await server.start(mode);
   server.cli('SET k value');
   server.signal('SIGTERM');
   await server.end();
   const changed = change(files.read(path));
   files.remove(path);
-  files.write(path, changed);
+  if (changed !== null) files.write(path, changed);
   server.launch(server.words(`${mode} ${directives}`));
 };
 
@@ -228,6 +228,23 @@ const CASES: readonly Case[] = [
       expect(await server.end()).toBe(1);
     },
   },
+  ...(
+    [
+      ['aof-base-unreadable', 'base', (text) => `OTHER${text.slice(5)}`],
+      ['aof-base-failed', 'base', (text) => `REDIS0079${text.slice(9)}`],
+      ['aof-file-missing', 'base', () => null],
+      ['aof-unknown-command', 'aof', (text) => text.replace('SET', 'NEW')],
+    ] satisfies [string, 'base' | 'aof', (text: string) => string | null][]
+  ).map(([id, kind, change]): Case => ({
+    title: `the message ${id} ends the start`,
+    rows: [id],
+    except: 'redis-6.2',
+    run: async (server) => {
+      await restartOn(server, kind, change);
+      await server.logs(id, 'starting');
+      expect(await server.end()).toBe(1);
+    },
+  })),
   {
     title: 'a snapshot in a newer format prevents the start',
     rows: ['rdb-version-at-start', 'rdb-version', 'load-failed'],

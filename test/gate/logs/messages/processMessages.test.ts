@@ -5,10 +5,30 @@ import { chmodSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { knownPart, rowOf } from '../../../../sim/logs/messages/messageTable.ts';
 import { PROCESS_MESSAGES } from '../../../../sim/logs/messages/processMessages.ts';
+import { START_FAILURE_MESSAGES } from '../../../../sim/logs/messages/startMessages.ts';
 import { machine, sleep } from '../../../support/machine/testMachine.ts';
 import { type Case, ServerUnderTest, simulatedDisk, testRows } from './processCases.ts';
 
 const CASES: readonly Case[] = [
+  {
+    title: 'a missing ACL file prevents the start',
+    rows: ['acl-invalid'],
+    run: async (server) => {
+      server.launch(server.words('--aclfile missing.acl'));
+      await server.logs('acl-invalid', 'starting');
+      expect(await server.end()).toBe(1);
+    },
+  },
+  {
+    title: 'a server without memory for a thread does not start',
+    rows: ['threads-unavailable'],
+    isReal: true,
+    run: async (server) => {
+      server.launch(server.words(), ['prlimit', '--stack=8000000000', '--as=4000000000']);
+      await server.logs('threads-unavailable', 'starting');
+      expect(await server.end()).toBe(1);
+    },
+  },
   {
     title: 'SIGTERM is also logged as the request of a user',
     rows: ['shutdown-signal', 'shutdown-requested'],
@@ -225,7 +245,8 @@ const CASES: readonly Case[] = [
 
 const reason = 'It depends on a setting of the whole host, which the simulation does not have.';
 
-testRows(PROCESS_MESSAGES, CASES, {
+testRows([...PROCESS_MESSAGES, ...START_FAILURE_MESSAGES], CASES, {
+  'locale-invalid': { reason: 'Redis 7.0 ignores the error; context.test.ts produces it.', text: 'locale' },
   'overcommit-disabled': { reason, text: 'Memory overcommit must be enabled!' },
   'transparent-huge-pages': { reason, text: 'You have Transparent Huge Pages (THP) support enabled' },
 });

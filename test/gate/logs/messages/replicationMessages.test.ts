@@ -1,8 +1,10 @@
 /** Makes real binaries log each replication message, and checks that they behave as the message table describes. */
+import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { rowOf } from '../../../../sim/logs/messages/messageTable.ts';
 import { REPLICATION_MESSAGES } from '../../../../sim/logs/messages/replicationMessages.ts';
+import { withDirectory } from '../../../support/clusterNodes.ts';
 import { machine, sleep } from '../../../support/machine/testMachine.ts';
 import { type ServerProcess, freePort, startServerProcess, withServers } from '../../../support/redisServer.ts';
 import { startSentinelProcess } from '../../../support/sentinelProcess.ts';
@@ -100,6 +102,25 @@ const CASES: readonly RowCase[] = [
       await logged(replica, 'handshake-broken');
       expect(replica.cli('SET', 'key', 'value')).toContain('READONLY');
     },
+  },
+  {
+    title: 'a replica with TLS logs no reason if its primary is not running',
+    rows: ['primary-connection-failed'],
+    needsRealMachine: true,
+    absentFrom: 'valkey-9',
+    run: (kind, logged) =>
+      withDirectory(async (directory) => {
+        const [key, certificate] = [join(directory, 'key'), join(directory, 'certificate')];
+        execFileSync(
+          'openssl',
+          `req -x509 -newkey ed25519 -nodes -subj /CN=a -keyout ${key} -out ${certificate}`.split(' '),
+          { stdio: 'ignore' },
+        );
+        const tls = `--tls-replication yes --tls-key-file ${key} --tls-cert-file ${certificate} --tls-ca-cert-file ${certificate}`;
+        await withServers([replicaOf(kind, await freePort(), tls)], async (replica) => {
+          await logged(replica, 'primary-connection-failed');
+        });
+      }),
   },
   {
     title: 'a password ends protected mode',

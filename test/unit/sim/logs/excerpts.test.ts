@@ -525,7 +525,7 @@ test("an incident's summary gives how long the primary was unreachable according
     `2 X -failover-abort-no-good-slave ${PRIMARY}`,
     `58 X -sdown ${PRIMARY}`,
   );
-  expect(incidents[0]?.summary.text).toContain('x missed 10.0.0.1:6379 for at least 57.0 s');
+  expect(incidents[0]?.summary.text).toContain('x considered 10.0.0.1:6379 down for at least 57.0 s');
 });
 
 test('if a log begins with a failed save, the report says only that writes had stopped by then', () => {

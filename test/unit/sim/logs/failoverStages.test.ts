@@ -81,8 +81,8 @@ test('a manual failover pauses writes until the promotion', () => {
 });
 
 test.each([
-  ['ERR AUTH <password> called without any password configured for the default user.', 'remove masterauth'],
-  ['ERR Client sent AUTH, but no password is set', 'remove masterauth'],
+  ['ERR AUTH <password> called without any password configured for the default user.', 'empty masterauth'],
+  ['ERR Client sent AUTH, but no password is set', 'empty masterauth'],
   ['WRONGPASS invalid username-password pair or user is disabled.', 'Set masterauth'],
 ])('the advice on masterauth matches the authentication error: %s', (error, cure) => {
   const attempts = [1, 2, 3].flatMap((second) => [

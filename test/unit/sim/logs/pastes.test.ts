@@ -20,7 +20,7 @@ test.each<[string, RegExp, RegExp]>([
   ['voter-only', /primary a1a1a1a1 .* b2b2b2b2 likely replaced it.*node-2 voted for b2b2b2b2/, /No line shows/],
   ['own-replica-by-sentinel', /Remove the known-replica.*replica of itself at 10:00:10\. Writes stopped/, /Other inc/],
   ['slow-load', /started with existing data, and could not serve .* 107\.0 s/, /No incident/],
-  ['newer-file-at-start', /cannot start.*another product.*Return to.*lose its data/, /sync|that replica/],
+  ['newer-file-at-start', /cannot start.*another product.*Return to.*without the data/, /sync|that replica/],
   ['child-signal', /child process .* crashed \(SIGSEGV\)/, /disk space/],
   ['votes-without-majority', /SENTINEL RESET.*got 3 of the 4 .* at least 6 sentinels/, /Data loss/],
   ['long-election', /at least 21 s.*2 of the 4 votes that it needed in its first election/, /unnamed/],
