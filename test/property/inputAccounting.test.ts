@@ -66,11 +66,13 @@ const variantsOf = <Kind>(
 const isHarmless = (file: string, { path, kind, value }: Variant, key: string[] = []) => {
   const isCompose = path[0] === 'services' || /^services:/m.test(textOf(file));
   const format = kind === 'HelmRelease' ? 'release' : kind !== undefined ? 'manifest' : isCompose ? 'compose' : 'chart';
+  if (isCompose && path[0] !== 'services')
+    return effectOf('declaration', [...path.slice(2), ...key].join('.'), value) === 'harmless';
   return effectOf(format, [...path.slice(isCompose ? 2 : 0), ...key].join('.'), value) === 'harmless';
 };
 
-/** Matches the paths of maps that may have any key: user-chosen names, and declarations outside a server's service. */
-const FREE = /^(?:x-|networks|volumes$|volumes\.[^.]+|configs|secrets|data$|stringData$)|\.(?:environment|networks)$/;
+/** Matches the paths of maps that may have any key: those with user-chosen names, and networks. */
+const FREE = /^(?:x-|networks|volumes$|configs$|secrets$|data$|stringData$)|\.(?:environment|networks)$/;
 
 /**
  * Returns whether the change is in a section that is disabled or reported as ignored, or is a top-level key next to a

@@ -1,0 +1,187 @@
+/**
+ * Whatever another container sends to Redis and can change data, roles or settings must be an omission, wherever and
+ * however it is written. A command that erases the data at every deployment must be recorded as such.
+ */
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { ScenarioError } from '../../engine/index.ts';
+import { importDeployment } from '../../sim/importers/deployment/importDeployment.ts';
+import { SEED } from '../support/seed.ts';
+
+const ERASING = ['FLUSHALL', 'flushdb', 'FLUSHALL ASYNC'];
+const CHANGING = [
+  ...['SET k v', 'DEL k', 'XTRIM s MAXLEN 0', 'EXPIRE k 1', 'SWAPDB 0 1', 'RESTORE k 0 x', 'EVAL x 0', 'JSON.DEL k'],
+  ...['CONFIG SET appendonly no', 'CONFIG REWRITE', 'REPLICAOF no one', 'slaveof db 6379', 'SHUTDOWN NOSAVE'],
+  ...['CLUSTER RESET HARD', 'CLUSTER FAILOVER', 'SENTINEL FAILOVER m', 'SENTINEL SET m quorum 1', 'ACL SETUSER a off'],
+  ...['CLIENT PAUSE 9000', 'DEBUG RELOAD', 'FUNCTION FLUSH', 'FAILOVER', '--pipe', '--eval /x.lua', '$ACTION'],
+  ...['--cluster reshard db:6379', '--cluster call db:6379 DEL k', '--cluster del-node db:6379 x', '-n 3 FLUSHDB'],
+];
+const READING = [
+  ...['PING', 'INFO replication', 'GET k', 'DBSIZE', 'ROLE', 'CONFIG GET dir', 'cluster info', 'CLUSTER NODES'],
+  ...['SENTINEL get-master-addr-by-name m', 'LLEN q', 'MONITOR', '--scan', '--rdb /b.rdb', '--cluster check db:6379'],
+  ...['BGSAVE', 'LASTSAVE', '--version', 'GET flushall'],
+];
+
+const CALLS = ['redis-cli -h db', 'valkey-cli -u redis://db:6379', '/usr/bin/redis-cli --raw -a "p w" -p 6379 -h db'];
+
+/** Each returns a script that sends the command whenever it runs. */
+const SCRIPTS: readonly ((call: string, command: string) => string)[] = [
+  (call, command) => `${call} ${command}`,
+  (call, command) => `sleep 3 && ${call} ${command} > /dev/null 2>&1; echo done`,
+  (call, command) => `until ${call} ping | grep -q PONG; do sleep 1; done\n${call} ${command}\n`,
+  (call, command) => `# redis-cli DEL old\nfor n in 1 2; do\n  ${call} \\\n    ${command}\ndone`,
+  (call, command) => `echo "starting redis-cli now"\nresult=$(${call} ${command})`,
+  (call, command) => `CLI='${call.replace('"p w"', 'pw')}'\n$CLI ${command}`,
+  (call, command) => (command.startsWith('-') ? `${call} ${command}` : `echo ${command} | ${call}`),
+];
+
+const SERVER = { image: 'redis:7.4', command: 'redis-server --appendonly yes' };
+const compose = (other: object, rest: object = {}) => ({ services: { db: SERVER, other }, ...rest });
+const escaped = (script: string) => script.replaceAll('$', '$$$$');
+const named = (kind: string, name: string, rest: object, annotations = {}) => ({
+  ...{ apiVersion: 'v1', kind, metadata: { name, annotations } },
+  ...rest,
+});
+const template = (spec: object) => ({ template: { metadata: { labels: { app: 'a' } }, spec } });
+const pods = (more: object = {}, sidecars: object[] = []) =>
+  named('StatefulSet', 'db', {
+    spec: {
+      serviceName: 'db',
+      ...template({ containers: [{ name: 'db', image: 'redis:7.4' }, ...sidecars], ...more }),
+    },
+  });
+const container = (script: string, image = 'redis:7.4') => ({ name: 'other', image, command: ['sh', '-c', script] });
+const job = (spec: object, annotations = {}) => named('Job', 'other', { spec: template(spec) }, annotations);
+
+/** Each has the documents of a deployment that runs a script, and whether every deployment runs it again. */
+const PLACES: Record<string, (script: string) => readonly [documents: object[], isRepeated: boolean]> = {
+  'a service': (script) => [[compose({ image: 'redis:7.4', command: ['sh', '-c', escaped(script)] })], true],
+  'a service of another image': (script) => [
+    [compose({ image: 'alpine', entrypoint: ['sh', '-ec'], command: [escaped(script)] })],
+    true,
+  ],
+  'a built service': (script) => [[compose({ build: '.', command: ['bash', '-c', escaped(script)] })], true],
+  'a mounted script': () => [
+    [compose({ image: 'redis:7.4', command: 'sh /in/setup.sh', volumes: ['./scripts:/in'] })],
+    true,
+  ],
+  'a config': (script) => [
+    [
+      compose(
+        { image: 'alpine', command: ['sh', '/run.sh'], configs: [{ source: 'run', target: '/run.sh' }] },
+        { configs: { run: { content: escaped(script) } } },
+      ),
+    ],
+    true,
+  ],
+  "an application's hook": (script) => [
+    [compose({ image: 'shop', pre_stop: [{ command: ['sh', '-c', escaped(script)] }] })],
+    false,
+  ],
+  'a Job': (script) => [[pods(), job({ containers: [container(script)] })], false],
+  'a hook of Helm': (script) => [
+    [pods(), job({ containers: [container(script, 'alpine')] }, { 'helm.sh/hook': 'post-install,post-upgrade' })],
+    true,
+  ],
+  'a hook of Argo CD': (script) => [
+    [pods(), job({ containers: [container(script)] }, { 'argocd.argoproj.io/hook': 'PostSync' })],
+    true,
+  ],
+  'a CronJob': (script) => [
+    [
+      pods(),
+      named('CronJob', 'other', { spec: { jobTemplate: { spec: template({ containers: [container(script)] }) } } }),
+    ],
+    false,
+  ],
+  'a sidecar': (script) => [[pods({}, [container(script, 'alpine')])], false],
+  "an application's init container": (script) => [
+    [
+      pods(),
+      named('Deployment', 'shop', {
+        spec: template({ initContainers: [container(script)], containers: [{ name: 'shop', image: 'shop' }] }),
+      }),
+    ],
+    false,
+  ],
+  'a ConfigMap': (script) => [
+    [
+      pods(),
+      named('ConfigMap', 'scripts', { data: { 'run.sh': script } }),
+      job({
+        containers: [
+          { name: 'other', image: 'alpine', args: ['/in/run.sh'], volumeMounts: [{ name: 'in', mountPath: '/in' }] },
+        ],
+        volumes: [{ name: 'in', configMap: { name: 'scripts' } }],
+      }),
+    ],
+    false,
+  ],
+  "a Job beside an operator's resource": (script) => [
+    [
+      { ...named('RedisFailover', 'db', { spec: {} }), apiVersion: 'databases.spotahome.com/v1' },
+      job({ containers: [container(script)] }),
+    ],
+    false,
+  ],
+  "a chart's extraDeploy": (script) => [
+    [{ architecture: 'standalone', master: { count: 1 }, extraDeploy: [job({ containers: [container(script)] })] }],
+    false,
+  ],
+  "a chart's sidecars": (script) => [
+    [{ architecture: 'standalone', master: { sidecars: [container(script)] } }],
+    false,
+  ],
+};
+
+const imported = (documents: readonly object[], script = '') =>
+  importDeployment([{ file: 'a.yaml', text: documents.map((one) => JSON.stringify(one)).join('\n---\n') }], (file) => {
+    if (file.endsWith('scripts/setup.sh')) return script;
+    throw new ScenarioError(`${file} is missing`);
+  });
+
+const scriptsWith = (commands: readonly string[]) =>
+  fc
+    .tuple(fc.constantFrom(...SCRIPTS), fc.constantFrom(...CALLS), fc.constantFrom(...commands))
+    .map(([write, call, command]) => write(call, command));
+
+describe.each(Object.entries(PLACES))('a script in %s', (_, place) => {
+  const holds = (commands: readonly string[], expected: (isRepeated: boolean) => [boolean, boolean]) =>
+    fc.assert(
+      fc.property(scriptsWith(commands), (script) => {
+        const [documents, isRepeated] = place(script);
+        const { omissions = [], erasures = [] } = imported(documents, script);
+        const isNamed = omissions.some(({ name, text }) => name === 'script' && text.includes(' sends '));
+        expect([isNamed, erasures.length > 0]).toEqual(expected(isRepeated));
+      }),
+      { seed: SEED, numRuns: 40 },
+    );
+
+  test('is an omission if it changes something', () => holds(CHANGING, () => [true, false]));
+  test('erases the data if it flushes at every deployment', () => holds(ERASING, (isRepeated) => [true, isRepeated]));
+  test('is not reported if it only reads', () => holds(READING, () => [false, false]));
+});
+
+test.each([
+  'redis-cli -h db cluster info | grep -q state:ok && exit 0\nredis-cli -h db FLUSHALL',
+  'if [ ! -f /state/done ]; then redis-cli -h db FLUSHALL; fi',
+  'redis-cli -h db GET ready || redis-cli -h db FLUSHALL',
+  'redis-cli -h elsewhere.example FLUSHALL',
+  `python -c 'import redis; redis.Redis("db").flushall()'`,
+  `printf 'FLUSHALL\\r\\n' | nc db 6379`,
+])('a flush that may not happen is only an omission: %s', (script) => {
+  const { omissions, erasures } = imported([compose({ image: 'alpine', command: ['sh', '-c', script] })]);
+  expect([omissions?.map(({ name }) => name), erasures]).toEqual([['script'], undefined]);
+});
+
+test('a service of another profile sends nothing', () => {
+  const other = { image: 'alpine', command: 'redis-cli -h db FLUSHALL', profiles: ['reset'] };
+  expect(imported([compose(other)]).omissions).toBeUndefined();
+});
+
+test('a warning names the commands, but none of their arguments', () => {
+  const command = 'redis-cli -h db -a first-word CONFIG SET requirepass second-word';
+  const [omission] = imported([compose({ image: 'alpine', command })]).omissions ?? [];
+  expect(omission?.text).toMatch(/services\.other: sends CONFIG SET to Redis/);
+  expect(omission?.text).not.toContain('-word');
+});
