@@ -13,6 +13,7 @@ export interface SlotRun<Value> {
   readonly value: Value;
 }
 
+/** A value for each of the 16,384 slots, stored as ranges of equal values. */
 export class SlotTable<Value> {
   /** The first slot of each range. */
   private readonly starts: number[] = [0];

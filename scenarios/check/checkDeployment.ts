@@ -16,6 +16,7 @@ import { type SizeChoice, applySize } from '../../sim/importers/deployment/apply
 import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
 import { redactTopology } from '../../sim/secrets/placeholders.ts';
 import { SourceTexts } from '../../sim/importers/secrets/sourceTexts.ts';
+import { checkedGroupOf, independentNamesOf } from '../../sim/importers/deployment/checkedGroup.ts';
 import { decideFixes } from './findings/decisions.ts';
 import { withFastClusterFormation } from './largeClusters.ts';
 import { type Dns, withDns } from '../../sim/topology/dns.ts';
@@ -46,6 +47,11 @@ export interface LoadOptions extends DeploymentChoice, SizeChoice {
    * file.
    */
   readonly place?: DeploymentFile & { readonly isExcerpt?: true };
+  /**
+   * If the files have independent servers, such as a cache and a queue: the name of a data node of those to check.
+   * Default: those with the most processes, and the others are an omission.
+   */
+  readonly group?: string;
   /** Place each container of a Compose project on a separate host. Default: all containers share one host. */
   readonly spread?: boolean;
   /**
@@ -272,9 +278,14 @@ export const loadDeployment = ({ files, place, variables }: DeploymentSources, o
     options,
   );
   const placed = place === null ? imported : applyPlacement(imported, place, options.place?.file ?? 'placement');
-  const { unplaced: _unplaced, ...spread } = placed;
-  return withDns(options.spread === true ? spread : placed, options.dns);
+  const checked = checkedGroupOf(placed, options.group);
+  const { unplaced: _unplaced, ...spread } = checked;
+  return withDns(options.spread === true ? spread : checked, options.dns);
 };
+
+/** Returns the names of the independent groups of servers in the files, the largest first. Throws `ScenarioError`. */
+export const groupNamesOf = (files: readonly DeploymentFile[], options: LoadOptions): readonly string[] =>
+  independentNamesOf(importDeployment(files, options.read ?? noOtherFiles, options.services, options));
 
 /** Converts the check's options into a `TablePlan`. Throws `ConfigError` for invalid options. */
 const planOf = (

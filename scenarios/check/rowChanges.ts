@@ -11,6 +11,8 @@ import { duration } from '../../sim/text/formatValues.ts';
 import { extentPhrase } from '../../sim/results/outcomeText.ts';
 import { PER_CENT } from '../../engine/core/units.ts';
 import { type CheckRow, lostOf } from './table.ts';
+import { MINUTES_FROM_SECONDS, roughDuration } from './summary/rowText.ts';
+import { MS_PER_SECOND } from '../../engine/core/units.ts';
 
 /**
  * How much two durations must differ to count as a change. The margin is `downtimeMs` for downtime or `lossMs` for a
@@ -55,7 +57,8 @@ const signOf = ([kindThen, then]: Severity, [kindNow, now]: Severity, toleranceM
 
 const downtimeText = (row: CheckRow): Wording => {
   const [kind, ms] = downtimeRank(row);
-  if (kind === 0) return ms === 0 ? said`none` : duration(ms);
+  if (kind === 0)
+    return ms === 0 ? said`none` : ms < MINUTES_FROM_SECONDS * MS_PER_SECOND ? duration(ms) : roughDuration(ms);
   return kind === OUTLASTS ? said`the whole length of the fault` : said`an outage that does not end`;
 };
 

@@ -4,6 +4,7 @@
  */
 import { said } from '../../engine/core/said.ts';
 import type { CannotStartError } from '../../sim/importers/cannotStart.ts';
+import { isProvisional } from '../../sim/importers/conf/knownDirectives.ts';
 import { warningFields } from '../../sim/importers/warnings.ts';
 import { notMeasured, statement } from '../../sim/results/outcome.ts';
 import { scopeOf } from '../../sim/outcome/scope.ts';
@@ -24,7 +25,13 @@ export const emptyTopology = (name: string): Topology => ({ name, machines: [], 
 /** Builds the report for a deployment that cannot start. `name` is the name of its first file. */
 export const unstartedReport = (name: string, error: CannotStartError): Unstarted => {
   const { file, line, why, output, fix } = error.failure;
-  const topology = { ...emptyTopology(name), ...warningFields(error.warnings, []) };
+  const topology = {
+    ...emptyTopology(name),
+    ...warningFields(
+      error.warnings.filter((warning) => !isProvisional(warning)),
+      [],
+    ),
+  };
   const opening: readonly OpeningLine[] = [
     { topic: 'verdict', tone: 'bad', ...statement(said`NOT CHECKED: this deployment cannot start: ${why}`) },
     ...(output === undefined

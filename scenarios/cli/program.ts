@@ -484,6 +484,10 @@ const addCheck = (program: Command, finish: (status: number) => void): void => {
 const addCheckInputsAndOutputs = (command: Command): Command =>
   command
     .option(...FILE())
+    .option(
+      '--group <server>',
+      translate`Of several independent servers, check only this one and its replicas (default: each in turn)`,
+    )
     .option(...PROFILE())
     .option(...CHART())
     .option(...AS())

@@ -85,6 +85,7 @@ export class ImageVersions {
   private readonly newest: VersionName;
   private readonly without: readonly VersionName[];
   private readonly images: TaggedImage[] = [];
+  private inferred: VersionName = VERSION_DEFAULT;
 
   /**
    * `as` forces one server version for all images; if it is null, their tags decide. `newest` caps the Redis version,
@@ -118,9 +119,20 @@ export class ImageVersions {
     return isExact && !isSubstituted(image, version) ? version : null;
   }
 
+  /**
+   * Chooses the version of servers without an image: the default, or else the first that `accepts` their files. If those
+   * are named after Valkey, its versions come first.
+   */
+  infer(isValkey: boolean, accepts: (version: VersionName) => boolean): void {
+    if (this.isLegacyImport) return;
+    const later = VERSION_NAMES.slice(VERSION_NAMES.indexOf(VERSION_DEFAULT));
+    const preferred = later.filter((name) => name.startsWith('valkey') === isValkey);
+    this.inferred = [...preferred, ...later].find(accepts) ?? preferred[0] ?? VERSION_DEFAULT;
+  }
+
   /** Returns the `version` field for a server whose files specify no image. */
   withoutImage(): Pick<ProcessSpec, 'version'> {
-    return fieldOf(this.as ?? VERSION_DEFAULT);
+    return fieldOf(this.as ?? this.inferred);
   }
 
   /**
@@ -166,6 +178,10 @@ export class ImageVersions {
     const { as, images } = this;
     if (as === VERSION_DEFAULT) return versionNotes(images);
     if (as !== null) return [said`everything runs as ${TITLES[as]}`];
+    if (images.length === 0 && this.inferred !== VERSION_DEFAULT)
+      return [
+        said`everything runs as ${TITLES[this.inferred]}, the first version that fits the names and directives of the files; use --as to choose another`,
+      ];
     if (images.length === 0)
       return [said`everything runs as ${TITLES[VERSION_DEFAULT]}: no file specifies a version; use --as to choose one`];
     const found = VERSION_NAMES.filter((name) => images.some((image) => this.versionOf(image) === name));

@@ -63,9 +63,15 @@ const INIT_DONE_EVERY_MS = 100;
 export const skippedProgram = (program: string, line: number): Said =>
   said`line ${line} of the script: '${program}' cannot be interpreted, and is assumed to succeed without any effect`;
 
+/** Returns the warning that a start script queried a name with braces, or null for any other name. */
+export const askedWithBraces = (host: string): Said | null =>
+  /\{.*(?:\.\.|,).*\}/.test(host)
+    ? said`queries ${host}, since only bash expands such braces; list the names instead`
+    : null;
+
 /** Returns the warning that a start script queried a host that is not simulated. */
 export const askedOutside = (host: string): Said =>
-  said`queries ${host}, which is not simulated and is assumed not to reply`;
+  askedWithBraces(host) ?? said`queries ${host}, which is not simulated and is assumed not to reply`;
 
 export class ScriptedStart {
   /** Whether the scripts of this start have nothing more to do. */

@@ -1,7 +1,10 @@
 /** The schema of the container and pod settings in `platform.ts`. */
 import { flag, hostPort, name, text, whole, words } from '../schema/parameters.ts';
-import { type ObjectField, list, needed, object, orNull } from '../schema/field.ts';
+import { type ObjectField, list, needed, object, or, orNull } from '../schema/field.ts';
 import {
+  ON_SERVER_EXIT,
+  ON_STOP,
+  type Wrapper,
   FAILOVER_SCRIPTS,
   type FailoverHook,
   type HandOver,
@@ -288,3 +291,24 @@ export const POD: ObjectField = object<Pod>('Pod', 'the settings that make a mac
     { max: TOLERATES_MS_MAX },
   ),
 });
+
+export const WRAPPER: ObjectField = object<Wrapper>(
+  'Wrapper',
+  "the wrapper, such as a shell, that runs as the container's PID 1 and starts the server (default: the server is PID 1)",
+  {
+    onStop: or(
+      'forwards',
+      text(
+        'what the wrapper (PID 1) does on SIGTERM. `forwards` passes the signal to the server. `ignores` leaves the server running until SIGKILL. `exits` kills the server immediately',
+        ON_STOP,
+      ),
+    ),
+    onServerExit: or(
+      'exits',
+      text(
+        "what the wrapper (PID 1) does when the server exits. `exits` exits with the server's status. `succeeds` exits with status 0. `stays` keeps the container running, so the restart policy does not act",
+        ON_SERVER_EXIT,
+      ),
+    ),
+  },
+);

@@ -224,6 +224,8 @@ export interface DataDirectory {
   readonly path: string;
   /** The mount path of a writable volume that the container has but does not use for its data. */
   readonly unusedMount?: string;
+  /** The chart value without which no volume is created, although the values ask for one. */
+  readonly missingValue?: string;
   /** Whether every restart empties the directory, as in a pod without a volume. Ignored with `persistentData`. */
   readonly isLostAtRestart?: boolean;
 }
@@ -284,7 +286,7 @@ export interface LeftOut {
  * - `patch`: a Kustomize patch.
  * - `sidecar`: a sidecar that restarts servers. Only earlier releases report it.
  * - `service`: a service that may run Redis.
- * - `script`: a start script, Kubernetes probe or hook.
+ * - `script`: a start script, Kubernetes probe or hook, or the commands that another container sends.
  * - `setting`: a setting.
  * - `storage`: storage that is cleared more often than the container is replaced.
  * - `file`: a file that was not provided.
@@ -310,6 +312,18 @@ export interface Omission {
   readonly name: OmissionName;
   /** The warning or note that reports the unmodelled part. */
   readonly text: string;
+}
+
+/** A service or Job that empties servers each time that the files are deployed. */
+export interface Erasure {
+  /** The name of the service or Job. */
+  readonly by: string;
+  /** Where it is defined. */
+  readonly origin: string;
+  /** The command that it sends, such as `FLUSHALL`. */
+  readonly command: string;
+  /** The names of the data nodes that it empties. */
+  readonly nodes: readonly string[];
 }
 
 /** The latency between two zones, in both directions. */
@@ -358,6 +372,7 @@ export interface Topology {
   readonly warnings: readonly string[];
   readonly leftOut?: readonly LeftOut[];
   readonly omissions?: readonly Omission[];
+  readonly erasures?: readonly Erasure[];
   readonly substitutedImages?: readonly SubstitutedImage[];
   /** The Helm chart whose behaviour is modelled. */
   readonly chart?: string;

@@ -23,8 +23,7 @@ import { DNS, DOCKER_DNS } from './dns.ts';
 import { KUBE_OPERATOR, operatedTopology } from './kubeOperatorFields.ts';
 import { MANAGED, checkManaged } from './managed.ts';
 import { LIMIT_BYTES_MAX } from './memorySizes.ts';
-import { ON_SERVER_EXIT, ON_STOP, type Wrapper } from './platform.ts';
-import { MS_MAX, POD, PRE_STOP, PROBES, RESTART_DELAYS, SIDECAR } from './platformFields.ts';
+import { MS_MAX, POD, PRE_STOP, PROBES, RESTART_DELAYS, SIDECAR, WRAPPER } from './platformFields.ts';
 import { readPhrases } from './readPhrases.ts';
 import {
   type AskSentinels,
@@ -34,6 +33,7 @@ import {
   type ClusterSetup,
   type Distance,
   type Entrypoint,
+  type Erasure,
   type LeftOut,
   type MachineSpec,
   type NodeNames,
@@ -221,27 +221,6 @@ const CONFIG_FILE = text(
   ['none', 'rewritten', 'set', 'kept', 'ofPod'],
 );
 
-const WRAPPER: ObjectField = object<Wrapper>(
-  'Wrapper',
-  "the wrapper, such as a shell, that runs as the container's PID 1 and starts the server (default: the server is PID 1)",
-  {
-    onStop: or(
-      'forwards',
-      text(
-        'what the wrapper (PID 1) does on SIGTERM. `forwards` passes the signal to the server. `ignores` leaves the server running until SIGKILL. `exits` kills the server immediately',
-        ON_STOP,
-      ),
-    ),
-    onServerExit: or(
-      'exits',
-      text(
-        "what the wrapper (PID 1) does when the server exits. `exits` exits with the server's status. `succeeds` exits with status 0. `stays` keeps the container running, so the restart policy does not act",
-        ON_SERVER_EXIT,
-      ),
-    ),
-  },
-);
-
 const REVISION: ObjectField = object<Revision>(
   'Revision',
   'the new settings that a process gets when its container or pod is next replaced, as in a rolling update',
@@ -269,6 +248,7 @@ const DATA_DIRECTORY: ObjectField = object<DataDirectory>(
   "the server's data directory, if it is not on a persistent volume",
   {
     path: needed(text('the path of the data directory in the container')),
+    missingValue: text('the chart value without which no volume is created, although the values ask for one'),
     unusedMount: text('the mount path of a volume that the container has but does not use for its data'),
     isLostAtRestart: flag(
       'whether every restart empties the data directory, as in a pod without a volume; applies only if `persistentData` is false',
@@ -505,6 +485,13 @@ const SUBSTITUTED_IMAGE: ObjectField = object<SubstitutedImage>(
   },
 );
 
+const ERASURE: ObjectField = object<Erasure>('Erasure', 'a service or Job that empties servers at each deployment', {
+  by: needed(text('the name of the service or Job')),
+  origin: needed(text('where it is defined')),
+  command: needed(text('the command that it sends')),
+  nodes: needed(list('the data nodes that it empties', TOPOLOGY_PROCESSES_MAX, text('the name of a data node'))),
+});
+
 const OMISSION: ObjectField = object<Omission>(
   'Omission',
   'a part of the deployment that is not modelled and can affect data loss or downtime',
@@ -552,6 +539,11 @@ const FIELDS: FieldDescriptions<WrittenTopology> = {
     'the parts of the deployment that are not modelled and can affect data loss or downtime; set by importers',
     WARNINGS_MAX,
     OMISSION,
+  ),
+  erasures: list(
+    'the services and Jobs that empty servers at each deployment; set by importers',
+    WARNINGS_MAX,
+    ERASURE,
   ),
   chart: text('the Helm chart whose behaviour is modelled'),
   chartVersion: text('the version of the Helm chart that `chart` names'),

@@ -233,6 +233,8 @@ interface ScriptSecret {
 interface DataDirectory {
   /** The path of the data directory in the container. */
   readonly path: string;
+  /** The chart value without which no volume is created, although the values ask for one. */
+  readonly missingValue?: string;
   /** The mount path of a volume that the container has but does not use for its data. */
   readonly unusedMount?: string;
   /** Whether every restart empties the data directory, as in a pod without a volume; applies only if `persistentData` is false. */

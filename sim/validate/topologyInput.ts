@@ -36,6 +36,8 @@ export interface TopologyInput {
   readonly leftOut?: readonly LeftOut[];
   /** The parts of the deployment that are not modelled and can affect data loss or downtime; set by importers. */
   readonly omissions?: readonly Omission[];
+  /** The services and Jobs that empty servers at each deployment; set by importers. */
+  readonly erasures?: readonly Erasure[];
   /** The Helm chart whose behaviour is modelled. */
   readonly chart?: string;
   /** The version of the Helm chart that `chart` names. */
@@ -286,6 +288,18 @@ interface Omission {
   readonly name: 'proxy' | 'operator' | 'patch' | 'sidecar' | 'service' | 'script' | 'setting' | 'storage' | 'file' | 'client';
   /** The warning that reports the unmodelled part. */
   readonly text: string;
+}
+
+/** A service or Job that empties servers at each deployment. */
+interface Erasure {
+  /** The name of the service or Job. */
+  readonly by: string;
+  /** Where it is defined. */
+  readonly origin: string;
+  /** The command that it sends. */
+  readonly command: string;
+  /** The data nodes that it empties. */
+  readonly nodes: readonly string[];
 }
 
 /** A container image of an unsupported version, which is simulated as the nearest supported version. */

@@ -156,3 +156,34 @@ test('explain reports where a derived scenario diverges from the logs, and skips
   );
   expect(out).not.toContain('Experiments');
 });
+
+const explained = async (name: string, lines: readonly string[]): Promise<string> =>
+  (await faultline('explain', saved(name, lines.join('\n')))).out.replaceAll(/\s+/g, ' ');
+
+test('a primary that changes back and forth is explained by the latest change, with their count', async () => {
+  const changes = [0, 1, 2, 3].map((minute) => {
+    const [from, to] = minute % 2 === 0 ? [1, 2] : [2, 1];
+    return `1:X 02 Feb 2026 10:0${minute}:00.400 # +switch-master shop 10.0.0.${from} 6379 10.0.0.${to} 6379`;
+  });
+  const report = await explained('flapping.log', changes);
+  expect(report).toMatch(/^flapping\.log:4 \(4 times\) .* Check that clients have moved to 10\.0\.0\.1:6379\./);
+  expect(report).toContain('The primary changed 4 times in 180.0 s, last to 10.0.0.1:6379.');
+});
+
+test('the headline of a failed election names the primary that was down', async () => {
+  const report = await explained('alone.log', [
+    '1:X 02 Feb 2026 10:00:00.000 # +try-failover master shop 10.0.0.1 6379',
+    '1:X 02 Feb 2026 10:00:10.500 # -failover-abort-not-elected master shop 10.0.0.1 6379',
+  ]);
+  expect(report).toContain('The primary 10.0.0.1:6379 was considered down. alone did not get enough votes');
+});
+
+test('a refused connection under TLS is explained by a stopped primary first', async () => {
+  const report = await explained('replica.log', [
+    '1:S 02 Feb 2026 10:00:01.000 * Connecting to MASTER 10.0.0.1:6379',
+    '1:S 02 Feb 2026 10:00:01.000 * MASTER <-> REPLICA sync started',
+    '1:S 02 Feb 2026 10:00:01.001 # Error condition on socket for SYNC: (null)',
+  ]);
+  expect(report).toContain('Next step Check that the primary is running');
+  expect(report).toContain('replica could not reach 10.0.0.1:6379. These logs do not show whether writes failed.');
+});

@@ -1,32 +1,14 @@
 /** Regression tests for `check`: small deployments, each with the text that its report must contain. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { expect, onTestFinished, test } from 'vitest';
-import { faultlineAt } from '../support/inProcess.ts';
+import { expect, test } from 'vitest';
+import { checkFiles, checkIn } from './checkedFiles.ts';
 import { SharedRuns } from './sharedRuns.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-const checkIn = async (cwd: string, line: string) => {
-  const {
-    status,
-    out: stdout,
-    errors: stderr,
-  } = await faultlineAt({ cwd }, 'check', ...line.split(' ').filter((word) => word !== ''));
-  return { status, stdout, text: `${stdout}\n${stderr}`.replace(/\s+/g, ' ') };
-};
-
 const check = (folder: string, line: string) =>
   checkIn(fileURLToPath(new URL(`deployments/${folder}`, import.meta.url)), line);
-
-const checkFiles = (files: Record<string, string>, line: string) => {
-  const folder = mkdtempSync(join(tmpdir(), 'faultline-case-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-  return checkIn(folder, line);
-};
 
 const QUICK = '--seeds 1 --no-findings';
 

@@ -68,7 +68,10 @@ describe('rollouts', () => {
     expect(fixOf('restarts-empty').rollout).toMatchObject({
       safety: 'steps',
       hazard: 'acknowledged writes are lost: the whole dataset',
-      steps: [expect.stringContaining('CONFIG SET appendonly yes'), 'Run docker compose -f compose.yaml up -d.'],
+      steps: [
+        expect.stringContaining('CONFIG SET appendonly yes'),
+        expect.stringMatching(/^Run docker compose -f compose\.yaml up -d --no-deps \w/),
+      ],
     });
     expect(fixOf('restarts-empty').diff).toContain(
       '+    command: redis-server --save 60 1 --requirepass [redacted] --appendonly yes\n',

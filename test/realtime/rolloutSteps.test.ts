@@ -504,7 +504,7 @@ describe('rollouts on real servers', () =>
       async () => {
         const given = COMPOSE.layered;
         const { steps, changed } = adviceOf({ given, advice: ofFinding('no-restart-policy') });
-        const [, printed = ''] = /^Run (.*) up -d\.$/.exec(steps.join('\n')) ?? [];
+        const [, printed = ''] = /^Run (.*) up -d --no-deps main copy1\.$/.exec(steps.join('\n')) ?? [];
         const shell = shellWith(given, changed);
         const checked = await definedBy(given, changed, shell);
         expect(checked.map(({ name }) => name)).toEqual(['copy1', 'main']);

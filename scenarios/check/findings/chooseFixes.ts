@@ -50,7 +50,10 @@ export const chooseFixes = async (
     const loaded = withFixes(given, all, load);
     if (loaded === null || loaded.isManual) return null;
     const { deployment, topology } = loaded;
-    const release = { files: given.deployment.files, before: given.topology, after: topology, fixes: all };
+    const movesData = some.some(
+      (fix) => fix.rollout?.safety === 'migration' && fix.fixes.some(({ kind }) => kind !== 'password'),
+    );
+    const release = { files: given.deployment.files, before: given.topology, after: topology, fixes: all, movesData };
     const [rollout] = await findRollouts([release], { ...tools, shown });
     if (!isAllowed(rollout)) return null;
     return {
@@ -96,24 +99,14 @@ const compatible = async (
   return chosen;
 };
 
-/**
- * Extends the deployment instructions for a set of fixes with the steps that each fix needs on its own. Simulating the
- * fixes together reveals only the first problem, such as locked-out clients, so steps would otherwise be missed.
- */
+/** Puts the fixes that have safe steps of their own before a migration, whose steps cover all the others. */
 const withNeedsOf = (fixes: readonly CombinedFix[], rollout: Rollout): Rollout => {
-  const having = (safety: Rollout['safety']): readonly CombinedFix[] =>
-    fixes.filter((fix) => fix.rollout?.safety === safety);
-  const stepwise = having('steps').map(({ id }) => id);
-  const first =
-    stepwise.length === 0
-      ? []
-      : [
-          said`First deploy the fixes for ${stepwise.join(', ')} alone: run --fix without --migrate, and follow its steps. Deployed together with this patch, they may lose data.`,
-        ];
-  const migrations = [...having('migration').flatMap((fix) => fix.rollout ?? []), rollout];
+  const stepwise = fixes.filter((fix) => fix.rollout?.safety === 'steps').map(({ id }) => id);
+  if (stepwise.length === 0) return rollout;
+  const first = said`First deploy the fixes for ${stepwise.join(', ')} alone: run --fix without --migrate, and follow its steps. Deployed together with this patch, they may lose data.`;
   return {
     ...rollout,
-    steps: [...new Set([...first.map((step) => renderMessage(step)), ...migrations.flatMap(({ steps }) => steps)])],
-    phrases: Object.assign(phrasesOf(first), ...migrations.map(({ phrases }) => phrases)),
+    steps: [renderMessage(first), ...rollout.steps],
+    phrases: { ...phrasesOf([first]), ...rollout.phrases },
   };
 };

@@ -81,13 +81,15 @@ const noVolume: FindingRule = {
     if (primary === undefined) return null;
     // Deleting one pod may just cause a failover, so all pods must be deleted together to show the data loss.
     const areAllHit = isPod(topology, primary) && replicationsOf(topology).some((link) => link.primary === primary);
-    const { path, unusedMount } = primary.dataDirectory ?? {};
+    const { path, unusedMount, missingValue } = primary.dataDirectory ?? {};
     const unkept =
-      path === undefined
-        ? said`the data directory is not on a lasting volume`
-        : unusedMount === undefined
-          ? said`the data directory ${path} is not on a lasting volume`
-          : said`Redis writes to ${path}, not to the volume on ${unusedMount}`;
+      missingValue !== undefined
+        ? said`the chart creates no volume without ${missingValue}`
+        : path === undefined
+          ? said`the data directory is not on a lasting volume`
+          : unusedMount === undefined
+            ? said`the data directory ${path} is not on a lasting volume`
+            : said`Redis writes to ${path}, not to the volume on ${unusedMount}`;
     return {
       says: areAllHit
         ? said`${unkept}, so if all pods are lost together, so is the dataset`
@@ -102,7 +104,11 @@ const noVolume: FindingRule = {
       shows: showsEmptied,
       // Without a volume, a cluster node also loses its identity, which can cause a permanent outage.
       mayCause: ({ kind, level }) => kind === 'loss' || (topology.cluster !== undefined && level === HARM.endless),
-      mend: { kind: 'volume', ...(unusedMount === undefined ? path && { directory: path } : { mount: unusedMount }) },
+      mend: {
+        kind: 'volume',
+        ...(missingValue && { value: missingValue }),
+        ...(unusedMount === undefined ? path && { directory: path } : { mount: unusedMount }),
+      },
       alongWith: [
         // In a rolling update, the new pod would open the files that the old one still writes.
         ...(topology.chart === undefined && surges(topology, primary) ? [{ kind: 'recreate' } as const] : []),
@@ -357,7 +363,35 @@ const noMasterauth: FindingRule = {
   },
 };
 
+/** A set-up service that flushes the servers is meant to run once, but runs at every deployment. */
+const erasedAtDeployment: FindingRule = {
+  id: 'erased-at-deployment',
+  severity: 'critical',
+  needsNoFault: true,
+  isAboutLoss: true,
+  meaning:
+    'A set-up service or hook sends `FLUSHALL` or `FLUSHDB`, and runs again at every `docker compose up` or upgrade.',
+  fix: 'Remove the command, or run it only when you ask for it, as with a Compose profile.',
+  suspect: ({ erasures: [erasure] = [] }) => {
+    if (erasure === undefined) return null;
+    const { by, origin, command, nodes } = erasure;
+    return {
+      says: said`${by} sends ${command} each time that the files are deployed, which erases the data`,
+      where: [origin],
+      proof: planProof(said`${by} runs again`, () =>
+        nodes.map((target) => ({ do: 'command', target, with: { argv: [command] }, mayMiss: true })),
+      ),
+      isBad: losesMuch,
+      shows: showsEmptied,
+      mayCause: () => false,
+      mend: null,
+      advice: said`remove ${command} from ${by}, or run ${by} only on request`,
+    };
+  },
+};
+
 export const DATA_RULES: readonly FindingRule[] = [
+  erasedAtDeployment,
   singleNode,
   noVolume,
   restartsEmpty,

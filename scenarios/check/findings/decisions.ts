@@ -12,6 +12,7 @@ import { listPhrase } from '../../../sim/text/formatValues.ts';
 import type { FaultTable } from '../faultTable.ts';
 import { rankedRows } from '../summary/harms.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
+import { DATA_RULES } from './dataRules.ts';
 import type { FindingsResult } from './findFindings.ts';
 import type { Finding, FixDecision } from './finding.ts';
 import { isUsable, phraseLookup } from './fixText.ts';
@@ -49,6 +50,9 @@ export const decideFixes = async (found: FindingsResult, tools: DecisionTools): 
   const harms = found.covered.filter(({ row }) => selected.includes(row.cell));
   const lead = rankedRows(tools.table.report())[0]?.cell;
   const candidates = [
+    ...found.findings.flatMap(({ id }) =>
+      DATA_RULES.some((rule) => rule.id === id && rule.needsNoFault) ? { id, first: {} } : [],
+    ),
     ...helping(harms.filter((harm) => harm.row.cell === lead || severityOf(harm) !== 'low')),
     // Next, consider the findings in order of severity. Skip this if some rule's runs are incomplete, because that rule
     // might have produced a more severe finding.
@@ -139,6 +143,7 @@ const withTable = async (
   const left = after.outcome.coverage.notRun.length;
   const count = after.faults.length;
   const result = (): Wording => {
+    if (worst === undefined && count === 1) return said`it does not make the selected fault worse`;
     if (worst === undefined) return said`it makes none of ${count} {0|fault|faults} worse`;
     return more.length === 0
       ? said`it ${worst.phrase}`

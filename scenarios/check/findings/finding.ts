@@ -93,6 +93,8 @@ export interface FindingRule {
    * also repeated more often if the loss depends on timing.
    */
   readonly isAboutLoss?: true;
+  /** Set if the harm comes without any fault, so that the report asks for this change before all others. */
+  readonly needsNoFault?: true;
   /**
    * Set if the rule concerns a declared dataset size. Its test run then uses one seed, and is repeated at half or twice
    * the assumed disk, network and CPU speeds.
@@ -129,8 +131,7 @@ export interface Rollout {
   /** The result of simulating the steps or, for a migration, the last procedure that was tried. */
   readonly evidence: string;
   /**
-   * The number of simulated rollouts. It is 0 if the change restarts nothing, or if the check's other runs already
-   * showed that replacing these servers loses data.
+   * The number of simulated rollouts. It is 0 if the change restarts nothing, or is not simulated.
    */
   readonly runs: number;
   /** Localisable forms of the rollout's messages, keyed by their English text. */

@@ -17,6 +17,7 @@ import { type Manifest, isManifest, readManifests } from '../../../sim/importers
 import type { Redactor } from '../../../sim/secrets/redactor.ts';
 import { isSecretName } from '../../../sim/secrets/secretNames.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
+import { allProcesses } from '../../../sim/topology/proxies.ts';
 import type { ProcessSpec, ReadText, Topology } from '../../../sim/topology/topology.ts';
 import { isPod, serviceOf } from '../../../sim/importers/roles.ts';
 import { isBuilt } from '../../../sim/importers/fix/composeServices.ts';
@@ -52,15 +53,16 @@ export const platformOf = (
   const isSwarm = processes.some(({ restartDelays }) => restartDelays !== undefined);
   const projects = projectsOf(files, invocation);
   const deploy: Platform['deploy'] = (some, isPart) => {
-    const owned = projects.map(({ files: own }) => ({
-      own,
-      services: some.filter(
-        ({ origin }) => projects.length === 1 || own.some(({ file }) => origin.startsWith(`${file}:`)),
-      ),
-    }));
+    // Without names, `up` would also run a set-up service again. It leaves an unchanged container as it is.
+    const named = isPart ? some : [...allProcesses(topology), ...some];
+    const owned = projects.map(({ files: own }) => {
+      const isOwn = ({ origin }: ProcessSpec): boolean =>
+        projects.length === 1 || own.some(({ file }) => origin.startsWith(`${file}:`));
+      return { own, services: some.filter(isOwn), names: new Set(named.filter(isOwn).map(serviceOf)) };
+    });
     const commands = owned
       .filter(({ services }) => services.length > 0 || owned.every((other) => other.services.length === 0))
-      .map(({ own, services }) =>
+      .map(({ own, services, names }) =>
         [
           ...variablesIn(own, isSwarm ? withEnvFile(own, invocation) : invocation, redactor),
           ...(isSwarm
@@ -70,7 +72,8 @@ export const platformOf = (
                 ...fileFlags('-f', own),
                 ...(invocation.profiles ?? []).map((name) => `--profile ${quoteArgument(name)}`),
                 isBuilt(own, services) ? 'up -d --build' : 'up -d',
-                ...(isPart ? ['--no-deps', ...new Set(services.map(serviceOf))] : []),
+                '--no-deps',
+                ...names,
               ]),
         ].join(' '),
       );

@@ -37,6 +37,8 @@ export interface Release {
   readonly before: Topology;
   readonly after: Topology;
   readonly fixes: readonly Fix[];
+  /** Set if one of the fixes is known to need a migration of the data on its own. */
+  readonly movesData?: boolean;
 }
 
 /** A loss that the report shows, in its table or in a finding, and the name of its fault. */
@@ -119,15 +121,12 @@ const attemptOf = (release: Release, { platform, shown: all }: RolloutTools): At
   const shown = all
     .filter(({ fault }) => replacing.includes(fault))
     .map(({ loss }) => loss)
-    .sort((left, right) => compareSeverity(lossSeverity(measured(right)), lossSeverity(measured(left))));
+    .sort(worstFirst);
   const attempt: Attempt = { release, change, platform, shown, untried: [[DIRECTLY]], hazard: null };
   const [worst] = shown;
   if (!touchesServers(change))
     attempt.result = rolloutOf('direct', [platform.deploy([], false)], null, said`no server restarts`, 0);
   else if (platform.kind === 'swarm') attempt.result = onSwarm(attempt, worst);
-  // Skip simulating a plain deployment if it is already known to lose data. Still simulate it if it may also lock
-  // clients out.
-  else if (worst !== undefined && !needsNewClients(attempt)) fallBack(attempt, lostWrites(worst));
   return attempt;
 };
 
@@ -157,7 +156,7 @@ const advance = (attempt: Attempt, sample: RaceSample, tools: RolloutTools): voi
   const isDirect = procedure.length === 1 && procedure[0] === DIRECTLY;
   const all = lossRunsOf(sample);
   const [own] = all.flatMap((run) => [harmOf(run) ?? []].flat().map((one) => assuming(one, run.variant)));
-  const harm = own ?? (isDirect ? attempt.shown.map(lostWrites)[0] : null) ?? null;
+  const harm = (isDirect ? worstHarm(attempt, all, own) : own) ?? null;
   const runs = sample.outcomes.length + (sample.race?.runs ?? 0);
   attempt.untried = others;
   // Reject a plain deployment if the change needs preparatory steps, even if its run passed. The run can miss the need
@@ -200,11 +199,43 @@ const onSwarm = (attempt: Attempt, shown: DataLoss | undefined): Rollout => {
 
 const lostWrites = (loss: DataLoss): Sentence => said`acknowledged writes are lost: ${extentPhrase(loss)}`;
 
+const worstFirst = (left: DataLoss, right: DataLoss): number =>
+  compareSeverity(lossSeverity(measured(right)), lossSeverity(measured(left)));
+
+const isUnstored = ({ changed }: DeploymentChange): boolean =>
+  changed.some(({ kind, persistentData }) => kind === 'redis' && !persistentData);
+
+const LOCKED_OUT = said`existing clients can no longer write`;
+
+/**
+ * Describes the worst that a plain deployment does, in its `runs` or in those of the check that replaced the same
+ * servers. `first` is the harm of the first run that had one. A run that locks its clients out cannot measure its loss.
+ */
+const worstHarm = (
+  { shown, change }: Attempt,
+  runs: readonly VariedOutcome[],
+  first: Sentence | undefined,
+): Sentence | undefined => {
+  const own = runs.flatMap(({ outcome: { data }, lost, variant }) =>
+    data.measured && lost > 0 ? { loss: data.value, variant } : [],
+  );
+  const [worst] = [...shown.map((loss) => ({ loss, variant: undefined })), ...own].sort((left, right) =>
+    worstFirst(left.loss, right.loss),
+  );
+  const isLockedOut = runs.some((run) => countsForDowntime(run) && isDown(run));
+  if (worst === undefined)
+    return isLockedOut && isUnstored(change) && runs.some(({ outcome }) => !outcome.data.measured)
+      ? said`${said`the data is lost, since it is not on a volume`}, and ${LOCKED_OUT}`
+      : first;
+  const loss = assuming(lostWrites(worst.loss), worst.variant);
+  return isLockedOut ? said`${loss}, and ${LOCKED_OUT}` : loss;
+};
+
 /** Describes what went wrong in a rollout run, or returns null if nothing did. */
 const harmOf = (run: VariedOutcome): Sentence | null => {
   const { data, redundancy } = run.outcome;
   if (data.measured && run.lost > 0) return lostWrites(data.value);
-  if (countsForDowntime(run) && isDown(run)) return said`existing clients can no longer write`;
+  if (countsForDowntime(run) && isDown(run)) return LOCKED_OUT;
   if (!data.measured) return said`data loss cannot be ruled out: ${data.reason.phrase}`;
   if (run.isPlanOpen === true) return said`the rollout does not finish`;
   return redundancy.measured && redundancy.value.state === 'degraded' ? said`replicas stay out of sync` : null;
@@ -250,6 +281,9 @@ const withConditions = (rollout: Rollout, { before, changed }: DeploymentChange)
   const resetsRoles =
     primary !== null && sentinelsOf(before).length > 0 && !isPod(before, primary) && changed.includes(primary);
   const conditions = [
+    ...(before.erasures ?? []).map(
+      ({ by, command }) => said`This assumes that ${by} does not run again: its ${command} would erase the data.`,
+    ),
     ...(resetsRoles && rollout.safety !== 'migration'
       ? [
           said`This assumes that ROLE shows ${primary.name} as the primary. If it does not, fail over to it first: a restart with the roles in the files can discard the newer data.`,
@@ -297,7 +331,7 @@ const migrationOf = (attempt: Attempt): readonly Sentence[] => {
     said`${dataOf(change.removed)} and their Services are removed. ${dataOf(change.added)} start with new, empty volumes, whose size and persistence are configured separately.`,
     said`Install the changed files as a second release, copy the data to it, and switch the clients to its sentinels.`,
   ];
-  const losesData = change.changed.some(({ kind, persistentData }) => kind === 'redis' && !persistentData);
+  const losesData = isUnstored(change) || release.movesData === true;
   const deploy = instructionOf(DIRECTLY, change, platform);
   const restored = [
     said`Stop the clients, and copy the data out of the servers.`,

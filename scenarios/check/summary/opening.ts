@@ -257,10 +257,11 @@ const changeOf = (finding: Finding, { faults }: CheckReport): Said => {
   const { id, mend, first } = finding;
   const instruction = instructionText(finding);
   const { kind, phrase = '' } = mend?.decision ?? {};
+  const [worst] = mend?.worse ?? [];
   const row = faults.find(({ cell }) => cell === first?.helps);
   const change =
     kind === 'trade-off'
-      ? said`Change first: ${instruction} [${id}], but ${phrase}.`
+      ? said`Change first: ${instruction} [${id}], but ${worst === undefined ? phrase : said`it ${worst.phrase}`}.`
       : isUsable(mend)
         ? said`Change first: ${instruction} [${id}].`
         : said`Change first: ${instruction} [${id}], which was not simulated.`;

@@ -12,7 +12,7 @@ import { HARM, downtimeHarm } from './harms.ts';
 import { dataNodesOf, sentinelsOf, isAssumedUnsupervised } from '../../../sim/importers/roles.ts';
 
 const WHOLE_SECONDS_FROM = 10;
-const MINUTES_FROM_SECONDS = 180;
+export const MINUTES_FROM_SECONDS = 180;
 
 /** Formats a rounded duration, such as `0.6 s`, `24 s` or `5 minutes`. */
 export const roughDuration = (ms: number): Wording => {

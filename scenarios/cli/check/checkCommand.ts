@@ -2,7 +2,7 @@
  * `faultline check`: reads files and flags, calls `checkDeployment`, and prints and writes its result. The exit status
  * is 1 if the check fails, which `../ci/gate.ts` decides.
  */
-import { ConfigError } from '../../../engine/core/errors.ts';
+import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { SourceTexts } from '../../../sim/importers/secrets/sourceTexts.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
@@ -12,10 +12,12 @@ import {
   type DeploymentCheck,
   type LoadOptions,
   checkDeployment,
+  groupNamesOf,
   loadDeployment,
 } from '../../check/checkDeployment.ts';
 import { checkDocument } from '../../check/checkDocument.ts';
-import type { PlacedApp } from '../../check/failures.ts';
+import { type PlacedApp, singleFailures } from '../../check/failures.ts';
+import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
 import { appsOf, assignAppZones, servicesIn } from '../options/appFlags.ts';
 import { type AppSpec, instanceNames } from '../../node/app/appSpec.ts';
 import { type CheckFlags, type CheckOptions, parseCheckFlags } from '../options/checkOptions.ts';
@@ -62,24 +64,72 @@ import { CheckDisplay } from './checkDisplay.ts';
 /** Returns the exit status. Rejects with `ConfigError` or `ScenarioError` for invalid usage and unreadable input. */
 export const checkCommand = async (named: readonly string[], given: CheckFlags): Promise<number> => {
   const settings = checkSettings(named, given);
-  const { flags, config } = settings;
-  const options = parseCheckFlags(flags);
+  const options = parseCheckFlags(settings.flags);
   if (settings.chosen !== null) process.stderr.write(`faultline: ${settings.chosen}\n`);
-  const paths = [...settings.paths.files, ...settings.paths.overrides];
   const files = await readDeployment(settings.paths);
+  const groups = groupsToCheck(files, settings, options);
+  if (groups.length === 0) return checkGroup(files, settings, given, options);
+  const statuses: number[] = [];
+  for (const group of groups) {
+    process.stdout.write(
+      `${statuses.length === 0 ? '' : '\n'}${styleFor(process.stdout).colours.bold(`== ${group}`)}\n`,
+    );
+    statuses.push(await checkGroup(files, settings, { ...given, group }, options));
+  }
+  return Math.max(...statuses);
+};
+
+/**
+ * Returns the independent groups of servers to check in turn. There are none if the files have only one, or if the
+ * result goes into a file or a format that holds one check.
+ */
+const groupsToCheck = (
+  files: readonly DeploymentFile[],
+  { flags }: CheckSettings,
+  { html, junit, sarif, markdown, baseline, json, asked }: CheckOptions,
+): readonly string[] => {
+  const { group, show, upgradeTo, fix, app } = flags;
+  if ([html, junit, sarif, markdown, baseline, json, group, show, upgradeTo, fix, app?.length].some(Boolean)) return [];
+  try {
+    const loading = { ...choiceOf(flags), read: readerBeside('.') };
+    const names = groupNamesOf(files, loading);
+    const isSelected = (name: string): boolean =>
+      singleFailures(loadDeployment({ files, place: null }, { ...loading, group: name })).some((fault) =>
+        fault.name.includes(asked.only ?? ''),
+      );
+    return names.length < 2 ? [] : names.some(isSelected) ? names.filter(isSelected) : names;
+  } catch (error) {
+    // The check itself reports files that cannot be read or cannot start.
+    if (error instanceof ScenarioError) return [];
+    throw error;
+  }
+};
+
+const loadOptionsOf = (settings: CheckSettings): LoadOptions => ({
+  ...choiceOf(settings.flags),
+  ...sizeIn(settings),
+  ...environmentOf(settings),
+});
+
+const checkGroup = async (
+  files: readonly DeploymentFile[],
+  settings: CheckSettings,
+  given: CheckFlags,
+  options: CheckOptions,
+): Promise<number> => {
+  const { flags, config } = settings;
+  const paths = [...settings.paths.files, ...settings.paths.overrides];
   const place = readPlacement(settings);
   const deployment: DeploymentSources = { files, place: place?.text ?? null };
   // Files, and the files that they refer to, are identified by the paths that the user typed.
   const { read, found } = recordingReader(readerBeside('.'));
-  const choice = choiceOf(flags);
-  const programs = await appsOf(flags, () => ({ files, read, choice }), true);
+  const programs = await appsOf(flags, () => ({ files, read, choice: choiceOf(flags) }), true);
   const loading: LoadOptions = {
-    ...choice,
-    ...sizeIn(settings),
+    ...loadOptionsOf(settings),
     read,
     services: servicesIn(programs),
-    ...environmentOf(settings),
     ...(place === null ? {} : { place }),
+    ...(given.group === undefined ? {} : { group: given.group }),
   };
   const { topology, unstarted } = load(deployment, loading, flags);
   const apps = unstarted === null ? assignAppZones(topology, programs) : [];
@@ -118,7 +168,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
       ? checkDeployment(files, { ...asked, runner: runs.runner, onProgress: display.onProgress }, topology)
       : Promise.resolve(unstartedCheck(unstarted, asked.require));
   const result = await checking.finally(() => runs.close());
-  const redactor = new SourceTexts(files, read, choice.variables).redactor(topology);
+  const redactor = new SourceTexts(files, read, choiceOf(flags).variables).redactor(topology);
   const acceptances = accepted.map(({ id, reason }) => ({ id, reason: redactor.text(reason) }));
   const gate = judgeCheck(result, asked, { failOn: options.failOn, acceptances, baseline });
   const { report, findings, fixed } = result;
@@ -222,6 +272,7 @@ const commandLine = (settings: CheckSettings, given: CheckFlags, own: CustomModu
     ...sizeArguments(given),
     ...configArguments(settings),
     ...(given.place === undefined ? [] : [`--place ${quoteArgument(given.place)}`]),
+    ...(given.group === undefined ? [] : [`--group ${quoteArgument(given.group)}`]),
     ...(given.spread === undefined ? [] : [given.spread ? '--spread' : '--no-spread']),
     ...(given.supervised === true ? ['--supervised'] : []),
     ...(given.within === undefined ? [] : [`--within ${given.within}`]),

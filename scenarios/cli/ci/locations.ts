@@ -33,7 +33,7 @@ const SETTINGS: readonly (readonly [rule: RegExp, setting: RegExp])[] = [
   [/^renamed-command$/, /rename-command\W+(?:CONFIG|SLAVEOF|CLIENT|EXEC|INFO|PING)|DISABLE_COMMANDS|disableCommands/i],
   [/^empty-password$/, /ALLOW_EMPTY_PASSWORD|protected-mode|^\s*(?:auth|usePassword)\s*:/],
   [/^no-restart-policy$/, /^\s*restart(?:_policy)?\s*:/],
-  [/^no-volume$/, /^\s*(?:persistence|persistentVolume|tmpfs|-?\s*emptyDir)\s*:/],
+  [/^no-volume$/, /^\s*(?:persistence|persistentVolume|dataStorage|tmpfs|-?\s*emptyDir)\s*:/],
   [/^restarts-empty$/, /appendonly|AOF_ENABLED/],
   [/^memory-limit-/, /maxmemory\s|mem_limit|^\s*limits\s*:/],
   [/^pods-pinned-/, /nodeName|nodeSelector|nodeAffinity/],

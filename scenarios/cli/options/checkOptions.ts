@@ -29,6 +29,7 @@ export interface CheckFlags extends AppFlags, BinaryFlags, DnsFlags {
   readonly place?: string;
   readonly spread?: boolean;
   readonly supervised?: boolean;
+  readonly group?: string;
   readonly only?: string;
   readonly show?: string;
   readonly why?: boolean;

@@ -525,4 +525,16 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     '{0}: cluster-config-file이 데이터 디렉터리 밖에 있습니다. 시뮬레이션에서는 데이터와 같은 기간 동안 유지됩니다',
   'no Service in these files selects these pods, so simulated clients do not wait for their readiness; pass the Service too':
     '이 파일들에는 이 파드를 선택하는 Service가 없으므로 시뮬레이션의 클라이언트는 준비 상태를 기다리지 않습니다. Service도 함께 전달하세요',
+  'unknown commands': '알 수 없는 명령',
+  '{0}: sends {1} to Redis, which is not simulated': '{0}: Redis에 {1:을} 보내지만, 이는 시뮬레이션하지 않습니다',
+  '{0} is a template; assuming a password': '{0:은} 템플릿입니다. 비밀번호가 있다고 가정합니다',
+  '{0} is a template, and its lines with actions are left out': '{0:은} 템플릿이며, 액션이 있는 줄은 제외합니다',
+  'everything runs as {0}, the first version that fits the names and directives of the files; use --as to choose another':
+    '모두 파일의 이름과 지시어에 맞는 첫 버전인 {0:으로} 실행합니다. 다른 버전은 --as로 고르세요',
+  'queries {0}, since only bash expands such braces; list the names instead':
+    '{0}에 질의합니다. 이런 중괄호는 bash만 확장하므로 이름을 나열하세요',
+  '{0} is independent of {1}, and is not checked here; use --group {2}':
+    '{0:은} {1:과} 독립된 서버이며 여기서는 검사하지 않습니다. --group {2:을} 쓰세요',
+  '{0}: {1} are copies of one server, but none replicates another, so each holds different data; if that is intended, check one with --group {2}':
+    '{0}: {1:은} 한 서버의 사본이지만 서로 복제하지 않으므로 각각 다른 데이터를 가집니다. 의도한 구성이라면 --group {2} 옵션으로 하나씩 검사하세요',
 };

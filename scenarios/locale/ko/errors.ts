@@ -397,4 +397,5 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   option: '옵션',
   '{0}: a scenario reads only files in its own directory and below it':
     '{0}: 시나리오는 자신의 디렉터리와 그 아래의 파일만 읽음',
+  '--group: {0}': '--group: {0}',
 };

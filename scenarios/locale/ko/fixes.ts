@@ -297,4 +297,13 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   '{0}; trying fixes': '{0}; 수정안을 시험하는 중',
   '{0}; injecting faults': '{0}; 장애를 주입하는 중',
   'Measured so far:': '지금까지 측정한 결과:',
+  'the chart creates no volume without {0}': '{0} 없이는 차트가 볼륨을 만들지 않음',
+  '{0} sends {1} each time that the files are deployed, which erases the data':
+    '파일을 배포할 때마다 {0:이} {1:을} 보내 데이터를 지웁니다',
+  '{0} runs again': '{0:이} 다시 실행됨',
+  'remove {0} from {1}, or run {2} only on request': '{1}에서 {0:을} 빼거나, {2:을} 요청할 때만 실행',
+  'the data is lost, since it is not on a volume': '데이터가 볼륨에 없어서 유실됩니다',
+  'This assumes that {0} does not run again: its {1} would erase the data.':
+    '{0:이} 다시 실행되지 않는다고 가정합니다. 실행되면 {1:이} 데이터를 지웁니다.',
+  'it does not make the selected fault worse': '선택한 장애의 결과가 나빠지지 않음',
 };

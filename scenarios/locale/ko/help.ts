@@ -282,4 +282,6 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Also list what was never reached, and all distributions': '도달하지 못한 상황과 모든 분포도 출력합니다',
   'Assume that systemd or another supervisor restarts the servers of configuration files':
     '설정 파일의 서버를 systemd 같은 슈퍼바이저가 재시작한다고 가정',
+  'Of several independent servers, check only this one and its replicas (default: each in turn)':
+    '독립된 서버가 여럿이면 이 서버와 그 복제본만 검사 (기본값: 하나씩 모두)',
 };

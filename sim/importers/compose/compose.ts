@@ -38,6 +38,7 @@ import {
   portOf,
   readNode,
 } from './composeNode.ts';
+import { warnOfUnreadDeclarations } from './composeMounts.ts';
 import { entrypointOf, replicaofDirective } from './composePrimary.ts';
 import { type ComposeProject, readProject, type ReadProject } from './composeProject.ts';
 import { reachableByVersion, servedLines, servedPort } from './composeReach.ts';
@@ -243,7 +244,10 @@ export const readNodes = (
   const found = installation.finish().filter((one) => one !== null);
   const nodes = found.filter((one) => one.kind !== 'tool');
   const hasPeers = nodes.flatMap(({ service }) => containerNames(service)).length > 1;
-  for (const { service } of nodes) warnOfUnreadKeys(reader, service, hasPeers);
+  for (const { service } of nodes) {
+    warnOfUnreadKeys(reader, service, hasPeers);
+    warnOfUnreadDeclarations(reader, tree, service.name);
+  }
   return {
     nodes,
     dormant,

@@ -4,7 +4,7 @@
  *
  * Source: compose-spec, "build"; Docker's reference of the Dockerfile.
  */
-import { textOrNull } from '../images/mounts.ts';
+import { type Mount, textOrNull } from '../images/mounts.ts';
 import { knownImage } from '../images/images.ts';
 import { type LocatedText, resolveFromFile } from '../sourceLocation.ts';
 import type { ReadText } from '../../topology/topology.ts';
@@ -68,21 +68,12 @@ export const withImage = (map: YamlMap, { image, line }: Build): YamlMap => {
 };
 
 /** Adds the built image's settings to the service. The service's own settings take precedence. */
-export const withBaseImage = (service: ComposeService, { image, line, context }: Build): ComposeService => {
+export const withBaseImage = (service: ComposeService, build: Build): ComposeService => {
+  const { image, line } = build;
   const key = `${service.path}.build`;
   const words = (said: readonly string[] | null): LocatedArgv | null =>
     said === null ? null : { at: { line, key, text: said.join(' ') }, words: said };
-  const copies = image.copies.map(({ source, target }) => ({
-    target,
-    hostPath: `${context}/${source}`,
-    volume: null,
-    content: null,
-    isReadOnly: false,
-    isTemporary: false,
-    isOfImage: true,
-    line,
-    key,
-  }));
+  const copies = copiesOf(build, key);
   const variables = [...image.environment].map(([name, text]): readonly [string, LocatedText] => [
     name,
     { line, key: `${key}.${name}`, text },
@@ -101,3 +92,17 @@ export const withBaseImage = (service: ComposeService, { image, line, context }:
     mounts: [...copies.filter(({ target }) => !isCovered(target)), ...service.mounts],
   };
 };
+
+/** Returns the files that a Dockerfile copies into its image. */
+export const copiesOf = ({ image, line, context }: Build, key: string): readonly Mount[] =>
+  image.copies.map(({ source, target }) => ({
+    target,
+    hostPath: `${context}/${source}`,
+    volume: null,
+    content: null,
+    isReadOnly: false,
+    isTemporary: false,
+    isOfImage: true,
+    line,
+    key,
+  }));

@@ -99,7 +99,14 @@ const serverOnHost = (
   const port = Number(place.isOnHost ? portOf(node) : (/:(\d+)\//.exec(published?.text ?? '')?.[1] ?? portOf(node)));
   // Drop the Docker DNS settings: these servers are on separate machines, so their names are ordinary host names.
   const { dockerDns: _dockerDns, ...care } = node.service.care;
-  const container: HostedContainer = { machine, restart, ...storageOf(node), ...care, ...versions.of(node.image) };
+  const container: HostedContainer = {
+    machine,
+    restart,
+    ...storageOf(node),
+    ...care,
+    ...versions.of(node.image),
+    origin: `${reader.projectAt(line)}: ${path}`,
+  };
   const isBeside = (host: string): boolean =>
     nodes.some((other) => other !== node && namesOf(other.service, other.service.name).includes(host));
   const lines = [...linesOf(node).filter(([word]) => word !== 'port'), ['port', String(port)]].map(

@@ -6,7 +6,8 @@
 import { said } from '../../../engine/core/said.ts';
 import type { Mount } from '../images/mounts.ts';
 import { type LocatedText, padToLine } from '../sourceLocation.ts';
-import { type YamlEntry, type YamlMap, type YamlValue, textAt } from '../yamlTree.ts';
+import { type YamlEntry, type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
+import { unreadIn, warnOfUnread } from '../unread/unreadKeys.ts';
 import type { ComposeReader } from './composeReader.ts';
 
 const MOUNTED_SECRETS = '/run/secrets';
@@ -29,6 +30,19 @@ export const readMounts = (reader: ComposeReader, tree: YamlMap, map: YamlMap, p
       mounts.map((mount) => [cleanPath(mount.target), { ...mount, target: cleanPath(mount.target) }]),
     ).values(),
   ];
+};
+
+/** Warns about the unread keys of the top-level volumes, configs and secrets that a server's service refers to. */
+export const warnOfUnreadDeclarations = (reader: ComposeReader, tree: YamlMap, service: string): void => {
+  for (const section of ['volumes', 'configs', 'secrets'])
+    for (const item of itemsAt(tree, 'services', service, section)) {
+      const name = (textAt(item, 'source') || textAt(item)).replace(/:.*/s, '');
+      const declared = entryAt(tree, section, name)?.value;
+      if (declared?.kind !== 'map' || (section === 'volumes' && isTmpfs(tree, name))) continue;
+      warnOfUnread(unreadIn(declared, 'declaration'), false, ({ line, key }, message) =>
+        reader.warn(line, `${section}.${name}.${key}`, message),
+      );
+    }
 };
 
 const isTmpfs = (tree: YamlMap, volume: string | null): boolean =>
@@ -132,6 +146,7 @@ const readReferences = (
       isReadOnly: true,
       hostPath: reader.optionalText(declared, 'file', `${section}.${source}`)?.text ?? null,
       content: contentOf(reader, declared, `${section}.${source}`),
+      ...(textAt(declared, 'template_driver') === 'golang' && { isTemplate: true }),
     };
   });
 };

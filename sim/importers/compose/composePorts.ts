@@ -5,7 +5,7 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import type { LocatedText, SourceLocation } from '../sourceLocation.ts';
-import type { YamlMap, YamlValue } from '../yamlTree.ts';
+import { type YamlMap, type YamlValue, textAt } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';
 
 /** A published host port, and the container port to which it is forwarded. */
@@ -50,18 +50,23 @@ interface PortMapping {
 }
 
 const shortPort = (reader: ComposeReader, item: YamlValue, key: string): PortMapping => {
-  const text = reader.text(item, item.line, key);
-  const match = /^(?:(?:([^:]*|\[[^\]]*\]):)?(\d+(?:-\d+)?):)?(\d+(?:-\d+)?)(?:\/(tcp|udp))?$/.exec(text);
+  // The host's side does not decide what runs, so its variables may be unset. Docker then chooses a port.
+  const text = reader.text(item, item.line, key, !/:\d[\d-]*(?:\/\w+)?$/.test(textAt(item)));
+  const match = /^(?:(?:([^:]*|\[[^\]]*\]):)?(\d+(?:-\d+)?)?:)?(\d+(?:-\d+)?)(?:\/(tcp|udp))?$/.exec(text);
   if (match === null) throw reader.error(item.line, key, said`'${text}' is not a valid port mapping`);
   const [, address, host, container = '', protocol] = match;
-  return { address, host, container, protocol };
+  return { address: address || undefined, host, container, protocol };
 };
 
 const longPort = (reader: ComposeReader, item: YamlMap, key: string): PortMapping => {
   const textOf = (name: string): string | undefined => reader.optionalText(item, name, key)?.text;
+  const ofHost = (name: string): string | undefined => {
+    const entry = item.entries.get(name);
+    return (entry && reader.text(entry.value, entry.line, `${key}.${name}`, false)) || undefined;
+  };
   return {
-    address: textOf('host_ip'),
-    host: textOf('published'),
+    address: ofHost('host_ip'),
+    host: ofHost('published'),
     container: textOf('target') ?? '',
     protocol: textOf('protocol'),
   };

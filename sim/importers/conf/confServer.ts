@@ -34,7 +34,7 @@ export interface ConfServer {
 
 /** The container of a server, in a deployment that has one Compose file per machine. */
 export interface HostedContainer
-  extends Pick<ProcessSpec, 'configFile' | 'persistentData' | 'restart' | 'version'>, ContainerSupervision {
+  extends Pick<ProcessSpec, 'configFile' | 'origin' | 'persistentData' | 'restart' | 'version'>, ContainerSupervision {
   readonly machine: string;
 }
 

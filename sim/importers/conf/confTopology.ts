@@ -26,6 +26,7 @@ import {
 import { type ConfMachines, placeServers } from './confMachines.ts';
 import { type ConfServer, type HostedContainer, readConfServer } from './confServer.ts';
 import { ON_ONE_MACHINE, isLocal, withLoopbackReplaced, withRemoteAccess } from './oneMachine.ts';
+import { acceptsAll } from './knownDirectives.ts';
 import { lastValue } from './redisConf.ts';
 import { Warnings, warningFields, withWarningsOnError } from '../warnings.ts';
 
@@ -34,7 +35,15 @@ export const importConf = (files: readonly DeploymentFile[], read: ReadText, ver
   const warnings = new Warnings();
   return withWarningsOnError(
     () => warnings.all,
-    () => joinServers(readServers(files, read, warnings), warnings, versions),
+    () => {
+      const servers = readServers(files, read, warnings);
+      const lines = servers.flatMap((server) => server.lines.map(({ words }) => words));
+      versions.infer(
+        files.some(({ file }) => /valkey[^/\\]*$/i.test(file)),
+        (version) => acceptsAll(version, lines),
+      );
+      return joinServers(servers, warnings, versions);
+    },
   );
 };
 
@@ -99,14 +108,14 @@ const processOf = (server: ConfServer, placed: ConfMachines): ProcessSpec => {
     aliases: [...new Set(placed.aliasesOf.get(server) ?? [])].filter((alias) => alias !== server.name),
     directives,
     ...containerOf(server),
-    origin: server.file,
   };
 };
 
 const containerOf = ({
+  file,
   container,
 }: ConfServer): Omit<HostedContainer, 'machine'> & Pick<ProcessSpec, 'isContainer'> => {
-  if (container === null) return { configFile: 'kept', restart: 'no', persistentData: true };
+  if (container === null) return { configFile: 'kept', restart: 'no', persistentData: true, origin: file };
   const { machine: _machine, ...rest } = container;
   return { ...rest, isContainer: true };
 };

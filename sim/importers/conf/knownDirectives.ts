@@ -37,6 +37,15 @@ const nameIn = (warning: string): string | undefined =>
 /** Directives that are not checked against the version, because they are not parameters or depend on other lines. */
 const UNCHECKED: readonly string[] = ['sentinel', 'user', 'rename-command', 'replicaof'];
 
+/** Whether a version would start with these directives. */
+export const acceptsAll = (version: VersionName, lines: readonly Words[]): boolean => {
+  const config = new Config(undefined, versionOf(version));
+  return lines.every((words) => UNCHECKED.includes(words[0] ?? '') || directiveProblem(config, words) === null);
+};
+
+/** Whether a warning is one that `ignoredDirective` gave before the version was known. */
+export const isProvisional = (warning: Sentence): boolean => nameIn(String(warning)) !== undefined;
+
 const withoutWarnings = (topology: Topology, texts: Words): Topology => {
   if (texts.length === 0) return topology;
   const { warnings, phrases = {}, omissions = [], ...rest } = topology;

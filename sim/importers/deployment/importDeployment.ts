@@ -12,6 +12,9 @@ import { withKnownDirectives, withUnmodelledSettings } from '../conf/knownDirect
 import { withNodesFilesInData } from '../conf/nodesPath.ts';
 import { importNodesConf } from '../conf/nodesConf.ts';
 import { importHelmValues, isHelmValues } from '../helm/helm.ts';
+import { composeSenders } from '../senders/composeSenders.ts';
+import { podSenders } from '../senders/podSenders.ts';
+import { withSenders } from '../senders/sender.ts';
 import { ImageVersions } from '../imageVersions.ts';
 import { importKubernetes } from './importKubernetes.ts';
 import { isKustomization } from '../kubernetes/kustomize.ts';
@@ -138,11 +141,23 @@ const importFiles = (
       yaml.flatMap(duplicateKeyWarnings),
     );
   if (choice.chart === undefined ? isHelmValues(yaml) : !isCompose(document))
-    return withWarnings(importHelmValues(yaml, versions, choice.chart), yaml.flatMap(duplicateKeyWarnings));
+    return withSenders(
+      withWarnings(importHelmValues(yaml, read, versions, choice.chart), yaml.flatMap(duplicateKeyWarnings)),
+      podSenders(
+        yaml.flatMap(({ file, text }) => readYamlDocuments(text, file).map((tree) => ({ file, tree }))),
+        true,
+      ),
+    );
   const projects = joinedByNetwork(projectsOf(yaml, choice), read);
   const [project] = projects;
-  if (project === undefined || projects.length > 1) return importComposeHosts(projects, read, versions);
-  return importCompose(project, read, applications, versions);
+  const topology =
+    project === undefined || projects.length > 1
+      ? importComposeHosts(projects, read, versions)
+      : importCompose(project, read, applications, versions);
+  return withSenders(
+    topology,
+    projects.flatMap((one) => composeSenders(one, read, topology)),
+  );
 };
 
 const duplicateKeyWarnings = ({ file, text }: DeploymentFile): readonly Sentence[] =>

@@ -12,6 +12,8 @@ import { isKustomization, kustomized } from '../kubernetes/kustomize.ts';
 import { isManifest, refuse } from '../kubernetes/manifests.ts';
 import { objectsOf } from '../kubernetes/kubernetesObjects.ts';
 import { releasesIn } from '../kubernetes/release.ts';
+import { podSenders } from '../senders/podSenders.ts';
+import { withSenders } from '../senders/sender.ts';
 import { importRendered } from '../rendered/renderedChart.ts';
 import { importRenderedOfficial } from '../rendered/renderedOfficial.ts';
 import { withPodProxies } from '../kubernetes/podProxies.ts';
@@ -35,14 +37,17 @@ export const importKubernetes = (
   const releases = releasesIn(manifests, { given: others, read }, warn);
   const unrelatedFile = others.find(({ file }) => !releases.some(({ valueFiles }) => valueFiles?.includes(file)));
   if (unrelatedFile !== undefined) throw cannotCombineError(unrelatedFile, own[0] ?? unrelatedFile);
-  const withProxies = (servers: Topology): Topology =>
-    withPodProxies(servers, objectsOf(files, read, manifests), read, applications);
-  if (releases.length > 0) return withProxies(importRelease(releases, warnings.all, versions, chart));
+  const withOthers = (servers: Topology): Topology =>
+    withSenders(
+      withPodProxies(servers, objectsOf(files, read, manifests), read, applications),
+      podSenders([...manifests, ...releases.flatMap(({ values }) => values)], servers.chart !== undefined),
+    );
+  if (releases.length > 0) return withOthers(importRelease(releases, warnings.all, versions, chart));
   const [first] = manifests;
   if (first === undefined) throw refuse({ file: files[0]?.file ?? '', line: 1, key: 'file' }, said`is empty`);
   const objects = objectsOf(files, read, manifests);
   for (const warning of warnings.all) objects.reader.note(warning);
-  return withProxies(
+  return withOthers(
     withWarningsOnError(
       () => objects.reader.warnings,
       () =>

@@ -25,7 +25,7 @@ export type Fix =
    * Puts every data node's data directory on a volume: the volume mounted at `mount`, or else a new one. `directory` is
    * the current data directory, if it may differ from the image's default.
    */
-  | { readonly kind: 'volume'; readonly mount?: string; readonly directory?: string }
+  | { readonly kind: 'volume'; readonly mount?: string; readonly directory?: string; readonly value?: string }
   /**
    * Makes the servers require a password, taken from a variable or a Kubernetes Secret. `password` is a placeholder
    * value for files that can use neither, such as redis.conf.

@@ -26,6 +26,7 @@ const instructionOf = (fix: Fix): Sentence => {
         ? said`run the servers under a supervisor, such as systemd with Restart=always`
         : said`set ${'restart: unless-stopped'}`;
     case 'volume':
+      if (fix.value !== undefined) return said`set ${fix.value}`;
       if (fix.directory === '/') return instructionOfFixes([{ kind: 'volume' }, { kind: 'volume', mount: '/data' }]);
       return fix.mount === undefined
         ? said`mount a volume on the data directory`

@@ -5,7 +5,7 @@
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { KUBERNETES_DELAYS } from '../../topology/platform.ts';
-import type { Topology } from '../../topology/topology.ts';
+import type { ReadText, Topology } from '../../topology/topology.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import type { SourceLocation } from '../sourceLocation.ts';
 import { withOrder } from '../podUpdate.ts';
@@ -15,13 +15,14 @@ import { warningFields, withWarningsOnError } from '../warnings.ts';
 import { chartNotes, namingOf } from './chartNaming.ts';
 import { cloudPiratesPods } from './cloudPiratesPods.ts';
 import { haPods } from './haPods.ts';
-import { type Chart, chartOf, findChart } from './helmChart.ts';
+import { type Chart, chartOf, chartOfRelease, findChart } from './helmChart.ts';
 import { clusterPods } from './helmCluster.ts';
 import { HelmReader } from './helmReader.ts';
 import { replicatedPods } from './helmReplication.ts';
 import { sentinelPods } from './helmSentinels.ts';
 import { hasOrderedPods, warnOfSharedClaims } from './helmSets.ts';
 import { defaultsOf, knownChart } from './knownCharts.ts';
+import { chartBeside, isChartFile } from './localChart.ts';
 import { olderPods } from './olderPods.ts';
 import { valkeyPods } from './valkeyPods.ts';
 import { readValues } from './valuesFiles.ts';
@@ -32,14 +33,21 @@ import { IN_MEMORY } from '../images/dataDirectory.ts';
 const GUESSED: Readonly<Partial<Record<Chart['kind'], string>>> = { cluster: 'redis-cluster', older: 'redis 13' };
 
 /**
- * Imports Helm values files; as in Helm, later files override earlier ones. See `findChart` for `wanted`. Throws
- * `ScenarioError`.
+ * Imports Helm values files; as in Helm, later files override earlier ones. A Chart.yaml beside them names the chart and
+ * its version. See `findChart` for `wanted`. Throws `ScenarioError`.
  */
 export const importHelmValues = (
   files: readonly DeploymentFile[],
+  read: ReadText,
   versions: ImageVersions,
   wanted?: string,
-): Topology => importChart(chartOf(readValues(files), wanted), [], versions);
+): Topology => {
+  const described = versions.isLegacyImport ? null : chartBeside(files, read);
+  const others = files.filter(({ file }) => described === null || !isChartFile(file));
+  const values = readValues(others.length > 0 ? others : files);
+  const chart = (described && chartOfRelease(values, described, wanted)) ?? chartOf(values, wanted);
+  return importChart(chart, [], versions);
+};
 
 /**
  * Builds the topology of an identified chart. `warnings` are earlier warnings about the values, to include in the

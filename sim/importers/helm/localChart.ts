@@ -4,6 +4,9 @@
  *
  * Source: Helm's documentation, "The Chart.yaml File" and "Chart Dependencies".
  */
+import type { ReadText } from '../../topology/topology.ts';
+import type { DeploymentFile } from '../deployment/deploymentFile.ts';
+import { resolveFromFile } from '../sourceLocation.ts';
 import { type YamlValue, itemsAt, readYaml, textAt } from '../yamlTree.ts';
 import { CHART_NAME, type ReleasedChart, publisherOf } from './helmChart.ts';
 import { type NearbyFiles, findValueFile } from './namedValueFiles.ts';
@@ -33,6 +36,26 @@ export const findLocalChart = (manifestFile: string, path: string, beside: Nearb
   if (defaults === null) return { chart, values: [], files: [described.file] };
   const values = defaults.text.trim() === '' ? [] : [{ file: defaults.file, tree: readValues([defaults]).tree }];
   return { chart, values, files: [described.file, defaults.file] };
+};
+
+export const isChartFile = (file: string): boolean => /(?:^|[/\\])Chart\.yaml$/.test(file);
+
+/** No file refers to this one, so a caller's reader may refuse it with any error. */
+const textIfAny = (file: string, read: ReadText): string | null => {
+  try {
+    return read(file);
+  } catch {
+    return null;
+  }
+};
+
+/** Returns the chart that a Chart.yaml in the folder of a values file describes, or null. Throws `ScenarioError`. */
+export const chartBeside = (files: readonly DeploymentFile[], read: ReadText): ReleasedChart | null => {
+  for (const file of new Set(files.map((values) => resolveFromFile(values.file, 'Chart.yaml')))) {
+    const text = files.find((given) => given.file === file)?.text ?? textIfAny(file, read);
+    if (text !== null) return chartDescribedBy(readYaml(text, file), '');
+  }
+  return null;
 };
 
 const chartDescribedBy = (tree: YamlValue, path: string): ReleasedChart | null => {

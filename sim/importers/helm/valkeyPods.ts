@@ -87,6 +87,10 @@ export const valkeyPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'ma
       configFile: 'ofPod',
       restart: 'always',
       persistentData,
+      ...(!persistentData &&
+        reader.boolean('dataStorage.enabled', false) && {
+          dataDirectory: { path: '/data', missingValue: 'dataStorage.requestedSize' },
+        }),
       origin: `${reader.file}: pod ${pod}`,
       ...care,
       ...memory,

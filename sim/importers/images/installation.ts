@@ -20,6 +20,7 @@ import { omitted } from '../omitted.ts';
 import type { SourceLocation } from '../sourceLocation.ts';
 import { FirstStart, type Neighbours, Postponed } from '../shell/firstStart.ts';
 import { type NewServer, Stalled } from '../shell/rehearsal.ts';
+import { askedWithBraces } from '../../startup/scriptedStart.ts';
 import { CannotStartError } from '../cannotStart.ts';
 
 /** A Compose service, or a container of a pod. */
@@ -133,11 +134,15 @@ export class Installation {
     } catch (error) {
       if (error instanceof Stalled) return error;
       if (!(error instanceof ScenarioError)) throw error;
-      // The script may have failed only because it queried a server whose manifest the user did not pass.
+      // The script may have failed only because it queried a server whose manifest the user did not pass. That does not
+      // explain an error that is located elsewhere, as in a configuration file.
       const outside = start.asksServer ? neighbours.hosts.find(({ kind }) => kind === 'outside') : undefined;
-      return outside === undefined || !member.isPod
-        ? error
-        : this.reader.errorAt(member.at, said`queries ${outside.name}, which is not in these files; pass its file too`);
+      const isOfScript = [`: ${member.at.key}`, ': initContainers.'].some((key) => error.message.includes(key));
+      if (outside === undefined || !member.isPod || !isOfScript) return error;
+      return this.reader.errorAt(
+        member.at,
+        askedWithBraces(outside.name) ?? said`queries ${outside.name}, which is not in these files; pass its file too`,
+      );
     }
   }
 

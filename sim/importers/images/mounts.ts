@@ -5,6 +5,7 @@ import type { ComposeReader } from '../compose/composeReader.ts';
 import { type LocatedText, type SourceLocation, type WrittenBy, resolveFromFile } from '../sourceLocation.ts';
 import { type ReadText, UnreadableFileError, ASSUMED_PASSWORDS } from '../../topology/topology.ts';
 import { mayNamePassword } from '../../secrets/secretNames.ts';
+import { omitted } from '../omitted.ts';
 
 export interface Mount {
   readonly target: string;
@@ -21,6 +22,8 @@ export interface Mount {
   readonly isInMemory?: boolean;
   /** Whether the file is part of the image's file system, so that a server can write to it and replace it. */
   readonly isOfImage: boolean;
+  /** Set for a config or secret that a swarm renders as a Go template. */
+  readonly isTemplate?: true;
   /** Set for a file that an init container wrote. */
   readonly isWritten?: true;
   /** Maps each line of the file to the line of the init container's script that wrote it. */
@@ -71,7 +74,7 @@ export const findMounted = (
   if (mount.content !== null)
     return {
       file: reader.locate<SourceLocation>(mount).file ?? reader.file,
-      text: mount.content,
+      text: rendered(reader, mount, mount.content),
       access,
       writtenBy: mount.writer,
     };
@@ -108,7 +111,21 @@ export const findMounted = (
     );
   }
   if (isFirst && !isFile && isMissing(file, read)) return null;
-  return { file, text: readOrRefuse(reader, file, read, { line: mount.line, key: mount.key, text: path }), access };
+  const text = readOrRefuse(reader, file, read, { line: mount.line, key: mount.key, text: path });
+  return { file, text: rendered(reader, mount, text), access };
+};
+
+const ACTION = /\{\{.{0,500}?\}\}/;
+const PASSWORD_ACTION = /(?<=\b(?:requirepass|\w+auth|auth-pass \S+|sentinel-pass) +"?|>)\{\{.{0,500}?\}\}/gi;
+
+/** Renders a template as far as the files allow: a password is assumed, and any other line with an action is left out. */
+const rendered = (reader: ComposeReader, mount: Mount, text: string): string => {
+  if (mount.isTemplate !== true) return text;
+  const assumed = text.replace(PASSWORD_ACTION, ASSUMED_PASSWORDS.ofSecret);
+  if (assumed !== text) reader.warnAt(mount, said`${mount.target} is a template; assuming a password`);
+  if (!ACTION.test(assumed)) return assumed;
+  reader.warnAt(mount, omitted('file', said`${mount.target} is a template, and its lines with actions are left out`));
+  return assumed.replace(/^.*/gm, (line) => (ACTION.test(line) ? '' : line));
 };
 
 /** Matches the names of Compose secrets that suggest content other than a password. */

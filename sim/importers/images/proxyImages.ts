@@ -10,7 +10,8 @@ const REDIS_PROXY = /twemproxy|nutcracker|predixy|codis|camellia/;
 const GENERAL_PROXY = /haproxy|envoy|nginx|traefik/;
 const REDIS = /redis|valkey|sentinel|6379|\bstream/i;
 /** Matches configuration that makes nginx, Traefik, Envoy or HAProxy forward plain TCP. */
-const FORWARDS_TCP = /\bstream\s*\{|^\s*\[?tcp[:.\]]|\btraefik\.tcp\.|\b(?:tcp|redis)_proxy\b|\bmode\s+tcp\b|6379\b/m;
+const FORWARDS_TCP =
+  /(?:^|[;{}])\s*stream\s*\{|^\s*\[?tcp[:.\]]|\btraefik\.tcp\.|\b(?:tcp|redis)_proxy\b|\bmode\s+tcp\b|6379\b/m;
 /** The keys of a container definition that may show which ports it listens on. */
 const LISTENING: readonly string[] = ['image', 'ports', 'expose', 'command', 'entrypoint', 'args'];
 

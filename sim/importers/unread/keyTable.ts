@@ -9,10 +9,11 @@
  */
 
 /**
- * The kind of document that a key is in: Compose, Helm values (`chart`), an object that installs a chart (`release`), a
- * known chart's rendered pods (`rendered`), or any other Kubernetes object (`manifest`).
+ * Where a key is: in a Compose service, in a volume, config or secret at the top of a Compose file (`declaration`), in
+ * Helm values (`chart`), an object that installs a chart (`release`), a known chart's rendered pods (`rendered`), or any
+ * other Kubernetes object (`manifest`).
  */
-export type KeyFormat = 'compose' | 'manifest' | 'chart' | 'release' | 'rendered';
+export type KeyFormat = 'compose' | 'declaration' | 'manifest' | 'chart' | 'release' | 'rendered';
 
 interface Row {
   readonly formats: readonly KeyFormat[];
@@ -119,7 +120,7 @@ const HARMLESS_KEYS: readonly (Row & { readonly why: string })[] = [
     why: 'A volume is assumed to be large enough, and to follow its pod. The importers find shared and read-only ones.',
     formats: ALL,
     keys: `volumeClaimTemplate* persistentVolumeClaim* *torageClass* accessMode* volumeMode sizeLimit dataSource *laimName
-      existingClaim volumes.name volumes.ephemeral keepAfterDelet* mountPropagation nfs csi awsElasticBlockStore
+      existingClaim volumes.name volumes.ephemeral keepAfterDelet* keepPvc mountPropagation nfs csi awsElasticBlockStore
       gcePersistentDisk azureDisk azureFile volumes.bind volumes.volume volumes.tmpfs volumes.consistency
       persistence.enabled persistence.size persistence.selector persistence.matchLabels persistence.matchExpressions persistence.path
       persistence.mountPath persistence.subPath* persistentVolume.size requestedSize`,
@@ -152,6 +153,12 @@ const HARMLESS_KEYS: readonly (Row & { readonly why: string })[] = [
       maxHistory driftDetection *amespace project destination syncPolicy ignoreDifferences generators repo repoURL ref
       targetRevision helm.version passCredentials skipCrds`,
   },
+  {
+    why: 'They name or store what a server mounts. A volume is assumed to be lasting, unless it is in memory.',
+    formats: ['declaration'],
+    keys: '/x-* /labels /name /external /driver /driver_opts',
+    unless: /(?:type|device)=(?:ramfs|tmpfs)$|device=\/dev\/shm/,
+  },
   { why: 'They are for the other charts of a release.', formats: ['chart'], keys: '/global' },
 ];
 
@@ -174,6 +181,8 @@ const DECISIVE_KEYS: readonly (Row & { readonly needsPeers?: true })[] = [
     keys: `lifecycle* post_start pre_stop stop_signal stopSignal diagnosticMode command args workingDir *Probe restartPolicy
       *nitContainers extraEnvVars* extraPodSpec restore spec.activeDeadlineSeconds update_config`,
   },
+  // Any other key may change what a server finds in a mount.
+  { formats: ['declaration'], keys: '*' },
   // Keys that set a pod's or container's security context.
   { formats: ALL, keys: '*ecurityContext' },
   // Keys that configure volumes and persistence.

@@ -216,7 +216,10 @@ const answered = (history: LogHistory, episode: Episode, name: Wording): readonl
   );
   return STATES_BY_REPLY.flatMap(([words, state]) => {
     const reply = replies.find(({ text = '' }) => words.test(text));
-    return reply ? shown('answered', said`${name} ran, and told ${reply.node} that ${state}.`, [reply]) : [];
+    const dial = reply && lastUpTo(history.all('connecting', reply.node), reply.atMs);
+    return reply && dial?.subject === primary
+      ? shown('answered', said`${name} ran, and told ${reply.node} that ${state}.`, [reply, dial])
+      : [];
   });
 };
 

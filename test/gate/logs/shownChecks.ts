@@ -101,7 +101,7 @@ export const SHOWN: Record<ShownKind, Check> = {
   shutdown: quotes(/scheduling shutdown|User requested shutdown/),
   shutdownFailed: quotes(/can't exit|[Ee]rrors trying to shut down/),
   stopped: happened(['ended']),
-  answered: quotes(/NO\w+LINK|DOWN|LOADING|BUSY|MISCONF|NOAUTH|WRONGPASS|max number/),
+  answered: quotes(/NO\w+LINK|DOWN|LOADING|BUSY|MISCONF|NOAUTH|WRONGPASS|max number|onnecting to/),
   crashed: both(repeats, happened(['ended', 'crashed'], undefined, 2000)),
   restarted: either(
     quotes(/is starting|version=|Running mode|Server initialized|I'm \w{40}|Sentinel ID/),

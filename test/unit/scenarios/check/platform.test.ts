@@ -31,14 +31,14 @@ describe('deploy commands for Compose', () => {
   test('the deploy command repeats all files, profiles and variables, hiding secret or inherited values', () =>
     expect(commandFor(files, invocation)).toBe(
       'Run COMPOSE_PROJECT_NAME="${COMPOSE_PROJECT_NAME:?}" LIMIT=1gb LOGIN="${LOGIN:?}" PORT="${PORT:?}" ' +
-        "docker compose -f compose.yaml -f 'my files/prod.yaml' --profile data up -d.",
+        "docker compose -f compose.yaml -f 'my files/prod.yaml' --profile data up -d --no-deps db.",
     ));
 
   test('the deploy command comes with a warning if it drops an override file that was not checked', () =>
     expect(
       commandFor([{ file: 'compose.yaml', text: service() }], { unreadOverride: 'compose.override.yaml' }),
     ).toMatch(
-      /^Only if you deploy without compose\.override\.yaml, run docker compose -f compose\.yaml up -d: it drops/,
+      /^Only if you deploy without compose\.override\.yaml, run docker compose -f compose\.yaml up -d --no-deps db: it drops/,
     ));
 
   test('the deploy command for one stage of a rollout names the services of that stage', () =>
@@ -52,7 +52,7 @@ describe('deploy commands for Compose', () => {
       { file: 'b.yaml', text: host('2', 'redis-server --replicaof 10.0.0.1 6379') },
     ];
     expect(commandFor(hosts)).toBe(
-      'On the host of each file, run docker compose -f a.yaml up -d and docker compose -f b.yaml up -d.',
+      'On the host of each file, run docker compose -f a.yaml up -d --no-deps db1 and docker compose -f b.yaml up -d --no-deps db2.',
     );
   });
 

@@ -19,7 +19,8 @@ const readSeed = (name: string): string =>
 const SEED = readSeed('kubernetes.values.yaml');
 const MINIMAL = 'architecture: replication\nauth: { enabled: false }\nsentinel: { enabled: true }\n';
 
-const load = (text: string): Topology => importHelmValues([{ file: 'v.yaml', text: text }], new ImageVersions(null));
+const load = (text: string): Topology =>
+  importHelmValues([{ file: 'v.yaml', text: text }], noOtherFiles, new ImageVersions(null));
 
 const processOf = (topology: Topology, name: string): ProcessSpec => {
   const found = topology.processes.find((process) => process.name === name);
@@ -31,7 +32,11 @@ const hostOf = (pod: number): string => `redis-node-${pod}.redis-headless.defaul
 
 describe('importHelmValues', () => {
   test('the example Helm values import as three pods, each with a data node and a sentinel', () => {
-    const topology = importHelmValues([{ file: 'kubernetes.values.yaml', text: SEED }], new ImageVersions(null));
+    const topology = importHelmValues(
+      [{ file: 'kubernetes.values.yaml', text: SEED }],
+      noOtherFiles,
+      new ImageVersions(null),
+    );
     expect(topology.machines).toEqual(
       [0, 1, 2].map((pod) => ({
         name: `redis-node-${pod}`,
@@ -72,7 +77,11 @@ describe('importHelmValues', () => {
   });
 
   test("sentinels of the Helm example use the chart's defaults, know all peers and announce host names", () => {
-    const topology = importHelmValues([{ file: 'kubernetes.values.yaml', text: SEED }], new ImageVersions(null));
+    const topology = importHelmValues(
+      [{ file: 'kubernetes.values.yaml', text: SEED }],
+      noOtherFiles,
+      new ImageVersions(null),
+    );
     const { directives } = processOf(topology, 'redis-node-1-sentinel');
     expect(directives.filter((words) => words[1] !== 'known-sentinel')).toEqual([
       ['port', '26379'],
@@ -104,7 +113,11 @@ describe('importHelmValues', () => {
   });
 
   test("on a restart, each container of the chart asks the other pods' sentinels for the primary", () => {
-    const topology = importHelmValues([{ file: 'kubernetes.values.yaml', text: SEED }], new ImageVersions(null));
+    const topology = importHelmValues(
+      [{ file: 'kubernetes.values.yaml', text: SEED }],
+      noOtherFiles,
+      new ImageVersions(null),
+    );
     const entrypoint = {
       ask: {
         primaryName: 'mymaster',

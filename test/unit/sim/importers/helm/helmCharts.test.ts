@@ -2,12 +2,14 @@
  * Tests Bitnami chart values for Redis without sentinels, Redis Cluster, Valkey, renamed subcharts and pod placement.
  */
 import { describe, expect, test } from 'vitest';
+import { noOtherFiles } from '../../../../../sim/importers/deployment/deploymentFile.ts';
 import { ImageVersions } from '../../../../../sim/importers/imageVersions.ts';
 import { importHelmValues } from '../../../../../sim/importers/helm/helm.ts';
 import { type ProcessSpec, type Topology, passwordOf } from '../../../../../sim/topology/topology.ts';
 import { validateTopology } from '../../../../../sim/topology/validateTopology.ts';
 
-const load = (text: string): Topology => importHelmValues([{ file: 'v.yaml', text: text }], new ImageVersions(null));
+const load = (text: string): Topology =>
+  importHelmValues([{ file: 'v.yaml', text: text }], noOtherFiles, new ImageVersions(null));
 
 const one = (topology: Topology, name: string): ProcessSpec => {
   const found = topology.processes.find((process) => process.name === name);

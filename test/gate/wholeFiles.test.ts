@@ -1,0 +1,199 @@
+/** What `check` reports about the parts of a deployment around its servers: other services, templates and charts. */
+import { describe, expect, test } from 'vitest';
+import { checkFiles } from './checkedFiles.ts';
+
+const QUICK = '--only kill --no-findings --seeds 1';
+const GATED = `${QUICK} --require rpo<=1s`;
+
+const DURABLE = '--appendonly yes --appendfsync always';
+const server = (more = '', flags = DURABLE): string =>
+  `{ image: 'redis:7.4', restart: always, command: redis-server ${flags}, volumes: ['data:/data'], ${more} }`;
+const compose = (services: Record<string, string>, more = ''): string =>
+  `services:\n${Object.entries(services)
+    .map(([name, service]) => `  ${name}: ${service}\n`)
+    .join('')}volumes: { data: {}, other: {} }\n${more}`;
+const sending = (command: string, more = ''): string =>
+  `{ image: 'redis:7.4', command: redis-cli -h redis ${command}, ${more} }`;
+
+describe('a service that sends commands', () => {
+  test('is the first thing to change if it erases the data at each deployment', async () => {
+    const files = { 'c.yaml': compose({ redis: server('', ''), setup: sending('FLUSHALL') }) };
+    const { status, text } = await checkFiles(files, 'c.yaml --only kill --seeds 1 --require rpo<=1s');
+    expect(status).toBe(1);
+    expect(text).toContain('Change first: remove FLUSHALL from setup');
+    expect(text).toMatch(/critical: setup sends FLUSHALL .* \[erased-at-deployment\] --> c\.yaml:3/);
+  });
+
+  test('is not started by a rollout, which says what it assumes', async () => {
+    const files = { 'c.yaml': compose({ redis: server('', ''), setup: sending('FLUSHALL') }) };
+    const { text } = await checkFiles(files, 'c.yaml --only kill --seeds 1 --finding restarts-empty');
+    expect(text).toContain('Run docker compose -f c.yaml up -d --no-deps redis.');
+    expect(text).toContain('This assumes that setup does not run again: its FLUSHALL would erase the data.');
+  });
+
+  test('fails a requirement if it changes a setting, until the omission is accepted', async () => {
+    const files = { 'c.yaml': compose({ redis: server(), tune: sending('CONFIG SET appendonly no') }) };
+    const { status, text } = await checkFiles(files, `c.yaml ${GATED}`);
+    expect(status).toBe(1);
+    expect(text).toContain('services.tune: sends CONFIG SET to Redis, which is not simulated');
+    expect((await checkFiles(files, `c.yaml ${GATED} --accept script`)).status).toBe(0);
+  });
+
+  test.each([sending('PING'), sending('FLUSHALL', 'profiles: [reset]')])('is harmless as %s', async (other) => {
+    const { status } = await checkFiles({ 'c.yaml': compose({ redis: server(), other }) }, `c.yaml ${GATED}`);
+    expect(status).toBe(0);
+  });
+});
+
+describe('a cache and a queue in one file', () => {
+  const files = { 'c.yaml': compose({ queue: server(), cache: "{ image: 'redis:7.4', restart: always }" }) };
+
+  test('are checked in turn, and either can fail the check', async () => {
+    const { status, text } = await checkFiles(files, `c.yaml ${GATED}`);
+    expect(status).toBe(1);
+    expect(text).toMatch(/^== queue PASSED.* == cache FAILED.* --group cache --show cache\/kill/);
+  });
+
+  test('can be checked alone', async () => {
+    const { status, text } = await checkFiles(files, `c.yaml ${GATED} --group queue`);
+    expect([status, text.includes('cache')]).toEqual([0, false]);
+    expect((await checkFiles(files, 'c.yaml --group cach')).text).toMatch(/--group: .*cach.*cache/);
+  });
+
+  test('do not pass in a format that holds only one of them', async () => {
+    const { status, stdout } = await checkFiles(files, `c.yaml ${GATED} --json`);
+    expect(status).toBe(1);
+    expect(stdout).toContain('cache is independent of queue, and is not checked here; use --group cache');
+  });
+});
+
+const TEMPLATED = compose(
+  { redis: server('configs: [{ source: conf, target: /redis.conf }]', '/redis.conf') },
+  'configs: { conf: { file: ./redis.conf, template_driver: golang } }',
+);
+const DURABLE_CONF = 'appendonly yes\nappendfsync always\n';
+const VALKEY_VALUES = 'valkeyConfig: "appendonly yes\\nappendfsync always"\ndataStorage:\n  enabled: true\n';
+
+test.each<[string, Record<string, string>, string?]>([
+  ['a templated password', { 'c.yaml': TEMPLATED, 'redis.conf': `${DURABLE_CONF}requirepass {{ secret "db" }}` }],
+  [
+    'an nginx location named stream',
+    {
+      'c.yaml': compose({ redis: server(), web: "{ image: nginx, volumes: ['./n.conf:/etc/nginx/nginx.conf'] }" }),
+      'n.conf': 'events {}\nhttp {\n  server {\n    location /chat/stream {\n      proxy_pass http://app;\n}}}\n',
+    },
+  ],
+  ['unset variables on the host side of a port', { 'c.yaml': compose({ redis: server("ports: ['${A}:${P}:6379']") }) }],
+  ['keepPvc', { 'values.yaml': `${VALKEY_VALUES}  requestedSize: 1Gi\n  keepPvc: true\n` }],
+  ['a directive of Valkey', { 'a.conf': `${DURABLE_CONF}dual-channel-replication-enabled yes\n` }, '--supervised'],
+])('%s does not fail a requirement', async (_title, files, flags = '') => {
+  const { status, text } = await checkFiles(files, `${Object.keys(files)[0]} ${GATED} ${flags}`);
+  expect(status, text).toBe(0);
+});
+
+test('any other line of a template is an omission', async () => {
+  const files = { 'c.yaml': TEMPLATED, 'redis.conf': `${DURABLE_CONF}appendfsync {{ env "SYNC" }}` };
+  const { status, text } = await checkFiles(files, `c.yaml ${GATED}`);
+  expect(status).toBe(1);
+  expect(text).toContain('is a template, and its lines with actions are left out');
+});
+
+test.each([
+  ['valkey.conf', 'valkey-8'],
+  ['redis.conf', 'redis-7.0'],
+])('%s runs as %s', async (name, version) => {
+  expect((await checkFiles({ [name]: DURABLE_CONF }, `${name} ${QUICK}`)).text).toContain(`; ${version};`);
+});
+
+test('a claim without a size is named as the reason for a missing volume', async () => {
+  const { text } = await checkFiles({ 'values.yaml': VALKEY_VALUES }, 'values.yaml --only replace --seeds 1');
+  expect(text).toMatch(/\[no-volume\] --> values\.yaml:2 fix: set dataStorage\.requestedSize/);
+});
+
+test.each(['values.yaml', 'Chart.yaml values.yaml'])('a Chart.yaml names the version of a chart: %s', async (paths) => {
+  const files = {
+    'Chart.yaml': `apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies:
+  - { name: redis, version: 18.19.4, repository: 'https://charts.bitnami.com/bitnami' }\n`,
+    'values.yaml': 'redis:\n  architecture: standalone\n',
+  };
+  const { text } = await checkFiles(files, `${paths} ${QUICK}`);
+  expect(text).toMatch(/chart bitnami\/redis 18\.19\.4/);
+  expect(text).not.toMatch(/assumed\)|apiVersion/);
+});
+
+const workload = (kind: string, container: string, more = ''): string => `apiVersion: apps/v1
+kind: ${kind}
+metadata: { name: redis }
+spec:
+  ${kind === 'StatefulSet' ? 'serviceName: redis\n  replicas: 3\n  podManagementPolicy: Parallel' : ''}
+  selector: { matchLabels: { app: redis } }
+  template:
+    metadata: { labels: { app: redis } }
+    spec:
+      containers: [{ name: redis, ${container} }]
+      ${more}
+---
+apiVersion: v1
+kind: Service
+metadata: { name: redis }
+spec: { ${kind === 'StatefulSet' ? 'clusterIP: None, ' : ''}selector: { app: redis }, ports: [{ port: 6379 }] }
+`;
+
+test.each([
+  ['r.yaml', workload('StatefulSet', "image: 'redis:7.4'"), 'redis-0'],
+  ['c.yaml', compose({ redis: "{ image: 'redis:7.4', scale: 2 }" }), 'redis-1'],
+])('unconnected copies of one server in %s are checked only on request', async (file, text, first) => {
+  const refused = await checkFiles({ [file]: text }, `${file} ${QUICK}`);
+  expect(refused.status).toBe(2);
+  expect(refused.text).toContain(`none replicates another, so each holds different data`);
+  expect((await checkFiles({ [file]: text }, `${file} ${QUICK} --group ${first}`)).status).toBe(0);
+});
+
+test('a migration prepares the clients before it deploys, and its warning names the loss first', async () => {
+  const files = { 'r.yaml': workload('Deployment', "image: 'redis:7.4'") };
+  const { text } = await checkFiles(files, 'r.yaml --only replace --seeds 1 --fix --migrate');
+  expect(text).toContain('deployed directly, acknowledged writes are lost: the whole dataset, and existing clients');
+  expect(text).toMatch(
+    /1\. Choose a password.* 2\. Give it to every client.* 3\. Stop .* 4\. Run kubectl .* 5\. Restore/,
+  );
+});
+
+test.each([
+  ['appendonly yes # keep the data', /r\.yaml:\d+: appendonly: the server rejects/],
+  ['appendonly yes', /queries redis-\{1\.\.2\}\.redis, since only bash expands such braces/],
+])('a script that queries an unknown host does not hide the error of the line %s', async (line, error) => {
+  const pods = workload(
+    'StatefulSet',
+    "image: 'redis:7.4-alpine', command: [sh, /conf/start.sh], volumeMounts: [{ name: conf, mountPath: /conf }]",
+    'volumes: [{ name: conf, configMap: { name: redis } }]',
+  );
+  const scripts = `apiVersion: v1
+kind: ConfigMap
+metadata: { name: redis }
+data:
+  redis.conf: |
+    cluster-enabled yes
+    ${line}
+  start.sh: |
+    redis-server /conf/redis.conf &
+    until redis-cli ping; do sleep 1; done
+    for n in {1..2}; do
+      until redis-cli -h redis-$n.redis ping; do sleep 1; done
+    done
+    wait
+`;
+  expect((await checkFiles({ 'r.yaml': `${pods}---\n${scripts}` }, `r.yaml ${QUICK}`)).text).toMatch(error);
+});
+
+test('a deployment that cannot start is not told that its version lacks a directive that it has', async () => {
+  const redis = "{ image: 'redis:8.6', command: redis-server --locale-collate C --appendonly maybe }";
+  const { text } = await checkFiles({ 'c.yaml': compose({ redis }) }, `c.yaml ${QUICK}`);
+  expect(text).toContain('appendonly');
+  expect(text).not.toContain('locale-collate');
+});
+
+test('a plain deployment of the AOF is said to lose the whole dataset at a declared size too', async () => {
+  const files = { 'c.yaml': compose({ redis: server('', '') }) };
+  const { text } = await checkFiles(files, 'c.yaml --only kill --seeds 1 --data 1GB --finding restarts-empty');
+  expect(text).toContain('or acknowledged writes are lost: the whole dataset, about 1,048,576 keys');
+});
