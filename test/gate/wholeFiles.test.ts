@@ -65,6 +65,16 @@ describe('a cache and a queue in one file', () => {
     expect(status).toBe(1);
     expect(stdout).toContain('cache is independent of queue, and is not checked here; use --group cache');
   });
+
+  test.each(['--json', '--sarif a.sarif', '--markdown a.md', '--html a.html'])(
+    'do not pass --fail-on unless one is chosen, with %s',
+    async (format) => {
+      const flags = `--fail-on critical --only queue/kill --seeds 1 ${format}`;
+      const { status, text } = await checkFiles(files, `c.yaml ${flags}`);
+      expect([status, text]).toEqual([1, expect.stringContaining('cache is not checked; run this')]);
+      expect((await checkFiles(files, `c.yaml ${flags} --group queue`)).status).toBe(0);
+    },
+  );
 });
 
 const TEMPLATED = compose(

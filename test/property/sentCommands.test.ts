@@ -35,6 +35,13 @@ const SCRIPTS: readonly ((call: string, command: string) => string)[] = [
   (call, command) => (command.startsWith('-') ? `${call} ${command}` : `echo ${command} | ${call}`),
 ];
 
+/** Each sends several commands through the standard input. Such a script is an omission whatever they are. */
+const BATCHES: typeof SCRIPTS = [
+  (call, command) => (/^[-$]/.test(command) ? `${call} ${command}` : `${call} <<EOF\n${command}\nSET a 1\nEOF`),
+  (call, command) =>
+    /^[-$]/.test(command) ? `${call} ${command}` : `printf 'SET a 1\\n${command}\\n' | ${call} --pipe`,
+];
+
 const SERVER = { image: 'redis:7.4', command: 'redis-server --appendonly yes' };
 const compose = (other: object, rest: object = {}) => ({ services: { db: SERVER, other }, ...rest });
 const escaped = (script: string) => script.replaceAll('$', '$$$$');
@@ -134,15 +141,20 @@ const PLACES: Record<string, (script: string) => readonly [documents: object[], 
   ],
 };
 
-const imported = (documents: readonly object[], script = '') =>
+const imported = (documents: readonly object[], script = '', data = '') =>
   importDeployment([{ file: 'a.yaml', text: documents.map((one) => JSON.stringify(one)).join('\n---\n') }], (file) => {
     if (file.endsWith('scripts/setup.sh')) return script;
+    if (file.endsWith('scripts/data.redis')) return data;
     throw new ScenarioError(`${file} is missing`);
   });
 
 const scriptsWith = (commands: readonly string[]) =>
   fc
-    .tuple(fc.constantFrom(...SCRIPTS), fc.constantFrom(...CALLS), fc.constantFrom(...commands))
+    .tuple(
+      fc.constantFrom(...SCRIPTS, ...(commands === READING ? [] : BATCHES)),
+      fc.constantFrom(...CALLS),
+      fc.constantFrom(...commands),
+    )
     .map(([write, call, command]) => write(call, command));
 
 describe.each(Object.entries(PLACES))('a script in %s', (_, place) => {
@@ -167,12 +179,31 @@ test.each([
   'if [ ! -f /state/done ]; then redis-cli -h db FLUSHALL; fi',
   'redis-cli -h db GET ready || redis-cli -h db FLUSHALL',
   'redis-cli -h elsewhere.example FLUSHALL',
+  'redis-cli -h db < /a\nredis-cli -h elsewhere.example <<EOF\nFLUSHALL\nEOF',
   `python -c 'import redis; redis.Redis("db").flushall()'`,
   `printf 'FLUSHALL\\r\\n' | nc db 6379`,
 ])('a flush that may not happen is only an omission: %s', (script) => {
   const { omissions, erasures } = imported([compose({ image: 'alpine', command: ['sh', '-c', script] })]);
   expect([omissions?.map(({ name }) => name), erasures]).toEqual([['script'], undefined]);
 });
+
+describe.each(['cat /in/data.redis | redis-cli -h db', 'redis-cli -h db --pipe < /in/data.redis'])(
+  'the commands of a mounted file: %s',
+  (line) => {
+    test.each([
+      ['FLUSHDB\nSET a 1\n', true],
+      ['SET a 1\r\nflushall async\r\n', true],
+      ['*1\r\n$8\r\nFLUSHALL\r\n', true],
+      ['SELECT 3\nFLUSHDB\n', false],
+      ['SET note flushall\n', false],
+    ])('%j erases the data: %s', (data, erases) => {
+      for (const command of [['sh', '-c', line], 'sh /in/setup.sh']) {
+        const other = { image: 'redis:7.4', command, volumes: ['./scripts:/in'] };
+        expect(imported([compose(other)], line, data).erasures !== undefined).toBe(erases);
+      }
+    });
+  },
+);
 
 test('a service of another profile sends nothing', () => {
   const other = { image: 'alpine', command: 'redis-cli -h db FLUSHALL', profiles: ['reset'] };

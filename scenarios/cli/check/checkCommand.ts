@@ -170,7 +170,9 @@ const checkGroup = async (
   const result = await checking.finally(() => runs.close());
   const redactor = new SourceTexts(files, read, choiceOf(flags).variables).redactor(topology);
   const acceptances = accepted.map(({ id, reason }) => ({ id, reason: redactor.text(reason) }));
-  const gate = judgeCheck(result, asked, { failOn: options.failOn, acceptances, baseline });
+  const omitsService = topology.omissions?.some(({ name }) => name === 'service') === true;
+  const unchecked = omitsService && given.group === undefined ? groupNamesOf(files, loading).slice(1) : [];
+  const gate = judgeCheck(result, asked, { failOn: options.failOn, acceptances, baseline, unchecked });
   const { report, findings, fixed } = result;
   const locator = new Locator(files, read);
   const printed: PrintableCheck = {

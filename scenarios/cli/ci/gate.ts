@@ -24,6 +24,8 @@ export interface GateRules {
   readonly failOn: FindingSeverity | null;
   readonly acceptances: readonly Acceptance[];
   readonly baseline: Baseline | null;
+  /** The independent groups of servers in the same files that this check leaves out, although the user chose none. */
+  readonly unchecked?: readonly string[];
 }
 
 /** A finding in the user's files, with its severity and whether it is accepted or fails the check. */
@@ -143,7 +145,7 @@ const wasViolatedInBaseline = (cell: string, comparison: BaselineComparison | nu
 const missingEvidence = (
   { topology, report, findings, required }: DeploymentCheck,
   asked: CheckDeploymentOptions,
-  { failOn, acceptances, baseline }: GateRules,
+  { failOn, acceptances, baseline, unchecked = [] }: GateRules,
   comparison: BaselineComparison | null,
 ): readonly Said[] => {
   const { notRun, unfinishedFindings } = report.outcome.coverage;
@@ -157,6 +159,11 @@ const missingEvidence = (
   );
   const lacks = (code: string): boolean => required?.reasons.some(({ phrase }) => phrase.code === code) === true;
   return [
+    ...((failOn !== null || baseline !== null) && asked.accept?.includes('service') !== true
+      ? unchecked.map(
+          (name) => said`${name} is not checked; run this command once for each group, as with --group ${name}`,
+        )
+      : []),
     ...(failOn !== null && asked.findings === false
       ? [said`--no-findings skips the findings that --fail-on ${failOn} needs; pass --fail-on none to ignore them`]
       : []),

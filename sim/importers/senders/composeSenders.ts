@@ -71,7 +71,8 @@ export const composeSenders = (
     const environment = flattenToText(entryAt(map, 'environment')?.value);
     return [given.trim() === '' ? built : given, others.join('\n')].map((line, index) => ({
       ...{ name, origin, environment },
-      script: withScripts(reader, line, mounts, read),
+      // A script may name a file of commands in turn.
+      script: withScripts(reader, withScripts(reader, line, mounts, read), mounts, read),
       isRepeated: index === 0,
     }));
   });

@@ -41,6 +41,8 @@ const HARMLESS = new RegExp(
   ].join('|')})$`,
 );
 const FLUSH = /\bflush(?:all|db)\b/i;
+/** Matches a flush that is a line of input for redis-cli: in a here-document, a file or the text of printf. */
+const FLUSH_LINE = /(?:^[ \t]*|\\n|(?:printf|echo -e) ["'])(flush(?:all|db))(?: a?sync)?(?:\s*$|\\[rn])/im;
 const WAIT_LOOP = /\b(?:until|while)\b[^]{0,1000}?\bdone\b/g;
 const CONDITION = /\b(?:if|case|exit|return|test|grep|read)\b|\[\[? |\|\||\(\) *\{/;
 
@@ -76,16 +78,35 @@ const commandOf = (argumentText: string, before: string): ScriptCommand | null =
   return { name: name === '' ? null : name.startsWith('--') ? name : name.toUpperCase(), erases, host };
 };
 
+/** `isCertain` means that no condition comes before the call. */
+type FoundCall = ScriptCommand & { readonly isCertain: boolean };
+
+/**
+ * Returns the flush among the commands that redis-cli reads from its input. Any call without a command may read it, so
+ * its host is known only if they all have the same one.
+ */
+const flushInInput = (code: string, calls: readonly FoundCall[]): readonly FoundCall[] => {
+  const readers = calls.filter(({ name }) => name === null);
+  const [name, host] = [FLUSH_LINE.exec(code)?.[1]?.toUpperCase(), readers[0]?.host];
+  if (name === undefined || host === undefined) return [];
+  const erases = name === 'FLUSHALL' || !/(?:\bselect\s+(?:\$\d+\s+)?| -n )[1-9]/i.test(code);
+  return [{ name, erases, host, isCertain: readers.every((reader) => reader.isCertain && reader.host === host) }];
+};
+
 export const commandsSentBy = (script: string): readonly ScriptCommand[] => {
   const code = plain(script);
   // A loop that waits for a server decides nothing.
   const decidedFrom = code.replace(WAIT_LOOP, (loop) => ' '.repeat(loop.length)).search(CONDITION);
-  const calls = [...code.matchAll(CALL)].flatMap(({ 1: argumentText = '', index }) => {
+  const found = [...code.matchAll(CALL)].flatMap(({ 1: argumentText = '', index }) => {
     const before = code.slice(Math.max(0, index - CONTEXT_LENGTH), index);
     const command = MENTION.test(before) ? null : commandOf(argumentText, before);
-    if (command === null) return [];
-    return { ...command, erases: command.erases && (decidedFrom < 0 || decidedFrom > index) };
+    return command === null ? [] : { ...command, isCertain: decidedFrom < 0 || decidedFrom > index };
   });
+  const calls = [...found, ...flushInInput(code, found)].map(({ name, erases, host, isCertain }) => ({
+    name,
+    erases: erases && isCertain,
+    host,
+  }));
   // Other clients can flush too, such as nc or a line of Python.
   const rest = code.replace(CALL, '').replace(/\becho\b[^\n;&|]{0,500}(?:\| *(?=[\n;]|$)|(?=[\n;&]|$))/g, '');
   const name = FLUSH.exec(rest)?.[0].toUpperCase();

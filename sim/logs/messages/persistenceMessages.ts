@@ -21,7 +21,7 @@ const CUT_WRITE = said`A power loss, a kill or a full disk interrupted a write, 
 const CHECK_OOM = said`Look for the kill in dmesg on the host. Give the host or the container more memory, or store less data.`;
 const READ_CHILD = said`Look for the reason in the preceding lines of the child process, which have a C after the process ID. Check the free disk space, permissions and memory.`;
 const CHECK_SNAPSHOT = said`Keep the file, run redis-check-rdb on it, and look for the newest intact copy in a replica or a backup. A primary that starts with older data, or none, overwrites that of its replicas.`;
-const REPAIR_AOF = said`Copy all files of the AOF, and then run redis-check-aof --fix on its manifest (before Redis 7, on the file). That discards every write from the unreadable command on, and says how many bytes before it asks. Prefer an intact replica: this server would overwrite its data.`;
+const REPAIR_AOF = said`Look for an intact replica first, because this server would overwrite its data when it starts. If there is none, copy all files of the AOF, and then run redis-check-aof --fix on its manifest (before Redis 7, on the file). That discards every write from the unreadable command on, and says how many bytes before it asks.`;
 const RETURN_TO_WRITER = said`Return to the product and version that wrote the data file. To start without the data instead, move the snapshot and the whole AOF directory away; a primary that starts empty also empties its replicas.`;
 
 const forkFailureAdvice = (error: string): Omit<MessageExplanation, 'meaning'> =>

@@ -24,7 +24,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
     explain: ({ itsPrimary }) => ({
       meaning: said`This replica tried to connect to ${itsPrimary}, and the connection was refused. It retries every second, and receives no new data meanwhile.`,
       causes: said`The primary is not running, its bind setting omits that address, or the port is wrong. In a container, 127.0.0.1 is the container itself.`,
-      next: said`Check that the primary is running. Compare its bind and port settings with the address in INFO replication on the replica.`,
+      next: said`Check that the primary is running. Compare its bind and port settings with the address in INFO replication on the replica. If it has stopped, look at which data it would load before you start it: a primary that starts with older data, or none, overwrites that of its replicas.`,
     }),
   },
   // Redis logs this message in connectWithMaster. After a failed DNS lookup, it prints an unrelated errno.
@@ -77,7 +77,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
     explain: ({ itsPrimary }) => ({
       meaning: said`This replica could not connect to ${itsPrimary}. It retries every second, and receives no new data meanwhile.`,
       causes: said`The primary is not running, or its address is wrong. With TLS, Redis logs (null) for a refused connection. Less often, the TLS settings of the two sides differ.`,
-      next: said`Check that the primary is running, and send it PING from the replica's machine. If it replies, compare the TLS settings and ports of both.`,
+      next: said`Check that the primary is running, and send it PING from the replica's machine. If it replies, compare the TLS settings and ports of both. If it has stopped, look at which data it would load before you start it: a primary that starts with older data, or none, overwrites that of its replicas.`,
     }),
   },
   // Redis logs this message in syncWithMaster, quoting the primary's reply from clientAcceptHandler.

@@ -128,8 +128,8 @@ export const persistenceMessagesKorean: Readonly<Record<string, string>> = {
     '파일을 보관한 채 redis-check-rdb로 검사하고, 복제본이나 백업에서 손상되지 않은 가장 최신 사본을 찾으세요. 프라이머리가 오래된 데이터로 또는 데이터 없이 시작하면 복제본의 데이터를 덮어씁니다.',
   'Do not make {0} writable. If you did not choose it, close the port, set a password, and inspect the host. Copy the snapshot in the former directory, since the next save there replaces it.':
     '{0}에 쓰기 권한을 주지 마세요. 직접 고른 디렉터리가 아니라면 포트를 닫고, 비밀번호를 설정하고, 호스트를 조사하세요. 이전 디렉터리의 스냅샷은 그곳에 다시 저장할 때 교체되므로 복사해 두세요.',
-  'Copy all files of the AOF, and then run redis-check-aof --fix on its manifest (before Redis 7, on the file). That discards every write from the unreadable command on, and says how many bytes before it asks. Prefer an intact replica: this server would overwrite its data.':
-    'AOF의 모든 파일을 복사한 뒤 매니페스트(Redis 7 이전에는 그 파일)에 redis-check-aof --fix를 실행하세요. 읽을 수 없는 명령부터 모든 쓰기를 버리며, 확인을 묻기 전에 몇 바이트인지 알려 줍니다. 손상되지 않은 복제본이 있다면 그쪽을 우선하세요. 이 서버가 그 데이터를 덮어쓰게 됩니다.',
+  'Look for an intact replica first, because this server would overwrite its data when it starts. If there is none, copy all files of the AOF, and then run redis-check-aof --fix on its manifest (before Redis 7, on the file). That discards every write from the unreadable command on, and says how many bytes before it asks.':
+    '이 서버는 시작할 때 복제본의 데이터를 덮어쓰므로, 먼저 온전한 복제본이 있는지 찾아보세요. 없다면 AOF의 모든 파일을 복사한 뒤, 매니페스트(Redis 7 이전에는 파일)에 redis-check-aof --fix를 실행하세요. 읽을 수 없는 명령부터 모든 쓰기가 버려지며, 확인을 받기 전에 몇 바이트인지 알려 줍니다.',
   'The AOF contains bytes that are not a command, so this server cannot start. The setting aof-load-truncated does not cover this.':
     'AOF에 명령이 아닌 바이트가 있어서 이 서버는 시작할 수 없습니다. aof-load-truncated 설정은 이 경우에 적용되지 않습니다.',
   'A power loss or a storage fault damaged the file, or two servers wrote to it.':

@@ -17,8 +17,8 @@ export const replicationMessagesKorean: Readonly<Record<string, string>> = {
     '이 복제본이 {0}에 연결하려 했지만 거부됐습니다. 1초마다 다시 시도하며, 그동안 새 데이터를 받지 못합니다.',
   'The primary is not running, its bind setting omits that address, or the port is wrong. In a container, 127.0.0.1 is the container itself.':
     '프라이머리가 실행 중이 아니거나, bind 설정에 그 주소가 없거나, 포트가 틀렸습니다. 컨테이너 안에서 127.0.0.1은 그 컨테이너 자신입니다.',
-  'Check that the primary is running. Compare its bind and port settings with the address in INFO replication on the replica.':
-    '프라이머리가 실행 중인지 확인하세요. 프라이머리의 bind, port 설정을 복제본의 INFO replication에 나오는 주소와 비교하세요.',
+  'Check that the primary is running. Compare its bind and port settings with the address in INFO replication on the replica. If it has stopped, look at which data it would load before you start it: a primary that starts with older data, or none, overwrites that of its replicas.':
+    '프라이머리가 실행 중인지 확인하세요. 프라이머리의 bind, port 설정을 복제본의 INFO replication에 나오는 주소와 비교하세요. 프라이머리가 멈춰 있다면, 시작하기 전에 어떤 데이터를 로드할지 살펴보세요. 더 오래된 데이터로 시작하거나 데이터 없이 시작한 프라이머리는 복제본의 데이터를 덮어씁니다.',
   'This replica could not begin to connect to {0}. It retries every second, and receives no new data meanwhile.':
     '이 복제본이 {0}에 연결을 시작하지도 못했습니다. 1초마다 다시 시도하며, 그동안 새 데이터를 받지 못합니다.',
   'The host name does not resolve, in which case the error text is misleading. Less often, there is no route or no free file descriptor.':
@@ -141,6 +141,6 @@ export const replicationMessagesKorean: Readonly<Record<string, string>> = {
     '이 복제본은 {0}에 연결하지 못했습니다. 1초마다 다시 시도하며, 그동안 새 데이터를 받지 못합니다.',
   'The primary is not running, or its address is wrong. With TLS, Redis logs (null) for a refused connection. Less often, the TLS settings of the two sides differ.':
     '프라이머리가 실행 중이 아니거나 주소가 틀렸습니다. TLS를 쓰면 Redis는 거부된 연결을 (null)로 기록합니다. 드물게는 양쪽의 TLS 설정이 다른 경우도 있습니다.',
-  "Check that the primary is running, and send it PING from the replica's machine. If it replies, compare the TLS settings and ports of both.":
-    '프라이머리가 실행 중인지 확인하고, 복제본의 서버에서 PING을 보내 보세요. 응답한다면 양쪽의 TLS 설정과 포트를 비교하세요.',
+  "Check that the primary is running, and send it PING from the replica's machine. If it replies, compare the TLS settings and ports of both. If it has stopped, look at which data it would load before you start it: a primary that starts with older data, or none, overwrites that of its replicas.":
+    '프라이머리가 실행 중인지 확인하고, 복제본의 서버에서 PING을 보내 보세요. 응답한다면 양쪽의 TLS 설정과 포트를 비교하세요. 프라이머리가 멈춰 있다면, 시작하기 전에 어떤 데이터를 로드할지 살펴보세요. 더 오래된 데이터로 시작하거나 데이터 없이 시작한 프라이머리는 복제본의 데이터를 덮어씁니다.',
 };

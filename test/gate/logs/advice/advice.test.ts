@@ -24,6 +24,14 @@ const ADVICE = Object.values(MESSAGE_SECTIONS)
 test('every advised change is a step that a trial can take', () =>
   expect(ADVICE.flatMap(({ id, text }) => untestableIn(text).map((sentence) => `${id}: ${sentence}`))).toEqual([]));
 
+test('advice that may lead to starting a primary says that it can overwrite its replicas', () => {
+  const starting = ADVICE.filter(({ text }) =>
+    /that the primary is running|(?:[Ss]tart|[Rr]estart) the primary/.test(text),
+  );
+  expect(starting).not.toEqual([]);
+  expect(starting.filter(({ text }) => !text.includes('overwrites'))).toEqual([]);
+});
+
 test('every advice that has a step is followed for a cause', () => {
   const rows = [...FILE_CAUSES, ...ROLE_CAUSES].flatMap((cause) => cause.rows);
   const followed = ADVICE.filter(({ id }) => rows.includes(id)).map(({ text }) => text);
