@@ -111,13 +111,27 @@ export class Marks {
     return earlier === undefined ? null : found('twice', phrase('mark.twice', { at: timeAt(earlier.at) }), [], earlier);
   }
 
+  /** Whether a partition separates two servers from `fromAt` until the test ends, so that no write passes in that time. */
+  private isCutOffUntilEnd(one: string, other: string, fromAt: number): boolean {
+    const { report, topology, endAt } = this.run;
+    const machineOf = (node: string): string => topology.processes.find(({ name }) => name === node)?.machine ?? node;
+    return partitionsOf(report.strikes).some(
+      (span) =>
+        span.fromMs * MICROS_PER_MS <= fromAt &&
+        endAt <= span.toMs * MICROS_PER_MS &&
+        separates(span, machineOf(one), machineOf(other)),
+    );
+  }
+
   private loss(entry: CommandEntry): Finding | null {
     const { operation } = entry.command;
     const write = operation && this.lost.get(`${operation.client} ${describeOperation(operation)}`);
     const step = write && endIn(this.run, entry)?.how === 'answered' ? decisiveStep(write) : undefined;
     if (!write || step === undefined) return null;
     // Without a promotion, a write is not lost while a replica still has it.
-    const needed = write.chain.some(isPromotion) ? [step] : write.chain;
+    const needed = write.chain.some(isPromotion)
+      ? [step]
+      : write.chain.filter((copy) => !this.isCutOffUntilEnd(copy.node, write.node ?? step.node, entry.at));
     if (needed.some(({ atMs }) => atMs * MICROS_PER_MS > this.run.endAt)) return null;
     const { node, fate, ruleId, rulePhrase } = step;
     const spec = this.run.topology.processes.find(({ name }) => name === node);

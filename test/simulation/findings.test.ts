@@ -47,6 +47,12 @@ const oneByOne = (names: readonly string[]): string => names.map((name) => `  ${
 const CLUSTER_NODES = [0, 1, 2, 3, 4, 5].map((index) => `redis-node-${index}`);
 
 const FIXTURES: Readonly<Record<string, Fixture>> = {
+  'erased-at-deployment': {
+    ...compose(
+      'services:\n  db: { image: "redis:7.4" }\n  setup: { image: "redis:7.4", command: redis-cli -h db FLUSHALL }\n',
+    ),
+    isHopeless: true,
+  },
   'no-sentinels': compose(seedFile('replication.compose.yaml')),
   'too-few-sentinels': compose(SENTINELS.replace(/replicas: 3/, 'replicas: 2')),
   'sentinels-share-a-machine': compose(

@@ -68,7 +68,7 @@ export const probeKillsLoading: Scenario = {
   name: 'size/probe-kills-loading',
   teaches:
     'A liveness probe that requires PONG restarts a replica that is still loading 20 GB, and does so again every time.',
-  ...sized(20, [], {
+  ...sized(20, [['save', '3600', '1']], {
     probes: {
       liveness: {
         asks: [{ command: ['PING'], wants: ['PONG'] }],
