@@ -13,6 +13,8 @@ const WIRE_FILES: Readonly<Record<string, string>> = {
   'engine/protocol/wireNames.ts': 'the one place for them',
   'engine/protocol/sentinelNames.ts': "the same for Sentinel's events, replies and directives",
   'engine/server/catalogue/commandDocs.ts': 'the names of commands and arguments',
+  'scenarios/catalog/lessons/exhibits.ts': 'the fields of the replies that lessons show',
+  'scenarios/catalog/lessons/replicaReads.ts': 'the error that the lesson expects',
   'sim/events/logMessages.ts': 'the words of log lines',
   'sim/importers/deployment/infoSize.ts': "the fields of users' INFO output",
   'sim/importers/deployment/managedServices.ts': "the provider's own arguments",

@@ -29,45 +29,41 @@ describeInChromium('true or false', () => {
     await page().evaluate('sessionStorage.clear()');
     await page().goto(new URL(`?lang=${language}&${query}`, page().url()).href);
   };
-  const guess = (n: number, verdict: string) => page().click(`#claim-${n} [data-guess="${verdict}"]`);
+  const guess = (ordinal: number, answer: boolean) => page().click(`#statement-${ordinal} [data-guess=${answer}]`);
   afterEach(() => expect(errors).toEqual([]));
 
-  test.each(fewerInCi(NUMBERS, 3))(
-    'after the user guesses whether claim %i about Redis is true, the page shows the same verdict as the CLI',
-    async (n) => {
-      await open(`page=claims&claim=${n}`);
-      await sees(`#claim-${n}:focus`);
-      const { statement, verdict, condition, cases } = await fromCommand(n);
-      expect(await texts(`#claim-${n} .claim-result`)).toEqual(['']);
-      await guess(n, 'holds');
-      await sees(`#claim-${n} .pill`);
-      expect(wordsOf(await page().textContent(`#claim-${n} h4`))).toBe(wordsOf(`${n}. ${statement}`));
-      expect(await texts('#claims .pill')).toEqual([VERDICTS[verdict]]);
-      expect(await texts('.claim-condition')).toEqual(condition === undefined ? [] : [`True if ${condition}.`]);
-      expect((await texts('.claim-evidence')).map(wordsOf)).toEqual(cases.map(({ evidence }) => wordsOf(evidence)));
-      expect(await page().textContent('#claims-score')).toContain(`${verdict === 'holds' ? 1 : 0} of 1 right`);
-      for (const [index, { replay }] of cases.entries()) {
-        const href = await page().locator('.claim-cases li').nth(index).locator('a').first().getAttribute('href');
-        const query = new URL(href ?? '').searchParams;
-        expect(replay).toContain(
-          query.has('page')
-            ? `quorum --only ${query.get('mode')}`
-            : `run ${query.get('scenario')} --seed ${query.get('seed')}`,
-        );
-      }
-    },
-  );
+  test.each(fewerInCi(NUMBERS, 3))('the link to claim %i about Redis shows the same verdict as the CLI', async (n) => {
+    await open(`page=claims&claim=${n}`);
+    await sees(`#claim-${n}:focus`);
+    const { statement, verdict, condition, cases } = await fromCommand(n);
+    await sees(`#claim-${n} .pill`);
+    expect(wordsOf(await page().textContent(`#claim-${n} h3`))).toBe(wordsOf(`${n}. ${statement}`));
+    expect(await texts('#claims .pill')).toEqual([VERDICTS[verdict]]);
+    expect(await texts('.claim-condition')).toEqual(condition === undefined ? [] : [`True if ${condition}.`]);
+    expect((await texts('.claim-evidence')).map(wordsOf)).toEqual(cases.map(({ evidence }) => wordsOf(evidence)));
+    for (const [index, { replay }] of cases.entries()) {
+      const href = await page().locator('.claim-cases li').nth(index).locator('a').first().getAttribute('href');
+      const query = new URL(href ?? '').searchParams;
+      expect(replay).toContain(
+        query.has('page')
+          ? `quorum --only ${query.get('mode')}`
+          : `run ${query.get('scenario')} --seed ${query.get('seed')}`,
+      );
+    }
+  });
 
   test('the browser\'s Back button restores the true-or-false quiz and its score, and "Start again" clears it', async () => {
     await open('');
     await choose(page(), 'claims');
-    await guess(7, 'holds');
-    await sees('#claim-7 .pill');
-    expect(await texts('#claims h4')).toHaveLength(claims.length);
-    await page().click('#claim-7 .claim-cases a');
+    expect(await texts('#claims .pill')).toEqual([]);
+    await guess(4, false);
+    await sees('#statement-4 .pill:text-is("False")');
+    expect(await texts('#statement-4 li b')).toEqual(['Counterexample:']);
+    expect(await page().locator('#claims h3:visible').count()).toBe(16);
+    await page().click('#statement-4 .claim-cases a');
     await sees('#tested-claims .pill');
     await page().goBack();
-    await sees('#claim-7:focus-within .pill');
+    await sees('#statement-4:focus-within .pill');
     expect(await page().textContent('#claims-score')).toContain('1 of 1 right');
     await page().getByRole('button', { name: 'Start again' }).click();
     expect(await texts('#claims .pill')).toEqual([]);
@@ -93,9 +89,10 @@ describeInChromium('true or false', () => {
     ['ko', 375],
   ])('in %s at %i px, the page is accessible and shows its progress', async (language, width) => {
     await open('page=claims&claim=nonsense', language, width);
-    await guess(7, 'refuted');
-    await sees('#claim-7 .pill');
-    await guess(27, 'holds');
+    await guess(1, true);
+    await sees('#statement-1 .pill');
+    await page().click('#all-claims summary');
+    await page().click('#claim-27 button');
     await sees('#claim-27 progress[value^="0."]');
     expect(await accessibilityViolations(page())).toEqual([]);
     expect(await page().$eval('#claims', (sheet) => sheet.scrollWidth - sheet.clientWidth)).toBe(0);

@@ -107,7 +107,7 @@ describeInChromium('the ways in', () => {
   test('pressing Enter on the course page starts the first lesson', async () => {
     await page.goto(server.address);
     await page.click('[data-way=learn]');
-    expect(await page.locator('#lessons h3').count()).toBe(5);
+    expect(await page.locator('#lessons h3').count()).toBe(6);
     await page.keyboard.press('Enter');
     await page.waitForURL(/lesson=one-write/);
   });

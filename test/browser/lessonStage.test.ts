@@ -5,12 +5,12 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
-import { lessons } from '../../scenarios/index.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
+import { lessons, resolve } from '../../scenarios/index.ts';
 import { findAnchors } from '../../viz/model/anchors.ts';
 import { play } from '../../viz/model/play.ts';
 import { namesOf } from '../../viz/model/processNames.ts';
 import { finished } from '../support/finished.ts';
+import { readSeedFile } from '../support/lessonRuns.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
 import { type ServerTruth, truthAt } from '../support/serverTruth.ts';
@@ -77,7 +77,7 @@ describeInChromium('the stage of a lesson', () => {
     async (name, lesson) => {
       const { steps, seed, diagram } = lesson;
       await page.goto(`${server.address}?lesson=${name}&step=${steps.length + 1}`);
-      const played = finished(play(stagedScenario(lesson) as ResolvedScenario, seed));
+      const played = finished(play(resolve(stagedScenario(lesson), readSeedFile), seed));
       played.recording.names = new Map(namesOf(played));
       const anchors = findAnchors(
         played.recording,
@@ -87,8 +87,8 @@ describeInChromium('the stage of a lesson', () => {
       const hasValues =
         played.scenario.topology.cluster !== undefined || shows.includes('files') || shows.includes('offsets');
       await page.waitForSelector('body[data-lesson=open]');
-      for (const part of ['#verdict', '#source', '#ledger'])
-        expect(await page.isVisible(part), part).toBe(diagram === undefined);
+      for (const part of ['#verdict', '#source', '#ledger', '#lanes'])
+        expect(await page.isVisible(part), part).toBe(false);
       await page.click('.places [data-kind=intro]');
       expect(await texts('.dead'), 'the setup shows no fault').toEqual([]);
       for (const [index, { key, when }] of steps.entries()) {
@@ -131,6 +131,46 @@ describeInChromium('the stage of a lesson', () => {
     expect(await page.locator('.transcript pre').allTextContents()).toEqual(['OK', 'OK']);
     await page.getByRole('button', { name: 'Watch the result' }).click();
     expect(await texts('.slot-range title')).toContain('n4: slots 3300');
+  });
+
+  test('the full view of a lesson has the timeline, survives a reload, and can be left', async () => {
+    await page.goto(`${server.address}?lesson=split-brain&step=1`);
+    await page.waitForSelector('body[data-lesson=open]');
+    await page.click('#full-view');
+    await page.reload();
+    await page.waitForSelector('body[data-lesson=open] #lanes');
+    expect(await page.isVisible('#verdict')).toBe(false);
+    await page.click('#full-view');
+    expect(await page.isVisible('#lanes')).toBe(false);
+  });
+
+  test('a step shows the reply of a server at that time', async () => {
+    await page.goto(`${server.address}?lesson=compose-file&step=4`);
+    await page.waitForSelector('#exhibit mark:text-is("status=odown")');
+    await page.click('.places [data-kind=intro]');
+    await page.waitForSelector('#exhibit mark:text-is("bitnami/redis:7.2")');
+  });
+
+  test('a node that refuses requests still shows its role', async () => {
+    await page.goto(`${server.address}?lesson=cluster-failover&step=6`);
+    await page.waitForSelector('#whiteboard [data-name=n3] text:has-text("CLUSTERDOWN")');
+    expect((await texts('[data-name=n3] .role')).join()).toMatch(/^primary/);
+    await page.goto(`${server.address}?lesson=lost-majority&step=5`);
+    await page.waitForSelector('#whiteboard [data-name=n4] text:has-text("CLUSTERDOWN")');
+    expect((await texts('[data-name=n4] .role')).join()).toMatch(/^replica/);
+  });
+
+  test('a retry that counts twice is told so, with a hint, and the lesson ends with a test', async () => {
+    await page.goto(`${server.address}?lesson=lost-reply&step=7`);
+    await page.waitForSelector('[data-grade=open]');
+    await page.press('#whiteboard [data-name=n1]', 'Enter');
+    await page.getByRole('menuitem', { name: 'Run a command…' }).click();
+    await page.keyboard.type('RPUSH orders 7\nRPUSH orders 7\n');
+    await page.waitForSelector('.narration .differs:has-text("counted twice")');
+    expect(await page.locator('.narration .differs td').allTextContents()).toEqual(['1', '0']);
+    expect(await page.textContent('.narration .hint')).toContain('which type');
+    await page.click('.moves .primary');
+    await page.waitForSelector('#exhibit mark:text-is("sim.everyFault")');
   });
 
   test('the sandbox shows the status table below the node cards', async () => {

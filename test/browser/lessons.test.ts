@@ -5,10 +5,11 @@
  */
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { lessons } from '../../scenarios/index.ts';
+import { lessons, resolve } from '../../scenarios/index.ts';
 import type { Lesson, LessonClaim } from '../../scenarios/index.ts';
 import { stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
-import { type ResolvedScenario, runScenario } from '../../sim/index.ts';
+import { runScenario } from '../../sim/index.ts';
+import { readSeedFile } from '../support/lessonRuns.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
 import { fewerInCi } from '../support/tiers.ts';
@@ -87,7 +88,7 @@ describeInChromium('lessons in the browser', () => {
     async (name, lesson) => {
       await open(`lesson=${name}&lang=en`);
       expect(await page.evaluate(() => (globalThis as unknown as PageGlobals).faultline.current.report.traceHash)).toBe(
-        runScenario(stagedScenario(lesson) as ResolvedScenario, lesson.seed).traceHash,
+        runScenario(resolve(stagedScenario(lesson), readSeedFile), lesson.seed).traceHash,
       );
       await take(lesson, lesson.prediction.answer);
       const rows = await page
@@ -108,7 +109,7 @@ describeInChromium('lessons in the browser', () => {
     },
   );
 
-  test("a lesson's diagram shows the servers at the time of the question, and at the end of both compared runs", async () => {
+  test("a lesson's diagram shows the servers at the time of the question, and both compared runs at the moment that their captions describe", async () => {
     await open('lesson=which-replica&lang=en');
     await page.click('.places button:text-is("Question")');
     expect(await page.getAttribute('#whiteboard [data-name=n1]', 'class')).toContain('dead');
@@ -117,6 +118,13 @@ describeInChromium('lessons in the browser', () => {
     const held = (side: number) => page.locator('#picture .one-stage').nth(side).locator('.datum.held');
     await held(1).waitFor();
     expect([await held(0).count(), await held(1).textContent()]).toEqual([0, 'x = 5']);
+    const captions = page.locator('.described:visible');
+    expect(await captions.allInnerTexts()).toEqual([
+      'n1 is back, and it is empty.',
+      'n1 is back with x\u00a0=\u00a05.',
+    ]);
+    await page.click('#play');
+    await captions.first().waitFor({ state: 'detached' });
   });
 
   test("a student can inject a fault in the lesson's diagram and gets a grade for it", async () => {

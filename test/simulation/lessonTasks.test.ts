@@ -2,14 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import { LESSON_TASKS, type LessonTask } from '../../scenarios/catalog/lessons/tasks.ts';
 import { type Lesson, lessons, readScenario } from '../../scenarios/index.ts';
-import { readerIn } from '../../scenarios/node/io/files.ts';
 import { planStepsFor } from '../../viz/model/actions.ts';
-import { findAnchors } from '../../viz/model/anchors.ts';
-import { claimHolds, gradeTask, taskScenario } from '../../viz/model/lessonTask.ts';
-import { type ForkChange, RunStore } from '../../viz/model/runStore.ts';
+import { claimHolds, gradeTask, taskScenario, taskValueOf } from '../../viz/model/lessonTask.ts';
+import type { ForkChange } from '../../viz/model/runStore.ts';
 import { finished } from '../support/finished.ts';
-import { stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
+import { lessonRuns, readSeedFile } from '../support/lessonRuns.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 /**
@@ -22,6 +19,9 @@ const SOLUTIONS: Readonly<Record<string, readonly string[]>> = {
   'one-failover': ['kill n1'],
   'rdb-and-aof': ['n1> BGREWRITEAOF'],
   offsets: ['restart n1'],
+  'replica-reads': ['n2> REPLICAOF NO ONE', 'n2> ROLE'],
+  'compose-file': ['kill redis-replica-1', 'kill redis-replica-2', 'redis-sentinel-1> INFO sentinel'],
+  'lost-reply': ['n1> SADD orders 7', 'n1> SADD orders 7'],
   discovery: ['kill n1', 'kill n2'],
   slots: ['n2> MSET c 1 {c}1 1 {c}2 1'],
   'cluster-failover': ['kill n2'],
@@ -43,22 +43,20 @@ const SOLUTIONS: Readonly<Record<string, readonly string[]>> = {
 };
 
 const attempt = (lesson: Lesson, lines: readonly string[]) => {
-  const store = new RunStore();
+  const { store, a: taught, anchors, open } = lessonRuns(lesson);
   const task = LESSON_TASKS[lesson.name] as LessonTask;
-  const taught = finished(store.open(stagedScenario(lesson) as ResolvedScenario, lesson.seed));
-  const when = lesson.steps.filter(({ key }) => key === task.from).map((step) => step.when);
-  const at = findAnchors(store.recording(taught.id), when)[0]?.at ?? NaN;
+  const at = anchors[lesson.steps.findIndex(({ key }) => key === task.from)]?.at ?? NaN;
   const leader = taught.report.strikes[1]?.resolved ?? '';
-  const scenario = readScenario(JSON.parse(JSON.stringify(taskScenario(lesson, task))), 'task', readerIn(null));
-  const changes = lines.map((line): ForkChange => {
+  const scenario = readScenario(JSON.parse(JSON.stringify(taskScenario(lesson, task))), 'task', readSeedFile);
+  const changes = lines.map((line, index): ForkChange => {
     const [first = '', ...rest] = line.replace('leader', leader).split(' ');
-    if (first.endsWith('>')) return { kind: 'console', node: first.slice(0, -1), at, argv: rest };
+    if (first.endsWith('>')) return { kind: 'console', node: first.slice(0, -1), at: at + index * 10_000, argv: rest };
     const place = { at, what: 'server', node: rest[0] ?? '', from: '', to: '' } as const;
     return { kind: 'plan', entries: planStepsFor(first, place, { side: rest.join('\n') }) };
   });
-  const given = finished(store.open(scenario, lesson.seed));
+  const given = open(scenario);
   const run = changes.reduce((parent, change) => finished(store.fork(parent.id, change)), given);
-  return { given, task, grade: gradeTask(task, run, changes) };
+  return { given, task, run, grade: gradeTask(task, run, changes) };
 };
 
 describe.each(fewerInCi(lessons, { every: 3 }).map((lesson) => [lesson.name, lesson] as const))(
@@ -83,8 +81,23 @@ test.each([
   ['resharding', ['n1> SET b 9', 'n1> SET x 1'], 'missed'],
   ['quorum-and-majority', ['kill s1'], 'missed'],
   ['min-replicas', ['split n1 C1 C2'], 'missed'],
+  ['replica-reads', ['n3> REPLICAOF NO ONE'], 'missed'],
+  ['compose-file', ['kill redis-sentinel-1'], 'missed'],
+  ['lost-reply', ['n1> SADD orders 7'], 'missed'],
+  ['lost-reply', ['n1> GET orders', 'n1> GET orders'], 'missed'],
   ['slow-command', ['kill n1'], 'otherMeans'],
   ['slow-command', ['n1> DEBUG SLEEP 1'], 'missed'],
 ])('the task of the lesson %s is not solved by %j', (name, lines, grade) => {
   expect(attempt(lessons.find((one) => one.name === name) as Lesson, lines).grade).toBe(grade);
+});
+
+test.each([
+  ['pods', ['kill n2'], { failovers: 1, runningSentinels: 2 }],
+  ['two-sentinels', ['kill n1'], { odown: expect.any(Number), leaders: 1 }],
+  ['lost-reply', ['n1> RPUSH orders 7', 'n1> RPUSH orders 7'], { retried: 1, countedTwice: 1 }],
+  ['lost-reply', ['n1> INCR orders', 'n1> INCR orders'], { retried: 1, countedTwice: 1 }],
+])('in the lesson %s, the attempt %j is told its measured result', (name, lines, figures) => {
+  const { task, run, grade } = attempt(lessons.find((one) => one.name === name) as Lesson, lines);
+  expect(grade).toBe('missed');
+  expect(Object.fromEntries(task.goal.map((claim) => [claim.figure, taskValueOf(run, claim)]))).toEqual(figures);
 });

@@ -4,34 +4,32 @@
  */
 import { describe, expect, test } from 'vitest';
 import { lessons } from '../../scenarios/index.ts';
-import { stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { findAnchors } from '../../viz/model/anchors.ts';
 import { compareDowntime } from '../../viz/model/comparison.ts';
 import { lessonMetricOf } from '../../viz/model/lessonMetrics.ts';
-import { type RunView, RunStore } from '../../viz/model/runStore.ts';
+import type { RunView } from '../../viz/model/runStore.ts';
 import { safetyProblems } from './resolvedScenario.ts';
 import { storyFlaws } from '../support/storyFlaws.ts';
-import { finished } from '../support/finished.ts';
+import { lessonRuns } from '../support/lessonRuns.ts';
 import { claimHolds } from '../../viz/model/lessonTask.ts';
 
-test('there are 23 lessons with unique names, and each scenario is named after its lesson', () => {
-  expect(new Set(lessons.map(({ name }) => name)).size).toBe(23);
+test('there are 26 lessons with unique names, and each scenario is named after its lesson', () => {
+  expect(new Set(lessons.map(({ name }) => name)).size).toBe(26);
   for (const { name, scenario } of lessons) expect(scenario.name).toBe(`lessons/${name}`);
 });
 
 describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))('the lesson %s', (_name, lesson) => {
-  const runStore = new RunStore();
+  let runs: ReturnType<typeof lessonRuns>;
   let a: RunView;
   let b: RunView;
 
-  test("the lesson's run meets its expectations, and changing its one setting gives a different run", () => {
-    a = finished(runStore.open(stagedScenario(lesson) as ResolvedScenario, lesson.seed));
+  test("the lesson's run meets its expectations, and its one change gives a different run", () => {
+    runs = lessonRuns(lesson);
+    ({ a } = runs);
     expect([...a.report.failures, ...safetyProblems(a.report)], a.report.replay).toEqual([]);
     expect(a.report.ledger).toMatchObject({ bugs: 0, unknown: 0 });
-    b = finished(runStore.fork(a.id, lesson.change));
+    b = runs.changed();
     expect(b.report.ledger).toMatchObject({ bugs: 0, unknown: 0 });
-    expect(runStore.difference(a.id, b.id)).not.toBeNull();
+    expect(runs.store.difference(a.id, b.id)).not.toBeNull();
     for (const { explanation } of [a.report, b.report]) {
       expect(storyFlaws(explanation?.steps ?? [])).toEqual([]);
       expect(explanation?.account?.headline.map(({ text }) => text).join(' ')).not.toContain('no client wrote');
@@ -39,10 +37,7 @@ describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))('the less
   });
 
   test('each step of the lesson matches an event of the run, in order', () => {
-    const found = findAnchors(
-      runStore.recording(a.id),
-      lesson.steps.map(({ when }) => when),
-    );
+    const found = runs.anchors;
     expect(found.map((anchor, index) => (anchor === null ? lesson.steps[index]?.key : ''))).toEqual(
       lesson.steps.map(() => ''),
     );

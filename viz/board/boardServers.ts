@@ -158,13 +158,22 @@ export const updateServer = (
   // Measure the longest possible slot range, not this node's, so that either all primaries' cards show their slots or
   // none does.
   const hasRanges = server.slots === '' || widthOf(`${text('state.primary')} 10923-16383`) <= inside.width;
-  writeRow(part(group, 'role'), inside, 1, hasRanges ? roles : roles.filter((role) => !role.endsWith(server.slots)));
+  // If the role and CLUSTERDOWN do not fit on one row, CLUSTERDOWN takes a data line, provided that another remains.
+  const isDownApart = roles[1] === CLUSTERDOWN && lines > 1 && widthOf(roles[0] ?? '') > inside.width;
+  const fitting = isDownApart ? [text(isPrimary(server) ? 'state.primary' : 'state.replica')] : roles;
+  writeRow(
+    part(group, 'role'),
+    inside,
+    1,
+    hasRanges ? fitting : fitting.filter((role) => !role.endsWith(server.slots)),
+  );
   // Omit the write count if the card lists the keys.
   const isListed = card !== undefined && (card.keys !== null || (isDead && card.data.some(({ what }) => isKey(what))));
   const data = {
     count: holding === null || isListed ? [] : countWordings(holding, isDead),
     warning: holding === null || isDead ? [] : warningWordings(holding),
     card,
+    down: isDownApart ? roles.slice(1) : [],
     view,
     busPort:
       hasBusPort === true && cluster !== undefined

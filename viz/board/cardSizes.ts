@@ -55,7 +55,9 @@ const linesWanted = ({ board: { contents, lost, locks, conditions }, faults, isL
       (view) => view !== null && view.suspected.length + view.failed.length + view.migrating.length > 0,
     ),
   );
-  return data + Number(lost.length > 0) + Number(hasTroubles) + Number(hasClusterNotes);
+  // A failed peer can take the cluster down, which needs a line too.
+  const hasFailedPeers = contents.some(({ statuses }) => statuses.cluster.values.some((view) => view?.failed.length));
+  return data + Number(lost.length > 0) + Number(hasTroubles) + Number(hasClusterNotes) + Number(hasFailedPeers);
 };
 
 /** Returns the number of rows below a sentinel's name: its status, and optionally its known peers. */

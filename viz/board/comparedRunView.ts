@@ -10,6 +10,8 @@ export interface ComparedRun {
   readonly letter: string;
   readonly name: string;
   readonly view: RunView;
+  /** A lesson's description of one moment, in microseconds. It is shown only at that time. */
+  readonly described?: { readonly at: number; readonly text: string };
 }
 
 export class ComparedRunView {
@@ -18,24 +20,30 @@ export class ComparedRunView {
   private readonly verdict = element('p', { class: 'pills' });
   private readonly caption = new Caption();
   private readonly board: BoardView;
+  private readonly description = element('p', { class: 'described' });
   private view: RunView | null = null;
+  private describedAt: number | undefined;
 
   /** `pause` is called when a message is opened. */
   constructor(pause: () => void) {
     const room = element('div', { class: 'room' });
-    this.root = element('section', { class: 'one-stage' }, this.heading, this.verdict, this.caption.root, room);
+    const told = element('div', {}, this.caption.root, this.description);
+    this.root = element('section', { class: 'one-stage' }, this.heading, this.verdict, told, room);
     this.board = new BoardView(room, { chosen: () => undefined, menu: () => undefined, pause });
   }
 
-  show({ letter, name, view }: ComparedRun, diagram?: BoardSource['diagram']): void {
+  show({ letter, name, view, described }: ComparedRun, diagram?: BoardSource['diagram']): void {
     this.view = view;
-    this.heading.textContent = `${letter} ${name}`;
+    this.describedAt = described?.at;
+    this.description.textContent = described?.text ?? '';
+    this.heading.replaceChildren(element('b', {}, letter), ` ${name}`);
     this.verdict.replaceChildren(...verdictPills(view.report, true));
     this.board.show({ ...view, ...(diagram && { diagram }) });
   }
 
   seek(now: number, rate: number): void {
     if (this.view === null) return;
+    this.description.classList.toggle('past', now !== this.describedAt);
     this.board.draw(Math.min(now, this.view.endAt), rate);
     this.caption.show(this.view.board.story.findLast(({ at }) => at <= now + 1));
   }

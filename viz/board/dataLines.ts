@@ -63,6 +63,8 @@ export interface DataLineContent {
   readonly count: readonly string[];
   readonly warning: readonly string[];
   readonly card: Card | undefined;
+  /** The line that says that the cluster is down, if the role's row has no room for that. */
+  readonly down: readonly string[];
   /**
    * Longer and shorter versions of the line about the peers that this node sees as failed, and the slots that it is
    * moving.
@@ -73,7 +75,7 @@ export interface DataLineContent {
 }
 
 const linesOf = (
-  { count, warning, card, view, busPort, troubles }: DataLineContent,
+  { count, warning, card, down, view, busPort, troubles }: DataLineContent,
   room: number,
   width: number,
 ): readonly Line[] => {
@@ -82,6 +84,7 @@ const linesOf = (
   const isWrapped = room > 1 && warning.length > 0 && widthOf(warning[0] ?? '') > width;
   const warnings = isWrapped ? (warning[0] ?? '').split(/ (.*)/, 2).map((word) => [word]) : [warning];
   const all: readonly Line[] = [
+    { wordings: down, look: 'warning', rank: -2 },
     { wordings: count, look: 'writes', rank: 3 },
     ...warnings.map((wordings) => ({ wordings, look: 'writes warning', rank: 1 })),
     ...data.slice(0, room).map((datum, index) => {

@@ -181,7 +181,7 @@ export class CheckPage {
       made.addEventListener(
         'click',
         () =>
-          void import('../worker/files.ts').then(({ readSeedFile }) =>
+          void import('../worker/seedFiles.ts').then(({ readSeedFile }) =>
             this.check([{ file: name, text: readSeedFile(name) }]),
           ),
       );

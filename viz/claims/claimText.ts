@@ -4,14 +4,11 @@ import { language } from '../texts/text.ts';
 
 const english = {
   intro:
-    'Here are {count} common statements about running Redis. Guess first. Your browser then simulates the statement, and shows what it measured.',
-  topics: 'Topics',
-  'group.standalone': 'Standalone',
-  'group.replication': 'Replication',
-  'group.sentinel': 'Sentinel',
-  'group.cluster': 'Cluster',
-  'group.persistence': 'Persistence',
-  'group.kubernetes': 'Kubernetes',
+    'Here are {count} statements about Redis. Guess first; your browser then simulates the statement. One run that contradicts it makes it false.',
+  all: 'All {count} claims that Faultline tests, with their conditions',
+  simulate: 'Simulate',
+  'guess.true': 'True',
+  'guess.false': 'False',
   'verdict.holds': 'True',
   'verdict.holds if': 'Only under a condition',
   'verdict.refuted': 'False',
@@ -24,7 +21,7 @@ const english = {
   running: 'Simulating…',
   failed: 'The simulation failed. Reload the page to try again. {message}',
   counterexample: 'Counterexample:',
-  tested: 'This run tests statement {n}',
+  tested: 'This run tests claim {n}',
   otherRun: 'These figures are from the built-in scenario with seed {seed}. The run shown here may differ.',
   'link.run': 'Watch the run',
   'link.seed': 'Watch seed {seed}',
@@ -36,14 +33,11 @@ const english = {
 
 const korean: typeof english = {
   intro:
-    'Redis 운영에 대해 흔히 하는 주장 {count}개입니다. 먼저 답을 골라 보세요. 브라우저가 그 주장을 시뮬레이션해서 측정한 결과를 보여 줍니다.',
-  topics: '주제',
-  'group.standalone': '단일 노드',
-  'group.replication': '복제',
-  'group.sentinel': '센티널',
-  'group.cluster': '클러스터',
-  'group.persistence': '영속성',
-  'group.kubernetes': '쿠버네티스',
+    'Redis에 관한 문장 {count}개입니다. 먼저 답을 고르면 브라우저가 그 문장을 시뮬레이션합니다. 문장과 어긋나는 실행이 하나라도 있으면 거짓입니다.',
+  all: 'Faultline이 검증하는 주장 {count}개와 그 조건',
+  simulate: '시뮬레이션',
+  'guess.true': '참',
+  'guess.false': '거짓',
   'verdict.holds': '참',
   'verdict.holds if': '조건부로 참',
   'verdict.refuted': '거짓',

@@ -10,8 +10,18 @@ import { asSentences } from './asSentences.ts';
 import { caseLinks, lessonLinks } from './links.ts';
 import type { Measurement } from './measurements.ts';
 import { claimText } from './claimText.ts';
+import { type QuizStatement, agrees, isTrue } from './quiz.ts';
+import { language } from '../texts/text.ts';
 
 const TONES: Readonly<Record<ClaimVerdict, string>> = { holds: 'good', 'holds if': 'outage', refuted: 'loss' };
+
+/** The part of a claim to show. By default, it is shown whole. */
+interface ClaimPart {
+  /** The cases that use the run being displayed. They are shown without links. */
+  readonly onStage?: readonly ClaimCase[];
+  /** The quiz statement that takes the place of the claim's own, with its cases. */
+  readonly statement?: QuizStatement;
+}
 
 export class ClaimView {
   readonly statement: readonly Child[];
@@ -19,24 +29,20 @@ export class ClaimView {
   private readonly progress = element('progress');
   private readonly claim: Claim;
   private readonly localize: Localize;
-  private readonly onStage: readonly ClaimCase[] | null;
+  private readonly part: ClaimPart;
   private state: Measurement['state'] | undefined;
 
-  /**
-   * `onStage` lists the claim's test cases that use the run being displayed. If it is given, only those cases are
-   * shown, without links.
-   */
-  constructor(claim: Claim, localize: Localize, onStage: readonly ClaimCase[] | null = null) {
+  constructor(claim: Claim, localize: Localize, part: ClaimPart = {}) {
     this.claim = claim;
     this.localize = localize;
-    this.onStage = onStage;
-    this.statement = localize(claim.statement)
+    this.part = part;
+    this.statement = (part.statement?.[language] ?? localize(claim.statement))
       .split('`')
       .map((part, index) => (index % 2 === 0 ? part : element('code', {}, part)));
   }
 
   /** Shows the progress or result of simulating the claim, or nothing if `measurement` is null. */
-  show(measurement: Measurement | null, guess?: ClaimVerdict): void {
+  show(measurement: Measurement | null, guess?: boolean): void {
     this.progress.value = measurement?.state === 'running' ? measurement.fraction : 0;
     if (measurement?.state === this.state) return;
     this.state = measurement?.state;
@@ -49,10 +55,11 @@ export class ClaimView {
     else this.result.replaceChildren(element('label', {}, claimText(measurement.state), this.progress));
   }
 
-  private verdict(
-    { n, verdict, condition, cases, phrases }: ClaimResult,
-    guess?: ClaimVerdict,
-  ): readonly HTMLElement[] {
+  private verdict(result: ClaimResult, guess?: boolean): readonly HTMLElement[] {
+    const { n, cases, phrases } = result;
+    const { onStage, statement } = this.part;
+    const { verdict, condition }: Pick<ClaimResult, 'verdict' | 'condition'> =
+      statement === undefined ? result : { verdict: isTrue(statement, result) ? 'holds' : 'refuted' };
     const translated = (english: string): string => this.localize(phrases[english] ?? english);
     const headline = element(
       'p',
@@ -60,16 +67,20 @@ export class ClaimView {
       element('span', { class: `pill ${TONES[verdict]}` }, claimText(`verdict.${verdict}`)),
     );
     if (guess !== undefined)
-      headline.append(claimText(guess === verdict ? 'right' : 'wrong', { guess: claimText(`verdict.${guess}`) }));
+      headline.append(
+        claimText(guess === (verdict === 'holds') ? 'right' : 'wrong', { guess: claimText(`guess.${guess}`) }),
+      );
     const items = cases.flatMap(({ holds, evidence }, index) => {
       const one = this.claim.cases[index];
-      if (one === undefined || this.onStage?.includes(one) === false) return [];
+      if (one === undefined || onStage?.includes(one) === false || statement?.cases.includes(index) === false)
+        return [];
+      const isAgreeing = statement === undefined ? holds : agrees(statement, result, index);
       return element(
         'li',
         {},
-        ...(holds ? [] : [element('b', {}, claimText('counterexample')), ' ']),
+        ...(isAgreeing ? [] : [element('b', {}, claimText('counterexample')), ' ']),
         element('span', { class: 'claim-evidence' }, asSentences(translated(evidence))),
-        ...(this.onStage === null ? caseLinks(one).flatMap((link) => [' ', link]) : []),
+        ...(onStage === undefined ? caseLinks(one).flatMap((link) => [' ', link]) : []),
       );
     });
     return [

@@ -38,6 +38,6 @@ export class ClaimsLoader {
   private async openPage(): Promise<void> {
     const [{ ClaimsPage: Page }, localize] = await Promise.all([import('./claimsPage.ts'), loadLocalizer(language)]);
     this.page ??= new Page(sheet('claims'), localize);
-    if (currentPage() === 'claims') this.page.open(Number(new URLSearchParams(location.search).get('claim')));
+    if (currentPage() === 'claims') this.page.open();
   }
 }

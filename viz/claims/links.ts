@@ -11,6 +11,9 @@ const link = (query: string, label: string): HTMLElement => element('a', { href:
 
 export const claimAddress = (n: number): string => pageAddress(`?page=claims&claim=${n}`);
 
+/** Returns the address of a statement of the quiz. `ordinal` is counted from 1. */
+export const statementAddress = (ordinal: number): string => pageAddress(`?page=claims&statement=${ordinal}`);
+
 /**
  * Returns links to the runs behind one test case of a claim. If the case uses results from the quorum tables, links to
  * the table of its largest deployment instead.

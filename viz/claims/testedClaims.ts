@@ -42,7 +42,7 @@ export class TestedClaims {
           candidate.scenario !== undefined && [candidate.scenario.name, candidate.against?.name].includes(scenario),
       );
       if (cases.length === 0) continue;
-      const view = new ClaimView(claim, this.localize, cases);
+      const view = new ClaimView(claim, this.localize, { onStage: cases });
       view.show(this.measurements.of(n));
       this.views.set(n, view);
       this.root.append(

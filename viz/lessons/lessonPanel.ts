@@ -3,21 +3,19 @@
  * reports clicks; `LessonPlayer` controls the flow.
  */
 import { lessons } from '../../scenarios/catalog/lessons/index.ts';
-import type { Lesson, LessonFigure } from '../../scenarios/catalog/lessons/lesson.ts';
-import { button, element } from '../ui/dom.ts';
-import { compareDowntime } from '../model/comparison.ts';
+import type { Lesson } from '../../scenarios/catalog/lessons/lesson.ts';
+import { button, element, linkButton } from '../ui/dom.ts';
 import type { FoundAnchor } from '../model/anchors.ts';
 import type { Flight } from '../model/story/flights.ts';
-import type { Difference } from '../model/difference.ts';
-import { lessonMetricOf } from '../model/lessonMetrics.ts';
 import type { TaskGrade } from '../model/lessonTask.ts';
 import type { RunView } from '../model/runStore.ts';
-import { downtimeCells } from '../ui/downtimeWords.ts';
 import { lessonsEnglish } from '../texts/lessonsEnglish.ts';
 import { lessonsKorean } from '../texts/lessonsKorean.ts';
-import { language, number, text, textOf } from '../texts/text.ts';
+import { language, number, text } from '../texts/text.ts';
 import { lessonAddress, lessonTitle } from './lessonList.ts';
-import { loadTimeText, unbroken } from '../board/statusRows.ts';
+import { unbroken } from '../board/statusRows.ts';
+import { LESSON_TASKS } from '../../scenarios/catalog/lessons/tasks.ts';
+import { attemptTable, comparisonTable } from './figureTables.ts';
 
 /** A screen of a lesson. Screens appear in this order, except that the question follows one of the steps. */
 export type LessonScreen =
@@ -25,11 +23,13 @@ export type LessonScreen =
   | { readonly kind: 'step'; readonly index: number }
   | { readonly kind: 'question' }
   | { readonly kind: 'compare' }
-  | { readonly kind: 'task' };
+  | { readonly kind: 'task' }
+  | { readonly kind: 'closing' };
 
-export interface Compared {
-  readonly b: RunView;
-  readonly difference: Difference | null;
+/** The run that the student's actions in a task have produced, with its grade. */
+export interface Attempt {
+  readonly run: RunView;
+  readonly grade: TaskGrade;
 }
 
 export interface PanelState {
@@ -46,9 +46,12 @@ export interface PanelState {
   readonly answer: string | null;
   /** The lesson's main run, or null while it is being computed and only the introduction is available. */
   readonly a: RunView | null;
-  readonly compared: Compared | null;
-  /** The grade of the lesson's final exercise, or null if the exercise's run is not displayed. */
-  readonly grade: TaskGrade | null;
+  /** The run with the lesson's one change, or null until it has been computed. */
+  readonly b: RunView | null;
+  /** Null if the task's run is not displayed. */
+  readonly attempt: Attempt | null;
+  /** Whether the timeline and the tabs are shown beside the diagram. */
+  readonly isFullView: boolean;
 }
 
 export interface PanelEvents {
@@ -58,6 +61,7 @@ export interface PanelEvents {
   open(): void;
   /** Plays the task's run to its end. */
   watch(): void;
+  toggleFullView(): void;
 }
 
 const NARRATION: Readonly<Record<string, string>> = language === 'ko' ? lessonsKorean : lessonsEnglish;
@@ -65,17 +69,21 @@ const NARRATION: Readonly<Record<string, string>> = language === 'ko' ? lessonsK
 /** Messages up to this length fit in their diagram label, so the panel does not repeat them. */
 const LABEL_LENGTH = 12;
 
-const say = (lesson: Lesson, part: string): string => unbroken(NARRATION[`lesson.${lesson.name}.${part}`] ?? '');
+/** Returns one of a lesson's texts, such as `intro` or `step.kill`. */
+export const say = (lesson: Lesson, part: string): string => unbroken(NARRATION[`lesson.${lesson.name}.${part}`] ?? '');
 
 export const lessonPanel = (state: PanelState, events: PanelEvents): readonly HTMLElement[] => {
   const { lesson } = state;
   const ordinal = lessons.indexOf(lesson) + 1;
+  const fullView = linkButton(text(state.isFullView ? 'lessons.plainView' : 'lessons.fullView'), events.toggleFullView);
+  fullView.id = 'full-view';
   return [
     element(
       'header',
       {},
       element('p', { class: 'quiet' }, text('lessons.number', { number: ordinal, all: lessons.length })),
       element('h2', { tabindex: '-1' }, lessonTitle(lesson.name)),
+      fullView,
       element('a', { href: lessonAddress(null) }, text('lessons.leave')),
     ),
     screensBar(state, events),
@@ -96,6 +104,8 @@ const screenLabel = (place: LessonScreen): string => {
       return text('lessons.compare');
     case 'task':
       return text('task.title');
+    case 'closing':
+      return text('lessons.closing');
   }
 };
 
@@ -134,11 +144,11 @@ const screenBody = (state: PanelState, events: PanelEvents): readonly HTMLElemen
     case 'task':
       return taskBody(state, events);
     default:
-      return [element('p', {}, say(lesson, 'intro'))];
+      return [element('p', {}, say(lesson, place?.kind ?? 'intro'))];
   }
 };
 
-const stepBody = ({ lesson, anchor }: PanelState, index: number, events: PanelEvents): HTMLElement => {
+const stepBody = ({ lesson, anchor, isFullView }: PanelState, index: number, events: PanelEvents): HTMLElement => {
   const why = element('button', { type: 'button', class: 'link' }, text('lessons.why'));
   why.addEventListener('click', () => events.open());
   return element(
@@ -148,7 +158,7 @@ const stepBody = ({ lesson, anchor }: PanelState, index: number, events: PanelEv
       ? []
       : [element('b', {}, text('lessons.stepAt', { seconds: number(anchor.at / 1e6, 3) })), ' ']),
     say(lesson, `step.${lesson.steps[index]?.key ?? ''}`),
-    ...(lesson.diagram === undefined ? [' ', why] : []),
+    ...(isFullView ? [' ', why] : []),
   );
 };
 
@@ -212,92 +222,33 @@ export const gradedAnswer = (given: string | null, right: string): readonly HTML
   element('p', { class: 'good verdict' }, text(given === right ? 'lessons.right' : 'lessons.shown', { answer: right })),
 ];
 
-/**
- * If a lesson's two runs first differ before this time, that is only because their configuration files differ, not
- * their behaviour.
- */
-const IMMEDIATE_DIVERGENCE_MICROS = 1_000_000;
-
-const compareBody = (state: PanelState): readonly HTMLElement[] => {
-  const { lesson, a, compared } = state;
-  const change = [element('h3', {}, text('lessons.change')), element('p', {}, say(lesson, 'change'))];
-  if (a === null || compared === null) return [...change, element('p', { role: 'status' }, text('lessons.comparing'))];
-  const { b, difference } = compared;
-  const cells = lesson.comparisons.flatMap(({ figure }) =>
-    figure === 'unavailable'
-      ? compareDowntime(a.report, b.report).map(downtimeCells)
-      : [[textOf(`figure.${figure}`), shown(a, figure), shown(b, figure)] as const],
-  );
-  const rows = cells.map(([name, left, right]) =>
-    element(
-      'tr',
-      left === right ? {} : { class: 'differs' },
-      element('th', { scope: 'row' }, name),
-      element('td', { class: 'number' }, left),
-      element('td', { class: 'number' }, right),
-    ),
-  );
-  return [
-    ...change,
-    element(
-      'div',
-      { class: 'scroll', tabindex: '0' },
-      element(
-        'table',
-        {},
-        element(
-          'thead',
-          {},
-          element(
-            'tr',
-            {},
-            element('th', { scope: 'col' }, text('lessons.figure')),
-            ...['A', 'B'].map((name) => element('th', { scope: 'col', class: 'number' }, name)),
-          ),
-        ),
-        element('tbody', {}, ...rows),
-      ),
-    ),
-    ...(difference === null || lesson.diagram !== undefined
-      ? []
-      : [
-          element(
-            'p',
-            { class: 'quiet' },
-            difference.at < IMMEDIATE_DIVERGENCE_MICROS
-              ? text('lessons.differenceAtOnce')
-              : text('lessons.difference', { seconds: number(difference.at / 1e6, 3) }),
-          ),
-        ]),
-    element('p', { class: 'conclusion' }, say(lesson, 'conclusion')),
-  ];
-};
+const compareBody = ({ lesson, a, b }: PanelState): readonly HTMLElement[] => [
+  element('p', {}, say(lesson, 'change')),
+  ...(a === null || b === null
+    ? [element('p', { role: 'status' }, text('lessons.comparing'))]
+    : [comparisonTable(lesson, a, b), element('p', { class: 'conclusion' }, say(lesson, 'conclusion'))]),
+];
 
 const GRADE_TONES = { open: 'quiet', missed: 'warn', otherMeans: 'warn', solved: 'good' } as const;
 
-const taskBody = ({ lesson, grade, at }: PanelState, events: PanelEvents): readonly HTMLElement[] => [
-  element('h3', {}, text('task.title')),
-  element('p', {}, say(lesson, 'task')),
-  grade === null
-    ? element('p', { role: 'status' }, text('page.running'))
-    : element('p', { class: `grade ${GRADE_TONES[grade]}`, 'data-grade': grade }, text(`task.${grade}`)),
-  ...(grade === null || grade === 'open'
-    ? []
-    : [
-        element(
-          'p',
-          { class: 'row' },
-          button(text('task.watch'), text('task.watch'), () => events.watch()),
-          button(text('task.again'), text('task.again'), () => events.go(at)),
-        ),
-      ]),
-];
-
-const shown = (run: RunView, figure: LessonFigure): string => {
-  const value = lessonMetricOf(run, figure);
-  if (value === null) return text('figure.nobody');
-  if (typeof value === 'string') return value;
-  return figure === 'loadMs' ? loadTimeText(value) : number(value);
+const taskBody = ({ lesson, attempt, at }: PanelState, events: PanelEvents): readonly HTMLElement[] => {
+  const task = element('p', {}, say(lesson, 'task'));
+  if (attempt === null) return [task, element('p', { role: 'status' }, text('page.running'))];
+  const { grade, run } = attempt;
+  const graded = element('p', { class: `grade ${GRADE_TONES[grade]}`, 'data-grade': grade }, text(`task.${grade}`));
+  if (grade === 'open') return [task, graded];
+  return [
+    task,
+    graded,
+    ...(grade === 'missed' ? [attemptTable(LESSON_TASKS[lesson.name]?.goal ?? [], run)] : []),
+    ...(grade === 'solved' ? [] : [element('p', { class: 'hint' }, text('task.hint', { hint: say(lesson, 'hint') }))]),
+    element(
+      'p',
+      { class: 'row' },
+      button(text('task.watch'), text('task.watch'), () => events.watch()),
+      button(text('task.again'), text('task.again'), () => events.go(at)),
+    ),
+  ];
 };
 
 const movesBar = (state: PanelState, events: PanelEvents): HTMLElement => {

@@ -1,11 +1,14 @@
 /**
  * Plays a lesson in the web UI. It opens the run, steps through its events, and hides everything after the question
- * until the student answers. It then shows run B (the same seed with one setting changed) and ends with the student's
+ * until the student answers. It then shows run B (the same seed with one change) and ends with the student's
  * task.
  *
  * Invariant: nothing after the question's event is shown, played or opened until the student has answered.
  */
-import type { Lesson } from '../../scenarios/catalog/lessons/lesson.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import { LESSON_EXHIBITS } from '../../scenarios/catalog/lessons/exhibits.ts';
+import { type Lesson, type LessonDiagram, stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
+import { ExhibitView } from './exhibitView.ts';
 import { lessons } from '../../scenarios/catalog/lessons/index.ts';
 import { lessonAddress } from './lessonList.ts';
 import { listenToRemote, selectedAnswer } from './remote.ts';
@@ -13,12 +16,11 @@ import { shuffled } from './shuffled.ts';
 import type { LessonProgress } from './lessonProgress.ts';
 import type { FoundAnchor } from '../model/anchors.ts';
 import type { ForkChange, RunView } from '../model/runStore.ts';
-import { type Compared, type LessonScreen, type PanelEvents, lessonPanel } from './lessonPanel.ts';
+import { type Attempt, type LessonScreen, type PanelEvents, lessonPanel, say } from './lessonPanel.ts';
 import { LESSON_TASKS } from '../../scenarios/catalog/lessons/tasks.ts';
 import type { Stage } from '../app/stage.ts';
 import type { Session } from '../app/session.ts';
-import { type TaskGrade, gradeTask, taskScenario } from '../model/lessonTask.ts';
-import { changeText } from '../panels/forkTree.ts';
+import { gradeTask, taskScenario } from '../model/lessonTask.ts';
 import { text } from '../texts/text.ts';
 import { type PlaybackSegment, playbackSegments } from './playbackSegments.ts';
 import { prefersReducedMotion } from '../app/playbackBar.ts';
@@ -26,6 +28,7 @@ import { prefersReducedMotion } from '../app/playbackBar.ts';
 /** The introduction shows the deployment this long before the first step. */
 const INTRO_MICROS = 500_000;
 const WATCH_SECONDS = 6;
+const USUAL_DIAGRAM: LessonDiagram = { shows: ['writes'] };
 
 export class LessonPlayer {
   private readonly lesson: Lesson;
@@ -36,11 +39,13 @@ export class LessonPlayer {
   private readonly screens: readonly LessonScreen[];
   private readonly options: readonly string[];
   private readonly finished: () => void;
+  private readonly exhibit: ExhibitView;
   private a: RunView | null = null;
   private anchors: readonly (FoundAnchor | null)[] = [];
-  private compared: Compared | null = null;
+  private b: RunView | null = null;
   private answer: string | null = null;
-  private grade: TaskGrade | null = null;
+  private attempt: Attempt | null = null;
+  private isFullView = new URLSearchParams(location.search).has('full');
   private at = 0;
 
   /** `finished` is called when the student completes the lesson. */
@@ -58,6 +63,7 @@ export class LessonPlayer {
     this.session = session;
     this.progress = progress;
     this.finished = finished;
+    this.exhibit = new ExhibitView(stage.client);
     this.screens = screensOf(lesson);
     this.options = shuffled(lesson.prediction.options);
   }
@@ -65,18 +71,17 @@ export class LessonPlayer {
   /** Opens the lesson's run and starts the lesson. Rejects with the worker's error. */
   async start(): Promise<void> {
     const { client } = this.stage;
-    const { scenario, staged, seed, steps, diagram } = this.lesson;
+    const { scenario, staged, seed, steps, diagram = USUAL_DIAGRAM } = this.lesson;
     // Hide the whole run until the time of the question is known.
     this.stage.cover(0);
     document.body.dataset['lesson'] = 'opening';
     document.body.dataset['covered'] = '';
-    document.body.toggleAttribute('data-plain', diagram !== undefined);
     this.stage.boardPlayer.diagram = diagram;
     this.root.hidden = false;
     this.draw();
     const a = await (staged === undefined
       ? client.ask('open', { scenario: scenario.name, seed })
-      : client.ask('openText', { name: staged.name, text: JSON.stringify(staged), seed }));
+      : this.openScenario(staged));
     this.anchors = await client.ask('anchors', { run: a.id, anchors: steps.map(({ when }) => when) });
     this.a = a;
     this.stage.onShown = (run, changes) => this.judge(run, changes);
@@ -86,6 +91,11 @@ export class LessonPlayer {
     this.go(at);
     listenToRemote((by) => this.step(by));
     document.body.dataset['lesson'] = 'open';
+  }
+
+  private openScenario(scenario: Lesson['scenario']): Promise<RunView> {
+    const { name } = scenario;
+    return this.stage.client.ask('openText', { name, text: JSON.stringify(scenario), seed: this.lesson.seed });
   }
 
   /** Returns the step in the URL. If that step comes after the question, the answer is revealed. */
@@ -105,6 +115,8 @@ export class LessonPlayer {
     const address = new URL(location.href);
     if (this.at === 0) address.searchParams.delete('step');
     else address.searchParams.set('step', String(this.at));
+    if (this.isFullView) address.searchParams.set('full', '1');
+    else address.searchParams.delete('full');
     history.replaceState(this.answer, '', address);
   }
 
@@ -152,7 +164,7 @@ export class LessonPlayer {
     const place = this.screens[at];
     if (this.a === null || place === undefined || at > this.furthest) return;
     this.at = at;
-    this.grade = null;
+    this.attempt = null;
     this.writeAddress();
     if (this.stage.timeline.evidence !== null) this.stage.isFull = false;
     this.stage.timeline.showWhole();
@@ -162,6 +174,10 @@ export class LessonPlayer {
     if (document.body.hasAttribute('data-task')) this.stage.dock.show('story');
     document.body.toggleAttribute('data-task', place.kind === 'task');
     const report = (error: unknown): void => this.stage.say(error instanceof Error ? error.message : String(error));
+    const step = told?.kind === 'step' ? this.lesson.steps[told.index]?.key : undefined;
+    const exhibit = LESSON_EXHIBITS[this.lesson.name]?.[step ?? place.kind];
+    this.exhibit.show(exhibit, this.a.id, this.timeOf(step ?? '')).catch(report);
+    document.body.toggleAttribute('data-closing', place.kind === 'closing');
     if (place.kind !== 'task') this.show(this.a);
     if (place.kind === 'step') this.playTo(place.index);
     else if (place.kind === 'question') this.stage.pauseAt(this.timeOf(this.lesson.prediction.after));
@@ -193,7 +209,7 @@ export class LessonPlayer {
   private judge(run: RunView, changes: readonly ForkChange[]): void {
     const task = LESSON_TASKS[this.lesson.name];
     if (task === undefined || this.screens[this.at]?.kind !== 'task') return;
-    this.grade = gradeTask(task, run, changes);
+    this.attempt = { run, grade: gradeTask(task, run, changes) };
     this.draw();
   }
 
@@ -212,8 +228,9 @@ export class LessonPlayer {
       leg === undefined
         ? this.open()
         : player.playTo(leg.at, prefersReducedMotion() ? 0 : leg.seconds, () => play(later));
-    const flights =
-      this.lesson.diagram === undefined ? [] : [...(this.a?.board.flights ?? []), ...(anchor.messages ?? [])];
+    // Only a lesson with a scripted client has few enough messages to follow each.
+    const isScripted = stagedScenario(this.lesson).workload.outside !== undefined;
+    const flights = isScripted ? [...(this.a?.board.flights ?? []), ...(anchor.messages ?? [])] : [];
     play(playbackSegments(flights, player.now, anchor.at));
   }
 
@@ -225,26 +242,39 @@ export class LessonPlayer {
   }
 
   private async compare(): Promise<void> {
-    const { client } = this.stage;
-    const { a, at } = this;
+    const { a, at, lesson } = this;
+    const { change } = lesson;
     if (a === null) return;
-    if (this.compared === null) {
-      const b = await client.ask('fork', { parent: a.id, change: this.lesson.change });
-      this.compared = { b, difference: await client.ask('difference', { left: a.id, right: b.id }) };
-      this.progress.finish(this.lesson.name);
+    if (this.b === null) {
+      this.b = await (change.kind === 'variant'
+        ? this.openScenario(change.scenario)
+        : this.stage.client.ask('fork', { parent: a.id, change }));
+      this.progress.finish(lesson.name);
       this.finished();
     }
     if (this.at !== at) return;
+    const changed = say(lesson, 'variant') || (change.kind === 'setting' ? `${change.directive} ${change.value}` : '');
+    const moment = lesson.compareAtMs * MICROS_PER_MS;
     this.stage.compare([
-      { letter: 'A', name: text('lessons.original'), view: a },
-      { letter: 'B', name: changeText(this.lesson.change), view: this.compared.b },
+      { letter: 'A', name: text('lessons.original'), view: a, described: { at: moment, text: say(lesson, 'a') } },
+      { letter: 'B', name: changed, view: this.b, described: { at: moment, text: say(lesson, 'b') } },
     ]);
-    this.stage.pauseAt(a.endAt);
+    this.stage.pauseAt(moment);
     this.draw();
   }
 
+  private toggleFullView(): void {
+    this.isFullView = !this.isFullView;
+    this.stage.isFull = false;
+    this.stage.dock.show('story');
+    this.writeAddress();
+    this.draw();
+    this.root.querySelector<HTMLElement>('#full-view')?.focus();
+  }
+
   private draw(): void {
-    const { a, lesson, options, screens: places, at, furthest, answer, compared, root } = this;
+    const { a, lesson, options, screens: places, at, furthest, answer, b, attempt, isFullView, root } = this;
+    document.body.toggleAttribute('data-plain', !isFullView);
     const place = places[at];
     const anchor = place?.kind === 'step' ? this.anchors[place.index] : null;
     const hadFocus = root.contains(document.activeElement);
@@ -253,10 +283,11 @@ export class LessonPlayer {
       answered: (option) => this.submitAnswer(option),
       open: () => this.open(true),
       watch: () => this.watch(),
+      toggleFullView: () => this.toggleFullView(),
     };
     root.replaceChildren(
       ...lessonPanel(
-        { lesson, options, places, at, furthest, anchor: anchor ?? null, answer, a, compared, grade: this.grade },
+        { lesson, options, places, at, furthest, anchor: anchor ?? null, answer, a, b, attempt, isFullView },
         events,
       ),
     );
@@ -268,11 +299,12 @@ export class LessonPlayer {
   }
 }
 
-const screensOf = ({ steps, prediction }: Lesson): readonly LessonScreen[] => [
+const screensOf = ({ name, steps, prediction }: Lesson): readonly LessonScreen[] => [
   { kind: 'intro' },
   ...steps.flatMap(({ key }, index): readonly LessonScreen[] =>
     key === prediction.after ? [{ kind: 'step', index }, { kind: 'question' }] : [{ kind: 'step', index }],
   ),
   { kind: 'compare' },
   { kind: 'task' },
+  ...(LESSON_EXHIBITS[name]?.['closing'] === undefined ? [] : [{ kind: 'closing' } as const]),
 ];

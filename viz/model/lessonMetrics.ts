@@ -20,6 +20,13 @@ const loadedFile = (run: RunView): StoredFile | null =>
     .servers.flatMap(({ files }) => Object.values(files ?? {}))
     .find((file) => file !== null && file.loadMs !== null) ?? null;
 
+/** Returns the reply to the last GET or HGET of the client `app`. Of an error, it returns only the code. */
+const lastRead = ({ board: { flights } }: RunView): string | null => {
+  const asked = flights.findLastIndex(({ from, text }) => from === 'app' && /^H?GET /.test(text));
+  const reply = asked < 0 ? undefined : flights.slice(asked).find(({ to }) => to === 'app');
+  return reply?.text.split(' ')[0] ?? null;
+};
+
 /**
  * Returns the value of a metric that a lesson refers to: a count, a size, or a time in simulated ms. The metric
  * `chosen` is the name of the last promoted replica. Returns null if the metric has no value in this run.
@@ -54,6 +61,8 @@ export const lessonMetricOf = (run: RunView, figure: LessonFigure): number | str
       return Math.max(...lastState(run).servers.map(({ peers = [] }) => peers.length));
     case 'redirects':
       return errorsOf(run, ['MOVED', 'ASK']).length;
+    case 'lastRead':
+      return lastRead(run);
     case 'chosen': {
       const last = succeeded.at(-1);
       if (last === undefined) return null;

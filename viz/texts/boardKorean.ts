@@ -235,11 +235,11 @@ export const boardKorean: Readonly<Record<keyof typeof boardEnglish, string>> = 
   'headroom.caption':
     '선 아래에서는 배포가 정상 동작하고 선 위에서는 실패합니다. 쓰기 속도별 최대 데이터 크기: {limits}.',
   'test.examples': '예제로 해 보기:',
-  'test.running': '시험 중: 실행 {wanted}개 중 {runs}개',
+  'test.running': '검사 중: 실행 {wanted}개 중 {runs}개',
   'test.starting': '배포를 읽는 중…',
   'test.findings': '표가 완성됐습니다. 무엇이 잘못됐고 어떻게 고치는지 찾는 중…',
   'test.done': '끝났습니다. 장애를 클릭하면 가장 나쁜 실행이 열립니다.',
-  'test.again': '다른 배포 시험하기',
+  'test.again': '다른 배포 검사하기',
   'test.back': '‹ 검사 결과로',
   'test.none':
     '배포를 설명하는 파일이 없습니다. Compose 파일, Kubernetes 매니페스트, Helm 값, redis.conf, sentinel.conf 중 하나가 필요합니다',

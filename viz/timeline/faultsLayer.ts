@@ -4,6 +4,7 @@ import { type Drawing, LABEL_HEIGHT, type TimelineBox } from './drawing.ts';
 import { type Row, barOf, middleOf } from './layout.ts';
 import { type TimelineScene, extentOf } from './scene.ts';
 import { mapCommand } from '../../sim/secrets/mapPasswords.ts';
+import { stepLabel } from '../ui/actionTexts.ts';
 
 const LINE = 3;
 
@@ -26,7 +27,7 @@ export const drawFaults = (drawing: Drawing, scene: TimelineScene): void => {
     if (extent === null || first === undefined) continue;
     const colour = fault.isAction ? palette.accent : palette.fault;
     drawSides(drawing, scene, fault, extent);
-    const hit = { row: fault.row, at: fault.from, text: `${fault.kind}: ${names.join(', ')}` };
+    const hit = { row: fault.row, at: fault.from, text: `${stepLabel(fault.kind)}: ${names.join(', ')}` };
     for (const row of rows) {
       const { y, height } = barOf(row);
       if (!isCut) drawing.shapes.push({ ...extent, y: y - 1, height: LINE, colour });
@@ -39,7 +40,7 @@ export const drawFaults = (drawing: Drawing, scene: TimelineScene): void => {
     const hasRoom =
       y - first.top > LABEL_HEIGHT || scene.layout.rows[scene.layout.rows.indexOf(first) - 1]?.kind === 'heading';
     const middle = hasRoom ? y - Math.min(15, y - first.top + 10) : middleOf(first);
-    drawing.label([commandOf(scene, fault) ?? fault.kind], { colour, ground: palette.ground }, (width) =>
+    drawing.label([commandOf(scene, fault) ?? stepLabel(fault.kind)], { colour, ground: palette.ground }, (width) =>
       [2, -width - 2, 40, 80, 120].filter((left) => left < extent.width).map((left) => [extent.x + left, middle]),
     );
   }

@@ -8,7 +8,8 @@ import { targetPhrase } from '../../sim/fault/targetPhrase.ts';
 import { renderMessage } from '../../sim/text/phrase.ts';
 import type { PlanEntry } from '../../sim/scenario.ts';
 import type { Action, ActionField } from '../model/actions.ts';
-import { language, text } from '../texts/text.ts';
+import type { ActionName, CommandFault } from '../../sim/text/stepKindName.ts';
+import { TABLES, language, text } from '../texts/text.ts';
 
 const KOREAN_ACTIONS: Readonly<Record<string, string>> = {
   kill: '프로세스 강제 종료하기',
@@ -50,6 +51,46 @@ const KOREAN_FIELDS: Readonly<Record<string, string>> = {
   to: '상대',
   side: '한쪽 편(나머지는 다른 편)',
   bytesPerSecond: '초당 바이트',
+};
+
+/** The short names of the plan steps that have no `trouble.KIND` text. English uses the names of the scenario files. */
+const KOREAN_STEPS: Readonly<Record<ActionName | CommandFault | 'power' | 'kill' | 'pause' | 'partition', string>> = {
+  power: '전원 차단',
+  kill: '강제 종료',
+  pause: '일시 정지',
+  partition: '네트워크 단절',
+  boot: '부팅',
+  start: '시작',
+  stop: '중지',
+  upgrade: '업그레이드',
+  command: '명령',
+  promote: '승격',
+  follow: '복제 시작',
+  point: 'DNS 변경',
+  heal: '네트워크 복구',
+  repair: '복구',
+  deletePod: '파드 삭제',
+  rollingUpdate: '롤링 업데이트',
+  drain: '드레인',
+  scale: '파드 수 변경',
+  moveSlots: '슬롯 이동',
+  fixSlots: '슬롯 복구',
+  addNode: '노드 추가',
+  moveReplica: '복제본 이동',
+  removeNode: '노드 제거',
+  requestLost: '요청 유실',
+  replyLost: '응답 유실',
+  delayed: '지연',
+  paused: '앱 일시 정지',
+  killed: '앱 강제 종료',
+  primaryLost: '프라이머리 다운',
+};
+
+/** Returns the label of a fault or an action on the timeline. */
+export const stepLabel = (kind: string): string => {
+  if (language !== 'ko') return kind;
+  const [steps, texts]: readonly Readonly<Record<string, string>>[] = [KOREAN_STEPS, TABLES.ko];
+  return steps?.[kind] ?? texts?.[`trouble.${kind}`] ?? kind;
 };
 
 /** Returns an action's menu label, with an ellipsis if it opens a form. */

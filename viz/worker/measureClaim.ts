@@ -4,7 +4,7 @@ import { said } from '../../engine/core/said.ts';
 import type { ClaimResult } from '../../scenarios/catalog/claims/claim.ts';
 import { findClaim } from '../../scenarios/catalog/claims/index.ts';
 import { runClaim } from '../../scenarios/catalog/claims/runClaim.ts';
-import { readSeedFile } from './files.ts';
+import { readSeedFile } from './seedFiles.ts';
 
 export const measureClaim = (n: number, onProgress: (fraction: number) => void): ClaimResult => {
   const claim = findClaim(n);

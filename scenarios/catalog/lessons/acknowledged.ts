@@ -68,6 +68,7 @@ export const waitIsNotConsensus: Lesson = {
     proof: [{ figure: 'waitedLost', min: 200 }],
   },
   change: { kind: 'setting', process: 'data', directive: 'min-replicas-to-write', value: '2' },
+  compareAtMs: 14_000,
   comparisons: [
     { figure: 'lost', a: { min: 200 }, b: { min: 1, max: 130 } },
     { figure: 'waitedLost', a: { min: 200 }, b: { min: 1, max: 130 } },
@@ -115,6 +116,7 @@ export const unpersistedPrimary: Lesson = {
     ],
   },
   change: { kind: 'setting', process: 'data', directive: 'appendonly', value: 'yes' },
+  compareAtMs: 14_000,
   comparisons: [
     { figure: 'lost', a: { min: 340 }, b: { max: 0 } },
     { figure: 'failovers', a: { max: 0 }, b: { max: 0 } },

@@ -48,6 +48,7 @@ export const quorumAndMajority: Lesson = {
     ],
   },
   change: withQuorum(2),
+  compareAtMs: 20_000,
   comparisons: [
     { figure: 'odown', a: { max: 0 }, b: { min: 1 } },
     { figure: 'leaders', a: { max: 0 }, b: { min: 1 } },
@@ -97,6 +98,7 @@ export const twoSentinels: Lesson = {
     ],
   },
   change: withQuorum(2),
+  compareAtMs: 16_000,
   comparisons: [
     { figure: 'odown', a: { min: 1 }, b: { max: 0 } },
     { figure: 'leaders', a: { max: 0 }, b: { max: 0 } },

@@ -48,7 +48,6 @@ const oneWriteScenario: Lesson['scenario'] = {
 export const oneWrite: Lesson = {
   name: 'one-write',
   seed: LESSON_SEED,
-  diagram: { shows: ['writes'] },
   scenario: oneWriteScenario,
   staged: {
     ...oneWriteScenario,
@@ -72,6 +71,7 @@ export const oneWrite: Lesson = {
     ],
   },
   change: { kind: 'setting', process: 'data', directive: 'appendonly', value: 'yes' },
+  compareAtMs: 8000,
   comparisons: [
     { figure: 'acknowledged', a: { min: 1, max: 1 }, b: { min: 1, max: 1 } },
     { figure: 'lost', a: { min: 1, max: 1 }, b: { max: 0 } },
@@ -102,7 +102,6 @@ const oneReplicaScenario: Lesson['scenario'] = {
 export const oneReplica: Lesson = {
   name: 'one-replica',
   seed: LESSON_SEED,
-  diagram: { shows: ['writes'] },
   scenario: oneReplicaScenario,
   staged: {
     ...oneReplicaScenario,
@@ -135,6 +134,7 @@ export const oneReplica: Lesson = {
     ],
   },
   change: { kind: 'setting', process: 'n1', directive: 'min-replicas-to-write', value: '1' },
+  compareAtMs: 11_600,
   comparisons: [
     { figure: 'acknowledged', a: { min: 5, max: 5 }, b: { max: 4 } },
     { figure: 'lost', a: { max: 0 }, b: { max: 0 } },
@@ -165,7 +165,6 @@ export const oneFailover: Lesson = {
   name: 'one-failover',
   // Avoid seed 1, with which two sentinels request votes at the same time.
   seed: 2,
-  diagram: { shows: ['writes'] },
   scenario: oneFailoverScenario,
   staged: {
     ...oneFailoverScenario,
@@ -197,6 +196,7 @@ export const oneFailover: Lesson = {
     directive: 'sentinel down-after-milliseconds mymain',
     value: '1000',
   },
+  compareAtMs: 10_800,
   comparisons: [
     { figure: 'unavailable', a: { min: 3000 }, b: { max: 3000 } },
     { figure: 'failovers', a: { min: 1, max: 1 }, b: { min: 1, max: 1 } },

@@ -48,6 +48,7 @@ export const slots: Lesson = {
     proof: [{ figure: 'redirects', min: 1, max: 1 }],
   },
   change: { kind: 'setting', process: 'data', directive: 'cluster-require-full-coverage', value: 'no' },
+  compareAtMs: 16_100,
   comparisons: [{ figure: 'acknowledged', a: { min: 3, max: 3 }, b: { min: 4, max: 4 } }],
 };
 
@@ -88,6 +89,7 @@ export const clusterFailover: Lesson = {
     proof: [{ figure: 'chosen', is: 'n5' }],
   },
   change: { kind: 'setting', process: 'data', directive: 'cluster-node-timeout', value: '15000' },
+  compareAtMs: 14_100,
   comparisons: [
     { figure: 'failovers', a: { min: 1, max: 1 }, b: { max: 0 } },
     { figure: 'acknowledged', a: { min: 2, max: 2 }, b: { min: 1, max: 1 } },
@@ -144,5 +146,6 @@ export const resharding: Lesson = {
     ],
   },
   change: { kind: 'setting', process: 'n4', directive: 'appendonly', value: 'no' },
+  compareAtMs: 31_600,
   comparisons: [{ figure: 'lost', a: { max: 0 }, b: { min: 2 } }],
 };

@@ -53,6 +53,7 @@ export const lostMajority: Lesson = {
     proof: [{ figure: 'unavailable', min: 12_000 }],
   },
   change: { kind: 'setting', process: 'data', directive: 'cluster-node-timeout', value: '1000' },
+  compareAtMs: 17_500,
   comparisons: [
     { figure: 'failovers', a: { min: 1, max: 1 }, b: { min: 2, max: 2 } },
     { figure: 'unavailable', a: { min: 12_000 }, b: { max: 8000 } },
@@ -106,6 +107,7 @@ export const coverageAndValidity: Lesson = {
     ],
   },
   change: { kind: 'setting', process: 'data', directive: 'cluster-replica-validity-factor', value: '0' },
+  compareAtMs: 20_000,
   comparisons: [
     { figure: 'failovers', a: { max: 0 }, b: { min: 1, max: 1 } },
     { figure: 'unavailable', a: { min: 7500 }, b: { max: 5000 } },

@@ -47,6 +47,7 @@ export const discovery: Lesson = {
     proof: [{ figure: 'knownSentinels', min: 2, max: 2 }],
   },
   change: { kind: 'setting', process: 'data', directive: 'rename-command', value: 'PUBLISH hidden' },
+  compareAtMs: 12_500,
   comparisons: [
     { figure: 'knownSentinels', a: { min: 2, max: 2 }, b: { max: 0 } },
     { figure: 'failovers', a: { min: 1, max: 1 }, b: { max: 0 } },

@@ -13,11 +13,14 @@ import { discovery } from './discovery.ts';
 import { offsets } from './offsets.ts';
 import { rdbAndAof } from './persistence.ts';
 import { pods } from './pods.ts';
+import { composeFile } from './composeFile.ts';
+import { lostReply } from './lostReply.ts';
+import { replicaReads } from './replicaReads.ts';
 
 /** The chapters of the course. Their titles are the texts `chapter.NAME`. */
 export const chapters: readonly { readonly name: string; readonly lessons: readonly Lesson[] }[] = [
   { name: 'standalone', lessons: [oneWrite, rdbAndAof] },
-  { name: 'replication', lessons: [oneReplica, offsets, waitIsNotConsensus] },
+  { name: 'replication', lessons: [oneReplica, offsets, replicaReads, waitIsNotConsensus] },
   {
     name: 'sentinel',
     lessons: [
@@ -35,7 +38,8 @@ export const chapters: readonly { readonly name: string; readonly lessons: reado
     ],
   },
   { name: 'cluster', lessons: [slots, clusterFailover, resharding, lostMajority, coverageAndValidity] },
-  { name: 'kubernetes', lessons: [pods, oneRestartAtATime] },
+  { name: 'kubernetes', lessons: [composeFile, pods, oneRestartAtATime] },
+  { name: 'application', lessons: [lostReply] },
 ];
 
 /** The lessons of the web UI, in recommended order. */

@@ -1,10 +1,10 @@
 /**
  * A lesson consists of a scenario with a seed, a narration tied to events of its run, a prediction that the learner
- * makes before seeing the rest, and one changed setting with its effects. The text is in the web UI's tables under
+ * makes before seeing the rest, and one change with its effects. The text is in the web UI's tables under
  * `lesson.NAME.…`, so lessons are available in all its languages.
  *
- * Invariant: each narrated event occurs in the run, in order; the run's metrics confirm the quiz answer; and changing
- * the setting has the stated effect. `test/simulation/lessons.test.ts` verifies this.
+ * Invariant: each narrated event occurs in the run, in order; the run's metrics confirm the quiz answer; and the
+ * change has the stated effect. `test/simulation/lessons.test.ts` verifies this.
  */
 import { type ScriptedCommand, scriptedClient } from '../../../sim/app/outside/scriptedClient.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
@@ -45,6 +45,7 @@ export const LESSON_FIGURES = [
   'loadMs',
   'knownSentinels',
   'redirects',
+  'lastRead',
 ] as const;
 
 export type LessonFigure = (typeof LESSON_FIGURES)[number];
@@ -78,6 +79,12 @@ export interface LessonChange {
   readonly value: string;
 }
 
+/** A change that no setting can express, such as another command in the application. */
+export interface LessonVariant {
+  readonly kind: 'variant';
+  readonly scenario: Lesson['scenario'];
+}
+
 /** A metric to compare between the two runs, and its expected value in each. */
 export interface LessonComparison {
   readonly figure: LessonFigure;
@@ -105,12 +112,14 @@ export interface Lesson {
    * `comparisons` refer to this variant.
    */
   readonly staged?: Lesson['scenario'];
-  /** If present, the web UI shows only this diagram and the narration. */
+  /** What the diagram shows. By default, its only extra is the strip of writes. */
   readonly diagram?: LessonDiagram;
   readonly seed: number;
   readonly steps: readonly LessonStep[];
   readonly prediction: LessonPrediction;
-  readonly change: LessonChange;
+  readonly change: LessonChange | LessonVariant;
+  /** The time at which the two runs are shown side by side. The texts `lesson.NAME.a` and `.b` describe that moment. */
+  readonly compareAtMs: number;
   readonly comparisons: readonly LessonComparison[];
 }
 
@@ -147,10 +156,14 @@ export const onFlight = (...message: Parameters<typeof onArrival>): LessonAnchor
 const CONNECT_LEAD_MS = 90;
 
 /** Returns a workload with one client, `app`, which sends the given commands regardless of the replies. */
-export const scriptedApp = (topology: Topology, commands: readonly ScriptedCommand[]): Scenario['workload'] => ({
+export const scriptedApp = (
+  topology: Topology,
+  commands: readonly ScriptedCommand[],
+  reconnectsMs?: readonly number[],
+): Scenario['workload'] => ({
   clients: [],
   probes: [],
-  outside: [scriptedClient('app', topology, CONNECT_LEAD_MS, commands)],
+  outside: [scriptedClient('app', topology, CONNECT_LEAD_MS, commands, reconnectsMs)],
 });
 
 /** Returns the topology with a persistent data directory for every process. */

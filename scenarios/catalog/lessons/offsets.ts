@@ -58,6 +58,7 @@ export const offsets: Lesson = {
     proof: [{ figure: 'fullSyncs', min: 2, max: 2 }],
   },
   change: { kind: 'setting', process: 'data', directive: 'repl-backlog-size', value: '1mb' },
+  compareAtMs: 12_000,
   comparisons: [
     { figure: 'partialSyncs', a: { min: 1, max: 1 }, b: { min: 2, max: 2 } },
     { figure: 'fullSyncs', a: { min: 2, max: 2 }, b: { min: 1, max: 1 } },

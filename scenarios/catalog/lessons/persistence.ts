@@ -48,6 +48,7 @@ export const rdbAndAof: Lesson = {
     ],
   },
   change: { kind: 'setting', process: 'data', directive: 'appendonly', value: 'no' },
+  compareAtMs: 11_000,
   comparisons: [
     { figure: 'lost', a: { max: 0 }, b: { min: 1, max: 1 } },
     { figure: 'fileBytes', a: { min: 100_000 }, b: { min: 1, max: 500 } },

@@ -51,5 +51,6 @@ export const pods: Lesson = {
     directive: 'sentinel down-after-milliseconds mymain',
     value: '60000',
   },
+  compareAtMs: 19_100,
   comparisons: [{ figure: 'failovers', a: { min: 1, max: 1 }, b: { max: 0 } }],
 };

@@ -53,6 +53,7 @@ export const whichReplica: Lesson = {
     ],
   },
   change: { kind: 'setting', process: 'n3', directive: 'replica-priority', value: '10' },
+  compareAtMs: 21_000,
   comparisons: [
     { figure: 'chosen', a: { is: 'n2' }, b: { is: 'n3' } },
     { figure: 'lost', a: { max: 0 }, b: { min: 100 } },
@@ -106,6 +107,7 @@ export const manualFailover: Lesson = {
     ],
   },
   change: { kind: 'setting', process: 'data', directive: 'min-replicas-to-write', value: '1' },
+  compareAtMs: 16_000,
   comparisons: [
     { figure: 'lost', a: { min: 250 }, b: { max: 150 } },
     { figure: 'failovers', a: { min: 1, max: 1 }, b: { min: 1, max: 1 } },

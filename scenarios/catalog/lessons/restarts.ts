@@ -33,6 +33,7 @@ export const oneRestartAtATime: Lesson = {
     ],
   },
   change: { kind: 'setting', process: 'sentinels', directive: 'sentinel failover-timeout mymain', value: '10000' },
+  compareAtMs: 70_000,
   comparisons: [
     { figure: 'failovers', a: { min: 3 }, b: { min: 2, max: 2 } },
     { figure: 'unavailable', a: { min: 30_000 }, b: { max: 15_000 } },

@@ -60,6 +60,7 @@ export const splitBrain: Lesson = {
     directive: 'sentinel down-after-milliseconds mymain',
     value: '30000',
   },
+  compareAtMs: 20_000,
   comparisons: [
     { figure: 'failovers', a: { min: 1, max: 1 }, b: { max: 0 } },
     { figure: 'lost', a: { min: 150 }, b: { max: 0 } },
@@ -124,6 +125,7 @@ export const minReplicas: Lesson = {
     proof: [{ figure: 'lost', min: 400 }],
   },
   change: { kind: 'setting', process: 'data', directive: 'min-replicas-to-write', value: '2' },
+  compareAtMs: 22_000,
   comparisons: [
     { figure: 'lost', a: { min: 400 }, b: { min: 60, max: 200 } },
     { figure: 'failovers', a: { min: 1, max: 1 }, b: { min: 1, max: 1 } },

@@ -1,6 +1,7 @@
 /**
  * The exercise at the end of each lesson. It repeats the lesson's run without the key faults, and the student must
- * produce the outcome, such as a failover. Its instructions are the text `lesson.NAME.task`.
+ * produce the outcome, such as a failover. Its instructions are the text `lesson.NAME.task`, and a failed
+ * attempt gets `lesson.NAME.hint`.
  *
  * Invariant: the goal is missed unless the student acts, and can be reached from the web UI's menu or console.
  * `test/simulation/lessonTasks.test.ts` verifies this.
@@ -11,10 +12,16 @@ import { COMMAND_SLAVEOF } from '../../../sim/protocolNames.ts';
 /**
  * A goal of a task, as a bound on a metric. `behind` is the most writes that a running replica lacks. `lossSpan` is the
  * time from the first lost write to the last, in ms. `asks` counts ASK replies to the student's commands.
+ * `runningSentinels` is the fewest sentinels that ran at any time. `retried` counts the student's writes that were sent
+ * twice in a row, and `countedTwice` those of them that changed the data twice.
  */
 export type TaskClaim =
   | LessonClaim
-  | { readonly figure: 'behind' | 'lossSpan' | 'runningSentinels' | 'asks'; readonly min: number }
+  | {
+      readonly figure: 'behind' | 'lossSpan' | 'runningSentinels' | 'asks' | 'retried' | 'countedTwice';
+      readonly min?: number;
+      readonly max?: number;
+    }
   | { readonly figure: 'keys'; readonly on: string; readonly min: number };
 
 export interface LessonTask {
@@ -22,8 +29,12 @@ export interface LessonTask {
   readonly without: readonly number[];
   /** The key of the lesson's step at whose time the student takes over. */
   readonly from: string;
-  /** The actions that the student may use to reach the goal: kinds of plan steps, or commands in lower case. */
-  readonly by: readonly string[];
+  /**
+   * The actions that the student may use to reach the goal: kinds of plan steps, or commands in lower case. If it is
+   * absent, any action counts.
+   */
+  readonly by?: readonly string[];
+  /** The metrics that a failed attempt is told. One without a bound only helps to understand the result. */
   readonly goal: readonly TaskClaim[];
 }
 
@@ -55,6 +66,21 @@ export const LESSON_TASKS: Readonly<Record<string, LessonTask>> = {
     by: [...CRASH, 'promote', 'replicaof', COMMAND_SLAVEOF],
     goal: [{ figure: 'fullSyncs', min: 2 }],
   },
+  'replica-reads': {
+    without: [3],
+    from: 'kill',
+    by: ['promote', 'replicaof', COMMAND_SLAVEOF],
+    goal: [{ figure: 'acknowledged', min: 3 }],
+  },
+  'compose-file': { without: [], from: 'before', by: ANY_FAULT, goal: [NO_FAILOVER] },
+  'lost-reply': {
+    without: [],
+    from: 'twice',
+    goal: [
+      { figure: 'retried', min: 1 },
+      { figure: 'countedTwice', max: 0 },
+    ],
+  },
   discovery: {
     without: [0, 1],
     from: 'alone',
@@ -72,7 +98,7 @@ export const LESSON_TASKS: Readonly<Record<string, LessonTask>> = {
     goal: [{ figure: 'chosen', is: 'n6' }],
   },
   resharding: { without: [], from: 'open', by: ['set', 'del'], goal: [{ figure: 'asks', min: 1 }] },
-  pods: { without: [], from: 'power', by: ANY_FAULT, goal: [NO_FAILOVER] },
+  pods: { without: [], from: 'power', by: ANY_FAULT, goal: [NO_FAILOVER, { figure: 'runningSentinels' }] },
   'quorum-and-majority': { without: [0, 1], from: 'two-die', by: ANY_FAULT, goal: [{ figure: 'odown', max: 0 }] },
   'two-sentinels': {
     without: [0, 1],

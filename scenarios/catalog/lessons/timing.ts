@@ -53,6 +53,7 @@ export const slowCommand: Lesson = {
     directive: 'sentinel down-after-milliseconds mymain',
     value: '15000',
   },
+  compareAtMs: 17_000,
   comparisons: [
     { figure: 'odown', a: { min: 1 }, b: { max: 0 } },
     { figure: 'failovers', a: { min: 1, max: 1 }, b: { max: 0 } },
@@ -111,6 +112,7 @@ export const failoverTimeout: Lesson = {
     ],
   },
   change: { kind: 'setting', process: 'sentinels', directive: 'sentinel failover-timeout mymain', value: '3000' },
+  compareAtMs: 25_000,
   comparisons: [
     { figure: 'leaders', a: { min: 2 }, b: { min: 2 } },
     { figure: 'failovers', a: { min: 1, max: 1 }, b: { min: 1, max: 1 } },

@@ -105,6 +105,16 @@ const groupsToCheck = (
   }
 };
 
+/** Returns the groups of servers that a check leaves out although the user chose none. */
+const uncheckedGroups = (
+  topology: Topology,
+  files: readonly DeploymentFile[],
+  loading: LoadOptions,
+): readonly string[] =>
+  loading.group === undefined && topology.omissions?.some(({ name }) => name === 'service') === true
+    ? groupNamesOf(files, loading).slice(1)
+    : [];
+
 const loadOptionsOf = (settings: CheckSettings): LoadOptions => ({
   ...choiceOf(settings.flags),
   ...sizeIn(settings),
@@ -170,8 +180,7 @@ const checkGroup = async (
   const result = await checking.finally(() => runs.close());
   const redactor = new SourceTexts(files, read, choiceOf(flags).variables).redactor(topology);
   const acceptances = accepted.map(({ id, reason }) => ({ id, reason: redactor.text(reason) }));
-  const omitsService = topology.omissions?.some(({ name }) => name === 'service') === true;
-  const unchecked = omitsService && given.group === undefined ? groupNamesOf(files, loading).slice(1) : [];
+  const unchecked = uncheckedGroups(topology, files, loading);
   const gate = judgeCheck(result, asked, { failOn: options.failOn, acceptances, baseline, unchecked });
   const { report, findings, fixed } = result;
   const locator = new Locator(files, read);

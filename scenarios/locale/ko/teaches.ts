@@ -218,6 +218,10 @@ export const teachesKorean: Readonly<Record<string, string>> = {
   'lessons/one-write': 'OK는 쓰기가 메모리에 있다는 뜻입니다. 영속성이 없으면 재시작할 때 사라집니다.',
   'lessons/rdb-and-aof':
     '스냅샷은 작고 빨리 로드되지만 그 뒤의 쓰기가 없습니다. AOF는 그 쓰기도 담고, 쓸 때마다 커집니다.',
+  'lessons/replica-reads': '복제본은 오래된 값이라도 읽기를 처리하며, 명령을 받아야만 프라이머리가 됩니다.',
+  'lessons/compose-file': 'Compose 파일의 서비스 셋이 컨테이너 여섯이 됩니다. INFO sentinel은 다운된 노드도 셉니다.',
+  'lessons/lost-reply':
+    '응답을 받지 못한 클라이언트는 명령이 실행되었는지 알 수 없으므로, 재시도하면 두 번 실행될 수 있습니다.',
   'lessons/offsets': '다시 연결한 복제본은, 백로그에 남아 있다면 빠진 바이트만 받습니다.',
   'lessons/discovery': '센티널은 데이터 노드의 Pub/Sub으로 서로를 찾고, 클라이언트는 센티널에 프라이머리를 묻습니다.',
   'lessons/slots': '키는 슬롯 16,384개 중 하나에 속합니다. 그 슬롯의 소유자가 아닌 노드는 MOVED로 응답합니다.',

@@ -10,19 +10,23 @@ import type { Topology } from '../../topology/topology.ts';
 export type ScriptedCommand = readonly [ms: number, server: string, line: string, times?: number];
 
 /**
- * Builds a scripted client. It connects to each server `leadMs` before its first command there, and never reconnects.
+ * Builds a scripted client. It connects to a server `leadMs` before its first command there. The commands after each
+ * time in `reconnectsMs` use new connections; it never reconnects otherwise.
  */
 export const scriptedClient = (
   name: string,
   { machines, processes }: Topology,
   leadMs: number,
   commands: readonly ScriptedCommand[],
+  reconnectsMs: readonly number[] = [],
 ): OutsideSpec => {
-  const used = [...new Set(commands.map(([, server]) => server))];
-  const connect = (server: string, connection: number): Arrival => {
+  const connectionKey = ([ms, server]: ScriptedCommand): string =>
+    `${server} ${reconnectsMs.filter((reconnectMs) => reconnectMs <= ms).length}`;
+  const used = [...new Set(commands.map(connectionKey))];
+  const connect = (key: string, connection: number): Arrival => {
+    const [firstMs = 0, server] = commands.find((command) => connectionKey(command) === key) ?? [];
     const process = processes.find((candidate) => candidate.name === server);
     const machine = machines.find((candidate) => candidate.name === process?.machine);
-    const firstMs = commands.find(([, to]) => to === server)?.[0] ?? 0;
     return [
       Math.max(1, firstMs - leadMs) * MICROS_PER_MS,
       'connect',
@@ -34,7 +38,7 @@ export const scriptedClient = (
   const send = ([ms, server, line, times = 1]: ScriptedCommand): Arrival => [
     ms * MICROS_PER_MS,
     'write',
-    used.indexOf(server),
+    used.indexOf(connectionKey([ms, server, line])),
     bytes(encodeCommand(line.split(' ').map((word) => bytes(word))).repeat(times)),
   ];
   return {

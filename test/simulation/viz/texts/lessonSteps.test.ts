@@ -4,15 +4,17 @@ import { bytes, keySlot } from '../../../../engine/index.ts';
 import { isKey } from '../../../../viz/model/mechanism/cards.ts';
 import type { Flight } from '../../../../viz/model/story/flights.ts';
 import { lessons } from '../../../../scenarios/index.ts';
-import type { ResolvedScenario } from '../../../../sim/scenario.ts';
-import { findAnchors } from '../../../../viz/model/anchors.ts';
 import { tallyOf } from '../../../../viz/model/mechanism/tallies.ts';
-import { RunStore } from '../../../../viz/model/runStore.ts';
+import type { RunView } from '../../../../viz/model/runStore.ts';
 import { Board, type BoardServer, type BoardState } from '../../../../viz/model/story/boardState.ts';
 import { lessonsEnglish } from '../../../../viz/texts/lessonsEnglish.ts';
-import { finished } from '../../../support/finished.ts';
+import { lessonRuns } from '../../../support/lessonRuns.ts';
 
-const seenIn = ({ servers, clients, cuts, slots }: BoardState, messages: readonly Flight[]) => {
+const seenIn = (
+  { servers, clients, cuts, slots }: BoardState,
+  messages: readonly Flight[],
+  earlier: readonly Flight[],
+) => {
   const of = (name = '') => servers.find((one) => one.name === name) as BoardServer;
   const count = (holds: (server: BoardServer) => boolean) => servers.filter((one) => holds(one)).length;
   return {
@@ -20,13 +22,15 @@ const seenIn = ({ servers, clients, cuts, slots }: BoardState, messages: readonl
     count,
     cuts,
     app: clients[0],
+    clients,
+    lastReply: earlier.findLast(({ to }) => to === 'app')?.text,
     has: (name = '', key = '', value = '') =>
       of(name).card?.data.some(
         ({ what, state }) => state === 'held' && isKey(what) && what.key === key && what.items[0] === value,
       ) === true,
     stored: (file: 'rdb' | 'aof') => of('n1').files?.[file]?.keys?.find(({ key }) => key === 'x')?.items[0],
     size: (file: 'rdb' | 'aof') => of('n1').files?.[file]?.bytes ?? NaN,
-    backlogFrom: of('n1').replication?.backlogFrom ?? NaN,
+    backlogFrom: servers[0]?.replication?.backlogFrom ?? NaN,
     ownerOf: (slot: number) => slots.find(({ first, last }) => first <= slot && slot <= last)?.owner,
     sends: (name = '', words = '') => messages.some(({ from, text }) => from === name && text.includes(words)),
     valueOn: (name = '') => (of(name).card?.data[0]?.what as { items: readonly string[] } | undefined)?.items[0],
@@ -105,7 +109,7 @@ const RULES: readonly Rule[] = [
   [/(n\d) (?:sees the cluster as down and )?replies CLUSTERDOWN/, (s, name) => s.of(name).cluster?.isOk === false],
   [/The app sends (SET x \d)/, (s, command) => s.sends('app', command) && s.app?.told === 'unknown'],
   [/n1 has no data/, (s) => s.of('n1').card?.keys === 0],
-  [/(n\d) (?:has|is back with) (\S+) = (\d)/, (s, name, key, value) => s.has(name, key, value)],
+  [/(n\d) (?:has|is back with) (\S+) = (\d+)/, (s, name, key, value) => s.has(name, key, value)],
   [/([ns]\d) (?:replies|sends|reconnects, and sends) ([A-Z]{3,}|10[.\d]+\d)/, (s, name, word) => s.sends(name, word)],
   [/n1 replies (MOVED|ASK|CROSSSLOT|CLUSTERDOWN)/, (s, error) => s.app?.error === error],
   [/There is no snapshot yet/, (s) => s.stored('aof') === '1' && s.of('n1').files?.rdb === null],
@@ -143,30 +147,68 @@ const RULES: readonly Rule[] = [
   ],
   [/primary and one sentinel go down/, (s) => s.isDead('n1') && s.deadSentinels === 1],
   [/n5 finds that its data is too stale/, (s) => s.isDead('n1') && s.primaries === 2],
+  [/reads? (\d)/, (s, value) => s.lastReply === value],
+  [/[Tt]he app sends (INCRBY)/, (s, command) => s.sends('app', command)],
+  [/before its reply arrived/, (s) => s.app?.told === 'unknown'],
+  [/one deposit of 10\.$/, (s) => s.has('n1', 'deposits', 'd1: 10')],
+  [/the app gets ([A-Z]{4,})/, (s, error) => s.app?.error === error],
+  [/(?:app gets|clients get) OK/, (s) => s.clients.every(({ told }) => told === 'acknowledged')],
+  [/(?:app gets|clients get) errors/, (s) => s.clients.every(({ told }) => told === 'failed')],
+  [/C2 and C3 get errors/, (s) => s.clients.filter(({ told }) => told === 'failed').length === 2],
+  [/Writes are accepted that will be lost/, (s) => s.clients.some(({ told }) => told === 'lost')],
+  [/clients write to n2/, (s) => s.clients.every(({ server }) => server === 'n2')],
+  [/here is (?:still )?no primary/, (s) => s.primaries === 0],
+  [/(\S+) is the primary/, (s, name) => s.follows(name, name)],
+  [/(n\d) is the only primary/, (s, name) => s.follows(name, name) && s.primaries === 1],
+  [/(n\d) is dead|(redis-main) is killed/, (s, ...n) => s.isDead(n.find(Boolean))],
+  [/n3 is cut off/, (s) => isParted(s, 'n1', 'n3')],
+  [/only subjectively down/, (s) => s.count(({ suspicion }) => suspicion?.isOdown === true) === 0],
+  [/still has byte 78/, (s) => s.backlogFrom <= 78],
+  [
+    /nodes have (lost|kept) the earlier/,
+    (s, what) => s.count(({ card }) => card?.data[0]?.state === 'erased') === (what === 'lost' ? 3 : 0),
+  ],
+  [
+    /n2 is the primary, and has every write/,
+    (s) => s.of('n2').card?.data.every(({ state }) => state === 'held') === true,
+  ],
+  [/n3 is the primary, and lacks/, (s) => s.of('n3').card?.data[0]?.state !== 'held'],
+  [/n4 is back without its keys/, (s) => s.of('n4').card?.keys === 0],
+  [/the cluster is down/, (s) => s.count(({ cluster }) => cluster?.isOk === true) === 0],
+  [/the cluster serves\./, (s) => s.count(({ cluster }) => cluster?.isOk === false) === 0],
+  [/both replicate from it/, (s) => s.count(({ state, holds }) => state === 'replica' && holds === 'redis-main') === 2],
+  [
+    /starts three sentinels|and three sentinels/,
+    (s) => s.count(({ kind, state }) => kind === 'sentinel' && state !== 'dead') === 3,
+  ],
 ];
 
+/** Returns the words of a text that the board contradicts. */
+const wrongIn = (name: string, key: string, seen: ReturnType<typeof seenIn>): string[] => {
+  const said = lessonsEnglish[`lesson.${name}.${key}`] ?? '';
+  const checked = RULES.flatMap(([phrase, holds]) =>
+    [...said.matchAll(new RegExp(phrase, 'g'))].map(([words, ...names]) => ({ words, isShown: holds(seen, ...names) })),
+  );
+  if (checked.length === 0) return [`${key}: no rule checks this text`];
+  return checked.filter(({ isShown }) => !isShown).map(({ words }) => `${key}: ${words}`);
+};
+
 test.each(lessons.map((lesson) => [lesson.name, lesson] as const))(
-  'the text of each step of the lesson %s matches the board',
-  (name, { scenario, staged = scenario, seed, steps }) => {
-    const store = new RunStore();
-    const run = finished(store.open(staged as ResolvedScenario, seed));
-    const board = new Board(run, run.board.lost[0]);
-    const anchors = findAnchors(
-      store.recording(run.id),
-      steps.map(({ when }) => when),
-    );
-    const wrong = steps.flatMap(({ key }, index) => {
-      const said = lessonsEnglish[`lesson.${name}.step.${key}`] ?? '';
-      const seen = seenIn(board.stateAt(anchors[index]?.at ?? NaN), anchors[index]?.messages ?? []);
-      const checked = RULES.flatMap(([phrase, holds]) =>
-        [...said.matchAll(new RegExp(phrase, 'g'))].map(([words, ...names]) => ({
-          words,
-          isShown: holds(seen, ...names),
-        })),
+  'the texts of the steps and of both compared runs of the lesson %s match the board',
+  (name, lesson) => {
+    const { a, anchors, changed } = lessonRuns(lesson);
+    const seen = (run: RunView, at: number, messages: readonly Flight[] = []) =>
+      seenIn(
+        new Board(run, run.board.lost[0]).stateAt(at),
+        messages,
+        run.board.flights.filter((flight) => flight.at <= at),
       );
-      if (checked.length === 0) return [`${key}: no rule checks this step`];
-      return checked.filter(({ isShown }) => !isShown).map(({ words }) => `${key}: ${words}`);
-    });
-    expect(wrong).toEqual([]);
+    expect([
+      ...lesson.steps.flatMap(({ key }, index) =>
+        wrongIn(name, `step.${key}`, seen(a, anchors[index]?.at ?? NaN, anchors[index]?.messages)),
+      ),
+      ...wrongIn(name, 'a', seen(a, lesson.compareAtMs * 1000)),
+      ...wrongIn(name, 'b', seen(changed(), lesson.compareAtMs * 1000)),
+    ]).toEqual([]);
   },
 );

@@ -20,6 +20,7 @@ import { english as sandboxEnglish } from '../../../../viz/sandbox/texts/english
 import { korean as sandboxKorean } from '../../../../viz/sandbox/texts/korean.ts';
 import { boardEnglish } from '../../../../viz/texts/boardEnglish.ts';
 import { english } from '../../../../viz/texts/english.ts';
+import { LESSON_EXHIBITS } from '../../../../scenarios/catalog/lessons/exhibits.ts';
 import { lessonsEnglish } from '../../../../viz/texts/lessonsEnglish.ts';
 import { lessonsKorean } from '../../../../viz/texts/lessonsKorean.ts';
 import { courseEnglish } from '../../../../viz/texts/courseEnglish.ts';
@@ -130,8 +131,13 @@ describe('the lessons', () => {
         'question',
         'reveal',
         'change',
+        'a',
+        'b',
         'conclusion',
         'task',
+        'hint',
+        ...(lesson.change.kind === 'variant' || lesson.change.directive.includes('monitor') ? ['variant'] : []),
+        ...(LESSON_EXHIBITS[name]?.['closing'] === undefined ? [] : ['closing']),
         ...lesson.steps.map(({ key }) => `step.${key}`),
         ...lesson.prediction.options.map((option) => `option.${option}`),
       ].map((part) => `lesson.${name}.${part}`);

@@ -1,5 +1,5 @@
-/** The English narration of the Redis Cluster lessons. */
-export const clusterLessonsEnglish = {
+/** The English narration of the lessons on Redis Cluster. */
+export const clusterEnglish = {
   'lesson.slots.intro':
     "A cluster spreads its keys over several primaries. A hash of each key's name, CRC16 modulo 16,384, gives a number, which is called its slot. The bar shows all slots, in the colour of the primary that owns them.",
   'lesson.slots.step.own':
@@ -21,18 +21,21 @@ export const clusterLessonsEnglish = {
   'lesson.slots.step.down':
     'n3 is killed, and it has no replica. Once the others agree on that, n1 replies CLUSTERDOWN, even for its own key b.',
   'lesson.slots.change': 'The same run with cluster-require-full-coverage no.',
-  'lesson.slots.task':
-    'Store three keys on n2: choose Run a command… in its menu. It owns the slot of c. One MSET is enough.',
+  'lesson.slots.a': 'n3 is dead, and the app gets CLUSTERDOWN.',
+  'lesson.slots.b': 'n3 is dead, but n1 has b = 3.',
   'lesson.slots.conclusion':
     'Now n1 accepts b = 3 while n3 is down. In both runs, x is out of reach until n3 returns: each key is on one primary only. That is why each primary needs a replica.',
+  'lesson.slots.task':
+    'Store three keys on n2: choose Run a command… in its menu. It owns the slot of c. One MSET is enough.',
+  'lesson.slots.hint': 'Most names hash to other slots. A hash tag puts a key into the slot of c, as in {c}1.',
 
   'lesson.cluster-failover.intro':
-    'Each frame is a shard: a primary and its replica. A cluster has no sentinels. Its nodes watch each other over the cluster bus, on a second port: 6379 + 10000 = 16379. A firewall must allow both.',
+    'Each frame is a shard: a primary and its replica. A cluster has no sentinels. Its nodes watch each other over the cluster bus, on a second port: 6379 + 10000 = 16379. A firewall must allow both. A Compose file with six such services gives this layout; the one below also creates the cluster.',
   'lesson.cluster-failover.step.gossip':
-    'n2 sends PING to the bus port of n1, as all nodes do to each other. Each PING and PONG also says what its sender knows of a few other nodes. This is called gossip.',
+    'n2 sends PING to the bus port of n1, as all nodes do to each other. Each PING and PONG also says what its sender knows of a few other nodes. This is called gossip. CLUSTER INFO shows a healthy cluster: all slots are ok, with six nodes and three primaries (size).',
   'lesson.cluster-failover.step.kill': 'n1 is killed. It still owns its slots, but cannot serve them.',
   'lesson.cluster-failover.step.pfail':
-    'n2 has waited for a PONG for cluster-node-timeout, 2 s here. n2 marks n1 PFAIL, possibly failed. Each node reaches that suspicion by itself, and it changes nothing yet.',
+    'n2 has waited for a PONG for cluster-node-timeout, 2 s here. n2 marks n1 PFAIL, possibly failed. Each node reaches that suspicion by itself, and it changes nothing yet. CLUSTER INFO counts the slots of n1 as pfail, but the state is still ok.',
   'lesson.cluster-failover.question': 'Who decides that n5 replaces n1?',
   'lesson.cluster-failover.option.itself': 'n5 alone, once it suspects n1.',
   'lesson.cluster-failover.option.everyone': 'A majority of all six nodes.',
@@ -41,17 +44,21 @@ export const clusterLessonsEnglish = {
     'Only primaries with slots count, and the dead one is one of the three. So n2 and n3 must both report the failure, and both must vote.',
   'lesson.cluster-failover.step.report': 'n3 marks n1 PFAIL too. n2 sends its own suspicion to n3 as gossip.',
   'lesson.cluster-failover.step.fail':
-    'Two of three primaries agree, so n3 marks n1 FAIL, and sends FAIL to all nodes. Each then refuses requests with CLUSTERDOWN, until the slots of n1 have a new owner.',
+    'Two of three primaries agree, so n3 marks n1 FAIL, and sends FAIL to all nodes. Each then refuses requests with CLUSTERDOWN, until the slots of n1 have a new owner. In CLUSTER INFO, the state is now fail.',
   'lesson.cluster-failover.step.request':
     'After a short random delay, n5 asks all nodes for their votes, in a new epoch: a numbered round, in which each primary votes once. Only the primaries, n2 and n3, reply.',
   'lesson.cluster-failover.step.elected':
-    'n5 wins two votes, and takes over the slots. The cluster serves again, and b is in slot 3300, which n5 owns now.',
+    'n5 wins two votes, and takes over the slots. The cluster serves again, and b is in slot 3300, which n5 owns now. CLUSTER INFO is ok again, in a higher epoch. It still counts the dead node; CLUSTER NODES shows which one that is.',
   'lesson.cluster-failover.step.rejoins':
     'n1 is back. It learns that its slots have a newer owner, and replicates from n5. So n1 has b = 2, which the app wrote meanwhile.',
   'lesson.cluster-failover.change': 'The same run with cluster-node-timeout 15000, the default, instead of 2000.',
-  'lesson.cluster-failover.task': 'Make n6 a primary.',
+  'lesson.cluster-failover.a': 'n1 is dead, and n5 has b = 2.',
+  'lesson.cluster-failover.b': 'n1 is dead, but the app gets MOVED, back to n1.',
   'lesson.cluster-failover.conclusion':
     'n1 returns before any node suspects it, so there is no failover, and b cannot be written for as long as n1 is down. A shorter timeout recovers sooner, but also replaces a primary that is only slow.',
+  'lesson.cluster-failover.task': 'Make n6 a primary.',
+  'lesson.cluster-failover.hint':
+    'A replica replaces only the primary in its own frame, and the two other primaries must be able to vote.',
 
   'lesson.resharding.intro':
     'Three primaries, and a new node, n4. The keys b and {b}c share slot 3300. An operator will add n4, and move that slot to it while the app writes.',
@@ -75,10 +82,14 @@ export const clusterLessonsEnglish = {
   'lesson.resharding.step.moved':
     'From now on n1 replies MOVED, which tells the app to use n4 for this slot permanently. No write was lost.',
   'lesson.resharding.change': 'At the end of the run, n4 restarts. In B, it was added with appendonly no.',
-  'lesson.resharding.task':
-    'The slot is migrating, but no key has moved yet. Send n1 a SET to which it must reply ASK: choose Run a command… in its menu.',
+  'lesson.resharding.a': 'n4 is back with b = 3.',
+  'lesson.resharding.b': 'n4 is back without its keys.',
   'lesson.resharding.conclusion':
     'n1 keeps no copy of a slot that has moved, so both keys are lost. Give a new node the same persistence and replicas as the others before it gets slots. To remove a node, move its slots away in the same way, and then run del-node.',
+  'lesson.resharding.task':
+    'The slot is migrating, but no key has moved yet. Send n1 a SET to which it must reply ASK: choose Run a command… in its menu.',
+  'lesson.resharding.hint':
+    'n1 serves the keys that it still has. Use a new key in the same slot: the hash tag {b} puts it there.',
 
   'lesson.lost-majority.intro':
     'A Redis Cluster with three primaries, n1, n2 and n3, whose replicas are n5, n6 and n4 respectively. Only primaries vote; cluster-node-timeout is 5 s.',
@@ -102,10 +113,14 @@ export const clusterLessonsEnglish = {
     'Neither n1 nor n3 has had a reply from n2 for the node timeout, so n2 is marked FAIL. It can now be replaced.',
   'lesson.lost-majority.step.elected': "n6 wins two votes and takes over n2's slots. All slots are served.",
   'lesson.lost-majority.change': 'The same run with cluster-node-timeout 1000 instead of 5000.',
-  'lesson.lost-majority.task':
-    'n1 is down, and is about to be replaced. With one more kill, keep the cluster down until n1 is restarted.',
+  'lesson.lost-majority.a': 'n1 is dead, n2 is dead, and the cluster is down.',
+  'lesson.lost-majority.b': 'n1 is dead and n2 is dead, but both are replaced, and the cluster serves.',
   'lesson.lost-majority.conclusion':
     'With a 1 s timeout, n5 replaces n1 before n2 dies and can then vote, so the cluster survives both failures. How many failures a cluster survives depends on the time between them.',
+  'lesson.lost-majority.task':
+    'n1 is down, and is about to be replaced. With one more kill, keep the cluster down until n1 is restarted.',
+  'lesson.lost-majority.hint':
+    'The election needs a candidate, and the votes of two primaries. Most replicas play no part in it.',
 
   'lesson.coverage-and-validity.intro':
     'A Redis Cluster with three primaries, each with one replica; cluster-node-timeout and the ping period are 1 s, and cluster-replica-validity-factor is 5 (the defaults are 15 s, 10 s and 10). n5 is the replica of n1.',
@@ -126,13 +141,17 @@ export const clusterLessonsEnglish = {
   'lesson.coverage-and-validity.step.down':
     'n2 sees the cluster as down and replies CLUSTERDOWN, even to requests for its own slots. n3 does the same.',
   'lesson.coverage-and-validity.step.too-old':
-    'n5 finds that its data is too stale and does not start an election. All the others would have voted for it.',
+    'n5 finds that its data is too stale and does not start an election. Both remaining primaries would have voted for it.',
   'lesson.coverage-and-validity.step.returns':
     'An operator restarts n1, which loads its AOF. The other slots are available again at once, and its own two seconds later. Nothing was lost.',
   'lesson.coverage-and-validity.change':
     'The same run with cluster-replica-validity-factor 0 instead of 5: a replica is eligible however stale it is.',
-  'lesson.coverage-and-validity.task':
-    'n1 will be killed in eleven seconds. Keep n5 from replacing it, with a network fault alone.',
+  'lesson.coverage-and-validity.a': 'n1 is dead, and the cluster is down.',
+  'lesson.coverage-and-validity.b': 'n5 is the primary, and the cluster serves.',
   'lesson.coverage-and-validity.conclusion':
     "n5 is elected, and all slots are served again within a few seconds, but the writes to n1's slots that n5 never received are lost. The factor is a trade-off between downtime and data loss.",
+  'lesson.coverage-and-validity.task':
+    'n1 will be killed in eleven seconds. Keep n5 from replacing it, with a network fault alone.',
+  'lesson.coverage-and-validity.hint':
+    'n5 does not stand for election if it has heard nothing from n1 for too long. Cut that link now.',
 } as const;
