@@ -22,37 +22,45 @@ import type { DnsServer } from '../net/dnsServer.ts';
 import type { EndpointInterruption, ManagedReport } from '../report.ts';
 import { MANAGED_NAME, type ManagedServiceSpec } from '../topology/managed.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf } from '../topology/topology.ts';
-import type { NodeView } from '../verify/views/nodeView.ts';
 
 const POLL_INTERVAL_MS = 100;
 /** The controller notices a plan step's effect within this time, even if a command must first reach its server. */
 const NOTICED_MS = 110;
 
+/** What the controller reads of a data node. */
+export interface ManagedNode {
+  readonly name: string;
+  readonly process: SimProcess;
+  readonly port: number;
+  readonly role: 'primary' | 'replica' | null;
+  readonly offset: number;
+}
+
 /** The parts of the simulation that the managed service depends on. */
-export interface ManagedWorld {
+export interface ManagedWorld<View extends ManagedNode> {
   readonly topology: Topology & { readonly managed: ManagedServiceSpec };
   readonly names: DnsServer;
-  readonly views: readonly NodeView[];
+  readonly views: readonly View[];
   /** The node that a replica replicates from. */
-  primaryOf(view: NodeView): NodeView | null;
+  primaryOf(view: View): View | null;
   /** When a step of the plan last began or ended, in simulated microseconds. */
   changedAt(): number;
   /** Creates the service's process with this program. */
   addProcess(program: (host: Host) => void): SimProcess;
 }
 
-export class ManagedService {
-  private readonly world: ManagedWorld;
+export class ManagedService<View extends ManagedNode> {
+  private readonly world: ManagedWorld<View>;
   private readonly process: SimProcess;
   private readonly operator: Operator = new Operator();
   private readonly interruptions: EndpointInterruption[] = [];
   /** The nodes that have not yet replied to REPLICAOF. */
-  private readonly ordered: Set<NodeView> = new Set();
+  private readonly ordered: Set<View> = new Set();
   /** When each node was first seen down while the endpoint was available, in simulated milliseconds. */
-  private readonly downSinceMs: Map<NodeView, number> = new Map();
-  private served: NodeView;
+  private readonly downSinceMs: Map<View, number> = new Map();
+  private served: View;
 
-  constructor(world: ManagedWorld) {
+  constructor(world: ManagedWorld<View>) {
     const first = world.topology.processes.find((spec) => directiveOf(spec, 'replicaof') === null);
     const served = world.views.find(({ name }) => name === first?.name);
     assert(served !== undefined, 'a managed service has a primary');
@@ -74,7 +82,7 @@ export class ManagedService {
   }
 
   /** The node that the service's endpoint points to. */
-  get primary(): NodeView {
+  get primary(): View {
     return this.served;
   }
 
@@ -127,12 +135,12 @@ export class ManagedService {
     return isCause ? stepMs : this.nowMs;
   }
 
-  private isReachable({ process, role }: NodeView): boolean {
+  private isReachable({ process, role }: View): boolean {
     return process.state === 'running' && role !== null && !process.machine.stack.isCutFrom(this.process.machine.stack);
   }
 
   private replace(): void {
-    const rank = (view: NodeView): number => 2 * view.offset + Number(view.role === 'primary');
+    const rank = (view: View): number => 2 * view.offset + Number(view.role === 'primary');
     const [best] = this.world.views
       .filter((view) => this.isReachable(view))
       .sort((left, right) => rank(right) - rank(left) || (left.name < right.name ? -1 : 1));
@@ -140,7 +148,7 @@ export class ManagedService {
     else this.sendReplicaOf(best, ['NO', 'ONE'], () => this.serve(best, this.nowMs));
   }
 
-  private serve(view: NodeView, atMs: number): void {
+  private serve(view: View, atMs: number): void {
     const { interruption } = this;
     if (view !== this.served) this.pointEndpointAt(view);
     this.served = view;
@@ -148,12 +156,12 @@ export class ManagedService {
       this.interruptions.splice(-1, 1, { ...interruption, toMs: atMs, primary: view.name });
   }
 
-  private pointEndpointAt({ process }: NodeView): void {
+  private pointEndpointAt({ process }: View): void {
     const { names, topology } = this.world;
     names.set(bytes(topology.managed.endpoint), [process.machine.address], names.ttlMicros ?? 0);
   }
 
-  private attach(view: NodeView): void {
+  private attach(view: View): void {
     const { served, nowMs, world } = this;
     if (view.process.state === 'dead') {
       const sinceMs = this.downSinceMs.get(view) ?? nowMs;
@@ -167,7 +175,7 @@ export class ManagedService {
   }
 
   /** Sends REPLICAOF. */
-  private sendReplicaOf(view: NodeView, args: readonly string[], onSuccess?: () => void): void {
+  private sendReplicaOf(view: View, args: readonly string[], onSuccess?: () => void): void {
     const { name, process, port } = view;
     const spec = this.world.topology.processes.find((candidate) => candidate.name === name);
     const server = { address: process.machine.address, port, password: spec === undefined ? null : passwordOf(spec) };
@@ -189,6 +197,6 @@ export class ManagedService {
 }
 
 /** Restarts a node that is down, unless an ongoing fault keeps it down. */
-const restart = ({ process }: NodeView): void => {
+const restart = ({ process }: ManagedNode): void => {
   if (process.state === 'dead' && process.machine.isUp && !process.isStoppedByHand) process.start();
 };

@@ -35,7 +35,7 @@ export interface FinishedWorld {
   readonly nodeLog: NodeLog;
   readonly plan: PlanRunner;
   readonly restarts: RestartPolicies;
-  readonly managed: ManagedService | null;
+  readonly managed: ManagedService<NodeView> | null;
   readonly binaries: BinaryRun | null;
   /** Whether the simulation itself ended the remaining faults before the recovery phase. */
   readonly repairs: boolean;

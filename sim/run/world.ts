@@ -91,7 +91,7 @@ export class World {
   /** The Kubernetes operator, or null if the deployment has none. */
   readonly reconciler: Reconciler | null;
   /** The controller of the managed service, or null if the deployment is not managed. */
-  readonly managed: ManagedService | null;
+  readonly managed: ManagedService<NodeView> | null;
   readonly applications: Applications;
   /** The number of log lines that have matched each of the scenario's log expectations. */
   readonly logged: Map<LogExpectation, number> = new Map();
@@ -510,7 +510,7 @@ export class World {
     return reconciler;
   }
 
-  private addManagedService(): ManagedService | null {
+  private addManagedService(): ManagedService<NodeView> | null {
     const { managed, ...topology } = this.scenario.topology;
     if (managed === undefined) return null;
     return new ManagedService({

@@ -12,7 +12,7 @@ import {
   directiveProblem,
   versionOf,
 } from '../../engine/index.ts';
-import { trySentinel } from '../importers/conf/trialSentinel.ts';
+import { trySentinel } from './trialSentinel.ts';
 import { mapDirective } from '../secrets/mapPasswords.ts';
 import { REDACTED } from '../secrets/secretNames.ts';
 import type { Problems } from '../schema/problems.ts';

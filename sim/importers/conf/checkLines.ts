@@ -24,7 +24,7 @@ import { mapDirective } from '../../secrets/mapPasswords.ts';
 import { REDACTED } from '../../secrets/secretNames.ts';
 import { withKnownPassword } from './confPasswords.ts';
 import type { ConfLine } from './redisConf.ts';
-import { trySentinel } from './trialSentinel.ts';
+import { trySentinel } from '../../validate/trialSentinel.ts';
 import { ignoredDirective } from './knownDirectives.ts';
 import { omitted } from '../omitted.ts';
 import { asPlainImportError, cannotStart } from '../cannotStart.ts';

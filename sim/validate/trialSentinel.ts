@@ -2,7 +2,7 @@
  * Validates a sentinel's configuration by starting a sentinel with it, on a `Host` that does nothing. This way the
  * engine itself decides which lines are rejected, and with which message.
  */
-import { type Directive, type Host, type VersionName, NO_CAUSE, bytes, startSentinel } from '../../../engine/index.ts';
+import { type Directive, type Host, type VersionName, NO_CAUSE, bytes, startSentinel } from '../../engine/index.ts';
 
 /** Starts a sentinel with these directives to validate them. Throws `ConfigError` for the first rejected line. */
 export const trySentinel = (directives: readonly Directive[], version: VersionName = 'redis-7.0'): void => {
