@@ -1,6 +1,6 @@
 /**
  * The engine's only access to the outside world. There are two implementations: `engine/node` (real sockets, files,
- * clocks) and `sim/machine` (the simulation). It uses callbacks instead of promises, so that the host decides the order
+ * clocks) and `sim/world/machine` (the simulation). It uses callbacks instead of promises, so that the host decides the order
  * of events.
  *
  * A **turn** is the program's work for one batch of input: the host calls some of the callbacks below, then the

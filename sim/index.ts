@@ -5,10 +5,10 @@
  *     report.ledger.lost;              // acknowledged writes that did not survive, each explained
  *     report.traceHash;                // the same for the same scenario and seed, everywhere
  */
-import type { History as RunHistory } from './client/history.ts';
+import type { History as RunHistory } from './world/client/history.ts';
 
 export * from './run/customCode.ts';
-export type { AppWorkload } from './app/appHost.ts';
+export type { AppWorkload } from './analysis/app/appHost.ts';
 export { type AnyProperty, PROPERTY_CHECK, type Property, type PropertyResult, withProperty } from './run/property.ts';
 export type {
   Availability,
@@ -27,16 +27,16 @@ export type {
   Span,
   Statement,
   SummaryLine,
-} from './results/outcome.ts';
-export * from './report.ts';
-export * from './scenario.ts';
-export type { CommandWord, NodeIdOf } from './schema/commandWords.ts';
-export type { PlanValue } from './schema/parameters.ts';
-export type { SentinelService } from './topology/sentinelService.ts';
-export type { ClusterService, FollowedService, Locator, ServerChoice } from './topology/serviceLocator.ts';
-export type { ScenarioFile } from './validate/scenarioFile.ts';
-export type { Strike, Target } from './validate/planInput.ts';
-export * from './topology/topology.ts';
+} from './model/results/outcome.ts';
+export * from './model/report.ts';
+export * from './model/scenario.ts';
+export type { CommandWord, NodeIdOf } from './base/schema/commandWords.ts';
+export type { PlanValue } from './base/schema/parameters.ts';
+export type { SentinelService } from './model/topology/sentinelService.ts';
+export type { ClusterService, FollowedService, Locator, ServerChoice } from './model/topology/serviceLocator.ts';
+export type { ScenarioFile } from './run/validate/scenarioFile.ts';
+export type { Strike, Target } from './run/validate/planInput.ts';
+export * from './model/topology/topology.ts';
 export type {
   HandOver,
   HealthProbe,
@@ -47,39 +47,39 @@ export type {
   PreStop,
   RestartDelays,
   Wrapper,
-} from './topology/platform.ts';
-export { redactSecrets } from './secrets/placeholders.ts';
+} from './model/topology/platform.ts';
+export { redactSecrets } from './model/secrets/placeholders.ts';
 export {
   type DeploymentChoice,
   type DeploymentFile,
   importDeployment,
   noOtherFiles,
-} from './importers/deployment/importDeployment.ts';
-export { sentinelServices } from './topology/sentinelService.ts';
+} from './inputs/importers/deployment/importDeployment.ts';
+export { sentinelServices } from './model/topology/sentinelService.ts';
 export { type RunOptions, type Verification, runScenario, verifyScenario } from './run/run.ts';
 export {
   type ClusterOutcome,
   type ClusterQuestion,
   type ServedSlots,
   observeCluster,
-} from './explore/clusterOutcome.ts';
-export { type FailoverOutcome, type FailoverQuestion, observeFailover } from './explore/failoverOutcome.ts';
-export { type InteractiveOptions, InteractiveRun, type Reach } from './live/interactiveRun.ts';
-export type { LiveEvent, LiveEventType } from './live/liveEvents.ts';
-export type { LiveState, ServerState } from './live/liveState.ts';
-export type { ActionMark, MarkName, TestAction } from './results/testActions.ts';
-export { type OpenOptions, idleScenario, openScenario } from './live/openScenario.ts';
-export type { Step } from './live/steps.ts';
-export type { Arrival, OutsideSpec } from './results/recordings.ts';
-export { validateScenario } from './validate/validateScenario.ts';
+} from './search/explore/clusterOutcome.ts';
+export { type FailoverOutcome, type FailoverQuestion, observeFailover } from './search/explore/failoverOutcome.ts';
+export { type InteractiveOptions, InteractiveRun, type Reach } from './run/live/interactiveRun.ts';
+export type { LiveEvent, LiveEventType } from './run/live/liveEvents.ts';
+export type { LiveState, ServerState } from './run/live/liveState.ts';
+export type { ActionMark, MarkName, TestAction } from './model/results/testActions.ts';
+export { type OpenOptions, idleScenario, openScenario } from './run/live/openScenario.ts';
+export type { Step } from './run/live/steps.ts';
+export type { Arrival, OutsideSpec } from './model/results/recordings.ts';
+export { validateScenario } from './run/validate/validateScenario.ts';
 export type { Check, CheckResult, FinalState, Observation } from './verify/check.ts';
 export type { Statements } from './verify/assertionRecorder.ts';
 export { Violations } from './verify/check.ts';
-export type { Operation } from './client/history.ts';
+export type { Operation } from './world/client/history.ts';
 /** The history of a run. Exported as a type only, because only the simulator creates one. */
 export type History = RunHistory;
-export { RedisClient } from './client/redisClient.ts';
-export type { Answered, OwnAnswer, OwnClient, OwnClientOptions, OwnReply } from './client/customClient.ts';
+export { RedisClient } from './world/client/redisClient.ts';
+export type { Answered, OwnAnswer, OwnClient, OwnClientOptions, OwnReply } from './world/client/customClient.ts';
 export {
   type Coverage,
   type NeverExercised,
@@ -87,15 +87,15 @@ export {
   addCoverage,
   mergeCoverage,
   neverExercised,
-} from './explore/coverage.ts';
-export { TRACE_VERSION, type TraceHeader, type TraceRecord, type TraceSink } from './time/traceEvent.ts';
+} from './search/explore/coverage.ts';
+export { TRACE_VERSION, type TraceHeader, type TraceRecord, type TraceSink } from './base/time/traceEvent.ts';
 export { type CauseRecord, type CauseRecords, recordsOfTrace } from './verify/causes/causeRecord.ts';
 export { explain } from './verify/causes/explain.ts';
 export { expandScenario } from './fault/expandPlan.ts';
 export { CHAOS_BOUNDS } from './fault/generate/bounds.ts';
 export { CHAOS_KINDS, chaosKinds } from './fault/generate/chaosKinds.ts';
 export { KINDS as PLAN_KINDS } from './fault/kinds.ts';
-export { type FailureClass, failureClasses, sameFailure } from './explore/failureClass.ts';
+export { type FailureClass, failureClasses, sameFailure } from './search/explore/failureClass.ts';
 export {
   SHRINK_PARTS,
   type ShrinkOptions,
@@ -103,4 +103,4 @@ export {
   type ShrinkStep,
   type Shrunk,
   shrink,
-} from './explore/shrink.ts';
+} from './search/explore/shrink.ts';

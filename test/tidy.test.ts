@@ -15,34 +15,34 @@ const WIRE_FILES: Readonly<Record<string, string>> = {
   'engine/server/catalogue/commandDocs.ts': 'the names of commands and arguments',
   'scenarios/catalog/lessons/exhibits.ts': 'the fields of the replies that lessons show',
   'scenarios/catalog/lessons/replicaReads.ts': 'the error that the lesson expects',
-  'sim/events/logMessages.ts': 'the words of log lines',
-  'sim/importers/deployment/infoSize.ts': "the fields of users' INFO output",
-  'sim/importers/deployment/managedServices.ts': "the provider's own arguments",
-  'sim/importers/images/bitnamiRedis.ts': "the image's own variables and values",
-  'sim/importers/helm/helm.ts': "the chart's own values",
-  'sim/importers/helm/helmValues.ts': "the chart's own values",
-  'sim/importers/helm/helmChart.ts': "the chart's own values",
-  'sim/importers/helm/chartKeys.ts': "the chart's own values",
-  'sim/importers/helm/chartNaming.ts': "the chart's own values",
-  'sim/importers/helm/knownCharts.ts': "the chart's own values",
-  'sim/importers/helm/cloudPiratesPods.ts': "the chart's own values",
-  'sim/importers/helm/valkeySentinels.ts': "the chart's own values",
-  'sim/importers/rendered/renderedOfficial.ts': "the chart's own values",
-  'sim/importers/helm/helmHealth.ts': 'what probes want to hear',
-  'sim/importers/helm/helmReplication.ts': "the chart's own values",
-  'sim/importers/helm/olderPods.ts': "the chart's own values",
-  'sim/importers/helm/haPods.ts': "the chart's own values",
-  'sim/importers/images/bitnamiVariables.ts': "the image's own variables and values",
-  'sim/importers/images/bitnamiDefaults.ts': "the image's own variables and values",
-  'sim/importers/images/bitnamiSentinel.ts': "the image's own variables and values",
-  'sim/importers/shell/rehearsal.ts': 'what INFO and ROLE say, word for word',
-  'sim/importers/customProbes.ts': 'what PING is answered, word for word',
-  'sim/importers/kubernetes/redisFailover.ts': "the operator's own values",
-  'sim/importers/kubernetes/redisReplication.ts': "the operator's own values",
-  'sim/importers/rendered/renderedChart.ts': "the charts' own values",
-  'sim/importers/fix/editCompose.ts': "the image's own variables and values",
-  'sim/importers/fix/editHelm.ts': "the chart's own values",
-  'sim/importers/fix/chartSettings.ts': "the chart's own values",
+  'sim/world/events/logMessages.ts': 'the words of log lines',
+  'sim/inputs/importers/deployment/infoSize.ts': "the fields of users' INFO output",
+  'sim/inputs/importers/deployment/managedServices.ts': "the provider's own arguments",
+  'sim/inputs/importers/images/bitnamiRedis.ts': "the image's own variables and values",
+  'sim/inputs/importers/helm/helm.ts': "the chart's own values",
+  'sim/inputs/importers/helm/helmValues.ts': "the chart's own values",
+  'sim/inputs/importers/helm/helmChart.ts': "the chart's own values",
+  'sim/inputs/importers/helm/chartKeys.ts': "the chart's own values",
+  'sim/inputs/importers/helm/chartNaming.ts': "the chart's own values",
+  'sim/inputs/importers/helm/knownCharts.ts': "the chart's own values",
+  'sim/inputs/importers/helm/cloudPiratesPods.ts': "the chart's own values",
+  'sim/inputs/importers/helm/valkeySentinels.ts': "the chart's own values",
+  'sim/inputs/importers/rendered/renderedOfficial.ts': "the chart's own values",
+  'sim/inputs/importers/helm/helmHealth.ts': 'what probes want to hear',
+  'sim/inputs/importers/helm/helmReplication.ts': "the chart's own values",
+  'sim/inputs/importers/helm/olderPods.ts': "the chart's own values",
+  'sim/inputs/importers/helm/haPods.ts': "the chart's own values",
+  'sim/inputs/importers/images/bitnamiVariables.ts': "the image's own variables and values",
+  'sim/inputs/importers/images/bitnamiDefaults.ts': "the image's own variables and values",
+  'sim/inputs/importers/images/bitnamiSentinel.ts': "the image's own variables and values",
+  'sim/inputs/importers/shell/rehearsal.ts': 'what INFO and ROLE say, word for word',
+  'sim/inputs/importers/customProbes.ts': 'what PING is answered, word for word',
+  'sim/inputs/importers/kubernetes/redisFailover.ts': "the operator's own values",
+  'sim/inputs/importers/kubernetes/redisReplication.ts': "the operator's own values",
+  'sim/inputs/importers/rendered/renderedChart.ts': "the charts' own values",
+  'sim/inputs/importers/fix/editCompose.ts': "the image's own variables and values",
+  'sim/inputs/importers/fix/editHelm.ts': "the chart's own values",
+  'sim/inputs/importers/fix/chartSettings.ts': "the chart's own values",
 };
 
 /** Names of Redis's configuration parameters, which have no other spelling. */
@@ -150,9 +150,9 @@ const checkModuleState = (source: Source): readonly string[] => {
   return [...variables, ...collections, ...statics];
 };
 
-/** Reports code in `sim/story` that inspects messages. It must read recorded facts, so that rewording has no effect. */
+/** Reports code in `sim/analysis/story` that inspects messages. It must read recorded facts, so that rewording has no effect. */
 const checkStory = (source: Source): readonly string[] =>
-  source.path.startsWith('sim/story/')
+  source.path.startsWith('sim/analysis/story/')
     ? findAll(
         source,
         source.code,
@@ -187,10 +187,10 @@ const CATALOGUE = 'engine/core/marks.ts';
 
 /** Checks that each coverage point in `MARKS` is emitted in its declared module, and that none bypasses `mark()`. */
 const checkMarks = (): readonly string[] => {
-  const makers = sources.filter(({ path }) => path !== CATALOGUE && /^(?:engine|sim\/client)\//.test(path));
+  const makers = sources.filter(({ path }) => path !== CATALOGUE && /^(?:engine|sim\/world\/client)\//.test(path));
   const missing = Object.entries(MARKS)
     .filter(([name, { room }]) => {
-      const folder = room === 'client' ? 'sim/client/' : 'engine/';
+      const folder = room === 'client' ? 'sim/world/client/' : 'engine/';
       return !makers.some(
         ({ path, code, strings }) =>
           path.startsWith(folder) && /\bmark\(|\bmarked\(/.test(code) && strings.some(({ text }) => text === name),
@@ -205,7 +205,7 @@ const checkMarks = (): readonly string[] => {
   return [...missing, ...past];
 };
 
-const COMMAND_FILE = 'sim/text/command.ts';
+const COMMAND_FILE = 'sim/base/text/command.ts';
 
 /** The files of `--help` and its translation. They may print a bare `faultline`, since the reader has just run it. */
 const HELP =

@@ -4,7 +4,7 @@
  */
 import { isCheckDocument } from '../scenarios/check/isCheckDocument.ts';
 import { findLesson } from '../scenarios/index.ts';
-import type { RunReport } from '../sim/report.ts';
+import type { RunReport } from '../sim/model/report.ts';
 import { ScenarioPicker } from './app/scenarioPicker.ts';
 import { controls } from './app/controls.ts';
 import { Dock } from './app/dock.ts';
@@ -30,7 +30,7 @@ import { lessonList, lessonTitle } from './lessons/lessonList.ts';
 import { openSheet, prepareSheets, sheet } from './ui/sheet.ts';
 import { QuorumSheet } from './quorum/quorumSheet.ts';
 import { ClaimsLoader } from './claims/claimsLoader.ts';
-import { isLogDocument } from '../sim/logs/logDocument.ts';
+import { isLogDocument } from '../sim/inputs/logs/logDocument.ts';
 import { LogsSheet } from './logs/logsSheet.ts';
 import { welcome } from './app/welcome.ts';
 import { LoadingView } from './app/loadingView.ts';

@@ -1,7 +1,7 @@
 /**
  * Differences between versions that can change an outcome and that the engine does not model. A run's report lists a
  * difference if one of its processes has an affected version and all the circumstances in `when` occurred (see
- * `sim/outcome/unmodelled.ts`).
+ * `sim/analysis/outcome/unmodelled.ts`).
  *
  * Source: the release notes that docs/reference/versions.md lists, and the pull requests named in each row.
  */

@@ -1,7 +1,7 @@
 /**
  * Coverage points ("marks") are rare states that tests should reach. The engine and the simulated clients report them
  * as instrumentation events. A campaign lists the points that it never reached, because their code is untested
- * (`sim/explore/coverage.ts`).
+ * (`sim/search/explore/coverage.ts`).
  *
  * Invariant: every coverage point is in this table, and is reported from at least one rarely executed code path.
  * `test/tidy.test.ts` compares the table with the sources.

@@ -1,7 +1,7 @@
 /**
  * Localisable messages that are written inline. A message's code is its English template, such as `'{0}' is not a
  * name`, so a stored message can always be rendered. Use them for errors, warnings and labels. A message that programs
- * compare needs a named code: see `sim/text/phrase.ts`.
+ * compare needs a named code: see `sim/base/text/phrase.ts`.
  */
 import { type Phrase, render } from './message.ts';
 

@@ -1,11 +1,11 @@
 /** Lets a test run the user's application as a workload. */
 import { said } from '../../engine/core/said.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
-import { PROGRESS } from '../../sim/app/progress.ts';
-import { type Field, generated } from '../../sim/schema/field.ts';
-import { readAs } from '../../sim/schema/readField.ts';
-import { FREE_TEXT } from '../../sim/schema/stored.ts';
-import { RESTART_POLICIES } from '../../sim/topology/topology.ts';
+import { PROGRESS } from '../../sim/analysis/app/progress.ts';
+import { type Field, generated } from '../../sim/base/schema/field.ts';
+import { readAs } from '../../sim/base/schema/readField.ts';
+import { FREE_TEXT } from '../../sim/base/schema/stored.ts';
+import { RESTART_POLICIES } from '../../sim/model/topology/topology.ts';
 import { VARIABLES, checkArgument, checkOptions, integer, oneOfNames } from '../authoring/checkOptions.ts';
 import type { AppOptions } from '../node/app/js/loadApp.ts';
 import { type FilePath, PATH, urlOf } from '../node/io/paths.ts';

@@ -9,8 +9,8 @@
  * installed.
  */
 import fc from 'fast-check';
-import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import type { PlanEntry, ResolvedScenario } from '../../sim/model/scenario.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
 import { chaosOn } from '../authoring/chaosOn.ts';
 import { clusterTopology, sentinelTopology, topologyOf } from '../authoring/topologies.ts';
 

@@ -1,7 +1,7 @@
 /** Runs any scenario at production size. */
-import { applySize } from '../../sim/importers/deployment/applySize.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { PARTIAL_SIZE, type WrittenSize } from '../../sim/topology/sizeFields.ts';
+import { applySize } from '../../sim/inputs/importers/deployment/applySize.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
+import { PARTIAL_SIZE, type WrittenSize } from '../../sim/model/topology/sizeFields.ts';
 import { checkArgument } from '../authoring/checkOptions.ts';
 import { type ScenarioSource, scenarioOf } from './scenarioOf.ts';
 

@@ -2,9 +2,9 @@
 import { fileURLToPath } from 'node:url';
 import { said } from '../../engine/core/said.ts';
 import type { CheckFactory, WorkloadFactory } from '../../sim/index.ts';
-import { NO_ENGINE_BUGS } from '../../sim/machine/serverProgram.ts';
-import type { Field, FieldDescriptions } from '../../sim/schema/field.ts';
-import { FREE_TEXT, listOf } from '../../sim/schema/stored.ts';
+import { NO_ENGINE_BUGS } from '../../sim/world/machine/serverProgram.ts';
+import type { Field, FieldDescriptions } from '../../sim/base/schema/field.ts';
+import { FREE_TEXT, listOf } from '../../sim/base/schema/stored.ts';
 import { oneOfNames, predicateField } from '../authoring/checkOptions.ts';
 import { loadApp } from '../node/app/js/loadApp.ts';
 import {

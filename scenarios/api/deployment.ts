@@ -2,10 +2,10 @@
 import { basename, dirname } from 'node:path';
 import { said } from '../../engine/core/said.ts';
 import { type Topology, importDeployment } from '../../sim/index.ts';
-import { type Field, type FieldDescriptions, needed } from '../../sim/schema/field.ts';
-import { text } from '../../sim/schema/parameters.ts';
-import { FREE_TEXT, count as between, entries, listOf } from '../../sim/schema/stored.ts';
-import { RESTART_POLICIES, TOPOLOGY_MACHINES_MAX } from '../../sim/topology/topology.ts';
+import { type Field, type FieldDescriptions, needed } from '../../sim/base/schema/field.ts';
+import { text } from '../../sim/base/schema/parameters.ts';
+import { FREE_TEXT, count as between, entries, listOf } from '../../sim/base/schema/stored.ts';
+import { RESTART_POLICIES, TOPOLOGY_MACHINES_MAX } from '../../sim/model/topology/topology.ts';
 import { checkArgument, checkOptions, integer, oneOfNames } from '../authoring/checkOptions.ts';
 import {
   type ClusterPlan,
@@ -15,7 +15,7 @@ import {
 } from '../authoring/topologies.ts';
 import { readTextFile, readerBeside } from '../node/io/files.ts';
 import { type FilePath, PATH, pathOf } from '../node/io/paths.ts';
-import { VERSION_FIELD } from '../../sim/topology/topologyFields.ts';
+import { VERSION_FIELD } from '../../sim/model/topology/topologyFields.ts';
 
 /**
  * Loads deployment files (Docker Compose, Helm values, Kubernetes manifests, or redis.conf and its related files) as a

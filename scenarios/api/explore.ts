@@ -7,7 +7,7 @@
  *
  * Invariant: results are in the order of their seeds, whatever the number of workers.
  */
-import { guarded, unguarded } from '../../sim/text/command.ts';
+import { guarded, unguarded } from '../../sim/base/text/command.ts';
 import { availableParallelism } from 'node:os';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -24,9 +24,9 @@ import {
   redactSecrets,
 } from '../../sim/index.ts';
 import { thrownText } from '../../sim/run/property.ts';
-import { type FieldDescriptions, hasField, orNull } from '../../sim/schema/field.ts';
-import { ANYTHING } from '../../sim/schema/stored.ts';
-import { checkScenario } from '../../sim/validate/checkScenario.ts';
+import { type FieldDescriptions, hasField, orNull } from '../../sim/base/schema/field.ts';
+import { ANYTHING } from '../../sim/base/schema/stored.ts';
+import { checkScenario } from '../../sim/run/validate/checkScenario.ts';
 import { chaosOn } from '../authoring/chaosOn.ts';
 import { FUNCTION, checkArgument, checkOptions, integer, predicateField } from '../authoring/checkOptions.ts';
 import { withSecretNames } from '../node/app/js/appSecrets.ts';

@@ -2,10 +2,10 @@
 import { availableParallelism } from 'node:os';
 import { scenarioForSeed } from '../../sim/fault/expandPlan.ts';
 import { redactSecrets, runScenario } from '../../sim/index.ts';
-import { type FieldDescriptions, orNull } from '../../sim/schema/field.ts';
-import { searchCauses } from '../../sim/why/causes.ts';
-import type { Causes } from '../../sim/results/experiments.ts';
-import { harmsIn, observe } from '../../sim/why/observation.ts';
+import { type FieldDescriptions, orNull } from '../../sim/base/schema/field.ts';
+import { searchCauses } from '../../sim/search/why/causes.ts';
+import type { Causes } from '../../sim/model/results/experiments.ts';
+import { harmsIn, observe } from '../../sim/search/why/observation.ts';
 import { FUNCTION, checkArgument, checkOptions, integer } from '../authoring/checkOptions.ts';
 import { withFittedPlan } from '../node/runner/fittedPlan.ts';
 import { runTrials } from '../node/runner/trials.ts';

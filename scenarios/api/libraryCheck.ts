@@ -2,8 +2,8 @@
 import { availableParallelism } from 'node:os';
 import { said } from '../../engine/core/said.ts';
 import type { DeploymentFile, Measurement } from '../../sim/index.ts';
-import { type FieldDescriptions, orNull } from '../../sim/schema/field.ts';
-import { listOf } from '../../sim/schema/stored.ts';
+import { type FieldDescriptions, orNull } from '../../sim/base/schema/field.ts';
+import { listOf } from '../../sim/base/schema/stored.ts';
 import { integer, predicateField } from '../authoring/checkOptions.ts';
 import { DEPLOYMENT_OPTIONS, checkDeploymentArguments, isDeploymentText } from '../check/deploymentOptions.ts';
 import {

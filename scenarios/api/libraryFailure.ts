@@ -1,10 +1,10 @@
 /** Formats the failures of an exploration: what happened in each failed run, and how to reproduce it. */
-import type { NeverExercised } from '../../sim/explore/coverage.ts';
-import type { RunOutcome } from '../../sim/results/outcome.ts';
-import type { PlanEntry, PlanTime } from '../../sim/scenario.ts';
-import type { RunAccount } from '../../sim/results/explanation.ts';
+import type { NeverExercised } from '../../sim/search/explore/coverage.ts';
+import type { RunOutcome } from '../../sim/model/results/outcome.ts';
+import type { PlanEntry, PlanTime } from '../../sim/model/scenario.ts';
+import type { RunAccount } from '../../sim/model/results/explanation.ts';
 import { describeTarget } from '../authoring/describeTarget.ts';
-import { guarded } from '../../sim/text/command.ts';
+import { guarded } from '../../sim/base/text/command.ts';
 import { quotedAccount } from '../node/io/accountText.ts';
 import { shrinkLine } from '../node/io/replayLine.ts';
 import { MICROS_PER_SECOND, MS_PER_SECOND } from '../../engine/core/units.ts';

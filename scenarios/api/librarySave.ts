@@ -2,7 +2,7 @@
  * Saves a run made through the library, and builds the command that replays it. Functions cannot be saved: the file
  * only records that they were used.
  */
-import { errorClass, failureClasses } from '../../sim/explore/failureClass.ts';
+import { errorClass, failureClasses } from '../../sim/search/explore/failureClass.ts';
 import { type ExpandedScenario, type ResolvedScenario, expandScenario, redactSecrets } from '../../sim/index.ts';
 import { type OwnNames, saveRun } from '../index.ts';
 import { pathFrom } from '../node/io/files.ts';

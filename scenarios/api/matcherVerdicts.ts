@@ -3,11 +3,11 @@
  * `toHold`. It uses only the measurements that the result already contains.
  */
 import { said } from '../../engine/core/said.ts';
-import type { DataLoss, Downtime, Measurement, RunOutcome } from '../../sim/results/outcome.ts';
-import { type Severity, worstOf } from '../../sim/outcome/severity.ts';
-import type { RunReport } from '../../sim/report.ts';
-import { hasField } from '../../sim/schema/field.ts';
-import type { RunAccount } from '../../sim/results/explanation.ts';
+import type { DataLoss, Downtime, Measurement, RunOutcome } from '../../sim/model/results/outcome.ts';
+import { type Severity, worstOf } from '../../sim/analysis/outcome/severity.ts';
+import type { RunReport } from '../../sim/model/report.ts';
+import { hasField } from '../../sim/base/schema/field.ts';
+import type { RunAccount } from '../../sim/model/results/explanation.ts';
 import { checkArgument, predicateField } from '../authoring/checkOptions.ts';
 import type { DeploymentCheck } from '../check/checkDeployment.ts';
 import { testedDowntime } from '../check/runRequirements.ts';

@@ -9,10 +9,10 @@
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { MS_PER_MINUTE, MS_PER_SECOND } from '../../engine/core/units.ts';
-import { downtimeSeverity, lossSeverity } from '../../sim/outcome/severity.ts';
-import { type DataLoss, measured } from '../../sim/results/outcome.ts';
-import { renderMessage } from '../../sim/text/phrase.ts';
-import { downtimePhrase, extentPhrase } from '../../sim/results/outcomeText.ts';
+import { downtimeSeverity, lossSeverity } from '../../sim/analysis/outcome/severity.ts';
+import { type DataLoss, measured } from '../../sim/model/results/outcome.ts';
+import { renderMessage } from '../../sim/base/text/phrase.ts';
+import { downtimePhrase, extentPhrase } from '../../sim/model/results/outcomeText.ts';
 import { formatArgument } from '../authoring/checkOptions.ts';
 import { rtoBreach } from '../check/requirements.ts';
 import { type Bound, type Verdict, holds, isWithin, resultOf } from './matcherVerdicts.ts';

@@ -10,7 +10,7 @@ import {
   type ShrinkOptions,
   type Shrunk,
   shrink as shrinkResolved,
-} from '../../sim/explore/shrink.ts';
+} from '../../sim/search/explore/shrink.ts';
 import {
   type ExpandedScenario,
   type FailureClass,
@@ -22,8 +22,8 @@ import {
   runScenario as runResolved,
   verifyScenario as verifyResolved,
 } from '../../sim/index.ts';
-import type { FieldDescriptions } from '../../sim/schema/field.ts';
-import { FREE_TEXT, listOf } from '../../sim/schema/stored.ts';
+import type { FieldDescriptions } from '../../sim/base/schema/field.ts';
+import { FREE_TEXT, listOf } from '../../sim/base/schema/stored.ts';
 import {
   FLAG,
   FUNCTION,

@@ -3,14 +3,14 @@ import { dirname } from 'node:path';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { ResolvedScenario, Scenario } from '../../sim/index.ts';
-import { type Field, hasField } from '../../sim/schema/field.ts';
-import { unknownName } from '../../sim/text/nearest.ts';
+import { type Field, hasField } from '../../sim/base/schema/field.ts';
+import { unknownName } from '../../sim/base/text/nearest.ts';
 import { checkArgument, isObject, predicateField } from '../authoring/checkOptions.ts';
 import { findScenario, readScenario, resolve, scenarios } from '../index.ts';
 import { readTextFile, readerIn } from '../node/io/files.ts';
 import { parseJson } from '../node/io/parseJson.ts';
 import { isPath, pathOf } from '../node/io/paths.ts';
-import { isThenable } from '../../sim/client/synchronous.ts';
+import { isThenable } from '../../sim/world/client/synchronous.ts';
 
 /**
  * The name of a built-in scenario (`npx faultline list`), the path of a JSON scenario relative to the current working

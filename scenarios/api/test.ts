@@ -6,9 +6,9 @@
 import { ScenarioError } from '../../engine/core/errors.ts';
 import type { VersionName } from '../../engine/versions.ts';
 import { openScenario, redactSecrets } from '../../sim/index.ts';
-import type { FieldDescriptions } from '../../sim/schema/field.ts';
-import { FREE_TEXT, entries, listOf } from '../../sim/schema/stored.ts';
-import { VERSION_FIELD } from '../../sim/topology/topologyFields.ts';
+import type { FieldDescriptions } from '../../sim/base/schema/field.ts';
+import { FREE_TEXT, entries, listOf } from '../../sim/base/schema/stored.ts';
+import { VERSION_FIELD } from '../../sim/model/topology/topologyFields.ts';
 import { FUNCTION, checkArgument, checkOptions, integer, isObject, predicateField } from '../authoring/checkOptions.ts';
 import { type Settings, withSettings } from '../authoring/settings.ts';
 import { formedTopology, formsMsOf } from '../authoring/formedShapes.ts';
@@ -33,7 +33,7 @@ import { type UpTarget, scenarioAt } from './up.ts';
 import { PATTERNS } from './app.ts';
 
 export type { Settings } from '../authoring/settings.ts';
-export type { CommandFault } from '../../sim/text/stepKindName.ts';
+export type { CommandFault } from '../../sim/base/text/stepKindName.ts';
 export type { EveryFaultOptions } from '../node/live/sweep/sweepPlan.ts';
 export type { AtCommandOptions, DnsFault, Fault, FaultOptions, FaultTarget, Faults } from '../node/live/faults.ts';
 export type {

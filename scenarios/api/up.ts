@@ -9,20 +9,20 @@ import {
   idleScenario,
   redactSecrets,
 } from '../../sim/index.ts';
-import { type FieldDescriptions, hasField, needed } from '../../sim/schema/field.ts';
-import { FREE_TEXT, count, listOf, record } from '../../sim/schema/stored.ts';
+import { type FieldDescriptions, hasField, needed } from '../../sim/base/schema/field.ts';
+import { FREE_TEXT, count, listOf, record } from '../../sim/base/schema/stored.ts';
 import { FLAG, checkOptions, integer, isObject, oneOfNames } from '../authoring/checkOptions.ts';
 import { SHAPES, type Shape, isShape, shapeTopology } from '../authoring/shapes.ts';
 import { isDeploymentFile } from '../node/io/files.ts';
 import { LiveDeployment } from '../node/live/liveDeployment.ts';
 import type { UpOptions } from '../node/live/upOptions.ts';
-import type { ScenarioFile } from '../../sim/validate/scenarioFile.ts';
+import type { ScenarioFile } from '../../sim/run/validate/scenarioFile.ts';
 import { PATTERNS } from './app.ts';
 import { deployment } from './deployment.ts';
 import { isPath, pathOf } from '../node/io/paths.ts';
 import { type ScenarioSource, scenarioOf } from './scenarioOf.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
-import { unknownName } from '../../sim/text/nearest.ts';
+import { unknownName } from '../../sim/base/text/nearest.ts';
 
 /**
  * The deployment to start: a built-in layout (`standalone`, `replication`, `sentinel`, `cluster` or `managed`), a

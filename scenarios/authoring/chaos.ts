@@ -3,7 +3,7 @@
  * any plan, no guarantee may be broken and every loss must be explained. If the deployment is still unavailable at the
  * end, or its nodes still disagree, the simulator must prove that it could not have recovered.
  */
-import type { Scenario, Verdict } from '../../sim/scenario.ts';
+import type { Scenario, Verdict } from '../../sim/model/scenario.ts';
 
 const VERDICTS: Readonly<Record<string, Verdict>> = { 'stall-is-excusable': 'holds' };
 

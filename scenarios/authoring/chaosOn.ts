@@ -5,10 +5,10 @@
  * Invariant: the scenario expects only what must hold on every deployment. It does not fail on data loss that the
  * deployment's configuration allows.
  */
-import type { ResolvedScenario } from '../../sim/scenario.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
 import { CHAOS } from './chaos.ts';
-import { clientsFor, zonesOf } from '../../sim/client/defaultClients.ts';
+import { clientsFor, zonesOf } from '../../sim/world/client/defaultClients.ts';
 
 /**
  * Creates a chaos scenario for a topology. Throws `ScenarioError` if it is unclear which server the clients should

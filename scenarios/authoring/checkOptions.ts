@@ -6,12 +6,12 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
-import { type Field, type SchemaFields, generated } from '../../sim/schema/field.ts';
-import { Problems, readingFile } from '../../sim/schema/problems.ts';
-import { formatValue, readAs, readFields } from '../../sim/schema/readField.ts';
-import { FREE_TEXT, record } from '../../sim/schema/stored.ts';
-import { unknownName } from '../../sim/text/nearest.ts';
-import { isThenable } from '../../sim/client/synchronous.ts';
+import { type Field, type SchemaFields, generated } from '../../sim/base/schema/field.ts';
+import { Problems, readingFile } from '../../sim/base/schema/problems.ts';
+import { formatValue, readAs, readFields } from '../../sim/base/schema/readField.ts';
+import { FREE_TEXT, record } from '../../sim/base/schema/stored.ts';
+import { unknownName } from '../../sim/base/text/nearest.ts';
+import { isThenable } from '../../sim/world/client/synchronous.ts';
 
 export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -46,7 +46,7 @@ export const integer = (min: number): Field =>
     throw new ScenarioError(said`${path}: must be an integer of at least ${min}`);
   });
 
-export { FLAG } from '../../sim/schema/stored.ts';
+export { FLAG } from '../../sim/base/schema/stored.ts';
 export const FUNCTION: Field = predicateField(said`a function`, (value) => typeof value === 'function');
 
 /** The schema of an object of environment variables. The values may be secrets, so error messages do not quote them. */

@@ -1,6 +1,6 @@
 /** Describes a plan step's target, parameters and duration as text. */
-import { commandText } from '../../sim/schema/commandWords.ts';
-import type { PlanEntry } from '../../sim/scenario.ts';
+import { commandText } from '../../sim/base/schema/commandWords.ts';
+import type { PlanEntry } from '../../sim/model/scenario.ts';
 
 /**
  * Describes a step's target, parameters and duration. Callbacks format a duration (`formatDuration`), a role or name

@@ -1,5 +1,5 @@
 /** Common sets of expected verdicts for the invariants of `sim/verify`. */
-import type { Verdict } from '../../sim/scenario.ts';
+import type { Verdict } from '../../sim/model/scenario.ts';
 
 /**
  * Expected verdicts for a replication scenario in which every invariant holds. Writes may be lost, but each loss is

@@ -2,7 +2,7 @@
  * The basic deployments as a test gets them. A test makes many short runs, so its servers start with what they would
  * otherwise take seconds to find out.
  */
-import type { ProcessSpec, Topology } from '../../sim/topology/topology.ts';
+import type { ProcessSpec, Topology } from '../../sim/model/topology/topology.ts';
 import { type Shape, shapeTopology } from './shapes.ts';
 import { PRIMARY_NAME } from './topologies.ts';
 

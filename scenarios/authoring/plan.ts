@@ -11,12 +11,12 @@ import type {
   WaitSpec,
   WorkloadKind,
   WorkloadSpec,
-} from '../../sim/scenario.ts';
-import type { Locator } from '../../sim/topology/serviceLocator.ts';
-import type { PlanValue } from '../../sim/schema/parameters.ts';
-import type { CommandWord } from '../../sim/schema/commandWords.ts';
-import type { Strike } from '../../sim/validate/planInput.ts';
-import type { ProcessSpec, Topology } from '../../sim/topology/topology.ts';
+} from '../../sim/model/scenario.ts';
+import type { Locator } from '../../sim/model/topology/serviceLocator.ts';
+import type { PlanValue } from '../../sim/base/schema/parameters.ts';
+import type { CommandWord } from '../../sim/base/schema/commandWords.ts';
+import type { Strike } from '../../sim/run/validate/planInput.ts';
+import type { ProcessSpec, Topology } from '../../sim/model/topology/topology.ts';
 
 /** Defines a plan from steps written as in a scenario file. Unknown or mistyped fault parameters are compile errors. */
 export const definePlan = (...entries: readonly Strike[]): readonly (Strike & PlanEntry)[] =>

@@ -3,8 +3,8 @@
  * plain data, the seed, the user's custom modules and the assertion. The test passes once the failure is fixed. It
  * imports the custom modules, so it cannot pass without them.
  */
-import type { FailureClass } from '../../sim/explore/failureClass.ts';
-import type { ExpandedScenario } from '../../sim/scenario.ts';
+import type { FailureClass } from '../../sim/search/explore/failureClass.ts';
+import type { ExpandedScenario } from '../../sim/model/scenario.ts';
 import type { OwnNames } from './savedRun.ts';
 
 /** An application that ran in the failed simulation. */

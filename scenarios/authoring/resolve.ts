@@ -4,20 +4,20 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import type { Expectations, PlanEntry, ResolvedScenario, Scenario, WorkloadSpec } from '../../sim/scenario.ts';
+import type { Expectations, PlanEntry, ResolvedScenario, Scenario, WorkloadSpec } from '../../sim/model/scenario.ts';
 import {
   type DeploymentChoice,
   importDeployment,
   noOtherFiles,
-} from '../../sim/importers/deployment/importDeployment.ts';
-import type { ScenarioFile } from '../../sim/validate/scenarioFile.ts';
-import type { Strike } from '../../sim/validate/planInput.ts';
-import { hasField } from '../../sim/schema/field.ts';
-import { PATTERNS } from '../../sim/schema/parameters.ts';
-import { withDns } from '../../sim/topology/dns.ts';
-import { type ReadText, type Topology, VERSION_DEFAULT } from '../../sim/topology/topology.ts';
-import { withSize } from '../../sim/topology/size.ts';
-import { validateWritten } from '../../sim/validate/validateScenario.ts';
+} from '../../sim/inputs/importers/deployment/importDeployment.ts';
+import type { ScenarioFile } from '../../sim/run/validate/scenarioFile.ts';
+import type { Strike } from '../../sim/run/validate/planInput.ts';
+import { hasField } from '../../sim/base/schema/field.ts';
+import { PATTERNS } from '../../sim/base/schema/parameters.ts';
+import { withDns } from '../../sim/model/topology/dns.ts';
+import { type ReadText, type Topology, VERSION_DEFAULT } from '../../sim/model/topology/topology.ts';
+import { withSize } from '../../sim/model/topology/size.ts';
+import { validateWritten } from '../../sim/run/validate/validateScenario.ts';
 
 /**
  * Replaces the scenario's deployment file name with the imported topology. The servers run as Redis 7.0 regardless of

@@ -3,24 +3,24 @@
  * the hash of the run's event trace, and the run's failure, if any. A saved run is plain JSON and may be untrusted, so
  * it is validated like any scenario.
  */
-import type { BoundReport } from '../../sim/report.ts';
-import type { Wording } from '../../sim/text/phrase.ts';
-import { WORDING } from '../../sim/validate/outcomeFields.ts';
-import { BOUND } from '../../sim/validate/reportFields.ts';
-import type { SavedTest, TestStep } from '../../sim/results/testActions.ts';
+import type { BoundReport } from '../../sim/model/report.ts';
+import type { Wording } from '../../sim/base/text/phrase.ts';
+import { WORDING } from '../../sim/run/validate/outcomeFields.ts';
+import { BOUND } from '../../sim/run/validate/reportFields.ts';
+import type { SavedTest, TestStep } from '../../sim/model/results/testActions.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
-import type { FailureClass } from '../../sim/explore/failureClass.ts';
+import type { FailureClass } from '../../sim/search/explore/failureClass.ts';
 import { withoutUnusedParameters } from '../../sim/fault/checkEntry.ts';
 import { overlapsOf, withRecordedOverlaps } from '../../sim/fault/holds.ts';
-import type { Overlaps, PlanEntry, ResolvedScenario, Timers } from '../../sim/scenario.ts';
-import { timersOf, withRecordedTimers } from '../../sim/machine/timers.ts';
-import { validateSaved } from '../../sim/validate/validateScenario.ts';
-import { ANYTHING, FLAG, FREE_TEXT, TEXT, count, listOf, record } from '../../sim/schema/stored.ts';
-import { readAs } from '../../sim/schema/readField.ts';
-import { readingFile } from '../../sim/schema/problems.ts';
-import { text } from '../../sim/schema/parameters.ts';
-import { type SchemaFields, orNull } from '../../sim/schema/field.ts';
+import type { Overlaps, PlanEntry, ResolvedScenario, Timers } from '../../sim/model/scenario.ts';
+import { timersOf, withRecordedTimers } from '../../sim/world/machine/timers.ts';
+import { validateSaved } from '../../sim/run/validate/validateScenario.ts';
+import { ANYTHING, FLAG, FREE_TEXT, TEXT, count, listOf, record } from '../../sim/base/schema/stored.ts';
+import { readAs } from '../../sim/base/schema/readField.ts';
+import { readingFile } from '../../sim/base/schema/problems.ts';
+import { text } from '../../sim/base/schema/parameters.ts';
+import { type SchemaFields, orNull } from '../../sim/base/schema/field.ts';
 
 /** Version of the format; raised when an older file could no longer be read. */
 const SAVED_RUN_VERSION: number = 1;

@@ -1,8 +1,8 @@
 /** Applies settings by name to all data nodes or all sentinels of a deployment. */
 import { ScenarioError } from '../../engine/core/errors.ts';
-import { type ProcessSpec, type Topology, VERSION_DEFAULT } from '../../sim/topology/topology.ts';
-import { refusedDirectives } from '../../sim/validate/checkDirectives.ts';
-import { editLines, withDirective } from '../../sim/topology/editProcess.ts';
+import { type ProcessSpec, type Topology, VERSION_DEFAULT } from '../../sim/model/topology/topology.ts';
+import { refusedDirectives } from '../../sim/run/validate/checkDirectives.ts';
+import { editLines, withDirective } from '../../sim/model/topology/editProcess.ts';
 
 /**
  * Directives of redis.conf, such as `{ appendonly: 'yes' }`. `quorum`, `down-after-milliseconds`, `failover-timeout`,

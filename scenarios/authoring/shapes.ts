@@ -1,6 +1,6 @@
 /** The basic deployments, with timeouts short enough for tests and demonstrations. */
-import { MANAGED_DEFAULT } from '../../sim/topology/managed.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import { MANAGED_DEFAULT } from '../../sim/model/topology/managed.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
 import { clusterTopology, sentinelTopology, topologyOf } from './topologies.ts';
 
 export const SHAPES = ['standalone', 'replication', 'sentinel', 'cluster', 'managed'] as const;

@@ -6,21 +6,21 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
-import { REDIS_PORT, SENTINEL_PORT, addressAt } from '../../sim/topology/addresses.ts';
-import { assignClusterRoles } from '../../sim/topology/clusterSetup.ts';
+import { REDIS_PORT, SENTINEL_PORT, addressAt } from '../../sim/model/topology/addresses.ts';
+import { assignClusterRoles } from '../../sim/model/topology/clusterSetup.ts';
 import {
   DOWN_AFTER_MS_DEFAULT,
   FAILOVER_TIMEOUT_MS_DEFAULT,
   sentinelDirectives,
-} from '../../sim/topology/sentinelDirectives.ts';
+} from '../../sim/model/topology/sentinelDirectives.ts';
 import {
   type MachineSpec,
   type ProcessSpec,
   type RestartPolicy,
   TOPOLOGY_MACHINES_MAX,
   type Topology,
-} from '../../sim/topology/topology.ts';
-import { phrasesOf } from '../../sim/text/phrase.ts';
+} from '../../sim/model/topology/topology.ts';
+import { phrasesOf } from '../../sim/base/text/phrase.ts';
 
 const ZONE = 'zone-a';
 

@@ -3,7 +3,7 @@
  *
  * Invariant: scenario names are unique and have the form `family/name`.
  */
-import type { Scenario } from '../../sim/scenario.ts';
+import type { Scenario } from '../../sim/model/scenario.ts';
 import { claimScenarios } from './claims/claimScenarios.ts';
 import { clusterChaos } from './cluster/chaos.ts';
 import { epochCollision } from './cluster/epochCollision.ts';

@@ -3,9 +3,9 @@
  * plan (`sim/fault/random`). The topologies here only select the kind of deployment.
  */
 import { GENERATOR_VERSION } from '../../sim/fault/random/generatorVersion.ts';
-import { clientsFor } from '../../sim/client/defaultClients.ts';
-import type { Scenario } from '../../sim/scenario.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import { clientsFor } from '../../sim/world/client/defaultClients.ts';
+import type { Scenario } from '../../sim/model/scenario.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
 import { CHAOS } from '../authoring/chaos.ts';
 import { threeAndThree } from './cluster/deployment.ts';
 import { UNPERSISTED, appendOnly, primaryWithReplicas } from './persistence/deployment.ts';

@@ -3,13 +3,13 @@
  */
 import { said } from '../../engine/core/said.ts';
 import { assert } from '../../engine/core/errors.ts';
-import { lastErrorOf } from '../../sim/app/crashes.ts';
+import { lastErrorOf } from '../../sim/analysis/app/crashes.ts';
 import { SERVED_CHECK, SERVICE_CHECK } from '../../sim/run/judge.ts';
 import type { OwnParts, RunReport } from '../../sim/index.ts';
 import { type RunOptions, runScenario } from '../../sim/run/run.ts';
-import type { Operation } from '../../sim/client/history.ts';
-import type { ProbeRecord } from '../../sim/client/probe.ts';
-import { worstDowntime, worstGroup } from '../../sim/outcome/availability.ts';
+import type { Operation } from '../../sim/world/client/history.ts';
+import type { ProbeRecord } from '../../sim/world/client/probe.ts';
+import { worstDowntime, worstGroup } from '../../sim/analysis/outcome/availability.ts';
 import {
   type ClientGroup,
   type Downtime,
@@ -19,22 +19,22 @@ import {
   type RunOutcome,
   notMeasured,
   statement,
-} from '../../sim/results/outcome.ts';
-import { type DowntimeCategory, rowMetricsOf } from '../../sim/outcome/releasedMetrics.ts';
-import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
-import { statusOf } from '../../sim/text/planPhrases.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { listPhrase } from '../../sim/text/formatValues.ts';
-import { APPS_CHECK, ASSERTIONS_CHECK } from '../../sim/app/appsServed.ts';
+} from '../../sim/model/results/outcome.ts';
+import { type DowntimeCategory, rowMetricsOf } from '../../sim/analysis/outcome/releasedMetrics.ts';
+import { type Phrase, type Wording, phrase } from '../../sim/base/text/phrase.ts';
+import { statusOf } from '../../sim/base/text/planPhrases.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
+import { listPhrase } from '../../sim/base/text/formatValues.ts';
+import { APPS_CHECK, ASSERTIONS_CHECK } from '../../sim/analysis/app/appsServed.ts';
 import { failuresOf } from '../../sim/run/failures.ts';
-import type { Statement } from '../../sim/results/outcome.ts';
-import { lengthWithin } from '../../sim/outcome/spans.ts';
-import { usualError } from '../../sim/story/downtimeAccount.ts';
+import type { Statement } from '../../sim/model/results/outcome.ts';
+import { lengthWithin } from '../../sim/analysis/outcome/spans.ts';
+import { usualError } from '../../sim/analysis/story/downtimeAccount.ts';
 import { FAULT_MS, WAITING_CLIENT } from './caseScenario.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { type AppHarms, harmsOf } from '../../sim/outcome/appMetrics.ts';
-import { unmodelledOf } from '../../sim/outcome/unmodelled.ts';
-import { runOmissionsOf } from '../../sim/outcome/scope.ts';
+import { type AppHarms, harmsOf } from '../../sim/analysis/outcome/appMetrics.ts';
+import { unmodelledOf } from '../../sim/analysis/outcome/unmodelled.ts';
+import { runOmissionsOf } from '../../sim/analysis/outcome/scope.ts';
 import { type ShortRun, runShort } from '../../sim/run/shortRun.ts';
 import type { UnusedSettings } from '../../sim/run/unusedSettings.ts';
 

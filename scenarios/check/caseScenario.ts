@@ -4,18 +4,18 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { APPS_CHECK } from '../../sim/app/appsServed.ts';
-import { POD_START_MS } from '../../sim/machine/pods.ts';
+import { APPS_CHECK } from '../../sim/analysis/app/appsServed.ts';
+import { POD_START_MS } from '../../sim/world/machine/pods.ts';
 import { SERVICE_CHECK } from '../../sim/run/judge.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { RECONCILE_EVERY_MS } from '../../sim/topology/kubeOperator.ts';
-import { evictedAfterMs, leavesLostNode, probeFailureDelayMs } from '../../sim/topology/platform.ts';
-import { type ProcessSpec, type Topology, directiveOf, downAfterMsOf } from '../../sim/topology/topology.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
+import { RECONCILE_EVERY_MS } from '../../sim/model/topology/kubeOperator.ts';
+import { evictedAfterMs, leavesLostNode, probeFailureDelayMs } from '../../sim/model/topology/platform.ts';
+import { type ProcessSpec, type Topology, directiveOf, downAfterMsOf } from '../../sim/model/topology/topology.ts';
 import { type FaultCase, type PlacedApp, faultCaseNamed, isMaintenance, planOf } from './failures.ts';
 import { parseVariedName, varied, variantsOf, variedName } from './variants.ts';
 import { onEveryShard } from './largeClusters.ts';
-import { clientsFor, zonesOf } from '../../sim/client/defaultClients.ts';
-import { allProcesses, proxiesNoticeWithinMs } from '../../sim/topology/proxies.ts';
+import { clientsFor, zonesOf } from '../../sim/world/client/defaultClients.ts';
+import { allProcesses, proxiesNoticeWithinMs } from '../../sim/model/topology/proxies.ts';
 
 /** The time of the fault. By then, sentinels have discovered each other and the replicas, and a cluster has formed. */
 export const FAULT_MS = 20_000;

@@ -4,23 +4,23 @@
  */
 import { ConfigError } from '../../engine/core/errors.ts';
 import { said, type Sentence } from '../../engine/core/said.ts';
-import { withWarnings, withWarningsOnError } from '../../sim/importers/warnings.ts';
-import { unknownName } from '../../sim/text/nearest.ts';
+import { withWarnings, withWarningsOnError } from '../../sim/inputs/importers/warnings.ts';
+import { unknownName } from '../../sim/base/text/nearest.ts';
 import {
   type DeploymentChoice,
   type DeploymentFile,
   importDeployment,
   noOtherFiles,
-} from '../../sim/importers/deployment/importDeployment.ts';
-import { type SizeChoice, applySize } from '../../sim/importers/deployment/applySize.ts';
-import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
-import { redactTopology } from '../../sim/secrets/placeholders.ts';
-import { SourceTexts } from '../../sim/importers/secrets/sourceTexts.ts';
-import { checkedGroupOf, independentNamesOf } from '../../sim/importers/deployment/checkedGroup.ts';
+} from '../../sim/inputs/importers/deployment/importDeployment.ts';
+import { type SizeChoice, applySize } from '../../sim/inputs/importers/deployment/applySize.ts';
+import { applyPlacement } from '../../sim/inputs/importers/deployment/placement.ts';
+import { redactTopology } from '../../sim/model/secrets/placeholders.ts';
+import { SourceTexts } from '../../sim/inputs/importers/secrets/sourceTexts.ts';
+import { checkedGroupOf, independentNamesOf } from '../../sim/inputs/importers/deployment/checkedGroup.ts';
 import { decideFixes } from './findings/decisions.ts';
 import { withFastClusterFormation } from './largeClusters.ts';
-import { type Dns, withDns } from '../../sim/topology/dns.ts';
-import { OMISSION_NAMES, type OmissionName, type ReadText, type Topology } from '../../sim/topology/topology.ts';
+import { type Dns, withDns } from '../../sim/model/topology/dns.ts';
+import { OMISSION_NAMES, type OmissionName, type ReadText, type Topology } from '../../sim/model/topology/topology.ts';
 import type { PlacedApp } from './failures.ts';
 import { type FindingsResult, type FindingsTools, findFindings } from './findings/findFindings.ts';
 import type { Finding, Rollout } from './findings/finding.ts';
@@ -35,7 +35,7 @@ import type { RequirementSearch } from './findings/meetRequirements.ts';
 import { platformOf } from './findings/platform.ts';
 import { type SideEffect, sideEffectsOf } from './findings/sideEffects.ts';
 import { chooseFixes } from './findings/chooseFixes.ts';
-import type { DeploymentSources } from '../../sim/importers/fix/withFix.ts';
+import type { DeploymentSources } from '../../sim/inputs/importers/fix/withFix.ts';
 import { downtimeHarm, lossHarm } from './summary/harms.ts';
 
 /** Options for loading deployment files. */

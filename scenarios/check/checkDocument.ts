@@ -4,8 +4,8 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { validateTopology } from '../../sim/topology/validateTopology.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import { validateTopology } from '../../sim/model/topology/validateTopology.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
 import type { Finding } from './findings/finding.ts';
 import { isCheckDocument } from './isCheckDocument.ts';
 import { withOutcomes } from './olderReport.ts';

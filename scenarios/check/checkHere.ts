@@ -2,9 +2,9 @@
  * `checkDeployment` with a default runner. It is a separate module so that the web UI, which runs on workers, does not
  * load the simulator twice.
  */
-import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
-import type { FieldDescriptions } from '../../sim/schema/field.ts';
-import { ANYTHING, FREE_TEXT, listOf } from '../../sim/schema/stored.ts';
+import type { DeploymentFile } from '../../sim/inputs/importers/deployment/importDeployment.ts';
+import type { FieldDescriptions } from '../../sim/base/schema/field.ts';
+import { ANYTHING, FREE_TEXT, listOf } from '../../sim/base/schema/stored.ts';
 import { DEPLOYMENT_OPTIONS, DEPLOYMENT_TEXT, checkDeploymentArguments } from './deploymentOptions.ts';
 import { runFaultCase } from './caseRun.ts';
 import { type CheckDeploymentOptions, type DeploymentCheck, checkDeployment as check } from './checkDeployment.ts';

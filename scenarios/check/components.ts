@@ -5,9 +5,9 @@
  * Invariant: no two components fail in the same way. Even a machine's only process is listed separately from the
  * machine: a killed process can restart automatically, but not while its machine is down.
  */
-import { groupBy } from '../../sim/groupBy.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
-import { allProcesses } from '../../sim/topology/proxies.ts';
+import { groupBy } from '../../sim/base/groupBy.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
+import { allProcesses } from '../../sim/model/topology/proxies.ts';
 
 export type ComponentKind = 'set' | 'process' | 'machine' | 'zone' | 'links';
 

@@ -1,10 +1,10 @@
 /** Validates the arguments of `checkDeployment`, in Node.js and in a browser. */
-import { PARTIAL_SIZE } from '../../sim/topology/sizeFields.ts';
+import { PARTIAL_SIZE } from '../../sim/model/topology/sizeFields.ts';
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
-import { type Field, type FieldDescriptions, type SchemaFields } from '../../sim/schema/field.ts';
-import { FREE_TEXT, listOf } from '../../sim/schema/stored.ts';
-import { DNS } from '../../sim/topology/dns.ts';
-import { VERSION_FIELD } from '../../sim/topology/topologyFields.ts';
+import { type Field, type FieldDescriptions, type SchemaFields } from '../../sim/base/schema/field.ts';
+import { FREE_TEXT, listOf } from '../../sim/base/schema/stored.ts';
+import { DNS } from '../../sim/model/topology/dns.ts';
+import { VERSION_FIELD } from '../../sim/model/topology/topologyFields.ts';
 import type { CheckDeploymentOptions } from './checkDeployment.ts';
 import {
   FLAG,

@@ -8,13 +8,13 @@
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { GRACE_MS } from '../../sim/fault/containerKinds.ts';
-import { unknownName } from '../../sim/text/nearest.ts';
-import type { PlanEntry } from '../../sim/scenario.ts';
-import { type Topology, directiveOf } from '../../sim/topology/topology.ts';
+import { unknownName } from '../../sim/base/text/nearest.ts';
+import type { PlanEntry } from '../../sim/model/scenario.ts';
+import { type Topology, directiveOf } from '../../sim/model/topology/topology.ts';
 import { at } from '../authoring/plan.ts';
 import { type Component, componentsOf, pairsOf } from './components.ts';
 import { type Replication, replicationsOf } from './replications.ts';
-import { allProcesses } from '../../sim/topology/proxies.ts';
+import { allProcesses } from '../../sim/model/topology/proxies.ts';
 
 export type FailureFault =
   | 'rolling update'

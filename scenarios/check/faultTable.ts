@@ -6,8 +6,8 @@
  */
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
 import type { CaseApp, CaseOutcome, Unserved } from './caseRun.ts';
 import { baselineScenario, caseScenario, nodeTimeoutMsOf, recoveryWindowMs } from './caseScenario.ts';
 import { checkOutcomeOf } from './summary/checkOutcome.ts';

@@ -5,12 +5,12 @@
  * Invariant: each limit lies between a size that a run passed and one that failed, which are 5 % apart at most.
  */
 import { BYTES_PER_MIB } from '../../engine/core/units.ts';
-import { type Measurement, type SizeCause, measured, notMeasured } from '../../sim/results/outcome.ts';
-import { type Phrase, phrase } from '../../sim/text/phrase.ts';
-import { amountText, rateText } from '../../sim/text/formatValues.ts';
-import { type DatasetSize, resized, shardsOf } from '../../sim/topology/size.ts';
-import { replicasPerShard, sizeProblem } from '../../sim/topology/sizeProblem.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import { type Measurement, type SizeCause, measured, notMeasured } from '../../sim/model/results/outcome.ts';
+import { type Phrase, phrase } from '../../sim/base/text/phrase.ts';
+import { amountText, rateText } from '../../sim/base/text/formatValues.ts';
+import { type DatasetSize, resized, shardsOf } from '../../sim/model/topology/size.ts';
+import { replicasPerShard, sizeProblem } from '../../sim/model/topology/sizeProblem.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
 import type { Runs } from './runs.ts';
 import { backgroundSave, fullSync } from './sizeScenarios.ts';
 

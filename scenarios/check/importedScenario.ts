@@ -8,16 +8,22 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import type { Expectations, PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
-import { serverGroupsOf } from '../../sim/topology/serverGroups.ts';
-import { type ProcessSpec, type Topology, directiveOf, hostOf, downAfterMsOf } from '../../sim/topology/topology.ts';
+import type { Expectations, PlanEntry, ResolvedScenario } from '../../sim/model/scenario.ts';
+import { serverGroupsOf } from '../../sim/model/topology/serverGroups.ts';
+import {
+  type ProcessSpec,
+  type Topology,
+  directiveOf,
+  hostOf,
+  downAfterMsOf,
+} from '../../sim/model/topology/topology.ts';
 import { nodeTimeoutMsOf } from './caseScenario.ts';
 import { clusterClients } from '../catalog/cluster/deployment.ts';
 import { serviceHolds } from '../authoring/expectations.ts';
 import { at, boot, power, start, threeClientsAt } from '../authoring/plan.ts';
 import { primaryPowerLoss, primaryPowerLossPlan } from '../catalog/replication/primaryPowerLoss.ts';
-import { locatorOf, zonesOf } from '../../sim/client/defaultClients.ts';
-import { phrasesOf } from '../../sim/text/phrase.ts';
+import { locatorOf, zonesOf } from '../../sim/world/client/defaultClients.ts';
+import { phrasesOf } from '../../sim/base/text/phrase.ts';
 
 /**
  * Creates the default scenario for a topology, in which the primary's host loses power. Throws `ScenarioError` if it is

@@ -6,13 +6,13 @@
  * for its definition and the faults that hit it. Processes of one colour are then given different colours if their
  * related processes differ in colour. This repeats until no more processes can be told apart.
  */
-import { finalReadSlots } from '../../sim/client/work/keys.ts';
-import { clusterRolesOf } from '../../sim/topology/clusterSetup.ts';
-import { type ProcessSpec, type Topology, hostOf } from '../../sim/topology/topology.ts';
+import { finalReadSlots } from '../../sim/world/client/work/keys.ts';
+import { clusterRolesOf } from '../../sim/model/topology/clusterSetup.ts';
+import { type ProcessSpec, type Topology, hostOf } from '../../sim/model/topology/topology.ts';
 import { baselineScenario } from './caseScenario.ts';
 import type { FaultCase } from './failures.ts';
 import { replicationsOf } from './replications.ts';
-import { allProcesses } from '../../sim/topology/proxies.ts';
+import { allProcesses } from '../../sim/model/topology/proxies.ts';
 
 /** The fault whose results are copied for an equivalent fault, such as killing replica 1 for killing replica 2. */
 export interface Twin {

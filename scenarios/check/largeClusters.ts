@@ -1,8 +1,8 @@
 /** Adjusts the setup and workload of a large cluster, so that `check` sees the same effects as in a small cluster. */
-import { finalReadSlots } from '../../sim/client/work/keys.ts';
-import type { ClientSpec, WorkloadSpec } from '../../sim/scenario.ts';
-import { clusterRolesOf } from '../../sim/topology/clusterSetup.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import { finalReadSlots } from '../../sim/world/client/work/keys.ts';
+import type { ClientSpec, WorkloadSpec } from '../../sim/model/scenario.ts';
+import { clusterRolesOf } from '../../sim/model/topology/clusterSetup.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
 
 /** The largest cluster for which the default clients and the default creation procedure are sufficient. */
 const SMALL = { nodes: 6, shards: 3 } as const;

@@ -1,8 +1,8 @@
 /** Determines whether a result at a declared dataset size depends on the assumed machine speeds. */
-import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { atSpeed } from '../../sim/topology/size.ts';
-import { sizeProblem } from '../../sim/topology/sizeProblem.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
+import { atSpeed } from '../../sim/model/topology/size.ts';
+import { sizeProblem } from '../../sim/model/topology/sizeProblem.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
 import type { CaseOutcome } from './caseRun.ts';
 import type { Runs } from './runs.ts';
 

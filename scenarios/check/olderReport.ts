@@ -2,9 +2,15 @@
  * Adds the `outcome` fields to a check report from an earlier version, by deriving them from its rows. Values that the
  * old report lacks are marked as not measured.
  */
-import { type DataLoss, type Downtime, type Measurement, measured, notMeasured } from '../../sim/results/outcome.ts';
-import { phrase } from '../../sim/text/phrase.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import {
+  type DataLoss,
+  type Downtime,
+  type Measurement,
+  measured,
+  notMeasured,
+} from '../../sim/model/results/outcome.ts';
+import { phrase } from '../../sim/base/text/phrase.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
 import { FAULT_MS } from './caseScenario.ts';
 import { checkOutcomeOf } from './summary/checkOutcome.ts';
 import type { Finding } from './findings/finding.ts';

@@ -7,7 +7,13 @@
  *
  * Invariant: runs with other server start times count only for data loss. Downtime uses the default start time.
  */
-import { type Severity, compareSeverity, downtimeSeverity, lossSeverity, worstOf } from '../../sim/outcome/severity.ts';
+import {
+  type Severity,
+  compareSeverity,
+  downtimeSeverity,
+  lossSeverity,
+  worstOf,
+} from '../../sim/analysis/outcome/severity.ts';
 import type { CaseOutcome } from './caseRun.ts';
 import { type CheckPhase, type Runs, type Sample, type SampleRequest, isComplete } from './runs.ts';
 import { type Variant, varied, variantsOf } from './variants.ts';

@@ -1,7 +1,7 @@
 /** Which data node replicates from which primary when a deployment starts. */
-import { clusterRolesOf } from '../../sim/topology/clusterSetup.ts';
-import { dataNodeAt } from '../../sim/topology/serverGroups.ts';
-import { type ProcessSpec, type Topology, directiveOf } from '../../sim/topology/topology.ts';
+import { clusterRolesOf } from '../../sim/model/topology/clusterSetup.ts';
+import { dataNodeAt } from '../../sim/model/topology/serverGroups.ts';
+import { type ProcessSpec, type Topology, directiveOf } from '../../sim/model/topology/topology.ts';
 
 export interface Replication {
   readonly primary: ProcessSpec;

@@ -10,24 +10,24 @@
  */
 import { ConfigError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { groupBy } from '../../sim/groupBy.ts';
+import { groupBy } from '../../sim/base/groupBy.ts';
 import {
   type DataLoss,
   type Downtime,
   type Measurement,
   type Statement,
   statement,
-} from '../../sim/results/outcome.ts';
-import { type Severity, compareSeverity, downtimeSeverity, lossSeverity } from '../../sim/outcome/severity.ts';
-import { listPhrase } from '../../sim/text/formatValues.ts';
-import { downtimePhrase, extentPhrase } from '../../sim/results/outcomeText.ts';
-import { type Phrase, phrase, renderMessage } from '../../sim/text/phrase.ts';
-import type { Omission, OmissionName } from '../../sim/topology/topology.ts';
+} from '../../sim/model/results/outcome.ts';
+import { type Severity, compareSeverity, downtimeSeverity, lossSeverity } from '../../sim/analysis/outcome/severity.ts';
+import { listPhrase } from '../../sim/base/text/formatValues.ts';
+import { downtimePhrase, extentPhrase } from '../../sim/model/results/outcomeText.ts';
+import { type Phrase, phrase, renderMessage } from '../../sim/base/text/phrase.ts';
+import type { Omission, OmissionName } from '../../sim/model/topology/topology.ts';
 import { COMPONENT_KINDS, type ComponentKind } from './components.ts';
 import type { FaultCase } from './failures.ts';
 import { type CheckReport, type CheckRow, isSurvived, lostOf, runsIn } from './table.ts';
 import { MS_PER_SECOND, PER_CENT } from '../../engine/core/units.ts';
-import { type AppHarmName, type AppHarms, HARM_NAMES } from '../../sim/outcome/appMetrics.ts';
+import { type AppHarmName, type AppHarms, HARM_NAMES } from '../../sim/analysis/outcome/appMetrics.ts';
 
 export interface Requirements {
   readonly text: string;

@@ -5,10 +5,10 @@
  * Invariant: an unknown quantity is never read as zero, and becoming unknown is never an improvement.
  */
 import { type Said, said } from '../../engine/core/said.ts';
-import { type Severity, downtimeSeverity, lossSeverity, worstOf } from '../../sim/outcome/severity.ts';
-import type { Wording } from '../../sim/text/phrase.ts';
-import { duration } from '../../sim/text/formatValues.ts';
-import { extentPhrase } from '../../sim/results/outcomeText.ts';
+import { type Severity, downtimeSeverity, lossSeverity, worstOf } from '../../sim/analysis/outcome/severity.ts';
+import type { Wording } from '../../sim/base/text/phrase.ts';
+import { duration } from '../../sim/base/text/formatValues.ts';
+import { extentPhrase } from '../../sim/model/results/outcomeText.ts';
 import { PER_CENT } from '../../engine/core/units.ts';
 import { type CheckRow, lostOf } from './table.ts';
 import { MINUTES_FROM_SECONDS, roughDuration } from './summary/rowText.ts';

@@ -1,7 +1,7 @@
 /** Short labels for a row's verdict, data loss, downtime and redundancy, for tables in the terminal and the web UI. */
-import type { DataLoss, Downtime, Measurement, Redundancy } from '../../sim/results/outcome.ts';
-import { duration } from '../../sim/text/formatValues.ts';
-import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
+import type { DataLoss, Downtime, Measurement, Redundancy } from '../../sim/model/results/outcome.ts';
+import { duration } from '../../sim/base/text/formatValues.ts';
+import { type Phrase, type Wording, phrase } from '../../sim/base/text/phrase.ts';
 import type { CheckRow, CheckVerdict } from './table.ts';
 
 /** The label that a table shows for zero. */

@@ -5,12 +5,18 @@
  */
 import { ConfigError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { type AppHarms, HARM_NAMES, harmsOf, worstHarms } from '../../sim/outcome/appMetrics.ts';
-import { type Downtime, type Measurement, type RunOutcome, notMeasured, statement } from '../../sim/results/outcome.ts';
-import { downtimeSeverity, worstOf } from '../../sim/outcome/severity.ts';
-import type { AppReport, RunReport } from '../../sim/report.ts';
-import { type Phrase, phrase, renderMessage } from '../../sim/text/phrase.ts';
-import type { OmissionName } from '../../sim/topology/topology.ts';
+import { type AppHarms, HARM_NAMES, harmsOf, worstHarms } from '../../sim/analysis/outcome/appMetrics.ts';
+import {
+  type Downtime,
+  type Measurement,
+  type RunOutcome,
+  notMeasured,
+  statement,
+} from '../../sim/model/results/outcome.ts';
+import { downtimeSeverity, worstOf } from '../../sim/analysis/outcome/severity.ts';
+import type { AppReport, RunReport } from '../../sim/model/report.ts';
+import { type Phrase, phrase, renderMessage } from '../../sim/base/text/phrase.ts';
+import type { OmissionName } from '../../sim/model/topology/topology.ts';
 import {
   type Judgement,
   type Requirements,
@@ -20,9 +26,9 @@ import {
   rtoBreach,
   unaccepted,
 } from './requirements.ts';
-import { downtimeMsOf } from '../../sim/outcome/metrics.ts';
+import { downtimeMsOf } from '../../sim/analysis/outcome/metrics.ts';
 import type { Judged } from '../authoring/savedRun.ts';
-import { LATE_MS } from '../../sim/outcome/spans.ts';
+import { LATE_MS } from '../../sim/analysis/outcome/spans.ts';
 
 /** The results of a run that are needed to evaluate requirements. */
 export interface RunEvidence {

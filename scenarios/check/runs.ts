@@ -5,8 +5,8 @@
  * Invariant: how many seeds a scenario gets depends only on the outcomes of its earlier seeds, never on the order in
  * which runs finish.
  */
-import type { ResolvedScenario } from '../../sim/scenario.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
 import type { CaseOutcome } from './caseRun.ts';
 import { UNUSED_SETTINGS, type UnusedSettings, usedPartOf } from '../../sim/run/unusedSettings.ts';
 

@@ -3,10 +3,10 @@
  * number is used in three cases: the results differ, they are close to a required limit, or they depend on timing and
  * will be the evidence that a requirement is met.
  */
-import { LATE_MS } from '../../sim/outcome/spans.ts';
+import { LATE_MS } from '../../sim/analysis/outcome/spans.ts';
 import type { CaseOutcome } from './caseRun.ts';
 import type { Requirements } from './requirements.ts';
-import { HARM_NAMES, harmPhrases } from '../../sim/outcome/appMetrics.ts';
+import { HARM_NAMES, harmPhrases } from '../../sim/analysis/outcome/appMetrics.ts';
 import { isEmptying } from './races.ts';
 import { HARM_STEPS_MS } from './summary/harms.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';

@@ -1,16 +1,16 @@
 /** Runs that make a deployment do the work that takes long at its declared size: a full sync, or a fork. */
 import { said } from '../../engine/core/said.ts';
 import { MS_PER_MINUTE, MS_PER_SECOND } from '../../engine/core/units.ts';
-import { directiveBytes } from '../../sim/topology/memorySizes.ts';
-import { duration } from '../../sim/text/formatValues.ts';
-import { type SizeModel, type SizeTimes, sizeModelIn, sizeTimesOf } from '../../sim/topology/size.ts';
-import { replicasPerShard } from '../../sim/topology/sizeProblem.ts';
-import { type ProcessSpec, type Topology, directiveOf } from '../../sim/topology/topology.ts';
+import { directiveBytes } from '../../sim/model/topology/memorySizes.ts';
+import { duration } from '../../sim/base/text/formatValues.ts';
+import { type SizeModel, type SizeTimes, sizeModelIn, sizeTimesOf } from '../../sim/model/topology/size.ts';
+import { replicasPerShard } from '../../sim/model/topology/sizeProblem.ts';
+import { type ProcessSpec, type Topology, directiveOf } from '../../sim/model/topology/topology.ts';
 import { FAULT_MS } from './caseScenario.ts';
 import type { Proof } from './findings/finding.ts';
 import { planProof } from './findings/proofs.ts';
 import { replicationsOf } from './replications.ts';
-import { clusterPrimariesOf, primaryOf } from '../../sim/importers/roles.ts';
+import { clusterPrimariesOf, primaryOf } from '../../sim/inputs/importers/roles.ts';
 
 const BACKLOG_BYTES_DEFAULT = 1_048_576;
 /** The longest disconnection that is simulated to make a replica fall out of the backlog. */

@@ -1,11 +1,11 @@
 /** The warnings of `check` about files that were not read, and about what plain configuration files cannot specify. */
 import { type Sentence, said } from '../../engine/core/said.ts';
-import { type DeploymentFile, deploymentKind } from '../../sim/importers/deployment/deploymentFile.ts';
-import { isManifest } from '../../sim/importers/kubernetes/manifests.ts';
-import { omitted } from '../../sim/importers/omitted.ts';
-import { withWarnings } from '../../sim/importers/warnings.ts';
-import type { ProcessSpec, Topology } from '../../sim/topology/topology.ts';
-import { isAssumedUnsupervised } from '../../sim/importers/roles.ts';
+import { type DeploymentFile, deploymentKind } from '../../sim/inputs/importers/deployment/deploymentFile.ts';
+import { isManifest } from '../../sim/inputs/importers/kubernetes/manifests.ts';
+import { omitted } from '../../sim/inputs/importers/omitted.ts';
+import { withWarnings } from '../../sim/inputs/importers/warnings.ts';
+import type { ProcessSpec, Topology } from '../../sim/model/topology/topology.ts';
+import { isAssumedUnsupervised } from '../../sim/inputs/importers/roles.ts';
 
 const NAMED_MAX = 4;
 

@@ -9,7 +9,7 @@ import {
   type RunOmission,
   type Statement,
   measured,
-} from '../../sim/results/outcome.ts';
+} from '../../sim/model/results/outcome.ts';
 import {
   type Severity,
   compareSeverity,
@@ -17,8 +17,8 @@ import {
   lossSeverity,
   redundancySeverity,
   worstOf,
-} from '../../sim/outcome/severity.ts';
-import { type Phrase, type Wording, phrase, renderMessage } from '../../sim/text/phrase.ts';
+} from '../../sim/analysis/outcome/severity.ts';
+import { type Phrase, type Wording, phrase, renderMessage } from '../../sim/base/text/phrase.ts';
 import type { Availability, CaseOutcome, RowOutcome } from './caseRun.ts';
 import type { CheckOutcome } from './summary/checkOutcome.ts';
 import type { Headroom } from './headroom.ts';
@@ -28,10 +28,10 @@ import { type Variant, variedName } from './variants.ts';
 import { type RaceSample, type VariedOutcome, countsForDowntime, isEmptying, lossRunsOf } from './races.ts';
 import { PER_CENT } from '../../engine/core/units.ts';
 import type { Twin } from './interchangeable.ts';
-import { type AppHarms, worstHarms } from '../../sim/outcome/appMetrics.ts';
-import { unmodelledOf } from '../../sim/outcome/unmodelled.ts';
-import { runOmissionsOf } from '../../sim/outcome/scope.ts';
-import type { CannotStart } from '../../sim/importers/cannotStart.ts';
+import { type AppHarms, worstHarms } from '../../sim/analysis/outcome/appMetrics.ts';
+import { unmodelledOf } from '../../sim/analysis/outcome/unmodelled.ts';
+import { runOmissionsOf } from '../../sim/analysis/outcome/scope.ts';
+import type { CannotStart } from '../../sim/inputs/importers/cannotStart.ts';
 
 export type CheckVerdict = 'serves on' | 'recovers' | 'needs a hand' | 'loses data';
 

@@ -3,13 +3,13 @@
  * so that the terminal, the CI formats, baselines and the web UI need no special case.
  */
 import { said } from '../../engine/core/said.ts';
-import type { CannotStartError } from '../../sim/importers/cannotStart.ts';
-import { isProvisional } from '../../sim/importers/conf/knownDirectives.ts';
-import { warningFields } from '../../sim/importers/warnings.ts';
-import { notMeasured, statement } from '../../sim/results/outcome.ts';
-import { scopeOf } from '../../sim/outcome/scope.ts';
-import { phrasesOf } from '../../sim/text/phrase.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import type { CannotStartError } from '../../sim/inputs/importers/cannotStart.ts';
+import { isProvisional } from '../../sim/inputs/importers/conf/knownDirectives.ts';
+import { warningFields } from '../../sim/inputs/importers/warnings.ts';
+import { notMeasured, statement } from '../../sim/model/results/outcome.ts';
+import { scopeOf } from '../../sim/analysis/outcome/scope.ts';
+import { phrasesOf } from '../../sim/base/text/phrase.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
 import type { OpeningLine } from './summary/opening.ts';
 import type { CheckReport } from './table.ts';
 

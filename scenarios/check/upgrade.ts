@@ -4,10 +4,10 @@
  * regardless of role.
  */
 import { type Said, type Sentence, said } from '../../engine/core/said.ts';
-import type { Phrase } from '../../sim/text/phrase.ts';
-import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
-import { clusterRolesOf } from '../../sim/topology/clusterSetup.ts';
-import { type ProcessSpec, type Topology, VERSION_DEFAULT } from '../../sim/topology/topology.ts';
+import type { Phrase } from '../../sim/base/text/phrase.ts';
+import type { PlanEntry, ResolvedScenario } from '../../sim/model/scenario.ts';
+import { clusterRolesOf } from '../../sim/model/topology/clusterSetup.ts';
+import { type ProcessSpec, type Topology, VERSION_DEFAULT } from '../../sim/model/topology/topology.ts';
 import { at, boot, command, power, upgrade } from '../authoring/plan.ts';
 import type { CaseOutcome } from './caseRun.ts';
 import { FAULT_MS, baselineScenario, replacedWithinMs } from './caseScenario.ts';

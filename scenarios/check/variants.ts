@@ -4,8 +4,8 @@
  */
 import { type Said, type SaidValue, said } from '../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
-import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
-import { duration } from '../../sim/text/formatValues.ts';
+import type { PlanEntry, ResolvedScenario } from '../../sim/model/scenario.ts';
+import { duration } from '../../sim/base/text/formatValues.ts';
 
 /**
  * The assumption that a rerun changes. It is a server start time such as `1.5s`, or `refused`, which means that the

@@ -30,9 +30,11 @@ const reportError = async (error: unknown, argv: readonly string[]): Promise<num
   const place = frames.map((frame) => `    at ${frame}\n`).join('');
   if (error instanceof ConfigError || error instanceof ScenarioError) {
     const problems =
-      error instanceof ScenarioError ? (await import('../../sim/schema/problems.ts')).problemsOf(error) : [error.said];
+      error instanceof ScenarioError
+        ? (await import('../../sim/base/schema/problems.ts')).problemsOf(error)
+        : [error.said];
     for (const problem of problems) fail(problem, 2);
-    const { ImportError } = await import('../../sim/importers/warnings.ts');
+    const { ImportError } = await import('../../sim/inputs/importers/warnings.ts');
     for (const warning of error instanceof ImportError ? error.warnings : []) fail(said`note: ${warning}`, 2);
     process.stderr.write(place);
     return 2;

@@ -1,5 +1,5 @@
 /** The examples and exit statuses at the end of each command's help. */
-import { FAULTLINE } from '../../sim/text/command.ts';
+import { FAULTLINE } from '../../sim/base/text/command.ts';
 import { translate } from '../node/io/language.ts';
 
 export const EXAMPLES = (): string =>

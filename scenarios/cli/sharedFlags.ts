@@ -1,5 +1,5 @@
 /** Flags that several commands have. They are functions, because their texts depend on the language. */
-import { OMISSION_NAMES } from '../../sim/topology/topology.ts';
+import { OMISSION_NAMES } from '../../sim/model/topology/topology.ts';
 import { translate } from '../node/io/language.ts';
 
 type Flag = readonly [flags: string, description: string];

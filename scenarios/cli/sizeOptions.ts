@@ -1,6 +1,6 @@
 /** Declares the flags for dataset size and write rate. `options/sizeFlags.ts` parses them. */
 import type { Command } from 'commander';
-import { SPEED_NAMES } from '../../sim/topology/size.ts';
+import { SPEED_NAMES } from '../../sim/model/topology/size.ts';
 import { translate } from '../node/io/language.ts';
 
 const COMMANDS: readonly string[] = ['check', 'run', 'explore'];

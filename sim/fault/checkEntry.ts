@@ -3,15 +3,21 @@
  * error gives the path in the plan and the allowed values.
  */
 import { Said, said } from '../../engine/core/said.ts';
-import type { Problems } from '../schema/problems.ts';
-import { formatValue } from '../schema/readField.ts';
-import { unknownName } from '../text/nearest.ts';
-import type { PlanEntry } from '../scenario.ts';
-import { isNodeIdOf } from '../schema/commandWords.ts';
+import type { Problems } from '../base/schema/problems.ts';
+import { formatValue } from '../base/schema/readField.ts';
+import { unknownName } from '../base/text/nearest.ts';
+import type { PlanEntry } from '../model/scenario.ts';
+import { isNodeIdOf } from '../base/schema/commandWords.ts';
 import { checkPattern } from './eventPatterns.ts';
 import { KINDS, findKind } from './kinds.ts';
 import { THE_OTHERS } from './linkKinds.ts';
-import { type Parameter, describeParameter, targetsIn, unmetExpectation, withinBounds } from '../schema/parameters.ts';
+import {
+  type Parameter,
+  describeParameter,
+  targetsIn,
+  unmetExpectation,
+  withinBounds,
+} from '../base/schema/parameters.ts';
 import { PlanError } from './planError.ts';
 import type { KindRow } from './injection.ts';
 import { checkClusterNode, checkProcess, checkTarget } from './target.ts';

@@ -6,13 +6,13 @@
  */
 import { type Bytes, SLOTS, bytes } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
-import type { AdminFailure, AdminScript } from '../client/cluster/clusterAdmin.ts';
-import { addNode, moveReplica, removeNode } from '../client/cluster/memberChanges.ts';
-import { KEYS_PER_MIGRATE, type MoveOptions, type Resharding, reshard } from '../client/cluster/resharder.ts';
-import { fixSlots } from '../client/cluster/slotFixer.ts';
-import type { SimProcess } from '../machine/simProcess.ts';
-import { type Wording, phrase } from '../text/phrase.ts';
-import type { PlanEntry } from '../scenario.ts';
+import type { AdminFailure, AdminScript } from '../world/client/cluster/clusterAdmin.ts';
+import { addNode, moveReplica, removeNode } from '../world/client/cluster/memberChanges.ts';
+import { KEYS_PER_MIGRATE, type MoveOptions, type Resharding, reshard } from '../world/client/cluster/resharder.ts';
+import { fixSlots } from '../world/client/cluster/slotFixer.ts';
+import type { SimProcess } from '../world/machine/simProcess.ts';
+import { type Wording, phrase } from '../base/text/phrase.ts';
+import type { PlanEntry } from '../model/scenario.ts';
 import {
   type Parameters,
   flag as yesOrNo,
@@ -20,12 +20,12 @@ import {
   number,
   slots,
   target as aTarget,
-} from '../schema/parameters.ts';
+} from '../base/schema/parameters.ts';
 import { PlanError } from './planError.ts';
 import { type KindRow, type KindTraits, action } from './injection.ts';
 import { resolveProcess } from './target.ts';
 import type { FaultDependencies } from './faultDependencies.ts';
-import type { ActionName } from '../text/stepKindName.ts';
+import type { ActionName } from '../base/text/stepKindName.ts';
 
 /** The largest `pauseMs` and `perMigrate` that a slot migration step may set. */
 const PAUSE_MS_MAX = 600_000;

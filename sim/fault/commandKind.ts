@@ -1,21 +1,21 @@
 /**
- * The step `atCommand`: a fault that begins at a command of users' code, rather than at a time. `sim/app/traps` finds the
+ * The step `atCommand`: a fault that begins at a command of users' code, rather than at a time. `sim/analysis/app/traps` finds the
  * command and holds it, or its reply. This file does the rest.
  *
  * Invariant: a client observes only what a real network or crash could cause. No reply is forged or changed.
  */
 import { said } from '../../engine/core/said.ts';
 import { MICROS_PER_MS, MS_PER_DAY, micros } from '../../engine/core/units.ts';
-import { isHandshake } from '../client/commands/appCommands.ts';
-import { patternFormProblem, patternOf } from '../client/commands/commandPattern.ts';
-import type { PlanEntry } from '../scenario.ts';
-import { text, whole } from '../schema/parameters.ts';
-import { unknownName } from '../text/nearest.ts';
-import { phrase } from '../text/phrase.ts';
-import type { CommandFault, FaultName } from '../text/stepKindName.ts';
-import type { Kernel } from '../time/kernel.ts';
-import { KIND } from '../time/kinds.ts';
-import { ClosureEvent } from '../time/simEvent.ts';
+import { isHandshake } from '../world/client/commands/appCommands.ts';
+import { patternFormProblem, patternOf } from '../world/client/commands/commandPattern.ts';
+import type { PlanEntry } from '../model/scenario.ts';
+import { text, whole } from '../base/schema/parameters.ts';
+import { unknownName } from '../base/text/nearest.ts';
+import { phrase } from '../base/text/phrase.ts';
+import type { CommandFault, FaultName } from '../base/text/stepKindName.ts';
+import type { Kernel } from '../base/time/kernel.ts';
+import { KIND } from '../base/time/kinds.ts';
+import { ClosureEvent } from '../base/time/simEvent.ts';
 import type { CaughtCommand, FaultDependencies } from './faultDependencies.ts';
 import { type ExecutedStep, type KindRow, fault, textOf } from './injection.ts';
 import { keepDown, keepPaused } from './outages.ts';

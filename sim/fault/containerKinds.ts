@@ -3,12 +3,12 @@
  * with a new address, or stop a process so that no restart policy restarts it.
  */
 import { VERSION_NAMES, type VersionName, bytes, micros } from '../../engine/index.ts';
-import type { SimProcess } from '../machine/simProcess.ts';
-import { type Wording, joinMessages, phrase } from '../text/phrase.ts';
-import { milliseconds, text } from '../schema/parameters.ts';
-import { ClosureEvent } from '../time/simEvent.ts';
-import { KIND } from '../time/kinds.ts';
-import { POD_START_MS } from '../machine/pods.ts';
+import type { SimProcess } from '../world/machine/simProcess.ts';
+import { type Wording, joinMessages, phrase } from '../base/text/phrase.ts';
+import { milliseconds, text } from '../base/schema/parameters.ts';
+import { ClosureEvent } from '../base/time/simEvent.ts';
+import { KIND } from '../base/time/kinds.ts';
+import { POD_START_MS } from '../world/machine/pods.ts';
 import {
   type ExecutedStep,
   type KindRow,

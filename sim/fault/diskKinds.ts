@@ -3,10 +3,10 @@
  * permanent. The disk records them in the trace.
  */
 import { bytes } from '../../engine/index.ts';
-import type { Disk } from '../disk/disk.ts';
-import { phrase } from '../text/phrase.ts';
-import type { PlanEntry } from '../scenario.ts';
-import { milliseconds, number, text } from '../schema/parameters.ts';
+import type { Disk } from '../world/disk/disk.ts';
+import { phrase } from '../base/text/phrase.ts';
+import type { PlanEntry } from '../model/scenario.ts';
+import { milliseconds, number, text } from '../base/schema/parameters.ts';
 import type { Holds } from './holds.ts';
 import { type ExecutedStep, type KindRow, type KindTraits, fault, numberOf, textOf } from './injection.ts';
 import { resolveMachine, resolveProcess } from './target.ts';

@@ -3,8 +3,8 @@
  * fault; resolvers keep using their cached answers.
  */
 import { type Bytes, bytes } from '../../engine/index.ts';
-import { phrase } from '../text/phrase.ts';
-import { milliseconds, target, text } from '../schema/parameters.ts';
+import { phrase } from '../base/text/phrase.ts';
+import { milliseconds, target, text } from '../base/schema/parameters.ts';
 import { type KindRow, action, fault, numberOf, textOf } from './injection.ts';
 import { resolveMachine } from './target.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';

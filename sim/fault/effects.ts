@@ -3,9 +3,9 @@
  * blames a symptom on a step only if the step's effect can produce that symptom.
  */
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
-import type { PlanEntry } from '../scenario.ts';
-import { commandText } from '../schema/commandWords.ts';
-import type { StepKindName } from '../text/stepKindName.ts';
+import type { PlanEntry } from '../model/scenario.ts';
+import { commandText } from '../base/schema/commandWords.ts';
+import type { StepKindName } from '../base/text/stepKindName.ts';
 import { commandFaultOf, effectiveKindOf } from './commandKind.ts';
 
 /**

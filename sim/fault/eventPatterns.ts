@@ -6,9 +6,9 @@
  */
 import { type Note, SENTINEL_EVENT } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import type { Problems } from '../schema/problems.ts';
-import { unknownName } from '../text/nearest.ts';
-import type { EventPattern } from '../scenario.ts';
+import type { Problems } from '../base/schema/problems.ts';
+import { unknownName } from '../base/text/nearest.ts';
+import type { EventPattern } from '../model/scenario.ts';
 
 type FieldsOf<Kind extends Note['kind']> = Readonly<
   Record<Exclude<keyof Extract<Note, { readonly kind: Kind }>, 'kind' | 'tally'>, true>

@@ -8,10 +8,10 @@
  */
 import { ScenarioError } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import { RandomStreams } from '../random/streams.ts';
-import { evictedAfterMs, leavesLostNode } from '../topology/platform.ts';
-import { withSuccessors } from '../topology/sparePods.ts';
-import type { ExpandedScenario, PlanEntry, PlanGenerator, ResolvedScenario } from '../scenario.ts';
+import { RandomStreams } from '../base/random/streams.ts';
+import { evictedAfterMs, leavesLostNode } from '../model/topology/platform.ts';
+import { withSuccessors } from '../model/topology/sparePods.ts';
+import type { ExpandedScenario, PlanEntry, PlanGenerator, ResolvedScenario } from '../model/scenario.ts';
 import { CHAOS_BOUNDS } from './generate/bounds.ts';
 import { CHAOS_ROWS } from './generate/chaosKinds.ts';
 import { generateFaults, generateOccurrences, planOf } from './generate/generatePlan.ts';

@@ -3,7 +3,7 @@
  * begins and releases it when it ends. It then applies what the remaining holds require, so the effect ends with the
  * last of them. Links, the DNS server and sync delays need no holds, because they keep their own lists of faults.
  */
-import type { Overlaps, Scenario } from '../scenario.ts';
+import type { Overlaps, Scenario } from '../model/scenario.ts';
 
 export const overlapsOf = ({ overlaps = 'independent' }: Pick<Scenario, 'overlaps'>): Overlaps => overlaps;
 

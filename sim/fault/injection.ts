@@ -6,16 +6,16 @@
  */
 import type { Reply } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import type { Machine } from '../machine/machine.ts';
-import type { SimProcess } from '../machine/simProcess.ts';
-import { type Wording, joinMessages } from '../text/phrase.ts';
-import type { PlanEntry } from '../scenario.ts';
+import type { Machine } from '../world/machine/machine.ts';
+import type { SimProcess } from '../world/machine/simProcess.ts';
+import { type Wording, joinMessages } from '../base/text/phrase.ts';
+import type { PlanEntry } from '../model/scenario.ts';
 import type { FaultScope } from '../verify/causes/disruptionLog.ts';
-import type { Parameters } from '../schema/parameters.ts';
+import type { Parameters } from '../base/schema/parameters.ts';
 import { PlanError } from './planError.ts';
 import { resolveMachines, resolveProcesses } from './target.ts';
 import type { CaughtCommand, FaultDependencies } from './faultDependencies.ts';
-import type { ActionName, FaultName, StepKindName } from '../text/stepKindName.ts';
+import type { ActionName, FaultName, StepKindName } from '../base/text/stepKindName.ts';
 
 /**
  * The result of injecting a fault or performing an action. A step returns `null` instead if its target matched nothing,

@@ -4,12 +4,20 @@
  * other group.
  */
 import { said } from '../../engine/core/said.ts';
-import type { LinkChange } from '../net/link.ts';
-import type { NetStack } from '../net/netStack.ts';
-import { type Phrase, phrase } from '../text/phrase.ts';
-import { listPhrase, rateText } from '../text/formatValues.ts';
-import type { PlanEntry } from '../scenario.ts';
-import { type Parameters, type PlanValue, flag, groups, milliseconds, number, target } from '../schema/parameters.ts';
+import type { LinkChange } from '../world/net/link.ts';
+import type { NetStack } from '../world/net/netStack.ts';
+import { type Phrase, phrase } from '../base/text/phrase.ts';
+import { listPhrase, rateText } from '../base/text/formatValues.ts';
+import type { PlanEntry } from '../model/scenario.ts';
+import {
+  type Parameters,
+  type PlanValue,
+  flag,
+  groups,
+  milliseconds,
+  number,
+  target,
+} from '../base/schema/parameters.ts';
 import { PlanError } from './planError.ts';
 import { type ExecutedStep, type KindRow, type KindTraits, fault, numberOf, textOf } from './injection.ts';
 import { resolveMachines } from './target.ts';

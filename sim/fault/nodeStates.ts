@@ -3,7 +3,7 @@
  * real Redis binaries.
  */
 import { MICROS_PER_SECOND } from '../../engine/core/units.ts';
-import type { AwaitedState } from '../scenario.ts';
+import type { AwaitedState } from '../model/scenario.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import type { FaultDependencies } from './faultDependencies.ts';
 

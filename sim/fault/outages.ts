@@ -4,8 +4,8 @@
  * the steps that came before it.
  */
 import type { Bytes } from '../../engine/index.ts';
-import type { Machine } from '../machine/machine.ts';
-import type { SimProcess } from '../machine/simProcess.ts';
+import type { Machine } from '../world/machine/machine.ts';
+import type { SimProcess } from '../world/machine/simProcess.ts';
 import type { FaultDependencies } from './faultDependencies.ts';
 import type { ExecutedStep } from './injection.ts';
 

@@ -3,15 +3,15 @@
  * or at a command. Records each step's outcome, and ends faults after their duration or when the recovery phase begins.
  */
 import { type Micros, type Note, micros } from '../../engine/index.ts';
-import type { SimProcess } from '../machine/simProcess.ts';
-import { type Wording, phrase, phraseOf, renderMessage } from '../text/phrase.ts';
-import type { StrikeReport } from '../report.ts';
-import type { PlanEntry, PlanTime } from '../scenario.ts';
-import { KIND } from '../time/kinds.ts';
-import { ClosureEvent } from '../time/simEvent.ts';
+import type { SimProcess } from '../world/machine/simProcess.ts';
+import { type Wording, phrase, phraseOf, renderMessage } from '../base/text/phrase.ts';
+import type { StrikeReport } from '../model/report.ts';
+import type { PlanEntry, PlanTime } from '../model/scenario.ts';
+import { KIND } from '../base/time/kinds.ts';
+import { ClosureEvent } from '../base/time/simEvent.ts';
 import { checkEntry } from './checkEntry.ts';
-import { causePhrase } from '../text/causeWords.ts';
-import { Problems } from '../schema/problems.ts';
+import { causePhrase } from '../base/text/causeWords.ts';
+import { Problems } from '../base/schema/problems.ts';
 import { matchesEventPattern } from './eventPatterns.ts';
 import type { Disruption } from '../verify/causes/disruptionLog.ts';
 import type { ExecutedStep, OutcomeReporter } from './injection.ts';
@@ -21,7 +21,7 @@ import { resolveProcesses } from './target.ts';
 import { AT_COMMAND, callAfter } from './commandKind.ts';
 import type { CaughtCommand, FaultDependencies } from './faultDependencies.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { plainReply } from '../client/plainReply.ts';
+import { plainReply } from '../world/client/plainReply.ts';
 
 type StateTime = Extract<PlanTime, { readonly waitsFor: unknown }>;
 

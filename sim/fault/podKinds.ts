@@ -1,8 +1,8 @@
 /** Routine Kubernetes actions: deleting a pod, updating a set and draining a node. Kubernetes replaces each pod. */
-import type { Machine } from '../machine/machine.ts';
-import { POD_START_MS, type Pods } from '../machine/pods.ts';
-import { type Wording, phrase } from '../text/phrase.ts';
-import { milliseconds, whole } from '../schema/parameters.ts';
+import type { Machine } from '../world/machine/machine.ts';
+import { POD_START_MS, type Pods } from '../world/machine/pods.ts';
+import { type Wording, phrase } from '../base/text/phrase.ts';
+import { milliseconds, whole } from '../base/schema/parameters.ts';
 import { type KindRow, action, numberOf } from './injection.ts';
 import { resolveMachines } from './target.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';

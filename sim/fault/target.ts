@@ -6,9 +6,9 @@
 import { said } from '../../engine/core/said.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import type { SentinelView } from '../verify/views/sentinelView.ts';
-import type { Machine } from '../machine/machine.ts';
-import type { SimProcess } from '../machine/simProcess.ts';
-import { unknownName } from '../text/nearest.ts';
+import type { Machine } from '../world/machine/machine.ts';
+import type { SimProcess } from '../world/machine/simProcess.ts';
+import { unknownName } from '../base/text/nearest.ts';
 import { NODE_STATES, isNodeState, nodesInState } from './nodeStates.ts';
 import { PlanError } from './planError.ts';
 import { CLUSTER_ROWS, GROUP_ROWS, PROXY_ROLES, ROLES, SENTINEL_ROLES } from './targetRows.ts';

@@ -1,5 +1,5 @@
 /** Converts target roles such as `the primary as C1 believes` to translatable messages. Only roles contain spaces. */
-import type { Phrase } from '../text/phrase.ts';
+import type { Phrase } from '../base/text/phrase.ts';
 
 /** Roles with a name or a number in them. */
 const WITH_NAME: readonly RegExp[] = [

@@ -2,7 +2,7 @@
  * Parses the targets of an injected fault from text such as `n1 | n2 n3`, where `|` separates the sides of a partition.
  * Traces and runs on real processes record only this text.
  */
-import type { StrikeReport } from '../report.ts';
+import type { StrikeReport } from '../model/report.ts';
 
 const UNTARGETED: readonly string[] = ['world', 'the name server'];
 

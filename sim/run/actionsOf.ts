@@ -1,8 +1,8 @@
 /** Lists the actions of a test from its finished run. */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { testActionsOf } from '../actions/testActions.ts';
-import type { RunReport } from '../report.ts';
-import type { SavedTest, TestAction } from '../results/testActions.ts';
+import { testActionsOf } from '../analysis/actions/testActions.ts';
+import type { RunReport } from '../model/report.ts';
+import type { SavedTest, TestAction } from '../model/results/testActions.ts';
 import type { World } from './world.ts';
 
 /** Returns no actions unless the world was made for a test. */

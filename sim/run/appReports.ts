@@ -1,14 +1,14 @@
 /** Builds the report sections for the user's applications and custom workloads after a run has finished. */
 import type { FinalState } from '../verify/check.ts';
-import type { Operation } from '../client/history.ts';
-import type { AppService } from '../outcome/availability.ts';
+import type { Operation } from '../world/client/history.ts';
+import type { AppService } from '../analysis/outcome/availability.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { reachabilityOf } from '../outcome/appService.ts';
-import type { FinishedRun } from '../outcome/evidence.ts';
-import { endOf, lengthWithin, unionOf, without } from '../outcome/spans.ts';
-import { statement } from '../results/outcome.ts';
-import { isStalled } from '../outcome/stalls.ts';
-import type { AppReport, LedgerReport } from '../report.ts';
+import { reachabilityOf } from '../analysis/outcome/appService.ts';
+import type { FinishedRun } from '../analysis/outcome/evidence.ts';
+import { endOf, lengthWithin, unionOf, without } from '../analysis/outcome/spans.ts';
+import { statement } from '../model/results/outcome.ts';
+import { isStalled } from '../analysis/outcome/stalls.ts';
+import type { AppReport, LedgerReport } from '../model/report.ts';
 
 const SUGGESTED_MAX = 3;
 

@@ -4,29 +4,29 @@
  */
 import { type Bytes, type Host, ScenarioError } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { AppRun } from '../app/appRun.ts';
-import { ClientSecrets } from '../app/clientSecrets.ts';
-import { ActionLog, type LoggedRun } from '../app/outside/actionLog.ts';
-import { OutsideClient } from '../app/outside/outsideClient.ts';
-import { withGroups } from '../app/outside/shardGaps.ts';
-import { translatingHost } from '../app/redactingHost.ts';
-import { CommandTraps, type TrapWorld } from '../app/traps/commandTraps.ts';
+import { AppRun } from '../analysis/app/appRun.ts';
+import { ClientSecrets } from '../analysis/app/clientSecrets.ts';
+import { ActionLog, type LoggedRun } from '../analysis/app/outside/actionLog.ts';
+import { OutsideClient } from '../analysis/app/outside/outsideClient.ts';
+import { withGroups } from '../analysis/app/outside/shardGaps.ts';
+import { translatingHost } from '../analysis/app/redactingHost.ts';
+import { CommandTraps, type TrapWorld } from '../analysis/app/traps/commandTraps.ts';
 import type { GroupView } from '../verify/views/groupViews.ts';
-import type { AppRecording } from '../results/recordings.ts';
-import { UsageTrackers } from '../app/uses/usageTrackers.ts';
-import { customClient, every } from '../client/customClient.ts';
-import { recorderOf } from '../client/clientPrograms.ts';
-import type { Recorder } from '../client/work/operationSource.ts';
-import type { SimProcess } from '../machine/simProcess.ts';
-import { QuantileTable } from '../random/quantiles.ts';
-import type { AppReport } from '../report.ts';
-import type { WriteKind } from '../scenario.ts';
-import { serviceLocator } from '../topology/serviceLocator.ts';
+import type { AppRecording } from '../model/results/recordings.ts';
+import { UsageTrackers } from '../analysis/app/uses/usageTrackers.ts';
+import { customClient, every } from '../world/client/customClient.ts';
+import { recorderOf } from '../world/client/clientPrograms.ts';
+import type { Recorder } from '../world/client/work/operationSource.ts';
+import type { SimProcess } from '../world/machine/simProcess.ts';
+import { QuantileTable } from '../base/random/quantiles.ts';
+import type { AppReport } from '../model/report.ts';
+import type { WriteKind } from '../model/scenario.ts';
+import { serviceLocator } from '../model/topology/serviceLocator.ts';
 import type { OwnKey, OwnWorkload, WorkloadFactory } from './customCode.ts';
-import type { AppWorkload } from '../app/appHost.ts';
+import type { AppWorkload } from '../analysis/app/appHost.ts';
 import type { RunOptions } from './run.ts';
 import type { World } from './world.ts';
-import { synchronousHost, withSynchronousMethods } from '../client/synchronous.ts';
+import { synchronousHost, withSynchronousMethods } from '../world/client/synchronous.ts';
 
 /**
  * The link latency of outside clients, in microseconds. It is tiny, because real connections add their own, and so that

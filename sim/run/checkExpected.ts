@@ -5,10 +5,10 @@
 import { said } from '../../engine/core/said.ts';
 import { checkPattern } from '../fault/eventPatterns.ts';
 import { isTool } from '../fault/target.ts';
-import { Problems } from '../schema/problems.ts';
-import { unknownName } from '../text/nearest.ts';
-import type { ResolvedScenario } from '../scenario.ts';
-import { allProcesses } from '../topology/proxies.ts';
+import { Problems } from '../base/schema/problems.ts';
+import { unknownName } from '../base/text/nearest.ts';
+import type { ResolvedScenario } from '../model/scenario.ts';
+import { allProcesses } from '../model/topology/proxies.ts';
 
 /** Throws a `ScenarioError` that lists every invalid expectation. */
 export const checkExpected = ({

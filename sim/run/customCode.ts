@@ -25,18 +25,18 @@
  * seed no longer reproduces the run. `Check` documents when each of its methods is called.
  */
 import type { Bytes, Host } from '../../engine/index.ts';
-import type { AppWorkload } from '../app/appHost.ts';
+import type { AppWorkload } from '../analysis/app/appHost.ts';
 import type { Check } from '../verify/check.ts';
 import type { Statements } from '../verify/assertionRecorder.ts';
 import type { HistoryTree } from '../verify/views/historyTree.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
-import type { History } from '../client/history.ts';
-import type { OwnClient, OwnClientOptions } from '../client/customClient.ts';
-import type { Recorder } from '../client/workload.ts';
-import type { AppReport } from '../report.ts';
-import type { ExpandedScenario } from '../scenario.ts';
-import type { BinaryRun } from '../machine/serverProgram.ts';
-import type { RestartPolicy } from '../topology/topology.ts';
+import type { History } from '../world/client/history.ts';
+import type { OwnClient, OwnClientOptions } from '../world/client/customClient.ts';
+import type { Recorder } from '../world/client/workload.ts';
+import type { AppReport } from '../model/report.ts';
+import type { ExpandedScenario } from '../model/scenario.ts';
+import type { BinaryRun } from '../world/machine/serverProgram.ts';
+import type { RestartPolicy } from '../model/topology/topology.ts';
 
 /** What a custom invariant can access, in addition to the instrumentation events that it receives. */
 export interface CheckContext extends Statements {

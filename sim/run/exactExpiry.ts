@@ -3,7 +3,7 @@
  * replicas legitimately have different expiry times from their primary.
  */
 import { replicatesAbsoluteExpiry, VERSION_NAMES } from '../../engine/index.ts';
-import type { ExpandedScenario } from '../scenario.ts';
+import type { ExpandedScenario } from '../model/scenario.ts';
 
 const INEXACT: readonly unknown[] = VERSION_NAMES.filter((name) => !replicatesAbsoluteExpiry(name));
 

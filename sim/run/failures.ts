@@ -2,14 +2,14 @@
  * Classifies a report's failures by subject: an invariant, a metric out of bounds, a plan step or a user's property.
  * The message code identifies the subject. Version 1 reports have only English text, which is parsed instead.
  */
-import { type MetricName, RELEASED_METRIC_NAMES } from '../results/metricName.ts';
-import { METRICS } from '../outcome/metrics.ts';
+import { type MetricName, RELEASED_METRIC_NAMES } from '../model/results/metricName.ts';
+import { METRICS } from '../analysis/outcome/metrics.ts';
 import { PROPERTY_CHECK } from './property.ts';
-import { type Phrase, type Wording, phrase } from '../text/phrase.ts';
+import { type Phrase, type Wording, phrase } from '../base/text/phrase.ts';
 import { CHECKS } from '../verify/checkRows.ts';
 import { isConsequence } from '../verify/evidence/failedVerdicts.ts';
 import { findingsIn, partOf, plainFinding } from '../verify/evidence/findings.ts';
-import type { RunReport } from '../report.ts';
+import type { RunReport } from '../model/report.ts';
 
 export interface ClassifiedFailure {
   /** The failure's text, as it appears in the report. */

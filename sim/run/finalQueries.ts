@@ -19,16 +19,16 @@ import {
   servedByOne,
   servedByRanges,
 } from '../verify/views/serving.ts';
-import { adminProgram, type AdminTask } from '../client/cluster/clusterAdmin.ts';
-import { type WriterSpec, finalReadKeys } from '../client/work/keys.ts';
-import { isWriter } from '../client/workload.ts';
-import { type Locator, serviceLocator } from '../topology/serviceLocator.ts';
-import { clusterPassword } from '../topology/clusterSetup.ts';
-import { directiveOf } from '../topology/topology.ts';
+import { adminProgram, type AdminTask } from '../world/client/cluster/clusterAdmin.ts';
+import { type WriterSpec, finalReadKeys } from '../world/client/work/keys.ts';
+import { isWriter } from '../world/client/workload.ts';
+import { type Locator, serviceLocator } from '../model/topology/serviceLocator.ts';
+import { clusterPassword } from '../model/topology/clusterSetup.ts';
+import { directiveOf } from '../model/topology/topology.ts';
 import { type Inspection, inspectionScripts, isInspected, newInspection, passwordsOf } from './inspection.ts';
 import type { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { probeKey } from '../client/probe.ts';
+import { probeKey } from '../world/client/probe.ts';
 
 /** The time limits for the final read, the inspection and convergence, and the polling interval. */
 const FINAL_READ_MS = 10_000;

@@ -8,9 +8,9 @@
  */
 import { type Bytes, bytes } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { AdminScript } from '../client/cluster/clusterAdmin.ts';
-import { commandText } from '../schema/commandWords.ts';
-import { passwordOf } from '../topology/topology.ts';
+import type { AdminScript } from '../world/client/cluster/clusterAdmin.ts';
+import { commandText } from '../base/schema/commandWords.ts';
+import { passwordOf } from '../model/topology/topology.ts';
 import type { FinalState } from '../verify/check.ts';
 import { LISTS_CHECK, MEMBERS_CHECK } from '../verify/checkRows.ts';
 import type { NamedResult } from '../verify/excuses/excuses.ts';

@@ -9,14 +9,14 @@
 import type { CheckResult } from '../verify/check.ts';
 import { failuresOf } from './failures.ts';
 import { findKind } from '../fault/kinds.ts';
-import { METRICS, type MetricSource } from '../outcome/metrics.ts';
-import { downtimeLengths } from '../outcome/availability.ts';
-import { LATE_MS } from '../outcome/spans.ts';
-import type { RunOutcome } from '../results/outcome.ts';
-import { describeMeasurement, downtimePhrase } from '../results/outcomeText.ts';
-import { type Phrase, type Wording, phrase, renderMessage } from '../text/phrase.ts';
-import type { BoundReport, ClientReport, LedgerReport, RunReport, StrikeReport } from '../report.ts';
-import type { Bounds, Expectations, LogExpectation, Verdict } from '../scenario.ts';
+import { METRICS, type MetricSource } from '../analysis/outcome/metrics.ts';
+import { downtimeLengths } from '../analysis/outcome/availability.ts';
+import { LATE_MS } from '../analysis/outcome/spans.ts';
+import type { RunOutcome } from '../model/results/outcome.ts';
+import { describeMeasurement, downtimePhrase } from '../model/results/outcomeText.ts';
+import { type Phrase, type Wording, phrase, renderMessage } from '../base/text/phrase.ts';
+import type { BoundReport, ClientReport, LedgerReport, RunReport, StrikeReport } from '../model/report.ts';
+import type { Bounds, Expectations, LogExpectation, Verdict } from '../model/scenario.ts';
 
 /** The result of a check with its name. */
 export interface JudgedCheck extends Pick<CheckResult, 'verdict' | 'detail' | 'phrase'> {

@@ -2,11 +2,11 @@
  * The observers of a running simulation: node views, failover logs, the write ledger, the causes of decisions and the
  * invariants. Each instrumentation event is dispatched to the observers that need it.
  */
-import { commandText } from '../schema/commandWords.ts';
+import { commandText } from '../base/schema/commandWords.ts';
 import { type Bytes, type CauseId, type Note, type Obstacle, micros, SENTINEL_EVENT } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { type ProbeRecord } from '../client/probe.ts';
-import { causePhrase } from '../text/causeWords.ts';
+import { type ProbeRecord } from '../world/client/probe.ts';
+import { causePhrase } from '../base/text/causeWords.ts';
 import { DecisionLog } from '../verify/causes/decisionLog.ts';
 import type { Check } from '../verify/check.ts';
 import { consistencyChecks } from '../verify/consistency/consistencyChecks.ts';
@@ -18,7 +18,7 @@ import { EqualOffsetEqualData } from '../verify/invariants/equalOffsetEqualData.
 import { EverysecWindow } from '../verify/invariants/everysecWindow.ts';
 import { HistoryPrefix } from '../verify/invariants/historyPrefix.ts';
 import { LoadsOwnPrefix } from '../verify/invariants/loadsOwnPrefix.ts';
-import { directiveOf } from '../topology/topology.ts';
+import { directiveOf } from '../model/topology/topology.ts';
 import { forcedSlots } from '../verify/excuses/forcedSlots.ts';
 import { leavesTransactionOpen } from '../verify/watch/openTransaction.ts';
 import { ServerExits } from '../verify/watch/serverExits.ts';
@@ -33,19 +33,19 @@ import { ClusterWatch } from '../verify/watch/clusterWatch.ts';
 import { type ConfiguredWorld, configuredChecks } from '../verify/watch/configuredChecks.ts';
 import { SentinelWatch } from '../verify/watch/sentinelWatch.ts';
 import { SyncCounts } from '../verify/watch/syncCounts.ts';
-import type { History } from '../client/history.ts';
-import type { Origin } from '../events/domainEvent.ts';
-import { NoteDecoder } from '../events/noteDecoder.ts';
-import { Copies } from '../story/copies.ts';
-import { MilestoneLog } from '../story/milestones.ts';
+import type { History } from '../world/client/history.ts';
+import type { Origin } from '../world/events/domainEvent.ts';
+import { NoteDecoder } from '../world/events/noteDecoder.ts';
+import { Copies } from '../analysis/story/copies.ts';
+import { MilestoneLog } from '../analysis/story/milestones.ts';
 import type { DisruptionLog } from '../verify/causes/disruptionLog.ts';
-import type { DnsServer } from '../net/dnsServer.ts';
-import { type ProcessEnd, type SimProcess, endedByPlatform } from '../machine/simProcess.ts';
+import type { DnsServer } from '../world/net/dnsServer.ts';
+import { type ProcessEnd, type SimProcess, endedByPlatform } from '../world/machine/simProcess.ts';
 import type { OwnParts } from './customCode.ts';
-import type { ExpandedScenario } from '../scenario.ts';
-import type { Kernel } from '../time/kernel.ts';
-import { nodeTimeouts } from '../topology/clusterSetup.ts';
-import { withSynchronousMethods } from '../client/synchronous.ts';
+import type { ExpandedScenario } from '../model/scenario.ts';
+import type { Kernel } from '../base/time/kernel.ts';
+import { nodeTimeouts } from '../model/topology/clusterSetup.ts';
+import { withSynchronousMethods } from '../world/client/synchronous.ts';
 import { EVENTS } from '../fault/eventPatterns.ts';
 
 /**

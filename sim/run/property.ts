@@ -8,11 +8,11 @@ import { said } from '../../engine/core/said.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { ConfigError, NO_CAUSE, ScenarioError } from '../../engine/index.ts';
 import { AssertionRecorder, type Statements } from '../verify/assertionRecorder.ts';
-import type { RunReport, VerdictReport } from '../report.ts';
-import { formatValue } from '../schema/readField.ts';
-import { phrase, renderMessage } from '../text/phrase.ts';
-import { withoutAnsi } from '../text/withoutAnsi.ts';
-import { isThenable } from '../client/synchronous.ts';
+import type { RunReport, VerdictReport } from '../model/report.ts';
+import { formatValue } from '../base/schema/readField.ts';
+import { phrase, renderMessage } from '../base/text/phrase.ts';
+import { withoutAnsi } from '../base/text/withoutAnsi.ts';
+import { isThenable } from '../world/client/synchronous.ts';
 
 /** What a property returns: `true` or nothing if the run passes; `false` or a description of what is wrong if it fails. */
 export type PropertyResult = string | boolean | null | undefined | void;

@@ -4,16 +4,16 @@
  */
 import { type Bytes, type Connection, type Note, bytes } from '../../engine/index.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
-import type { Program, SimProcess } from '../machine/simProcess.ts';
-import type { NodeHistory, NodeState } from '../results/outcome.ts';
-import { TcpProxy } from '../proxy/proxy.ts';
-import { readProxyConfig } from '../proxy/readConfig.ts';
-import { serversBehind } from '../topology/proxies.ts';
-import { proxyAt } from '../topology/serviceLocator.ts';
-import type { ProcessSpec } from '../topology/topology.ts';
+import type { Program, SimProcess } from '../world/machine/simProcess.ts';
+import type { NodeHistory, NodeState } from '../model/results/outcome.ts';
+import { TcpProxy } from '../model/proxy/proxy.ts';
+import { readProxyConfig } from '../model/proxy/readConfig.ts';
+import { serversBehind } from '../model/topology/proxies.ts';
+import { proxyAt } from '../model/topology/serviceLocator.ts';
+import type { ProcessSpec } from '../model/topology/topology.ts';
 import type { World } from './world.ts';
-import { LOOPBACK } from '../net/netStack.ts';
-import { isAddress } from '../topology/addresses.ts';
+import { LOOPBACK } from '../world/net/netStack.ts';
+import { isAddress } from '../model/topology/addresses.ts';
 
 /**
  * Maps a proxy's process state to a node state. A running proxy counts as a primary, because clients send their writes

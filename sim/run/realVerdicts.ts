@@ -3,10 +3,10 @@
  * checksum of their data, and do not reveal every key that they delete.
  */
 import { said } from '../../engine/index.ts';
-import type { History } from '../client/history.ts';
-import type { LedgerReport } from '../report.ts';
-import type { ExpandedScenario } from '../scenario.ts';
-import { directiveOf } from '../topology/topology.ts';
+import type { History } from '../world/client/history.ts';
+import type { LedgerReport } from '../model/report.ts';
+import type { ExpandedScenario } from '../model/scenario.ts';
+import { directiveOf } from '../model/topology/topology.ts';
 import { type CheckResult, resultOf } from '../verify/check.ts';
 import type { FinalReadResult } from '../verify/ledger/finalRead.ts';
 import { observedLedger } from '../verify/ledger/observedLedger.ts';

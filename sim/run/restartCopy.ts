@@ -4,13 +4,13 @@
  */
 import { type Bytes, bytes, micros } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { type AdminScript, adminProgram, sleepFor } from '../client/cluster/clusterAdmin.ts';
-import { Machine } from '../machine/machine.ts';
-import { serverProgram } from '../machine/serverProgram.ts';
-import { SimProcess } from '../machine/simProcess.ts';
-import { Network } from '../net/network.ts';
-import { Kernel } from '../time/kernel.ts';
-import { type ProcessSpec, passwordOf } from '../topology/topology.ts';
+import { type AdminScript, adminProgram, sleepFor } from '../world/client/cluster/clusterAdmin.ts';
+import { Machine } from '../world/machine/machine.ts';
+import { serverProgram } from '../world/machine/serverProgram.ts';
+import { SimProcess } from '../world/machine/simProcess.ts';
+import { Network } from '../world/net/network.ts';
+import { Kernel } from '../base/time/kernel.ts';
+import { type ProcessSpec, passwordOf } from '../model/topology/topology.ts';
 import type { AofCopy, Restarted } from '../verify/inspection/aofData.ts';
 import { type Dataset, readDataset, readInfo } from '../verify/inspection/readDataset.ts';
 import type { World } from './world.ts';

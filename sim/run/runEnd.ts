@@ -1,7 +1,7 @@
 /** Runs a started world to the end of its plan, through the recovery phase, and reads the data back. */
 import { micros } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { SAMPLE_MS } from '../outcome/nodeLog.ts';
+import { SAMPLE_MS } from '../analysis/outcome/nodeLog.ts';
 import type { FinalState } from '../verify/check.ts';
 import { type FinalQueryResults, finalQueries, isAllServed, readBack } from './finalQueries.ts';
 import { waitingClients } from './inspection.ts';

@@ -11,10 +11,10 @@ import { unnoticedKills } from '../verify/evidence/unnoticedKills.ts';
 import type { NamedResult } from '../verify/excuses/excuses.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import type { SentinelView } from '../verify/views/sentinelView.ts';
-import { type Call, describeCall } from '../client/call.ts';
-import type { History } from '../client/history.ts';
-import { withExplanation } from '../story/explanation.ts';
-import type { MetricSource } from '../outcome/metrics.ts';
+import { type Call, describeCall } from '../world/client/call.ts';
+import type { History } from '../world/client/history.ts';
+import { withExplanation } from '../analysis/story/explanation.ts';
+import type { MetricSource } from '../analysis/outcome/metrics.ts';
 import {
   boundFailures,
   boundsOf,
@@ -26,10 +26,10 @@ import {
   planFailures,
 } from './judge.ts';
 import type { FinalFacts } from './runEnd.ts';
-import { unknownName } from '../text/nearest.ts';
-import { outcomeOf } from '../outcome/runOutcome.ts';
-import { unavailableMsOf, withDiscarded, zoneOutages } from '../outcome/releasedMetrics.ts';
-import { type Wording, renderMessage } from '../text/phrase.ts';
+import { unknownName } from '../base/text/nearest.ts';
+import { outcomeOf } from '../analysis/outcome/runOutcome.ts';
+import { unavailableMsOf, withDiscarded, zoneOutages } from '../analysis/outcome/releasedMetrics.ts';
+import { type Wording, renderMessage } from '../base/text/phrase.ts';
 import type {
   AppReport,
   ClientReport,
@@ -39,15 +39,15 @@ import type {
   RunReport,
   SentinelReport,
   VerdictReport,
-} from '../report.ts';
-import type { Expectations, ExpandedScenario, LogExpectation } from '../scenario.ts';
-import { timersOf } from '../machine/timers.ts';
-import { KIND } from '../time/kinds.ts';
+} from '../model/report.ts';
+import type { Expectations, ExpandedScenario, LogExpectation } from '../model/scenario.ts';
+import { timersOf } from '../world/machine/timers.ts';
+import { KIND } from '../base/time/kinds.ts';
 import { type Verdicts, verdictsOf } from './verdicts.ts';
 import type { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { appService } from '../outcome/appService.ts';
-import { finishedRunOf } from '../outcome/evidence.ts';
+import { appService } from '../analysis/outcome/appService.ts';
+import { finishedRunOf } from '../analysis/outcome/evidence.ts';
 import { appReports } from './appReports.ts';
 import { violationOf } from './violations.ts';
 import { resultText } from '../verify/evidence/observations.ts';

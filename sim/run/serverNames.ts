@@ -1,9 +1,9 @@
 /** Gives a server of the topology its DNS records and its resolver's settings. */
 import { bytes } from '../../engine/index.ts';
-import type { SimProcess } from '../machine/simProcess.ts';
-import type { DnsServer } from '../net/dnsServer.ts';
-import { ownNamesOf, resolverOf } from '../topology/dns.ts';
-import type { ProcessSpec, Topology } from '../topology/topology.ts';
+import type { SimProcess } from '../world/machine/simProcess.ts';
+import type { DnsServer } from '../world/net/dnsServer.ts';
+import { ownNamesOf, resolverOf } from '../model/topology/dns.ts';
+import type { ProcessSpec, Topology } from '../model/topology/topology.ts';
 
 export const nameServer = (names: DnsServer, topology: Topology, spec: ProcessSpec, process: SimProcess): void => {
   const { machine } = process;

@@ -2,9 +2,9 @@
  * A faster run, for callers that need only the outcome. It ends early (`steadyState.ts`) and its clients skip requests
  * (`thinning.ts`). If skipping may have hidden a problem, the run is repeated with all requests.
  */
-import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
-import type { RunReport } from '../report.ts';
-import type { ResolvedScenario } from '../scenario.ts';
+import { NO_ENGINE_BUGS } from '../world/machine/serverProgram.ts';
+import type { RunReport } from '../model/report.ts';
+import type { ResolvedScenario } from '../model/scenario.ts';
 import { type RunOptions, finishInSteps } from './run.ts';
 import { type UnusedSettings, unusedIn } from './unusedSettings.ts';
 import { World } from './world.ts';

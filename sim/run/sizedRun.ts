@@ -9,19 +9,19 @@
 import { type Note, ScenarioError, micros } from '../../engine/index.ts';
 import { MICROS_PER_MS, MS_PER_MINUTE } from '../../engine/core/units.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
-import { type BallastFillProgress, ballastClient } from '../client/ballastClient.ts';
-import { type ClientProgram, probesEndMicros } from '../client/clientPrograms.ts';
-import type { ProcessEnd } from '../machine/simProcess.ts';
-import type { RunSize } from '../net/network.ts';
-import { type SizeOutcome, statement } from '../results/outcome.ts';
-import { SyncLog } from '../outcome/syncLog.ts';
-import { DURATION_MS_MAX, type ExpandedScenario } from '../scenario.ts';
-import { phrase } from '../text/phrase.ts';
-import { KIND } from '../time/kinds.ts';
-import { ClosureEvent } from '../time/simEvent.ts';
-import { serviceLocator } from '../topology/serviceLocator.ts';
-import { sizeModelIn, sizeTimesOf } from '../topology/size.ts';
-import { replicasPerShard, sizeProblem } from '../topology/sizeProblem.ts';
+import { type BallastFillProgress, ballastClient } from '../world/client/ballastClient.ts';
+import { type ClientProgram, probesEndMicros } from '../world/client/clientPrograms.ts';
+import type { ProcessEnd } from '../world/machine/simProcess.ts';
+import type { RunSize } from '../world/net/network.ts';
+import { type SizeOutcome, statement } from '../model/results/outcome.ts';
+import { SyncLog } from '../analysis/outcome/syncLog.ts';
+import { DURATION_MS_MAX, type ExpandedScenario } from '../model/scenario.ts';
+import { phrase } from '../base/text/phrase.ts';
+import { KIND } from '../base/time/kinds.ts';
+import { ClosureEvent } from '../base/time/simEvent.ts';
+import { serviceLocator } from '../model/topology/serviceLocator.ts';
+import { sizeModelIn, sizeTimesOf } from '../model/topology/size.ts';
+import { replicasPerShard, sizeProblem } from '../model/topology/sizeProblem.ts';
 import type { World } from './world.ts';
 
 /** The length of the warm-up, enough for replicas to sync and a cluster to form. An earlier plan step shortens it. */

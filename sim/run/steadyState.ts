@@ -8,13 +8,13 @@
 import { BYTES_PER_MIB, MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import { type SentinelView, primaryReportedBy } from '../verify/views/sentinelView.ts';
-import { clusterRolesOf, nodeTimeouts } from '../topology/clusterSetup.ts';
-import { maxmemoryOf } from '../topology/memorySizes.ts';
-import { type Topology, directiveOf, downAfterMsOf } from '../topology/topology.ts';
+import { clusterRolesOf, nodeTimeouts } from '../model/topology/clusterSetup.ts';
+import { maxmemoryOf } from '../model/topology/memorySizes.ts';
+import { type Topology, directiveOf, downAfterMsOf } from '../model/topology/topology.ts';
 import type { World } from './world.ts';
-import { proxiesNoticeWithinMs } from '../topology/proxies.ts';
-import type { ProbeRecord } from '../client/probe.ts';
-import type { Operation } from '../client/history.ts';
+import { proxiesNoticeWithinMs } from '../model/topology/proxies.ts';
+import type { ProbeRecord } from '../world/client/probe.ts';
+import type { Operation } from '../world/client/history.ts';
 
 /**
  * How long the servers' state must stay unchanged before a run may end early. This exceeds the intervals of the

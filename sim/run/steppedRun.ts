@@ -7,11 +7,11 @@
  */
 import { ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import { CONSOLE_TIMEOUT_MS, type ConsoleAnswers, consoleProgram, newConsoleAnswers } from '../client/console.ts';
-import { unknownName } from '../text/nearest.ts';
-import type { ResolvedScenario } from '../scenario.ts';
-import { passwordOf } from '../topology/topology.ts';
-import type { TraceSink } from '../time/traceEvent.ts';
+import { CONSOLE_TIMEOUT_MS, type ConsoleAnswers, consoleProgram, newConsoleAnswers } from '../world/client/console.ts';
+import { unknownName } from '../base/text/nearest.ts';
+import type { ResolvedScenario } from '../model/scenario.ts';
+import { passwordOf } from '../model/topology/topology.ts';
+import type { TraceSink } from '../base/time/traceEvent.ts';
 import { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { injectedBugs } from './run.ts';

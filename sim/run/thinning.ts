@@ -7,21 +7,21 @@
  * in which no requests were skipped.
  */
 import { BYTES_PER_MIB, MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
-import { RequestThinning } from '../client/requestThinning.ts';
-import { PROBE_PERIOD_MS } from '../client/probe.ts';
-import { operationsIn } from '../client/rates.ts';
-import { CLIENT_DEFAULTS } from '../client/defaultClients.ts';
+import { RequestThinning } from '../world/client/requestThinning.ts';
+import { PROBE_PERIOD_MS } from '../world/client/probe.ts';
+import { operationsIn } from '../world/client/rates.ts';
+import { CLIENT_DEFAULTS } from '../world/client/defaultClients.ts';
 import { dueMsOf } from '../fault/planRunner.ts';
-import type { RunReport } from '../report.ts';
-import type { ClientSpec, ExpandedScenario } from '../scenario.ts';
-import { directiveBytes } from '../topology/memorySizes.ts';
-import { savePointsOf } from '../topology/savePoints.ts';
-import { sizeModelIn } from '../topology/size.ts';
-import { type ProcessSpec, directiveOf } from '../topology/topology.ts';
+import type { RunReport } from '../model/report.ts';
+import type { ClientSpec, ExpandedScenario } from '../model/scenario.ts';
+import { directiveBytes } from '../model/topology/memorySizes.ts';
+import { savePointsOf } from '../model/topology/savePoints.ts';
+import { sizeModelIn } from '../model/topology/size.ts';
+import { type ProcessSpec, directiveOf } from '../model/topology/topology.ts';
 import { detectionMsOf, isKept, isPredictableButForSize, replicaLagMsMax } from './steadyState.ts';
 import type { World } from './world.ts';
 import { type NodeView } from '../verify/views/nodeView.ts';
-import { LAG_EXCESS_SECONDS } from '../outcome/dataLoss.ts';
+import { LAG_EXCESS_SECONDS } from '../analysis/outcome/dataLoss.ts';
 
 /** In quiet periods a client sends one request in this many. The number is prime, so that all its keys are used. */
 const CLIENT_SENDS_EVERY = 17;

@@ -1,11 +1,11 @@
 /** Adds a trace record whenever a client's call completes, with or without a reply. */
 import { type CauseId, InvariantError } from '../../engine/index.ts';
-import { describeCall, describeResult } from '../client/call.ts';
-import { type History, type OperationOutcome, describeOperation } from '../client/history.ts';
-import type { SimProcess } from '../machine/simProcess.ts';
-import type { Kernel } from '../time/kernel.ts';
-import { KIND } from '../time/kinds.ts';
-import type { TraceDetail } from '../time/traceEvent.ts';
+import { describeCall, describeResult } from '../world/client/call.ts';
+import { type History, type OperationOutcome, describeOperation } from '../world/client/history.ts';
+import type { SimProcess } from '../world/machine/simProcess.ts';
+import type { Kernel } from '../base/time/kernel.ts';
+import { KIND } from '../base/time/kinds.ts';
+import type { TraceDetail } from '../base/time/traceEvent.ts';
 
 const OUTCOMES: readonly OperationOutcome[] = ['pending', 'ok', 'failed', 'unknown'];
 

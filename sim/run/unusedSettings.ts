@@ -2,8 +2,8 @@
  * Finds the settings of a deployment that a run has not used. For example, a volume has no effect until a container is
  * replaced. A deployment that differs only in unused settings would have the same run, event for event.
  */
-import { without } from '../topology/editProcess.ts';
-import type { ProcessSpec, Topology } from '../topology/topology.ts';
+import { without } from '../model/topology/editProcess.ts';
+import type { ProcessSpec, Topology } from '../model/topology/topology.ts';
 import type { World } from './world.ts';
 
 /**

@@ -3,8 +3,8 @@
  * with server names.
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { LedgerReport, ViolationReport } from '../report.ts';
-import { type Phrase, type Wording, phrase, phraseOf, renderMessage } from '../text/phrase.ts';
+import type { LedgerReport, ViolationReport } from '../model/report.ts';
+import { type Phrase, type Wording, phrase, phraseOf, renderMessage } from '../base/text/phrase.ts';
 import type { Observation } from '../verify/check.ts';
 import { CHECKS } from '../verify/checkRows.ts';
 import { lossEvidence } from '../verify/evidence/lossEvidence.ts';

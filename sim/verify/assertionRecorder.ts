@@ -6,10 +6,10 @@
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { CauseId } from '../../engine/index.ts';
-import { phrase } from '../text/phrase.ts';
+import { phrase } from '../base/text/phrase.ts';
 import { type CheckResult, Violations, resultOf } from './check.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { assertNotPromise } from '../client/synchronous.ts';
+import { assertNotPromise } from '../world/client/synchronous.ts';
 
 export interface Statements {
   /** Asserts that `condition` is true on every call. Otherwise the run fails, with `detail` as the reason. */

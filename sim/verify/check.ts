@@ -1,10 +1,10 @@
 /** The interface of an invariant: it receives instrumentation events during the run and gives a verdict at the end. */
 import type { CauseId, Micros, Note } from '../../engine/index.ts';
-import type { Call } from '../client/call.ts';
-import type { ProcessEnd } from '../machine/simProcess.ts';
-import type { LockConflict } from '../report.ts';
-import { type Phrase, type Wording, phrase, phraseOf, renderMessage } from '../text/phrase.ts';
-import type { Verdict } from '../scenario.ts';
+import type { Call } from '../world/client/call.ts';
+import type { ProcessEnd } from '../world/machine/simProcess.ts';
+import type { LockConflict } from '../model/report.ts';
+import { type Phrase, type Wording, phrase, phraseOf, renderMessage } from '../base/text/phrase.ts';
+import type { Verdict } from '../model/scenario.ts';
 import type { ClusterView } from './views/clusterView.ts';
 import type { HistoryTree } from './views/historyTree.ts';
 import type { NodeView } from './views/nodeView.ts';

@@ -24,8 +24,8 @@ import {
 } from '../../scenarios/authoring/plan.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { Launcher } from '../../scenarios/node/binary/launcher.ts';
-import type { RunReport } from '../../sim/report.ts';
-import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
+import type { RunReport } from '../../sim/model/report.ts';
+import type { PlanEntry, ResolvedScenario } from '../../sim/model/scenario.ts';
 import { loaded } from '../gate/causes/search.ts';
 import { faultline, faultlineJson } from '../support/inProcess.ts';
 import { COMMAND } from '../support/programs.ts';

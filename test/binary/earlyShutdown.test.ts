@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { runScenario } from '../../scenarios/api/runScenario.ts';
 import { readScenario } from '../../scenarios/authoring/resolve.ts';
-import { noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
+import { noOtherFiles } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';
 
 const file = (delayMicros: number) => ({

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { readBinaries } from '../../scenarios/node/binary/binaries.ts';
 import { realServers } from '../../scenarios/node/binary/realServers.ts';
 import { runScenario } from '../../sim/run/run.ts';
-import { failureClasses } from '../../sim/explore/failureClass.ts';
+import { failureClasses } from '../../sim/search/explore/failureClass.ts';
 import { type InspectedScenarioOptions, inspectedScenario, verdictNamed } from '../support/inspectedScenario.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';
 

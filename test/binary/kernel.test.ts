@@ -9,7 +9,7 @@ import { at, command, power } from '../../scenarios/authoring/plan.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { CALL } from '../../scenarios/node/binary/kernel/linux.ts';
 import { FrameCodec } from '../../scenarios/node/binary/kernel/wire.ts';
-import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
+import type { PlanEntry, ResolvedScenario } from '../../sim/model/scenario.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { requireTool } from '../support/requireTool.ts';
 

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { runScenario } from '../../scenarios/api/runScenario.ts';
 import { readSavedRun } from '../../scenarios/authoring/savedRun.ts';
-import { detailOf, failureClasses, followsFromAnother, sameFailure } from '../../sim/explore/failureClass.ts';
+import { detailOf, failureClasses, followsFromAnother, sameFailure } from '../../sim/search/explore/failureClass.ts';
 import { faultline } from '../support/inProcess.ts';
 import { releasePath } from '../support/releasePath.ts';
 import { reportMissing } from '../support/requireTool.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { runScenario } from '../../scenarios/api/runScenario.ts';
 import { sentinelChaos } from '../../scenarios/catalog/sentinel/chaos.ts';
 import type { PlanEntry, Topology, VerdictReport } from '../../sim/index.ts';
-import type { ProcessSpec } from '../../sim/topology/topology.ts';
+import type { ProcessSpec } from '../../sim/model/topology/topology.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 
 const ALL = ['s1', 's2', 's3'];

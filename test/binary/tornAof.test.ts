@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { runScenario } from '../../scenarios/api/runScenario.ts';
 import { readScenario } from '../../scenarios/authoring/resolve.ts';
-import { noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
+import { noOtherFiles } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';
 
 const primary = {

@@ -9,8 +9,8 @@ import { checkBinaryNames, readBinaries } from '../../scenarios/node/binary/bina
 import { releasePath } from '../support/releasePath.ts';
 import { realServers } from '../../scenarios/node/binary/realServers.ts';
 import { runUntilConverged } from '../../sim/run/run.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
+import { noOtherFiles } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { reportMissing } from '../support/requireTool.ts';

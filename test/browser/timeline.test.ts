@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { SavedRun } from '../../scenarios/index.ts';
-import type { RunReport } from '../../sim/report.ts';
+import type { RunReport } from '../../sim/model/report.ts';
 import { RunStore } from '../../viz/model/runStore.ts';
 import { resolvedScenario } from '../simulation/resolvedScenario.ts';
 import { hashOnNode } from '../support/hashOnNode.ts';

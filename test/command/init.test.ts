@@ -13,7 +13,7 @@ import { promisify } from 'node:util';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { installSource } from '../../scenarios/cli/ci/installSource.ts';
-import { FAULTLINE } from '../../sim/text/command.ts';
+import { FAULTLINE } from '../../sim/base/text/command.ts';
 import { COMMAND } from '../support/programs.ts';
 
 const COMMIT = 'ea8280a2202cd22941dba8850c219e4269f8bde0';

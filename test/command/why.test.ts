@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { findCauses } from '../../scenarios/api/library.ts';
-import type { Causes } from '../../sim/results/experiments.ts';
+import type { Causes } from '../../sim/model/results/experiments.ts';
 import { HARMLESS } from '../gate/causes/healthy.ts';
 import { faultline, faultlineJson } from '../support/inProcess.ts';
 

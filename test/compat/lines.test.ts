@@ -5,7 +5,7 @@
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { FAULTLINE } from '../../sim/text/command.ts';
+import { FAULTLINE } from '../../sim/base/text/command.ts';
 import { faultlineAt } from '../support/inProcess.ts';
 import { outsideProject } from '../support/outsideProject.ts';
 import type { CliResult } from '../support/programs.ts';

@@ -7,7 +7,7 @@ import { claims } from '../../scenarios/catalog/claims/index.ts';
 import { runProgram } from '../../scenarios/cli/program.ts';
 import { lessons, scenarios } from '../../scenarios/index.ts';
 import { CHAOS_KINDS, PLAN_KINDS } from '../../sim/index.ts';
-import { NO_ENGINE_BUGS } from '../../sim/machine/serverProgram.ts';
+import { NO_ENGINE_BUGS } from '../../sim/world/machine/serverProgram.ts';
 
 /** Returns the names that files, links and command lines can refer to in this build, by category. */
 export const publicNames = (): Readonly<Record<string, readonly string[]>> => ({

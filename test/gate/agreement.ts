@@ -3,7 +3,7 @@
  * disagreements as sentences.
  */
 import type { RowOutcome } from '../../scenarios/check/caseRun.ts';
-import type { DataLoss, Downtime, Measurement, Redundancy, RunOutcome } from '../../sim/results/outcome.ts';
+import type { DataLoss, Downtime, Measurement, Redundancy, RunOutcome } from '../../sim/model/results/outcome.ts';
 import type { ObservedCheck } from './observedRuns.ts';
 import { POLL_MS, TIMEOUT_MS, WRITE_MS } from './observers.ts';
 import type { Loss, ObservedAvailability, OracleOutcome, Replicas } from './oracle.ts';

@@ -6,7 +6,7 @@ import type { DeploymentCheck } from '../../scenarios/check/checkDeployment.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import { isEmptying } from '../../scenarios/check/races.ts';
 import { isSurvived } from '../../scenarios/check/table.ts';
-import { compareSeverity, lossSeverity } from '../../sim/outcome/severity.ts';
+import { compareSeverity, lossSeverity } from '../../sim/analysis/outcome/severity.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
 import { deploymentNumber } from '../tools/races/deployments.ts';
 import { checkDeployment } from '../support/inProcess.ts';

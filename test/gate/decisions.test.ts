@@ -12,7 +12,7 @@ import { briefFixText } from '../../scenarios/check/findings/fixText.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import type { CheckRow } from '../../scenarios/check/table.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
-import { renderMessage } from '../../sim/text/phrase.ts';
+import { renderMessage } from '../../sim/base/text/phrase.ts';
 import { checkDeployment } from '../support/inProcess.ts';
 import { type Settings, anySettings, composeFile, sampled } from './deployments.ts';
 import { fewerInCi } from '../support/tiers.ts';

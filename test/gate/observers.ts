@@ -6,7 +6,7 @@
  * This file imports only types, so that the command can load it with `--module`.
  */
 import type { Host, Ms } from '../../engine/index.ts';
-import type { OwnAnswer, OwnClient, OwnClientOptions } from '../../sim/client/customClient.ts';
+import type { OwnAnswer, OwnClient, OwnClientOptions } from '../../sim/world/client/customClient.ts';
 import type { WorkloadContext, WorkloadFactory } from '../../sim/run/customCode.ts';
 
 /** The interval between a writer's writes to one shard. The recovery phase uses `POLL_MS` instead. */

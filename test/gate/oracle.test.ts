@@ -11,7 +11,7 @@ import type { CheckReport } from '../../scenarios/check/table.ts';
 import { readerIn } from '../../scenarios/node/io/files.ts';
 import { findScenario, resolve } from '../../scenarios/index.ts';
 import { type DeploymentFile, type RunReport, type Scenario, type Topology, runScenario } from '../../sim/index.ts';
-import type { RunOutcome } from '../../sim/results/outcome.ts';
+import type { RunOutcome } from '../../sim/model/results/outcome.ts';
 import { createAppDirectory } from '../support/appRun.ts';
 import {
   LOSS_TOLERANCE_MS,

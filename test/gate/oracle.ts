@@ -1,8 +1,8 @@
 /**
  * A deliberately simple test oracle. It derives a run's data loss, downtime and redundancy only from what its own
- * clients saw (`observers.ts`) and the time of the fault. It shares no code with the write ledger or `sim/outcome`.
+ * clients saw (`observers.ts`) and the time of the fault. It shares no code with the write ledger or `sim/analysis/outcome`.
  */
-import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
+import type { PlanEntry, ResolvedScenario } from '../../sim/model/scenario.ts';
 import {
   type Observations,
   type OracleWriter,

@@ -17,7 +17,7 @@ test.each<readonly [string, () => string]>([
   ['scenario.schema.json', schemaText],
   ['faultline.schema.json', configSchemaText],
   ['openapi.json', () => `${JSON.stringify(openApi(), null, 2)}\n`],
-  ...Object.keys(MODULES).map((name) => [`sim/validate/${name}.ts`, () => scenarioTypes(name)] as const),
+  ...Object.keys(MODULES).map((name) => [`sim/run/validate/${name}.ts`, () => scenarioTypes(name)] as const),
 ])('the generated file %s is up to date', (path, make) => {
   const file = new URL(`../../${path}`, import.meta.url);
   const made = make();

@@ -4,9 +4,9 @@
  */
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
-import { CannotStartError } from '../../sim/importers/cannotStart.ts';
-import { importDeployment } from '../../sim/importers/deployment/importDeployment.ts';
-import type { ShellName } from '../../sim/shell/dialects.ts';
+import { CannotStartError } from '../../sim/inputs/importers/cannotStart.ts';
+import { importDeployment } from '../../sim/inputs/importers/deployment/importDeployment.ts';
+import type { ShellName } from '../../sim/world/shell/dialects.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { RealShells } from '../support/shell/comparedShells.ts';
 import { fewerInCi } from '../support/tiers.ts';

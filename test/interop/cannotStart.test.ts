@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { type VersionName, versionOf } from '../../engine/versions.ts';
-import { CannotStartError } from '../../sim/importers/cannotStart.ts';
+import { CannotStartError } from '../../sim/inputs/importers/cannotStart.ts';
 import { loadTexts } from '../support/deploymentTexts.ts';
 import { freePort } from '../support/redisServer.ts';
 import { fewerInCi } from '../support/tiers.ts';

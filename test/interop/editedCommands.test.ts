@@ -6,12 +6,12 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { editFiles } from '../../sim/importers/fix/editFiles.ts';
-import type { Fix } from '../../sim/importers/fix/fix.ts';
+import { editFiles } from '../../sim/inputs/importers/fix/editFiles.ts';
+import type { Fix } from '../../sim/inputs/importers/fix/fix.ts';
 import { loadTexts } from '../support/deploymentTexts.ts';
 import { startServerProcess, withServers } from '../support/redisServer.ts';
 import { REAL_VERSIONS, requireVersions } from '../support/versionPrograms.ts';
-import { refusalOf } from '../unit/sim/topology/refusalOf.ts';
+import { refusalOf } from '../unit/sim/model/topology/refusalOf.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const COMPOSE = `services:

@@ -1,6 +1,6 @@
 /** Tests reading the data size and write rate from the INFO output of a real server. */
 import { describe, expect, test } from 'vitest';
-import { readInfoSize } from '../../sim/importers/deployment/infoSize.ts';
+import { readInfoSize } from '../../sim/inputs/importers/deployment/infoSize.ts';
 import { startServerProcess, withServers } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { requireVersions } from '../support/versionPrograms.ts';

@@ -5,8 +5,8 @@
 import { spawnSync } from 'node:child_process';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { importDeployment } from '../../sim/importers/deployment/importDeployment.ts';
-import { withExec } from '../../sim/importers/fix/withExec.ts';
+import { importDeployment } from '../../sim/inputs/importers/deployment/importDeployment.ts';
+import { withExec } from '../../sim/inputs/importers/fix/withExec.ts';
 import { reportMissing, requireTool } from '../support/requireTool.ts';
 import { type ContainerStart, RealContainers, commandOf } from '../support/shell/realContainer.ts';
 import { fewerInCi } from '../support/tiers.ts';

@@ -8,12 +8,12 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { readerBeside } from '../../scenarios/node/io/files.ts';
-import { type DeploymentFile, importDeployment } from '../../sim/importers/deployment/importDeployment.ts';
-import { editFiles } from '../../sim/importers/fix/editFiles.ts';
-import type { Fix } from '../../sim/importers/fix/fix.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import { type DeploymentFile, importDeployment } from '../../sim/inputs/importers/deployment/importDeployment.ts';
+import { editFiles } from '../../sim/inputs/importers/fix/editFiles.ts';
+import type { Fix } from '../../sim/inputs/importers/fix/fix.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
 import { type Texts, withoutOrigins } from '../support/deploymentTexts.ts';
-import { refusalOf } from '../unit/sim/topology/refusalOf.ts';
+import { refusalOf } from '../unit/sim/model/topology/refusalOf.ts';
 import { reportMissing } from '../support/requireTool.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'faultline-rendered-'));

@@ -10,7 +10,7 @@ import { join, resolve } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Config, ScenarioError, bytes, versionOf } from '../../engine/index.ts';
-import { importDeployment } from '../../sim/importers/deployment/importDeployment.ts';
+import { importDeployment } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 import { REAL_VERSIONS, requireVersions, serverOf } from '../support/versionPrograms.ts';
 import { fewerInCi } from '../support/tiers.ts';
 

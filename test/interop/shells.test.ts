@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { ShellName } from '../../sim/shell/dialects.ts';
+import type { ShellName } from '../../sim/world/shell/dialects.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { MODES, RealShells, verdictOf } from '../support/shell/comparedShells.ts';
 import { generatedScripts } from '../support/shell/generatedScripts.ts';

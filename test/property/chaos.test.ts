@@ -5,8 +5,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { chaosOn } from '../../scenarios/authoring/chaosOn.ts';
-import { checkScenario } from '../../sim/validate/checkScenario.ts';
-import { mutatePlan } from '../../sim/explore/mutatePlan.ts';
+import { checkScenario } from '../../sim/run/validate/checkScenario.ts';
+import { mutatePlan } from '../../sim/search/explore/mutatePlan.ts';
 import {
   CHAOS_BOUNDS,
   type ExpandedScenario,
@@ -15,8 +15,8 @@ import {
   expandScenario,
   validateScenario,
 } from '../../sim/index.ts';
-import { RandomStream } from '../../sim/random/streams.ts';
-import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
+import { RandomStream } from '../../sim/base/random/streams.ts';
+import { importDeployment, noOtherFiles } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 import { ScenarioError } from '../../engine/index.ts';
 import { resolvedScenario } from '../simulation/resolvedScenario.ts';
 

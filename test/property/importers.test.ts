@@ -9,10 +9,10 @@ import {
   type DeploymentFile,
   importDeployment,
   noOtherFiles,
-} from '../../sim/importers/deployment/importDeployment.ts';
-import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
-import { validateTopology } from '../../sim/topology/validateTopology.ts';
+} from '../../sim/inputs/importers/deployment/importDeployment.ts';
+import { applyPlacement } from '../../sim/inputs/importers/deployment/placement.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
+import { validateTopology } from '../../sim/model/topology/validateTopology.ts';
 
 const COMPOSE = `services:
   main:

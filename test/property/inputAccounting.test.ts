@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest';
 import { type Scalar, type YAMLMap, isMap, isPair, isScalar, parseAllDocuments, visit } from 'yaml';
 import { ScenarioError } from '../../engine/index.ts';
 import { readerBeside } from '../../scenarios/node/io/files.ts';
-import { importDeployment } from '../../sim/importers/deployment/importDeployment.ts';
-import { effectOf } from '../../sim/importers/unread/keyTable.ts';
-import { passwordOf } from '../../sim/topology/topology.ts';
+import { importDeployment } from '../../sim/inputs/importers/deployment/importDeployment.ts';
+import { effectOf } from '../../sim/inputs/importers/unread/keyTable.ts';
+import { passwordOf } from '../../sim/model/topology/topology.ts';
 
 const textOf = (file: string) => readFileSync(file, 'utf8');
 const imported = (file: string, text: string) => {

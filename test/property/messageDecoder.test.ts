@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { MessageDecoder } from '../../sim/trace/messageDecoder.ts';
+import { MessageDecoder } from '../../sim/world/trace/messageDecoder.ts';
 
 const wire = (words: readonly string[]) =>
   `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;

@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { isRoutine } from '../../sim/importers/warnings.ts';
-import { ASSUMED_PASSWORDS, type Topology } from '../../sim/topology/topology.ts';
+import { isRoutine } from '../../sim/inputs/importers/warnings.ts';
+import { ASSUMED_PASSWORDS, type Topology } from '../../sim/model/topology/topology.ts';
 import { type Texts, linesOf, loadTexts, withoutOrigins } from '../support/deploymentTexts.ts';
 import { fewerInCi } from '../support/tiers.ts';
 

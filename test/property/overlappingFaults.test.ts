@@ -6,12 +6,12 @@ import { describe, expect, test } from 'vitest';
 import { bytes } from '../../engine/index.ts';
 import { shapeTopology } from '../../scenarios/authoring/shapes.ts';
 import { KINDS } from '../../sim/fault/kinds.ts';
-import { InteractiveRun } from '../../sim/live/interactiveRun.ts';
-import { idleScenario, openScenario } from '../../sim/live/openScenario.ts';
-import type { Step } from '../../sim/live/steps.ts';
-import type { SimProcess } from '../../sim/machine/simProcess.ts';
-import type { Link } from '../../sim/net/link.ts';
-import { type RandomStream, RandomStreams } from '../../sim/random/streams.ts';
+import { InteractiveRun } from '../../sim/run/live/interactiveRun.ts';
+import { idleScenario, openScenario } from '../../sim/run/live/openScenario.ts';
+import type { Step } from '../../sim/run/live/steps.ts';
+import type { SimProcess } from '../../sim/world/machine/simProcess.ts';
+import type { Link } from '../../sim/world/net/link.ts';
+import { type RandomStream, RandomStreams } from '../../sim/base/random/streams.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const SEEDS = fewerInCi(300, 12);

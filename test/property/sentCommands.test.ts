@@ -5,7 +5,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../engine/index.ts';
-import { importDeployment } from '../../sim/importers/deployment/importDeployment.ts';
+import { importDeployment } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 import { SEED } from '../support/seed.ts';
 
 const ERASING = ['FLUSHALL', 'flushdb', 'FLUSHALL ASYNC'];

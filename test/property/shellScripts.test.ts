@@ -1,12 +1,12 @@
 /** Fuzzes the shell interpreter: any start script must either run or be rejected with a `ShellProblem`. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ShellProblem } from '../../sim/shell/shellSyntax.ts';
-import { interpretStart } from '../../sim/importers/shell/startScript.ts';
-import { UnknownStatus } from '../../sim/shell/shellText.ts';
-import { Rehearsal, Stalled } from '../../sim/importers/shell/rehearsal.ts';
-import { ShellRun } from '../../sim/shell/shellRun.ts';
-import { runSync } from '../../sim/shell/scriptEnvironment.ts';
+import { ShellProblem } from '../../sim/world/shell/shellSyntax.ts';
+import { interpretStart } from '../../sim/inputs/importers/shell/startScript.ts';
+import { UnknownStatus } from '../../sim/world/shell/shellText.ts';
+import { Rehearsal, Stalled } from '../../sim/inputs/importers/shell/rehearsal.ts';
+import { ShellRun } from '../../sim/world/shell/shellRun.ts';
+import { runSync } from '../../sim/world/shell/scriptEnvironment.ts';
 
 const PIECES = [
   'redis-server',

@@ -4,13 +4,13 @@
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { failureClasses } from '../../sim/explore/failureClass.ts';
-import { MUTATED_ENTRIES_MAX, mutatePlan } from '../../sim/explore/mutatePlan.ts';
-import { SHRINK_PARTS, SHRINK_RUNS_MAX, shrink } from '../../sim/explore/shrink.ts';
-import { RandomStream } from '../../sim/random/streams.ts';
-import type { RunReport } from '../../sim/report.ts';
-import type { ExpandedScenario, PlanEntry } from '../../sim/scenario.ts';
-import { reportWith, scenarioWith } from '../unit/sim/explore/reports.ts';
+import { failureClasses } from '../../sim/search/explore/failureClass.ts';
+import { MUTATED_ENTRIES_MAX, mutatePlan } from '../../sim/search/explore/mutatePlan.ts';
+import { SHRINK_PARTS, SHRINK_RUNS_MAX, shrink } from '../../sim/search/explore/shrink.ts';
+import { RandomStream } from '../../sim/base/random/streams.ts';
+import type { RunReport } from '../../sim/model/report.ts';
+import type { ExpandedScenario, PlanEntry } from '../../sim/model/scenario.ts';
+import { reportWith, scenarioWith } from '../unit/sim/search/explore/reports.ts';
 
 const KINDS = ['kill', 'power', 'pause', 'partition', 'clog', 'start'] as const;
 

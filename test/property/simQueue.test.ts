@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type Micros, micros } from '../../engine/core/units.ts';
-import { EventQueue } from '../../sim/time/eventQueue.ts';
-import { KIND } from '../../sim/time/kinds.ts';
-import { SimEvent } from '../../sim/time/simEvent.ts';
+import { EventQueue } from '../../sim/base/time/eventQueue.ts';
+import { KIND } from '../../sim/base/time/kinds.ts';
+import { SimEvent } from '../../sim/base/time/simEvent.ts';
 
 class Plain extends SimEvent {
   constructor(time: Micros, sequence: number) {

@@ -7,7 +7,7 @@ import { expect, it } from 'vitest';
 import { bytes } from '../../engine/core/bytes.ts';
 import { ms } from '../../engine/core/units.ts';
 import type { Connection } from '../../engine/host.ts';
-import type { NetworkPartition } from '../../sim/net/partition.ts';
+import type { NetworkPartition } from '../../sim/world/net/partition.ts';
 import { makeWorld, PORT } from '../unit/sim/echo.ts';
 
 const step = fc.record({

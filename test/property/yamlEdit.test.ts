@@ -6,7 +6,7 @@ import { diffArrays } from 'diff';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { YamlEdit, type YamlPath } from '../../sim/importers/fix/yamlEdit.ts';
+import { YamlEdit, type YamlPath } from '../../sim/inputs/importers/fix/yamlEdit.ts';
 
 /** Returns a random integer from 0 up to, but not including, `bound`. */
 type Pick = (bound: number) => number;

@@ -6,10 +6,10 @@ import { execFile } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { type Bytes, bytes } from '../../engine/core/bytes.ts';
 import { NodeHost } from '../../engine/node/nodeHost.ts';
-import { type AdminTask, adminProgram } from '../../sim/client/cluster/clusterAdmin.ts';
-import { addNode } from '../../sim/client/cluster/memberChanges.ts';
-import { reshard } from '../../sim/client/cluster/resharder.ts';
-import { fixSlots } from '../../sim/client/cluster/slotFixer.ts';
+import { type AdminTask, adminProgram } from '../../sim/world/client/cluster/clusterAdmin.ts';
+import { addNode } from '../../sim/world/client/cluster/memberChanges.ts';
+import { reshard } from '../../sim/world/client/cluster/resharder.ts';
+import { fixSlots } from '../../sim/world/client/cluster/slotFixer.ts';
 import {
   type ClusterProcess,
   SLOTS,

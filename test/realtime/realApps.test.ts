@@ -11,7 +11,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import type { RealReport } from '../../scenarios/node/real/realReport.ts';
 import { at, kill, pause } from '../../scenarios/authoring/plan.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
-import type { Scenario } from '../../sim/scenario.ts';
+import type { Scenario } from '../../sim/model/scenario.ts';
 import { COMMAND, faultline } from '../support/programs.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 

@@ -40,8 +40,8 @@ import {
 } from '../../scenarios/authoring/plan.ts';
 import { clusterClients, threeAndThree } from '../../scenarios/catalog/cluster/deployment.ts';
 import { clientsOf, sentinelDeployment } from '../../scenarios/catalog/sentinel/deployment.ts';
-import type { PlanEntry, Scenario } from '../../sim/scenario.ts';
-import type { ProcessSpec } from '../../sim/topology/topology.ts';
+import type { PlanEntry, Scenario } from '../../sim/model/scenario.ts';
+import type { ProcessSpec } from '../../sim/model/topology/topology.ts';
 import { COMMAND } from '../support/programs.ts';
 import { hasRedis } from '../support/redisServer.ts';
 import { reportMissing } from '../support/requireTool.ts';

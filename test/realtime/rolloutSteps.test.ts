@@ -19,10 +19,10 @@ import type { Rollout } from '../../scenarios/check/findings/finding.ts';
 import { platformOf } from '../../scenarios/check/findings/platform.ts';
 import { proceduresOf } from '../../scenarios/check/findings/procedures.ts';
 import { instructionOf } from '../../scenarios/check/findings/steps.ts';
-import { type DeploymentFile, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
-import type { Fix } from '../../sim/importers/fix/fix.ts';
-import { SourceTexts } from '../../sim/importers/secrets/sourceTexts.ts';
-import { renderMessage } from '../../sim/text/phrase.ts';
+import { type DeploymentFile, noOtherFiles } from '../../sim/inputs/importers/deployment/importDeployment.ts';
+import type { Fix } from '../../sim/inputs/importers/fix/fix.ts';
+import { SourceTexts } from '../../sim/inputs/importers/secrets/sourceTexts.ts';
+import { renderMessage } from '../../sim/base/text/phrase.ts';
 import type { Texts } from '../support/deploymentTexts.ts';
 import { startServerProcess, withServers } from '../support/redisServer.ts';
 import { type Definition, definedByCompose, definedByFiles, hasCompose } from '../support/rollout/definitions.ts';
@@ -32,7 +32,7 @@ import { RolloutWriter, WRITTEN_KEY } from '../support/rollout/rolloutWriter.ts'
 import { REAL_VERSIONS, requireVersions } from '../support/versionPrograms.ts';
 import { reportMissing } from '../support/requireTool.ts';
 import { IS_NIGHTLY, fewerInCi } from '../support/tiers.ts';
-import { withFixes } from '../../sim/importers/fix/withFix.ts';
+import { withFixes } from '../../sim/inputs/importers/fix/withFix.ts';
 
 /** A deployment under test. Its primary is `main`, which sentinels monitor as `shop`. */
 interface Given {

@@ -10,7 +10,7 @@ import { Redis } from 'ioredis';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { SimulateOptions, Simulation } from '../../scenarios/api/test.ts';
 import { type TestAction, runScenario } from '../../sim/index.ts';
-import { renderMessage } from '../../sim/text/phrase.ts';
+import { renderMessage } from '../../sim/base/text/phrase.ts';
 import { PLANTED, plantedScript } from '../support/plantedScripts.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { ignore } from './clients.ts';

@@ -8,9 +8,9 @@ import { createClient } from 'redis';
 import { describe, expect, test } from 'vitest';
 import type { SimulateOptions, Simulation } from '../../scenarios/api/test.ts';
 import { shapeTopology } from '../../scenarios/authoring/shapes.ts';
-import { withTls } from '../../sim/importers/tlsLines.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
-import { withProxy } from '../../sim/topology/writtenProxies.ts';
+import { withTls } from '../../sim/inputs/importers/tlsLines.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
+import { withProxy } from '../../sim/model/topology/writtenProxies.ts';
 import { LIBRARIES, connect, ignore } from './clients.ts';
 import { type Body, failureOf, run } from './helpers.ts';
 

@@ -8,8 +8,8 @@ import { type MockInstance, afterEach, beforeEach, describe, expect, test, vi } 
 import type { EveryFaultOptions, SimulateOptions, Simulation } from '../../scenarios/api/test.ts';
 import { shapeTopology } from '../../scenarios/authoring/shapes.ts';
 import { progressPrinter } from '../../scenarios/node/script/sweep/sweepOutput.ts';
-import { withTls } from '../../sim/importers/tlsLines.ts';
-import { withProxy } from '../../sim/topology/writtenProxies.ts';
+import { withTls } from '../../sim/inputs/importers/tlsLines.ts';
+import { withProxy } from '../../sim/model/topology/writtenProxies.ts';
 import { faultlineAt } from '../support/inProcess.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';

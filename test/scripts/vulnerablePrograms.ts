@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { Redis } from 'ioredis';
 import { createClient } from 'redis';
 import type { SimulateOptions, Simulation } from '../../scenarios/api/test.ts';
-import { RandomStreams } from '../../sim/random/streams.ts';
+import { RandomStreams } from '../../sim/base/random/streams.ts';
 import { ignore } from './clients.ts';
 
 export interface Program {

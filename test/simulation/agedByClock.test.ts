@@ -1,7 +1,7 @@
 /** A cluster replica measures the age of its data by its own clock. */
 import { expect, test } from 'vitest';
 import { readScenario } from '../../scenarios/authoring/resolve.ts';
-import { noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
+import { noOtherFiles } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 import { runScenario } from '../../sim/run/run.ts';
 
 const directives = [

@@ -8,7 +8,7 @@ import { at } from '../../scenarios/authoring/plan.ts';
 import { appWorkloads } from '../../scenarios/node/app/js/appWorkload.ts';
 import { loadApp } from '../../scenarios/node/app/js/loadApp.ts';
 import { type AppReport, type PlanEntry, runScenario } from '../../sim/index.ts';
-import { APP_METRICS, UNKNOWN, harmsOf } from '../../sim/outcome/appMetrics.ts';
+import { APP_METRICS, UNKNOWN, harmsOf } from '../../sim/analysis/outcome/appMetrics.ts';
 import { scenario } from '../support/appRun.ts';
 import { resolvedScenario } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { type PlanEntry, type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
-import { clusterFailovers } from '../../sim/report.ts';
+import { clusterFailovers } from '../../sim/model/report.ts';
 import { listedScenario, resolvedScenario, safetyProblems, withPlan } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { MOVED_TAG, clusterClients, threeAndThree } from '../../scenarios/catalog/cluster/deployment.ts';
 import { at, command, kill, start } from '../../scenarios/authoring/plan.ts';
 import { type PlanEntry, type RunReport, runScenario } from '../../sim/index.ts';
-import { clusterFailovers } from '../../sim/report.ts';
+import { clusterFailovers } from '../../sim/model/report.ts';
 import { listedScenario, resolvedScenario, safetyProblems } from './resolvedScenario.ts';
 
 /** Runs a scenario in which n1 is down for one second, and then takes `microsEach` to load each key. */

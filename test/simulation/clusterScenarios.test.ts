@@ -8,7 +8,7 @@ import { scenarioFor } from '../../scenarios/index.ts';
 import { at, kill } from '../../scenarios/authoring/plan.ts';
 import { clusterTopology } from '../../scenarios/authoring/topologies.ts';
 import { type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
-import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
+import { importDeployment, noOtherFiles } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 import { cachedRuns, testEveryScenario } from './everyScenario.ts';
 import { resolvedScenario, safetyProblems } from './resolvedScenario.ts';
 import { expectTrueStory } from './expectTrueStory.ts';

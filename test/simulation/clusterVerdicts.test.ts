@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { clusterFailoverText } from '../../scenarios/cli/output/clusterReport.ts';
 import { styleFor } from '../../scenarios/node/io/tables.ts';
-import { clusterFailovers } from '../../sim/report.ts';
+import { clusterFailovers } from '../../sim/model/report.ts';
 import { causesOf, command, runCase, verdictOf } from './reportedCase.ts';
 import { fewerInCi } from '../support/tiers.ts';
 

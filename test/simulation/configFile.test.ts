@@ -5,8 +5,8 @@
 import { describe, expect, test } from 'vitest';
 import { at } from '../../scenarios/authoring/plan.ts';
 import { runScenario } from '../../sim/run/run.ts';
-import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
-import type { ConfigFileKeeping, Topology } from '../../sim/topology/topology.ts';
+import type { PlanEntry, ResolvedScenario } from '../../sim/model/scenario.ts';
+import type { ConfigFileKeeping, Topology } from '../../sim/model/topology/topology.ts';
 import { resolvedScenario, safetyProblems } from './resolvedScenario.ts';
 
 const PORT = 7001;

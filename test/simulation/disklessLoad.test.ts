@@ -6,9 +6,9 @@ import { expect, test } from 'vitest';
 import { primaryWithReplicas } from '../../scenarios/catalog/persistence/deployment.ts';
 import { at, command, kill, lossy, partition, threeClients } from '../../scenarios/authoring/plan.ts';
 import { runScenario } from '../../sim/run/run.ts';
-import { RandomStreams } from '../../sim/random/streams.ts';
+import { RandomStreams } from '../../sim/base/random/streams.ts';
 import type { PlanEntry, ResolvedScenario, RunReport } from '../../sim/index.ts';
-import type { TraceRecord } from '../../sim/time/traceEvent.ts';
+import type { TraceRecord } from '../../sim/base/time/traceEvent.ts';
 import { safetyProblems } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 

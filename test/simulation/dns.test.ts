@@ -8,9 +8,9 @@ import { dnsScopePhrases } from '../../scenarios/check/summary/dnsSummary.ts';
 import { type Suspect, findingOf, suspectsOf, verificationOf } from '../../scenarios/check/findings/findingRules.ts';
 import { slowDns } from '../../scenarios/check/findings/slowDns.ts';
 import { type RunReport, type Topology, runScenario } from '../../sim/index.ts';
-import { type Dns, ownNamesOf } from '../../sim/topology/dns.ts';
+import { type Dns, ownNamesOf } from '../../sim/model/topology/dns.ts';
 import { must } from '../unit/sim/echo.ts';
-import { withFix } from '../../sim/importers/fix/withFix.ts';
+import { withFix } from '../../sim/inputs/importers/fix/withFix.ts';
 
 const seed = (file: string): string => readFileSync(new URL(`../../scenarios/seeds/${file}`, import.meta.url), 'utf8');
 const deploymentOf = (text: string) => ({ files: [{ file: 'a.yaml', text }], place: null });

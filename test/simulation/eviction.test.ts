@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { type RunReport, runScenario } from '../../sim/index.ts';
-import type { ClientSpec } from '../../sim/scenario.ts';
+import type { ClientSpec } from '../../sim/model/scenario.ts';
 import { resolvedScenario, safetyProblems } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 

@@ -1,10 +1,10 @@
 /** Checks the evidence of violations and the decoded messages against the trace records, as an independent source. */
 import { expect, test } from 'vitest';
 import type { Note } from '../../engine/index.ts';
-import { operationText } from '../../sim/client/operationText.ts';
+import { operationText } from '../../sim/world/client/operationText.ts';
 import { type ResolvedScenario, type RunOptions, runScenario } from '../../sim/index.ts';
-import { MessageDecoder } from '../../sim/trace/messageDecoder.ts';
-import type { TraceRecord } from '../../sim/time/traceEvent.ts';
+import { MessageDecoder } from '../../sim/world/trace/messageDecoder.ts';
+import type { TraceRecord } from '../../sim/base/time/traceEvent.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { MUTANTS } from '../tools/mutants/table.ts';
 import { resolvedScenario } from './resolvedScenario.ts';

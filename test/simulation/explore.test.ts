@@ -1,10 +1,10 @@
 /** Tests exploration end to end: random plans find injected bugs, and the failures shrink to a few steps and nodes. */
 import { describe, expect, test } from 'vitest';
-import { Campaign, type CampaignSetup, ROUND_RUNS, candidateOf } from '../../sim/explore/campaign.ts';
-import { expandedOf, scenarioOf } from '../../sim/explore/candidate.ts';
-import { failureClasses, sameFailure } from '../../sim/explore/failureClass.ts';
-import { summaryOf } from '../../sim/explore/runSummary.ts';
-import { shrink } from '../../sim/explore/shrink.ts';
+import { Campaign, type CampaignSetup, ROUND_RUNS, candidateOf } from '../../sim/search/explore/campaign.ts';
+import { expandedOf, scenarioOf } from '../../sim/search/explore/candidate.ts';
+import { failureClasses, sameFailure } from '../../sim/search/explore/failureClass.ts';
+import { summaryOf } from '../../sim/search/explore/runSummary.ts';
+import { shrink } from '../../sim/search/explore/shrink.ts';
 import { type ResolvedScenario, runScenario, validateScenario } from '../../sim/index.ts';
 import { resolvedScenario } from './resolvedScenario.ts';
 import { sentinelScenario } from './sentinelScenario.ts';

@@ -7,15 +7,15 @@ import { describe, expect, test } from 'vitest';
 import type { CaseOutcome } from '../../scenarios/check/caseRun.ts';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { FINDING_RULES, findingOf, suspectsOf, verificationOf } from '../../scenarios/check/findings/findingRules.ts';
-import { editFiles } from '../../sim/importers/fix/editFiles.ts';
+import { editFiles } from '../../sim/inputs/importers/fix/editFiles.ts';
 import {
   type DeploymentFile,
   importDeployment,
   noOtherFiles,
-} from '../../sim/importers/deployment/importDeployment.ts';
-import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
-import { placementText } from '../../sim/importers/fix/fix.ts';
+} from '../../sim/inputs/importers/deployment/importDeployment.ts';
+import { applyPlacement } from '../../sim/inputs/importers/deployment/placement.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
+import { placementText } from '../../sim/inputs/importers/fix/fix.ts';
 
 const seedFile = (file: string): string =>
   readFileSync(new URL(`../../scenarios/seeds/${file}`, import.meta.url), 'utf8');

@@ -6,7 +6,7 @@ import type { VersionName } from '../../engine/index.ts';
 import { sentinelTopology } from '../../scenarios/authoring/topologies.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
 import { safetyProblems } from './resolvedScenario.ts';
-import { clientsFor, zonesOf } from '../../sim/client/defaultClients.ts';
+import { clientsFor, zonesOf } from '../../sim/world/client/defaultClients.ts';
 
 /** Runs a scenario in which the primary is killed, and the replicas in `full` are limited to `maxmemory` bytes. */
 const run = (full: readonly string[], maxmemory: number, version?: VersionName): RunReport => {

@@ -1,7 +1,7 @@
 /** Tests a server that shuts down while its disk hangs, and loses power before its last fsync completes. */
 import { expect, test } from 'vitest';
 import { readScenario } from '../../scenarios/authoring/resolve.ts';
-import { noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
+import { noOtherFiles } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 import { runScenario } from '../../sim/run/run.ts';
 
 const file = {

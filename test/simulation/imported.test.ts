@@ -5,10 +5,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { runScenario } from '../../sim/run/run.ts';
-import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
-import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
-import { clientsFor, zonesOf } from '../../sim/client/defaultClients.ts';
+import { importDeployment, noOtherFiles } from '../../sim/inputs/importers/deployment/importDeployment.ts';
+import { applyPlacement } from '../../sim/inputs/importers/deployment/placement.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
+import { clientsFor, zonesOf } from '../../sim/world/client/defaultClients.ts';
 
 const SEED = 1;
 

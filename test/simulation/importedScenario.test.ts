@@ -4,11 +4,11 @@ import { describe, expect, test } from 'vitest';
 import { scenarioFor } from '../../scenarios/index.ts';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
 import { untestedOf } from '../../sim/run/judge.ts';
-import type { RunReport } from '../../sim/report.ts';
+import type { RunReport } from '../../sim/model/report.ts';
 import { runScenario } from '../../sim/run/run.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
-import { validateScenario } from '../../sim/validate/validateScenario.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
+import { importDeployment, noOtherFiles } from '../../sim/inputs/importers/deployment/importDeployment.ts';
+import { validateScenario } from '../../sim/run/validate/validateScenario.ts';
 import { safetyProblems } from './resolvedScenario.ts';
 
 const SEED = 1;

@@ -8,7 +8,7 @@ import { incidents } from '../../scenarios/index.ts';
 import { runReportText } from '../../scenarios/cli/output/runReport.ts';
 import { styleFor } from '../../scenarios/node/io/tables.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
-import { sentinelFailovers } from '../../sim/report.ts';
+import { sentinelFailovers } from '../../sim/model/report.ts';
 import { resolvedScenario, safetyProblems } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { expectTrueStory } from './expectTrueStory.ts';

@@ -2,8 +2,8 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { BlockedClients } from '../../engine/server/clients/blockedClients.ts';
 import { threeAndThree } from '../../scenarios/catalog/cluster/deployment.ts';
-import { locatorOf } from '../../sim/client/defaultClients.ts';
-import { shrink } from '../../sim/explore/shrink.ts';
+import { locatorOf } from '../../sim/world/client/defaultClients.ts';
+import { shrink } from '../../sim/search/explore/shrink.ts';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
 import { runScenario, runUntilConverged } from '../../sim/run/run.ts';
 import { type InspectedScenarioOptions, inspectedScenario, verdictNamed } from '../support/inspectedScenario.ts';

@@ -9,7 +9,7 @@ import type { Model } from '../../sim/verify/consistency/model.ts';
 import { counterModel, lockModel, queueModel, registerModel, setModel } from '../../sim/verify/consistency/models.ts';
 import { judge } from '../../sim/verify/consistency/linearizability.ts';
 import { search } from '../../sim/verify/consistency/search.ts';
-import type { Call, DataModel } from '../../sim/client/call.ts';
+import type { Call, DataModel } from '../../sim/world/client/call.ts';
 import { type CallSpec, callsOf, isLinearizable } from '../unit/sim/verify/consistency/histories.ts';
 
 const MODELS: readonly Model[] = [registerModel, setModel, queueModel, counterModel, lockModel];

@@ -9,7 +9,7 @@ import { withDelay } from '../../scenarios/cli/options/delayFlag.ts';
 import { appWorkloads } from '../../scenarios/node/app/js/appWorkload.ts';
 import { loadApp } from '../../scenarios/node/app/js/loadApp.ts';
 import { type PlanEntry, expandScenario, runScenario } from '../../sim/index.ts';
-import { APP_METRICS } from '../../sim/outcome/appMetrics.ts';
+import { APP_METRICS } from '../../sim/analysis/outcome/appMetrics.ts';
 import { falseSteps } from '../support/stepFacts.ts';
 import { resolvedScenario } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';

@@ -7,7 +7,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { micros } from '../../engine/index.ts';
-import { NO_ENGINE_BUGS } from '../../sim/machine/serverProgram.ts';
+import { NO_ENGINE_BUGS } from '../../sim/world/machine/serverProgram.ts';
 import { World } from '../../sim/run/world.ts';
 import { withPlan } from './resolvedScenario.ts';
 

@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { appendOnly, loneNode, primaryWithReplicas } from '../../scenarios/catalog/persistence/deployment.ts';
 import { at, follow, kill, point, power, promote, threeClients } from '../../scenarios/authoring/plan.ts';
 import { type LostWrite, type PlanEntry, type ResolvedScenario, type Topology, runScenario } from '../../sim/index.ts';
-import { NO_ENGINE_BUGS } from '../../sim/machine/serverProgram.ts';
+import { NO_ENGINE_BUGS } from '../../sim/world/machine/serverProgram.ts';
 import { checksWith, findDetectingSeed } from '../tools/mutants/search.ts';
 import { MUTANTS } from '../tools/mutants/table.ts';
 

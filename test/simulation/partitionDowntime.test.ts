@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { runScenario } from '../../sim/index.ts';
-import { downtimeLengths } from '../../sim/outcome/availability.ts';
+import { downtimeLengths } from '../../sim/analysis/outcome/availability.ts';
 import { resolvedScenario } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 

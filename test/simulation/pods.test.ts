@@ -7,7 +7,7 @@ import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
 import { scenarioFor } from '../../scenarios/check/importedScenario.ts';
 import { type PlanEntry, type TraceRecord, importDeployment, noOtherFiles, runScenario } from '../../sim/index.ts';
-import type { RunReport } from '../../sim/report.ts';
+import type { RunReport } from '../../sim/model/report.ts';
 
 const SENTINELS = 'architecture: replication\nauth: { enabled: false }\nsentinel: { enabled: true }\n';
 const FAULT_MS = 30_000;

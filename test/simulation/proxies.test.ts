@@ -6,11 +6,11 @@ import { proxyFailover, proxyTwoPrimaries } from '../../scenarios/catalog/sentin
 import { twinsOf } from '../../scenarios/check/interchangeable.ts';
 import { singleFailures } from '../../scenarios/check/failures.ts';
 import { observedLedger } from '../../sim/verify/ledger/observedLedger.ts';
-import { clientsFor } from '../../sim/client/defaultClients.ts';
+import { clientsFor } from '../../sim/world/client/defaultClients.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
-import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
-import { validateTopology } from '../../sim/topology/validateTopology.ts';
+import type { PlanEntry, ResolvedScenario } from '../../sim/model/scenario.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
+import { validateTopology } from '../../sim/model/topology/validateTopology.ts';
 import { MOUNTED, composeWith, haproxyCfg, importFiles, podsWith } from '../support/proxyFiles.ts';
 
 const scenarioOf = (topology: Topology, plan: readonly PlanEntry[], durationMs: number = 40_000): ResolvedScenario => ({

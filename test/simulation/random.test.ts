@@ -3,12 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { command, at } from '../../scenarios/authoring/plan.ts';
 import { findScenario, readSavedRun, saveRun, savedRunText } from '../../scenarios/index.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
-import { sameFailure } from '../../sim/explore/failureClass.ts';
-import { shrink } from '../../sim/explore/shrink.ts';
+import { sameFailure } from '../../sim/search/explore/failureClass.ts';
+import { shrink } from '../../sim/search/explore/shrink.ts';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
-import type { RunReport } from '../../sim/report.ts';
+import type { RunReport } from '../../sim/model/report.ts';
 import { runScenario } from '../../sim/run/run.ts';
-import type { ClientSpec, PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
+import type { ClientSpec, PlanEntry, ResolvedScenario } from '../../sim/model/scenario.ts';
 import { hasDefect } from '../../sim/verify/excuses/defects.ts';
 import { fewerInCi } from '../support/tiers.ts';
 

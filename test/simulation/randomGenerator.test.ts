@@ -5,7 +5,7 @@ import { expandScenario } from '../../sim/fault/expandPlan.ts';
 import { GENERATOR_VERSION, withRecordedGenerator } from '../../sim/fault/random/generatorVersion.ts';
 import { statePairOf, statePairsOf } from '../../sim/fault/random/stateRows.ts';
 import { runScenario } from '../../sim/run/run.ts';
-import type { ExpandedScenario } from '../../sim/scenario.ts';
+import type { ExpandedScenario } from '../../sim/model/scenario.ts';
 import { readSource } from '../../viz/model/files/source.ts';
 import { resolvedScenario } from './resolvedScenario.ts';
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { findScenario, resolve } from '../../scenarios/index.ts';
 import type { ExpandedScenario, PlanEntry, ResolvedScenario, RunReport } from '../../sim/index.ts';
 import { isExpanded } from '../../sim/fault/expandPlan.ts';
-import type { ReadText } from '../../sim/topology/topology.ts';
+import type { ReadText } from '../../sim/model/topology/topology.ts';
 
 /** The liveness and freshness invariants, which a plan may legitimately violate. All others are safety invariants. */
 const LIVENESS: readonly string[] = [

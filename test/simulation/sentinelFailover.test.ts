@@ -12,7 +12,7 @@ import {
 import type { Note } from '../../engine/index.ts';
 import { recordsOfTrace } from '../../sim/verify/causes/causeRecord.ts';
 import { explain } from '../../sim/verify/causes/explain.ts';
-import { sentinelFailovers } from '../../sim/report.ts';
+import { sentinelFailovers } from '../../sim/model/report.ts';
 import { safetyProblems } from './resolvedScenario.ts';
 import { NAME, deployment, sentinelScenario } from './sentinelScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';

@@ -13,7 +13,7 @@ import type {
   Topology,
 } from '../../sim/index.ts';
 import { runScenario } from '../../sim/index.ts';
-import { sentinelFailovers } from '../../sim/report.ts';
+import { sentinelFailovers } from '../../sim/model/report.ts';
 import { cachedRuns, testEveryScenario } from './everyScenario.ts';
 import { listedScenario, safetyProblems } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';

@@ -6,9 +6,9 @@ import { suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
 import { findHeadroom } from '../../scenarios/check/headroom.ts';
 import { Runs } from '../../scenarios/check/runs.ts';
 import { checkDeployment } from '../../scenarios/index.ts';
-import type { WrittenSize } from '../../sim/topology/sizeFields.ts';
+import type { WrittenSize } from '../../sim/model/topology/sizeFields.ts';
 import { fewerInCi } from '../support/tiers.ts';
-import { withFixes } from '../../sim/importers/fix/withFix.ts';
+import { withFixes } from '../../sim/inputs/importers/fix/withFix.ts';
 
 const MB = 1024 * 1024;
 const SPEEDS = { save: '100MB/s', load: '100MB/s', flush: '1GB/s' };

@@ -1,13 +1,13 @@
 /** Tests users' start scripts in whole runs. A script runs at every start, and sees the current replies and files. */
 import { describe, expect, test } from 'vitest';
-import { withOrder } from '../../sim/importers/podUpdate.ts';
+import { withOrder } from '../../sim/inputs/importers/podUpdate.ts';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { baselineScenario, caseScenario } from '../../scenarios/check/caseScenario.ts';
 import { faultCaseNamed } from '../../scenarios/check/failures.ts';
 import { changeOf } from '../../scenarios/check/findings/deploymentChange.ts';
 import { twinsOf } from '../../scenarios/check/interchangeable.ts';
 import { readSavedRun, saveRun, savedRunText } from '../../scenarios/index.ts';
-import { redactTopology, revealSecrets } from '../../sim/secrets/placeholders.ts';
+import { redactTopology, revealSecrets } from '../../sim/model/secrets/placeholders.ts';
 import {
   type ResolvedScenario,
   type Topology,
@@ -16,12 +16,12 @@ import {
   redactSecrets,
   runScenario,
 } from '../../sim/index.ts';
-import type { PlanEntry } from '../../sim/scenario.ts';
-import { validateTopology } from '../../sim/topology/validateTopology.ts';
+import type { PlanEntry } from '../../sim/model/scenario.ts';
+import { validateTopology } from '../../sim/model/topology/validateTopology.ts';
 import { checkDeployment } from '../support/inProcess.ts';
 import { MARKER, leakIn } from '../support/marker.ts';
 import { ASKS_SENTINEL, SENTINEL_LINES, scriptedPods } from '../support/scriptedPods.ts';
-import { withSparePods } from '../../sim/topology/sparePods.ts';
+import { withSparePods } from '../../sim/model/topology/sparePods.ts';
 
 const load = (text: string, files: Readonly<Record<string, string>> = {}): Topology =>
   validateTopology(

@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { runScenario } from '../../sim/index.ts';
-import { clientsFor, zonesOf } from '../../sim/client/defaultClients.ts';
+import { clientsFor, zonesOf } from '../../sim/world/client/defaultClients.ts';
 
 test.each([
   ['n1', 'no'],

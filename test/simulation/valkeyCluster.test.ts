@@ -8,8 +8,8 @@ import { at, command, kill, terminate } from '../../scenarios/authoring/plan.ts'
 import { clusterClients, threeAndThree } from '../../scenarios/catalog/cluster/deployment.ts';
 import { runAs } from '../../scenarios/cli/options/versionFlag.ts';
 import { type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
-import type { PlanEntry } from '../../sim/scenario.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import type { PlanEntry } from '../../sim/model/scenario.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
 import { resolvedScenario, safetyProblems } from './resolvedScenario.ts';
 
 const runOn = (scenario: ResolvedScenario, version: VersionName, seed = 1): RunReport => {

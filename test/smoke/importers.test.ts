@@ -1,4 +1,4 @@
-/** Imports and starts one deployment of each format. Detailed tests are in `test/unit/sim/importers`. */
+/** Imports and starts one deployment of each format. Detailed tests are in `test/unit/sim/inputs/importers`. */
 import { readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { expect, test } from 'vitest';

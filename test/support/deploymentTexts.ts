@@ -1,7 +1,7 @@
 /** Imports deployments from in-memory file contents, keyed by file name. */
 import { ScenarioError } from '../../engine/core/errors.ts';
-import { type DeploymentChoice, importDeployment } from '../../sim/importers/deployment/importDeployment.ts';
-import type { ProcessSpec, Topology } from '../../sim/topology/topology.ts';
+import { type DeploymentChoice, importDeployment } from '../../sim/inputs/importers/deployment/importDeployment.ts';
+import type { ProcessSpec, Topology } from '../../sim/model/topology/topology.ts';
 
 export type Texts = Readonly<Record<string, string>>;
 

@@ -1,9 +1,9 @@
 /** Small scenarios for the invariants that inspect the servers at the end of a run. */
 import type { VersionName } from '../../engine/index.ts';
 import { readScenario } from '../../scenarios/authoring/resolve.ts';
-import { noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
-import type { RunReport, VerdictReport } from '../../sim/report.ts';
-import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
+import { noOtherFiles } from '../../sim/inputs/importers/deployment/importDeployment.ts';
+import type { RunReport, VerdictReport } from '../../sim/model/report.ts';
+import type { PlanEntry, ResolvedScenario } from '../../sim/model/scenario.ts';
 
 export interface InspectedScenarioOptions {
   readonly version?: VersionName;

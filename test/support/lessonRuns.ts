@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { type Lesson, stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
 import { resolve } from '../../scenarios/index.ts';
-import type { Scenario } from '../../sim/scenario.ts';
+import type { Scenario } from '../../sim/model/scenario.ts';
 import { type FoundAnchor, findAnchors } from '../../viz/model/anchors.ts';
 import { RunStore, type RunView } from '../../viz/model/runStore.ts';
 import { finished } from './finished.ts';

@@ -9,11 +9,11 @@ import type { WatchedPrimary } from '../../engine/sentinel/instance.ts';
 import { Sentinel } from '../../engine/sentinel/sentinel.ts';
 import type { Config } from '../../engine/server/config/config.ts';
 import type { ServerState } from '../../engine/server/state/serverState.ts';
-import type { Machine } from '../../sim/machine/machine.ts';
-import type { SimProcess } from '../../sim/machine/simProcess.ts';
+import type { Machine } from '../../sim/world/machine/machine.ts';
+import type { SimProcess } from '../../sim/world/machine/simProcess.ts';
 import { SteppedRun } from '../../sim/run/steppedRun.ts';
 import type { World } from '../../sim/run/world.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
 
 /** The private fields of a data server. */
 export interface ServerInternals {

@@ -12,12 +12,12 @@ import { join } from 'node:path';
 import type { CollectedFiles, ServerLogLine } from '../gate/logs/collectors.ts';
 import { ROOT } from './sources.ts';
 
-export const outageFolder = (name: string): string => join(ROOT, 'test/unit/sim/logs/outages', name);
+export const outageFolder = (name: string): string => join(ROOT, 'test/unit/sim/inputs/logs/outages', name);
 
 /**
  * Returns the folder of a case: short synthetic logs, modelled on real outages, in which one line decides the result.
  */
-export const caseFolder = (name: string): string => join(ROOT, 'test/unit/sim/logs/cases', name);
+export const caseFolder = (name: string): string => join(ROOT, 'test/unit/sim/inputs/logs/cases', name);
 
 export const filesIn = (folder: string): CollectedFiles =>
   Object.fromEntries(readdirSync(folder).map((file) => [file, readFileSync(join(folder, file), 'utf8')]));

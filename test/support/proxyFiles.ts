@@ -1,7 +1,7 @@
 /** Small deployments with an HAProxy. */
 import { ScenarioError } from '../../engine/index.ts';
 import { importDeployment } from '../../sim/index.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
 
 export const ROLE_CHECK: string = String.raw`option tcp-check
   tcp-check send info\ replication\r\n

@@ -2,10 +2,10 @@
  * Randomises a scenario's settings from a seed: replication, persistence, memory and sentinel directives, versions, and
  * clients that exercise them. Invariant verdicts must be right under any configuration.
  */
-import type { ClientSpec, ResolvedScenario } from '../../sim/scenario.ts';
+import type { ClientSpec, ResolvedScenario } from '../../sim/model/scenario.ts';
 import { VERSION_NAMES, type VersionName } from '../../engine/versions.ts';
 import { PRIMARY_NAME } from '../../scenarios/authoring/topologies.ts';
-import { RandomStreams } from '../../sim/random/streams.ts';
+import { RandomStreams } from '../../sim/base/random/streams.ts';
 
 /** A directive and its possible values. The arguments within a value are separated by spaces. */
 type Choice = readonly [directive: string, values: readonly string[]];

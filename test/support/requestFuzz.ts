@@ -3,7 +3,7 @@
  * chunks at random. Everything derives from a seed, so a crash can be reproduced.
  */
 import { type Socket, connect } from 'node:net';
-import { RandomStreams } from '../../sim/random/streams.ts';
+import { RandomStreams } from '../../sim/base/random/streams.ts';
 
 export interface FuzzReport {
   readonly requests: number;

@@ -2,7 +2,7 @@
  * Fuzzes a server with random Lua scripts and function libraries: values of any type and depth, metatables, coroutines,
  * and library calls with arbitrary arguments. Everything derives from a seed, so a crash can be reproduced.
  */
-import { RandomStreams } from '../../sim/random/streams.ts';
+import { RandomStreams } from '../../sim/base/random/streams.ts';
 import { RawClient } from './rawClient.ts';
 import { wireText } from './wireText.ts';
 

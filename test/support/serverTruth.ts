@@ -2,12 +2,12 @@
 import { type Bytes, bytes } from '../../engine/index.ts';
 import { partition } from '../../scenarios/authoring/plan.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
-import { consoleProgram, newConsoleAnswers } from '../../sim/client/console.ts';
-import { SimDirectory } from '../../sim/disk/simDirectory.ts';
-import type { SimProcess } from '../../sim/machine/simProcess.ts';
+import { consoleProgram, newConsoleAnswers } from '../../sim/world/client/console.ts';
+import { SimDirectory } from '../../sim/world/disk/simDirectory.ts';
+import type { SimProcess } from '../../sim/world/machine/simProcess.ts';
 import { SteppedRun, queryServer } from '../../sim/run/steppedRun.ts';
-import type { ExpandedScenario } from '../../sim/scenario.ts';
-import { passwordOf } from '../../sim/topology/topology.ts';
+import type { ExpandedScenario } from '../../sim/model/scenario.ts';
+import { passwordOf } from '../../sim/model/topology/topology.ts';
 
 /** How long to wait for a reply. A paused or busy server does not reply in this time. */
 export const REPLY_MICROS = 20_000;

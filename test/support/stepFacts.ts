@@ -4,12 +4,12 @@
  */
 import type { ClusterNode } from '../../engine/cluster/clusterNode.ts';
 import { SetValue } from '../../engine/keyspace/setValue.ts';
-import { type Operation, describeOperation } from '../../sim/client/history.ts';
-import type { ExplanationStep, StepFact } from '../../sim/results/explanation.ts';
+import { type Operation, describeOperation } from '../../sim/world/client/history.ts';
+import type { ExplanationStep, StepFact } from '../../sim/model/results/explanation.ts';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
-import type { RunReport } from '../../sim/report.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { STEPS } from '../../sim/text/stepPhrases.ts';
+import type { RunReport } from '../../sim/model/report.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
+import { STEPS } from '../../sim/base/text/stepPhrases.ts';
 import { LiveNodes } from './liveNodes.ts';
 
 const micros = (ms: number): number => Math.round(ms * 1000);

@@ -2,7 +2,7 @@
  * Creates forks of a run, from the menu or from a changed setting. Shows each fork at its parent's playback position,
  * lists the forks as a tree, and compares them.
  */
-import type { PlanEntry } from '../../sim/scenario.ts';
+import type { PlanEntry } from '../../sim/model/scenario.ts';
 import { element } from '../ui/dom.ts';
 import { NONE } from '../model/recording.ts';
 import type { ForkChange } from '../model/runStore.ts';

@@ -2,10 +2,10 @@
  * The console of the "Ask a node" panel. A read-only command runs on a copy of the run. Any other command forks the
  * run, and the console reports whether its write survives.
  */
-import { mapCommand } from '../../sim/secrets/mapPasswords.ts';
+import { mapCommand } from '../../sim/model/secrets/mapPasswords.ts';
 import type { ConsoleChange, ConsoleResult } from '../model/console/consoleFork.ts';
 import { NONE } from '../model/recording.ts';
-import { commandText } from '../../sim/trace/commandText.ts';
+import { commandText } from '../../sim/world/trace/commandText.ts';
 import { Prompt } from '../panels/prompt.ts';
 import { messageText, number, text } from '../texts/text.ts';
 import { button, element } from '../ui/dom.ts';

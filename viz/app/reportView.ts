@@ -2,10 +2,10 @@
  * Renders a run's report in the web UI, with the same facts in the same order as on the terminal. Text is never
  * inserted as HTML.
  */
-import { UNKNOWN, visibleAppMetrics } from '../../sim/outcome/appMetrics.ts';
-import { phrase } from '../../sim/text/phrase.ts';
-import type { RunReport } from '../../sim/report.ts';
-import { FAULTLINE, quoteArgument } from '../../sim/text/command.ts';
+import { UNKNOWN, visibleAppMetrics } from '../../sim/analysis/outcome/appMetrics.ts';
+import { phrase } from '../../sim/base/text/phrase.ts';
+import type { RunReport } from '../../sim/model/report.ts';
+import { FAULTLINE, quoteArgument } from '../../sim/base/text/command.ts';
 import { targetText } from '../ui/actionTexts.ts';
 import { metricText } from '../texts/metricTexts.ts';
 import { messageText, number, text } from '../texts/text.ts';

@@ -3,7 +3,7 @@
  * take the place of the story until they are closed.
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { MarkName, TestAction } from '../../sim/results/testActions.ts';
+import type { MarkName, TestAction } from '../../sim/model/results/testActions.ts';
 import { type Evidence, itemOfAction, lanesOfAction } from '../model/story/evidence.ts';
 import type { RecordView, RunView } from '../model/runStore.ts';
 import { chainOf } from '../model/story/chains.ts';

@@ -1,7 +1,7 @@
 /** The top bar: the scenario's description, the run's name and seed, and its verdict. */
 import { find } from '../ui/dom.ts';
 import { scenarios } from '../../scenarios/index.ts';
-import type { RunReport } from '../../sim/report.ts';
+import type { RunReport } from '../../sim/model/report.ts';
 import { scenarioDescription, text } from '../texts/text.ts';
 import type { Pill } from '../model/story/verdict.ts';
 import { verdictPills } from '../board/verdictPills.ts';

@@ -16,7 +16,7 @@ import type { SideTally } from './boardTallies.ts';
 import { setTitle } from './card.ts';
 import { type Labels, boxAround } from './labels.ts';
 import { type Routes, covers, onRoute } from './routes.ts';
-import { SNAPSHOT_TEXT } from '../../sim/trace/messageDecoder.ts';
+import { SNAPSHOT_TEXT } from '../../sim/world/trace/messageDecoder.ts';
 import { BUS_TEXTS } from '../../engine/cluster/busText.ts';
 import { isSummarised } from '../model/mechanism/contents.ts';
 

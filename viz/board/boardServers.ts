@@ -2,7 +2,7 @@
  * The card of a data node: its name, its role and its data, always in that order. The name of a primary is on a filled
  * row. A badge beside the name repeats a state that needs attention, or shows the readiness of a pod.
  */
-import type { FaultName } from '../../sim/text/stepKindName.ts';
+import type { FaultName } from '../../sim/base/text/stepKindName.ts';
 import type { BoardServer } from '../model/story/boardState.ts';
 import { TABLES, text } from '../texts/text.ts';
 import { set, svg } from '../ui/svg.ts';

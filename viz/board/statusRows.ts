@@ -1,5 +1,5 @@
 /** The rows of the two tables below the diagram: replication offsets, and what is in memory and in the files. */
-import { amountText } from '../../sim/text/formatValues.ts';
+import { amountText } from '../../sim/base/text/formatValues.ts';
 import type { KeyPreview } from '../../engine/keyspace/preview.ts';
 import { type StoredFile, isKey } from '../model/mechanism/cards.ts';
 import type { BoardServer } from '../model/story/boardState.ts';

@@ -4,9 +4,9 @@
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { at, kill, partition, promote } from '../../scenarios/authoring/plan.ts';
-import { scriptedClient } from '../../sim/app/outside/scriptedClient.ts';
+import { scriptedClient } from '../../sim/analysis/app/outside/scriptedClient.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
 import { RunStore } from '../model/runStore.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';

@@ -6,15 +6,15 @@ import { type CheckDeploymentOptions, checkDeployment, loadDeployment } from '..
 import { type CheckDocument, checkDocument } from '../../scenarios/check/checkDocument.ts';
 import type { CaseOutcome } from '../../scenarios/check/caseRun.ts';
 import type { Rollout } from '../../scenarios/check/findings/finding.ts';
-import type { ChangedFile } from '../../sim/importers/fix/unifiedDiff.ts';
+import type { ChangedFile } from '../../sim/inputs/importers/fix/unifiedDiff.ts';
 import type { FaultCase } from '../../scenarios/check/failures.ts';
-import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
+import type { DeploymentFile } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 import { createFileReader, selectDeploymentFiles } from './deploymentFiles.ts';
 import { RunPool } from '../worker/runPool.ts';
 import type { CheckRunner } from '../../scenarios/check/runs.ts';
-import { changedFiles } from '../../sim/importers/fix/withFix.ts';
+import { changedFiles } from '../../sim/inputs/importers/fix/withFix.ts';
 import { type Unstarted, unstartedReport } from '../../scenarios/check/unstartedReport.ts';
-import { CannotStartError } from '../../sim/importers/cannotStart.ts';
+import { CannotStartError } from '../../sim/inputs/importers/cannotStart.ts';
 
 export interface CheckState {
   readonly document: CheckDocument;

@@ -14,7 +14,7 @@ import {
 import { failCell, lostCell } from '../../scenarios/check/summary/faultLines.ts';
 import { outageText } from '../../scenarios/check/summary/rowText.ts';
 import type { CheckReport, CheckRow } from '../../scenarios/check/table.ts';
-import { describeMeasurement, extentPhrase } from '../../sim/results/outcomeText.ts';
+import { describeMeasurement, extentPhrase } from '../../sim/model/results/outcomeText.ts';
 import type { Localize } from '../texts/localizer.ts';
 import { text } from '../texts/text.ts';
 import { type Child, element } from '../ui/dom.ts';

@@ -3,7 +3,7 @@
  * finish. Clicking a fault case opens its worst run, and a button in the top bar leads back.
  */
 import { isCheckDocument } from '../../scenarios/check/isCheckDocument.ts';
-import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
+import type { DeploymentFile } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 import type { OpenRun, checkView } from './checkView.ts';
 import type { BrowserCheck, CheckState } from './browserCheck.ts';
 import { FileEditor } from './fileEditor.ts';

@@ -10,7 +10,7 @@ import type { FaultCase } from '../../scenarios/check/failures.ts';
 import { varied } from '../../scenarios/check/variants.ts';
 import { suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
 import { SLOWER } from '../../scenarios/check/marginal.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
 import { type Finding, type Rollout, inReadingOrder } from '../../scenarios/check/findings/finding.ts';
 import { type CheckRow, shownNameOf } from '../../scenarios/check/table.ts';
 import { element } from '../ui/dom.ts';

@@ -3,11 +3,11 @@
  * resolved by path, or by name alone, when the deployment refers to them.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
-import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
-import { deploymentKind } from '../../sim/importers/deployment/deploymentFile.ts';
-import { isKustomization } from '../../sim/importers/kubernetes/kustomize.ts';
-import { isManifest } from '../../sim/importers/kubernetes/manifests.ts';
-import type { ReadText } from '../../sim/topology/topology.ts';
+import type { DeploymentFile } from '../../sim/inputs/importers/deployment/importDeployment.ts';
+import { deploymentKind } from '../../sim/inputs/importers/deployment/deploymentFile.ts';
+import { isKustomization } from '../../sim/inputs/importers/kubernetes/kustomize.ts';
+import { isManifest } from '../../sim/inputs/importers/kubernetes/manifests.ts';
+import type { ReadText } from '../../sim/model/topology/topology.ts';
 import { text } from '../texts/text.ts';
 
 /** Matches the template syntax of a Helm chart, which only Helm can render. */

@@ -2,7 +2,7 @@
  * An editor for a deployment's files, either pasted or from the last check, so that they can be changed and checked
  * again.
  */
-import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
+import type { DeploymentFile } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 

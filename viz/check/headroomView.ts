@@ -1,6 +1,6 @@
 /** Charts the largest dataset that a deployment sustains at each write rate, and marks its declared size and rate. */
 import type { Headroom } from '../../scenarios/check/headroom.ts';
-import { amountText, rateText } from '../../sim/text/formatValues.ts';
+import { amountText, rateText } from '../../sim/base/text/formatValues.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import { svg } from '../ui/svg.ts';

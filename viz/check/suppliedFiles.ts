@@ -2,7 +2,7 @@
  * Reads the deployment files that the user selects or drops, including folders. `deploymentFiles.ts` interprets them
  * only when a check starts, because that loads the importers.
  */
-import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
+import type { DeploymentFile } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 
 /** The maximum size of a deployment file. Larger files are ignored. */
 const BYTES_MAX = 1_000_000;

@@ -1,5 +1,5 @@
 /** The texts of the "True or false?" page. The claims themselves are translated with the CLI's messages. */
-import { type Phrase, renderMessage } from '../../sim/text/phrase.ts';
+import { type Phrase, renderMessage } from '../../sim/base/text/phrase.ts';
 import { language } from '../texts/text.ts';
 
 const english = {

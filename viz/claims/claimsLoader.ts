@@ -1,6 +1,6 @@
 /** Loads "True or false?" when its page opens, and the claims of a run when that run is shown. */
 import { CLAIM_SEED, isClaimScenario } from '../../scenarios/catalog/claims/claim.ts';
-import type { RunReport } from '../../sim/report.ts';
+import type { RunReport } from '../../sim/model/report.ts';
 import { loadLocalizer } from '../texts/localizer.ts';
 import { language } from '../texts/text.ts';
 import { showAlert } from '../ui/alert.ts';

@@ -1,5 +1,5 @@
 /** Runs the scenarios whose cards are visible, one at a time on a dedicated worker, to show their outcomes. */
-import type { RunReport } from '../../sim/report.ts';
+import type { RunReport } from '../../sim/model/report.ts';
 import { RunStoreClient } from '../worker/runStoreClient.ts';
 
 /** The delay before scenarios are run, so that none starts while the user is typing. */

@@ -2,8 +2,8 @@
 import { isClaimScenario } from '../../scenarios/catalog/claims/claim.ts';
 import { scenarios } from '../../scenarios/index.ts';
 import { teachesKorean } from '../../scenarios/locale/ko/teaches.ts';
-import type { Scenario } from '../../sim/scenario.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import type { Scenario } from '../../sim/model/scenario.ts';
+import type { Topology } from '../../sim/model/topology/topology.ts';
 import { verdictPills } from '../board/verdictPills.ts';
 import { titlesOf } from '../texts/scenarioTitles.ts';
 import { TABLES, language, number, scenarioDescription, text, textOf } from '../texts/text.ts';

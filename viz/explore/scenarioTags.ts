@@ -1,5 +1,5 @@
 /** The tags of a built-in scenario, derived from its deployment, its faults and its description. */
-import type { Scenario } from '../../sim/scenario.ts';
+import type { Scenario } from '../../sim/model/scenario.ts';
 
 interface Facts {
   readonly scenario: Scenario;

@@ -1,5 +1,5 @@
 /** Normalises search terms for the scenario gallery. All English and Korean names of a role find the same cards. */
-import { INSTANCE_WORD } from '../../sim/protocolNames.ts';
+import { INSTANCE_WORD } from '../../sim/base/protocolNames.ts';
 
 /** The synonyms of each role, canonical name first. A plural precedes a singular that it contains. */
 const ROLES = [

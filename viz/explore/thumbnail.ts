@@ -1,5 +1,5 @@
 /** A thumbnail of a scenario's deployment, with icons for primaries, replicas and sentinels. */
-import { type Topology, directiveOf } from '../../sim/topology/topology.ts';
+import { type Topology, directiveOf } from '../../sim/model/topology/topology.ts';
 import { svg } from '../ui/svg.ts';
 
 const STEP = 15;

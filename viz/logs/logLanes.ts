@@ -1,6 +1,6 @@
 /** Renders the timeline bars of one incident found in logs, with their axis and legend. */
 import { MS_PER_DAY, MS_PER_SECOND } from '../../engine/core/units.ts';
-import { clockText, dayText } from '../../sim/logs/logTime.ts';
+import { clockText, dayText } from '../../sim/inputs/logs/logTime.ts';
 import type { LogBar, LogBars } from '../model/logBars.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';

@@ -4,7 +4,7 @@ import { errorText, loadLocalizer } from '../texts/localizer.ts';
 import { language, text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import { openSheet, sheet } from '../ui/sheet.ts';
-import type { LogReport } from '../../sim/logs/logReport.ts';
+import type { LogReport } from '../../sim/inputs/logs/logReport.ts';
 import { visit, withPage } from '../ui/pages.ts';
 
 const LOG_NAME = /\.log(?:$|[-.])/;

@@ -3,7 +3,7 @@
  * its log lines, and the timeline has a column per server.
  */
 import { said } from '../../engine/core/said.ts';
-import type { LogIncident, LogStatement } from '../../sim/logs/incidents/finding.ts';
+import type { LogIncident, LogStatement } from '../../sim/inputs/logs/incidents/finding.ts';
 import {
   bySeverity,
   eventsOf,
@@ -15,12 +15,12 @@ import {
   timelineLines,
   unexplainedPhrase,
   unknownLines,
-} from '../../sim/logs/incidentLines.ts';
-import { eventPhrase } from '../../sim/logs/incidents/incidentSummary.ts';
-import type { LoggedMessage } from '../../sim/logs/messages/loggedMessages.ts';
-import { opensWithMessages, shownMessages } from '../../sim/logs/messages/shownMessages.ts';
-import type { LogReport } from '../../sim/logs/logReport.ts';
-import { clockText, dayText } from '../../sim/logs/logTime.ts';
+} from '../../sim/inputs/logs/incidentLines.ts';
+import { eventPhrase } from '../../sim/inputs/logs/incidents/incidentSummary.ts';
+import type { LoggedMessage } from '../../sim/inputs/logs/messages/loggedMessages.ts';
+import { opensWithMessages, shownMessages } from '../../sim/inputs/logs/messages/shownMessages.ts';
+import type { LogReport } from '../../sim/inputs/logs/logReport.ts';
+import { clockText, dayText } from '../../sim/inputs/logs/logTime.ts';
 import { logBars } from '../model/logBars.ts';
 import type { Localize } from '../texts/localizer.ts';
 import { text } from '../texts/text.ts';

@@ -1,10 +1,10 @@
 /** Streams log files into a log report. The module is loaded on first use. */
 import { said } from '../../engine/core/said.ts';
 import { BYTES_PER_MIB } from '../../engine/core/units.ts';
-import { encodingOf } from '../../sim/importers/textEncoding.ts';
-import { LogCollector } from '../../sim/logs/read/logCollector.ts';
-import { HEAD_BYTES, contentOf, leadingZeros, notText } from '../../sim/logs/read/logContent.ts';
-import { type LogReport, analyseLogs } from '../../sim/logs/logReport.ts';
+import { encodingOf } from '../../sim/inputs/importers/textEncoding.ts';
+import { LogCollector } from '../../sim/inputs/logs/read/logCollector.ts';
+import { HEAD_BYTES, contentOf, leadingZeros, notText } from '../../sim/inputs/logs/read/logContent.ts';
+import { type LogReport, analyseLogs } from '../../sim/inputs/logs/logReport.ts';
 import type { SuppliedFile } from '../check/suppliedFiles.ts';
 
 /** The number of bytes after which reading yields to the browser's event loop. */

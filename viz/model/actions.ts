@@ -15,8 +15,8 @@ import { LINK_KINDS, THE_OTHERS } from '../../sim/fault/linkKinds.ts';
 import { POD_KINDS } from '../../sim/fault/podKinds.ts';
 import { DISK_KINDS } from '../../sim/fault/diskKinds.ts';
 import { Board, type BoardSource } from './story/boardState.ts';
-import type { PlanEntry } from '../../sim/scenario.ts';
-import type { PlanValue } from '../../sim/schema/parameters.ts';
+import type { PlanEntry } from '../../sim/model/scenario.ts';
+import type { PlanValue } from '../../sim/base/schema/parameters.ts';
 import { MS_PER_DAY } from '../../engine/core/units.ts';
 
 /** The target and time for which the action menu was opened. */

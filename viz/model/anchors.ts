@@ -4,9 +4,9 @@
  */
 import type { LessonAnchor } from '../../scenarios/catalog/lessons/lesson.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { EventPattern } from '../../sim/scenario.ts';
-import type { TraceDetail } from '../../sim/time/traceEvent.ts';
-import { KIND } from '../../sim/time/kinds.ts';
+import type { EventPattern } from '../../sim/model/scenario.ts';
+import type { TraceDetail } from '../../sim/base/time/traceEvent.ts';
+import { KIND } from '../../sim/base/time/kinds.ts';
 import type { Flight } from './story/flights.ts';
 import type { Recording } from './recording.ts';
 

@@ -8,7 +8,7 @@
  */
 import type { Note } from '../../engine/core/notes.ts';
 import { SENTINEL_EVENT } from '../../engine/protocol/sentinelNames.ts';
-import { KIND } from '../../sim/time/kinds.ts';
+import { KIND } from '../../sim/base/time/kinds.ts';
 import { NONE, type Recording } from './recording.ts';
 
 /** The limit on the number of causes, or of effects, collected for one record. */

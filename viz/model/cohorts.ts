@@ -2,13 +2,13 @@
  * Merges groups of clients whose downtime differs by less than a second. Such a merged set is called a cohort. The web
  * UI shows each cohort once, with the metrics of its first group.
  */
-import { DOWNTIME_PARTS, downtimeParts } from '../../sim/outcome/downtimeParts.ts';
-import type { ClientGroup, Downtime } from '../../sim/results/outcome.ts';
-import { compareSeverity, downtimeSeverity } from '../../sim/outcome/severity.ts';
-import { LATE_MS } from '../../sim/outcome/spans.ts';
-import type { RunReport } from '../../sim/report.ts';
-import type { Wording } from '../../sim/text/phrase.ts';
-import { listPhrase } from '../../sim/text/formatValues.ts';
+import { DOWNTIME_PARTS, downtimeParts } from '../../sim/analysis/outcome/downtimeParts.ts';
+import type { ClientGroup, Downtime } from '../../sim/model/results/outcome.ts';
+import { compareSeverity, downtimeSeverity } from '../../sim/analysis/outcome/severity.ts';
+import { LATE_MS } from '../../sim/analysis/outcome/spans.ts';
+import type { RunReport } from '../../sim/model/report.ts';
+import type { Wording } from '../../sim/base/text/phrase.ts';
+import { listPhrase } from '../../sim/base/text/formatValues.ts';
 
 export type Grouped = Pick<RunReport, 'outcome' | 'clients' | 'apps'>;
 

@@ -1,10 +1,10 @@
 /** Compares the metrics and verdicts of two runs, to show the effect of one change. */
-import { METRICS } from '../../sim/outcome/metrics.ts';
-import { groupBy } from '../../sim/groupBy.ts';
-import { DOWNTIME_PARTS, type DowntimePart, downtimeParts } from '../../sim/outcome/downtimeParts.ts';
-import type { Downtime } from '../../sim/results/outcome.ts';
-import type { RunReport } from '../../sim/report.ts';
-import type { Wording } from '../../sim/text/phrase.ts';
+import { METRICS } from '../../sim/analysis/outcome/metrics.ts';
+import { groupBy } from '../../sim/base/groupBy.ts';
+import { DOWNTIME_PARTS, type DowntimePart, downtimeParts } from '../../sim/analysis/outcome/downtimeParts.ts';
+import type { Downtime } from '../../sim/model/results/outcome.ts';
+import type { RunReport } from '../../sim/model/report.ts';
+import type { Wording } from '../../sim/base/text/phrase.ts';
 import { type Cohort, type Grouped, cohortsOf, membersPhrase, recoveryOf } from './cohorts.ts';
 
 export interface MetricPair {

@@ -1,5 +1,5 @@
 /** A run's events as text, and the count of its messages by type. */
-import { KIND } from '../../sim/time/kinds.ts';
+import { KIND } from '../../sim/base/time/kinds.ts';
 import type { PhraseTable } from '../../engine/core/message.ts';
 import type { Recording } from './recording.ts';
 import { describe } from './story/why.ts';

@@ -1,7 +1,7 @@
 /** Converts the plan's faults and actions into time spans, from injection to end, with their targets. */
-import type { StrikeReport } from '../../sim/report.ts';
-import type { RunReport } from '../../sim/report.ts';
-import { KIND } from '../../sim/time/kinds.ts';
+import type { StrikeReport } from '../../sim/model/report.ts';
+import type { RunReport } from '../../sim/model/report.ts';
+import { KIND } from '../../sim/base/time/kinds.ts';
 import { COMMAND_FAULTS, commandFaultOf } from '../../sim/fault/commandKind.ts';
 import { findKind } from '../../sim/fault/kinds.ts';
 import type { Lane } from './lanes.ts';

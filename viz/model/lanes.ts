@@ -11,12 +11,12 @@
  *
  * Invariant: a lane's spans cover the whole run without gaps, and adjacent spans have different states.
  */
-import { type DomainEvent, isAbort } from '../../sim/events/domainEvent.ts';
-import type { ExpandedScenario } from '../../sim/scenario.ts';
-import { KIND } from '../../sim/time/kinds.ts';
+import { type DomainEvent, isAbort } from '../../sim/world/events/domainEvent.ts';
+import type { ExpandedScenario } from '../../sim/model/scenario.ts';
+import { KIND } from '../../sim/base/time/kinds.ts';
 import { domainEventsOf } from './mechanism/domainEvents.ts';
 import type { Recording } from './recording.ts';
-import { allProcesses } from '../../sim/topology/proxies.ts';
+import { allProcesses } from '../../sim/model/topology/proxies.ts';
 
 export type LaneState =
   | 'dead'

@@ -1,6 +1,6 @@
 /** Computes the metrics that lessons refer to, from the web UI's view of a run. */
 import type { LessonFigure } from '../../scenarios/catalog/lessons/lesson.ts';
-import { refusedMsOf } from '../../sim/outcome/releasedMetrics.ts';
+import { refusedMsOf } from '../../sim/analysis/outcome/releasedMetrics.ts';
 import type { StoredFile } from './mechanism/cards.ts';
 import type { RunView } from './runStore.ts';
 import { Board, type BoardState } from './story/boardState.ts';

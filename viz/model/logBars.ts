@@ -3,9 +3,9 @@
  * with two primaries.
  */
 import { MS_PER_DAY, MS_PER_SECOND } from '../../engine/core/units.ts';
-import type { LoggedRole } from '../../sim/logs/history/loggedRoles.ts';
-import type { LogIncident } from '../../sim/logs/incidents/finding.ts';
-import type { NodeInLogs } from '../../sim/logs/logReport.ts';
+import type { LoggedRole } from '../../sim/inputs/logs/history/loggedRoles.ts';
+import type { LogIncident } from '../../sim/inputs/logs/incidents/finding.ts';
+import type { NodeInLogs } from '../../sim/inputs/logs/logReport.ts';
 
 export interface LogBar {
   readonly what: LoggedRole['role'] | 'failed' | 'unsure' | 'rivals';

@@ -5,11 +5,11 @@
  * Invariant: moments are sorted by time.
  */
 import type { ClusterNote, Note } from '../../engine/core/notes.ts';
-import type { DomainEvent } from '../../sim/events/domainEvent.ts';
+import type { DomainEvent } from '../../sim/world/events/domainEvent.ts';
 import { noteDetail } from '../../sim/verify/causes/noteDetails.ts';
-import { type Phrase, type Wording, phrase, phraseOf, renderMessage } from '../../sim/text/phrase.ts';
-import type { RunReport } from '../../sim/report.ts';
-import { KIND } from '../../sim/time/kinds.ts';
+import { type Phrase, type Wording, phrase, phraseOf, renderMessage } from '../../sim/base/text/phrase.ts';
+import type { RunReport } from '../../sim/model/report.ts';
+import { KIND } from '../../sim/base/time/kinds.ts';
 import { domainEventsOf } from './mechanism/domainEvents.ts';
 import type { Recording } from './recording.ts';
 

@@ -6,8 +6,8 @@
  * operations, so they are stored in typed arrays. The worst outcome in each block of operations is precomputed, so that
  * `worstOperation` can search a range quickly.
  */
-import type { LostWrite, RunReport } from '../../sim/report.ts';
-import { KIND } from '../../sim/time/kinds.ts';
+import type { LostWrite, RunReport } from '../../sim/model/report.ts';
+import { KIND } from '../../sim/base/time/kinds.ts';
 import { NONE, type Recording } from './recording.ts';
 import { nextAtLeast } from './sorted.ts';
 

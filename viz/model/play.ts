@@ -1,13 +1,13 @@
 /** One run for the timeline: the scenario as it was run, its recording, its report. */
 import type { SavedExtras } from '../../scenarios/authoring/savedRun.ts';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
-import type { RunReport } from '../../sim/report.ts';
+import type { RunReport } from '../../sim/model/report.ts';
 import { runInSteps } from '../../sim/run/run.ts';
-import type { ExpandedScenario, ResolvedScenario } from '../../sim/scenario.ts';
-import { renderMessage } from '../../sim/text/phrase.ts';
+import type { ExpandedScenario, ResolvedScenario } from '../../sim/model/scenario.ts';
+import { renderMessage } from '../../sim/base/text/phrase.ts';
 import { Recording } from './recording.ts';
-import { MessageDecoder } from '../../sim/trace/messageDecoder.ts';
-import { passwordsOf } from '../../sim/secrets/mapPasswords.ts';
+import { MessageDecoder } from '../../sim/world/trace/messageDecoder.ts';
+import { passwordsOf } from '../../sim/model/secrets/mapPasswords.ts';
 
 export interface PlayedRun extends SavedExtras {
   readonly scenario: ExpandedScenario;

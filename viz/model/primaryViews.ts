@@ -5,7 +5,7 @@
  * Invariant: the spans of one observer are in order and do not overlap. A dead process has no span.
  */
 import type { Note } from '../../engine/core/notes.ts';
-import { KIND } from '../../sim/time/kinds.ts';
+import { KIND } from '../../sim/base/time/kinds.ts';
 import type { Recording } from './recording.ts';
 
 export interface PrimaryViewSpan {

@@ -2,8 +2,8 @@
 import type { Note } from '../../engine/core/notes.ts';
 import type { PlayedRun } from './play.ts';
 import type { Recording } from './recording.ts';
-import { BETWEEN_SERVERS } from '../../sim/proxy/proxyConfig.ts';
-import { allProcesses } from '../../sim/topology/proxies.ts';
+import { BETWEEN_SERVERS } from '../../sim/model/proxy/proxyConfig.ts';
+import { allProcesses } from '../../sim/model/topology/proxies.ts';
 
 const CLUSTER_ID_LENGTH = 40;
 

@@ -5,13 +5,13 @@
  *
  * Invariant: row i is record i + 1 of the trace, a parent's row precedes its children, and times never decrease.
  */
-import { withoutAnsi } from '../../sim/text/withoutAnsi.ts';
+import { withoutAnsi } from '../../sim/base/text/withoutAnsi.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { KIND, KIND_NAMES, type TraceKindName } from '../../sim/time/kinds.ts';
+import { KIND, KIND_NAMES, type TraceKindName } from '../../sim/base/time/kinds.ts';
 import { type Bytes, detach } from '../../engine/core/bytes.ts';
 import type { Note } from '../../engine/core/notes.ts';
-import type { MessageDecoder } from '../../sim/trace/messageDecoder.ts';
+import type { MessageDecoder } from '../../sim/world/trace/messageDecoder.ts';
 import { Contents } from './mechanism/contents.ts';
 import { Gauges } from './mechanism/gauges.ts';
 import type { Message } from './story/flights.ts';
@@ -22,7 +22,7 @@ import {
   type TraceDetail,
   type TraceRecord,
   type TraceSink,
-} from '../../sim/time/traceEvent.ts';
+} from '../../sim/base/time/traceEvent.ts';
 
 const ROWS_FIRST = 1 << 16;
 const MESSAGES_FIRST = 1 << 14;

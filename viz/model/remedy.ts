@@ -4,19 +4,19 @@
  * are tried.
  *
  * Invariant: a remedy is offered only if it improved the run with several seeds, and its side effects, such as added
- * downtime, are acceptable (`isAffordable` in `sim/why`).
+ * downtime, are acceptable (`isAffordable` in `sim/search/why`).
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
-import { anomaliesOf } from '../../sim/story/dataSteps.ts';
-import type { RunReport } from '../../sim/report.ts';
+import { anomaliesOf } from '../../sim/analysis/story/dataSteps.ts';
+import type { RunReport } from '../../sim/model/report.ts';
 import { runInSteps } from '../../sim/run/run.ts';
-import type { ExpandedScenario } from '../../sim/scenario.ts';
-import { searchCauses } from '../../sim/why/causes.ts';
-import type { ChangeReport, RunObservation } from '../../sim/results/experiments.ts';
-import type { Change } from '../../sim/why/change.ts';
-import { changesOf } from '../../sim/why/changes.ts';
-import type { ExperimentRun } from '../../sim/why/experimentRunner.ts';
-import { observe } from '../../sim/why/observation.ts';
+import type { ExpandedScenario } from '../../sim/model/scenario.ts';
+import { searchCauses } from '../../sim/search/why/causes.ts';
+import type { ChangeReport, RunObservation } from '../../sim/model/results/experiments.ts';
+import type { Change } from '../../sim/search/why/change.ts';
+import { changesOf } from '../../sim/search/why/changes.ts';
+import type { ExperimentRun } from '../../sim/search/why/experimentRunner.ts';
+import { observe } from '../../sim/search/why/observation.ts';
 import { type DowntimePair, compareDowntime } from './comparison.ts';
 import type { ForkChange } from './runStore.ts';
 

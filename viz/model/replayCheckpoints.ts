@@ -5,8 +5,8 @@
  *
  * Invariant: a paused copy has never been queried or modified, so every copy gives the same state at a given time.
  */
-import type { ResolvedScenario } from '../../sim/scenario.ts';
-import type { TraceDetail, TraceSink } from '../../sim/time/traceEvent.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
+import type { TraceDetail, TraceSink } from '../../sim/base/time/traceEvent.ts';
 import { SteppedRun } from '../../sim/run/steppedRun.ts';
 import type { Recording } from './recording.ts';
 

@@ -4,10 +4,10 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
-import type { ProcessSpec } from '../../sim/topology/topology.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
+import type { ProcessSpec } from '../../sim/model/topology/topology.ts';
 import type { ForkChange } from './runStore.ts';
-import { withDirective } from '../../sim/topology/editProcess.ts';
+import { withDirective } from '../../sim/model/topology/editProcess.ts';
 
 export interface Preset {
   /** The setting's common name, such as `quorum` or `down-after-milliseconds`. */

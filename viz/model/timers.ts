@@ -4,7 +4,7 @@
  * when the timeout expires.
  */
 import type { Note } from '../../engine/core/notes.ts';
-import type { ExpandedScenario } from '../../sim/scenario.ts';
+import type { ExpandedScenario } from '../../sim/model/scenario.ts';
 import { domainEventsOf } from './mechanism/domainEvents.ts';
 import type { Recording } from './recording.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';

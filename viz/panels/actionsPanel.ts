@@ -1,8 +1,8 @@
 /** The explanation of a failed test: the list of its actions, as in the terminal, and what the deployment did meanwhile. */
-import { actionWords, countOf, hiddenBefore, markWords } from '../../sim/actions/actionWords.ts';
-import { deploymentEventsOf } from '../../sim/actions/testAccount.ts';
-import type { TestAction } from '../../sim/results/testActions.ts';
-import { phrase } from '../../sim/text/phrase.ts';
+import { actionWords, countOf, hiddenBefore, markWords } from '../../sim/analysis/actions/actionWords.ts';
+import { deploymentEventsOf } from '../../sim/analysis/actions/testAccount.ts';
+import type { TestAction } from '../../sim/model/results/testActions.ts';
+import { phrase } from '../../sim/base/text/phrase.ts';
 import type { RunView } from '../model/runStore.ts';
 import type { Evidence } from '../model/story/evidence.ts';
 import { messageText } from '../texts/text.ts';

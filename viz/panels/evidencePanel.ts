@@ -8,7 +8,7 @@ import { evidenceTitle, secondsText } from '../ui/evidenceWords.ts';
 import { language, messageText, text } from '../texts/text.ts';
 import { element, linkButton } from '../ui/dom.ts';
 import { oneTabStop } from '../ui/oneTabStop.ts';
-import { operationText } from '../../sim/client/operationText.ts';
+import { operationText } from '../../sim/world/client/operationText.ts';
 
 export const titleOf = (evidence: Evidence): string =>
   evidence.at === null || evidence.kind === 'unmet'

@@ -2,12 +2,12 @@
  * Renders the open runs as a tree of forks, each with its change, time and outcome. Clicking a run shows it, and any
  * two can be compared.
  */
-import type { PlanEntry } from '../../sim/scenario.ts';
+import type { PlanEntry } from '../../sim/model/scenario.ts';
 import { element } from '../ui/dom.ts';
 import { verdictOf } from '../model/story/verdict.ts';
 import type { ForkChange, RunView } from '../model/runStore.ts';
 import { targetText } from '../ui/actionTexts.ts';
-import { commandText } from '../../sim/trace/commandText.ts';
+import { commandText } from '../../sim/world/trace/commandText.ts';
 import { messageText, text } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
 

@@ -2,7 +2,7 @@
  * Renders the write ledger: the totals, and the lost writes by cause, each with the times at which its loss became
  * inevitable and occurred.
  */
-import { operationText } from '../../sim/client/operationText.ts';
+import { operationText } from '../../sim/world/client/operationText.ts';
 import type { Loss } from '../model/operations.ts';
 import type { RunView } from '../model/runStore.ts';
 import { summaryView } from './summary.ts';

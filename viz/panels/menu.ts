@@ -4,7 +4,7 @@
  *
  * Keys: up, down, Home, End move; Enter chooses; Escape goes back to where the focus was.
  */
-import type { PlanEntry } from '../../sim/scenario.ts';
+import type { PlanEntry } from '../../sim/model/scenario.ts';
 import { button, element } from '../ui/dom.ts';
 import {
   type Action,

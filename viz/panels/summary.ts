@@ -1,6 +1,6 @@
 /** Renders the summary of a run or a check, with the same text as on the terminal. */
-import type { SummaryLine } from '../../sim/results/outcome.ts';
-import type { Phrase } from '../../sim/text/phrase.ts';
+import type { SummaryLine } from '../../sim/model/results/outcome.ts';
+import type { Phrase } from '../../sim/base/text/phrase.ts';
 import { element } from '../ui/dom.ts';
 import { messageText } from '../texts/text.ts';
 

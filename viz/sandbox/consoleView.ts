@@ -6,7 +6,7 @@ import { isLost } from '../model/sandbox/copies.ts';
 import type { ExchangeView, SandboxScene } from '../model/sandbox/frame.ts';
 import type { ConsoleCommand } from '../model/sandbox/script.ts';
 import { CONSOLES } from '../model/sandbox/setup.ts';
-import { commandText } from '../../sim/trace/commandText.ts';
+import { commandText } from '../../sim/world/trace/commandText.ts';
 import { Prompt } from '../panels/prompt.ts';
 import { text } from '../texts/text.ts';
 import { button, element } from '../ui/dom.ts';

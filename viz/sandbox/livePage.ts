@@ -3,10 +3,10 @@
  * its control API.
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { LiveEvent } from '../../sim/live/liveEvents.ts';
+import type { LiveEvent } from '../../sim/run/live/liveEvents.ts';
 import type { ForecastStep } from '../model/sandbox/forecast.ts';
-import type { Step } from '../../sim/live/steps.ts';
-import type { Phrase } from '../../sim/text/phrase.ts';
+import type { Step } from '../../sim/run/live/steps.ts';
+import type { Phrase } from '../../sim/base/text/phrase.ts';
 import { legend } from '../panels/legend.ts';
 import type { Localize } from '../texts/localizer.ts';
 import { showAlert } from '../ui/alert.ts';

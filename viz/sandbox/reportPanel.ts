@@ -2,9 +2,9 @@
  * Shows the report that an interactive run would have if it ended now, and lets the user save the run or open it as a
  * story.
  */
-import type { RunTopic, SummaryLine } from '../../sim/results/outcome.ts';
-import type { RunReport } from '../../sim/report.ts';
-import type { Phrase } from '../../sim/text/phrase.ts';
+import type { RunTopic, SummaryLine } from '../../sim/model/results/outcome.ts';
+import type { RunReport } from '../../sim/model/report.ts';
+import type { Phrase } from '../../sim/base/text/phrase.ts';
 import { addressOf } from '../app/link.ts';
 import { pageAddress } from '../ui/pages.ts';
 import { saveFile } from '../panels/filesPanel.ts';

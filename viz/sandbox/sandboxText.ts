@@ -1,5 +1,5 @@
 /** The texts of the sandbox in the language of the page. */
-import { type Phrase, renderMessage } from '../../sim/text/phrase.ts';
+import { type Phrase, renderMessage } from '../../sim/base/text/phrase.ts';
 import { language, number, text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import { english } from './texts/english.ts';

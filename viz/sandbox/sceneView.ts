@@ -1,6 +1,6 @@
 /** The main view of an interactive run: the whiteboard, the controls that inject faults, and the narrator. */
 import { THE_OTHERS } from '../../sim/fault/linkKinds.ts';
-import type { Step } from '../../sim/live/steps.ts';
+import type { Step } from '../../sim/run/live/steps.ts';
 import { type BoardEvents, BoardView } from '../board/board.ts';
 import { type ActionTarget, targetStatusAt } from '../model/actions.ts';
 import type { Frame, SandboxScene } from '../model/sandbox/frame.ts';

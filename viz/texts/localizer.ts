@@ -3,7 +3,7 @@
  * the CLI's tables, which are loaded on first use.
  */
 import type { Sentence } from '../../engine/core/said.ts';
-import { type PhraseTable, type Wording, renderMessage } from '../../sim/text/phrase.ts';
+import { type PhraseTable, type Wording, renderMessage } from '../../sim/base/text/phrase.ts';
 import type { Language } from './language.ts';
 
 export type Localize = (said: Wording) => string;

@@ -4,7 +4,7 @@
  */
 import { type PhraseTable, prefixed } from '../../engine/core/message.ts';
 import { causesKorean } from '../../scenarios/locale/ko/causes.ts';
-import { causeTable } from '../../sim/text/causeWords.ts';
+import { causeTable } from '../../sim/base/text/causeWords.ts';
 import type { Language } from './language.ts';
 import { sentencesEnglish } from './sentencesEnglish.ts';
 import { eventsKorean, sentencesKorean } from './sentencesKorean.ts';

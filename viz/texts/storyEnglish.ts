@@ -1,4 +1,4 @@
-/** Verdicts, advice and comparisons, in English. The sentences of stories are in `sim/text/stepPhrases.ts`. */
+/** Verdicts, advice and comparisons, in English. The sentences of stories are in `sim/base/text/stepPhrases.ts`. */
 export const storyEnglish = {
   'story.title': 'Story',
   'story.injected': 'you',

@@ -8,8 +8,8 @@
 import { causesKorean } from '../../scenarios/locale/ko/causes.ts';
 import { phrasesKorean } from '../../scenarios/locale/ko/phrases.ts';
 import { teachesKorean } from '../../scenarios/locale/ko/teaches.ts';
-import { causeTable } from '../../sim/text/causeWords.ts';
-import { type Phrase, type PhraseTable, type Wording, renderMessage } from '../../sim/text/phrase.ts';
+import { causeTable } from '../../sim/base/text/causeWords.ts';
+import { type Phrase, type PhraseTable, type Wording, renderMessage } from '../../sim/base/text/phrase.ts';
 import { boardEnglish } from './boardEnglish.ts';
 import { boardKorean } from './boardKorean.ts';
 import { english } from './english.ts';

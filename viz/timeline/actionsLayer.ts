@@ -1,7 +1,7 @@
 /** Draws how long the actions of a test took on the lanes of its machines, and covers the cleanup after the test. */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { TestAction } from '../../sim/results/testActions.ts';
-import { duration } from '../../sim/text/formatValues.ts';
+import type { TestAction } from '../../sim/model/results/testActions.ts';
+import { duration } from '../../sim/base/text/formatValues.ts';
 import { messageText, text } from '../texts/text.ts';
 import { type Drawing, along } from './drawing.ts';
 import { barOf } from './layout.ts';

@@ -2,7 +2,7 @@
  * Draws the events behind a failure in red on the timeline: a line at the time of the failure, the messages involved,
  * and a numbered badge for each event.
  */
-import type { TestAction } from '../../sim/results/testActions.ts';
+import type { TestAction } from '../../sim/model/results/testActions.ts';
 import type { Palette } from '../ui/palette.ts';
 import { messageText } from '../texts/text.ts';
 import { evidenceTitle } from '../ui/evidenceWords.ts';

@@ -3,7 +3,7 @@ import type { FaultSpan } from '../model/faults.ts';
 import { type Drawing, LABEL_HEIGHT, type TimelineBox } from './drawing.ts';
 import { type Row, barOf, middleOf } from './layout.ts';
 import { type TimelineScene, extentOf } from './scene.ts';
-import { mapCommand } from '../../sim/secrets/mapPasswords.ts';
+import { mapCommand } from '../../sim/model/secrets/mapPasswords.ts';
 import { stepLabel } from '../ui/actionTexts.ts';
 
 const LINE = 3;

@@ -3,7 +3,7 @@
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { TestStep } from '../../scenarios/authoring/savedRun.ts';
-import { duration } from '../../sim/text/formatValues.ts';
+import { duration } from '../../sim/base/text/formatValues.ts';
 import type { PrimaryViewSpan } from '../model/primaryViews.ts';
 import type { LaneSpan, LaneState } from '../model/lanes.ts';
 import { NONE } from '../model/recording.ts';

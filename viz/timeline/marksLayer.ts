@@ -1,5 +1,5 @@
 /** Draws the timeline's markers: servers' decisions, the timeouts that lead to them, and replies to clients. */
-import { operationText } from '../../sim/client/operationText.ts';
+import { operationText } from '../../sim/world/client/operationText.ts';
 import type { Moment, MomentKind } from '../model/moments.ts';
 import { OPERATION_RESULTS, type OperationResult } from '../model/operations.ts';
 import { firstNot } from '../model/sorted.ts';

@@ -5,10 +5,10 @@
 import { describeTarget } from '../../scenarios/authoring/describeTarget.ts';
 import { targetsKorean } from '../../scenarios/locale/ko/targets.ts';
 import { targetPhrase } from '../../sim/fault/targetPhrase.ts';
-import { renderMessage } from '../../sim/text/phrase.ts';
-import type { PlanEntry } from '../../sim/scenario.ts';
+import { renderMessage } from '../../sim/base/text/phrase.ts';
+import type { PlanEntry } from '../../sim/model/scenario.ts';
 import type { Action, ActionField } from '../model/actions.ts';
-import type { ActionName, CommandFault } from '../../sim/text/stepKindName.ts';
+import type { ActionName, CommandFault } from '../../sim/base/text/stepKindName.ts';
 import { TABLES, language, text } from '../texts/text.ts';
 
 const KOREAN_ACTIONS: Readonly<Record<string, string>> = {

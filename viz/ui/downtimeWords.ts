@@ -1,5 +1,5 @@
 /** Formats a comparison of downtime as text, for tables and for remedies. */
-import { duration } from '../../sim/text/formatValues.ts';
+import { duration } from '../../sim/base/text/formatValues.ts';
 import type { DowntimePair, DowntimePartMetric } from '../model/comparison.ts';
 import { messageText, text } from '../texts/text.ts';
 

@@ -1,6 +1,6 @@
 /** Renders a story moment as text: its title and its reason. */
-import { stepPhrases } from '../../sim/story/stepWords.ts';
-import { instant } from '../../sim/text/formatValues.ts';
+import { stepPhrases } from '../../sim/analysis/story/stepWords.ts';
+import { instant } from '../../sim/base/text/formatValues.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';
 import { messageText, text } from '../texts/text.ts';
 

@@ -2,7 +2,7 @@
  * The worker's file support: the bundled deployments, the importers, saved runs and traces. It is loaded on first use,
  * since lessons and scenarios with a topology built in code do not need it.
  */
-import type { ResolvedScenario } from '../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
 import { type Source, namedScenario, readSource } from '../model/files/source.ts';
 import { readSeedFile } from './seedFiles.ts';
 

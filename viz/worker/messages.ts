@@ -2,8 +2,8 @@
 import type { ClaimResult } from '../../scenarios/catalog/claims/claim.ts';
 import type { LessonAnchor } from '../../scenarios/catalog/lessons/lesson.ts';
 import type { CaseOutcome } from '../../scenarios/check/caseRun.ts';
-import type { RunReport } from '../../sim/report.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
+import type { RunReport } from '../../sim/model/report.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
 import type { FoundAnchor } from '../model/anchors.ts';
 import type { PrimaryView } from '../model/primaryViews.ts';
 import type { ConsoleChange, ConsoleResult } from '../model/console/consoleFork.ts';

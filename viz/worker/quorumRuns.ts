@@ -1,9 +1,9 @@
 /** The runs of the quorum grid. Loaded when the grid asks for its first cell. */
 import { runCell, scenarioOfCell } from '../../scenarios/catalog/quorum/cellRun.ts';
 import { runClusterCell, scenarioOfClusterCell } from '../../scenarios/catalog/quorum/clusterCellRun.ts';
-import { clientsFor, zonesOf } from '../../sim/client/defaultClients.ts';
+import { clientsFor, zonesOf } from '../../sim/world/client/defaultClients.ts';
 import { SERVICE_CHECK } from '../../sim/run/judge.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
 import { GRID_SEED, type GridCell, type GridResult, isOfSentinel } from './gridCell.ts';
 
 const SETTLING_MS = 30_000;

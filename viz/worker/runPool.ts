@@ -1,6 +1,6 @@
 /** Executes the runs of a check on web workers, one per spare CPU core. */
 import type { CaseOutcome } from '../../scenarios/check/caseRun.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
 import { RunStoreClient } from './runStoreClient.ts';
 
 export interface PoolJob {

@@ -1,6 +1,6 @@
 /** The messages between the sandbox page and its worker. */
-import type { RunReport } from '../../sim/report.ts';
-import type { Wording } from '../../sim/text/phrase.ts';
+import type { RunReport } from '../../sim/model/report.ts';
+import type { Wording } from '../../sim/base/text/phrase.ts';
 import type { Challenge } from '../model/sandbox/challenges.ts';
 import type { Forecast } from '../model/sandbox/forecast.ts';
 import type { MessageFault } from '../model/sandbox/sandbox.ts';

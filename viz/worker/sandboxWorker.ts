@@ -3,9 +3,9 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import type { RecordingPart } from '../../sim/live/increments.ts';
+import type { RecordingPart } from '../../sim/run/live/increments.ts';
 import { runScenario } from '../../sim/run/run.ts';
-import type { ExpandedScenario } from '../../sim/scenario.ts';
+import type { ExpandedScenario } from '../../sim/model/scenario.ts';
 import { forecast } from '../model/sandbox/forecast.ts';
 import { grade } from '../model/sandbox/grade.ts';
 import { Mirror } from '../model/sandbox/mirror.ts';

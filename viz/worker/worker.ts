@@ -8,7 +8,7 @@ import { said } from '../../engine/core/said.ts';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { findScenario } from '../../scenarios/index.ts';
 import { runScenario } from '../../sim/run/run.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../sim/model/scenario.ts';
 import type * as filesModule from './files.ts';
 import { afterLua, withLua } from './lua.ts';
 import type {

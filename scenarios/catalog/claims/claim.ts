@@ -6,8 +6,8 @@
  * as the result; `faultline claims` fails if the two differ.
  */
 import type { Sentence } from '../../../engine/core/said.ts';
-import type { Phrase } from '../../../sim/text/phrase.ts';
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Phrase } from '../../../sim/base/text/phrase.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import type { ClusterCell } from '../quorum/clusterCells.ts';
 import type { ClusterRow } from '../quorum/clusterTable.ts';
 import type { QuorumCell } from '../quorum/cells.ts';

@@ -1,5 +1,5 @@
 /** The scenarios that exist only to test claims, in the order of the claims. */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import {
   clusterInfo,
   dyingFullCoverage,

@@ -1,6 +1,6 @@
 /** The scenarios that exist only to test the claims about Cluster. */
-import type { ProbeSpec, Scenario, WorkloadSpec } from '../../../sim/scenario.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { ProbeSpec, Scenario, WorkloadSpec } from '../../../sim/model/scenario.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { clusterClients, threeAndThree } from '../cluster/deployment.ts';
 import { at, command, kill, start } from '../../authoring/plan.ts';
 

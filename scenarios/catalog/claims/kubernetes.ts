@@ -1,6 +1,6 @@
 /** A statement about the Helm chart's pods that `faultline claims` tests by simulation. */
 import { type Sentence, allOf, said } from '../../../engine/core/said.ts';
-import type { ProcessSpec } from '../../../sim/topology/topology.ts';
+import type { ProcessSpec } from '../../../sim/model/topology/topology.ts';
 import { helmThreePods } from '../sentinel/helmPods.ts';
 import type { Claim } from './claim.ts';
 import { injectedMs, joinSentences, notesOf } from './observedRun.ts';

@@ -4,9 +4,9 @@
  */
 import type { Note } from '../../../engine/core/notes.ts';
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
-import { lengthWithin } from '../../../sim/outcome/spans.ts';
-import { commandText } from '../../../sim/schema/commandWords.ts';
-import { INSTANCE_WORD } from '../../../sim/protocolNames.ts';
+import { lengthWithin } from '../../../sim/analysis/outcome/spans.ts';
+import { commandText } from '../../../sim/base/schema/commandWords.ts';
+import { INSTANCE_WORD } from '../../../sim/base/protocolNames.ts';
 import type { NodeReport, Operation, ResolvedScenario, RunReport, Topology, TraceRecord } from '../../../sim/index.ts';
 import { runInSteps } from '../../../sim/run/run.ts';
 import { MICROS_PER_MS, msAsSeconds } from '../../../engine/core/units.ts';

@@ -1,5 +1,5 @@
 /** The scenarios that exist only to test the claims about persistence. */
-import type { Scenario, WorkloadSpec } from '../../../sim/scenario.ts';
+import type { Scenario, WorkloadSpec } from '../../../sim/model/scenario.ts';
 import { appendOnly, loneNode } from '../persistence/deployment.ts';
 import { at, client, command, kill } from '../../authoring/plan.ts';
 

@@ -1,6 +1,6 @@
 /** Statements about replication that `faultline claims` tests by simulation. */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { INFO_REPLICATION } from '../../../sim/protocolNames.ts';
+import { INFO_REPLICATION } from '../../../sim/base/protocolNames.ts';
 import { chainedSubtree } from '../replication/chainedSubtree.ts';
 import { linkCut } from '../replication/linkCut.ts';
 import { primaryIsolated } from '../replication/primaryIsolated.ts';

@@ -1,5 +1,5 @@
 /** The scenarios that exist only to test the claims about a single node and about replication. */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { at, client, command, kill, partition, point, promote, start, threeClients } from '../../authoring/plan.ts';
 
 const REPLICATION = { file: 'replication.compose.yaml' } as const;

@@ -1,9 +1,9 @@
 /** Runs the cases of a claim in sequence. Each combination of scenario and seed runs only once. */
 import type { Sentence } from '../../../engine/core/said.ts';
-import type { Phrase } from '../../../sim/text/phrase.ts';
-import type { Scenario } from '../../../sim/scenario.ts';
-import type { ReadText } from '../../../sim/topology/topology.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import type { Phrase } from '../../../sim/base/text/phrase.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
+import type { ReadText } from '../../../sim/model/topology/topology.ts';
+import { FAULTLINE } from '../../../sim/base/text/command.ts';
 import { resolve } from '../../authoring/resolve.ts';
 import { runClusterCell } from '../quorum/clusterCellRun.ts';
 import { clusterRow } from '../quorum/clusterTable.ts';

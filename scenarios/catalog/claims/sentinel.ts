@@ -3,7 +3,7 @@
  * sentinels are in `sentinelCounting.ts`.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { SENTINEL_EVENT, SENTINEL_FIELD } from '../../../sim/protocolNames.ts';
+import { SENTINEL_EVENT, SENTINEL_FIELD } from '../../../sim/base/protocolNames.ts';
 import { whichReplica } from '../lessons/promotion.ts';
 import { primaryIsolated, primaryKilled, primaryPowerLoss } from '../sentinel/primaryDies.ts';
 import { besideEachRedis, twoSentinels } from '../sentinel/quorum.ts';

@@ -1,8 +1,8 @@
 /** The scenarios that exist only to test the claims about Sentinel. */
-import { SENTINEL_COMMAND } from '../../../sim/protocolNames.ts';
-import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
-import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
-import { SENTINEL_PORT } from '../../../sim/topology/addresses.ts';
+import { SENTINEL_COMMAND } from '../../../sim/base/protocolNames.ts';
+import type { PlanEntry, Scenario } from '../../../sim/model/scenario.ts';
+import type { ProcessSpec, Topology } from '../../../sim/model/topology/topology.ts';
+import { SENTINEL_PORT } from '../../../sim/model/topology/addresses.ts';
 import { at, boot, command, follow, kill, partition, power } from '../../authoring/plan.ts';
 import { COMPOSE, PERSISTED, clientsOf, composeClients, sentinelDeployment } from '../sentinel/deployment.ts';
 import { PRIMARY_NAME } from '../../authoring/topologies.ts';

@@ -1,6 +1,6 @@
 /** A statement about a standalone Redis node that `faultline claims` tests by simulation. */
 import { said } from '../../../engine/core/said.ts';
-import { INFO_REPLICATION } from '../../../sim/protocolNames.ts';
+import { INFO_REPLICATION } from '../../../sim/base/protocolNames.ts';
 import type { Claim } from './claim.ts';
 import { oneNodeDies } from './replicationRuns.ts';
 import { infoField, injectedMs, promotions, replyTo, seconds } from './observedRun.ts';

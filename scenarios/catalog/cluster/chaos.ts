@@ -1,5 +1,5 @@
 /** Random faults and actions on a cluster of three primaries with a replica each, in three zones. */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { CHAOS } from '../../authoring/chaos.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';
 

@@ -2,12 +2,12 @@
  * The deployment that the Cluster scenarios share: three primaries with a replica each, on separate machines, joined as
  * by redis-cli. Four clients write to keys in every slot range, and each range has an availability probe.
  */
-import { clusterClients } from '../../../sim/client/defaultClients.ts';
-import type { Expectations, WorkloadSpec } from '../../../sim/scenario.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import { clusterClients } from '../../../sim/world/client/defaultClients.ts';
+import type { Expectations, WorkloadSpec } from '../../../sim/model/scenario.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { type ClusterPlan, clusterTopology } from '../../authoring/topologies.ts';
 
-export { clusterClients, clusterLocator } from '../../../sim/client/defaultClients.ts';
+export { clusterClients, clusterLocator } from '../../../sim/world/client/defaultClients.ts';
 
 /** The `cluster-node-timeout` of the scenarios. Many clusters use 5 s; Redis's default is 15 s. */
 export const NODE_TIMEOUT_MS = 5000;

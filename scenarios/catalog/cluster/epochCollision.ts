@@ -4,7 +4,7 @@
  * which makes all epochs unique again. Writes that the old primaries acknowledge before they learn of the takeover are
  * lost: unlike a manual failover, a takeover does not wait for them.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { slotsReassigned } from '../../authoring/expectations.ts';
 import { at, command, partition } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';

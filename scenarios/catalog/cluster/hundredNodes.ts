@@ -3,8 +3,8 @@
  * all others, of a dead primary and of its replacement. The election has many more voters, but takes no longer than
  * with three primaries.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
-import { shardHashTags } from '../../../sim/topology/clusterSetup.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
+import { shardHashTags } from '../../../sim/model/topology/clusterSetup.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
 import { at, client, kill } from '../../authoring/plan.ts';
 import { clusterLocator, threeAndThree } from './deployment.ts';

@@ -2,7 +2,7 @@
  * A primary restarts after a second, with all its data on disk. Its cluster bus accepts no connections while it loads,
  * so the other nodes still see it as down, and its replica is elected.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
 import { at, command, kill, start } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';

@@ -2,7 +2,7 @@
  * CLUSTER FAILOVER in a healthy cluster: the primary pauses writes, and the replica catches up and is elected by the
  * other primaries. The paused writes are redirected, and no acknowledged write is lost.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
 import { at, command } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';

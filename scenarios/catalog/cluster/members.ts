@@ -3,7 +3,7 @@
  * slots before it leaves. Every other node must then get CLUSTER FORGET within the minute for which a forgotten node is
  * banned.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { slotsReassigned } from '../../authoring/expectations.ts';
 import { addNode, at, moveSlots, removeNode } from '../../authoring/plan.ts';
 import { movesHold, slotClients, threeAndThree } from './deployment.ts';

@@ -4,7 +4,7 @@
  * other side. When the partition heals, the old primary becomes a replica of the new one, and the writes that it
  * accepted in isolation are lost.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
 import { at, partition } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';

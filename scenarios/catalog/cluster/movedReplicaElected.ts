@@ -3,7 +3,7 @@
  * still has its old primary's data, and its data age counts from when it left that primary. It can therefore be
  * elected, and then serves slots without any of their keys.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
 import { at, kill, moveReplica } from '../../authoring/plan.ts';
 import { clusterTopology } from '../../authoring/topologies.ts';

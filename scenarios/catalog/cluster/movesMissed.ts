@@ -3,7 +3,7 @@
  * to n1, which no longer claims the moved slots. When n2 dies, its replica needs n3's vote, and gets it only if n3 has
  * learnt the slots' new owner by then.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
 import { at, command, kill, moveSlots, partition } from '../../authoring/plan.ts';
 import { movesHold, slotClients, threeAndThree } from './deployment.ts';

@@ -3,7 +3,7 @@
  * replies, so each marks the other PFAIL and gossips that. FAIL needs a majority of the primaries, and no other node
  * agrees, so there is no failover and all slots stay available.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { clusterUnelected } from '../../authoring/expectations.ts';
 import { at, partitionOneWay } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';

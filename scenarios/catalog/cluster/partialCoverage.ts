@@ -2,7 +2,7 @@
  * One of three primaries dies, and has no replica. With `cluster-require-full-coverage no`, the other two keep serving
  * their slots, so only a third of the keys is unavailable until it returns. By default, all keys would be.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { clusterUnelected } from '../../authoring/expectations.ts';
 import { at, kill, start } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';

@@ -7,7 +7,7 @@
  * takeovers restore a majority, which marks the third primary as failed and elects its replica as usual. No write is
  * lost, and the old primaries rejoin as replicas.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { clusterHolds, clusterUnelected } from '../../authoring/expectations.ts';
 import { at, boot, command, power } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';

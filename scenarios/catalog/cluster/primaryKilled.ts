@@ -1,5 +1,5 @@
 /** One of three primaries dies. The remaining majority detects the failure and elects its replica. */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
 import { at, kill } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';

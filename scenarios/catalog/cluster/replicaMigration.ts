@@ -3,7 +3,7 @@
  * orphaned primary automatically, and is elected when that primary dies 30 s later. With
  * `cluster-allow-replica-migration no`, its slots would stay unavailable.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
 import { at, kill } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';

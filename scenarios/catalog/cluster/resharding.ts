@@ -4,7 +4,7 @@
  *
  * One of the slots holds all the keys of two clients, and those keys are migrated one at a time.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { slotsReassigned } from '../../authoring/expectations.ts';
 import { at, moveSlots } from '../../authoring/plan.ts';
 import { movesHold, slotClients, threeAndThree } from './deployment.ts';

@@ -5,7 +5,7 @@
  *
  * The slot holds all the keys of two clients, so moving it takes several MIGRATEs. Other clients write to all shards.
  */
-import type { Bounds, Expectations, PlanEntry, Scenario } from '../../../sim/scenario.ts';
+import type { Bounds, Expectations, PlanEntry, Scenario } from '../../../sim/model/scenario.ts';
 import { clusterHolds, slotsReassigned } from '../../authoring/expectations.ts';
 import { afterStep, at, fixSlots, kill, moveSlots, start } from '../../authoring/plan.ts';
 import { MOVED_SLOT, movesHold, slotClients, threeAndThree } from './deployment.ts';
@@ -27,7 +27,7 @@ const NAME_OF: Readonly<Record<Victim, string>> = { source: 'n1', target: 'n2', 
 
 interface Crash {
   readonly victim: Victim;
-  /** The migration step after which the victim is killed, as named in `sim/client/cluster/resharder.ts`. */
+  /** The migration step after which the victim is killed, as named in `sim/world/client/cluster/resharder.ts`. */
   readonly step: 'importing' | 'migrating' | 'keys' | 'empty' | 'target' | 'source';
   readonly teaches: string;
   readonly lost: Bounds;

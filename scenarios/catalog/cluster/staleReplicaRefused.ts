@@ -3,7 +3,7 @@
  * replication ping period. When the primary dies, the replica's data is too old for it to start an election, although
  * it would get every vote. The slots are unavailable until the primary returns.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { clusterUnelected } from '../../authoring/expectations.ts';
 import { at, kill, partition, start } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';

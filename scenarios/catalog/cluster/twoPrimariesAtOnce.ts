@@ -3,7 +3,7 @@
  * elect their healthy replicas, and it stops serving its own slots too. When one dead primary returns with its data,
  * the majority is restored: it serves its slots again, and the other's replica is elected.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
 import { at, kill, start } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';

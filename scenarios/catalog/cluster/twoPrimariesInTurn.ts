@@ -2,7 +2,7 @@
  * Two of three primaries die twenty seconds apart. Each time two primaries remain, because the replica that replaced
  * the first votes in the second election. The cluster would not survive both failures simultaneously.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
 import { at, kill } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';

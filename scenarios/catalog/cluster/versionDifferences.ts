@@ -2,7 +2,7 @@
  * Failovers that follow each other, overlap, or interrupt a slot move, where Valkey differs from Redis. Compare them
  * with `--vary as=redis-7.0,valkey-9`. The expectations hold for every version.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
 import { afterStep, at, command, kill, moveSlots, start } from '../../authoring/plan.ts';
 import { MOVED_SLOT, MOVED_TAG, clusterClients, threeAndThree } from './deployment.ts';

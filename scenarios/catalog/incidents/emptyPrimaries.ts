@@ -7,8 +7,8 @@
  * - https://github.com/spotahome/redis-operator/issues/97: a pod restarts before the sentinels notice.
  * - https://github.com/apecloud/kubeblocks/issues/10753: the same with an AOF, whose volume was lost with the pod.
  */
-import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
-import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
+import type { PlanEntry, Scenario } from '../../../sim/model/scenario.ts';
+import type { ProcessSpec, Topology } from '../../../sim/model/topology/topology.ts';
 import { everythingHolds, noVotesRequested } from '../../authoring/expectations.ts';
 import { UNPERSISTED, primaryWithReplicas } from '../persistence/deployment.ts';
 import { at, kill, recreate, start, threeClients } from '../../authoring/plan.ts';

@@ -6,8 +6,8 @@
  * - https://github.com/redis/redis/issues/7753: a sentinel that returns at a new address is still counted again,
  *   until the live sentinels are no longer a majority. SENTINEL RESET removes the stale entries.
  */
-import type { PlanEntry } from '../../../sim/scenario.ts';
-import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
+import type { PlanEntry } from '../../../sim/model/scenario.ts';
+import type { ProcessSpec, Topology } from '../../../sim/model/topology/topology.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, boot, command, kill, newAddress, power, recreate, start } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';

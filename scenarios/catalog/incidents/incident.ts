@@ -4,7 +4,7 @@
  * Invariant: a scenario expects the reported outcome, or what Redis 7.0 does instead.
  * `test/simulation/incidents.test.ts` verifies this for each incident.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 
 export interface Incident {
   readonly scenario: Scenario;

@@ -5,7 +5,7 @@
  *
  * The clients are not partitioned: each still reaches n1, and stays connected as long as n1 replies.
  */
-import type { ClientSpec } from '../../../sim/scenario.ts';
+import type { ClientSpec } from '../../../sim/model/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, client, partition } from '../../authoring/plan.ts';
 import { sentinelDeployment, sentinelsOf } from '../sentinel/deployment.ts';

@@ -7,8 +7,8 @@
  * - https://github.com/redis/redis/issues/6771: three machines have two nodes each. After a failover, two
  *   primaries share a machine, whose loss takes the cluster down.
  */
-import { clusterRolesOf } from '../../../sim/topology/clusterSetup.ts';
-import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
+import { clusterRolesOf } from '../../../sim/model/topology/clusterSetup.ts';
+import type { ProcessSpec, Topology } from '../../../sim/model/topology/topology.ts';
 import { clusterClients, threeAndThree } from '../cluster/deployment.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
 import { at, boot, command, kill, power, start } from '../../authoring/plan.ts';

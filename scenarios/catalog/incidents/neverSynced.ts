@@ -4,7 +4,7 @@
  * down for -1 seconds, which is below any limit. If it is the only candidate, it is promoted empty, and the old primary
  * syncs the empty dataset when it returns.
  */
-import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
+import type { ProcessSpec, Topology } from '../../../sim/model/topology/topology.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, kill, recreate, start } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';

@@ -5,7 +5,7 @@
  *
  * Fixed in the chart, not in Redis: the start script first asks the sentinels for the current primary.
  */
-import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
+import type { ProcessSpec, Topology } from '../../../sim/model/topology/topology.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, client, newAddress } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';

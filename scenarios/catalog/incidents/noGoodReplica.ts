@@ -5,7 +5,7 @@
  * replica stays ineligible.
  */
 import { noLeaderElected, sentinelsHold } from '../../authoring/expectations.ts';
-import type { PlanEntry } from '../../../sim/scenario.ts';
+import type { PlanEntry } from '../../../sim/model/scenario.ts';
 import { at, kill, start } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 import type { Incident } from './incident.ts';

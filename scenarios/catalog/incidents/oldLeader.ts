@@ -5,8 +5,8 @@
  * primary again when that node returns. Two nodes are then primary in the same epoch, and the sentinels make each a
  * replica of the other.
  */
-import type { PlanEntry } from '../../../sim/scenario.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import type { PlanEntry } from '../../../sim/model/scenario.ts';
+import { FAULTLINE } from '../../../sim/base/text/command.ts';
 import { everythingHolds, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, kill, partition, start } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';

@@ -6,8 +6,8 @@
  *
  * The scenarios mimic a long load by slowing down the whole primary for a while.
  */
-import { SENTINEL_DIRECTIVE } from '../../../sim/protocolNames.ts';
-import type { Scenario } from '../../../sim/scenario.ts';
+import { SENTINEL_DIRECTIVE } from '../../../sim/base/protocolNames.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { noVotesRequested, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, client, kill, slow, start } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, sentinelDeployment, sentinelsOf } from '../sentinel/deployment.ts';

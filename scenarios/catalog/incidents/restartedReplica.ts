@@ -4,7 +4,7 @@
  * had no contact with its primary since starting treats its data as older than any limit.
  * `cluster-replica-validity-factor 0` disables that limit.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { clusterClients, threeAndThree } from '../cluster/deployment.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
 import { at, kill, start } from '../../authoring/plan.ts';

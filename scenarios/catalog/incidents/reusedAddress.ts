@@ -4,7 +4,7 @@
  * the primary role, and reconfigure it, which wipes its data. See also https://github.com/redis/redis/issues/14313 and
  * https://github.com/spotahome/redis-operator/issues/550.
  */
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { at, client, newAddress } from '../../authoring/plan.ts';
 import { PERSISTED, sentinelDeployment } from '../sentinel/deployment.ts';
 import { topologyOf } from '../../authoring/topologies.ts';

@@ -2,7 +2,7 @@
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, client, command, kill, partition, start } from '../../authoring/plan.ts';
 import { topologyOf } from '../../authoring/topologies.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 import {
   LESSON_SEED,

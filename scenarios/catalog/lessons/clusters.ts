@@ -2,8 +2,8 @@
  * Lessons on Redis Cluster availability. Only primaries vote, so a majority of them must be up simultaneously. With
  * `cluster-require-full-coverage`, one slot range that no replica may take over stops all the others.
  */
-import type { WorkloadSpec } from '../../../sim/scenario.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { WorkloadSpec } from '../../../sim/model/scenario.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { clusterHolds, clusterUnelected } from '../../authoring/expectations.ts';
 import { at, kill, partition, start } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from '../cluster/deployment.ts';

@@ -1,6 +1,6 @@
 /** A lesson that runs the bundled Compose file, and reads `INFO sentinel` before, during and after a failover. */
 import { at, kill, start } from '../../authoring/plan.ts';
-import { SENTINEL_EVENT } from '../../../sim/protocolNames.ts';
+import { SENTINEL_EVENT } from '../../../sim/base/protocolNames.ts';
 import { COMPOSE, composeClients } from '../sentinel/deployment.ts';
 import { LESSON_SEED, type Lesson, onNote } from './lesson.ts';
 

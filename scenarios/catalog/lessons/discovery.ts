@@ -2,7 +2,7 @@
 import { at, kill, start } from '../../authoring/plan.ts';
 import { PERSISTED, sentinelDeployment } from '../sentinel/deployment.ts';
 import { LESSON_SEED, type Lesson, onArrival, onFlight, onNote, scriptedApp } from './lesson.ts';
-import { SENTINEL_COMMAND, SENTINEL_EVENT } from '../../../sim/protocolNames.ts';
+import { SENTINEL_COMMAND, SENTINEL_EVENT } from '../../../sim/base/protocolNames.ts';
 
 const topology = sentinelDeployment({
   replicas: 1,

@@ -1,5 +1,5 @@
 /** A lesson on the replication ID, offsets and backlog, with one partial resync and one full sync. */
-import type { PlanEntry } from '../../../sim/scenario.ts';
+import type { PlanEntry } from '../../../sim/model/scenario.ts';
 import { at, partition } from '../../authoring/plan.ts';
 import { topologyOf } from '../../authoring/topologies.ts';
 import { LESSON_SEED, type Lesson, onArrival, onFlight, onNote, scriptedApp } from './lesson.ts';

@@ -1,9 +1,9 @@
 /** A lesson on sentinels as sidecars: losing a pod takes down both its Redis and its sentinel. */
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { at, boot, power } from '../../authoring/plan.ts';
 import { PERSISTED, sentinelDeployment } from '../sentinel/deployment.ts';
 import { LESSON_SEED, type Lesson, onNote, onStep, scriptedApp } from './lesson.ts';
-import { SENTINEL_EVENT } from '../../../sim/protocolNames.ts';
+import { SENTINEL_EVENT } from '../../../sim/base/protocolNames.ts';
 
 const beside = sentinelDeployment({
   replicas: 2,

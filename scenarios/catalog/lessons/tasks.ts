@@ -7,7 +7,7 @@
  * `test/simulation/lessonTasks.test.ts` verifies this.
  */
 import type { LessonClaim } from './lesson.ts';
-import { COMMAND_SLAVEOF } from '../../../sim/protocolNames.ts';
+import { COMMAND_SLAVEOF } from '../../../sim/base/protocolNames.ts';
 
 /**
  * A goal of a task, as a bound on a metric. `behind` is the most writes that a running replica lacks. `lossSpan` is the

@@ -1,6 +1,6 @@
 /** Four ways in which a managed service's failover appears to clients. These scenarios are intended for `--app`. */
-import type { Expectations, PlanEntry, PlanTime, Scenario } from '../../../sim/scenario.ts';
-import { managedEndpoint } from '../../../sim/topology/managed.ts';
+import type { Expectations, PlanEntry, PlanTime, Scenario } from '../../../sim/model/scenario.ts';
+import { managedEndpoint } from '../../../sim/model/topology/managed.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { command, kill, power, threeClients } from '../../authoring/plan.ts';
 import { shapeTopology } from '../../authoring/shapes.ts';

@@ -1,7 +1,11 @@
 /** Scenarios in which a Kubernetes operator's repair makes a failure worse. */
-import type { Scenario } from '../../../sim/scenario.ts';
-import { KUBE_OPERATOR_NAME, type OperatedResource, withOperatedPods } from '../../../sim/topology/kubeOperator.ts';
-import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
+import {
+  KUBE_OPERATOR_NAME,
+  type OperatedResource,
+  withOperatedPods,
+} from '../../../sim/model/topology/kubeOperator.ts';
+import type { ProcessSpec, Topology } from '../../../sim/model/topology/topology.ts';
 import { serviceHolds } from '../../authoring/expectations.ts';
 import { at, kill, power } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';

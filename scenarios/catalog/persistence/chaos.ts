@@ -1,5 +1,5 @@
 /** Random faults, especially disk faults, on a primary and two replicas that use an AOF. */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { CHAOS } from '../../authoring/chaos.ts';
 import { threeClients } from '../../authoring/plan.ts';
 import { appendOnly, primaryWithReplicas } from './deployment.ts';

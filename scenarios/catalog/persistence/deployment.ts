@@ -2,8 +2,8 @@
  * The deployments of the persistence scenarios: a single node, or a primary with two replicas. Each node has its own
  * machine and a persistent data directory, and by default restarts whenever it exits.
  */
-import type { RestartPolicy, Topology } from '../../../sim/topology/topology.ts';
-import { REDIS_PORT } from '../../../sim/topology/addresses.ts';
+import type { RestartPolicy, Topology } from '../../../sim/model/topology/topology.ts';
+import { REDIS_PORT } from '../../../sim/model/topology/addresses.ts';
 
 const ADDRESS_PREFIX = '10.0.0.1';
 

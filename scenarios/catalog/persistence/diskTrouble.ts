@@ -2,7 +2,7 @@
  * Scenarios with full or slow disks. A primary that cannot write its AOF rejects writes, and even PING. A replica in
  * that state exits at the next write from its primary. An fsync that takes seconds blocks writes.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, fullDisk, slowDisk, threeClients } from '../../authoring/plan.ts';
 import { appendOnly, primaryWithReplicas } from './deployment.ts';

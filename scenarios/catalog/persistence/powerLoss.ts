@@ -3,7 +3,7 @@
  * snapshots, that is everything since the last complete one. With `everysec`, it is the last second or two. With
  * `always`, nothing is lost, at the cost of an fsync before every reply.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, power, threeClients } from '../../authoring/plan.ts';
 import { appendOnly, loneNode } from './deployment.ts';

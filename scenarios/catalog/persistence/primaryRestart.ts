@@ -3,7 +3,7 @@
  * and a full sync wipes its replicas too. With an AOF it comes back with its data, and the restart causes only a brief
  * outage.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, kill, threeClients } from '../../authoring/plan.ts';
 import { UNPERSISTED, appendOnly, primaryWithReplicas } from './deployment.ts';

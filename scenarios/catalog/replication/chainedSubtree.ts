@@ -3,7 +3,7 @@
  * node is promoted. It disconnects its replicas so that they learn the new replication ID, and both resume with a
  * partial resync. No full sync is needed.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, point, power, promote, threeClients } from '../../authoring/plan.ts';
 import { topologyOf } from '../../authoring/topologies.ts';

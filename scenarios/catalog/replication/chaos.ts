@@ -1,5 +1,5 @@
 /** Random faults and operator actions on a primary with two replicas and no sentinels. */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { CHAOS } from '../../authoring/chaos.ts';
 import { primaryWithReplicas, UNPERSISTED } from '../persistence/deployment.ts';
 import { threeClients } from '../../authoring/plan.ts';

@@ -4,7 +4,7 @@
  * never. Reads from a replica can be stale, and are not even monotonic for a client that alternates between the primary
  * and the replica.
  */
-import type { ProbeSpec, Scenario } from '../../../sim/scenario.ts';
+import type { ProbeSpec, Scenario } from '../../../sim/model/scenario.ts';
 import { everythingHolds, noLedger } from '../../authoring/expectations.ts';
 import { at, client, clog, pause } from '../../authoring/plan.ts';
 import { topologyOf } from '../../authoring/topologies.ts';

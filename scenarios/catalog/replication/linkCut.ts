@@ -3,7 +3,7 @@
  * partial resync, because the backlog still holds what it missed. A shorter partition would need no resync: TCP would
  * retransmit on the old connection.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, partition, threeClients } from '../../authoring/plan.ts';
 

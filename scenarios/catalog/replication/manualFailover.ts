@@ -3,7 +3,7 @@
  * replica. The new primary has every acknowledged write, so nothing is lost. Clients see a pause, and then READONLY
  * errors until DNS points to the new primary.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, command, point, threeClients } from '../../authoring/plan.ts';
 

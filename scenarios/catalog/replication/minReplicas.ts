@@ -3,7 +3,7 @@
  * acknowledged for `min-replicas-max-lag` seconds. The lag is counted in whole seconds and checked once a second, so up
  * to two more seconds of writes are lost. Without the setting, the same plan loses 18 s of writes.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, command, threeClients } from '../../authoring/plan.ts';
 import { primaryIsolatedPlan } from './primaryIsolated.ts';

@@ -3,7 +3,7 @@
  * while the operator promotes a replica on the other side. When the partition heals and the old primary becomes a
  * replica, all writes that it acknowledged meanwhile are lost.
  */
-import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
+import type { PlanEntry, Scenario } from '../../../sim/model/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, follow, heal, partition, point, promote, threeClients } from '../../authoring/plan.ts';
 

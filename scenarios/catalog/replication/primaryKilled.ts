@@ -3,7 +3,7 @@
  * empty with a new replication ID, so its replicas do a full sync of the empty dataset. Every earlier write is lost on
  * every node.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { UNPERSISTED, primaryWithReplicas } from '../persistence/deployment.ts';
 import { at, kill, start, threeClients } from '../../authoring/plan.ts';

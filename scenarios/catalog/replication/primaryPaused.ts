@@ -3,7 +3,7 @@
  * promoted and no write is lost. Requests buffered in the kernel are executed after their clients have timed out, so
  * they take effect without an acknowledgement.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, pause, threeClients } from '../../authoring/plan.ts';
 

@@ -6,7 +6,7 @@
  * later returns as a replica. Acknowledged writes that reached no replica are lost, as expected under this
  * configuration. (Without packet loss, the window within one zone is well below a millisecond.)
  */
-import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
+import type { PlanEntry, Scenario } from '../../../sim/model/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, boot, follow, lossy, point, power, promote, threeClients } from '../../authoring/plan.ts';
 

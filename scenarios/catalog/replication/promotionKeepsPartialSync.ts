@@ -5,7 +5,7 @@
  *
  * A partial resync works only if the other replica is not ahead, so the most advanced replica must be promoted.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, follow, lossy, point, power, promote, threeClients } from '../../authoring/plan.ts';
 

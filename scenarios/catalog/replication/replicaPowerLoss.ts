@@ -1,5 +1,5 @@
 /** A replica loses power and restarts. Clients are unaffected, and the replica resyncs from the primary. */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, boot, power, threeClients } from '../../authoring/plan.ts';
 

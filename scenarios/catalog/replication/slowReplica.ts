@@ -6,7 +6,7 @@
  * The scenarios use a soft limit. Redis raises a hard limit to at least the backlog size, so a replica that exceeds it
  * has always missed more than the backlog holds.
  */
-import type { PlanEntry, Scenario, WorkloadSpec } from '../../../sim/scenario.ts';
+import type { PlanEntry, Scenario, WorkloadSpec } from '../../../sim/model/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, client, command, pause } from '../../authoring/plan.ts';
 

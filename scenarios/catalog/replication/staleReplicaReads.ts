@@ -5,7 +5,7 @@
  *
  * The initial full syncs start without delay, because reads from a replica that is still empty are stale too.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, client, clog } from '../../authoring/plan.ts';
 import { topologyOf } from '../../authoring/topologies.ts';

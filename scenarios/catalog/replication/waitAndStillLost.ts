@@ -5,7 +5,7 @@
  *
  * WAIT's reply is recorded for every write, so the report shows how many lost writes a replica had acknowledged.
  */
-import type { Scenario, WaitSpec } from '../../../sim/scenario.ts';
+import type { Scenario, WaitSpec } from '../../../sim/model/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, boot, client, follow, heal, partition, point, power, promote } from '../../authoring/plan.ts';
 

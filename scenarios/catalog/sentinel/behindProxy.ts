@@ -2,9 +2,9 @@
  * Clients connect only through HAProxy, which finds the primary by checking each data node's role. The primary is
  * killed. If it restarts after the failover, its configuration makes it a primary again.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
-import { withProxy } from '../../../sim/topology/writtenProxies.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
+import { withProxy } from '../../../sim/model/topology/writtenProxies.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, kill, start, threeClientsAt } from '../../authoring/plan.ts';
 import { PERSISTED, sentinelDeployment } from './deployment.ts';

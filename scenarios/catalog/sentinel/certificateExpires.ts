@@ -1,7 +1,7 @@
 /** A deployment whose TLS certificates expire during the run: open connections keep working, but new ones fail. */
-import type { Scenario } from '../../../sim/scenario.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
-import { withTls } from '../../../sim/importers/tlsLines.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
+import { withTls } from '../../../sim/inputs/importers/tlsLines.ts';
 import { at, kill, start } from '../../authoring/plan.ts';
 import { clientsOf, sentinelDeployment } from './deployment.ts';
 

@@ -2,7 +2,7 @@
  * Random faults and actions on a primary, two replicas and three sentinels in three zones, all of which restart
  * automatically.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { CHAOS } from '../../authoring/chaos.ts';
 import { PERSISTED, clientsOf, sentinelDeployment } from './deployment.ts';
 

@@ -3,7 +3,7 @@
  * reports the primary as up to other sentinels. If a majority of the sentinels is in TILT when the primary dies, the
  * failover is delayed until TILT ends.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, clockJump, kill, start } from '../../authoring/plan.ts';
 import { COMPOSE, composeClients } from './deployment.ts';

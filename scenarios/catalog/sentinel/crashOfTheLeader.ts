@@ -3,7 +3,7 @@
  * start another failover. With the Compose file's 18 s, there is no primary for over half a minute; with Redis's
  * default of 180 s, it would be six minutes.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, kill, start } from '../../authoring/plan.ts';
 import { COMPOSE, composeClients } from './deployment.ts';

@@ -2,10 +2,10 @@
  * The deployments and clients that the Sentinel scenarios share. A deployment is either the bundled Compose file (a
  * primary, two replicas and three sentinels with quorum 2, on separate machines) or built with the same timeouts.
  */
-import type { ClientSpec, ProbeSpec, WorkloadSpec } from '../../../sim/scenario.ts';
-import type { Locator } from '../../../sim/topology/serviceLocator.ts';
-import { SENTINEL_PORT } from '../../../sim/topology/addresses.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { ClientSpec, ProbeSpec, WorkloadSpec } from '../../../sim/model/scenario.ts';
+import type { Locator } from '../../../sim/model/topology/serviceLocator.ts';
+import { SENTINEL_PORT } from '../../../sim/model/topology/addresses.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { type SentinelClientsOptions, client, sentinelClients } from '../../authoring/plan.ts';
 import { PRIMARY_NAME, type SentinelPlan, sentinelTopology } from '../../authoring/topologies.ts';
 

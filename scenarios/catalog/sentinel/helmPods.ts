@@ -5,8 +5,8 @@
  * Three pods with quorum 2 survive the loss of one pod. Surviving two takes five pods and a quorum of at most 3:
  * `helmFivePods` loses two simultaneously, including the primary's.
  */
-import type { Scenario, WorkloadSpec } from '../../../sim/scenario.ts';
-import { PRIMARY_NAME_DEFAULT } from '../../../sim/importers/images/bitnamiDefaults.ts';
+import type { Scenario, WorkloadSpec } from '../../../sim/model/scenario.ts';
+import { PRIMARY_NAME_DEFAULT } from '../../../sim/inputs/importers/images/bitnamiDefaults.ts';
 import { sentinelsHold, serviceHolds } from '../../authoring/expectations.ts';
 import { at, boot, power, sentinelClients } from '../../authoring/plan.ts';
 

@@ -5,7 +5,7 @@
  * primary's pod terminates, so no write is lost and no failure has to be detected. If the server hangs, its hook hangs
  * too, until the grace period ends.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { everythingHolds, failoverForced } from '../../authoring/expectations.ts';
 import { at } from '../../authoring/plan.ts';
 import { clientsOfPods } from './helmPods.ts';

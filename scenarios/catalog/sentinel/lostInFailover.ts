@@ -6,8 +6,8 @@
  * Source for the lock: "Distributed Locks with Redis", "Why Failover-based Implementations Are Not Enough"; Martin
  * Kleppmann, "How to do distributed locking" (2016).
  */
-import type { ClientSpec, Scenario, Verdict, WorkloadKind } from '../../../sim/scenario.ts';
-import type { Locator } from '../../../sim/topology/serviceLocator.ts';
+import type { ClientSpec, Scenario, Verdict, WorkloadKind } from '../../../sim/model/scenario.ts';
+import type { Locator } from '../../../sim/model/topology/serviceLocator.ts';
 import { noLedger, sentinelsHold } from '../../authoring/expectations.ts';
 import { type ClientOptions, at, boot, client, clog, partition, power } from '../../authoring/plan.ts';
 import { COMPOSE, composeClients } from './deployment.ts';

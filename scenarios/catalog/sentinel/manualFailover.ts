@@ -5,7 +5,7 @@
  * clients lose less, but still seconds: the leader announces the switch once all replicas are reconfigured. That takes
  * a full sync here, because they are ahead of the promoted replica.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { failoverForced, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, command } from '../../authoring/plan.ts';
 import { withVersions } from '../../authoring/topologies.ts';

@@ -13,7 +13,7 @@
  * Source: Kyle Kingsbury, "Jepsen: Redis" (2013), for the plan. That test lost 56% of the acknowledged writes. The
  * percentage depends on the partition's length and the number of clients on each side, not on Redis.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, partition } from '../../authoring/plan.ts';
 import { type SentinelDeploymentOptions, fiveClients, sentinelDeployment } from './deployment.ts';

@@ -6,7 +6,7 @@
  * The outage consists of 3 s until SDOWN, 0.1 to 1 s until a sentinel starts the failover, the election, the promotion,
  * and the time until clients query the sentinels again.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, boot, command, kill, lossy, partition, power, start } from '../../authoring/plan.ts';
 import { COMPOSE, clientsOf, composeClients, sentinelDeployment } from './deployment.ts';

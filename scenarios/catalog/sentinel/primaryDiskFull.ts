@@ -2,7 +2,7 @@
  * A primary with a full disk replies MISCONF to PING. Sentinel treats that reply as invalid, so it replaces the primary
  * although its process and network are healthy. `persistence/full-disk-primary` has the same fault without sentinels.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, fullDisk } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, sentinelDeployment } from './deployment.ts';

@@ -4,7 +4,7 @@
  * failover is possible with any quorum. Three machines survive the loss of one. Quorum 2 of 5 with three sentinels dead
  * reaches ODOWN, but elects no leader.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { noLeaderElected, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, boot, kill, power, start } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, sentinelDeployment } from './deployment.ts';

@@ -3,7 +3,7 @@
  * with 0. It also skips a replica whose link has been down for longer than ten times `down-after-milliseconds` plus the
  * primary's time in SDOWN, preferring downtime to very stale data.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { noReplicaChosen, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, kill, partition, start } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, sentinelDeployment } from './deployment.ts';

@@ -3,7 +3,7 @@
  * connection. The primary is killed, and restarts ten seconds later, after the failover. C1 reconnects and writes to it
  * until the sentinels demote it. Those writes are lost, and all of C1's later writes are rejected.
  */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, kill, start } from '../../authoring/plan.ts';
 import { COMPOSE, stubbornAndAsking } from './deployment.ts';

@@ -3,7 +3,7 @@
  * restarts empty and wipes its replicas before it is marked as down. A primary that pauses briefly but repeatedly
  * causes an outage without a failover.
  */
-import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
+import type { PlanEntry, Scenario } from '../../../sim/model/scenario.ts';
 import { noVotesRequested } from '../../authoring/expectations.ts';
 import { at, kill, pause } from '../../authoring/plan.ts';
 import { COMPOSE, clientsOf, composeClients, sentinelDeployment } from './deployment.ts';

@@ -1,7 +1,7 @@
 /** Failures that a tiny dataset never shows. Each deployment has a primary, a replica and three sentinels. */
 import { BYTES_PER_MIB } from '../../../engine/core/units.ts';
-import type { Scenario } from '../../../sim/scenario.ts';
-import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
+import type { ProcessSpec, Topology } from '../../../sim/model/topology/topology.ts';
 import { at, command, kill, partition, recreate } from '../../authoring/plan.ts';
 import { clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 

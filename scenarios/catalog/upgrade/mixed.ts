@@ -1,5 +1,5 @@
 /** Deployments that mix server versions, as they do for days during a gradual upgrade. */
-import type { Scenario } from '../../../sim/scenario.ts';
+import type { Scenario } from '../../../sim/model/scenario.ts';
 import { slotClients, threeAndThree } from '../cluster/deployment.ts';
 import { sentinelsHold, slotsReassigned } from '../../authoring/expectations.ts';
 import { at, kill, moveSlots, start } from '../../authoring/plan.ts';

@@ -2,7 +2,7 @@
  * A primary and two replicas, monitored by three sentinels, are upgraded from Redis 7.0 to 8.2 one at a time. The order
  * matters because a newer server can read an older server's snapshots, but not the reverse.
  */
-import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
+import type { PlanEntry, Scenario } from '../../../sim/model/scenario.ts';
 import { sentinelsHold, serviceHolds } from '../../authoring/expectations.ts';
 import { at, command, kill, start, threeClients, upgrade } from '../../authoring/plan.ts';
 import { clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';

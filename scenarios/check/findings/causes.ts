@@ -2,8 +2,8 @@
  * Finds the causes of data loss and downtime by experiment. Each fault that caused some is rerun with the fixes that
  * the finding rules propose, to see which of them help.
  */
-import type { Fix } from '../../../sim/importers/fix/fix.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { Fix } from '../../../sim/inputs/importers/fix/fix.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import type { FaultTable } from '../faultTable.ts';
 import { HARM } from '../summary/harms.ts';
 import { rowOf } from '../table.ts';

@@ -1,7 +1,7 @@
 /** Chooses the changes that `--fix` writes, finds a safe way to deploy them together, and checks the fixed files. */
 import { said } from '../../../engine/core/said.ts';
-import { type Fix, distinctFixes } from '../../../sim/importers/fix/fix.ts';
-import { phrasesOf, renderMessage } from '../../../sim/text/phrase.ts';
+import { type Fix, distinctFixes } from '../../../sim/inputs/importers/fix/fix.ts';
+import { phrasesOf, renderMessage } from '../../../sim/base/text/phrase.ts';
 import { FaultTable, type TablePlan } from '../faultTable.ts';
 import { breachesOf } from '../requirements.ts';
 import type { CheckReport } from '../table.ts';
@@ -14,7 +14,7 @@ import {
   meetRequirements,
 } from './meetRequirements.ts';
 import { findRollouts } from './rollout.ts';
-import { type LoadedDeployment, withFixes } from '../../../sim/importers/fix/withFix.ts';
+import { type LoadedDeployment, withFixes } from '../../../sim/inputs/importers/fix/withFix.ts';
 
 interface ChosenFixes extends LoadedDeployment {
   readonly fixes: readonly CombinedFix[];

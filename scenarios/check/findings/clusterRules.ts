@@ -1,7 +1,7 @@
 /** Finding rules for clusters: the number of primaries and replicas, their placement, and the node timeout. */
 import { said } from '../../../engine/core/said.ts';
-import type { Fix } from '../../../sim/importers/fix/fix.ts';
-import { type ProcessSpec, type Topology, hostOf } from '../../../sim/topology/topology.ts';
+import type { Fix } from '../../../sim/inputs/importers/fix/fix.ts';
+import { type ProcessSpec, type Topology, hostOf } from '../../../sim/model/topology/topology.ts';
 import type { FindingRule } from './finding.ts';
 import {
   WITHOUT_FAILOVER,
@@ -13,7 +13,7 @@ import {
   separateHostsFix,
   zoneOf,
 } from './proofs.ts';
-import { clusterPrimariesOf } from '../../../sim/importers/roles.ts';
+import { clusterPrimariesOf } from '../../../sim/inputs/importers/roles.ts';
 import { HARM } from '../summary/harms.ts';
 import { isSplitBrain } from './harm.ts';
 import { nodeTimeoutMsOf } from '../caseScenario.ts';

@@ -4,11 +4,11 @@
  * Invariant: no loss or downtime goes unreported. Each is reported in one of three ways: as unavoidable in this kind of
  * deployment, as explained by a finding that is at least as severe, or as a search for its cause that did not finish.
  */
-import { groupBy } from '../../../sim/groupBy.ts';
-import { applyFix } from '../../../sim/importers/fix/applyFix.ts';
-import type { Fix } from '../../../sim/importers/fix/fix.ts';
-import { statement } from '../../../sim/results/outcome.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
+import { applyFix } from '../../../sim/inputs/importers/fix/applyFix.ts';
+import type { Fix } from '../../../sim/inputs/importers/fix/fix.ts';
+import { statement } from '../../../sim/model/results/outcome.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import type { FaultTable } from '../faultTable.ts';
 import { rankedRows } from '../summary/harms.ts';
 import type { CheckReport } from '../table.ts';

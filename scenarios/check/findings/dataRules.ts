@@ -1,6 +1,6 @@
 /** Finding rules for data nodes: persistence, restarts, write safety and authentication. */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { type ProcessSpec, directiveOf, hostOf, passwordOf } from '../../../sim/topology/topology.ts';
+import { type ProcessSpec, directiveOf, hostOf, passwordOf } from '../../../sim/model/topology/topology.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import { FAULT_MS } from '../caseScenario.ts';
 import { sharedHosts } from '../components.ts';
@@ -29,13 +29,13 @@ import {
   runningNodesOf,
   sentinelsOf,
   surges,
-} from '../../../sim/importers/roles.ts';
+} from '../../../sim/inputs/importers/roles.ts';
 import { HARM, downtimeHarm, lossHarm } from '../summary/harms.ts';
 import { isLostAtRestart, isSplitBrain } from './harm.ts';
-import { allProcesses } from '../../../sim/topology/proxies.ts';
-import { listPhrase } from '../../../sim/text/formatValues.ts';
+import { allProcesses } from '../../../sim/model/topology/proxies.ts';
+import { listPhrase } from '../../../sim/base/text/formatValues.ts';
 import { isMaintenance } from '../failures.ts';
-import { joinMessages } from '../../../sim/text/phrase.ts';
+import { joinMessages } from '../../../sim/base/text/phrase.ts';
 
 const losesMuch = (run: CaseOutcome): boolean => lossHarm(run) > HARM.small;
 const showsEmptied = ({ before: { acknowledged, lost } }: CaseOutcome): Said =>

@@ -6,9 +6,9 @@
  * Its `worse` field lists each fault whose result it worsens.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { statement } from '../../../sim/results/outcome.ts';
-import type { Wording } from '../../../sim/text/phrase.ts';
-import { listPhrase } from '../../../sim/text/formatValues.ts';
+import { statement } from '../../../sim/model/results/outcome.ts';
+import type { Wording } from '../../../sim/base/text/phrase.ts';
+import { listPhrase } from '../../../sim/base/text/formatValues.ts';
 import type { FaultTable } from '../faultTable.ts';
 import { rankedRows } from '../summary/harms.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
@@ -17,7 +17,7 @@ import type { FindingsResult } from './findFindings.ts';
 import type { Finding, FixDecision } from './finding.ts';
 import { isUsable, phraseLookup } from './fixText.ts';
 import { type SideEffect, sideEffectsOf } from './sideEffects.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { severityOf } from './harm.ts';
 
 export interface DecisionTools {

@@ -2,8 +2,8 @@
  * Models a change to a deployment's files as one topology. A run starts with the old deployment. Each changed process
  * also has its new definition (`next`), which takes effect when its container is replaced.
  */
-import { withoutOperatorSettings } from '../../../sim/operators/withoutOperatorSettings.ts';
-import { addressAt } from '../../../sim/topology/addresses.ts';
+import { withoutOperatorSettings } from '../../../sim/world/operators/withoutOperatorSettings.ts';
+import { addressAt } from '../../../sim/model/topology/addresses.ts';
 import {
   type MachineSpec,
   type ProcessSpec,
@@ -11,8 +11,8 @@ import {
   type Topology,
   configFileOf,
   hostOf,
-} from '../../../sim/topology/topology.ts';
-import { isPod } from '../../../sim/importers/roles.ts';
+} from '../../../sim/model/topology/topology.ts';
+import { isPod } from '../../../sim/inputs/importers/roles.ts';
 
 export interface DeploymentChange {
   readonly before: Topology;

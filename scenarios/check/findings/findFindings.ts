@@ -6,8 +6,8 @@
  * Invariant: every finding is about the user's original files. A problem that a fix would introduce is reported as part
  * of that fix, not as a separate finding.
  */
-import type { Fix } from '../../../sim/importers/fix/fix.ts';
-import type { Redactor } from '../../../sim/secrets/redactor.ts';
+import type { Fix } from '../../../sim/inputs/importers/fix/fix.ts';
+import type { Redactor } from '../../../sim/model/secrets/redactor.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import { type RaceSample, lossRunsOf, sampleRaces } from '../races.ts';
 import { isComplete } from '../runs.ts';
@@ -25,8 +25,8 @@ import {
   verificationOf,
 } from './findingRules.ts';
 import { type RolloutTools, type ShownLoss, findRollouts } from './rollout.ts';
-import { renderMessage } from '../../../sim/text/phrase.ts';
-import { type Load, type LoadedDeployment, withFixes } from '../../../sim/importers/fix/withFix.ts';
+import { renderMessage } from '../../../sim/base/text/phrase.ts';
+import { type Load, type LoadedDeployment, withFixes } from '../../../sim/inputs/importers/fix/withFix.ts';
 import type { FaultTable } from '../faultTable.ts';
 import { alignWithPrevious } from './deploymentChange.ts';
 import { type Coverage, coverHarms } from './coverHarms.ts';

@@ -3,14 +3,14 @@
  * confirm the finding and verify the fix.
  */
 import type { Sentence } from '../../../engine/core/said.ts';
-import type { Statement } from '../../../sim/results/outcome.ts';
-import type { Phrase } from '../../../sim/text/phrase.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import type { ProcessKind, Topology } from '../../../sim/topology/topology.ts';
+import type { Statement } from '../../../sim/model/results/outcome.ts';
+import type { Phrase } from '../../../sim/base/text/phrase.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
+import type { ProcessKind, Topology } from '../../../sim/model/topology/topology.ts';
 import type { Variant } from '../variants.ts';
 import type { CaseOutcome } from '../caseRun.ts';
-import type { Edit } from '../../../sim/importers/fix/editFiles.ts';
-import type { Fix } from '../../../sim/importers/fix/fix.ts';
+import type { Edit } from '../../../sim/inputs/importers/fix/editFiles.ts';
+import type { Fix } from '../../../sim/inputs/importers/fix/fix.ts';
 import type { Harm } from './harm.ts';
 
 /** A run that would demonstrate a suspected problem. */

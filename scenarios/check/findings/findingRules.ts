@@ -3,10 +3,10 @@
  * have shown it.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { instructionOfFixes } from '../../../sim/importers/fix/fixInstruction.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import { instructionOfFixes } from '../../../sim/inputs/importers/fix/fixInstruction.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import type { CaseOutcome } from '../caseRun.ts';
-import { type Statement, statement } from '../../../sim/results/outcome.ts';
+import { type Statement, statement } from '../../../sim/model/results/outcome.ts';
 import { type VariedOutcome, isEmptying } from '../races.ts';
 import { assuming } from '../variants.ts';
 import { rowChanges } from '../rowChanges.ts';
@@ -22,10 +22,10 @@ import { SENTINEL_RULES } from './sentinelRules.ts';
 import { SIZE_RULES } from './sizeRules.ts';
 import { topologyAtSpeed } from '../marginal.ts';
 import { slowDns } from './slowDns.ts';
-import { phrasesOf, renderMessage } from '../../../sim/text/phrase.ts';
+import { phrasesOf, renderMessage } from '../../../sim/base/text/phrase.ts';
 import { type Harm, isLessened } from './harm.ts';
 import { HARM } from '../summary/harms.ts';
-import { type Fix, distinctFixes } from '../../../sim/importers/fix/fix.ts';
+import { type Fix, distinctFixes } from '../../../sim/inputs/importers/fix/fix.ts';
 import { UNEXPLAINED, describeUnexplained } from './unexplained.ts';
 
 export const FINDING_RULES: readonly FindingRule[] = [

@@ -1,7 +1,7 @@
 /** The text that describes a fix and its rollout in the terminal, Markdown, the web UI and the patch file. */
 import { type Said, said } from '../../../engine/core/said.ts';
-import type { Statement } from '../../../sim/results/outcome.ts';
-import type { Phrase, Wording } from '../../../sim/text/phrase.ts';
+import type { Statement } from '../../../sim/model/results/outcome.ts';
+import type { Phrase, Wording } from '../../../sim/base/text/phrase.ts';
 import type { Finding, Rollout, FindingSeverity, FixDecision } from './finding.ts';
 
 /** The description of a fix: paragraphs, followed by numbered steps. */

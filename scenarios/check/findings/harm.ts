@@ -4,8 +4,8 @@
  * Invariant: for the same fault in the same kind of deployment, a larger loss or downtime never gets a lower severity.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { failsOver, primariesOf } from '../../../sim/importers/roles.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import { failsOver, primariesOf } from '../../../sim/inputs/importers/roles.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import type { MeasuredFault } from '../faultTable.ts';
 import { rowChanges } from '../rowChanges.ts';
 import { HARM, downtimeHarm, isLikely, isUnmeasured, lossHarm } from '../summary/harms.ts';

@@ -6,17 +6,17 @@
  * no grave side effect, and can be applied to the running deployment.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { groupBy } from '../../../sim/groupBy.ts';
-import { type Fix, costOfFix, describeFix } from '../../../sim/importers/fix/fix.ts';
-import { type Statement, statement } from '../../../sim/results/outcome.ts';
-import { joinMessages } from '../../../sim/text/phrase.ts';
-import { listPhrase } from '../../../sim/text/formatValues.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
+import { type Fix, costOfFix, describeFix } from '../../../sim/inputs/importers/fix/fix.ts';
+import { type Statement, statement } from '../../../sim/model/results/outcome.ts';
+import { joinMessages } from '../../../sim/base/text/phrase.ts';
+import { listPhrase } from '../../../sim/base/text/formatValues.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { type Breach, type Requirements, breachesOf } from '../requirements.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 import { type Remedy, remediesFor, whyUnavoidable } from './remedies.ts';
 import { type SideEffect, worsened } from './sideEffects.ts';
-import { type Load, type LoadedDeployment, withFixes } from '../../../sim/importers/fix/withFix.ts';
+import { type Load, type LoadedDeployment, withFixes } from '../../../sim/inputs/importers/fix/withFix.ts';
 
 /** The result of the search by `--fix` for settings that meet the requirements. */
 export interface RequirementSearch {

@@ -1,16 +1,16 @@
 /** The finding rule for servers that exceed their container's memory limit. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { SERVICE_CHECK } from '../../../sim/run/judge.ts';
-import type { ClientSpec } from '../../../sim/scenario.ts';
-import { maxmemoryOf } from '../../../sim/topology/memorySizes.ts';
-import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
-import { sizeModelIn } from '../../../sim/topology/size.ts';
+import type { ClientSpec } from '../../../sim/model/scenario.ts';
+import { maxmemoryOf } from '../../../sim/model/topology/memorySizes.ts';
+import type { ProcessSpec, Topology } from '../../../sim/model/topology/topology.ts';
+import { sizeModelIn } from '../../../sim/model/topology/size.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import { baselineScenario } from '../caseScenario.ts';
 import type { FindingRule, Proof } from './finding.ts';
 import { originsOf } from './proofs.ts';
 import { BYTES_PER_MIB, MS_PER_SECOND, msAsSeconds } from '../../../engine/core/units.ts';
-import { dataNodesOf, primaryOf } from '../../../sim/importers/roles.ts';
+import { dataNodesOf, primaryOf } from '../../../sim/inputs/importers/roles.ts';
 
 /** The fraction of the memory limit available for data. The rest is for copy-on-write and output buffers. */
 const SHARE_OF_DATA = 0.75;

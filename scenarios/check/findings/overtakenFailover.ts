@@ -4,19 +4,19 @@
  * `incidents/redis-7145`.
  */
 import { said } from '../../../engine/core/said.ts';
-import type { PlanEntry } from '../../../sim/scenario.ts';
+import type { PlanEntry } from '../../../sim/model/scenario.ts';
 import {
   type ProcessSpec,
   type Topology,
   directiveOf,
   downAfterMsOf,
   sentinelTimeoutOf,
-} from '../../../sim/topology/topology.ts';
+} from '../../../sim/model/topology/topology.ts';
 import { at } from '../../authoring/plan.ts';
 import { FAULT_MS, baselineScenario } from '../caseScenario.ts';
 import type { FindingRule, Proof } from './finding.ts';
 import { originsOf, primaryOff } from './proofs.ts';
-import { dataNodesOf, primaryOf, replicasOf, sentinelsOf } from '../../../sim/importers/roles.ts';
+import { dataNodesOf, primaryOf, replicasOf, sentinelsOf } from '../../../sim/inputs/importers/roles.ts';
 
 const SENTINELS_WANTED = 3;
 /** The recommended `failover-timeout`. It ends a stalled failover before the test run's second primary failure. */

@@ -4,23 +4,23 @@
  * Invariant: a command repeats every file, profile and variable that the check was given, and shows no secret.
  */
 import { type Sentence, allOf, said } from '../../../engine/core/said.ts';
-import { ComposeReader } from '../../../sim/importers/compose/composeReader.ts';
+import { ComposeReader } from '../../../sim/inputs/importers/compose/composeReader.ts';
 import {
   type DeploymentChoice,
   type DeploymentFile,
   projectsOf,
   noOtherFiles,
-} from '../../../sim/importers/deployment/importDeployment.ts';
-import { deploymentKind } from '../../../sim/importers/deployment/deploymentFile.ts';
-import { isKustomization } from '../../../sim/importers/kubernetes/kustomize.ts';
-import { type Manifest, isManifest, readManifests } from '../../../sim/importers/kubernetes/manifests.ts';
-import type { Redactor } from '../../../sim/secrets/redactor.ts';
-import { isSecretName } from '../../../sim/secrets/secretNames.ts';
-import { quoteArgument } from '../../../sim/text/command.ts';
-import { allProcesses } from '../../../sim/topology/proxies.ts';
-import type { ProcessSpec, ReadText, Topology } from '../../../sim/topology/topology.ts';
-import { isPod, serviceOf } from '../../../sim/importers/roles.ts';
-import { isBuilt } from '../../../sim/importers/fix/composeServices.ts';
+} from '../../../sim/inputs/importers/deployment/importDeployment.ts';
+import { deploymentKind } from '../../../sim/inputs/importers/deployment/deploymentFile.ts';
+import { isKustomization } from '../../../sim/inputs/importers/kubernetes/kustomize.ts';
+import { type Manifest, isManifest, readManifests } from '../../../sim/inputs/importers/kubernetes/manifests.ts';
+import type { Redactor } from '../../../sim/model/secrets/redactor.ts';
+import { isSecretName } from '../../../sim/model/secrets/secretNames.ts';
+import { quoteArgument } from '../../../sim/base/text/command.ts';
+import { allProcesses } from '../../../sim/model/topology/proxies.ts';
+import type { ProcessSpec, ReadText, Topology } from '../../../sim/model/topology/topology.ts';
+import { isPod, serviceOf } from '../../../sim/inputs/importers/roles.ts';
+import { isBuilt } from '../../../sim/inputs/importers/fix/composeServices.ts';
 
 export interface Platform {
   /** The deployment tool. `helm` includes controllers that install charts; `manual` means plain configuration files. */

@@ -1,15 +1,15 @@
 /** Finding rules for Kubernetes pods: scaling, drains, updates, scheduling and probes. */
 import { said } from '../../../engine/core/said.ts';
 import { SERVICE_CHECK } from '../../../sim/run/judge.ts';
-import { probeFailureDelayMs } from '../../../sim/topology/platform.ts';
-import { withSparePods } from '../../../sim/topology/sparePods.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import { probeFailureDelayMs } from '../../../sim/model/topology/platform.ts';
+import { withSparePods } from '../../../sim/model/topology/sparePods.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { at } from '../../authoring/plan.ts';
 import { FAULT_MS, baselineScenario, recoveryWindowMs, replacedWithinMs } from '../caseScenario.ts';
 import type { FindingRule, Proof } from './finding.ts';
 import { caseProof, describeFailovers, originsOf, planProof, primaryOff } from './proofs.ts';
-import { downAfterMsOf, hostOf } from '../../../sim/topology/topology.ts';
-import { primaryOf, runningNodesOf, sentinelsOf, surges } from '../../../sim/importers/roles.ts';
+import { downAfterMsOf, hostOf } from '../../../sim/model/topology/topology.ts';
+import { primaryOf, runningNodesOf, sentinelsOf, surges } from '../../../sim/inputs/importers/roles.ts';
 
 /** The number of pods that the scaling run adds and then removes. */
 const ADDED_PODS = 2;

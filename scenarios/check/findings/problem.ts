@@ -1,16 +1,16 @@
 /** The working state of a finding while its fix is being determined. */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { editsOf } from '../../../sim/importers/fix/editFiles.ts';
-import { type Fix, costOfFix, describeFix } from '../../../sim/importers/fix/fix.ts';
-import { instructionOfFixes } from '../../../sim/importers/fix/fixInstruction.ts';
-import { unifiedDiff } from '../../../sim/importers/fix/unifiedDiff.ts';
+import { editsOf } from '../../../sim/inputs/importers/fix/editFiles.ts';
+import { type Fix, costOfFix, describeFix } from '../../../sim/inputs/importers/fix/fix.ts';
+import { instructionOfFixes } from '../../../sim/inputs/importers/fix/fixInstruction.ts';
+import { unifiedDiff } from '../../../sim/inputs/importers/fix/unifiedDiff.ts';
 import type { VariedOutcome } from '../races.ts';
 import { type Finding, type FoldedFinding, type Rollout, urgencyOf } from './finding.ts';
 import { type Suspect, type Verification, findingOf, fixesOf, suspectOfHarm } from './findingRules.ts';
-import { phrasesOf, renderMessage } from '../../../sim/text/phrase.ts';
-import { type LoadedDeployment, changedFiles } from '../../../sim/importers/fix/withFix.ts';
+import { phrasesOf, renderMessage } from '../../../sim/base/text/phrase.ts';
+import { type LoadedDeployment, changedFiles } from '../../../sim/inputs/importers/fix/withFix.ts';
 import { assert } from '../../../engine/core/errors.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import type { CoveredHarm } from './coverHarms.ts';
 import { severityOf } from './harm.ts';
 import type { FindingsTools } from './findFindings.ts';

@@ -1,10 +1,17 @@
 /** Ways to apply a change to a running deployment, as lists of steps. */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { type Fix, isSetAtRuntime } from '../../../sim/importers/fix/fix.ts';
-import { type ProcessSpec, type Topology, configFileOf, directiveOf } from '../../../sim/topology/topology.ts';
+import { type Fix, isSetAtRuntime } from '../../../sim/inputs/importers/fix/fix.ts';
+import { type ProcessSpec, type Topology, configFileOf, directiveOf } from '../../../sim/model/topology/topology.ts';
 import type { DeploymentChange } from './deploymentChange.ts';
 import type { Procedure, Recipients, Step } from './steps.ts';
-import { dataNodesOf, hasAof, isPod, primaryOf, runningNodesOf, sentinelsOf } from '../../../sim/importers/roles.ts';
+import {
+  dataNodesOf,
+  hasAof,
+  isPod,
+  primaryOf,
+  runningNodesOf,
+  sentinelsOf,
+} from '../../../sim/inputs/importers/roles.ts';
 
 /** The step that deploys everything with the platform's usual single command. */
 export const DIRECTLY: Step = { kind: 'deploy' };

@@ -1,18 +1,18 @@
 /** Builds the runs that prove findings, and evaluates and describes their outcomes. */
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
-import type { PlanEntry } from '../../../sim/scenario.ts';
-import type { Fix } from '../../../sim/importers/fix/fix.ts';
-import { renderMessage } from '../../../sim/text/phrase.ts';
-import { type ProcessSpec, type Topology, hostOf } from '../../../sim/topology/topology.ts';
-import { describeMeasurement, extentPhrase } from '../../../sim/results/outcomeText.ts';
+import type { PlanEntry } from '../../../sim/model/scenario.ts';
+import type { Fix } from '../../../sim/inputs/importers/fix/fix.ts';
+import { renderMessage } from '../../../sim/base/text/phrase.ts';
+import { type ProcessSpec, type Topology, hostOf } from '../../../sim/model/topology/topology.ts';
+import { describeMeasurement, extentPhrase } from '../../../sim/model/results/outcomeText.ts';
 import { at } from '../../authoring/plan.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import { FAULT_MS, caseScenario, recoveryWindowMs } from '../caseScenario.ts';
 import { isMaintenance, operatorFailures, pairedFailures, singleFailures } from '../failures.ts';
 import type { Proof, Prover, Suspicion } from './finding.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
-import { directiveName } from '../../../sim/importers/versionNotes.ts';
-import { primariesOf } from '../../../sim/importers/roles.ts';
+import { directiveName } from '../../../sim/inputs/importers/versionNotes.ts';
+import { primariesOf } from '../../../sim/inputs/importers/roles.ts';
 import { HARM, downtimeHarm } from '../summary/harms.ts';
 
 /**

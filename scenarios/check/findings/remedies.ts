@@ -4,14 +4,14 @@
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import type { Fix } from '../../../sim/importers/fix/fix.ts';
-import { type Topology, directiveOf, downAfterMsOf } from '../../../sim/topology/topology.ts';
+import type { Fix } from '../../../sim/inputs/importers/fix/fix.ts';
+import { type Topology, directiveOf, downAfterMsOf } from '../../../sim/model/topology/topology.ts';
 import { nodeTimeoutMsOf } from '../caseScenario.ts';
 import type { Breach, Requirements } from '../requirements.ts';
 import type { CheckRow } from '../table.ts';
 import { directiveFix } from './proofs.ts';
-import { LAG_EXCESS_SECONDS } from '../../../sim/outcome/dataLoss.ts';
-import { dataNodesOf, sentinelsOf } from '../../../sim/importers/roles.ts';
+import { LAG_EXCESS_SECONDS } from '../../../sim/analysis/outcome/dataLoss.ts';
+import { dataNodesOf, sentinelsOf } from '../../../sim/inputs/importers/roles.ts';
 
 /** A set of fixes that only work together. */
 export type Remedy = readonly Fix[];

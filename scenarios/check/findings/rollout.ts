@@ -6,15 +6,15 @@
  * never replaces servers in a way that the check's other runs have shown to lose data.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
-import { type Fix, PASSWORD_SECRET, PASSWORD_VARIABLE } from '../../../sim/importers/fix/fix.ts';
-import { passwordlessClients } from '../../../sim/importers/fix/passwordlessClients.ts';
-import { type DataLoss, measured } from '../../../sim/results/outcome.ts';
-import { compareSeverity, lossSeverity } from '../../../sim/outcome/severity.ts';
-import { phrasesOf, renderMessage } from '../../../sim/text/phrase.ts';
-import { duration, listPhrase } from '../../../sim/text/formatValues.ts';
-import { extentPhrase } from '../../../sim/results/outcomeText.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { DeploymentFile } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
+import { type Fix, PASSWORD_SECRET, PASSWORD_VARIABLE } from '../../../sim/inputs/importers/fix/fix.ts';
+import { passwordlessClients } from '../../../sim/inputs/importers/fix/passwordlessClients.ts';
+import { type DataLoss, measured } from '../../../sim/model/results/outcome.ts';
+import { compareSeverity, lossSeverity } from '../../../sim/analysis/outcome/severity.ts';
+import { phrasesOf, renderMessage } from '../../../sim/base/text/phrase.ts';
+import { duration, listPhrase } from '../../../sim/base/text/formatValues.ts';
+import { extentPhrase } from '../../../sim/model/results/outcomeText.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import { isMaintenance, singleFailures } from '../failures.ts';
 import type { Seeds } from '../faultTable.ts';
@@ -28,8 +28,8 @@ import { type Platform, namesOf } from './platform.ts';
 import { DIRECTLY, preparations, proceduresOf, savesFirst } from './procedures.ts';
 import { isDown } from './proofs.ts';
 import { type Procedure, instructionOf, rolloutScenario, touchesServers } from './steps.ts';
-import { isOlderThan } from '../../../sim/importers/versionNotes.ts';
-import { isPod, primariesOf, primaryOf, runningNodesOf, sentinelsOf } from '../../../sim/importers/roles.ts';
+import { isOlderThan } from '../../../sim/inputs/importers/versionNotes.ts';
+import { isPod, primariesOf, primaryOf, runningNodesOf, sentinelsOf } from '../../../sim/inputs/importers/roles.ts';
 
 /** A change to be rolled out. */
 export interface Release {

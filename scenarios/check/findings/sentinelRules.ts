@@ -1,7 +1,7 @@
 /** Finding rules for sentinels: their number, placement and configuration. */
 import { said } from '../../../engine/core/said.ts';
-import { renamesUnknownToSentinels } from '../../../sim/topology/renamedCommands.ts';
-import { type ProcessSpec, directiveOf, downAfterMsOf, hostOf } from '../../../sim/topology/topology.ts';
+import { renamesUnknownToSentinels } from '../../../sim/model/topology/renamedCommands.ts';
+import { type ProcessSpec, directiveOf, downAfterMsOf, hostOf } from '../../../sim/model/topology/topology.ts';
 import type { FindingRule, Suspicion } from './finding.ts';
 import {
   WITHOUT_FAILOVER,
@@ -13,7 +13,7 @@ import {
   primaryOff,
   separateHostsFix,
 } from './proofs.ts';
-import { primaryOf, quorumOf, replicasOf, sentinelsOf } from '../../../sim/importers/roles.ts';
+import { primaryOf, quorumOf, replicasOf, sentinelsOf } from '../../../sim/inputs/importers/roles.ts';
 import { HARM, downtimeHarm } from '../summary/harms.ts';
 
 const SENTINELS_WANTED = 3;

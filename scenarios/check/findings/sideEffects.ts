@@ -1,5 +1,5 @@
 /** Finds the faults that a change makes worse, by comparing the fault tables of the changed and the original files. */
-import { type Statement, statement } from '../../../sim/results/outcome.ts';
+import { type Statement, statement } from '../../../sim/model/results/outcome.ts';
 import type { FaultTable } from '../faultTable.ts';
 import { faultKindOf, rowChanges, worstRows, type RowChange } from '../rowChanges.ts';
 import { HARM, byHarm, downtimeHarm, lossHarm } from '../summary/harms.ts';

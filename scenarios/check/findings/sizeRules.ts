@@ -4,21 +4,21 @@
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { BYTES_PER_MIB, MS_PER_SECOND } from '../../../engine/core/units.ts';
-import type { Fix } from '../../../sim/importers/fix/fix.ts';
-import type { Interruption, SizeCause } from '../../../sim/results/outcome.ts';
-import { sizeFacts } from '../../../sim/outcome/runSummary.ts';
-import { amountText, duration, rateText } from '../../../sim/text/formatValues.ts';
-import { directiveBytes } from '../../../sim/topology/memorySizes.ts';
-import { copiedInSave } from '../../../sim/topology/size.ts';
-import { probeFailureDelayMs } from '../../../sim/topology/platform.ts';
-import { replicasPerShard } from '../../../sim/topology/sizeProblem.ts';
-import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
+import type { Fix } from '../../../sim/inputs/importers/fix/fix.ts';
+import type { Interruption, SizeCause } from '../../../sim/model/results/outcome.ts';
+import { sizeFacts } from '../../../sim/analysis/outcome/runSummary.ts';
+import { amountText, duration, rateText } from '../../../sim/base/text/formatValues.ts';
+import { directiveBytes } from '../../../sim/model/topology/memorySizes.ts';
+import { copiedInSave } from '../../../sim/model/topology/size.ts';
+import { probeFailureDelayMs } from '../../../sim/model/topology/platform.ts';
+import { replicasPerShard } from '../../../sim/model/topology/sizeProblem.ts';
+import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/model/topology/topology.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import { RESTART_MS } from '../failures.ts';
 import { type SizedDeployment, backgroundSave, disconnected, fullSync, sizedOf } from '../sizeScenarios.ts';
 import type { FindingRule, Prover, Suspicion } from './finding.ts';
 import { caseProof, describeOutage, originsOf, planProof } from './proofs.ts';
-import { dataNodesOf, hasAof, hasSavePoints } from '../../../sim/importers/roles.ts';
+import { dataNodesOf, hasAof, hasSavePoints } from '../../../sim/inputs/importers/roles.ts';
 import type { Harm } from './harm.ts';
 
 /** Fixes exceed the estimated need by this factor. */

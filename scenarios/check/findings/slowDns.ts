@@ -7,16 +7,16 @@
  * Source: `sentinelReconnectInstance` and `sentinelCheckTiltCondition` in Redis; `test/realtime/silentNames.test.ts`.
  */
 import { said } from '../../../engine/core/said.ts';
-import { duration } from '../../../sim/text/formatValues.ts';
-import { isForwarded } from '../../../sim/net/dnsServer.ts';
-import { resolverOf, withDns } from '../../../sim/topology/dns.ts';
-import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
+import { duration } from '../../../sim/base/text/formatValues.ts';
+import { isForwarded } from '../../../sim/world/net/dnsServer.ts';
+import { resolverOf, withDns } from '../../../sim/model/topology/dns.ts';
+import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/model/topology/topology.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import type { FindingRule } from './finding.ts';
 import { describeOutage, isDown, originsOf, planProof } from './proofs.ts';
-import { isOlderThan } from '../../../sim/importers/versionNotes.ts';
-import { dataNodeAt } from '../../../sim/topology/serverGroups.ts';
-import { dataNodesOf, sentinelsOf, serviceOf } from '../../../sim/importers/roles.ts';
+import { isOlderThan } from '../../../sim/inputs/importers/versionNotes.ts';
+import { dataNodeAt } from '../../../sim/model/topology/serverGroups.ts';
+import { dataNodesOf, sentinelsOf, serviceOf } from '../../../sim/inputs/importers/roles.ts';
 
 /** The assumed time that DNS takes to report an unknown name, unless the user specifies it. */
 export const SLOW_DNS_MS = 3000;

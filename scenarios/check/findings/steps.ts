@@ -5,9 +5,9 @@
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { GRACE_MS } from '../../../sim/fault/containerKinds.ts';
 import { SERVICE_CHECK } from '../../../sim/run/judge.ts';
-import type { ClientSpec, PlanEntry, ResolvedScenario } from '../../../sim/scenario.ts';
-import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
-import { SENTINEL_EVENT } from '../../../sim/protocolNames.ts';
+import type { ClientSpec, PlanEntry, ResolvedScenario } from '../../../sim/model/scenario.ts';
+import type { ProcessSpec, Topology } from '../../../sim/model/topology/topology.ts';
+import { SENTINEL_EVENT } from '../../../sim/base/protocolNames.ts';
 import { at } from '../../authoring/plan.ts';
 import {
   FAULT_MS,
@@ -21,7 +21,7 @@ import { RESTART_MS } from '../failures.ts';
 import { sizedOf } from '../sizeScenarios.ts';
 import { type DeploymentChange, isHeldBack } from './deploymentChange.ts';
 import { type Platform, namesOf } from './platform.ts';
-import { isPod } from '../../../sim/importers/roles.ts';
+import { isPod } from '../../../sim/inputs/importers/roles.ts';
 
 /** The servers that a command is sent to, and how the printed instruction refers to them. */
 export interface Recipients {

@@ -1,11 +1,11 @@
 /** Catch-all findings for data loss or downtime that no other rule explains, so that a missing rule hides nothing. */
 import { said } from '../../../engine/core/said.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { downtimeClause, faultClause, lossClause } from '../summary/rowText.ts';
 import type { FindingRule, Suspicion } from './finding.ts';
 import type { Harm } from './harm.ts';
 import { originsOf } from './proofs.ts';
-import { allProcesses } from '../../../sim/topology/proxies.ts';
+import { allProcesses } from '../../../sim/model/topology/proxies.ts';
 import { HARM } from '../summary/harms.ts';
 
 const rule = (id: string, harm: string): FindingRule => ({

@@ -5,7 +5,7 @@
  * Invariant: the summary claims nothing about faults that were not run, and names every finding whose result is worse
  * than the table's.
  */
-import { groupBy } from '../../../sim/groupBy.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
 import {
   type DataLoss,
   type Downtime,
@@ -15,8 +15,8 @@ import {
   type SummaryLine,
   notMeasured,
   statement,
-} from '../../../sim/results/outcome.ts';
-import { runOmissionsOf, scopeOf, withRunOmissions } from '../../../sim/outcome/scope.ts';
+} from '../../../sim/model/results/outcome.ts';
+import { runOmissionsOf, scopeOf, withRunOmissions } from '../../../sim/analysis/outcome/scope.ts';
 import {
   type Severity,
   compareSeverity,
@@ -24,8 +24,8 @@ import {
   lossSeverity,
   redundancySeverity,
   worstOf,
-} from '../../../sim/outcome/severity.ts';
-import { duration, listPhrase } from '../../../sim/text/formatValues.ts';
+} from '../../../sim/analysis/outcome/severity.ts';
+import { duration, listPhrase } from '../../../sim/base/text/formatValues.ts';
 import {
   describeMeasurement,
   downtimePhrase,
@@ -33,9 +33,9 @@ import {
   scopePhrase,
   speedPhrases,
   unmodelledPhrases,
-} from '../../../sim/results/outcomeText.ts';
-import { type Phrase, type Wording, joinMessages, phrase } from '../../../sim/text/phrase.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+} from '../../../sim/model/results/outcomeText.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../../sim/base/text/phrase.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { baselineScenario } from '../caseScenario.ts';
 import { sharedHosts } from '../components.ts';
 import { dnsScopePhrases, slowDnsPhrases } from './dnsSummary.ts';
@@ -44,8 +44,8 @@ import type { Finding } from '../findings/finding.ts';
 import { sizeMessages } from './sizeSummary.ts';
 import type { Headroom } from '../headroom.ts';
 import { type CheckRow, isSurvived } from '../table.ts';
-import { HARM_NAMES, worstHarms } from '../../../sim/outcome/appMetrics.ts';
-import { unmodelledOf } from '../../../sim/outcome/unmodelled.ts';
+import { HARM_NAMES, worstHarms } from '../../../sim/analysis/outcome/appMetrics.ts';
+import { unmodelledOf } from '../../../sim/analysis/outcome/unmodelled.ts';
 
 /** Which faults a deployment check has run. */
 export interface FaultCoverage {

@@ -1,12 +1,12 @@
 /** The lines of a check's summary about DNS behaviour, which no deployment file describes. */
-import { type Phrase, phrase } from '../../../sim/text/phrase.ts';
-import { duration } from '../../../sim/text/formatValues.ts';
-import { ownNamesOf } from '../../../sim/topology/dns.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import { type Phrase, phrase } from '../../../sim/base/text/phrase.ts';
+import { duration } from '../../../sim/base/text/formatValues.ts';
+import { ownNamesOf } from '../../../sim/model/topology/dns.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { Finding } from '../findings/finding.ts';
 import { SLOW_DNS_MS, hostsOf, slowDns } from '../findings/slowDns.ts';
-import { isPod } from '../../../sim/importers/roles.ts';
+import { isPod } from '../../../sim/inputs/importers/roles.ts';
 
 /**
  * Returns a summary line for the advisory finding about slow DNS. The results table does not show that problem, because

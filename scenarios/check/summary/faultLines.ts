@@ -3,9 +3,9 @@
  * fail. The terminal and the web UI both show these lines.
  */
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
-import { groupBy } from '../../../sim/groupBy.ts';
-import { type Wording, joinMessages } from '../../../sim/text/phrase.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
+import { type Wording, joinMessages } from '../../../sim/base/text/phrase.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 import { HARM, downtimeHarm, isUnmeasured, lossHarm, rankedRows } from './harms.ts';
 import { eventsOf, faultClause, lostText, outageText } from './rowText.ts';

@@ -3,7 +3,12 @@
  * gives findings their severity.
  */
 import type { CheckReport, CheckRow } from '../table.ts';
-import { compareSeverity, downtimeSeverity, lossSeverity, redundancySeverity } from '../../../sim/outcome/severity.ts';
+import {
+  compareSeverity,
+  downtimeSeverity,
+  lossSeverity,
+  redundancySeverity,
+} from '../../../sim/analysis/outcome/severity.ts';
 
 /** The faults that are common in production, the most frequent first. */
 const LIKELY: readonly string[] = ['kill', 'restart', 'replace', 'rolling update', 'drain', 'power'];

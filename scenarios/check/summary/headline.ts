@@ -5,8 +5,8 @@
  * Invariant: the headline claims that no data is lost only if every selected fault was run and measured.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { downtimeSeverity, lossSeverity, worstOf } from '../../../sim/outcome/severity.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import { downtimeSeverity, lossSeverity, worstOf } from '../../../sim/analysis/outcome/severity.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import type { Finding } from '../findings/finding.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 import { assuming } from '../variants.ts';

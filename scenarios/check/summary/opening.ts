@@ -6,12 +6,12 @@
  * assumptions of the simulation.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { type DataLoss, type Statement, type SummaryLine, statement } from '../../../sim/results/outcome.ts';
-import { downtimeSeverity, lossSeverity, worstOf } from '../../../sim/outcome/severity.ts';
-import { type Phrase, type Wording, joinMessages } from '../../../sim/text/phrase.ts';
-import { amountText, duration, listPhrase } from '../../../sim/text/formatValues.ts';
-import { chartPhrases, extentPhrase } from '../../../sim/results/outcomeText.ts';
-import { type Topology, directiveOf } from '../../../sim/topology/topology.ts';
+import { type DataLoss, type Statement, type SummaryLine, statement } from '../../../sim/model/results/outcome.ts';
+import { downtimeSeverity, lossSeverity, worstOf } from '../../../sim/analysis/outcome/severity.ts';
+import { type Phrase, type Wording, joinMessages } from '../../../sim/base/text/phrase.ts';
+import { amountText, duration, listPhrase } from '../../../sim/base/text/formatValues.ts';
+import { chartPhrases, extentPhrase } from '../../../sim/model/results/outcomeText.ts';
+import { type Topology, directiveOf } from '../../../sim/model/topology/topology.ts';
 import type { Finding } from '../findings/finding.ts';
 import { instructionText, isUsable } from '../findings/fixText.ts';
 import { assuming } from '../variants.ts';
@@ -19,7 +19,13 @@ import { type CheckReport, type CheckRow, isSurvived } from '../table.ts';
 import { HARM, harmOf, isUnmeasured, rankedRows } from './harms.ts';
 import { headlineOf } from './headline.ts';
 import { faultClause, mayBeSupervised, outageText } from './rowText.ts';
-import { clusterPrimariesOf, dataNodesOf, hasAof, hasSavePoints, isSpare } from '../../../sim/importers/roles.ts';
+import {
+  clusterPrimariesOf,
+  dataNodesOf,
+  hasAof,
+  hasSavePoints,
+  isSpare,
+} from '../../../sim/inputs/importers/roles.ts';
 
 export type OpeningLine = SummaryLine<'verdict' | 'read' | 'loss' | 'downtime' | 'change' | 'limits'>;
 

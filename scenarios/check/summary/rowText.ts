@@ -1,15 +1,15 @@
 /** Describes a row's fault, data loss and downtime for an operator, in sentences and in the short table. */
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import type { DataLoss } from '../../../sim/results/outcome.ts';
-import { type Phrase, type Wording, phrase } from '../../../sim/text/phrase.ts';
-import { duration } from '../../../sim/text/formatValues.ts';
-import { extentPhrase } from '../../../sim/results/outcomeText.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { DataLoss } from '../../../sim/model/results/outcome.ts';
+import { type Phrase, type Wording, phrase } from '../../../sim/base/text/phrase.ts';
+import { duration } from '../../../sim/base/text/formatValues.ts';
+import { extentPhrase } from '../../../sim/model/results/outcomeText.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { type FailureFault, RESTART_MS } from '../failures.ts';
 import type { CheckRow } from '../table.ts';
 import { HARM, downtimeHarm } from './harms.ts';
-import { dataNodesOf, sentinelsOf, isAssumedUnsupervised } from '../../../sim/importers/roles.ts';
+import { dataNodesOf, sentinelsOf, isAssumedUnsupervised } from '../../../sim/inputs/importers/roles.ts';
 
 const WHOLE_SECONDS_FROM = 10;
 export const MINUTES_FROM_SECONDS = 180;

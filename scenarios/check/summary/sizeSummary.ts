@@ -1,8 +1,8 @@
 /** The lines of a check's summary about the declared dataset size. */
-import { groupBy } from '../../../sim/groupBy.ts';
-import type { Measurement, SizeCause, SizeOutcome } from '../../../sim/results/outcome.ts';
-import { type Phrase, type Wording, phrase } from '../../../sim/text/phrase.ts';
-import { listPhrase } from '../../../sim/text/formatValues.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
+import type { Measurement, SizeCause, SizeOutcome } from '../../../sim/model/results/outcome.ts';
+import { type Phrase, type Wording, phrase } from '../../../sim/base/text/phrase.ts';
+import { listPhrase } from '../../../sim/base/text/formatValues.ts';
 import { type Headroom, headroomPhrases } from '../headroom.ts';
 import type { CheckRow } from '../table.ts';
 

@@ -10,7 +10,7 @@ import { availableParallelism } from 'node:os';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { builtProgram } from '../../../engine/node/packageRoot.ts';
-import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/base/text/command.ts';
 import type { ClaimResult } from '../../catalog/claims/claim.ts';
 import { claims } from '../../catalog/claims/index.ts';
 import { claimsPage, firstDifference } from './claimsPage.ts';

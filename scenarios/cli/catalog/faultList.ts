@@ -1,6 +1,6 @@
 /** `faultline list --faults`: lists every fault and action that a plan can use, with its parameters. */
 import { KINDS, type KindRow } from '../../../sim/fault/kinds.ts';
-import { type Parameter, describeParameter } from '../../../sim/schema/parameters.ts';
+import { type Parameter, describeParameter } from '../../../sim/base/schema/parameters.ts';
 import { localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, styleFor, wrap } from '../../node/io/tables.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';

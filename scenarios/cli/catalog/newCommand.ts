@@ -7,7 +7,7 @@ import { basename, dirname, join } from 'node:path';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
-import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/base/text/command.ts';
 import { readScenario, scenarioFor } from '../../index.ts';
 import { codeOf, pathFrom, readerIn, reasonOf, shownPath } from '../../node/io/files.ts';
 import { translate } from '../../node/io/language.ts';
@@ -15,7 +15,7 @@ import { SENTINEL_EXAMPLE } from './scenarioExamples.ts';
 import { scenarioText } from './scenarioText.ts';
 import { deployment as topologyIn } from '../../api/deployment.ts';
 import { shapeTopology } from '../../authoring/shapes.ts';
-import { mainGroupOf } from '../../../sim/topology/serverGroups.ts';
+import { mainGroupOf } from '../../../sim/model/topology/serverGroups.ts';
 import { isTestFile, starterTest } from './starterTest.ts';
 
 /**

@@ -7,7 +7,7 @@ import type { QuorumReport, QuorumRow } from '../../catalog/quorum/table.ts';
 import { localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, table, wrap } from '../../node/io/tables.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE } from '../../../sim/base/text/command.ts';
 
 /** Describes how many seeds were run, given the number for each case. */
 export const seedsText = (counts: readonly number[]): string => {

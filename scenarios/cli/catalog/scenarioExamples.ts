@@ -1,5 +1,5 @@
 /** The example scenarios at the start of the scenario reference. */
-import type { ScenarioFile } from '../../../sim/validate/scenarioFile.ts';
+import type { ScenarioFile } from '../../../sim/run/validate/scenarioFile.ts';
 
 const SCHEMA = './node_modules/faultline/scenario.schema.json';
 

@@ -4,9 +4,9 @@
  */
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { quoteArgument } from '../../../sim/text/command.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
-import { speaksTls } from '../../../sim/topology/topology.ts';
+import { quoteArgument } from '../../../sim/base/text/command.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
+import { speaksTls } from '../../../sim/model/topology/topology.ts';
 import { serviceEnv } from '../../node/app/serviceEnv.ts';
 
 export interface Starter {

@@ -4,9 +4,9 @@
  */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { SourceTexts } from '../../../sim/importers/secrets/sourceTexts.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
-import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
+import { SourceTexts } from '../../../sim/inputs/importers/secrets/sourceTexts.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/base/text/command.ts';
 import { recoveryWindowMs, scenarioByFaultName } from '../../check/caseScenario.ts';
 import {
   type DeploymentCheck,
@@ -17,7 +17,7 @@ import {
 } from '../../check/checkDeployment.ts';
 import { checkDocument } from '../../check/checkDocument.ts';
 import { type PlacedApp, singleFailures } from '../../check/failures.ts';
-import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
+import type { DeploymentFile } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
 import { appsOf, assignAppZones, servicesIn } from '../options/appFlags.ts';
 import { type AppSpec, instanceNames } from '../../node/app/appSpec.ts';
 import { type CheckFlags, type CheckOptions, parseCheckFlags } from '../options/checkOptions.ts';
@@ -55,8 +55,8 @@ import { unreadOverride } from '../ci/findDeployment.ts';
 import { binariesOf } from '../options/binaryFlags.ts';
 import { checkBinaryNames } from '../../node/binary/binaries.ts';
 import { type CustomModules, NO_CUSTOM_MODULES } from '../../node/runner/customModules.ts';
-import type { DeploymentSources } from '../../../sim/importers/fix/withFix.ts';
-import { CannotStartError } from '../../../sim/importers/cannotStart.ts';
+import type { DeploymentSources } from '../../../sim/inputs/importers/fix/withFix.ts';
+import { CannotStartError } from '../../../sim/inputs/importers/cannotStart.ts';
 import { type Unstarted, unstartedReport } from '../../check/unstartedReport.ts';
 import { judgeRequirements, parseRequirements } from '../../check/requirements.ts';
 import { CheckDisplay } from './checkDisplay.ts';

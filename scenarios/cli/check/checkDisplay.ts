@@ -2,7 +2,7 @@
  * The progress display of `check` on standard error. A terminal shows the faults measured so far above a progress bar;
  * both are erased before the report. If standard error is not a terminal, it gets one line for each completed fault.
  */
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import type { CheckProgress } from '../../check/faultTable.ts';
 import { escapeControls, translate } from '../../node/io/language.ts';
 import { plural, styleFor } from '../../node/io/tables.ts';

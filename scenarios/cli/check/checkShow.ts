@@ -1,6 +1,6 @@
 /** `check --show`: one run of a fault or of an upgrade step, reported like any other run. */
-import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { DeploymentFile } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import type { CheckFlags } from '../options/checkOptions.ts';
 import { parseRunFlags } from '../options/options.ts';
 import type { CustomModules } from '../../node/runner/customModules.ts';

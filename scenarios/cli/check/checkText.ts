@@ -13,7 +13,7 @@ import { findingText, findingsText } from './findingsText.ts';
 import { fixedText } from './fixedText.ts';
 import type { CheckResults } from '../documents/jsonDocuments.ts';
 import { shortReport } from './shortReport.ts';
-import { listPhrase } from '../../../sim/text/formatValues.ts';
+import { listPhrase } from '../../../sim/base/text/formatValues.ts';
 import { byHarm } from '../../check/summary/harms.ts';
 import type { PrintableCheck } from '../ci/printableCheck.ts';
 

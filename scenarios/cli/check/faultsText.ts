@@ -2,7 +2,7 @@
  * Formats the table of faults for the terminal, the worst first. Interchangeable faults, such as killing either of two
  * identical replicas, share one row.
  */
-import { groupBy } from '../../../sim/groupBy.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
 import { PER_CENT } from '../../../engine/core/units.ts';
 import {
   NOTHING,
@@ -17,8 +17,8 @@ import { variedName } from '../../check/variants.ts';
 import { type CheckReport, type CheckRow, runsIn } from '../../check/table.ts';
 import { localize, translate } from '../../node/io/language.ts';
 import { type Colours, type Style, indent, plural, table, wrap } from '../../node/io/tables.ts';
-import { harmPhrases } from '../../../sim/outcome/appMetrics.ts';
-import { joinMessages } from '../../../sim/text/phrase.ts';
+import { harmPhrases } from '../../../sim/analysis/outcome/appMetrics.ts';
+import { joinMessages } from '../../../sim/base/text/phrase.ts';
 import { byHarm } from '../../check/summary/harms.ts';
 
 export const verdictText = (colours: Colours, row: Pick<CheckRow, 'verdict' | 'outcome'>): string => {

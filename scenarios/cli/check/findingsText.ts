@@ -4,7 +4,7 @@ import { type FixText, fixWords, severityLabel } from '../../check/findings/fixT
 import { localize, localizeLine, translate } from '../../node/io/language.ts';
 import { type Colours, type Style, wrap } from '../../node/io/tables.ts';
 import type { Location } from '../ci/locations.ts';
-import { listPhrase } from '../../../sim/text/formatValues.ts';
+import { listPhrase } from '../../../sim/base/text/formatValues.ts';
 import type { FindingLocator } from '../ci/printableCheck.ts';
 
 const FAULTS_MAX = 8;

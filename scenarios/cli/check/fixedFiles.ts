@@ -3,16 +3,16 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { type ChangedFile, unifiedDiff } from '../../../sim/importers/fix/unifiedDiff.ts';
+import { type ChangedFile, unifiedDiff } from '../../../sim/inputs/importers/fix/unifiedDiff.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
 import { isUsable, rolloutText, sideEffectsText } from '../../check/findings/fixText.ts';
 import { pathFrom } from '../../node/io/files.ts';
 import { translate } from '../../node/io/language.ts';
 import { checkOutput, writeTextFiles } from '../../node/io/outputs.ts';
-import { quoteArgument } from '../../../sim/text/command.ts';
+import { quoteArgument } from '../../../sim/base/text/command.ts';
 import { styleFor } from '../../node/io/tables.ts';
 import { fixText, unwrittenLines } from './findingsText.ts';
-import { type DeploymentSources, changedFiles, newPlaceFile } from '../../../sim/importers/fix/withFix.ts';
+import { type DeploymentSources, changedFiles, newPlaceFile } from '../../../sim/inputs/importers/fix/withFix.ts';
 import type { WrittenFixFiles } from '../ci/printableCheck.ts';
 
 /** The paths that `--fix` needs in order to write its results. */

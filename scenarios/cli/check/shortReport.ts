@@ -2,10 +2,10 @@
  * The default report of `faultline check`: the outcome, a short table of faults, the findings with their locations,
  * cautions about deploying the fixes, the assumptions, and the commands to run next.
  */
-import { isRoutine } from '../../../sim/importers/warnings.ts';
-import { groupBy } from '../../../sim/groupBy.ts';
-import { quoteArgument } from '../../../sim/text/command.ts';
-import { unmodelledPhrases } from '../../../sim/results/outcomeText.ts';
+import { isRoutine } from '../../../sim/inputs/importers/warnings.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
+import { quoteArgument } from '../../../sim/base/text/command.ts';
+import { unmodelledPhrases } from '../../../sim/model/results/outcomeText.ts';
 import { type Finding, inReadingOrder } from '../../check/findings/finding.ts';
 import { cautionText, decisionText, instructionText, isUsable } from '../../check/findings/fixText.ts';
 import { rankedRows } from '../../check/summary/harms.ts';

@@ -1,6 +1,6 @@
 /** The table of faults in the default report of a check. */
 import stringWidth from 'string-width';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { type HarmCell, bySubject, closingSentences, faultLines, withoutLine } from '../../check/summary/faultLines.ts';
 import { type CheckReport, runsIn } from '../../check/table.ts';
 import { localize, translate } from '../../node/io/language.ts';

@@ -1,8 +1,8 @@
 /** `faultline check … --upgrade-to VERSION`: simulates a rolling upgrade, with a fault injected at each step. */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { unknownName } from '../../../sim/text/nearest.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import { unknownName } from '../../../sim/base/text/nearest.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { baselineScenario, recoveryWindowMs } from '../../check/caseScenario.ts';
 import {
   type UpgradeCase,

@@ -2,8 +2,8 @@
 import { resolve } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { phrase, renderMessage } from '../../../sim/text/phrase.ts';
-import { describeMeasurement, downtimePhrase, extentPhrase } from '../../../sim/results/outcomeText.ts';
+import { phrase, renderMessage } from '../../../sim/base/text/phrase.ts';
+import { describeMeasurement, downtimePhrase, extentPhrase } from '../../../sim/model/results/outcomeText.ts';
 import { escapeControls } from '../../node/io/language.ts';
 import { type Outputs, checkOutput } from '../../node/io/outputs.ts';
 import type { PrintableCheck } from './printableCheck.ts';

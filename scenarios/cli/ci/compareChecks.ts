@@ -5,10 +5,10 @@
  * deployment is unchanged, a result that differs only because of different seeds is not a regression.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { groupBy } from '../../../sim/groupBy.ts';
-import { type Scope, statement } from '../../../sim/results/outcome.ts';
-import { amountText, duration, listPhrase, rateText } from '../../../sim/text/formatValues.ts';
-import { SPEED_NAMES } from '../../../sim/topology/size.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
+import { type Scope, statement } from '../../../sim/model/results/outcome.ts';
+import { amountText, duration, listPhrase, rateText } from '../../../sim/base/text/formatValues.ts';
+import { SPEED_NAMES } from '../../../sim/model/topology/size.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
 import type { Finding } from '../../check/findings/finding.ts';
 import { type Requirements, judgeRequirements, parseRequirements } from '../../check/requirements.ts';

@@ -6,7 +6,7 @@
 import { existsSync } from 'node:fs';
 import { delimiter, isAbsolute, join, sep } from 'node:path';
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import { readEnvFile } from '../../../sim/importers/compose/envFile.ts';
+import { readEnvFile } from '../../../sim/inputs/importers/compose/envFile.ts';
 import { readTextFile } from '../../node/io/files.ts';
 
 /**

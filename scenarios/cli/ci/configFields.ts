@@ -5,7 +5,7 @@
 import { VERSION_NAMES } from '../../../engine/index.ts';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { PATTERNS_MAX, patternProblem } from '../../../sim/app/progress.ts';
+import { PATTERNS_MAX, patternProblem } from '../../../sim/analysis/app/progress.ts';
 import {
   type Field,
   type ObjectField,
@@ -15,12 +15,12 @@ import {
   map,
   needed,
   object,
-} from '../../../sim/schema/field.ts';
-import { type Parameter, flag, name, text, whole } from '../../../sim/schema/parameters.ts';
-import { unknownName } from '../../../sim/text/nearest.ts';
-import { OMISSION_NAMES } from '../../../sim/topology/topology.ts';
-import { PARTIAL_SIZE, type WrittenSize, readSize } from '../../../sim/topology/sizeFields.ts';
-import { schemaOf } from '../../../sim/validate/jsonSchema.ts';
+} from '../../../sim/base/schema/field.ts';
+import { type Parameter, flag, name, text, whole } from '../../../sim/base/schema/parameters.ts';
+import { unknownName } from '../../../sim/base/text/nearest.ts';
+import { OMISSION_NAMES } from '../../../sim/model/topology/topology.ts';
+import { PARTIAL_SIZE, type WrittenSize, readSize } from '../../../sim/model/topology/sizeFields.ts';
+import { schemaOf } from '../../../sim/run/validate/jsonSchema.ts';
 import { FINDING_RULES } from '../../check/findings/findingRules.ts';
 import { parseRequirements } from '../../check/requirements.ts';
 import { FAIL_ON, SEEDS_MAX, parseTime } from '../options/checkOptions.ts';

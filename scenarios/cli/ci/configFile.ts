@@ -3,9 +3,9 @@ import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join, sep } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { type YamlValue, entryAt, readStrictYaml } from '../../../sim/importers/yamlTree.ts';
-import { Problems } from '../../../sim/schema/problems.ts';
-import { readField } from '../../../sim/schema/readField.ts';
+import { type YamlValue, entryAt, readStrictYaml } from '../../../sim/inputs/importers/yamlTree.ts';
+import { Problems } from '../../../sim/base/schema/problems.ts';
+import { readField } from '../../../sim/base/schema/readField.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { CONFIG, type Config } from './configFields.ts';
 

@@ -2,7 +2,7 @@
  * Collects the problems of a check in one list, each with its location in the repository. SARIF, GitHub annotations and
  * the Markdown summary render this list. Messages are in English, as in all files that the command writes.
  */
-import { renderMessage } from '../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../sim/base/text/phrase.ts';
 import type { Finding, FindingSeverity } from '../../check/findings/finding.ts';
 import { pathFrom } from '../../node/io/files.ts';
 import type { PrintableCheck } from './printableCheck.ts';

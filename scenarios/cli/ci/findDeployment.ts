@@ -9,12 +9,12 @@ import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
-import { isHelmValues } from '../../../sim/importers/helm/helm.ts';
-import { isKustomization } from '../../../sim/importers/kubernetes/kustomize.ts';
-import { isManifest } from '../../../sim/importers/kubernetes/manifests.ts';
+import type { DeploymentFile } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
+import { isHelmValues } from '../../../sim/inputs/importers/helm/helm.ts';
+import { isKustomization } from '../../../sim/inputs/importers/kubernetes/kustomize.ts';
+import { isManifest } from '../../../sim/inputs/importers/kubernetes/manifests.ts';
 import { readTextFile, reasonOf } from '../../node/io/files.ts';
-import { quoteArgument } from '../../../sim/text/command.ts';
+import { quoteArgument } from '../../../sim/base/text/command.ts';
 import { composeFilesOf } from './composeFileVariable.ts';
 
 /** The paths of one deployment. `overrides` are merged into `files`, as with `-f`. */

@@ -1,6 +1,6 @@
 /** Builds the summary at the top of the `check` report. Its verdict is the pass or fail decision of `gate.ts`. */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { joinMessages } from '../../../sim/text/phrase.ts';
+import { joinMessages } from '../../../sim/base/text/phrase.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
 import { type OpeningFacts, type OpeningLine, openingOf } from '../../check/summary/opening.ts';
 import type { GateDecision } from './gate.ts';

@@ -1,9 +1,9 @@
 /** The last lines of `check`: accepted findings, the comparison with the baseline, and why it passes or fails. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { PER_CENT } from '../../../engine/core/units.ts';
-import type { Statement } from '../../../sim/results/outcome.ts';
-import { joinMessages } from '../../../sim/text/phrase.ts';
-import { duration } from '../../../sim/text/formatValues.ts';
+import type { Statement } from '../../../sim/model/results/outcome.ts';
+import { joinMessages } from '../../../sim/base/text/phrase.ts';
+import { duration } from '../../../sim/base/text/formatValues.ts';
 import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, toned, wrap } from '../../node/io/tables.ts';
 import type { BaselineComparison } from '../documents/baselineDocument.ts';

@@ -7,7 +7,7 @@ import { existsSync, lstatSync, mkdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE } from '../../../sim/base/text/command.ts';
 import { pathFrom, readTextFile, shownPath } from '../../node/io/files.ts';
 import { escapeControls, translate } from '../../node/io/language.ts';
 import { checkOutput, checkOutputDirectory, writeTextFiles } from '../../node/io/outputs.ts';

@@ -1,5 +1,5 @@
 /** The files that `faultline init` writes. */
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE } from '../../../sim/base/text/command.ts';
 import type { DeploymentPaths } from './findDeployment.ts';
 import { type InstallSource, LOCK_FILE_KEY } from './installSource.ts';
 

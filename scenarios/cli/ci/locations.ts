@@ -4,9 +4,9 @@
  * the service or workload.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
-import { type YamlValue, entryAt, readYamlDocuments, textAt } from '../../../sim/importers/yamlTree.ts';
-import type { ReadText } from '../../../sim/topology/topology.ts';
+import type { DeploymentFile } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
+import { type YamlValue, entryAt, readYamlDocuments, textAt } from '../../../sim/inputs/importers/yamlTree.ts';
+import type { ReadText } from '../../../sim/model/topology/topology.ts';
 
 /** A line of a file, counted from 1. The path is relative to the current folder, or absolute. */
 export interface Location {

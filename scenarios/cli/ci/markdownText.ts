@@ -4,7 +4,7 @@
  * Invariant: all text that may come from the user's files is escaped or fenced, so none of it becomes markup.
  * Source: "GitHub Flavored Markdown Spec".
  */
-import { renderMessage } from '../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../sim/base/text/phrase.ts';
 import { briefFixText } from '../../check/findings/fixText.ts';
 import { downtimeLabel, lossLabel, shownVerdict, verdictLabel } from '../../check/rowLabels.ts';
 import { escapeControls } from '../../node/io/language.ts';

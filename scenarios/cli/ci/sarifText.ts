@@ -9,7 +9,7 @@ import { escapeControls } from '../../node/io/language.ts';
 import { type Diagnostic, OTHER_RULES, findingTextInEnglish } from './diagnostics.ts';
 import type { Location } from './locations.ts';
 import { STDIN_NAME } from './standardInput.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE } from '../../../sim/base/text/command.ts';
 
 const SCHEMA = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 

@@ -1,7 +1,7 @@
 /** Reads a deployment from standard input, as in `helm template … | npx faultline check -`. */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE } from '../../../sim/base/text/command.ts';
 import { decodeText, reasonOf } from '../../node/io/files.ts';
 
 /** The argument that stands for standard input. */

@@ -22,7 +22,7 @@ import { replayLine } from '../../node/io/replayLine.ts';
 import { styleFor } from '../../node/io/tables.ts';
 import { WorkerPool } from '../../node/io/workerPool.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE } from '../../../sim/base/text/command.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 
 export interface CompareFlags {

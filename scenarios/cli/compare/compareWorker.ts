@@ -3,7 +3,7 @@
  */
 import { parentPort, workerData } from 'node:worker_threads';
 import { InvariantError } from '../../../engine/core/errors.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { measureVirtual } from './measureVirtual.ts';
 
 export interface VirtualJob {

@@ -8,7 +8,7 @@
  * always occur in opposite orders in the two environments, or if an event occurs in every run of one environment and in
  * no run of the other.
  */
-import type { Tolerance, Verdict } from '../../../sim/scenario.ts';
+import type { Tolerance, Verdict } from '../../../sim/model/scenario.ts';
 import type { ComparedMetrics } from '../../node/real/comparedMetrics.ts';
 import { type RoleEventOrders, eventOrdersByRole, orderDifferences } from './eventOrders.ts';
 import { slowRunsLine, slowRunsOf } from './slowRuns.ts';

@@ -2,10 +2,10 @@
 import { InvariantError } from '../../../engine/core/errors.ts';
 import type { FinalReadResult } from '../../../sim/verify/ledger/finalRead.ts';
 import { observedLedger } from '../../../sim/verify/ledger/observedLedger.ts';
-import { type ObservedRun, observedAvailability } from '../../../sim/outcome/observedAvailability.ts';
+import { type ObservedRun, observedAvailability } from '../../../sim/analysis/outcome/observedAvailability.ts';
 import { runScenario } from '../../../sim/index.ts';
 import { untestedOf } from '../../../sim/run/judge.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import type { MeasuredRun } from './comparison.ts';
 import type { LoggedLine } from '../../node/real/eventLog.ts';
 import { comparedMetricsOf } from '../../node/real/comparedMetrics.ts';

@@ -1,5 +1,5 @@
 /** The parts of the JSON document of `check` that concern baselines. */
-import type { Statement } from '../../../sim/results/outcome.ts';
+import type { Statement } from '../../../sim/model/results/outcome.ts';
 import type { TOLERANCE } from '../../check/rowChanges.ts';
 import { type RowChange } from '../../check/rowChanges.ts';
 

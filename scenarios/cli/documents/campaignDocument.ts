@@ -1,9 +1,9 @@
 /** The JSON documents of `run --seeds` and `run --vary`. */
-import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
-import type { Distribution } from '../../../sim/explore/histogram.ts';
-import type { MetricName } from '../../../sim/results/metricName.ts';
-import type { Caveat } from '../../../sim/outcome/caveats.ts';
-import type { Downtime, Measurement } from '../../../sim/results/outcome.ts';
+import type { ExcuseGroup } from '../../../sim/search/explore/campaignState.ts';
+import type { Distribution } from '../../../sim/search/explore/histogram.ts';
+import type { MetricName } from '../../../sim/model/results/metricName.ts';
+import type { Caveat } from '../../../sim/analysis/outcome/caveats.ts';
+import type { Downtime, Measurement } from '../../../sim/model/results/outcome.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 import type { CustomCodeHash } from '../../node/runner/customCodeHashes.ts';
 

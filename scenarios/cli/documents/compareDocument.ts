@@ -1,5 +1,5 @@
 /** The JSON document of `compare`. */
-import type { Tolerance } from '../../../sim/scenario.ts';
+import type { Tolerance } from '../../../sim/model/scenario.ts';
 
 export interface MetricDistribution {
   readonly runs: number;

@@ -1,14 +1,14 @@
 /** The JSON document of `explore`. */
-import type { BaseComparison } from '../../../sim/explore/baseComparison.ts';
-import type { SearchReach } from '../../../sim/explore/reach.ts';
-import type { Detail, FailureClass } from '../../../sim/explore/failureClass.ts';
-import type { Distribution } from '../../../sim/explore/histogram.ts';
-import type { Objective, RunImpact } from '../../../sim/explore/objectives.ts';
-import type { ShrinkStep } from '../../../sim/explore/shrink.ts';
-import type { Consequence } from '../../../sim/explore/consequences.ts';
-import type { CampaignState, ExcuseGroup } from '../../../sim/explore/campaignState.ts';
+import type { BaseComparison } from '../../../sim/search/explore/baseComparison.ts';
+import type { SearchReach } from '../../../sim/search/explore/reach.ts';
+import type { Detail, FailureClass } from '../../../sim/search/explore/failureClass.ts';
+import type { Distribution } from '../../../sim/search/explore/histogram.ts';
+import type { Objective, RunImpact } from '../../../sim/search/explore/objectives.ts';
+import type { ShrinkStep } from '../../../sim/search/explore/shrink.ts';
+import type { Consequence } from '../../../sim/search/explore/consequences.ts';
+import type { CampaignState, ExcuseGroup } from '../../../sim/search/explore/campaignState.ts';
 import type { ShardHeader, SometimesRow } from './campaignDocument.ts';
-import type { Caveat } from '../../../sim/outcome/caveats.ts';
+import type { Caveat } from '../../../sim/analysis/outcome/caveats.ts';
 import type { SavedRun } from '../../index.ts';
 import type { CustomCodeHash } from '../../node/runner/customCodeHashes.ts';
 import type { ShrunkFailure } from '../../node/runner/exploreJob.ts';

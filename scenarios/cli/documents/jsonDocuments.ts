@@ -1,12 +1,12 @@
 /** What each command prints with `--json`. These types and their comments generate `docs/reference/json.md`. */
 import type { CheckRow as InvariantRow } from '../../../sim/verify/checkRows.ts';
-import type { Consequence } from '../../../sim/explore/consequences.ts';
-import type { FailureClass } from '../../../sim/explore/failureClass.ts';
-import type { Shrunk } from '../../../sim/explore/shrink.ts';
-import type { LogReport } from '../../../sim/logs/logReport.ts';
-import type { Reproduction } from '../../../sim/logs/scenario/reproduction.ts';
-import type { Causes } from '../../../sim/results/experiments.ts';
-import type { Parameter } from '../../../sim/schema/parameters.ts';
+import type { Consequence } from '../../../sim/search/explore/consequences.ts';
+import type { FailureClass } from '../../../sim/search/explore/failureClass.ts';
+import type { Shrunk } from '../../../sim/search/explore/shrink.ts';
+import type { LogReport } from '../../../sim/inputs/logs/logReport.ts';
+import type { Reproduction } from '../../../sim/inputs/logs/scenario/reproduction.ts';
+import type { Causes } from '../../../sim/model/results/experiments.ts';
+import type { Parameter } from '../../../sim/base/schema/parameters.ts';
 import type { TargetRow } from '../../../sim/fault/targetRows.ts';
 import type { LiveEvent, RunReport, Scenario, Statement, StrikeReport } from '../../../sim/index.ts';
 import type { SavedRun } from '../../authoring/savedRun.ts';

@@ -2,12 +2,12 @@
 import { resolve } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { LogCollector, type TimeWindow } from '../../../sim/logs/read/logCollector.ts';
-import { isWorthTrying } from '../../../sim/logs/scenario/unsupportedFault.ts';
-import { type LogAnalysis, analyseLogs } from '../../../sim/logs/logReport.ts';
-import { parseWindowBound } from '../../../sim/logs/logTime.ts';
+import { LogCollector, type TimeWindow } from '../../../sim/inputs/logs/read/logCollector.ts';
+import { isWorthTrying } from '../../../sim/inputs/logs/scenario/unsupportedFault.ts';
+import { type LogAnalysis, analyseLogs } from '../../../sim/inputs/logs/logReport.ts';
+import { parseWindowBound } from '../../../sim/inputs/logs/logTime.ts';
 
-import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/base/text/command.ts';
 import { translate } from '../../node/io/language.ts';
 import { Outputs, checkOutput } from '../../node/io/outputs.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';

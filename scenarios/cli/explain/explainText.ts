@@ -4,8 +4,8 @@
  */
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
-import { groupBy } from '../../../sim/groupBy.ts';
-import type { CitedStatement, LogIncident } from '../../../sim/logs/incidents/finding.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
+import type { CitedStatement, LogIncident } from '../../../sim/inputs/logs/incidents/finding.ts';
 import {
   assumingPhrase,
   bySeverity,
@@ -17,13 +17,13 @@ import {
   limitPhrases,
   unexplainedPhrase,
   unknownLines,
-} from '../../../sim/logs/incidentLines.ts';
-import { eventPhrase } from '../../../sim/logs/incidents/incidentSummary.ts';
-import type { LoggedMessage } from '../../../sim/logs/messages/loggedMessages.ts';
-import { opensWithMessages, shownMessages } from '../../../sim/logs/messages/shownMessages.ts';
-import type { LogReport } from '../../../sim/logs/logReport.ts';
-import { clockText, dayText } from '../../../sim/logs/logTime.ts';
-import type { LogLocation } from '../../../sim/logs/read/givenSettings.ts';
+} from '../../../sim/inputs/logs/incidentLines.ts';
+import { eventPhrase } from '../../../sim/inputs/logs/incidents/incidentSummary.ts';
+import type { LoggedMessage } from '../../../sim/inputs/logs/messages/loggedMessages.ts';
+import { opensWithMessages, shownMessages } from '../../../sim/inputs/logs/messages/shownMessages.ts';
+import type { LogReport } from '../../../sim/inputs/logs/logReport.ts';
+import { clockText, dayText } from '../../../sim/inputs/logs/logTime.ts';
+import type { LogLocation } from '../../../sim/inputs/logs/read/givenSettings.ts';
 import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { type Style, wrap } from '../../node/io/tables.ts';
 import { padded } from './timelineText.ts';

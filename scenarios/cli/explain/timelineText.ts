@@ -1,11 +1,11 @@
 /** The timeline of logs as text, with a column for each server. */
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
-import { groupBy } from '../../../sim/groupBy.ts';
-import { rowPhrase, timelineLines } from '../../../sim/logs/incidentLines.ts';
-import type { LogReport } from '../../../sim/logs/logReport.ts';
-import { clockText, dayText } from '../../../sim/logs/logTime.ts';
-import type { TimelineRow } from '../../../sim/logs/logTimeline.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
+import { rowPhrase, timelineLines } from '../../../sim/inputs/logs/incidentLines.ts';
+import type { LogReport } from '../../../sim/inputs/logs/logReport.ts';
+import { clockText, dayText } from '../../../sim/inputs/logs/logTime.ts';
+import type { TimelineRow } from '../../../sim/inputs/logs/logTimeline.ts';
 import { escapeControls, localize } from '../../node/io/language.ts';
 import { type Style, toned } from '../../node/io/tables.ts';
 

@@ -6,7 +6,7 @@ import { excusesIn } from '../options/deploymentFlags.ts';
 import { sizeFlagsIn } from '../options/sizeFlags.ts';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE } from '../../../sim/base/text/command.ts';
 import { appsOf, deploymentIn } from '../options/appFlags.ts';
 import { type ExploreFlags, type Search, parseExploreFlags } from '../options/exploreOptions.ts';
 import { printExplored } from './exploreOutput.ts';

@@ -2,20 +2,20 @@
  * The JSON report of `explore`, from which its other outputs are rendered. It depends only on the runs, never on wall
  * time.
  */
-import { type CampaignState, pickDetail, tallyFrom } from '../../../sim/explore/campaignState.ts';
-import { candidateOf } from '../../../sim/explore/campaign.ts';
-import { expandedOf } from '../../../sim/explore/candidate.ts';
-import { reachOf } from '../../../sim/explore/reach.ts';
-import { neverExercised } from '../../../sim/explore/coverage.ts';
-import { INTERNAL_CHECK, pickFailureClass, sameFailure } from '../../../sim/explore/failureClass.ts';
-import { distribution } from '../../../sim/explore/histogram.ts';
+import { type CampaignState, pickDetail, tallyFrom } from '../../../sim/search/explore/campaignState.ts';
+import { candidateOf } from '../../../sim/search/explore/campaign.ts';
+import { expandedOf } from '../../../sim/search/explore/candidate.ts';
+import { reachOf } from '../../../sim/search/explore/reach.ts';
+import { neverExercised } from '../../../sim/search/explore/coverage.ts';
+import { INTERNAL_CHECK, pickFailureClass, sameFailure } from '../../../sim/search/explore/failureClass.ts';
+import { distribution } from '../../../sim/search/explore/histogram.ts';
 import {
   type InterestingRun,
   OBJECTIVES,
   type Objective,
   pickRunImpact,
   rarityOf,
-} from '../../../sim/explore/objectives.ts';
+} from '../../../sim/search/explore/objectives.ts';
 import type { Search } from '../options/exploreOptions.ts';
 import type { FinishedCampaign } from './exploreRun.ts';
 import { replayCommandFor, writeFailure, writeInteresting } from '../../node/runner/failureFiles.ts';
@@ -24,7 +24,7 @@ import { UNOBSERVABLE } from '../../../sim/run/realVerdicts.ts';
 import { replayLine } from '../../node/io/replayLine.ts';
 import { shardPart } from './shardPart.ts';
 import type { ExploredFailure } from './shrinkGroups.ts';
-import { unmodelledOf } from '../../../sim/outcome/unmodelled.ts';
+import { unmodelledOf } from '../../../sim/analysis/outcome/unmodelled.ts';
 import type { ExploreReport, FailedRow, NotExercised, WorstRow } from '../documents/exploreDocument.ts';
 
 /** Builds the report of a search, and writes the saved runs and tests that it refers to. */

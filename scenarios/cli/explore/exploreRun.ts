@@ -7,10 +7,10 @@
  * the results so far, so a resumed search finds the same as an uninterrupted one. Wall time decides only when a search
  * ends, never what it runs.
  */
-import { Campaign, type CampaignSetup } from '../../../sim/explore/campaign.ts';
-import type { Candidate } from '../../../sim/explore/candidate.ts';
-import { CAMPAIGN_VERSION, type CampaignFile, type CampaignState } from '../../../sim/explore/campaignState.ts';
-import type { RunSummary } from '../../../sim/explore/runSummary.ts';
+import { Campaign, type CampaignSetup } from '../../../sim/search/explore/campaign.ts';
+import type { Candidate } from '../../../sim/search/explore/candidate.ts';
+import { CAMPAIGN_VERSION, type CampaignFile, type CampaignState } from '../../../sim/search/explore/campaignState.ts';
+import type { RunSummary } from '../../../sim/search/explore/runSummary.ts';
 import { Budget } from '../../node/io/budget.ts';
 import type { Search } from '../options/exploreOptions.ts';
 import type { Input } from '../options/inputs.ts';

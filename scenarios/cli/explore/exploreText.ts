@@ -1,9 +1,9 @@
 /** Formats the report of a search: failures by kind, distributions, notable runs, and what was never exercised. */
-import { type BaseComparison, NOT_IN_BASE } from '../../../sim/explore/baseComparison.ts';
-import { labelsOf, sameFailure } from '../../../sim/explore/failureClass.ts';
-import { tallyFrom } from '../../../sim/explore/campaignState.ts';
-import { histogram } from '../../../sim/explore/histogram.ts';
-import { OBJECTIVES, type Objective } from '../../../sim/explore/objectives.ts';
+import { type BaseComparison, NOT_IN_BASE } from '../../../sim/search/explore/baseComparison.ts';
+import { labelsOf, sameFailure } from '../../../sim/search/explore/failureClass.ts';
+import { tallyFrom } from '../../../sim/search/explore/campaignState.ts';
+import { histogram } from '../../../sim/search/explore/histogram.ts';
+import { OBJECTIVES, type Objective } from '../../../sim/search/explore/objectives.ts';
 import { reachText } from './reachText.ts';
 import { consequenceLines } from './consequenceText.ts';
 import { caveatLines } from '../output/caveatText.ts';
@@ -17,9 +17,9 @@ import { neverTrueText } from '../output/neverTrueText.ts';
 import { shrinkLine } from '../../node/io/replayLine.ts';
 import { appFlags } from '../../node/runner/savedModules.ts';
 import { type Style, grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
-import { groupBy } from '../../../sim/groupBy.ts';
-import { duration } from '../../../sim/text/formatValues.ts';
-import { unmodelledPhrases } from '../../../sim/results/outcomeText.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
+import { duration } from '../../../sim/base/text/formatValues.ts';
+import { unmodelledPhrases } from '../../../sim/model/results/outcomeText.ts';
 
 const SEEDS_SHOWN_MAX = 8;
 const MARKS_SHOWN_MAX = 20;

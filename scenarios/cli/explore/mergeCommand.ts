@@ -4,8 +4,8 @@
  */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { type FailureGroup, sameGroup } from '../../../sim/explore/campaignState.ts';
-import { mergeCampaigns } from '../../../sim/explore/mergeCampaigns.ts';
+import { type FailureGroup, sameGroup } from '../../../sim/search/explore/campaignState.ts';
+import { mergeCampaigns } from '../../../sim/search/explore/mergeCampaigns.ts';
 import { appsOf, deploymentIn } from '../options/appFlags.ts';
 import { Budget } from '../../node/io/budget.ts';
 import { type ExploreFlags, type Search, parseExploreFlags } from '../options/exploreOptions.ts';
@@ -26,7 +26,7 @@ import { readShardPart } from './shardPart.ts';
 import type { ShardPart } from '../documents/exploreDocument.ts';
 import { type LoadedShard, shardDocuments, shardsOf } from '../run/shardReports.ts';
 import { shrinkGroups } from './shrinkGroups.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { withSecretNames } from '../../node/app/js/appSecrets.ts';
 import { loadInput } from '../options/inputs.ts';
 import type { ShrunkFailure } from '../../node/runner/exploreJob.ts';

@@ -2,8 +2,8 @@
  * Reports the coverage of a search: how many write commands changed data, and how many combinations of a node's state
  * and a plan step occurred. With `--verbose`, also lists the commands and combinations that were missed.
  */
-import type { Reached, SearchReach } from '../../../sim/explore/reach.ts';
-import { groupBy } from '../../../sim/groupBy.ts';
+import type { Reached, SearchReach } from '../../../sim/search/explore/reach.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
 import { translate } from '../../node/io/language.ts';
 import { type Style, indent, wrap } from '../../node/io/tables.ts';
 

@@ -12,19 +12,19 @@
 import { existsSync } from 'node:fs';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { type CampaignSetup, ROUND_RUNS } from '../../../sim/explore/campaign.ts';
-import { readCampaignFile } from '../../../sim/explore/campaignFile.ts';
+import { type CampaignSetup, ROUND_RUNS } from '../../../sim/search/explore/campaign.ts';
+import { readCampaignFile } from '../../../sim/search/explore/campaignFile.ts';
 import {
   NEW_CAMPAIGN,
   type SavedCampaign,
   type SearchSources,
   matchesSetup,
   setupDigest,
-} from '../../../sim/explore/campaignState.ts';
-import { scenarioOf } from '../../../sim/explore/candidate.ts';
+} from '../../../sim/search/explore/campaignState.ts';
+import { scenarioOf } from '../../../sim/search/explore/candidate.ts';
 import { overlapsOf, withRecordedOverlaps } from '../../../sim/fault/holds.ts';
-import { readingFile } from '../../../sim/schema/problems.ts';
-import { timersOf, withRecordedTimers } from '../../../sim/machine/timers.ts';
+import { readingFile } from '../../../sim/base/schema/problems.ts';
+import { timersOf, withRecordedTimers } from '../../../sim/world/machine/timers.ts';
 import { type SavedRun, saveRun } from '../../index.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { escapeControls, translate } from '../../node/io/language.ts';

@@ -6,10 +6,10 @@
  */
 import { createHash } from 'node:crypto';
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import type { SearchSources } from '../../../sim/explore/campaignState.ts';
-import { noOtherFiles } from '../../../sim/importers/deployment/importDeployment.ts';
-import { secretsInFiles } from '../../../sim/importers/secrets/findSecrets.ts';
-import { SourceTexts } from '../../../sim/importers/secrets/sourceTexts.ts';
+import type { SearchSources } from '../../../sim/search/explore/campaignState.ts';
+import { noOtherFiles } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
+import { secretsInFiles } from '../../../sim/inputs/importers/secrets/findSecrets.ts';
+import { SourceTexts } from '../../../sim/inputs/importers/secrets/sourceTexts.ts';
 import type { Input } from '../options/inputs.ts';
 
 const HASH_DIGITS = 16;

@@ -4,11 +4,11 @@
  *
  * Invariant: reading a shard report loads no code. Reports are untrusted, and are validated like saved runs.
  */
-import { setupDigest } from '../../../sim/explore/campaignState.ts';
-import type { CampaignSetup } from '../../../sim/explore/campaign.ts';
-import type { ExpandedScenario } from '../../../sim/scenario.ts';
+import { setupDigest } from '../../../sim/search/explore/campaignState.ts';
+import type { CampaignSetup } from '../../../sim/search/explore/campaign.ts';
+import type { ExpandedScenario } from '../../../sim/model/scenario.ts';
 import { withRecordedOverlaps } from '../../../sim/fault/holds.ts';
-import { withRecordedTimers } from '../../../sim/machine/timers.ts';
+import { withRecordedTimers } from '../../../sim/world/machine/timers.ts';
 import { type SavedRun, readSavedRun, saveRun } from '../../index.ts';
 import { buildName } from '../../node/io/buildName.ts';
 import type { Search } from '../options/exploreOptions.ts';
@@ -16,12 +16,12 @@ import type { FinishedCampaign } from './exploreRun.ts';
 import { appSettingsHashes, customCodeHashes } from '../../node/runner/customCodeHashes.ts';
 import { readShard } from '../run/shardReports.ts';
 import type { ShrunkFailure } from '../../node/runner/exploreJob.ts';
-import { ANYTHING, TEXT, like, listOf } from '../../../sim/schema/stored.ts';
-import { readAs } from '../../../sim/schema/readField.ts';
-import { readingFile } from '../../../sim/schema/problems.ts';
-import { generated, orNull } from '../../../sim/schema/field.ts';
-import { flag } from '../../../sim/schema/parameters.ts';
-import { STATE, classLike } from '../../../sim/explore/campaignFile.ts';
+import { ANYTHING, TEXT, like, listOf } from '../../../sim/base/schema/stored.ts';
+import { readAs } from '../../../sim/base/schema/readField.ts';
+import { readingFile } from '../../../sim/base/schema/problems.ts';
+import { generated, orNull } from '../../../sim/base/schema/field.ts';
+import { flag } from '../../../sim/base/schema/parameters.ts';
+import { STATE, classLike } from '../../../sim/search/explore/campaignFile.ts';
 import type { ShardPart } from '../documents/exploreDocument.ts';
 
 const OWN_MAX = 1000;

@@ -5,8 +5,8 @@
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { type AppFlags, appsOf, deploymentIn } from '../options/appFlags.ts';
-import { type Consequence, consequencesOf } from '../../../sim/explore/consequences.ts';
-import { type FailureClass, labelsOf, pickFailureClass } from '../../../sim/explore/failureClass.ts';
+import { type Consequence, consequencesOf } from '../../../sim/search/explore/consequences.ts';
+import { type FailureClass, labelsOf, pickFailureClass } from '../../../sim/search/explore/failureClass.ts';
 import {
   SHRINK_PARTS,
   SHRINK_RUNS_MAX,
@@ -15,10 +15,10 @@ import {
   type Shrunk,
   failuresOf,
   shrink,
-} from '../../../sim/explore/shrink.ts';
+} from '../../../sim/search/explore/shrink.ts';
 import { expandScenario } from '../../../sim/fault/expandPlan.ts';
-import { unknownName } from '../../../sim/text/nearest.ts';
-import type { ExpandedScenario } from '../../../sim/scenario.ts';
+import { unknownName } from '../../../sim/base/text/nearest.ts';
+import type { ExpandedScenario } from '../../../sim/model/scenario.ts';
 import { consequenceLines } from './consequenceText.ts';
 import { excusesIn } from '../options/deploymentFlags.ts';
 import { OUT_DEFAULT, parseInjectedBugs } from '../options/exploreOptions.ts';

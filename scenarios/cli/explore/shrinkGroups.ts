@@ -1,6 +1,6 @@
 /** Shrinks one run for each kind of failure that a search found, using the search's workers. */
-import type { CampaignState, FailureGroup } from '../../../sim/explore/campaignState.ts';
-import { pickFailureClass } from '../../../sim/explore/failureClass.ts';
+import type { CampaignState, FailureGroup } from '../../../sim/search/explore/campaignState.ts';
+import { pickFailureClass } from '../../../sim/search/explore/failureClass.ts';
 import type { Budget } from '../../node/io/budget.ts';
 import type { ExploreProgress } from '../output/progress.ts';
 import type { JobPool } from '../../node/io/workerPool.ts';

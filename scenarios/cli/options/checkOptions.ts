@@ -2,7 +2,7 @@
 import { availableParallelism } from 'node:os';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import type { OmissionName } from '../../../sim/topology/topology.ts';
+import type { OmissionName } from '../../../sim/model/topology/topology.ts';
 import type { CheckDeploymentOptions } from '../../check/checkDeployment.ts';
 import { FINDING_SEVERITIES, type FindingSeverity } from '../../check/findings/finding.ts';
 import { parseRequirements } from '../../check/requirements.ts';

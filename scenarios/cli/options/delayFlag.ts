@@ -1,6 +1,6 @@
 /** `--failover-delay`: how long a managed Redis service takes to point its endpoint at the new primary. */
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import { withFailoverDelay } from '../../../sim/topology/managed.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
+import { withFailoverDelay } from '../../../sim/model/topology/managed.ts';
 import { parseDnsTime } from './dnsFlags.ts';
 
 /** Applies `--failover-delay`, and extends the run by any increase in the delay. Throws `ConfigError`. */

@@ -2,7 +2,7 @@
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import type { Dns } from '../../../sim/topology/dns.ts';
+import type { Dns } from '../../../sim/model/topology/dns.ts';
 
 export interface DnsFlags {
   readonly slowDns?: string;

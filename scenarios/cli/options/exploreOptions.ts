@@ -2,10 +2,10 @@
 import { availableParallelism } from 'node:os';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { unknownName } from '../../../sim/text/nearest.ts';
-import { NO_ENGINE_BUGS } from '../../../sim/machine/serverProgram.ts';
-import { OBJECTIVES, type Objective } from '../../../sim/explore/objectives.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { unknownName } from '../../../sim/base/text/nearest.ts';
+import { NO_ENGINE_BUGS } from '../../../sim/world/machine/serverProgram.ts';
+import { OBJECTIVES, type Objective } from '../../../sim/search/explore/objectives.ts';
+import { FAULTLINE } from '../../../sim/base/text/command.ts';
 import type { AgainstFlags } from './againstFlags.ts';
 import type { AppFlags } from './appFlags.ts';
 import type { BinaryFlags } from './binaryFlags.ts';

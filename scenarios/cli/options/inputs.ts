@@ -8,14 +8,14 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve as resolvePath } from 'node:path';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, oneOf, said } from '../../../engine/core/said.ts';
-import type { FailureClass } from '../../../sim/explore/failureClass.ts';
-import { checkScenario } from '../../../sim/validate/checkScenario.ts';
-import { inFile } from '../../../sim/schema/problems.ts';
-import { nearest } from '../../../sim/text/nearest.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import { type DeploymentFile, importDeployment } from '../../../sim/importers/deployment/importDeployment.ts';
-import { redactSecrets, redactTopology } from '../../../sim/secrets/placeholders.ts';
-import type { ReadText, Topology } from '../../../sim/topology/topology.ts';
+import type { FailureClass } from '../../../sim/search/explore/failureClass.ts';
+import { checkScenario } from '../../../sim/run/validate/checkScenario.ts';
+import { inFile } from '../../../sim/base/schema/problems.ts';
+import { nearest } from '../../../sim/base/text/nearest.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
+import { type DeploymentFile, importDeployment } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
+import { redactSecrets, redactTopology } from '../../../sim/model/secrets/placeholders.ts';
+import type { ReadText, Topology } from '../../../sim/model/topology/topology.ts';
 import { findScenario, scenarios } from '../../catalog/builtIn.ts';
 import { isSavedRun, readSavedRun } from '../../authoring/savedRun.ts';
 import { readScenario, resolve } from '../../authoring/resolve.ts';
@@ -38,8 +38,8 @@ import { type CustomModules, NO_CUSTOM_MODULES, loadCustomModules } from '../../
 import { customModuleFlags, modulesForSavedRun, notEvaluatedWarning } from '../../node/runner/savedModules.ts';
 import { withDelay } from './delayFlag.ts';
 import { type SizeFlags, sizeArguments, sizeChoiceOf } from './sizeFlags.ts';
-import { applySize } from '../../../sim/importers/deployment/applySize.ts';
-import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
+import { applySize } from '../../../sim/inputs/importers/deployment/applySize.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/base/text/command.ts';
 import { runAs, versionNamed } from './versionFlag.ts';
 
 export interface Input {

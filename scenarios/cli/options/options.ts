@@ -2,8 +2,8 @@
 import { availableParallelism } from 'node:os';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { unknownName } from '../../../sim/text/nearest.ts';
-import { OMISSION_NAMES, type OmissionName } from '../../../sim/topology/topology.ts';
+import { unknownName } from '../../../sim/base/text/nearest.ts';
+import { OMISSION_NAMES, type OmissionName } from '../../../sim/model/topology/topology.ts';
 import { type RunGate, parseRunRequirements } from '../../check/runRequirements.ts';
 import type { AppFlags } from './appFlags.ts';
 import type { BinaryFlags } from './binaryFlags.ts';

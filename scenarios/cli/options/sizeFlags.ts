@@ -1,11 +1,11 @@
 /** `--data`, `--write-rate`, `--keys`, `--speeds` and `--info`: the size of a deployment. */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import type { SizeChoice } from '../../../sim/importers/deployment/applySize.ts';
-import { unknownName } from '../../../sim/text/nearest.ts';
-import { SPEED_NAMES } from '../../../sim/topology/size.ts';
+import type { SizeChoice } from '../../../sim/inputs/importers/deployment/applySize.ts';
+import { unknownName } from '../../../sim/base/text/nearest.ts';
+import { SPEED_NAMES } from '../../../sim/model/topology/size.ts';
 import { readTextFile } from '../../node/io/files.ts';
-import { quoteArgument } from '../../../sim/text/command.ts';
+import { quoteArgument } from '../../../sim/base/text/command.ts';
 
 /** The raw dataset size flags, as parsed by commander. */
 export interface SizeFlags {

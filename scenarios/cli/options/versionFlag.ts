@@ -2,9 +2,9 @@
 import { VERSION_NAMES, type VersionName } from '../../../engine/index.ts';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { withKnownDirectives } from '../../../sim/importers/conf/knownDirectives.ts';
-import { unknownName } from '../../../sim/text/nearest.ts';
-import type { Bounds, ResolvedScenario } from '../../../sim/scenario.ts';
+import { withKnownDirectives } from '../../../sim/inputs/importers/conf/knownDirectives.ts';
+import { unknownName } from '../../../sim/base/text/nearest.ts';
+import type { Bounds, ResolvedScenario } from '../../../sim/model/scenario.ts';
 
 /** Validates a version name. Throws a `ConfigError` that names `flag` if the version is unknown. */
 export const versionNamed = (flag: string, name: string): VersionName => {

@@ -10,7 +10,7 @@ import {
   type Column,
   UNKNOWN,
   visibleAppMetrics,
-} from '../../../sim/outcome/appMetrics.ts';
+} from '../../../sim/analysis/outcome/appMetrics.ts';
 
 /** Returns a row for each metric worth showing: its title, then its value in each column. */
 export const metricRows = (columns: readonly Column[]): readonly (readonly string[])[] =>

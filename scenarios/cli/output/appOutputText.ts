@@ -1,5 +1,5 @@
 /** An application's output in a report: its first lines, those around each step of the plan, and its last lines. */
-import type { AppLine, AppReport, StrikeReport } from '../../../sim/report.ts';
+import type { AppLine, AppReport, StrikeReport } from '../../../sim/model/report.ts';
 import { escapeControls, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, seconds, wrap } from '../../node/io/tables.ts';
 

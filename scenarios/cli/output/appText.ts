@@ -1,8 +1,8 @@
 /** The application section of a run report: a column of metrics for each instance, its errors and its output. */
-import { downtimePhrase } from '../../../sim/results/outcomeText.ts';
-import type { AppReport, RunReport } from '../../../sim/report.ts';
-import type { Downtime, Measurement } from '../../../sim/results/outcome.ts';
-import type { Column } from '../../../sim/outcome/appMetrics.ts';
+import { downtimePhrase } from '../../../sim/model/results/outcomeText.ts';
+import type { AppReport, RunReport } from '../../../sim/model/report.ts';
+import type { Downtime, Measurement } from '../../../sim/model/results/outcome.ts';
+import type { Column } from '../../../sim/analysis/outcome/appMetrics.ts';
 import { columnRanges, metricRows } from './appMetrics.ts';
 import { appOutputText } from './appOutputText.ts';
 import { escapeControls, localize, translate } from '../../node/io/language.ts';

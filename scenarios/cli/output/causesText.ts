@@ -2,11 +2,11 @@
  * Formats the result of `--why`, which reruns a scenario with changed settings or faults. Each such change is an
  * experiment. The table shows the data loss and downtime of each, and `--verbose` adds the commands that repeat them.
  */
-import type { RunReport } from '../../../sim/report.ts';
-import { duration, listPhrase } from '../../../sim/text/formatValues.ts';
-import { capitalised } from '../../../sim/why/describeCauses.ts';
-import type { Causes, ChangeReport, Experiment, RunObservation } from '../../../sim/results/experiments.ts';
-import { worsened } from '../../../sim/why/observation.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
+import { duration, listPhrase } from '../../../sim/base/text/formatValues.ts';
+import { capitalised } from '../../../sim/search/why/describeCauses.ts';
+import type { Causes, ChangeReport, Experiment, RunObservation } from '../../../sim/model/results/experiments.ts';
+import { worsened } from '../../../sim/search/why/observation.ts';
 import { lineCount } from '../../node/io/accountText.ts';
 import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { type Style, grouped, indent, plural, table, wrap } from '../../node/io/tables.ts';

@@ -1,5 +1,5 @@
 /** Reports how many runs have incomplete metrics, because something was not measured or clients never recovered. */
-import type { Caveat } from '../../../sim/outcome/caveats.ts';
+import type { Caveat } from '../../../sim/analysis/outcome/caveats.ts';
 import { translate } from '../../node/io/language.ts';
 import { plural } from '../../node/io/tables.ts';
 

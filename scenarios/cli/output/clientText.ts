@@ -1,5 +1,5 @@
 /** Reports the impact on the scenario's built-in clients: each client's time without a success, and its errors. */
-import type { RunReport } from '../../../sim/report.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
 import { localize, translate } from '../../node/io/language.ts';
 import { type Style, grouped, seconds, table } from '../../node/io/tables.ts';
 

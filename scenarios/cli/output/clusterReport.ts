@@ -1,8 +1,8 @@
 /**
  * Describes a cluster failover in a run report: which replica took over which slots, its votes, and how long it took.
  */
-import { phrase } from '../../../sim/text/phrase.ts';
-import type { ClusterFailoverReport } from '../../../sim/report.ts';
+import { phrase } from '../../../sim/base/text/phrase.ts';
+import type { ClusterFailoverReport } from '../../../sim/model/report.ts';
 import { localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, seconds, wrap } from '../../node/io/tables.ts';
 

@@ -1,8 +1,8 @@
 /** Summarises the problems that a campaign tolerated: expected unavailability and known server defects. */
-import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
+import type { ExcuseGroup } from '../../../sim/search/explore/campaignState.ts';
 import { isEnglish, localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, wrap } from '../../node/io/tables.ts';
-import { KNOWN_DEFECT } from '../../../sim/explore/runSummary.ts';
+import { KNOWN_DEFECT } from '../../../sim/search/explore/runSummary.ts';
 
 const SEEDS_SHOWN_MAX = 12;
 

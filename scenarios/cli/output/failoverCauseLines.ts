@@ -2,10 +2,10 @@
  * Formats the chain of events that explains why a failover attempt promoted a replica, or why it failed. The web UI
  * shows the same chain.
  */
-import type { RunExplanation } from '../../../sim/results/explanation.ts';
-import { stepPhrases } from '../../../sim/story/stepWords.ts';
-import { whyOf } from '../../../sim/story/why.ts';
-import type { ClusterFailoverReport, FailoverReport, RunReport } from '../../../sim/report.ts';
+import type { RunExplanation } from '../../../sim/model/results/explanation.ts';
+import { stepPhrases } from '../../../sim/analysis/story/stepWords.ts';
+import { whyOf } from '../../../sim/analysis/story/why.ts';
+import type { ClusterFailoverReport, FailoverReport, RunReport } from '../../../sim/model/report.ts';
 import { localize } from '../../node/io/language.ts';
 import { type Style, indent, seconds, wrap } from '../../node/io/tables.ts';
 

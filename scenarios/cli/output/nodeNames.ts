@@ -1,5 +1,5 @@
 /** Replaces node addresses with node names in human-readable reports. */
-import type { RunReport } from '../../../sim/report.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
 
 const ADDRESS_PATTERN = /\b\d{1,3}(?:\.\d{1,3}){3}:\d{1,5}\b/g;
 

@@ -1,5 +1,5 @@
 /** Formats the actions of a Kubernetes operator during a run. */
-import type { RunReport } from '../../../sim/report.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
 import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, seconds, wrap } from '../../node/io/tables.ts';
 

@@ -5,12 +5,12 @@
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { passwordsOf } from '../../../sim/secrets/mapPasswords.ts';
-import type { RunReport } from '../../../sim/report.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import { MessageDecoder } from '../../../sim/trace/messageDecoder.ts';
-import type { TraceRecord, TraceSink } from '../../../sim/time/traceEvent.ts';
-import { TraceWriter } from '../../../sim/trace/traceWriter.ts';
+import { passwordsOf } from '../../../sim/model/secrets/mapPasswords.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
+import { MessageDecoder } from '../../../sim/world/trace/messageDecoder.ts';
+import type { TraceRecord, TraceSink } from '../../../sim/base/time/traceEvent.ts';
+import { TraceWriter } from '../../../sim/world/trace/traceWriter.ts';
 import type { SavedRun } from '../../index.ts';
 
 /** The maximum number of trace records, chosen so that the trace fits in one string. */

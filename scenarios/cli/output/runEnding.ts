@@ -3,16 +3,16 @@
  */
 import stringWidth from 'string-width';
 import { plainFailures } from '../../../sim/run/failures.ts';
-import { LATE_MS, covers } from '../../../sim/outcome/spans.ts';
-import type { RunOutcome } from '../../../sim/results/outcome.ts';
-import type { RunReport } from '../../../sim/report.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
-import { joinMessages, phrase } from '../../../sim/text/phrase.ts';
-import { amountText } from '../../../sim/text/formatValues.ts';
-import { chartPhrases } from '../../../sim/results/outcomeText.ts';
-import { type ProcessSpec, VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
-import { harmsIn, observe } from '../../../sim/why/observation.ts';
+import { LATE_MS, covers } from '../../../sim/analysis/outcome/spans.ts';
+import type { RunOutcome } from '../../../sim/model/results/outcome.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
+import { FAULTLINE } from '../../../sim/base/text/command.ts';
+import { joinMessages, phrase } from '../../../sim/base/text/phrase.ts';
+import { amountText } from '../../../sim/base/text/formatValues.ts';
+import { chartPhrases } from '../../../sim/model/results/outcomeText.ts';
+import { type ProcessSpec, VERSION_DEFAULT } from '../../../sim/model/topology/topology.ts';
+import { harmsIn, observe } from '../../../sim/search/why/observation.ts';
 import { incidents } from '../../catalog/incidents/index.ts';
 import { findScenario } from '../../catalog/builtIn.ts';
 import { escapeControls, localize, localizeLine, translate } from '../../node/io/language.ts';

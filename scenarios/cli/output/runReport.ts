@@ -6,14 +6,14 @@
  * unmodelled parts and the simulation's assumptions are always printed.
  */
 import { untestedPhrases } from '../../../sim/run/judge.ts';
-import type { RunTopic } from '../../../sim/results/outcome.ts';
-import type { RunReport } from '../../../sim/report.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import type { Wording } from '../../../sim/text/phrase.ts';
+import type { RunTopic } from '../../../sim/model/results/outcome.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
+import type { Wording } from '../../../sim/base/text/phrase.ts';
 import { accountText, lineCount, paragraphs } from '../../node/io/accountText.ts';
 import { escapeControls, localize, teachesText, translate } from '../../node/io/language.ts';
 import { type Style, grouped, plural, seconds, styleFor, toned, wrap } from '../../node/io/tables.ts';
-import type { TestAction } from '../../../sim/results/testActions.ts';
+import type { TestAction } from '../../../sim/model/results/testActions.ts';
 import { actionLines, deploymentLines } from '../../node/io/actionText.ts';
 import { appsText } from './appText.ts';
 import { causeDetails, causesTable } from './causesText.ts';

@@ -2,21 +2,21 @@
  * The tables of a verbose report: the deployment, the injected faults, the acknowledged and lost writes, downtime, the
  * final state of the nodes, and the invariants.
  */
-import { rateRange } from '../../../sim/client/rates.ts';
+import { rateRange } from '../../../sim/world/client/rates.ts';
 import { isWithin } from '../../../sim/run/judge.ts';
-import { groupBy } from '../../../sim/groupBy.ts';
-import { phrase } from '../../../sim/text/phrase.ts';
-import type { LostWrite, RunReport } from '../../../sim/report.ts';
-import type { ClientSpec, ResolvedScenario, Verdict } from '../../../sim/scenario.ts';
-import type { Locator } from '../../../sim/topology/serviceLocator.ts';
-import { clusterRolesOf } from '../../../sim/topology/clusterSetup.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
+import { phrase } from '../../../sim/base/text/phrase.ts';
+import type { LostWrite, RunReport } from '../../../sim/model/report.ts';
+import type { ClientSpec, ResolvedScenario, Verdict } from '../../../sim/model/scenario.ts';
+import type { Locator } from '../../../sim/model/topology/serviceLocator.ts';
+import { clusterRolesOf } from '../../../sim/model/topology/clusterSetup.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { appsText } from './appText.ts';
 import { clientsText } from './clientText.ts';
 import { localize, localizeLine, targetText, translate } from '../../node/io/language.ts';
 import { type Style, grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 import { failoversText, sentinelsText, watchText } from './sentinelReport.ts';
-import { allProcesses, serversBehind } from '../../../sim/topology/proxies.ts';
+import { allProcesses, serversBehind } from '../../../sim/model/topology/proxies.ts';
 import { evidenceText } from '../../node/io/evidenceText.ts';
 
 /** Returns the sections of a verbose report. A section with nothing to show is ''. */

@@ -3,14 +3,14 @@
  * group of clients.
  */
 import stringWidth from 'string-width';
-import type { ClientGroup, NodeHistory, NodeState, Span } from '../../../sim/results/outcome.ts';
-import { endOf } from '../../../sim/outcome/spans.ts';
-import type { RunReport } from '../../../sim/report.ts';
-import type { ClientSpec } from '../../../sim/scenario.ts';
+import type { ClientGroup, NodeHistory, NodeState, Span } from '../../../sim/model/results/outcome.ts';
+import { endOf } from '../../../sim/analysis/outcome/spans.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
+import type { ClientSpec } from '../../../sim/model/scenario.ts';
 import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { type Colours, type Style, indent } from '../../node/io/tables.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import { clientsPhrase } from '../../../sim/story/stepWords.ts';
+import { clientsPhrase } from '../../../sim/analysis/story/stepWords.ts';
 
 const NODES_MAX = 6;
 const GROUPS_MAX = 4;

@@ -1,8 +1,8 @@
 /**
  * The Sentinel sections of a run report: the monitored primaries, the failovers and their causes, and the final state.
  */
-import type { FailoverReport, RunReport } from '../../../sim/report.ts';
-import type { ProcessSpec } from '../../../sim/topology/topology.ts';
+import type { FailoverReport, RunReport } from '../../../sim/model/report.ts';
+import type { ProcessSpec } from '../../../sim/model/topology/topology.ts';
 import { failoverCauseLines } from './failoverCauseLines.ts';
 import { clusterFailoverText } from './clusterReport.ts';
 import { localize, translate } from '../../node/io/language.ts';

@@ -8,8 +8,8 @@ import { brotliDecompressSync, gzipSync } from 'node:zlib';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
-import { type LogDocument, logDocument } from '../../../sim/logs/logDocument.ts';
-import type { LogReport } from '../../../sim/logs/logReport.ts';
+import { type LogDocument, logDocument } from '../../../sim/inputs/logs/logDocument.ts';
+import type { LogReport } from '../../../sim/inputs/logs/logReport.ts';
 import type { CheckDocument } from '../../check/checkDocument.ts';
 import type { SavedRun } from '../../index.ts';
 

@@ -2,7 +2,7 @@
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
-import type { AppLine } from '../../../sim/report.ts';
+import type { AppLine } from '../../../sim/model/report.ts';
 import { escapeControls } from '../../node/io/language.ts';
 import { FileWriter, checkOutput } from '../../node/io/outputs.ts';
 import { NO_CUSTOM_MODULES } from '../../node/runner/customModules.ts';

@@ -4,7 +4,7 @@
  * Invariant: results are in seed order, regardless of the number of workers and of which finishes first. A run that
  * ends in an internal error counts as a failed seed, and the campaign continues.
  */
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import type { RunGate } from '../../check/runRequirements.ts';
 import type { Shard } from '../documents/campaignDocument.ts';
 import type { RunnerSetup } from '../../node/runner/runner.ts';

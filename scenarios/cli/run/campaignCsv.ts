@@ -1,7 +1,7 @@
 /** Exports campaigns as CSV for spreadsheets and notebooks, with a row of all metrics for each run. */
-import { METRICS } from '../../../sim/outcome/metrics.ts';
+import { METRICS } from '../../../sim/analysis/outcome/metrics.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
-import { APP_METRICS } from '../../../sim/outcome/appMetrics.ts';
+import { APP_METRICS } from '../../../sim/analysis/outcome/appMetrics.ts';
 
 export interface CampaignRuns {
   readonly scenario: string;

@@ -1,21 +1,21 @@
 /** The report of a campaign (`run --seeds`), as a JSON document and as text with distributions. */
-import { addExcuse } from '../../../sim/explore/campaign.ts';
+import { addExcuse } from '../../../sim/search/explore/campaign.ts';
 import { plainFailure } from '../../../sim/run/failures.ts';
-import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
-import { distribution, histogram, tallyOf } from '../../../sim/explore/histogram.ts';
-import { METRICS } from '../../../sim/outcome/metrics.ts';
-import type { MetricName } from '../../../sim/results/metricName.ts';
+import type { ExcuseGroup } from '../../../sim/search/explore/campaignState.ts';
+import { distribution, histogram, tallyOf } from '../../../sim/search/explore/histogram.ts';
+import { METRICS } from '../../../sim/analysis/outcome/metrics.ts';
+import type { MetricName } from '../../../sim/model/results/metricName.ts';
 import { excuseText } from '../output/excuseText.ts';
 import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import { type Style, grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
-import type { Caveat } from '../../../sim/outcome/caveats.ts';
+import type { Caveat } from '../../../sim/analysis/outcome/caveats.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 import { caveatLines } from '../output/caveatText.ts';
 import { HISTOGRAM_RUNS_MIN, fewRunsText } from '../output/fewRunsText.ts';
-import { APP_METRICS, sum } from '../../../sim/outcome/appMetrics.ts';
+import { APP_METRICS, sum } from '../../../sim/analysis/outcome/appMetrics.ts';
 import { metricText } from '../output/appMetrics.ts';
-import { capitalised } from '../../../sim/why/describeCauses.ts';
+import { capitalised } from '../../../sim/search/why/describeCauses.ts';
 import type { CampaignMetric, CampaignReport, SometimesRow, ViolatedCheck } from '../documents/campaignDocument.ts';
 
 /** The maximum number of failed seeds in the text report. The JSON document lists them all. */

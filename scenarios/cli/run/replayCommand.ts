@@ -3,14 +3,14 @@
  * build saved the run, its events may differ now. That is reported, but is not a failure.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import type { RunReport } from '../../../sim/report.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
 import {
   type FailureClass,
   errorClass,
   failureClasses,
   labelsOf,
   sameFailure,
-} from '../../../sim/explore/failureClass.ts';
+} from '../../../sim/search/explore/failureClass.ts';
 import type { SavedRun } from '../../index.ts';
 import type { Input } from '../options/inputs.ts';
 import { loadReplay } from '../options/replayInput.ts';

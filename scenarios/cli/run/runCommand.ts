@@ -6,15 +6,15 @@ import { dirname } from 'node:path';
 import { plainFailures } from '../../../sim/run/failures.ts';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { Tapes } from '../../../sim/app/appRecorder.ts';
+import { Tapes } from '../../../sim/analysis/app/appRecorder.ts';
 import { scenarioForSeed } from '../../../sim/fault/expandPlan.ts';
 import { expandScenario, verifyScenario } from '../../../sim/index.ts';
-import type { Wording } from '../../../sim/text/phrase.ts';
+import type { Wording } from '../../../sim/base/text/phrase.ts';
 import { causeLines } from '../output/causesText.ts';
-import type { RunReport } from '../../../sim/report.ts';
-import { SHOWN_EVENTS_MAX } from '../../../sim/time/traceEvent.ts';
-import { failureClasses } from '../../../sim/explore/failureClass.ts';
-import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
+import { SHOWN_EVENTS_MAX } from '../../../sim/base/time/traceEvent.ts';
+import { failureClasses } from '../../../sim/search/explore/failureClass.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/base/text/command.ts';
 import { type SavedRun, saveRun, savedRunText } from '../../authoring/savedRun.ts';
 import { applyGate, judgementOf } from '../../check/runRequirements.ts';
 import { optimiseLate } from './optimiseLate.ts';
@@ -244,7 +244,7 @@ const changedInput = async (
   { changes: ids }: RunOptions,
 ): Promise<{ readonly input: Input; readonly changes: readonly Wording[] }> => {
   if (ids.length === 0) return { input, changes: [] };
-  const { changesById, withChanges } = await import('../../../sim/why/changes.ts');
+  const { changesById, withChanges } = await import('../../../sim/search/why/changes.ts');
   const scenario = expandScenario(input.scenario, seed);
   const changes = changesById(scenario, ids);
   return {

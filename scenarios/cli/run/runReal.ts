@@ -2,7 +2,7 @@
  * `faultline run … --world real`: runs each target on real processes, and prints the usual report plus any plan steps
  * that could not be performed.
  */
-import { downtimeLine } from '../../../sim/outcome/runSummary.ts';
+import { downtimeLine } from '../../../sim/analysis/outcome/runSummary.ts';
 import { localize } from '../../node/io/language.ts';
 import type { DeploymentFlags } from '../options/deploymentFlags.ts';
 import { join } from 'node:path';
@@ -23,14 +23,14 @@ import { findPrograms } from '../../node/real/programs.ts';
 import type { RealReport } from '../../node/real/realReport.ts';
 import { RealRunner, checkPrerequisites } from '../../node/real/realRunner.ts';
 import { networkKindOf } from '../../node/real/net/worldNetwork.ts';
-import { mapPasswords } from '../../../sim/secrets/mapPasswords.ts';
-import { Placeholders, revealSecrets } from '../../../sim/secrets/placeholders.ts';
-import { Redactor, namesIn } from '../../../sim/secrets/redactor.ts';
+import { mapPasswords } from '../../../sim/model/secrets/mapPasswords.ts';
+import { Placeholders, revealSecrets } from '../../../sim/model/secrets/placeholders.ts';
+import { Redactor, namesIn } from '../../../sim/model/secrets/redactor.ts';
 import { appLineText } from '../output/appOutputText.ts';
 import { secretsOf } from '../../node/app/js/appSecrets.ts';
 import type { AppSpec } from '../../node/app/appSpec.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/base/text/command.ts';
 
 export interface RealFlags extends AppFlags, DeploymentFlags {
   readonly world?: string;

@@ -6,9 +6,9 @@ import type { RunOptions } from '../options/options.ts';
 import { appSettingsHashes, customCodeHashes } from '../../node/runner/customCodeHashes.ts';
 import { readShard } from './shardReports.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
-import { count, like, listOf } from '../../../sim/schema/stored.ts';
-import { readingFile } from '../../../sim/schema/problems.ts';
-import { flag, number } from '../../../sim/schema/parameters.ts';
+import { count, like, listOf } from '../../../sim/base/schema/stored.ts';
+import { readingFile } from '../../../sim/base/schema/problems.ts';
+import { flag, number } from '../../../sim/base/schema/parameters.ts';
 import type { RunsPart } from '../documents/campaignDocument.ts';
 
 const RUNS_MAX = 10_000_000;

@@ -5,10 +5,10 @@ import { buildName } from '../../node/io/buildName.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
 import { differentBinaries } from '../../node/runner/customCodeHashes.ts';
-import { readAs } from '../../../sim/schema/readField.ts';
-import { ANYTHING, TEXT, count, record } from '../../../sim/schema/stored.ts';
-import type { SchemaFields } from '../../../sim/schema/field.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { readAs } from '../../../sim/base/schema/readField.ts';
+import { ANYTHING, TEXT, count, record } from '../../../sim/base/schema/stored.ts';
+import type { SchemaFields } from '../../../sim/base/schema/field.ts';
+import { FAULTLINE } from '../../../sim/base/text/command.ts';
 import type { ShardHeader } from '../documents/campaignDocument.ts';
 
 /** The maximum size of a shard report. It is large because the shard of a campaign lists every run. */

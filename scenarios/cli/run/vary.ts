@@ -6,18 +6,18 @@
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { runScenario } from '../../../sim/index.ts';
-import { METRICS } from '../../../sim/outcome/metrics.ts';
-import { worstDowntime } from '../../../sim/outcome/availability.ts';
-import type { Downtime, Measurement, RunOutcome } from '../../../sim/results/outcome.ts';
-import { compareSeverity, downtimeSeverity } from '../../../sim/outcome/severity.ts';
+import { METRICS } from '../../../sim/analysis/outcome/metrics.ts';
+import { worstDowntime } from '../../../sim/analysis/outcome/availability.ts';
+import type { Downtime, Measurement, RunOutcome } from '../../../sim/model/results/outcome.ts';
+import { compareSeverity, downtimeSeverity } from '../../../sim/analysis/outcome/severity.ts';
 import { type RunGate, applyGate } from '../../check/runRequirements.ts';
-import type { RunReport } from '../../../sim/report.ts';
-import { REDACTED } from '../../../sim/secrets/secretNames.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
+import { REDACTED } from '../../../sim/model/secrets/secretNames.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { withDelay } from '../options/delayFlag.ts';
 import { parseDnsTime } from '../options/dnsFlags.ts';
 import type { Input } from '../options/inputs.ts';
-import { phrase } from '../../../sim/text/phrase.ts';
+import { phrase } from '../../../sim/base/text/phrase.ts';
 import { localize, localizeLine, translate } from '../../node/io/language.ts';
 import { NO_CUSTOM_MODULES, loadCustomModules } from '../../node/runner/customModules.ts';
 import type { RunOptions } from '../options/options.ts';
@@ -36,7 +36,7 @@ import {
   UNKNOWN,
   combineValues,
   sum,
-} from '../../../sim/outcome/appMetrics.ts';
+} from '../../../sim/analysis/outcome/appMetrics.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 import type { VariedRow } from '../documents/campaignDocument.ts';
 

@@ -3,9 +3,9 @@
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import type { RunReport } from '../../../sim/report.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
 import { type RunOptions, runInSteps } from '../../../sim/run/run.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { optimiseIfLong } from './optimiseLate.ts';
 import { type Progress, progressBar } from '../output/progress.ts';
 import { fullHeapMb } from '../../node/io/heap.ts';

@@ -1,7 +1,7 @@
 /** `--why`: reruns a scenario with changes to find out what caused its outcome, and shows the progress. */
-import type { RunReport } from '../../../sim/report.ts';
-import { searchCauses } from '../../../sim/why/causes.ts';
-import type { Causes } from '../../../sim/results/experiments.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
+import { searchCauses } from '../../../sim/search/why/causes.ts';
+import type { Causes } from '../../../sim/model/results/experiments.ts';
 import { NO_CUSTOM_MODULES } from '../../node/runner/customModules.ts';
 import { runTrials } from '../../node/runner/trials.ts';
 import type { Input } from '../options/inputs.ts';

@@ -4,9 +4,9 @@
  */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { SHOWN_EVENTS_MAX } from '../../../sim/time/traceEvent.ts';
-import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
-import { phrase } from '../../../sim/text/phrase.ts';
+import { SHOWN_EVENTS_MAX } from '../../../sim/base/time/traceEvent.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/base/text/command.ts';
+import { phrase } from '../../../sim/base/text/phrase.ts';
 import { savedRunText } from '../../index.ts';
 import { FILE_BYTES_MAX } from '../../node/io/files.ts';
 import { Outputs, checkOutput } from '../../node/io/outputs.ts';

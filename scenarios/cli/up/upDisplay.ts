@@ -1,8 +1,8 @@
 /** What `faultline up` prints: the addresses, then roles and events as they change, and the report. */
 import type { LiveEvent, ServerState, Step } from '../../../sim/index.ts';
-import { locatorProblem } from '../../../sim/topology/serviceLocator.ts';
-import { passwordOf } from '../../../sim/topology/topology.ts';
-import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
+import { locatorProblem } from '../../../sim/model/topology/serviceLocator.ts';
+import { passwordOf } from '../../../sim/model/topology/topology.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/base/text/command.ts';
 import { escapeControls, localize, localizeLine, translate } from '../../node/io/language.ts';
 import type { LiveDeployment } from '../../node/live/liveDeployment.ts';
 import type { LiveResult } from '../../node/live/liveResults.ts';

@@ -2,9 +2,9 @@
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { type ResolvedScenario, idleScenario } from '../../../sim/index.ts';
-import { checkedPatterns } from '../../../sim/app/progress.ts';
-import { nearest, unknownName } from '../../../sim/text/nearest.ts';
-import { parseAmount } from '../../../sim/topology/sizeFields.ts';
+import { checkedPatterns } from '../../../sim/analysis/app/progress.ts';
+import { nearest, unknownName } from '../../../sim/base/text/nearest.ts';
+import { parseAmount } from '../../../sim/model/topology/sizeFields.ts';
 import { SHAPES, isShape, shapeTopology } from '../../authoring/shapes.ts';
 import { withVersions } from '../../authoring/topologies.ts';
 import type { UpOptions } from '../../node/live/upOptions.ts';

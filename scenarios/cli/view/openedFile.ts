@@ -5,10 +5,10 @@
 import { basename, dirname } from 'node:path';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { TRACE_VERSION } from '../../../sim/time/traceEvent.ts';
-import { importDeployment } from '../../../sim/importers/deployment/importDeployment.ts';
-import { redactSecrets, redactTopology } from '../../../sim/secrets/placeholders.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { TRACE_VERSION } from '../../../sim/base/time/traceEvent.ts';
+import { importDeployment } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
+import { redactSecrets, redactTopology } from '../../../sim/model/secrets/placeholders.ts';
+import { FAULTLINE } from '../../../sim/base/text/command.ts';
 import { isSavedRun, readSavedRun, readScenario, scenarioFor } from '../../index.ts';
 import { readTextFile, readerBeside, readerIn } from '../../node/io/files.ts';
 import { parseJson } from '../../node/io/parseJson.ts';

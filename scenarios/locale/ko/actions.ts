@@ -1,5 +1,5 @@
 /** Korean for the actions of a failed test. */
-import type { ACTIONS } from '../../../sim/text/actionPhrases.ts';
+import type { ACTIONS } from '../../../sim/base/text/actionPhrases.ts';
 
 export const actionsKorean: Readonly<Record<keyof typeof ACTIONS, string>> = {
   'action.heading': '테스트가 한 일:',

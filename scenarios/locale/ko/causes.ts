@@ -1,5 +1,5 @@
-/** Korean translations of the servers' decisions and their causes. The English is in `sim/text/causeWords.ts`. */
-import type { CauseWords } from '../../../sim/text/causeWords.ts';
+/** Korean translations of the servers' decisions and their causes. The English is in `sim/base/text/causeWords.ts`. */
+import type { CauseWords } from '../../../sim/base/text/causeWords.ts';
 
 export const causesKorean: CauseWords = {
   odown: '{node:이} {name:을} 객관적 다운(ODOWN)으로 판정, {agreeing}개 동의, 쿼럼 {quorum}',

@@ -1,5 +1,5 @@
 /** The summary, requirements and table labels of `check`, in Korean. */
-import type { GATE } from '../../../sim/text/gatePhrases.ts';
+import type { GATE } from '../../../sim/base/text/gatePhrases.ts';
 
 export const gateKorean: Readonly<Record<keyof typeof GATE, string>> = {
   'gate.only': "이름에 '{only}'{:이} 들어 있는 장애만 선택함: {all}가지 중 {count}가지.",

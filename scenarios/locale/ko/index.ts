@@ -3,7 +3,7 @@
  * missing.
  */
 import { type PhraseTable, prefixed } from '../../../engine/core/message.ts';
-import { causeTable } from '../../../sim/text/causeWords.ts';
+import { causeTable } from '../../../sim/base/text/causeWords.ts';
 import { causesKorean } from './causes.ts';
 import { checksKorean } from './checks.ts';
 import { againstKorean, ciKorean } from './ci.ts';

@@ -1,8 +1,8 @@
 /** Korean for the outcome of a run, its evidence and its sizes. The web UI's first screen loads this whole file. */
-import type { SIZE } from '../../../sim/text/sizePhrases.ts';
-import type { EVIDENCE } from '../../../sim/text/evidencePhrases.ts';
-import type { OUTCOME } from '../../../sim/text/outcomePhrases.ts';
-import type { PLAIN } from '../../../sim/text/plainPhrases.ts';
+import type { SIZE } from '../../../sim/base/text/sizePhrases.ts';
+import type { EVIDENCE } from '../../../sim/base/text/evidencePhrases.ts';
+import type { OUTCOME } from '../../../sim/base/text/outcomePhrases.ts';
+import type { PLAIN } from '../../../sim/base/text/plainPhrases.ts';
 
 export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'unit.seconds': '{value}초',
@@ -464,7 +464,7 @@ export const operatedKorean: Readonly<Record<string, string>> = {
   'every pass of a RedisSentinel does so': 'RedisSentinel은 조정할 때마다 재설정합니다',
 };
 
-/** Korean for the messages of `sim/text/inspectionPhrases.ts`. */
+/** Korean for the messages of `sim/base/text/inspectionPhrases.ts`. */
 export const inspectionKorean = {
   'compared.reloadedKeys': 'AOF로 다시 시작한 뒤 비교한 키',
   'compared.blockedClients': '검사한 블로킹 상태의 클라이언트',

@@ -3,8 +3,8 @@
  * sources use 마스터 and 레플리카. `{node:은}` selects the right particle, and `{count,}` adds thousands separators: see
  * `engine/core/message.ts`.
  */
-import type { GATE } from '../../../sim/text/gatePhrases.ts';
-import type { PhraseCode } from '../../../sim/text/phrase.ts';
+import type { GATE } from '../../../sim/base/text/gatePhrases.ts';
+import type { PhraseCode } from '../../../sim/base/text/phrase.ts';
 import { actionsKorean } from './actions.ts';
 import {
   evidenceKorean,

@@ -1,6 +1,6 @@
 /**
  * Korean translations of fault targets, invariants and scenario validation errors. Keyed by the English text in
- * `sim/validate`, `sim/fault` and `sim/verify`.
+ * `sim/run/validate`, `sim/fault` and `sim/verify`.
  */
 export const scenariosKorean: Readonly<Record<string, string>> = {
   // Errors in scenario files.

@@ -1,6 +1,6 @@
 /** Korean for the steps of a run's explanation, and for the reasons why service did not recover. */
-import type { PhraseCode } from '../../../sim/text/phrase.ts';
-import type { STEPS } from '../../../sim/text/stepPhrases.ts';
+import type { PhraseCode } from '../../../sim/base/text/phrase.ts';
+import type { STEPS } from '../../../sim/base/text/stepPhrases.ts';
 
 export const stepsKorean: Readonly<Record<keyof typeof STEPS, string>> = {
   'story.begins': '{primaries:이} 프라이머리입니다.',

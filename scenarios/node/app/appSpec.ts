@@ -2,7 +2,7 @@
  * The specification of a user's application that runs in the simulation. It is plain data, so it can be sent to
  * workers.
  */
-import type { RestartPolicy } from '../../../sim/topology/topology.ts';
+import type { RestartPolicy } from '../../../sim/model/topology/topology.ts';
 
 /** A user module, together with any code that must be transpiled first. */
 export interface AppModule {

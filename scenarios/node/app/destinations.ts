@@ -6,13 +6,13 @@
  * unreachable, the connection fails as it would in production.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { realPasswords } from '../../../sim/secrets/placeholders.ts';
-import { REDIS_PORT, isLoopback } from '../../../sim/topology/addresses.ts';
-import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
+import { realPasswords } from '../../../sim/model/secrets/placeholders.ts';
+import { REDIS_PORT, isLoopback } from '../../../sim/model/topology/addresses.ts';
+import type { ProcessSpec, Topology } from '../../../sim/model/topology/topology.ts';
 import type { AppSpec } from './appSpec.ts';
 import { secretsOf } from './js/appSecrets.ts';
 import { serviceEnv } from './serviceEnv.ts';
-import { portsOf, serversAt } from '../../../sim/topology/proxies.ts';
+import { portsOf, serversAt } from '../../../sim/model/topology/proxies.ts';
 
 /**
  * Where an application's connection goes: a host name and port, or else a message on why no such destination exists.

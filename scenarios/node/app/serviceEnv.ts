@@ -2,8 +2,8 @@
  * The conventional environment variables that tell an application where Redis is. The user's variables override them.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import { serviceLocator } from '../../../sim/topology/serviceLocator.ts';
-import { type Topology, speaksTls } from '../../../sim/topology/topology.ts';
+import { serviceLocator } from '../../../sim/model/topology/serviceLocator.ts';
+import { type Topology, speaksTls } from '../../../sim/model/topology/topology.ts';
 
 /**
  * Returns the `REDIS_*` variables. `addressOf` maps a deployment's `host:port` to the one that the application uses.

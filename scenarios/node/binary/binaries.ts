@@ -9,10 +9,10 @@ import { basename, delimiter, join, resolve } from 'node:path';
 import { ConfigError, said } from '../../../engine/index.ts';
 import { VERSION_NAMES, type VersionName } from '../../../engine/versions.ts';
 import { generatesDeployment } from '../../../sim/fault/expandPlan.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import { quoteArgument } from '../../../sim/text/command.ts';
-import { unknownName } from '../../../sim/text/nearest.ts';
-import { allProcesses } from '../../../sim/topology/proxies.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
+import { quoteArgument } from '../../../sim/base/text/command.ts';
+import { unknownName } from '../../../sim/base/text/nearest.ts';
+import { allProcesses } from '../../../sim/model/topology/proxies.ts';
 import type { SavedBinary } from '../../authoring/savedRun.ts';
 import { checkPlatform } from './toolchain.ts';
 

@@ -1,8 +1,8 @@
 /** Restricts randomly generated deployments to the settings and commands that the user's binaries support. */
 import { VERSION_NAMES, type VersionName, versionOf } from '../../../engine/versions.ts';
 import { generatesDeployment } from '../../../sim/fault/expandPlan.ts';
-import type { Software } from '../../../sim/machine/simProcess.ts';
-import type { PlanGenerator, ResolvedScenario } from '../../../sim/scenario.ts';
+import type { Software } from '../../../sim/world/machine/simProcess.ts';
+import type { PlanGenerator, ResolvedScenario } from '../../../sim/model/scenario.ts';
 import type { Binaries } from './binaries.ts';
 import { serverCommandsOf } from './commands/serverCommands.ts';
 

@@ -1,11 +1,11 @@
 /** The real servers of one run: which process runs which binary, and how it is started and observed. */
 import { type Bytes, ConfigError, ScenarioError, bytes, ms, said } from '../../../engine/index.ts';
 import { productName } from '../../../engine/versions.ts';
-import { type Software } from '../../../sim/machine/simProcess.ts';
-import type { BinaryRun, ServerStart } from '../../../sim/machine/serverProgram.ts';
-import type { ExpandedScenario } from '../../../sim/scenario.ts';
-import { VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
-import { ApplicationError } from '../../../sim/app/applicationError.ts';
+import { type Software } from '../../../sim/world/machine/simProcess.ts';
+import type { BinaryRun, ServerStart } from '../../../sim/world/machine/serverProgram.ts';
+import type { ExpandedScenario } from '../../../sim/model/scenario.ts';
+import { VERSION_DEFAULT } from '../../../sim/model/topology/topology.ts';
+import { ApplicationError } from '../../../sim/analysis/app/applicationError.ts';
 import { Guest } from './kernel/guest.ts';
 import type { Channel } from './kernel/wire.ts';
 import type { KernelObserver } from './kernel/kernelObserver.ts';

@@ -5,7 +5,7 @@
 import { parseLogLine } from '../../../engine/core/logLine.ts';
 import { ConfigError, said, type VersionName } from '../../../engine/index.ts';
 import { runScenario } from '../../../sim/run/run.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { topologyOf } from '../../authoring/topologies.ts';
 import { type Binaries, readBinaries, type ServerFile } from './binaries.ts';
 import { versionNameOf } from './binaryVersions.ts';

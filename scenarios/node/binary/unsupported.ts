@@ -3,8 +3,8 @@
  * could not observe enough of the server to report on the run.
  */
 import { type MarkName, type Said, said } from '../../../engine/index.ts';
-import type { EventPattern, ExpandedScenario, PlanEntry } from '../../../sim/scenario.ts';
-import { directiveOf } from '../../../sim/topology/topology.ts';
+import type { EventPattern, ExpandedScenario, PlanEntry } from '../../../sim/model/scenario.ts';
+import { directiveOf } from '../../../sim/model/topology/topology.ts';
 import { REFUSALS } from './notes/writes.ts';
 
 const MARKS: readonly string[] = [

@@ -3,8 +3,8 @@
  * control API.
  */
 import stringWidth from 'string-width';
-import type { AccountEvent, RunAccount } from '../../../sim/results/explanation.ts';
-import { instant } from '../../../sim/text/formatValues.ts';
+import type { AccountEvent, RunAccount } from '../../../sim/model/results/explanation.ts';
+import { instant } from '../../../sim/base/text/formatValues.ts';
 import { localize, translate } from './language.ts';
 import { type Style, styleFor, toned, wrap } from './tables.ts';
 

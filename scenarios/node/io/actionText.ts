@@ -1,10 +1,10 @@
 /** Formats the actions of a failed test for the terminal. */
 import { MICROS_PER_MS, msAsSeconds } from '../../../engine/core/units.ts';
-import { actionWords, countOf, hiddenBefore, markWords } from '../../../sim/actions/actionWords.ts';
-import { deploymentEventsOf } from '../../../sim/actions/testAccount.ts';
-import type { RunReport } from '../../../sim/report.ts';
-import type { TestAction } from '../../../sim/results/testActions.ts';
-import { type Wording, phrase } from '../../../sim/text/phrase.ts';
+import { actionWords, countOf, hiddenBefore, markWords } from '../../../sim/analysis/actions/actionWords.ts';
+import { deploymentEventsOf } from '../../../sim/analysis/actions/testAccount.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
+import type { TestAction } from '../../../sim/model/results/testActions.ts';
+import { type Wording, phrase } from '../../../sim/base/text/phrase.ts';
 import { escapeControls, localize } from './language.ts';
 
 const MARK = '!';

@@ -1,7 +1,7 @@
 /** Formats the evidence for invariant violations and lost writes, with the same wording as the web UI. */
 import { msAsSeconds } from '../../../engine/core/units.ts';
-import type { RunReport, ViolationReport } from '../../../sim/report.ts';
-import { phrase } from '../../../sim/text/phrase.ts';
+import type { RunReport, ViolationReport } from '../../../sim/model/report.ts';
+import { phrase } from '../../../sim/base/text/phrase.ts';
 import { leadingViolation } from '../../../sim/verify/evidence/failedVerdicts.ts';
 import { lossEvidence } from '../../../sim/verify/evidence/lossEvidence.ts';
 import { paragraphs } from './accountText.ts';

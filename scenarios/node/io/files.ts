@@ -4,8 +4,8 @@ import { basename, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
-import { encodingOf } from '../../../sim/importers/textEncoding.ts';
-import { type ReadText, UnreadableFileError } from '../../../sim/topology/topology.ts';
+import { encodingOf } from '../../../sim/inputs/importers/textEncoding.ts';
+import { type ReadText, UnreadableFileError } from '../../../sim/model/topology/topology.ts';
 import { withoutCredentials } from './credentials.ts';
 
 /** The default limit on the size of an input file. */

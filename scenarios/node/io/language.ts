@@ -8,8 +8,8 @@
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { type SaidValue, said } from '../../../engine/core/said.ts';
 import { targetPhrase } from '../../../sim/fault/targetPhrase.ts';
-import { type Phrase, type PhraseTable, type Wording, renderMessage } from '../../../sim/text/phrase.ts';
-import type { PlanEntry, ResolvedScenario } from '../../../sim/scenario.ts';
+import { type Phrase, type PhraseTable, type Wording, renderMessage } from '../../../sim/base/text/phrase.ts';
+import type { PlanEntry, ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { describeTarget } from '../../authoring/describeTarget.ts';
 import { LABELS } from '../../locale/labels.ts';
 

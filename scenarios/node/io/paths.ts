@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { said } from '../../../engine/core/said.ts';
-import type { Field } from '../../../sim/schema/field.ts';
+import type { Field } from '../../../sim/base/schema/field.ts';
 import { predicateField } from '../../authoring/checkOptions.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** Builds the shell command that reproduces a run. */
-import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/base/text/command.ts';
 
 /** Formats an `--env` flag. Pass a null `value` for a secret, which the command then takes from the environment. */
 export const envFlag = (name: string, value: string | null): string =>

@@ -5,7 +5,7 @@ import Table from 'cli-table3';
 import pico from 'picocolors';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
-import type { SummaryLine } from '../../../sim/results/outcome.ts';
+import type { SummaryLine } from '../../../sim/model/results/outcome.ts';
 import { localize, translate } from './language.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 

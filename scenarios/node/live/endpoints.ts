@@ -3,13 +3,13 @@
  * announce to these endpoints.
  */
 import { type Bytes, ScenarioError, bytes } from '../../../engine/index.ts';
-import { parseServerName } from '../../../sim/client/redisClient.ts';
+import { parseServerName } from '../../../sim/world/client/redisClient.ts';
 import type { World } from '../../../sim/run/world.ts';
-import { isLoopback } from '../../../sim/topology/addresses.ts';
-import { allProcesses, portsOf } from '../../../sim/topology/proxies.ts';
-import { serverGroupsOf } from '../../../sim/topology/serverGroups.ts';
-import { serviceLocator } from '../../../sim/topology/serviceLocator.ts';
-import { type Topology, speaksTls } from '../../../sim/topology/topology.ts';
+import { isLoopback } from '../../../sim/model/topology/addresses.ts';
+import { allProcesses, portsOf } from '../../../sim/model/topology/proxies.ts';
+import { serverGroupsOf } from '../../../sim/model/topology/serverGroups.ts';
+import { serviceLocator } from '../../../sim/model/topology/serviceLocator.ts';
+import { type Topology, speaksTls } from '../../../sim/model/topology/topology.ts';
 
 export interface Endpoint {
   /**

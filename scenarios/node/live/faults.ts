@@ -1,12 +1,12 @@
 /** The faults of the scenario language as methods, for `simulate` and `up`. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { AT_COMMAND } from '../../../sim/fault/commandKind.ts';
-import type { CommandFault, StepKindName } from '../../../sim/text/stepKindName.ts';
+import type { CommandFault, StepKindName } from '../../../sim/base/text/stepKindName.ts';
 import { CURRENT_PRIMARY } from '../../../sim/fault/roles.ts';
 import type { InteractiveRun, Step, StrikeReport } from '../../../sim/index.ts';
-import { mapTargets } from '../../../sim/live/steps.ts';
-import type { Strike, Target } from '../../../sim/validate/planInput.ts';
-import { FREE_TEXT } from '../../../sim/schema/stored.ts';
+import { mapTargets } from '../../../sim/run/live/steps.ts';
+import type { Strike, Target } from '../../../sim/run/validate/planInput.ts';
+import { FREE_TEXT } from '../../../sim/base/schema/stored.ts';
 import { checkArgument, checkOptions, integer, isObject, predicateField } from '../../authoring/checkOptions.ts';
 
 /** The name of a server or machine, or a role. `primary` means the current primary, unless a server has that name. */

@@ -4,7 +4,7 @@
  */
 import type { Socket } from 'node:net';
 import { bytes } from '../../../engine/index.ts';
-import { parseServerName } from '../../../sim/client/redisClient.ts';
+import { parseServerName } from '../../../sim/world/client/redisClient.ts';
 import type { InteractiveRun } from '../../../sim/index.ts';
 import { type Endpoint, endpointAt, simulatedAddressOf } from './endpoints.ts';
 import { LOOPBACK, RealPort } from './realPort.ts';

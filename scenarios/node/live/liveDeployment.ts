@@ -18,18 +18,18 @@ import {
   type StrikeReport,
   openScenario,
 } from '../../../sim/index.ts';
-import { type RecordingPart, incrementAfter } from '../../../sim/live/increments.ts';
+import { type RecordingPart, incrementAfter } from '../../../sim/run/live/increments.ts';
 import { commandFaultOf } from '../../../sim/fault/commandKind.ts';
-import { armedSteps, isMissed } from '../../../sim/live/steps.ts';
+import { armedSteps, isMissed } from '../../../sim/run/live/steps.ts';
 import { runInSteps } from '../../../sim/run/run.ts';
 import { type SavedRun, saveRun } from '../../index.ts';
-import { mainGroupOf } from '../../../sim/topology/serverGroups.ts';
+import { mainGroupOf } from '../../../sim/model/topology/serverGroups.ts';
 import { serviceEnv } from '../app/serviceEnv.ts';
 import { fullHeapMb } from '../io/heap.ts';
 import { ControlServer } from './controlServer.ts';
 import { endpointsOf } from './endpoints.ts';
 import { Judgements } from './judgements.ts';
-import type { WorkResult } from '../../../sim/results/recordings.ts';
+import type { WorkResult } from '../../../sim/model/results/recordings.ts';
 import { Gateway } from './gateway.ts';
 import { type LiveResult, LiveResults, completed } from './liveResults.ts';
 import type { UpOptions } from './upOptions.ts';

@@ -1,7 +1,7 @@
 /** The result of a live deployment, over all its runs. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { ExpandedScenario, InteractiveRun, RunReport, Step } from '../../../sim/index.ts';
-import { armedSteps } from '../../../sim/live/steps.ts';
+import { armedSteps } from '../../../sim/run/live/steps.ts';
 import type { Judgement, Requirements } from '../../check/requirements.ts';
 import {
   type RunEvidence,

@@ -1,9 +1,9 @@
 /** The OpenAPI description of the control API. `openapi.json` in the package is a copy of it. */
-import { LIVE_EVENTS } from '../../../sim/live/liveEvents.ts';
-import type { ObjectField, SchemaFields } from '../../../sim/schema/field.ts';
-import { record } from '../../../sim/schema/stored.ts';
-import { type Schema, schemaOf } from '../../../sim/validate/jsonSchema.ts';
-import { ENTRY } from '../../../sim/validate/planFields.ts';
+import { LIVE_EVENTS } from '../../../sim/run/live/liveEvents.ts';
+import type { ObjectField, SchemaFields } from '../../../sim/base/schema/field.ts';
+import { record } from '../../../sim/base/schema/stored.ts';
+import { type Schema, schemaOf } from '../../../sim/run/validate/jsonSchema.ts';
+import { ENTRY } from '../../../sim/run/validate/planFields.ts';
 import { type ControlRoute, ROUTES } from './routes.ts';
 
 const ref = (name: string): Schema => ({ $ref: `#/components/schemas/${name}` });

@@ -1,10 +1,10 @@
 /** The requests of the control API. The server and the OpenAPI description are both made from this table. */
 import { MS_PER_MINUTE } from '../../../engine/core/units.ts';
-import { WORK_NAME } from '../../../sim/app/outside/arrivals.ts';
-import { WORK_RESULTS, type WorkResult } from '../../../sim/results/recordings.ts';
+import { WORK_NAME } from '../../../sim/analysis/app/outside/arrivals.ts';
+import { WORK_RESULTS, type WorkResult } from '../../../sim/model/results/recordings.ts';
 import type { Step } from '../../../sim/index.ts';
-import { type SchemaFields, needed } from '../../../sim/schema/field.ts';
-import { name, target, text, whole } from '../../../sim/schema/parameters.ts';
+import { type SchemaFields, needed } from '../../../sim/base/schema/field.ts';
+import { name, target, text, whole } from '../../../sim/base/schema/parameters.ts';
 import { quotedAccount } from '../io/accountText.ts';
 import type { LiveDeployment } from './liveDeployment.ts';
 import { ROUND_FIELDS, type RoundRequest } from './sweep/liveSweep.ts';

@@ -3,9 +3,9 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { InteractiveRun, LiveEvent, LiveEventType } from '../../../sim/index.ts';
-import { LIVE_EVENTS } from '../../../sim/live/liveEvents.ts';
-import { SETTLED_MICROS, isHealthy } from '../../../sim/live/liveState.ts';
-import { unknownName } from '../../../sim/text/nearest.ts';
+import { LIVE_EVENTS } from '../../../sim/run/live/liveEvents.ts';
+import { SETTLED_MICROS, isHealthy } from '../../../sim/run/live/liveState.ts';
+import { unknownName } from '../../../sim/base/text/nearest.ts';
 
 /** An event, or `healthy`: the state in which all servers run and are in sync. */
 export type WaitedFor = LiveEventType | 'healthy';

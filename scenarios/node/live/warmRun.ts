@@ -1,7 +1,7 @@
 /** Starts an interactive run that is ready for clients, and whose clocks show the real time. */
 import { MICROS_PER_MS, MICROS_PER_SECOND, MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { type InteractiveOptions, InteractiveRun, type ResolvedScenario, expandScenario } from '../../../sim/index.ts';
-import { WARM_UP_MS } from '../../../sim/live/interactiveRun.ts';
+import { WARM_UP_MS } from '../../../sim/run/live/interactiveRun.ts';
 
 /** The time that clients get to connect before the first step of a scenario's plan. */
 const LEAD_MS = 5000;

@@ -1,9 +1,9 @@
 /** The metrics by which simulated and real runs are compared. Both environments measure them in the same way. */
 import { SENTINEL_EVENT } from '../../../engine/index.ts';
-import type { LedgerReport, StrikeReport } from '../../../sim/report.ts';
-import { type DowntimeLengths, downtimeLengths } from '../../../sim/outcome/availability.ts';
-import type { Availability } from '../../../sim/results/outcome.ts';
-import { firstStepMsOf } from '../../../sim/outcome/partitions.ts';
+import type { LedgerReport, StrikeReport } from '../../../sim/model/report.ts';
+import { type DowntimeLengths, downtimeLengths } from '../../../sim/analysis/outcome/availability.ts';
+import type { Availability } from '../../../sim/model/results/outcome.ts';
+import { firstStepMsOf } from '../../../sim/analysis/outcome/partitions.ts';
 import { type LoggedLine, eventOf, ordersOf } from './eventLog.ts';
 import { PER_CENT } from '../../../engine/core/units.ts';
 

@@ -13,8 +13,8 @@ import {
   roleOfWord,
   utf8,
 } from '../../../engine/index.ts';
-import { authGreetings } from '../../../sim/client/greetings.ts';
-import { RedisClient } from '../../../sim/client/redisClient.ts';
+import { authGreetings } from '../../../sim/world/client/greetings.ts';
+import { RedisClient } from '../../../sim/world/client/redisClient.ts';
 import { type SlotClaim, claimOf, nodeIdOf } from './clusterRoles.ts';
 
 /** The timeout of a query. A node that does not reply in time is assumed to be in its last reported state. */

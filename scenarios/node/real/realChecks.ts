@@ -4,13 +4,13 @@
  * invariant that a scenario names is reported as `not observable`, never as holding.
  */
 import { SENTINEL_EVENT } from '../../../engine/index.ts';
-import type { History } from '../../../sim/client/history.ts';
+import type { History } from '../../../sim/world/client/history.ts';
 import type { FinalReadResult } from '../../../sim/verify/ledger/finalRead.ts';
 import { consistencyChecks } from '../../../sim/verify/consistency/consistencyChecks.ts';
 import { FreshReads } from '../../../sim/verify/consistency/staleReads.ts';
 import type { CheckResult } from '../../../sim/verify/check.ts';
-import type { LedgerReport } from '../../../sim/report.ts';
-import type { Expectations } from '../../../sim/scenario.ts';
+import type { LedgerReport } from '../../../sim/model/report.ts';
+import type { Expectations } from '../../../sim/model/scenario.ts';
 import { type LoggedLine, eventArguments, eventOf } from './eventLog.ts';
 import type { ReportedNodeState } from './observer.ts';
 

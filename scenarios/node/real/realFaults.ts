@@ -5,22 +5,22 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { bytes } from '../../../engine/core/bytes.ts';
-import type { AdminTask } from '../../../sim/client/cluster/clusterAdmin.ts';
+import type { AdminTask } from '../../../sim/world/client/cluster/clusterAdmin.ts';
 import { adminScript } from '../../../sim/fault/clusterKinds.ts';
 import { GRACE_MS } from '../../../sim/fault/containerKinds.ts';
-import { type CommandWord, isNodeIdOf, resolveArgv } from '../../../sim/schema/commandWords.ts';
+import { type CommandWord, isNodeIdOf, resolveArgv } from '../../../sim/base/schema/commandWords.ts';
 import type { Hold, Holds } from '../../../sim/fault/holds.ts';
 import { findKind } from '../../../sim/fault/kinds.ts';
 import { THE_OTHERS } from '../../../sim/fault/linkKinds.ts';
 import { type OutcomeReporter, isUnauthenticated, numberOf } from '../../../sim/fault/injection.ts';
-import type { PlanEntry } from '../../../sim/scenario.ts';
-import { passwordOf } from '../../../sim/topology/topology.ts';
+import type { PlanEntry } from '../../../sim/model/scenario.ts';
+import { passwordOf } from '../../../sim/model/topology/topology.ts';
 import type { LinkEffect } from './net/linkRules.ts';
 import type { RealMachineState } from './realMachines.ts';
 import type { SupervisedProcess } from './supervisedProcess.ts';
 import type { RealProcess } from './realProcess.ts';
 import type { WorldNetwork } from './net/worldNetwork.ts';
-import type { StepKindName } from '../../../sim/text/stepKindName.ts';
+import type { StepKindName } from '../../../sim/base/text/stepKindName.ts';
 
 /** The result of an executed plan step. */
 export interface RealInjection {

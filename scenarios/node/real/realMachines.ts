@@ -11,7 +11,7 @@ import type { LinkRules } from './net/linkRules.ts';
 import type { RealDisk } from './realDisk.ts';
 import type { RealMachine, WorldNetwork } from './net/worldNetwork.ts';
 import type { SupervisedProcess } from './supervisedProcess.ts';
-import { ScriptState } from '../../../sim/startup/scriptState.ts';
+import { ScriptState } from '../../../sim/world/startup/scriptState.ts';
 
 export interface RealMachineDependencies {
   readonly rules: LinkRules;

@@ -4,7 +4,7 @@
  */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { expandScenario } from '../../../sim/index.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { cleanUpRun } from './cleanUpRun.ts';
 import type { AppSpec } from '../app/appSpec.ts';
 import type { RunNames } from './names.ts';

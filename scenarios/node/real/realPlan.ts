@@ -5,9 +5,9 @@
 import { SENTINEL_EVENT, type StepNote } from '../../../engine/index.ts';
 import { targetsIn } from '../../../sim/fault/targetsIn.ts';
 import { EventOrder } from '../../../sim/verify/evidence/eventOrder.ts';
-import { renderMessage } from '../../../sim/text/phrase.ts';
-import type { StrikeReport } from '../../../sim/report.ts';
-import type { EventPattern, PlanEntry } from '../../../sim/scenario.ts';
+import { renderMessage } from '../../../sim/base/text/phrase.ts';
+import type { StrikeReport } from '../../../sim/model/report.ts';
+import type { EventPattern, PlanEntry } from '../../../sim/model/scenario.ts';
 import { type LoggedLine, eventOf } from './eventLog.ts';
 import { type RealInjection, endsWithSettling, isHealed, inject } from './realFaults.ts';
 import type { RealWorld } from './realWorld.ts';

@@ -12,18 +12,18 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type Bytes, bytes } from '../../../engine/core/bytes.ts';
-import { configPolicyAt, preparedText } from '../../../sim/machine/configFile.ts';
-import { runEntrypoint } from '../../../sim/machine/entrypoint.ts';
-import { lostFiles, withNodesFileInData } from '../../../sim/topology/lostFiles.ts';
-import type { EntrypointContainer } from '../../../sim/topology/nodeAddresses.ts';
-import { type ProcessSpec, configFileOf } from '../../../sim/topology/topology.ts';
+import { configPolicyAt, preparedText } from '../../../sim/world/machine/configFile.ts';
+import { runEntrypoint } from '../../../sim/world/machine/entrypoint.ts';
+import { lostFiles, withNodesFileInData } from '../../../sim/model/topology/lostFiles.ts';
+import type { EntrypointContainer } from '../../../sim/model/topology/nodeAddresses.ts';
+import { type ProcessSpec, configFileOf } from '../../../sim/model/topology/topology.ts';
 import { type PendingStart, type ProcessEnvironment, SupervisedProcess } from './supervisedProcess.ts';
 import { RealHost } from './realHost.ts';
 import type { DnsLookupResult } from './net/dnsRecords.ts';
 import type { Programs } from './programs.ts';
-import type { ScriptState } from '../../../sim/startup/scriptState.ts';
-import { type ScriptPlatform, ScriptedStart } from '../../../sim/startup/scriptedStart.ts';
-import { isLoopback } from '../../../sim/topology/addresses.ts';
+import type { ScriptState } from '../../../sim/world/startup/scriptState.ts';
+import { type ScriptPlatform, ScriptedStart } from '../../../sim/world/startup/scriptedStart.ts';
+import { isLoopback } from '../../../sim/model/topology/addresses.ts';
 
 export interface RealProcessDependencies extends ProcessEnvironment {
   /** The directory of the machine's disk. */

@@ -1,14 +1,14 @@
 /** The report of a run on real processes. It has the format of `faultline run`, with unobservable fields left empty. */
 import type { FinalReadResult } from '../../../sim/verify/ledger/finalRead.ts';
 import { judgeReads, staleness } from '../../../sim/verify/consistency/staleReads.ts';
-import type { MetricSource } from '../../../sim/outcome/metrics.ts';
-import type { MetricName } from '../../../sim/results/metricName.ts';
-import type { History } from '../../../sim/client/history.ts';
-import type { ProbeRecord } from '../../../sim/client/probe.ts';
-import { observedAvailability } from '../../../sim/outcome/observedAvailability.ts';
-import type { Availability } from '../../../sim/results/outcome.ts';
-import { unavailableMsOf } from '../../../sim/outcome/releasedMetrics.ts';
-import { phrase, renderMessage } from '../../../sim/text/phrase.ts';
+import type { MetricSource } from '../../../sim/analysis/outcome/metrics.ts';
+import type { MetricName } from '../../../sim/model/results/metricName.ts';
+import type { History } from '../../../sim/world/client/history.ts';
+import type { ProbeRecord } from '../../../sim/world/client/probe.ts';
+import { observedAvailability } from '../../../sim/analysis/outcome/observedAvailability.ts';
+import type { Availability } from '../../../sim/model/results/outcome.ts';
+import { unavailableMsOf } from '../../../sim/analysis/outcome/releasedMetrics.ts';
+import { phrase, renderMessage } from '../../../sim/base/text/phrase.ts';
 import type {
   BoundReport,
   ClientReport,
@@ -19,7 +19,7 @@ import type {
   SyncsReport,
   VerdictReport,
   ZoneOutage,
-} from '../../../sim/report.ts';
+} from '../../../sim/model/report.ts';
 import {
   boundFailures,
   boundsOf,
@@ -30,7 +30,7 @@ import {
   planFailures,
 } from '../../../sim/run/judge.ts';
 import { clientReports } from '../../../sim/run/runReport.ts';
-import type { Expectations, ExpandedScenario, LogExpectation } from '../../../sim/scenario.ts';
+import type { Expectations, ExpandedScenario, LogExpectation } from '../../../sim/model/scenario.ts';
 import { type LoggedLine, eventOf } from './eventLog.ts';
 import { type ComparedMetrics, comparedMetricsOf } from './comparedMetrics.ts';
 import type { Programs } from './programs.ts';

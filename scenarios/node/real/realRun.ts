@@ -14,11 +14,11 @@ import {
   valueOf,
 } from '../../../sim/verify/ledger/finalRead.ts';
 import { observedLedger } from '../../../sim/verify/ledger/observedLedger.ts';
-import { finalReadKeys } from '../../../sim/client/work/keys.ts';
-import { isWriter } from '../../../sim/client/workload.ts';
-import { zoneOutages } from '../../../sim/outcome/releasedMetrics.ts';
+import { finalReadKeys } from '../../../sim/world/client/work/keys.ts';
+import { isWriter } from '../../../sim/world/client/workload.ts';
+import { zoneOutages } from '../../../sim/analysis/outcome/releasedMetrics.ts';
 import { ErrorReply, type Reply, micros } from '../../../engine/index.ts';
-import type { ExpandedScenario } from '../../../sim/scenario.ts';
+import type { ExpandedScenario } from '../../../sim/model/scenario.ts';
 import { FrameSwitch } from './net/frameSwitch.ts';
 import { LinkRules } from './net/linkRules.ts';
 import { withAppMachines } from './realApp.ts';

@@ -8,7 +8,7 @@ import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { builtProgram } from '../../../engine/node/packageRoot.ts';
 import { expandScenario } from '../../../sim/index.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import type { AppSpec } from '../app/appSpec.ts';
 import { cleanUpRun, clearLeftovers } from './cleanUpRun.ts';
 import { runNames } from './names.ts';

@@ -9,11 +9,11 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { TERMINATED } from '../../../sim/machine/simProcess.ts';
-import type { RestartDelays, Wrapper } from '../../../sim/topology/platform.ts';
-import type { RestartPolicy } from '../../../sim/topology/topology.ts';
+import { TERMINATED } from '../../../sim/world/machine/simProcess.ts';
+import type { RestartDelays, Wrapper } from '../../../sim/model/topology/platform.ts';
+import type { RestartPolicy } from '../../../sim/model/topology/topology.ts';
 import type { RealMachine, WorldNetwork } from './net/worldNetwork.ts';
-import { RestartBackoff } from '../../../sim/machine/restartBackoff.ts';
+import { RestartBackoff } from '../../../sim/world/machine/restartBackoff.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 export type ProcessState = 'running' | 'paused' | 'dead';

@@ -4,7 +4,7 @@
  */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
+import { rethrowApplicationError } from '../../../sim/analysis/app/applicationError.ts';
 import {
   BASE_SEEDS,
   type BaseComparison,
@@ -12,20 +12,20 @@ import {
   comparisonOf,
   failuresNotInBase,
   whyBaseCouldNotRun,
-} from '../../../sim/explore/baseComparison.ts';
-import { type Candidate, expandedOf, scenarioOf } from '../../../sim/explore/candidate.ts';
+} from '../../../sim/search/explore/baseComparison.ts';
+import { type Candidate, expandedOf, scenarioOf } from '../../../sim/search/explore/candidate.ts';
 import {
   type FailureClass,
   PLAN_CHECK,
   failureClasses,
   messageOf,
   sameFailure,
-} from '../../../sim/explore/failureClass.ts';
-import { type RunSummary, describeFailures, listFailures, summaryOf } from '../../../sim/explore/runSummary.ts';
-import type { AsyncRun } from '../../../sim/explore/shrink.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import type { RunReport } from '../../../sim/report.ts';
-import type { Wording } from '../../../sim/text/phrase.ts';
+} from '../../../sim/search/explore/failureClass.ts';
+import { type RunSummary, describeFailures, listFailures, summaryOf } from '../../../sim/search/explore/runSummary.ts';
+import type { AsyncRun } from '../../../sim/search/explore/shrink.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
+import type { Wording } from '../../../sim/base/text/phrase.ts';
 import type { Runner } from './runner.ts';
 
 /**

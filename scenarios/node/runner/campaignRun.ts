@@ -2,16 +2,16 @@
  * One run of a campaign (a scenario run with many seeds), reduced to its metrics and failures. A run that throws counts
  * as failed, except that an `ApplicationError` is rethrown.
  */
-import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
-import { sometimesOf } from '../../../sim/explore/coverage.ts';
-import { type Excuse, excusesOf } from '../../../sim/explore/runSummary.ts';
-import { METRICS } from '../../../sim/outcome/metrics.ts';
-import type { MetricName } from '../../../sim/results/metricName.ts';
-import { type Caveat, caveatsOf } from '../../../sim/outcome/caveats.ts';
-import { type RunReport, type AppReport } from '../../../sim/report.ts';
-import type { Wording } from '../../../sim/text/phrase.ts';
+import { rethrowApplicationError } from '../../../sim/analysis/app/applicationError.ts';
+import { sometimesOf } from '../../../sim/search/explore/coverage.ts';
+import { type Excuse, excusesOf } from '../../../sim/search/explore/runSummary.ts';
+import { METRICS } from '../../../sim/analysis/outcome/metrics.ts';
+import type { MetricName } from '../../../sim/model/results/metricName.ts';
+import { type Caveat, caveatsOf } from '../../../sim/analysis/outcome/caveats.ts';
+import { type RunReport, type AppReport } from '../../../sim/model/report.ts';
+import type { Wording } from '../../../sim/base/text/phrase.ts';
 import { messageWithLocation } from '../app/js/userFrames.ts';
-import { APP_METRICS, UNKNOWN, combineValues } from '../../../sim/outcome/appMetrics.ts';
+import { APP_METRICS, UNKNOWN, combineValues } from '../../../sim/analysis/outcome/appMetrics.ts';
 
 /** One run of a campaign. */
 export interface CampaignRun {

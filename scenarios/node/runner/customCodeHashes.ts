@@ -12,9 +12,9 @@ import type { AppModule, AppSpec } from '../app/appSpec.ts';
 import { type Binaries, binaryFlags } from '../binary/binaries.ts';
 import { shownPath } from '../io/files.ts';
 import type { CustomModules } from './customModules.ts';
-import { quoteArgument } from '../../../sim/text/command.ts';
+import { quoteArgument } from '../../../sim/base/text/command.ts';
 import { appFlags } from './savedModules.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { redactedEnv } from '../app/js/appSecrets.ts';
 
 export interface CustomCodeHash {

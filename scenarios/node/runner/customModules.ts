@@ -13,7 +13,7 @@ import type { AnyProperty, CheckFactory, OwnParts, WorkloadFactory } from '../..
 import type { AppSpec } from '../app/appSpec.ts';
 import type { Binaries } from '../binary/binaries.ts';
 import { shownPath } from '../io/files.ts';
-import { quoteArgument } from '../../../sim/text/command.ts';
+import { quoteArgument } from '../../../sim/base/text/command.ts';
 
 /** The URLs of custom modules, grouped by the export that is used. */
 export interface CustomModules {

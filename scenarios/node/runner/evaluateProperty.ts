@@ -5,11 +5,11 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import type { RunReport } from '../../../sim/report.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
 import { type AnyProperty, thrownText, withProperty } from '../../../sim/run/property.ts';
 import { userFrames } from '../app/js/userFrames.ts';
 import { withOrigin } from './resultOrigin.ts';
-import { isThenable } from '../../../sim/client/synchronous.ts';
+import { isThenable } from '../../../sim/world/client/synchronous.ts';
 
 /**
  * The timeout for a property's promise. Without it, a promise that never settles would hang a worker, or let the

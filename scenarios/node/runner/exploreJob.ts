@@ -1,14 +1,14 @@
 /** The jobs of `faultline explore`: run a candidate (a seed and a plan) and return its summary, or shrink a failure. */
 import { said } from '../../../engine/core/said.ts';
-import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
-import { type BaseComparison, comparisonOf } from '../../../sim/explore/baseComparison.ts';
-import { type Candidate, expandedOf, scenarioOf } from '../../../sim/explore/candidate.ts';
-import { type Consequence, consequencesOf } from '../../../sim/explore/consequences.ts';
-import { type FailureClass, dependsOnDeployment } from '../../../sim/explore/failureClass.ts';
-import { type RunSummary, summaryOf, summaryOfError } from '../../../sim/explore/runSummary.ts';
-import { type Shrunk, shrink } from '../../../sim/explore/shrink.ts';
+import { rethrowApplicationError } from '../../../sim/analysis/app/applicationError.ts';
+import { type BaseComparison, comparisonOf } from '../../../sim/search/explore/baseComparison.ts';
+import { type Candidate, expandedOf, scenarioOf } from '../../../sim/search/explore/candidate.ts';
+import { type Consequence, consequencesOf } from '../../../sim/search/explore/consequences.ts';
+import { type FailureClass, dependsOnDeployment } from '../../../sim/search/explore/failureClass.ts';
+import { type RunSummary, summaryOf, summaryOfError } from '../../../sim/search/explore/runSummary.ts';
+import { type Shrunk, shrink } from '../../../sim/search/explore/shrink.ts';
 import { isExpanded } from '../../../sim/fault/expandPlan.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { messageWithLocation } from '../app/js/userFrames.ts';
 import { comparedSummary, shrinkRunAgainstBase } from './againstBase.ts';
 import type { Runner } from './runner.ts';

@@ -2,10 +2,10 @@
  * Adds recordings of applications to a scenario before it is saved, so that the run can be replayed without the
  * applications.
  */
-import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
-import { Tapes } from '../../../sim/app/appRecorder.ts';
+import { rethrowApplicationError } from '../../../sim/analysis/app/applicationError.ts';
+import { Tapes } from '../../../sim/analysis/app/appRecorder.ts';
 import { type OwnParts, runScenario } from '../../../sim/index.ts';
-import type { ExpandedScenario, ResolvedScenario } from '../../../sim/scenario.ts';
+import type { ExpandedScenario, ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { loadCustomModules } from './customModules.ts';
 import type { RunnerSetup } from './runner.ts';
 

@@ -3,7 +3,7 @@
  * result under a symbol, so that it appears neither in JSON nor in comparisons.
  */
 import type { Measurement } from '../../../sim/index.ts';
-import type { OmissionName } from '../../../sim/topology/topology.ts';
+import type { OmissionName } from '../../../sim/model/topology/topology.ts';
 
 export interface ResultOrigin {
   /** Saves the run if necessary, and returns instructions for reproducing it. */

@@ -2,10 +2,10 @@
  * The inputs of a run other than its scenario and seed: bugs injected into the engine, and custom invariants, workloads
  * and a property. The main thread and all workers use the same inputs.
  */
-import type { RunReport } from '../../../sim/report.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
 import { runScenario, runUntilConverged } from '../../../sim/run/run.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import type { TraceSink } from '../../../sim/time/traceEvent.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
+import type { TraceSink } from '../../../sim/base/time/traceEvent.ts';
 import { evaluateProperty } from './evaluateProperty.ts';
 import { type CustomModules, type LoadedCustomModules, loadCustomModules } from './customModules.ts';
 

@@ -6,7 +6,7 @@ import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
-import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/base/text/command.ts';
 import type { OwnNames } from '../../index.ts';
 import type { SavedBinary } from '../../authoring/savedRun.ts';
 import { isSecretOf } from '../app/js/appSecrets.ts';

@@ -5,7 +5,7 @@
  * Invariant: a scenario field that is left out of a result's cache key is also removed before the run, so it cannot
  * affect the cached result.
  */
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import type { JobPool } from '../io/workerPool.ts';
 import { storedPool } from '../store/storedPool.ts';
 import type { CustomModules } from './customModules.ts';

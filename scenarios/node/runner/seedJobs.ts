@@ -1,6 +1,6 @@
 /** Executes the jobs of `seedPool.ts` inside a worker. */
 import { verifyScenario } from '../../../sim/run/run.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { runFaultCase } from '../../check/caseRun.ts';
 import { applyGate } from '../../check/runRequirements.ts';
 import { campaignRun } from './campaignRun.ts';

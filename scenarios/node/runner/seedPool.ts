@@ -3,9 +3,9 @@
  */
 import type { RunGate } from '../../check/runRequirements.ts';
 import { builtProgram } from '../../../engine/node/packageRoot.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import type { ExperimentRun } from '../../../sim/why/experimentRunner.ts';
-import type { RunObservation } from '../../../sim/results/experiments.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
+import type { ExperimentRun } from '../../../sim/search/why/experimentRunner.ts';
+import type { RunObservation } from '../../../sim/model/results/experiments.ts';
 import type { CaseOutcome } from '../../check/caseRun.ts';
 import type { CheckJob } from '../../check/runs.ts';
 import { WorkerPool } from '../io/workerPool.ts';

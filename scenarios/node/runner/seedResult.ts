@@ -4,11 +4,11 @@
  * Invariant: an error in a run becomes that run's failure and does not end the search. Only an `ApplicationError` ends
  * it.
  */
-import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
+import { rethrowApplicationError } from '../../../sim/analysis/app/applicationError.ts';
 import type { OwnParts, RunReport } from '../../../sim/index.ts';
 import { runScenario } from '../../../sim/run/run.ts';
-import { messageOf } from '../../../sim/explore/failureClass.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import { messageOf } from '../../../sim/search/explore/failureClass.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { userFrames } from '../app/js/userFrames.ts';
 
 /** The result of one seed: its report, or the error that prevented a report. */

@@ -1,10 +1,10 @@
 /** Executes the trial runs of a search for causes (`--why`). */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
-import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
-import type { AsyncRun } from '../../../sim/explore/shrink.ts';
-import type { ExperimentRun, Trials } from '../../../sim/why/experimentRunner.ts';
-import { observe } from '../../../sim/why/observation.ts';
-import type { RunObservation } from '../../../sim/results/experiments.ts';
+import { rethrowApplicationError } from '../../../sim/analysis/app/applicationError.ts';
+import type { AsyncRun } from '../../../sim/search/explore/shrink.ts';
+import type { ExperimentRun, Trials } from '../../../sim/search/why/experimentRunner.ts';
+import { observe } from '../../../sim/search/why/observation.ts';
+import type { RunObservation } from '../../../sim/model/results/experiments.ts';
 import { runAll } from '../io/workerPool.ts';
 import { runnerFor } from './runner.ts';
 import { type ScenarioPool, type ScenarioPoolOptions, scenarioPool } from './scenarioPool.ts';

@@ -1,7 +1,7 @@
 /** Describes how two runs with the same seed differed. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { Verification } from '../../../sim/index.ts';
-import type { RecordedHostCall } from '../../../sim/results/recordings.ts';
+import type { RecordedHostCall } from '../../../sim/model/results/recordings.ts';
 import type { AppSpec } from '../app/appSpec.ts';
 import { SourceMaps, modulesOf } from '../app/js/sourceMaps.ts';
 import { userFrames } from '../app/js/userFrames.ts';

@@ -2,11 +2,11 @@
  * The connection details for the clients in a `simulate()` test. Passwords are placeholders that the servers accept.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import { parseServerName } from '../../../sim/client/redisClient.ts';
-import { allProcesses } from '../../../sim/topology/proxies.ts';
-import { sentinelServices } from '../../../sim/topology/sentinelService.ts';
-import { mainGroupOf, serverGroupsOf } from '../../../sim/topology/serverGroups.ts';
-import { type Topology, passwordOf, speaksTls } from '../../../sim/topology/topology.ts';
+import { parseServerName } from '../../../sim/world/client/redisClient.ts';
+import { allProcesses } from '../../../sim/model/topology/proxies.ts';
+import { sentinelServices } from '../../../sim/model/topology/sentinelService.ts';
+import { mainGroupOf, serverGroupsOf } from '../../../sim/model/topology/serverGroups.ts';
+import { type Topology, passwordOf, speaksTls } from '../../../sim/model/topology/topology.ts';
 import { serviceEnv } from '../app/serviceEnv.ts';
 import type { NodeAddress, SentinelAccess } from './simulation.ts';
 

@@ -6,11 +6,11 @@
  * kinds does not depend on the others, so omitting a fault seldom changes the aim of the rest.
  */
 import { hashText, mix32 } from '../../../engine/core/hash.ts';
-import { type Passage, patternFor } from '../../../sim/app/traps/passage.ts';
+import { type Passage, patternFor } from '../../../sim/analysis/app/traps/passage.ts';
 import { COMMAND_FAULTS } from '../../../sim/fault/commandKind.ts';
 import type { PlanContext } from '../../../sim/fault/generate/planContext.ts';
-import type { RandomStream } from '../../../sim/random/streams.ts';
-import type { CommandFault } from '../../../sim/text/stepKindName.ts';
+import type { RandomStream } from '../../../sim/base/random/streams.ts';
+import type { CommandFault } from '../../../sim/base/text/stepKindName.ts';
 
 /**
  * What a fault of each kind becomes, with equal chances; null leaves it unaimed. A lost reply leaves more to go wrong than

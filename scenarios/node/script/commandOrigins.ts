@@ -3,13 +3,13 @@
  * the source line of a command, which a client may write long after its call, and shows what a library sent again or
  * rejected by itself.
  */
-import type { SentCommand } from '../../../sim/app/appTraffic.ts';
-import { type ActionLog, type CommandEntry, isListed } from '../../../sim/app/outside/actionLog.ts';
-import { groupBy } from '../../../sim/groupBy.ts';
-import type { SavedTest } from '../../../sim/results/testActions.ts';
-import { patternName } from '../../../sim/client/commands/commandPattern.ts';
-import { append } from '../../../sim/app/observedCommand.ts';
-import { isHandshake } from '../../../sim/client/commands/appCommands.ts';
+import type { SentCommand } from '../../../sim/analysis/app/appTraffic.ts';
+import { type ActionLog, type CommandEntry, isListed } from '../../../sim/analysis/app/outside/actionLog.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
+import type { SavedTest } from '../../../sim/model/results/testActions.ts';
+import { patternName } from '../../../sim/world/client/commands/commandPattern.ts';
+import { append } from '../../../sim/analysis/app/observedCommand.ts';
+import { isHandshake } from '../../../sim/world/client/commands/appCommands.ts';
 import { withLongStacks } from '../app/js/longStacks.ts';
 import { userFrames } from '../app/js/userFrames.ts';
 

@@ -4,7 +4,7 @@
  * Invariant: a run fails, and is explained, only after its whole recovery phase, as in a replay of its recording.
  */
 import type { ExpandedScenario, InteractiveRun, RunReport } from '../../../sim/index.ts';
-import { NO_ENGINE_BUGS } from '../../../sim/machine/serverProgram.ts';
+import { NO_ENGINE_BUGS } from '../../../sim/world/machine/serverProgram.ts';
 import { finishInSteps } from '../../../sim/run/run.ts';
 import { completed } from '../../../sim/run/runEnd.ts';
 import { World } from '../../../sim/run/world.ts';

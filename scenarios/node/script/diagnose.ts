@@ -6,14 +6,14 @@
  * still passes.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import { failureClasses } from '../../../sim/explore/failureClass.ts';
-import { minimise } from '../../../sim/explore/minimise.ts';
+import { failureClasses } from '../../../sim/search/explore/failureClass.ts';
+import { minimise } from '../../../sim/search/explore/minimise.ts';
 import { commandFaultOf } from '../../../sim/fault/commandKind.ts';
 import { THE_OTHERS } from '../../../sim/fault/linkKinds.ts';
 import type { StrikeReport } from '../../../sim/index.ts';
 import { thrownText } from '../../../sim/run/property.ts';
-import { instant } from '../../../sim/text/formatValues.ts';
-import { renderMessage } from '../../../sim/text/phrase.ts';
+import { instant } from '../../../sim/base/text/formatValues.ts';
+import { renderMessage } from '../../../sim/base/text/phrase.ts';
 import { userFrames } from '../app/js/userFrames.ts';
 import { firstDifference } from './difference.ts';
 import { hasFakeTimers } from './intercept/timers.ts';

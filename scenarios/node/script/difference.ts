@@ -3,7 +3,7 @@
  * must be an action of the test.
  */
 import { MICROS_PER_SECOND } from '../../../engine/core/units.ts';
-import type { Arrival } from '../../../sim/results/recordings.ts';
+import type { Arrival } from '../../../sim/model/results/recordings.ts';
 import type { ExpandedScenario } from '../../../sim/index.ts';
 import { describeTarget } from '../../authoring/describeTarget.ts';
 

@@ -4,9 +4,9 @@
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import { failureClasses } from '../../../sim/explore/failureClass.ts';
+import { failureClasses } from '../../../sim/search/explore/failureClass.ts';
 import { thrownText, withProperty } from '../../../sim/run/property.ts';
-import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/base/text/command.ts';
 import { saveRun } from '../../index.ts';
 import { quotedAccount } from '../io/accountText.ts';
 import { actionLines, deploymentLines } from '../io/actionText.ts';
@@ -18,7 +18,7 @@ import { diagnose, timeText } from './diagnose.ts';
 import { messageOf, withText } from './errorText.ts';
 import type { ScriptResult, ScriptSetup } from './runScript.ts';
 import { toldTest } from './toldTest.ts';
-import type { SavedTest } from '../../../sim/results/testActions.ts';
+import type { SavedTest } from '../../../sim/model/results/testActions.ts';
 import { failuresOf } from '../../../sim/run/failures.ts';
 import { quotedEvidence } from '../io/evidenceText.ts';
 

@@ -2,12 +2,12 @@
  * Sends the commands of `sim.node(name).call(…)`. Connections are reused, so that `MULTI`, `WAIT` and `READONLY` work.
  */
 import { type Bytes, type Reply, bytes, ms } from '../../../engine/index.ts';
-import { authGreetings } from '../../../sim/client/greetings.ts';
-import { RedisClient } from '../../../sim/client/redisClient.ts';
-import type { SimProcess } from '../../../sim/machine/simProcess.ts';
+import { authGreetings } from '../../../sim/world/client/greetings.ts';
+import { RedisClient } from '../../../sim/world/client/redisClient.ts';
+import type { SimProcess } from '../../../sim/world/machine/simProcess.ts';
 import type { ScriptProcess } from './scriptProcess.ts';
 import type { NodeAddress, NodeReply } from './simulation.ts';
-import { plainReply } from '../../../sim/client/plainReply.ts';
+import { plainReply } from '../../../sim/world/client/plainReply.ts';
 
 const TIMEOUT_MS = 60_000;
 

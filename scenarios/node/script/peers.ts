@@ -1,9 +1,9 @@
 /** The ports of one process of a script (a `simulate()` test body), and its connections to the script's machines. */
 import type { Connection, ConnectionHandlers, NetError } from '../../../engine/index.ts';
-import type { PeerHandlers, PeerPlace } from '../../../sim/live/peerNetwork.ts';
-import type { SimProcess } from '../../../sim/machine/simProcess.ts';
-import { LOOPBACK } from '../../../sim/net/netStack.ts';
-import { isLoopback } from '../../../sim/topology/addresses.ts';
+import type { PeerHandlers, PeerPlace } from '../../../sim/run/live/peerNetwork.ts';
+import type { SimProcess } from '../../../sim/world/machine/simProcess.ts';
+import { LOOPBACK } from '../../../sim/world/net/netStack.ts';
+import { isLoopback } from '../../../sim/model/topology/addresses.ts';
 import { runOutsideScript } from './context.ts';
 import { addSimulatedAddress } from './intercept/simulatedAddresses.ts';
 import type { ScriptProcess } from './scriptProcess.ts';

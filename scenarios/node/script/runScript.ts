@@ -9,7 +9,7 @@ import {
   type RunReport,
   runScenario,
 } from '../../../sim/index.ts';
-import { SETTLED_MICROS } from '../../../sim/live/liveState.ts';
+import { SETTLED_MICROS } from '../../../sim/run/live/liveState.ts';
 import type { World } from '../../../sim/run/world.ts';
 import { secretsOf } from '../app/js/appSecrets.ts';
 import { quotedAccount } from '../io/accountText.ts';

@@ -1,7 +1,7 @@
 /** The API that `simulate` passes to a test body. */
-import type { FaultName } from '../../../sim/text/stepKindName.ts';
+import type { FaultName } from '../../../sim/base/text/stepKindName.ts';
 import type { LiveEvent, LiveState, RunReport, StrikeReport } from '../../../sim/index.ts';
-import type { Strike } from '../../../sim/validate/planInput.ts';
+import type { Strike } from '../../../sim/run/validate/planInput.ts';
 import type { FaultTarget, Faults } from '../live/faults.ts';
 import type { EveryFaultOptions } from '../live/sweep/sweepPlan.ts';
 import type { WaitOptions, WaitedFor } from '../live/waits.ts';

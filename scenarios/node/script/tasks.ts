@@ -1,6 +1,6 @@
 /** Runs a `simulate()` test body and its `sim.spawn` tasks on their simulated machines. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import type { SimProcess } from '../../../sim/machine/simProcess.ts';
+import type { SimProcess } from '../../../sim/world/machine/simProcess.ts';
 import { runOutsideScript } from './context.ts';
 import type { EventLoop } from './eventLoop.ts';
 import { ScriptProcess } from './scriptProcess.ts';

@@ -5,10 +5,10 @@
  * Invariant: a saved step never contains a secret of the run, or a password literal from the test's source.
  */
 import { readFileSync } from 'node:fs';
-import { passwordsInText } from '../../../sim/importers/secrets/findSecrets.ts';
-import type { Redactor } from '../../../sim/secrets/redactor.ts';
-import { withoutAnsi } from '../../../sim/text/withoutAnsi.ts';
-import type { SavedTest, TestStep } from '../../../sim/results/testActions.ts';
+import { passwordsInText } from '../../../sim/inputs/importers/secrets/findSecrets.ts';
+import type { Redactor } from '../../../sim/model/secrets/redactor.ts';
+import { withoutAnsi } from '../../../sim/base/text/withoutAnsi.ts';
+import type { SavedTest, TestStep } from '../../../sim/model/results/testActions.ts';
 import { userFrames } from '../app/js/userFrames.ts';
 import { BODY_MACHINE } from './tasks.ts';
 

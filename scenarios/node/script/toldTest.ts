@@ -1,8 +1,8 @@
 /** Collects what a failed run of a test did, for its error and for its recording. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import { withSources } from '../../../sim/actions/testActions.ts';
-import { wordsText } from '../../../sim/actions/entryText.ts';
-import type { RejectedCommand, SavedTest, TestAction } from '../../../sim/results/testActions.ts';
+import { withSources } from '../../../sim/analysis/actions/testActions.ts';
+import { wordsText } from '../../../sim/analysis/actions/entryText.ts';
+import type { RejectedCommand, SavedTest, TestAction } from '../../../sim/model/results/testActions.ts';
 import { actionsOf } from '../../../sim/run/actionsOf.ts';
 import { bytesOf } from './commandOrigins.ts';
 import { isAssertion } from './drain.ts';

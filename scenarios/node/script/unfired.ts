@@ -1,7 +1,7 @@
 /** Fails a test whose `sim.atCommand` never met its command. Such a test would pass without having had its fault. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { InteractiveRun } from '../../../sim/index.ts';
-import { armedSteps } from '../../../sim/live/steps.ts';
+import { armedSteps } from '../../../sim/run/live/steps.ts';
 
 /** Returns the error for the first step that is still waiting for its command, or null if there is none. */
 export const unfiredError = ({ world }: InteractiveRun): Error | null => {

@@ -2,8 +2,8 @@
  * The operator actions of generated plans: switching roles, saving, changing settings, and stopping and starting
  * processes. Debugging commands are not included.
  */
-import type { RandomStream } from '../../random/streams.ts';
-import type { PlanEntry } from '../../scenario.ts';
+import type { RandomStream } from '../../base/random/streams.ts';
+import type { PlanEntry } from '../../model/scenario.ts';
 import { CHAOS_BOUNDS } from './bounds.ts';
 import {
   type ChaosRow,

@@ -1,5 +1,5 @@
 /** All kinds that a chaos plan can contain: single faults, actions, and named pairs of faults. */
-import type { Topology } from '../../topology/topology.ts';
+import type { Topology } from '../../model/topology/topology.ts';
 import { ACTION_ROWS } from './actionRows.ts';
 import { FAULT_ROWS } from './faultRows.ts';
 import { type ChaosRow, topologyTraitsOf } from './planContext.ts';

@@ -3,8 +3,8 @@
  * vote twice, which would not be a Redis bug. All lasting damage in a run goes to one machine, so that a good copy of
  * the data remains.
  */
-import type { PlanEntry } from '../../scenario.ts';
-import type { Topology } from '../../topology/topology.ts';
+import type { PlanEntry } from '../../model/scenario.ts';
+import type { Topology } from '../../model/topology/topology.ts';
 
 /** The faults allowed on any disk that stores no Sentinel votes. */
 const ON_PLAIN_DISKS: readonly string[] = ['fullDisk', 'ioError', 'undoneRename'];

@@ -4,8 +4,8 @@
  * Sentinels and cluster nodes store their votes on disk, so their disks never ignore fsync or lose saved data.
  * Otherwise a node could vote twice because of its disk, which would not be a Redis bug.
  */
-import type { RandomStream } from '../../random/streams.ts';
-import { addressAt } from '../../topology/addresses.ts';
+import type { RandomStream } from '../../base/random/streams.ts';
+import { addressAt } from '../../model/topology/addresses.ts';
 import { THE_OTHERS } from '../linkKinds.ts';
 import { CHAOS_BOUNDS } from './bounds.ts';
 import {
@@ -21,7 +21,7 @@ import {
   randomDurationMs,
   randomTimeMs,
 } from './planContext.ts';
-import type { FaultName } from '../../text/stepKindName.ts';
+import type { FaultName } from '../../base/text/stepKindName.ts';
 
 type RowFactory = (name: string) => ChaosRow;
 

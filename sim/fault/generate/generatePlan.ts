@@ -1,6 +1,6 @@
 /** Generates the steps of a random plan from a table of fault kinds, and sorts them. */
-import type { RandomStream, RandomStreams } from '../../random/streams.ts';
-import type { PlanEntry } from '../../scenario.ts';
+import type { RandomStream, RandomStreams } from '../../base/random/streams.ts';
+import type { PlanEntry } from '../../model/scenario.ts';
 import { CHAOS_BOUNDS } from './bounds.ts';
 import type { ChaosRow, PlanContext } from './planContext.ts';
 

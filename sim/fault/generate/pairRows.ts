@@ -2,8 +2,8 @@
  * Generators of paired faults. The second fault is injected at a critical moment, such as during the failover that the
  * first fault causes.
  */
-import type { EventPattern, PlanEntry, PlanTime } from '../../scenario.ts';
-import type { RandomStream } from '../../random/streams.ts';
+import type { EventPattern, PlanEntry, PlanTime } from '../../model/scenario.ts';
+import type { RandomStream } from '../../base/random/streams.ts';
 import { THE_OTHERS } from '../linkKinds.ts';
 import { CHAOS_BOUNDS } from './bounds.ts';
 import { randomLastingFault } from './faultRows.ts';

@@ -4,11 +4,11 @@
  *
  * Invariant: times are multiples of `CHAOS_BOUNDS.gapMsMin`, and durations are round numbers.
  */
-import type { RandomStream } from '../../random/streams.ts';
-import type { PlanEntry, PlanTime, ResolvedScenario } from '../../scenario.ts';
-import type { PlanValue } from '../../schema/parameters.ts';
-import { type ProcessSpec, type Topology, directiveOf } from '../../topology/topology.ts';
-import { sentinelServices } from '../../topology/sentinelService.ts';
+import type { RandomStream } from '../../base/random/streams.ts';
+import type { PlanEntry, PlanTime, ResolvedScenario } from '../../model/scenario.ts';
+import type { PlanValue } from '../../base/schema/parameters.ts';
+import { type ProcessSpec, type Topology, directiveOf } from '../../model/topology/topology.ts';
+import { sentinelServices } from '../../model/topology/sentinelService.ts';
 import { CHAOS_BOUNDS } from './bounds.ts';
 import { plainDisksOf } from './diskRules.ts';
 

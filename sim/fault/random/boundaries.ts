@@ -1,8 +1,8 @@
 /** Generates sizes and durations just below and above the configured limits of a random deployment. */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import type { RandomStream } from '../../random/streams.ts';
-import type { PlanEntry } from '../../scenario.ts';
-import type { Topology } from '../../topology/topology.ts';
+import type { RandomStream } from '../../base/random/streams.ts';
+import type { PlanEntry } from '../../model/scenario.ts';
+import type { Topology } from '../../model/topology/topology.ts';
 import { oneIn } from './choices.ts';
 
 /**

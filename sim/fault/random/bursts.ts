@@ -2,7 +2,7 @@
  * Groups the steps of `random` plans into a few short bursts. Steps within a burst race with each other, and the gaps
  * between bursts let the deployment become stable again.
  */
-import type { RandomStream } from '../../random/streams.ts';
+import type { RandomStream } from '../../base/random/streams.ts';
 import type { ChaosRow, PlanContext } from '../generate/planContext.ts';
 
 export type Burst = Pick<PlanContext, 'firstMs' | 'lastMs'>;

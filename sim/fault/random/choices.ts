@@ -1,6 +1,6 @@
 /** Helpers for the tables of the `random` generator: version-specific rows and random subsets. */
 import { VERSION_NAMES, type VersionName } from '../../../engine/index.ts';
-import type { RandomStream } from '../../random/streams.ts';
+import type { RandomStream } from '../../base/random/streams.ts';
 
 export interface Versioned {
   /** The server versions that support this row. Default: all. */

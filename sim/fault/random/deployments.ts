@@ -5,10 +5,10 @@
  * replica` refer to that shard. In a cluster, `n1` owns `FOCUS_SLOT`.
  */
 import { SENTINEL_DIRECTIVE, SLOTS, type VersionName } from '../../../engine/index.ts';
-import type { RandomStream } from '../../random/streams.ts';
-import { REDIS_PORT, SENTINEL_PORT, addressAt } from '../../topology/addresses.ts';
-import { sentinelDirectives } from '../../topology/sentinelDirectives.ts';
-import type { ClusterPart, ClusterSetup, ProcessSpec, Topology } from '../../topology/topology.ts';
+import type { RandomStream } from '../../base/random/streams.ts';
+import { REDIS_PORT, SENTINEL_PORT, addressAt } from '../../model/topology/addresses.ts';
+import { sentinelDirectives } from '../../model/topology/sentinelDirectives.ts';
+import type { ClusterPart, ClusterSetup, ProcessSpec, Topology } from '../../model/topology/topology.ts';
 import type { FailoverMode } from '../generate/planContext.ts';
 import { isAvailable, oneIn, since } from './choices.ts';
 import { generateSettings } from './settings.ts';

@@ -3,8 +3,8 @@
  * shard must fail over or restart from its files. Independent random steps seldom occur in this order without another
  * step undoing the effect.
  */
-import type { RandomStream } from '../../random/streams.ts';
-import type { PlanEntry } from '../../scenario.ts';
+import type { RandomStream } from '../../base/random/streams.ts';
+import type { PlanEntry } from '../../model/scenario.ts';
 import { CHAOS_BOUNDS } from '../generate/bounds.ts';
 import { type ChaosRow, type PlanContext, entry } from '../generate/planContext.ts';
 import { THE_OTHERS } from '../linkKinds.ts';

@@ -7,9 +7,9 @@
  */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { VersionName } from '../../../engine/index.ts';
-import type { RandomStream } from '../../random/streams.ts';
-import type { ClientWork, ServerCommand } from '../../scenario.ts';
-import type { Topology } from '../../topology/topology.ts';
+import type { RandomStream } from '../../base/random/streams.ts';
+import type { ClientWork, ServerCommand } from '../../model/scenario.ts';
+import type { Topology } from '../../model/topology/topology.ts';
 import { randomBoundarySizes, randomFillCommand } from './boundaries.ts';
 import { isAvailable, oneIn, since, someOf } from './choices.ts';
 import { FAMILIES } from './commands.ts';

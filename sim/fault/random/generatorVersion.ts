@@ -3,7 +3,7 @@
  * must keep generating the same runs. A missing version means version 1. The rules by which a generated plan is
  * executed, such as `overlaps`, are not part of the version: those files record them separately.
  */
-import type { ResolvedScenario } from '../../scenario.ts';
+import type { ResolvedScenario } from '../../model/scenario.ts';
 
 /** The version that the built-in scenarios use. */
 export const GENERATOR_VERSION = 2;

@@ -1,10 +1,10 @@
 /** The operator actions of the `random` generator, in addition to those of chaos plans. All use documented commands. */
 import { CLIENT_TYPE_PRIMARY, type VersionName } from '../../../engine/index.ts';
-import type { RandomStream } from '../../random/streams.ts';
-import type { PlanEntry } from '../../scenario.ts';
-import type { CommandWord } from '../../schema/commandWords.ts';
-import { addressAt } from '../../topology/addresses.ts';
-import type { Topology } from '../../topology/topology.ts';
+import type { RandomStream } from '../../base/random/streams.ts';
+import type { PlanEntry } from '../../model/scenario.ts';
+import type { CommandWord } from '../../base/schema/commandWords.ts';
+import { addressAt } from '../../model/topology/addresses.ts';
+import type { Topology } from '../../model/topology/topology.ts';
 import { CHAOS_BOUNDS } from '../generate/bounds.ts';
 import {
   type ChaosRow,

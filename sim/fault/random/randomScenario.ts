@@ -12,9 +12,9 @@
  * Invariant: the result depends only on the scenario and the seed.
  */
 import type { VersionName } from '../../../engine/index.ts';
-import type { RandomStreams } from '../../random/streams.ts';
-import type { ExpandedScenario, PlanEntry, PlanGenerator, ResolvedScenario } from '../../scenario.ts';
-import { VERSION_DEFAULT } from '../../topology/topology.ts';
+import type { RandomStreams } from '../../base/random/streams.ts';
+import type { ExpandedScenario, PlanEntry, PlanGenerator, ResolvedScenario } from '../../model/scenario.ts';
+import { VERSION_DEFAULT } from '../../model/topology/topology.ts';
 import { recoveryMsOf } from '../../verify/invariants/recovery.ts';
 import { CHAOS_ROWS } from '../generate/chaosKinds.ts';
 import { generateFaults, planOf } from '../generate/generatePlan.ts';

@@ -5,8 +5,8 @@
  * shortest `repl-timeout`, and a snapshot of the workload's keys is written and loaded within that timeout.
  */
 import type { VersionName } from '../../../engine/index.ts';
-import type { RandomStream } from '../../random/streams.ts';
-import type { ProcessSpec, Topology } from '../../topology/topology.ts';
+import type { RandomStream } from '../../base/random/streams.ts';
+import type { ProcessSpec, Topology } from '../../model/topology/topology.ts';
 import { type Versioned, isAvailable, oneIn, since, subsetOf } from './choices.ts';
 
 type Directives = ProcessSpec['directives'];

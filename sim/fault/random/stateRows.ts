@@ -3,9 +3,9 @@
  * seldom coincides with them. Each row generates a step that causes the state, and a step that waits for it.
  */
 import { CLIENT_TYPE_PRIMARY } from '../../../engine/index.ts';
-import type { RandomStream } from '../../random/streams.ts';
-import type { AwaitedState, PlanEntry, PlanTime } from '../../scenario.ts';
-import { commandText } from '../../schema/commandWords.ts';
+import type { RandomStream } from '../../base/random/streams.ts';
+import type { AwaitedState, PlanEntry, PlanTime } from '../../model/scenario.ts';
+import { commandText } from '../../base/schema/commandWords.ts';
 import { type ChaosRow, type FailoverMode, type PlanContext, entry, randomTimeMs } from '../generate/planContext.ts';
 import { THE_OTHERS } from '../linkKinds.ts';
 import { oneIn } from './choices.ts';

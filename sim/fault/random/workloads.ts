@@ -4,11 +4,11 @@
  * keys behind.
  */
 import type { VersionName } from '../../../engine/index.ts';
-import { CLIENT_DEFAULTS, clusterClients, locatorOf } from '../../client/defaultClients.ts';
-import type { RandomStream } from '../../random/streams.ts';
-import type { ClientSpec, WorkloadSpec } from '../../scenario.ts';
-import type { Locator } from '../../topology/serviceLocator.ts';
-import { type Topology, directiveOf } from '../../topology/topology.ts';
+import { CLIENT_DEFAULTS, clusterClients, locatorOf } from '../../world/client/defaultClients.ts';
+import type { RandomStream } from '../../base/random/streams.ts';
+import type { ClientSpec, WorkloadSpec } from '../../model/scenario.ts';
+import type { Locator } from '../../model/topology/serviceLocator.ts';
+import { type Topology, directiveOf } from '../../model/topology/topology.ts';
 import { randomTimeMs, topologyTraitsOf } from '../generate/planContext.ts';
 import { type Burst } from './bursts.ts';
 import { isAvailable, oneIn, since, subsetOf } from './choices.ts';

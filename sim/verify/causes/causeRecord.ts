@@ -4,9 +4,9 @@
  * trace. Most events are not decisions and produce no record.
  */
 import { type Bytes, type ClusterNote, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
-import { type Phrase, type Wording, renderMessage } from '../../text/phrase.ts';
-import type { TraceRecord } from '../../time/traceEvent.ts';
-import { CAUSE_WORDS, type CauseWord, type CauseWords, causePhrase, causeTable } from '../../text/causeWords.ts';
+import { type Phrase, type Wording, renderMessage } from '../../base/text/phrase.ts';
+import type { TraceRecord } from '../../base/time/traceEvent.ts';
+import { CAUSE_WORDS, type CauseWord, type CauseWords, causePhrase, causeTable } from '../../base/text/causeWords.ts';
 import { noteDetail } from './noteDetails.ts';
 
 export interface CauseRecord {

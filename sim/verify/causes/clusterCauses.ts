@@ -10,7 +10,7 @@
  */
 import { type Bytes, CLUSTER_BY_HAND, type CauseId, type ClusterNote, type Note } from '../../../engine/index.ts';
 import type { DisruptionLog } from './disruptionLog.ts';
-import type { SimProcess } from '../../machine/simProcess.ts';
+import type { SimProcess } from '../../world/machine/simProcess.ts';
 import { ElectionWins } from '../views/electionWins.ts';
 
 export interface ClusterCausesWorld {

@@ -6,7 +6,7 @@
  * Invariant: the records are the same whether or not a trace is written.
  */
 import { type Bytes, type CauseId, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
-import type { SimProcess } from '../../machine/simProcess.ts';
+import type { SimProcess } from '../../world/machine/simProcess.ts';
 import { CauseIndex, type CauseRecord, type CauseRecords, decisionOf, shortName, faultRecord } from './causeRecord.ts';
 import { ClusterCauses, type ClusterCausesWorld } from './clusterCauses.ts';
 

@@ -6,10 +6,10 @@
  * Invariant: entries are in the order of their events.
  */
 import { type CauseId, NO_CAUSE } from '../../../engine/core/units.ts';
-import type { NetStack } from '../../net/netStack.ts';
-import type { Machine } from '../../machine/machine.ts';
-import type { SimProcess } from '../../machine/simProcess.ts';
-import type { Wording } from '../../text/phrase.ts';
+import type { NetStack } from '../../world/net/netStack.ts';
+import type { Machine } from '../../world/machine/machine.ts';
+import type { SimProcess } from '../../world/machine/simProcess.ts';
+import type { Wording } from '../../base/text/phrase.ts';
 
 /** What a fault or action affects. A machine includes everything that runs on it. */
 export interface FaultScope {

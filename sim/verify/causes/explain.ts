@@ -1,7 +1,7 @@
 /** Renders the causal chain from a decision back to the fault. Each line gives a time, an event and its record ID. */
-import { type Phrase, renderMessage } from '../../text/phrase.ts';
+import { type Phrase, renderMessage } from '../../base/text/phrase.ts';
 import type { CauseRecord, CauseRecords } from './causeRecord.ts';
-import { CAUSE_WORDS, type CauseWords, causePhrase, causeTable } from '../../text/causeWords.ts';
+import { CAUSE_WORDS, type CauseWords, causePhrase, causeTable } from '../../base/text/causeWords.ts';
 import { microsAsSeconds } from '../../../engine/core/units.ts';
 
 /** The maximum number of lines in a causal chain. */

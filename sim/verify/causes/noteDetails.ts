@@ -1,6 +1,6 @@
 /** Converts the English `detail` text of instrumentation events, as stored in traces, to localisable messages. */
-import type { Wording } from '../../text/phrase.ts';
-import { CAUSE_WORDS, type CauseWord, causePhrase } from '../../text/causeWords.ts';
+import type { Wording } from '../../base/text/phrase.ts';
+import { CAUSE_WORDS, type CauseWord, causePhrase } from '../../base/text/causeWords.ts';
 
 const PLACEHOLDER = /\{(\w+)\}/g;
 

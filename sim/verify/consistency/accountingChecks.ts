@@ -11,9 +11,9 @@
  *   were lost.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import { type Call, type DataModel, describeResult } from '../../client/call.ts';
-import type { History } from '../../client/history.ts';
-import { type Phrase, phrase } from '../../text/phrase.ts';
+import { type Call, type DataModel, describeResult } from '../../world/client/call.ts';
+import type { History } from '../../world/client/history.ts';
+import { type Phrase, phrase } from '../../base/text/phrase.ts';
 import { type CheckResult, type HistoryCheck, resultOf } from '../check.ts';
 import { ConsistencyFindings } from './consistencyFindings.ts';
 import { FINAL_READER, type KeyHistory, keyHistories } from './keyHistories.ts';

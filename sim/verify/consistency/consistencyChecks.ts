@@ -2,7 +2,7 @@
  * Creates the consistency checks by name. A check runs only if the scenario names it. A failover with asynchronous
  * replication violates most of these checks, and that alone must not make a run fail.
  */
-import { History } from '../../client/history.ts';
+import { History } from '../../world/client/history.ts';
 import type { HistoryCheck } from '../check.ts';
 import { counterExact, lockExclusion, queueNoDuplicates, queueNoLoss } from './accountingChecks.ts';
 import { Linearizable } from './linearizable.ts';

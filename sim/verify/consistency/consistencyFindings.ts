@@ -1,7 +1,7 @@
 /** The first violation that a consistency check found, with the calls that prove it; further ones are only counted. */
-import type { Call } from '../../client/call.ts';
-import type { LockConflict } from '../../report.ts';
-import type { Wording } from '../../text/phrase.ts';
+import type { Call } from '../../world/client/call.ts';
+import type { LockConflict } from '../../model/report.ts';
+import type { Wording } from '../../base/text/phrase.ts';
 import { type CheckResult, comparedAll, violated } from '../check.ts';
 import { byInvocation } from './model.ts';
 import { observeCall } from '../evidence/observations.ts';

@@ -3,7 +3,7 @@
  * unique values, so this covers all registers and sets. It also covers all queues, except a few in which a pop got no
  * reply. `test/simulation/linearizability.test.ts` compares the results with a brute-force search.
  */
-import type { Call } from '../../client/call.ts';
+import type { Call } from '../../world/client/call.ts';
 import { decideQueue } from './fifoQueue.ts';
 import { decideSet } from './growingSet.ts';
 import { decideRegister } from './uniqueRegister.ts';

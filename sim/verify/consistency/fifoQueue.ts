@@ -12,7 +12,7 @@
  * Source: Henzinger, Sezgin and Vafeiadis, "Aspect-Oriented Linearizability Proofs" (2013), for the patterns.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import type { Call } from '../../client/call.ts';
+import type { Call } from '../../world/client/call.ts';
 import { byInvocation, endOf, grouped, isOk, isOpen } from './model.ts';
 import { elementOf, itemsOf } from './models.ts';
 

@@ -7,7 +7,7 @@
  * Invariant: the calls returned as a counterexample are not linearizable even on their own.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import type { Call } from '../../client/call.ts';
+import type { Call } from '../../world/client/call.ts';
 import { endOf, grouped } from './model.ts';
 import { itemsOf } from './models.ts';
 

@@ -3,9 +3,9 @@
  * no counter exceeds the sum of all increments.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import type { Call } from '../../client/call.ts';
-import type { History } from '../../client/history.ts';
-import { type Phrase, phrase } from '../../text/phrase.ts';
+import type { Call } from '../../world/client/call.ts';
+import type { History } from '../../world/client/history.ts';
+import { type Phrase, phrase } from '../../base/text/phrase.ts';
 import { FINAL_READER } from './keyHistories.ts';
 import { grouped } from './model.ts';
 import { elementOf, itemsOf, valueWritten } from './models.ts';

@@ -4,11 +4,11 @@
  * run.
  */
 import { type Bytes, type Micros, NO_CAUSE, micros } from '../../../engine/index.ts';
-import type { Call, CallResult, DataModel } from '../../client/call.ts';
-import type { History, Operation, Read } from '../../client/history.ts';
-import { finalKeyGroupsOf } from '../../client/work/keys.ts';
-import { oneValue } from '../../client/work/multiKeyWork.ts';
-import type { ClientSpec } from '../../scenario.ts';
+import type { Call, CallResult, DataModel } from '../../world/client/call.ts';
+import type { History, Operation, Read } from '../../world/client/history.ts';
+import { finalKeyGroupsOf } from '../../world/client/work/keys.ts';
+import { oneValue } from '../../world/client/work/multiKeyWork.ts';
+import type { ClientSpec } from '../../model/scenario.ts';
 import type { FinalReadResult } from '../ledger/finalRead.ts';
 import { itemsOf } from './models.ts';
 

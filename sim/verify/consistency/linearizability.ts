@@ -10,7 +10,7 @@
  * `fastPaths.ts` decides the common cases without a search, and `search.ts` handles the rest. `refute.ts` shrinks a
  * counterexample, and `models.ts` defines the behaviour of each data type.
  */
-import type { Call } from '../../client/call.ts';
+import type { Call } from '../../world/client/call.ts';
 import { decideFast } from './fastPaths.ts';
 import type { Model } from './model.ts';
 import { refute } from './refute.ts';

@@ -2,9 +2,9 @@
  * The invariant `linearizable`: checks each key's calls separately, including the read at the end of the run. Failover
  * with asynchronous replication violates it, so it runs only if the scenario lists it.
  */
-import { type Call, describeCall, describeResult } from '../../client/call.ts';
-import type { History } from '../../client/history.ts';
-import { type Phrase, phrase } from '../../text/phrase.ts';
+import { type Call, describeCall, describeResult } from '../../world/client/call.ts';
+import type { History } from '../../world/client/history.ts';
+import { type Phrase, phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, resultOf } from '../check.ts';
 import { ConsistencyFindings } from './consistencyFindings.ts';
 import { type KeyHistory, keyHistories } from './keyHistories.ts';

@@ -5,7 +5,7 @@
  * Invariant: removing calls with `essential` or `without` keeps a linearizable history linearizable. So if the
  * remaining calls are not linearizable, neither is the whole history.
  */
-import type { Call, DataModel } from '../../client/call.ts';
+import type { Call, DataModel } from '../../world/client/call.ts';
 
 export interface Model {
   readonly name: DataModel;

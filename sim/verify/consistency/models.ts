@@ -6,7 +6,7 @@
  * `without`.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import type { Call, CallResult, DataModel } from '../../client/call.ts';
+import type { Call, CallResult, DataModel } from '../../world/client/call.ts';
 import { type Model, endOf, grouped, isOk, isOpen } from './model.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 

@@ -5,7 +5,7 @@
  * Invariant: the shrunk history is not linearizable, which proves that the original history is not either.
  */
 import { type Micros, micros } from '../../../engine/index.ts';
-import type { Call } from '../../client/call.ts';
+import type { Call } from '../../world/client/call.ts';
 import { type Model, byInvocation, isOk } from './model.ts';
 import { search } from './search.ts';
 

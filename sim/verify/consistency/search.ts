@@ -12,7 +12,7 @@
  * Invariant: the budget counts steps, never time; the order in which calls are given does not matter. Sources: Wing
  * and Gong, "Testing and Verifying Concurrent Objects" (1993); Lowe, "Testing for Linearizability" (2017).
  */
-import type { Call } from '../../client/call.ts';
+import type { Call } from '../../world/client/call.ts';
 import { type Model, byInvocation, endOf, isOk, isOpen } from './model.ts';
 
 export interface SearchBudget {

@@ -12,9 +12,9 @@
  * Source: Terry et al., "Session Guarantees for Weakly Consistent Replicated Data" (1994). The last two guarantees are
  * checked only as far as a client can observe them.
  */
-import { type Call, describeResult } from '../../client/call.ts';
-import type { History } from '../../client/history.ts';
-import { phrase } from '../../text/phrase.ts';
+import { type Call, describeResult } from '../../world/client/call.ts';
+import type { History } from '../../world/client/history.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import type { Check, CheckResult } from '../check.ts';
 import { ConsistencyFindings } from './consistencyFindings.ts';
 import { type KeyHistory, keyHistories } from './keyHistories.ts';

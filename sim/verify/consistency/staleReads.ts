@@ -7,10 +7,10 @@
  * because it is an ordinary cache miss.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import { type History, type Operation, type Read, formatToken } from '../../client/history.ts';
-import type { Call } from '../../client/call.ts';
-import { phrase } from '../../text/phrase.ts';
-import type { StalenessReport } from '../../report.ts';
+import { type History, type Operation, type Read, formatToken } from '../../world/client/history.ts';
+import type { Call } from '../../world/client/call.ts';
+import { phrase } from '../../base/text/phrase.ts';
+import type { StalenessReport } from '../../model/report.ts';
 import { type Check, type CheckResult, resultOf } from '../check.ts';
 import { FINAL_READER } from './keyHistories.ts';
 import { byInvocation, endOf, grouped } from './model.ts';

@@ -10,7 +10,7 @@
  * Source: Gibbons and Korach, "Testing Shared Memories" (1997), for registers whose reads identify the write they saw.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import type { Call } from '../../client/call.ts';
+import type { Call } from '../../world/client/call.ts';
 import { endOf, grouped } from './model.ts';
 import { valueRead, valueWritten } from './models.ts';
 

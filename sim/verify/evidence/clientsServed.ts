@@ -3,8 +3,8 @@
  * other invariants hold. The check also fails if clients send a command that the server does not know.
  */
 import type { Micros } from '../../../engine/index.ts';
-import type { History, OperationOutcome } from '../../client/history.ts';
-import { type Wording, phrase } from '../../text/phrase.ts';
+import type { History, OperationOutcome } from '../../world/client/history.ts';
+import { type Wording, phrase } from '../../base/text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
 import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
 

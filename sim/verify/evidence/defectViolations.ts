@@ -1,7 +1,7 @@
 /** Collects an invariant's violations, separating those that show the symptom of a known server defect. */
 import type { CauseId } from '../../../engine/index.ts';
-import type { SimProcess } from '../../machine/simProcess.ts';
-import type { Phrase, Wording } from '../../text/phrase.ts';
+import type { SimProcess } from '../../world/machine/simProcess.ts';
+import type { Phrase, Wording } from '../../base/text/phrase.ts';
 import { type CheckResult, type Observation, Violations } from '../check.ts';
 import { severalFindings } from './findings.ts';
 import type { DefectName } from '../excuses/defects.ts';

@@ -2,8 +2,8 @@
  * Checks that a scenario's expected events occurred in order. Other events may occur in between, and an event that came
  * too early still counts if it occurs again.
  */
-import { type Phrase, phrase } from '../../text/phrase.ts';
-import type { EventPattern } from '../../scenario.ts';
+import { type Phrase, phrase } from '../../base/text/phrase.ts';
+import type { EventPattern } from '../../model/scenario.ts';
 
 /** Formats an event pattern on one line, such as `note.leader of s1 (epoch 2)`. */
 const eventText = ({ kind, node, fields = {} }: EventPattern): string => {

@@ -1,5 +1,5 @@
 /** The violations that make a run fail. */
-import type { LostWrite, RunReport, VerdictReport } from '../../report.ts';
+import type { LostWrite, RunReport, VerdictReport } from '../../model/report.ts';
 
 export const LEDGER_CHECK = 'ledger-no-bugs';
 

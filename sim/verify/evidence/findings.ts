@@ -2,7 +2,7 @@
  * Splits and joins the problems (findings) in a violated invariant's message, and derives keys by which the same
  * problem is recognised across runs and server builds.
  */
-import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../base/text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
 
 /** The maximum number of different kinds of problem that one invariant's result lists. */

@@ -2,9 +2,9 @@
  * Builds the evidence for a lost write: where it was executed, when it was acknowledged, which nodes had it, and how
  * each of them lost it.
  */
-import { operationText } from '../../client/operationText.ts';
-import type { CauseStep, EvidenceEvent, LostWrite, ViolationReport } from '../../report.ts';
-import { type Phrase, phrase, renderMessage } from '../../text/phrase.ts';
+import { operationText } from '../../world/client/operationText.ts';
+import type { CauseStep, EvidenceEvent, LostWrite, ViolationReport } from '../../model/report.ts';
+import { type Phrase, phrase, renderMessage } from '../../base/text/phrase.ts';
 
 const eventOf = (atMs: number, node: string, event: number, what: Phrase): EvidenceEvent => ({
   atMs,

@@ -4,13 +4,13 @@
  */
 import type { HistoryNote, LeaderNote, VoteNote, WriteNote } from '../../../engine/index.ts';
 import { microsAsSeconds } from '../../../engine/core/units.ts';
-import { type Call, describeCall, describeResult } from '../../client/call.ts';
-import { describeOperation, formatToken } from '../../client/history.ts';
-import { operationText } from '../../client/operationText.ts';
-import type { SimProcess } from '../../machine/simProcess.ts';
-import { type Phrase, phrase } from '../../text/phrase.ts';
-import { commandText } from '../../trace/commandText.ts';
-import { MessageDecoder } from '../../trace/messageDecoder.ts';
+import { type Call, describeCall, describeResult } from '../../world/client/call.ts';
+import { describeOperation, formatToken } from '../../world/client/history.ts';
+import { operationText } from '../../world/client/operationText.ts';
+import type { SimProcess } from '../../world/machine/simProcess.ts';
+import { type Phrase, phrase } from '../../base/text/phrase.ts';
+import { commandText } from '../../world/trace/commandText.ts';
+import { MessageDecoder } from '../../world/trace/messageDecoder.ts';
 import type { Observation } from '../check.ts';
 import type { WriteRecord } from '../ledger/ledger.ts';
 

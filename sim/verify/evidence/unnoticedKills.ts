@@ -1,7 +1,7 @@
 /** Detects kills that tested no failover, because the primary restarted before the sentinels or the cluster noticed. */
-import { type Phrase, phrase } from '../../text/phrase.ts';
-import type { StrikeReport } from '../../report.ts';
-import type { Expectations } from '../../scenario.ts';
+import { type Phrase, phrase } from '../../base/text/phrase.ts';
+import type { StrikeReport } from '../../model/report.ts';
+import type { Expectations } from '../../model/scenario.ts';
 import type { NodeView } from '../views/nodeView.ts';
 
 /**

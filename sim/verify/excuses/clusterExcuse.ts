@@ -11,12 +11,12 @@
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { type Bytes, keySlot } from '../../../engine/index.ts';
-import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../base/text/phrase.ts';
 import type { FinalState } from '../check.ts';
-import { nodeTimeouts } from '../../topology/clusterSetup.ts';
+import { nodeTimeouts } from '../../model/topology/clusterSetup.ts';
 import { type ClusterView, clusterNodeById } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';
-import { directiveOf } from '../../topology/topology.ts';
+import { directiveOf } from '../../model/topology/topology.ts';
 import { whyNotInSync } from '../invariants/convergence.ts';
 import { forcedSlotExcuse } from './forcedSlots.ts';
 import { neededReplicas } from './missingReplicas.ts';

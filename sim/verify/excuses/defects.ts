@@ -5,10 +5,17 @@
  * Invariant: every defect that was used to tolerate a violation appears in the report.
  * Source: the pull requests, and the first tags that contain them.
  */
-import type { SimProcess, Software } from '../../machine/simProcess.ts';
-import { type Phrase, type PhraseCode, type Wording, joinMessages, phrase, renderMessage } from '../../text/phrase.ts';
+import type { SimProcess, Software } from '../../world/machine/simProcess.ts';
+import {
+  type Phrase,
+  type PhraseCode,
+  type Wording,
+  joinMessages,
+  phrase,
+  renderMessage,
+} from '../../base/text/phrase.ts';
 import { compareReleases } from '../views/releases.ts';
-import type { ExcusedDefect } from '../../report.ts';
+import type { ExcusedDefect } from '../../model/report.ts';
 
 interface Defect {
   /** The pull request that fixes the defect, or null if it is unreported (see docs/reference/found-bugs.md). */

@@ -2,10 +2,10 @@
  * Determines why sentinels cannot promote a data node. It looks at whether the sentinels' configuration files list the
  * node, and at how old the node's data was when its primary went down. Source: sentinelSelectSlave of Redis 7.0.
  */
-import { commandText } from '../../schema/commandWords.ts';
+import { commandText } from '../../base/schema/commandWords.ts';
 import { type Bytes, SENTINEL_DIRECTIVE, bytes } from '../../../engine/index.ts';
-import { type Phrase, phrase } from '../../text/phrase.ts';
-import { directiveOf } from '../../topology/topology.ts';
+import { type Phrase, phrase } from '../../base/text/phrase.ts';
+import { directiveOf } from '../../model/topology/topology.ts';
 import { type FinalState } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { SentinelView } from '../views/sentinelView.ts';

@@ -6,11 +6,11 @@
  *
  * Invariant: every proof names the processes concerned. A merely likely reason is not enough.
  */
-import { commandText } from '../../schema/commandWords.ts';
-import { directiveOf } from '../../topology/topology.ts';
-import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
+import { commandText } from '../../base/schema/commandWords.ts';
+import { directiveOf } from '../../model/topology/topology.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../base/text/phrase.ts';
 import { type Check, type FinalState, resultOf } from '../check.ts';
-import type { SimProcess } from '../../machine/simProcess.ts';
+import type { SimProcess } from '../../world/machine/simProcess.ts';
 import type { ExcusableResult } from '../evidence/defectViolations.ts';
 import { clusterExcuse } from './clusterExcuse.ts';
 import { LISTS_CHECK, MEMBERS_CHECK } from '../checkRows.ts';

@@ -3,9 +3,9 @@
  * informed and may have a newer epoch, so the cluster is not guaranteed to agree on these slots.
  */
 import { SLOTS } from '../../../engine/index.ts';
-import type { PlanEntry } from '../../scenario.ts';
-import { commandText } from '../../schema/commandWords.ts';
-import { type Phrase, phrase } from '../../text/phrase.ts';
+import type { PlanEntry } from '../../model/scenario.ts';
+import { commandText } from '../../base/schema/commandWords.ts';
+import { type Phrase, phrase } from '../../base/text/phrase.ts';
 import type { FinalState } from '../check.ts';
 import type { StalledWorld } from './stalledWorld.ts';
 

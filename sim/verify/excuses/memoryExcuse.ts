@@ -1,6 +1,6 @@
 /** Explains failures caused by full memory: a primary that rejects writes, or that sentinels cannot demote. */
 import { promotesWhenFull } from '../../../engine/index.ts';
-import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../base/text/phrase.ts';
 import type { FinalState } from '../check.ts';
 import { whyNotInSync } from '../invariants/convergence.ts';
 import type { NodeView } from '../views/nodeView.ts';

@@ -7,8 +7,8 @@
  * Source: sentinelRefreshInstanceInfo in sentinel.c of Redis 7.0.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
-import { directiveOf } from '../../topology/topology.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../base/text/phrase.ts';
+import { directiveOf } from '../../model/topology/topology.ts';
 import type { FinalState } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { primaryReportedBy, watchedNames } from '../views/sentinelView.ts';

@@ -1,7 +1,7 @@
 /** Determines why a server cannot start with its current files without manual recovery. */
 import { bytes, readsSnapshot } from '../../../engine/index.ts';
-import { type Phrase, phrase } from '../../text/phrase.ts';
-import { type Topology, directiveOf } from '../../topology/topology.ts';
+import { type Phrase, phrase } from '../../base/text/phrase.ts';
+import { type Topology, directiveOf } from '../../model/topology/topology.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { versionOf } from './versionExcuse.ts';
 

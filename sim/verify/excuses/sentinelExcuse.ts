@@ -7,8 +7,8 @@
  * failover needs.
  */
 import { type Bytes, promotesWhenFull, said } from '../../../engine/index.ts';
-import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
-import type { Topology } from '../../topology/topology.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../base/text/phrase.ts';
+import type { Topology } from '../../model/topology/topology.ts';
 import type { FinalState } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { type SentinelView, primaryReportedBy, watchedNames } from '../views/sentinelView.ts';

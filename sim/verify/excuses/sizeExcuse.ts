@@ -2,8 +2,8 @@
  * Explains a failure to recover in which the dataset, at the size that the user declared, is so large that every sync
  * or load is interrupted.
  */
-import { type Wording, joinMessages } from '../../text/phrase.ts';
-import { loopPhrase } from '../../results/outcomeText.ts';
+import { type Wording, joinMessages } from '../../base/text/phrase.ts';
+import { loopPhrase } from '../../model/results/outcomeText.ts';
 import type { FinalState } from '../check.ts';
 import { whyNotInSync } from '../invariants/convergence.ts';
 import { neededReplicas } from './missingReplicas.ts';

@@ -3,12 +3,12 @@
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import { commandText } from '../../schema/commandWords.ts';
-import { type Phrase, phrase } from '../../text/phrase.ts';
-import type { SyncLoop } from '../../results/outcome.ts';
-import type { StrikeReport } from '../../report.ts';
-import type { SimProcess } from '../../machine/simProcess.ts';
-import { type ProcessSpec, type Topology, directiveOf } from '../../topology/topology.ts';
+import { commandText } from '../../base/schema/commandWords.ts';
+import { type Phrase, phrase } from '../../base/text/phrase.ts';
+import type { SyncLoop } from '../../model/results/outcome.ts';
+import type { StrikeReport } from '../../model/report.ts';
+import type { SimProcess } from '../../world/machine/simProcess.ts';
+import { type ProcessSpec, type Topology, directiveOf } from '../../model/topology/topology.ts';
 import { type ClusterView } from '../views/clusterView.ts';
 import type { FindNode } from '../views/monitoredNodes.ts';
 import type { NodeView } from '../views/nodeView.ts';

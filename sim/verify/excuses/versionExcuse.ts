@@ -1,11 +1,11 @@
 /** Explains a replica that can never sync because of its primary's version. */
 import { type VersionName, readsSnapshotsOf, versionOf as versionNamed } from '../../../engine/index.ts';
-import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../base/text/phrase.ts';
 import type { FinalState } from '../check.ts';
 import { whyNotInSync } from '../invariants/convergence.ts';
 import { SYNCS_CHECK } from '../invariants/recovery.ts';
-import { replicaOutputLimitOf } from '../../topology/memorySizes.ts';
-import { VERSION_DEFAULT } from '../../topology/topology.ts';
+import { replicaOutputLimitOf } from '../../model/topology/memorySizes.ts';
+import { VERSION_DEFAULT } from '../../model/topology/topology.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { type StalledWorld, setByPlan } from './stalledWorld.ts';
 

@@ -2,9 +2,9 @@
  * Determines whether a dead process will stay down until it is started manually, and why. A process that its restart
  * policy would restart, or that exited for no known reason, does not justify an outage.
  */
-import { type Phrase, phrase } from '../../text/phrase.ts';
-import { type RestartState, isFailure } from '../../machine/restartPolicy.ts';
-import type { SimProcess } from '../../machine/simProcess.ts';
+import { type Phrase, phrase } from '../../base/text/phrase.ts';
+import { type RestartState, isFailure } from '../../world/machine/restartPolicy.ts';
+import type { SimProcess } from '../../world/machine/simProcess.ts';
 
 /**
  * Returns why the process is permanently down, or null if it is running or should be. `refused` returns why it cannot

@@ -6,9 +6,9 @@
  * rewritten, nodes that CLUSTER RESET has emptied, and keys of slots that the node does not serve.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import { type AdminScript, sleepFor } from '../../client/cluster/clusterAdmin.ts';
-import { SimDirectory } from '../../disk/simDirectory.ts';
-import { joinMessages, phrase } from '../../text/phrase.ts';
+import { type AdminScript, sleepFor } from '../../world/client/cluster/clusterAdmin.ts';
+import { SimDirectory } from '../../world/disk/simDirectory.ts';
+import { joinMessages, phrase } from '../../base/text/phrase.ts';
 import type { DefectName, DefectTracker } from '../excuses/defects.ts';
 import type { NamedResult } from '../excuses/excuses.ts';
 import type { NodeView } from '../views/nodeView.ts';

@@ -5,9 +5,9 @@
  * Invariant: the first sentence of a result says what differs and in which Redis type, but names no key. Failed runs
  * are grouped by that sentence, so it must not vary with the key.
  */
-import { formatToken } from '../../client/history.ts';
-import type { SimProcess } from '../../machine/simProcess.ts';
-import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
+import { formatToken } from '../../world/client/history.ts';
+import type { SimProcess } from '../../world/machine/simProcess.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../base/text/phrase.ts';
 import { comparedAll, resultOf } from '../check.ts';
 import { severalFindings } from '../evidence/findings.ts';
 import { type DefectName, type DefectTracker, defectPhrase, hasDefect } from '../excuses/defects.ts';

@@ -8,9 +8,9 @@
  * compared.
  */
 import { type Bytes, bytes } from '../../../engine/index.ts';
-import { type AdminScript, askAll, textOf } from '../../client/cluster/clusterAdmin.ts';
-import { type ClusterNodeInfo, readMembers } from '../../client/cluster/clusterMembers.ts';
-import { type Phrase, type Wording, phrase } from '../../text/phrase.ts';
+import { type AdminScript, askAll, textOf } from '../../world/client/cluster/clusterAdmin.ts';
+import { type ClusterNodeInfo, readMembers } from '../../world/client/cluster/clusterMembers.ts';
+import { type Phrase, type Wording, phrase } from '../../base/text/phrase.ts';
 import { type CheckResult, comparedAll, resultOf, violated } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { EndpointLookup } from '../views/endpointLookup.ts';

@@ -5,7 +5,7 @@
  * do not replicate them. DUMP is not used, since equal values can have different dumps.
  */
 import { type Bytes, ErrorReply, type Reply } from '../../../engine/index.ts';
-import { textOf } from '../../client/cluster/clusterAdmin.ts';
+import { textOf } from '../../world/client/cluster/clusterAdmin.ts';
 
 /**
  * The properties of a value that are compared, in order. A difference in one often causes differences in later ones.

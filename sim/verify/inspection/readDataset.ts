@@ -1,6 +1,6 @@
 /** Reads all data of one server with ordinary commands: the keys of every database, and the function libraries. */
 import { type Bytes, ErrorReply, type Reply } from '../../../engine/index.ts';
-import { type AdminScript, askAll, textOf } from '../../client/cluster/clusterAdmin.ts';
+import { type AdminScript, askAll, textOf } from '../../world/client/cluster/clusterAdmin.ts';
 import { type Content, type InspectionCommand, fieldsOf, listOf, readerOf } from './readContent.ts';
 
 /** The compared properties of a key. Only its name is known if the server lists it but does not serve its slot. */

@@ -6,8 +6,8 @@
  * importing, because the replicas of Redis 8.8 do not list them.
  */
 import { type Bytes, keySlot } from '../../../engine/index.ts';
-import { type AdminScript, sleepFor } from '../../client/cluster/clusterAdmin.ts';
-import { phrase } from '../../text/phrase.ts';
+import { type AdminScript, sleepFor } from '../../world/client/cluster/clusterAdmin.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import type { DefectName, DefectTracker } from '../excuses/defects.ts';
 import type { NamedResult } from '../excuses/excuses.ts';
 import type { NodeView } from '../views/nodeView.ts';

@@ -9,10 +9,10 @@
  */
 import { type Bytes, ErrorReply, INFO_REPLICATION, keySlot } from '../../../engine/index.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import { type AdminScript, askAll, sleepFor, textOf } from '../../client/cluster/clusterAdmin.ts';
-import { type OpenCommands, formatToken } from '../../client/history.ts';
-import type { SimProcess } from '../../machine/simProcess.ts';
-import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
+import { type AdminScript, askAll, sleepFor, textOf } from '../../world/client/cluster/clusterAdmin.ts';
+import { type OpenCommands, formatToken } from '../../world/client/history.ts';
+import type { SimProcess } from '../../world/machine/simProcess.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../base/text/phrase.ts';
 import { comparedAll, violated } from '../check.ts';
 import type { NamedResult } from '../excuses/excuses.ts';
 import type { NodeView } from '../views/nodeView.ts';

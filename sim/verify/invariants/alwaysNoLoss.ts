@@ -4,9 +4,9 @@
  * data.
  */
 import type { Bytes, CauseId, HistoryNote, LoggedNote, Note } from '../../../engine/index.ts';
-import type { History, Operation } from '../../client/history.ts';
-import type { ProcessEnd } from '../../machine/simProcess.ts';
-import { phrase } from '../../text/phrase.ts';
+import type { History, Operation } from '../../world/client/history.ts';
+import type { ProcessEnd } from '../../world/machine/simProcess.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import type { Check, CheckResult, Observation } from '../check.ts';
 import { DefectViolations, ifSaveUndone } from '../evidence/defectViolations.ts';
 import type { HistoryTree } from '../views/historyTree.ts';

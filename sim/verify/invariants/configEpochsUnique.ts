@@ -1,5 +1,5 @@
 /** Liveness invariant: at the end, all running primaries with slots have distinct config epochs. */
-import { phrase } from '../../text/phrase.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, resultOf } from '../check.ts';
 import type { ClusterView } from '../views/clusterView.ts';
 

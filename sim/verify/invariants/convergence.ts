@@ -1,5 +1,5 @@
 /** Liveness invariant: at the end a primary is serving, and every running node has its primary's history and data. */
-import { type Phrase, joinMessages, phrase } from '../../text/phrase.ts';
+import { type Phrase, joinMessages, phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { Serving } from '../views/serving.ts';

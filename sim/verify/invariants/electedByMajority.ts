@@ -6,8 +6,8 @@
  * with the same votes shows a known Redis defect: see `electionWins.ts`.
  */
 import type { CauseId, LeaderNote, Note } from '../../../engine/index.ts';
-import type { SimProcess } from '../../machine/simProcess.ts';
-import { phrase } from '../../text/phrase.ts';
+import type { SimProcess } from '../../world/machine/simProcess.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import { type DefectTracker } from '../excuses/defects.ts';
 import { ElectionWins } from '../views/electionWins.ts';

@@ -9,7 +9,7 @@
  * Source: sentinelStartFailover, sentinelVoteLeader and sentinelProcessHelloMessage in sentinel.c of Redis 7.0.
  */
 import { type Bytes, type CauseId, type EpochNote, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
-import { phrase } from '../../text/phrase.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import type { Check, Observation } from '../check.ts';
 import { DefectViolations, type ExcusableResult, ifSaveUndone } from '../evidence/defectViolations.ts';
 import type { SentinelView } from '../views/sentinelView.ts';

@@ -13,7 +13,7 @@ import {
   type StreamNote,
   lanesHex,
 } from '../../../engine/index.ts';
-import { phrase } from '../../text/phrase.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { observe, positionPhrase, shortId, streamText } from '../evidence/observations.ts';

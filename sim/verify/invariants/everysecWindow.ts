@@ -10,9 +10,9 @@
  * checked while its AOF writes fail, because Redis then does not fsync its earlier writes either.
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
-import type { History, Operation } from '../../client/history.ts';
-import type { ProcessEnd } from '../../machine/simProcess.ts';
-import { phrase } from '../../text/phrase.ts';
+import type { History, Operation } from '../../world/client/history.ts';
+import type { ProcessEnd } from '../../world/machine/simProcess.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { Ledger, WriteRecord } from '../ledger/ledger.ts';

@@ -4,7 +4,7 @@
  * A forced failover needs neither condition, and a coordinated failover needs only the votes.
  */
 import { type Bytes, type CauseId, type LeaderNote, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
-import { phrase } from '../../text/phrase.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 import { observe, observeVote, observeWin } from '../evidence/observations.ts';

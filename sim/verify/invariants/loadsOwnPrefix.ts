@@ -6,7 +6,7 @@
  */
 import type { Bytes, CauseId, HistoryNote, Note } from '../../../engine/index.ts';
 import { bytes } from '../../../engine/index.ts';
-import { type Phrase, phrase } from '../../text/phrase.ts';
+import { type Phrase, phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { EqualOffsetEqualData } from './equalOffsetEqualData.ts';
 import type { DefectTracker } from '../excuses/defects.ts';

@@ -8,7 +8,7 @@
  * Source: processCommand, refreshGoodSlavesCount in Redis 7.0.
  */
 import type { CauseId, Note } from '../../../engine/index.ts';
-import { phrase } from '../../text/phrase.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { observe, observeExecution } from '../evidence/observations.ts';

@@ -13,7 +13,7 @@
  */
 import { type Bytes, type CauseId, type Note, lower } from '../../../engine/index.ts';
 import type { DisruptionLog } from '../causes/disruptionLog.ts';
-import { phrase } from '../../text/phrase.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import { type ClusterView, clusterNodeById } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';

@@ -10,8 +10,8 @@
  * compared.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import { type History, type Operation, formatToken } from '../../client/history.ts';
-import { type Phrase, type Wording, phrase } from '../../text/phrase.ts';
+import { type History, type Operation, formatToken } from '../../world/client/history.ts';
+import { type Phrase, type Wording, phrase } from '../../base/text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
 import { inventedValues } from '../consistency/inventedValues.ts';
 import type { FinalReadResult } from '../ledger/finalRead.ts';

@@ -10,7 +10,7 @@
  * Source: clusterUpdateSlotsConfigWith in cluster.c of Redis 7.0.
  */
 import { type CauseId, type Note, SLOTS, SlotTable, findSlot, rangesIn } from '../../../engine/index.ts';
-import { phrase } from '../../text/phrase.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import { type ClusterView, clusterNodeById } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';

@@ -2,7 +2,7 @@
  * Invariant: a primary of a cluster votes once in each epoch, restarts included: the vote is saved before it is sent.
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
-import { phrase } from '../../text/phrase.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { observeVote, shortId } from '../evidence/observations.ts';

@@ -3,7 +3,7 @@
  * same votes, which is a known Redis defect (see `electionWins.ts`).
  */
 import type { CauseId, Note } from '../../../engine/index.ts';
-import { phrase } from '../../text/phrase.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { observeWin } from '../evidence/observations.ts';

@@ -6,7 +6,7 @@
  * - A sentinel whose entrypoint discarded its saved votes can vote again.
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
-import { phrase } from '../../text/phrase.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 import { observeWin } from '../evidence/observations.ts';

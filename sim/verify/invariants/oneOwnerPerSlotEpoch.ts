@@ -18,7 +18,7 @@ import {
   findSlot,
   rangesIn,
 } from '../../../engine/index.ts';
-import { type Phrase, phrase } from '../../text/phrase.ts';
+import { type Phrase, phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { ClusterView } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';

@@ -4,7 +4,7 @@
  * sentinel's entrypoint discards the saved votes.
  */
 import { type Bytes, type CauseId, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
-import { phrase } from '../../text/phrase.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import type { Check, Observation } from '../check.ts';
 import { DefectViolations, type ExcusableResult, ifSaveUndone } from '../evidence/defectViolations.ts';
 import type { SentinelView } from '../views/sentinelView.ts';

@@ -4,7 +4,7 @@
  * end of the run if that is sooner.
  */
 import type { Bytes, Note } from '../../../engine/index.ts';
-import { type Phrase, joinMessages, phrase } from '../../text/phrase.ts';
+import { type Phrase, joinMessages, phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
 import type { FindNode, MonitoredNodes } from '../views/monitoredNodes.ts';
 import type { NodeView } from '../views/nodeView.ts';

@@ -7,7 +7,7 @@
  * cluster.c of Redis 7.0.
  */
 import { CLUSTER_BY_HAND, type CauseId, type Note } from '../../../engine/index.ts';
-import { phrase } from '../../text/phrase.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';

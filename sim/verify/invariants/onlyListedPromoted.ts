@@ -3,7 +3,7 @@
  * primaries. A chained replica that no primary ever listed is unknown to them.
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
-import { phrase } from '../../text/phrase.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { FindNode, MonitoredNodes } from '../views/monitoredNodes.ts';
 import type { NodeView } from '../views/nodeView.ts';

@@ -1,6 +1,6 @@
 /** Invariant: a replica whose priority is 0, as the sentinel knows it, is never promoted. */
 import type { CauseId, Note } from '../../../engine/index.ts';
-import { phrase } from '../../text/phrase.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 import { observe } from '../evidence/observations.ts';

@@ -8,11 +8,11 @@
  */
 import type { Note } from '../../../engine/index.ts';
 import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
-import type { ProbeRecord } from '../../client/probe.ts';
-import { phrase } from '../../text/phrase.ts';
-import { nodeTimeouts } from '../../topology/clusterSetup.ts';
-import { sentinelServices } from '../../topology/sentinelService.ts';
-import { type Topology, sentinelTimeoutOf, directiveOf } from '../../topology/topology.ts';
+import type { ProbeRecord } from '../../world/client/probe.ts';
+import { phrase } from '../../base/text/phrase.ts';
+import { nodeTimeouts } from '../../model/topology/clusterSetup.ts';
+import { sentinelServices } from '../../model/topology/sentinelService.ts';
+import { type Topology, sentinelTimeoutOf, directiveOf } from '../../model/topology/topology.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 

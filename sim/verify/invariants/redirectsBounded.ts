@@ -3,7 +3,7 @@
  * redirection loop. The count restarts when the client waits before retrying.
  */
 import type { CauseId, RedirectNote } from '../../../engine/index.ts';
-import { phrase } from '../../text/phrase.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, Violations, resultOf } from '../check.ts';
 
 /**

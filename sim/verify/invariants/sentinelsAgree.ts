@@ -3,7 +3,7 @@
  * configuration. Sentinels that were partitioned, paused or started too recently to learn of it are not checked.
  */
 import type { Bytes, Note } from '../../../engine/index.ts';
-import { type Phrase, joinMessages, phrase } from '../../text/phrase.ts';
+import { type Phrase, joinMessages, phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
 import { type SentinelView, primaryReportedBy, watchedNames } from '../views/sentinelView.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';

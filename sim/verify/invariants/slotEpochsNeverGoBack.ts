@@ -9,7 +9,7 @@
  * Source: clusterUpdateSlotsConfigWith in cluster.c of Redis 7.0.
  */
 import { type Bytes, type CauseId, type Note, SlotTable, findSlot, rangesIn } from '../../../engine/index.ts';
-import { phrase } from '../../text/phrase.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import { ElectionWins } from '../views/electionWins.ts';
 import type { NodeView } from '../views/nodeView.ts';

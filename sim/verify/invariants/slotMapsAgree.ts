@@ -2,7 +2,7 @@
  * Liveness invariant: at the end, all running nodes have the same slot map, every slot has an owner, and each owner is
  * running and reports itself as the primary of that slot.
  */
-import { type Wording, phrase } from '../../text/phrase.ts';
+import { type Wording, phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, resultOf } from '../check.ts';
 import { type ClusterView, clusterNodeById } from '../views/clusterView.ts';
 

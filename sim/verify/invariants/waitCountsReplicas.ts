@@ -4,8 +4,8 @@
  *
  * Nodes that had the write and later lost it still count, because WAIT makes no promise about the future.
  */
-import type { History, Operation } from '../../client/history.ts';
-import { joinMessages, phrase } from '../../text/phrase.ts';
+import type { History, Operation } from '../../world/client/history.ts';
+import { joinMessages, phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { Ledger, WriteRecord } from '../ledger/ledger.ts';

@@ -7,8 +7,8 @@
  * fsync or corrupts data.
  */
 import type { CauseId, Note } from '../../../engine/index.ts';
-import type { History, Operation } from '../../client/history.ts';
-import { phrase } from '../../text/phrase.ts';
+import type { History, Operation } from '../../world/client/history.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { Ledger, WriteRecord } from '../ledger/ledger.ts';
 import type { HistoryTree } from '../views/historyTree.ts';

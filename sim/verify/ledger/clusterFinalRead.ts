@@ -3,8 +3,8 @@
  * following redirections. Keys that no node serves get no result, but the results for the other keys remain valid.
  */
 import { ErrorReply, type Host, type Reply, ms } from '../../../engine/index.ts';
-import { ClusterClient } from '../../client/cluster/clusterClient.ts';
-import type { ClusterService, Locator } from '../../topology/serviceLocator.ts';
+import { ClusterClient } from '../../world/client/cluster/clusterClient.ts';
+import type { ClusterService, Locator } from '../../model/topology/serviceLocator.ts';
 import {
   type FinalReadResult,
   type KeyToRead,

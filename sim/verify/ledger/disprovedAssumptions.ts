@@ -11,8 +11,8 @@
  *
  * Invariant: custom checks never invalidate an explanation.
  */
-import { isWaited } from '../../client/history.ts';
-import { phrase } from '../../text/phrase.ts';
+import { isWaited } from '../../world/client/history.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import type { CheckResult, DisprovedAssumption } from '../check.ts';
 import type { WriteRecord } from './ledger.ts';
 import { type LossExplanation, isReplacement } from './lossExplanation.ts';

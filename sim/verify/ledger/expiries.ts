@@ -6,7 +6,7 @@
  */
 import type { Bytes, WriteNote } from '../../../engine/index.ts';
 import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
-import type { Operation } from '../../client/history.ts';
+import type { Operation } from '../../world/client/history.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';
 

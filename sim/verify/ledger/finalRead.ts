@@ -12,9 +12,9 @@ import {
   ms,
   roleOfWord,
 } from '../../../engine/index.ts';
-import { freshLocator, locatedClient } from '../../client/locate.ts';
-import type { ServerClient } from '../../client/serverClient.ts';
-import type { Locator } from '../../topology/serviceLocator.ts';
+import { freshLocator, locatedClient } from '../../world/client/locate.ts';
+import type { ServerClient } from '../../world/client/serverClient.ts';
+import type { Locator } from '../../model/topology/serviceLocator.ts';
 
 const CONNECT_TIMEOUT_MS = 1000;
 const RETRY_MS = 100;

@@ -5,10 +5,10 @@
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { keySlot } from '../../../engine/index.ts';
-import { AdminFailure, type AdminTask, ask, textOf } from '../../client/cluster/clusterAdmin.ts';
-import { readMembers } from '../../client/cluster/clusterMembers.ts';
-import { formatToken } from '../../client/history.ts';
-import { phrase } from '../../text/phrase.ts';
+import { AdminFailure, type AdminTask, ask, textOf } from '../../world/client/cluster/clusterAdmin.ts';
+import { readMembers } from '../../world/client/cluster/clusterMembers.ts';
+import { formatToken } from '../../world/client/history.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
 import type { WriteRecord } from './ledger.ts';
 import type { NodeView } from '../views/nodeView.ts';

@@ -9,9 +9,9 @@
  */
 import type { Bytes, CauseId, Micros, Note, WriteNote } from '../../../engine/index.ts';
 import { lower } from '../../../engine/index.ts';
-import { type History, type Operation, describeOperation, isWaited } from '../../client/history.ts';
-import type { LedgerReport, LostWrite } from '../../report.ts';
-import { phrase } from '../../text/phrase.ts';
+import { type History, type Operation, describeOperation, isWaited } from '../../world/client/history.ts';
+import type { LedgerReport, LostWrite } from '../../model/report.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import type { DisprovedAssumption, FinalState } from '../check.ts';
 import { unlessDisproved } from './disprovedAssumptions.ts';
 import { type Eviction, Evictions } from './evictions.ts';

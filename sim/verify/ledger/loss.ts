@@ -3,10 +3,10 @@
  * promotions and full syncs of other nodes.
  */
 import { type Bytes, type Micros, micros } from '../../../engine/index.ts';
-import { endedByPlatform } from '../../machine/simProcess.ts';
-import type { CauseStep, CopyFate } from '../../report.ts';
-import type { LossRule } from '../../text/lossPhrases.ts';
-import { type Phrase, phrase } from '../../text/phrase.ts';
+import { endedByPlatform } from '../../world/machine/simProcess.ts';
+import type { CauseStep, CopyFate } from '../../model/report.ts';
+import type { LossRule } from '../../base/text/lossPhrases.ts';
+import { type Phrase, phrase } from '../../base/text/phrase.ts';
 import type { FinalState } from '../check.ts';
 import { type DefectTracker } from '../excuses/defects.ts';
 import type { HistoryTree } from '../views/historyTree.ts';

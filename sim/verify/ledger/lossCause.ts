@@ -2,7 +2,7 @@
  * Classifies the expected loss of a write by what happened to the write on each node that had it (its copies), and by
  * whether a replica was promoted.
  */
-import { type Phrase, phrase } from '../../text/phrase.ts';
+import { type Phrase, phrase } from '../../base/text/phrase.ts';
 import type { Loss, LossStep } from './loss.ts';
 import type { LostCopy } from './lostCopy.ts';
 

@@ -2,9 +2,9 @@
  * Explains why an acknowledged write is gone. For each node that had the write when it was acknowledged, there must be
  * an event that removed the write and a rule that permits that event; otherwise the loss is a bug.
  */
-import type { LossRule } from '../../text/lossPhrases.ts';
-import { type Phrase, phrase, renderMessage } from '../../text/phrase.ts';
-import type { LostWrite } from '../../report.ts';
+import type { LossRule } from '../../base/text/lossPhrases.ts';
+import { type Phrase, phrase, renderMessage } from '../../base/text/phrase.ts';
+import type { LostWrite } from '../../model/report.ts';
 import type { KeyEdge } from './keyMoves.ts';
 import type { WriteRecord } from './ledger.ts';
 import type { Loss, LossStep } from './loss.ts';

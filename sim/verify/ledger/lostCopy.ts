@@ -1,9 +1,9 @@
 /** Determines what became of a lost write on one node that had it. The write as held by one node is called a copy. */
 import type { Bytes } from '../../../engine/index.ts';
-import type { DiskTrouble } from '../../disk/disk.ts';
-import type { CopyFate } from '../../report.ts';
-import type { LossRule } from '../../text/lossPhrases.ts';
-import { type Phrase, phrase } from '../../text/phrase.ts';
+import type { DiskTrouble } from '../../world/disk/disk.ts';
+import type { CopyFate } from '../../model/report.ts';
+import type { LossRule } from '../../base/text/lossPhrases.ts';
+import { type Phrase, phrase } from '../../base/text/phrase.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { KeyEdge } from './keyMoves.ts';
 import { type Loss, type LossStep, endStep, stepOf } from './loss.ts';

@@ -9,9 +9,9 @@
  * is explained or reported as a bug.
  */
 import type { Bytes } from '../../../engine/core/bytes.ts';
-import { type History, type Operation, describeOperation, isWaited } from '../../client/history.ts';
-import { phrase } from '../../text/phrase.ts';
-import type { LedgerReport, LostWrite } from '../../report.ts';
+import { type History, type Operation, describeOperation, isWaited } from '../../world/client/history.ts';
+import { phrase } from '../../base/text/phrase.ts';
+import type { LedgerReport, LostWrite } from '../../model/report.ts';
 import type { FinalReadResult } from './finalRead.ts';
 import { reportLoss } from './lossExplanation.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';

@@ -17,7 +17,7 @@ import {
   type WriteNote,
   lower,
 } from '../../../engine/index.ts';
-import { phrase } from '../../text/phrase.ts';
+import { phrase } from '../../base/text/phrase.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { FinalReadResult } from './finalRead.ts';
 import type { KeyMoves } from './keyMoves.ts';

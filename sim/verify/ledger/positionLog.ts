@@ -3,8 +3,8 @@
  * promotions. Also records how much of the history was on disk, in snapshots and in the AOF.
  */
 import type { Bytes, CauseId, HistoryReason, LoggedNote, Micros, Note } from '../../../engine/index.ts';
-import type { ProcessEnd } from '../../machine/simProcess.ts';
-import type { Phrase } from '../../text/phrase.ts';
+import type { ProcessEnd } from '../../world/machine/simProcess.ts';
+import type { Phrase } from '../../base/text/phrase.ts';
 import type { NodeView } from '../views/nodeView.ts';
 
 export interface PositionChange {

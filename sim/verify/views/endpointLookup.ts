@@ -1,8 +1,8 @@
 /** Finds the process at a `host:port` from an instrumentation event. Host names resolve by the current DNS records. */
 import type { Bytes } from '../../../engine/index.ts';
-import { parseServerName } from '../../client/redisClient.ts';
-import type { DnsServer } from '../../net/dnsServer.ts';
-import type { SimProcess } from '../../machine/simProcess.ts';
+import { parseServerName } from '../../world/client/redisClient.ts';
+import type { DnsServer } from '../../world/net/dnsServer.ts';
+import type { SimProcess } from '../../world/machine/simProcess.ts';
 import type { NodeView } from './nodeView.ts';
 import type { SentinelView } from './sentinelView.ts';
 

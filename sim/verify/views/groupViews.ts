@@ -1,8 +1,8 @@
 /** The groups of servers that a run judges separately, with what is known about their members. Most runs have one. */
-import type { ProbeRecord } from '../../client/probe.ts';
-import { type ServerGroup, isClientOf, probedGroupsOf } from '../../topology/serverGroups.ts';
-import type { Locator } from '../../topology/serviceLocator.ts';
-import type { Topology } from '../../topology/topology.ts';
+import type { ProbeRecord } from '../../world/client/probe.ts';
+import { type ServerGroup, isClientOf, probedGroupsOf } from '../../model/topology/serverGroups.ts';
+import type { Locator } from '../../model/topology/serviceLocator.ts';
+import type { Topology } from '../../model/topology/topology.ts';
 import type { NodeView } from './nodeView.ts';
 import type { SentinelView } from './sentinelView.ts';
 

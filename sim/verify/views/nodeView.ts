@@ -13,7 +13,7 @@ import type {
   StreamNote,
   SyncState,
 } from '../../../engine/index.ts';
-import type { SimProcess } from '../../machine/simProcess.ts';
+import type { SimProcess } from '../../world/machine/simProcess.ts';
 
 interface ReplicationPosition {
   readonly id: Bytes;

@@ -1,5 +1,5 @@
 /** Compares the version numbers of server releases. */
-import type { Software } from '../../machine/simProcess.ts';
+import type { Software } from '../../world/machine/simProcess.ts';
 
 const partsOf = (number: string): readonly number[] => number.split('.').map(Number);
 

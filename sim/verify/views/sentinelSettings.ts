@@ -3,9 +3,9 @@
  * process is down, since it restarts from the file in which it saved them.
  */
 import { type Bytes, SENTINEL_EVENT, bytes } from '../../../engine/index.ts';
-import type { SimProcess } from '../../machine/simProcess.ts';
-import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT } from '../../topology/sentinelDirectives.ts';
-import { type Topology, sentinelTimeoutOf } from '../../topology/topology.ts';
+import type { SimProcess } from '../../world/machine/simProcess.ts';
+import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT } from '../../model/topology/sentinelDirectives.ts';
+import { type Topology, sentinelTimeoutOf } from '../../model/topology/topology.ts';
 
 type Timeout = 'down-after-milliseconds' | 'failover-timeout';
 

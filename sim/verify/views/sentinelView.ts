@@ -3,7 +3,7 @@
  * and votes, and the progress of its failovers.
  */
 import { type Bytes, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
-import type { SimProcess } from '../../machine/simProcess.ts';
+import type { SimProcess } from '../../world/machine/simProcess.ts';
 import { SentinelSettings } from './sentinelSettings.ts';
 
 /** What one sentinel knows about one monitored primary. */

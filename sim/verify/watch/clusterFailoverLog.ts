@@ -4,8 +4,8 @@
  */
 import type { CauseId } from '../../../engine/index.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import type { DomainEvent, EventOf } from '../../events/domainEvent.ts';
-import type { ClusterFailoverReport } from '../../report.ts';
+import type { DomainEvent, EventOf } from '../../world/events/domainEvent.ts';
+import type { ClusterFailoverReport } from '../../model/report.ts';
 import type { CauseRecords } from '../causes/causeRecord.ts';
 import type { ClusterView } from '../views/clusterView.ts';
 import { becauseOf } from '../causes/explain.ts';

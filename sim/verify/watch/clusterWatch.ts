@@ -4,7 +4,7 @@
  */
 import type { Bytes, Note } from '../../../engine/index.ts';
 import type { DisruptionLog } from '../causes/disruptionLog.ts';
-import type { SimProcess } from '../../machine/simProcess.ts';
+import type { SimProcess } from '../../world/machine/simProcess.ts';
 import type { Check } from '../check.ts';
 import { ClusterFailoverLog } from './clusterFailoverLog.ts';
 import { type DefectTracker } from '../excuses/defects.ts';

@@ -2,10 +2,10 @@
  * Creates the invariants that depend on the nodes' configuration. An invariant is omitted if the plan or a Kubernetes
  * operator changes a directive that it needs.
  */
-import type { History } from '../../client/history.ts';
-import { type ProbeRecord } from '../../client/probe.ts';
-import type { ExpandedScenario } from '../../scenario.ts';
-import { type ProcessSpec, directiveOf, isClusterNode } from '../../topology/topology.ts';
+import type { History } from '../../world/client/history.ts';
+import { type ProbeRecord } from '../../world/client/probe.ts';
+import type { ExpandedScenario } from '../../model/scenario.ts';
+import { type ProcessSpec, directiveOf, isClusterNode } from '../../model/topology/topology.ts';
 import type { Check } from '../check.ts';
 import { IN_TIME_CHECK, SYNCS_CHECK, SyncsEnd, recoversInTime, recoveryMsOf } from '../invariants/recovery.ts';
 import { WaitaofIsDurable } from '../invariants/waitaofIsDurable.ts';

@@ -1,7 +1,7 @@
 /** Every failover that a sentinel began, for the report. */
 import type { CauseId } from '../../../engine/index.ts';
-import { type DomainEvent, eventName, isAbort } from '../../events/domainEvent.ts';
-import type { FailoverReport } from '../../report.ts';
+import { type DomainEvent, eventName, isAbort } from '../../world/events/domainEvent.ts';
+import type { FailoverReport } from '../../model/report.ts';
 import type { CauseRecords } from '../causes/causeRecord.ts';
 import { becauseOf } from '../causes/explain.ts';
 

@@ -2,7 +2,7 @@
  * Detects a known defect: a server that finds a partial command at the end of its AOF truncates only that command, even
  * inside a transaction. Later appends then belong to the open transaction, and the next start discards them.
  */
-import type { SimProcess } from '../../machine/simProcess.ts';
+import type { SimProcess } from '../../world/machine/simProcess.ts';
 
 const TRUNCATED = /^AOF (?:(.+) )?loaded anyway because aof-load-truncated/;
 /** The suffix that identifies the AOF of Redis 6.2, whose log message does not name the file. */

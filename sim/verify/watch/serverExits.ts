@@ -7,13 +7,13 @@
  * Not checked: terminations by the platform, DEBUG commands that crash a server, documented reactions to a failing disk
  * or to an error in the replication stream, and files changed by a fault, a start script or a newer version.
  */
-import { commandText } from '../../schema/commandWords.ts';
+import { commandText } from '../../base/schema/commandWords.ts';
 import { type CauseId, MICROS_PER_MS } from '../../../engine/core/units.ts';
-import { type ProcessEnd, type SimProcess, type Software, TERMINATED } from '../../machine/simProcess.ts';
-import type { StrikeReport } from '../../report.ts';
-import type { ExpandedScenario } from '../../scenario.ts';
-import { type Phrase, phrase } from '../../text/phrase.ts';
-import { directiveOf } from '../../topology/topology.ts';
+import { type ProcessEnd, type SimProcess, type Software, TERMINATED } from '../../world/machine/simProcess.ts';
+import type { StrikeReport } from '../../model/report.ts';
+import type { ExpandedScenario } from '../../model/scenario.ts';
+import { type Phrase, phrase } from '../../base/text/phrase.ts';
+import { directiveOf } from '../../model/topology/topology.ts';
 import type { Observation } from '../check.ts';
 import { DefectViolations, SeparateViolations } from '../evidence/defectViolations.ts';
 import { isSameOrNewer } from '../views/releases.ts';

@@ -1,6 +1,6 @@
 /** Counts the full syncs and the accepted and refused partial resyncs of a run, from instrumentation events. */
 import type { Note } from '../../../engine/index.ts';
-import type { SyncsReport } from '../../report.ts';
+import type { SyncsReport } from '../../model/report.ts';
 
 export class SyncCounts {
   /** When the last full sync began; -1 if none has. */

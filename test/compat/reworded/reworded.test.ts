@@ -7,21 +7,21 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
-import type { CampaignSetup } from '../../../sim/explore/campaign.ts';
-import type { CampaignState } from '../../../sim/explore/campaignState.ts';
-import type { FailureClass } from '../../../sim/explore/failureClass.ts';
-import { RELEASED_TEMPLATES } from '../../../sim/text/releasedTemplates.ts';
-import { ENGLISH } from '../../../sim/text/phrase.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { CampaignSetup } from '../../../sim/search/explore/campaign.ts';
+import type { CampaignState } from '../../../sim/search/explore/campaignState.ts';
+import type { FailureClass } from '../../../sim/search/explore/failureClass.ts';
+import { RELEASED_TEMPLATES } from '../../../sim/base/text/releasedTemplates.ts';
+import { ENGLISH } from '../../../sim/base/text/phrase.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { CORPUS, GENERATIONS } from '../generations.ts';
 
 const load = async () => ({
-  ...(await import('../../../sim/explore/campaign.ts')),
-  ...(await import('../../../sim/explore/campaignState.ts')),
-  ...(await import('../../../sim/explore/campaignFile.ts')),
-  ...(await import('../../../sim/explore/failureClass.ts')),
-  ...(await import('../../../sim/explore/mergeCampaigns.ts')),
-  ...(await import('../../../sim/explore/runSummary.ts')),
+  ...(await import('../../../sim/search/explore/campaign.ts')),
+  ...(await import('../../../sim/search/explore/campaignState.ts')),
+  ...(await import('../../../sim/search/explore/campaignFile.ts')),
+  ...(await import('../../../sim/search/explore/failureClass.ts')),
+  ...(await import('../../../sim/search/explore/mergeCampaigns.ts')),
+  ...(await import('../../../sim/search/explore/runSummary.ts')),
   ...(await import('../../../sim/run/run.ts')),
   ...(await import('../../../scenarios/cli/run/replayCommand.ts')),
   ...(await import('../../../scenarios/cli/explore/shrinkCommand.ts')),
@@ -36,13 +36,13 @@ const reword = (template: string): string =>
 /** A second copy of the modules, whose tables are altered before anything reads them. */
 const loadReworded = async (): Promise<Build> => {
   vi.resetModules();
-  const folder = join(packageRoot(), 'sim/text');
+  const folder = join(packageRoot(), 'sim/base/text');
   for (const file of readdirSync(folder).filter((name) => name.endsWith('Phrases.ts'))) {
     for (const table of Object.values((await import(join(folder, file))) as Record<string, Record<string, string>>)) {
       for (const [code, template] of Object.entries(table)) table[code] = reword(template);
     }
   }
-  for (const figure of (await import('../../../sim/outcome/metrics.ts')).METRICS)
+  for (const figure of (await import('../../../sim/analysis/outcome/metrics.ts')).METRICS)
     Object.assign(figure, { what: `reworded ${figure.name}` });
   const build = await load();
   vi.resetModules();

@@ -1,7 +1,7 @@
 /** Checks that `--why` names a defect injected among harmless settings, and blames none of the harmless settings. */
 import { expect, test } from 'vitest';
 import { runScenario } from '../../../sim/index.ts';
-import { amountOf, harmsIn, isClearlyLess, observe } from '../../../sim/why/observation.ts';
+import { amountOf, harmsIn, isClearlyLess, observe } from '../../../sim/search/why/observation.ts';
 import { readingProblems } from '../../support/readableReport.ts';
 import { falseSteps } from '../../support/stepFacts.ts';
 import { DEFECTS } from './defects.ts';

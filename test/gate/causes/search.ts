@@ -1,8 +1,8 @@
 /** Runs the cause search of `--why` on the current thread, for scenarios given as plain objects. */
 import { readScenario } from '../../../scenarios/index.ts';
 import { type ExpandedScenario, expandScenario, redactSecrets, runScenario } from '../../../sim/index.ts';
-import { type CauseOptions, searchCauses } from '../../../sim/why/causes.ts';
-import { observe } from '../../../sim/why/observation.ts';
+import { type CauseOptions, searchCauses } from '../../../sim/search/why/causes.ts';
+import { observe } from '../../../sim/search/why/observation.ts';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 
 export const loaded = (file: object, seed = 1): ExpandedScenario =>

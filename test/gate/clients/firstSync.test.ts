@@ -5,10 +5,10 @@ import { topologyOf } from '../../../scenarios/authoring/topologies.ts';
 import { appWorkloads } from '../../../scenarios/node/app/js/appWorkload.ts';
 import { loadApp } from '../../../scenarios/node/app/js/loadApp.ts';
 import { type PlanEntry, runScenario } from '../../../sim/index.ts';
-import type { Span } from '../../../sim/results/outcome.ts';
+import type { Span } from '../../../sim/model/results/outcome.ts';
 import { createAppDirectory, scenario } from '../../support/appRun.ts';
 import { fewerInCi } from '../../support/tiers.ts';
-import { step } from '../../unit/sim/operators/operatorRuns.ts';
+import { step } from '../../unit/sim/world/operators/operatorRuns.ts';
 
 const apps = createAppDirectory();
 

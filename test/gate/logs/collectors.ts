@@ -5,8 +5,8 @@
 import seedrandom from 'seedrandom';
 import { limitsText, reportText } from '../../../scenarios/cli/explain/explainText.ts';
 import { styleFor } from '../../../scenarios/node/io/tables.ts';
-import { LogCollector } from '../../../sim/logs/read/logCollector.ts';
-import { type LogReport, analyseLogs } from '../../../sim/logs/logReport.ts';
+import { LogCollector } from '../../../sim/inputs/logs/read/logCollector.ts';
+import { type LogReport, analyseLogs } from '../../../sim/inputs/logs/logReport.ts';
 import type { Recording } from './recording.ts';
 
 export interface ServerLogLine {

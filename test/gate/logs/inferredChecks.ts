@@ -2,7 +2,7 @@
  * Checks the statements that `explain` infers from logs, and their assumptions, against the simulated run. An inference
  * counts as false if all its assumptions held but its conclusion does not.
  */
-import type { Assumption, InferredKind, UnknownKind } from '../../../sim/logs/incidents/finding.ts';
+import type { Assumption, InferredKind, UnknownKind } from '../../../sim/inputs/logs/incidents/finding.ts';
 import { type Check, SHOWN, happened } from './shownChecks.ts';
 import { type Claim, NETWORK, TOLERANCE_MS } from './truth.ts';
 

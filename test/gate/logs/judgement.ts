@@ -8,9 +8,9 @@ import type {
   LogStatement,
   ShownKind,
   UnknownKind,
-} from '../../../sim/logs/incidents/finding.ts';
-import { headlineOf } from '../../../sim/logs/incidentLines.ts';
-import type { LogReport } from '../../../sim/logs/logReport.ts';
+} from '../../../sim/inputs/logs/incidents/finding.ts';
+import { headlineOf } from '../../../sim/inputs/logs/incidentLines.ts';
+import type { LogReport } from '../../../sim/inputs/logs/logReport.ts';
 import {
   COLLECTORS,
   type CollectedFiles,

@@ -2,13 +2,13 @@
 import { realServers } from '../../../scenarios/node/binary/realServers.ts';
 import { testedBinaries } from '../../../scenarios/node/binary/selfTest.ts';
 import type { VersionName } from '../../../engine/versions.ts';
-import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
+import type { DomainEvent } from '../../../sim/world/events/domainEvent.ts';
 import { type ResolvedScenario, type RunReport, expandScenario } from '../../../sim/index.ts';
-import { NO_ENGINE_BUGS } from '../../../sim/machine/serverProgram.ts';
-import type { NodeHistory } from '../../../sim/results/outcome.ts';
+import { NO_ENGINE_BUGS } from '../../../sim/world/machine/serverProgram.ts';
+import type { NodeHistory } from '../../../sim/model/results/outcome.ts';
 import { finishInSteps } from '../../../sim/run/run.ts';
 import { World } from '../../../sim/run/world.ts';
-import type { ExpandedScenario } from '../../../sim/scenario.ts';
+import type { ExpandedScenario } from '../../../sim/model/scenario.ts';
 import { serverOf } from '../../support/versionPrograms.ts';
 
 /** An acknowledged write, and the server that executed it. */

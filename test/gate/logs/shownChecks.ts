@@ -2,8 +2,8 @@
  * Checks the statements that `explain` takes directly from log lines. Each must match an event that the simulator
  * recorded, or else the text of the lines that it cites.
  */
-import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
-import type { ShownKind } from '../../../sim/logs/incidents/finding.ts';
+import type { DomainEvent } from '../../../sim/world/events/domainEvent.ts';
+import type { ShownKind } from '../../../sim/inputs/logs/incidents/finding.ts';
 import { type Claim, TOLERANCE_MS } from './truth.ts';
 
 export type Check = (claim: Claim) => boolean;

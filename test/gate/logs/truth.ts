@@ -1,7 +1,7 @@
 /** Queries on a recorded run, for checking a report of its logs. Times are simulated unless named as report times. */
-import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
-import type { Citation, LogIncident, LogStatement } from '../../../sim/logs/incidents/finding.ts';
-import type { LogReport } from '../../../sim/logs/logReport.ts';
+import type { DomainEvent } from '../../../sim/world/events/domainEvent.ts';
+import type { Citation, LogIncident, LogStatement } from '../../../sim/inputs/logs/incidents/finding.ts';
+import type { LogReport } from '../../../sim/inputs/logs/logReport.ts';
 import { type CollectedFiles, type Damage, START_MS, type ServerLogLine } from './collectors.ts';
 import type { Recording } from './recording.ts';
 

@@ -1,6 +1,6 @@
 /** Tests `explain` on excerpts of 5 to 20 lines of one log, around events that every report must mention. */
 import seedrandom from 'seedrandom';
-import { groupBy } from '../../../sim/groupBy.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
 import { type Damage, printed } from './collectors.ts';
 import { Judge } from './judgement.ts';
 import type { Recording } from './recording.ts';

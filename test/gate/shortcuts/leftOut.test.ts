@@ -10,9 +10,9 @@ import { checkDeployment, loadDeployment } from '../../../scenarios/check/checkD
 import { TOLERANCE } from '../../../scenarios/check/rowChanges.ts';
 import type { CheckJob, CheckRunner } from '../../../scenarios/check/runs.ts';
 import type { DeploymentFile, PlanEntry } from '../../../sim/index.ts';
-import { downtimeSeverity, lossSeverity } from '../../../sim/outcome/severity.ts';
+import { downtimeSeverity, lossSeverity } from '../../../sim/analysis/outcome/severity.ts';
 import { runShort } from '../../../sim/run/shortRun.ts';
-import type { WrittenSize } from '../../../sim/topology/sizeFields.ts';
+import type { WrittenSize } from '../../../sim/model/topology/sizeFields.ts';
 import { readSeed } from '../../simulation/resolvedScenario.ts';
 import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';
 import { deploymentNumber } from '../../tools/races/deployments.ts';

@@ -1,9 +1,9 @@
 /** Tests that the `volume` fix gives pods a PersistentVolumeClaim and changes nothing else. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { editFiles } from '../../../sim/importers/fix/editFiles.ts';
+import { editFiles } from '../../../sim/inputs/importers/fix/editFiles.ts';
 import { fewerInCi } from '../../support/tiers.ts';
-import { load } from '../../unit/sim/operators/operatorRuns.ts';
+import { load } from '../../unit/sim/world/operators/operatorRuns.ts';
 import { type ManifestOptions, type StorageKind, manifestsOf } from './manifests.ts';
 
 const fixed = (text: string): string | undefined => {

@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { baselineScenario } from '../../../scenarios/check/caseScenario.ts';
 import { type PlanEntry, type RunReport, type Topology, runScenario } from '../../../sim/index.ts';
 import { SAFETY_ONLY } from '../../../sim/run/judge.ts';
-import { validateTopology } from '../../../sim/topology/validateTopology.ts';
+import { validateTopology } from '../../../sim/model/topology/validateTopology.ts';
 import { falseSteps } from '../../support/stepFacts.ts';
 import { fewerInCi } from '../../support/tiers.ts';
-import { load, step } from '../../unit/sim/operators/operatorRuns.ts';
+import { load, step } from '../../unit/sim/world/operators/operatorRuns.ts';
 import { FAULTS, type Fault, STORAGE_KINDS, manifestsOf, survives } from './manifests.ts';
 
 const run = (imported: Topology, plan: readonly PlanEntry[]): RunReport => {

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../../scenarios/index.ts';
 import { type ExpandedScenario, type RunReport, expandScenario, runScenario } from '../../../sim/index.ts';
-import { harmsIn, observe } from '../../../sim/why/observation.ts';
+import { harmsIn, observe } from '../../../sim/search/why/observation.ts';
 import { resolvedScenario } from '../../simulation/resolvedScenario.ts';
 import { HAS_FIXED_CASES, SEED } from '../../support/seed.ts';
 import { loaded } from '../causes/search.ts';

@@ -1,8 +1,8 @@
 /** The files of the simulated machine. The first part of a path names a data directory of its disk. */
 import { type Bytes, bytes } from '../../../engine/index.ts';
-import type { SimDirectory } from '../../../sim/disk/simDirectory.ts';
-import type { Disk } from '../../../sim/disk/disk.ts';
-import { writeAtStart } from '../../../sim/machine/configFile.ts';
+import type { SimDirectory } from '../../../sim/world/disk/simDirectory.ts';
+import type { Disk } from '../../../sim/world/disk/disk.ts';
+import { writeAtStart } from '../../../sim/world/machine/configFile.ts';
 import type { MachineFiles } from './testMachine.ts';
 
 export class SimulatedFiles implements MachineFiles {

@@ -18,7 +18,7 @@ import { readBinaries } from '../../../scenarios/node/binary/binaries.ts';
 import { Guest } from '../../../scenarios/node/binary/kernel/guest.ts';
 import { sharedLauncher } from '../../../scenarios/node/binary/launcher.ts';
 import { BUNDLED_MODULES } from '../../../scenarios/node/binary/realServers.ts';
-import type { SimProcess } from '../../../sim/machine/simProcess.ts';
+import type { SimProcess } from '../../../sim/world/machine/simProcess.ts';
 import { parseKind, serverOf } from '../versionPrograms.ts';
 import type { VersionName } from '../../../engine/versions.ts';
 import type { SimulatedFiles } from './simulatedFiles.ts';

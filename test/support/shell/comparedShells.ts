@@ -4,11 +4,11 @@ import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, wr
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { Rehearsal } from '../../../sim/importers/shell/rehearsal.ts';
-import type { ShellName } from '../../../sim/shell/dialects.ts';
-import { ShellRun } from '../../../sim/shell/shellRun.ts';
-import { ShellProblem } from '../../../sim/shell/shellSyntax.ts';
-import { runSync } from '../../../sim/shell/scriptEnvironment.ts';
+import { Rehearsal } from '../../../sim/inputs/importers/shell/rehearsal.ts';
+import type { ShellName } from '../../../sim/world/shell/dialects.ts';
+import { ShellRun } from '../../../sim/world/shell/shellRun.ts';
+import { ShellProblem } from '../../../sim/world/shell/shellSyntax.ts';
+import { runSync } from '../../../sim/world/shell/scriptEnvironment.ts';
 
 export const MODES = ['importer', 'later start'] as const;
 type Mode = (typeof MODES)[number];

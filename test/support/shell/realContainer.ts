@@ -8,7 +8,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Wrapper } from '../../../sim/topology/platform.ts';
+import type { Wrapper } from '../../../sim/model/topology/platform.ts';
 
 export interface ContainerStart {
   readonly shell: 'dash' | 'bash' | 'ash';

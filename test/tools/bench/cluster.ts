@@ -13,7 +13,7 @@ import { resolve } from '../../../scenarios/index.ts';
 import { clusterTopology } from '../../../scenarios/authoring/topologies.ts';
 import type { ResolvedScenario, Scenario } from '../../../sim/index.ts';
 import { micros } from '../../../engine/index.ts';
-import { NO_ENGINE_BUGS } from '../../../sim/machine/serverProgram.ts';
+import { NO_ENGINE_BUGS } from '../../../sim/world/machine/serverProgram.ts';
 import { World } from '../../../sim/run/world.ts';
 import { type Progress, type ScenarioRow, measure } from './scenario.ts';
 import type { BenchRow } from './server.ts';

@@ -3,10 +3,10 @@
  * queue's target is 60% of the bare heap's rate in the same run.
  */
 import { micros } from '../../../engine/core/units.ts';
-import { EventQueue } from '../../../sim/time/eventQueue.ts';
-import { Kernel } from '../../../sim/time/kernel.ts';
-import { KIND } from '../../../sim/time/kinds.ts';
-import { SimEvent } from '../../../sim/time/simEvent.ts';
+import { EventQueue } from '../../../sim/base/time/eventQueue.ts';
+import { Kernel } from '../../../sim/base/time/kernel.ts';
+import { KIND } from '../../../sim/base/time/kinds.ts';
+import { SimEvent } from '../../../sim/base/time/simEvent.ts';
 
 const PENDING = 256;
 

@@ -5,7 +5,7 @@
  */
 import { judge } from '../../../sim/verify/consistency/linearizability.ts';
 import { counterModel, registerModel } from '../../../sim/verify/consistency/models.ts';
-import type { Call } from '../../../sim/client/call.ts';
+import type { Call } from '../../../sim/world/client/call.ts';
 import { NO_CAUSE, bytes, micros } from '../../../engine/index.ts';
 import { bareHeapRate } from './bareHeap.ts';
 import type { BenchRow } from './server.ts';

@@ -8,9 +8,9 @@ import { runFaultCase } from '../../../scenarios/check/caseRun.ts';
 import { planProof } from '../../../scenarios/check/findings/proofs.ts';
 import { disconnected } from '../../../scenarios/check/sizeScenarios.ts';
 import { styleFor, table } from '../../../scenarios/node/io/tables.ts';
-import type { SizeOutcome } from '../../../sim/results/outcome.ts';
-import { SPEED_NAMES, type Speeds } from '../../../sim/topology/size.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { SizeOutcome } from '../../../sim/model/results/outcome.ts';
+import { SPEED_NAMES, type Speeds } from '../../../sim/model/topology/size.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { type DatasetShape, type RealTimes, loopsOnReal, withRealPair } from './realSizes.ts';
 
 const MIB = 1024 * 1024;

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import type { AppSpec } from '../../../scenarios/node/app/appSpec.ts';
 import { loadApp } from '../../../scenarios/node/app/js/loadApp.ts';
 import { loadInput } from '../../../scenarios/cli/options/inputs.ts';

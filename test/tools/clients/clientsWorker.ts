@@ -1,7 +1,7 @@
 /** A worker thread that simulates an application of `scenarios/clients`, and replies with its last line of output. */
 import { parentPort } from 'node:worker_threads';
 import { runScenario } from '../../../sim/index.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import type { AppSpec } from '../../../scenarios/node/app/appSpec.ts';
 import { appWorkloads } from '../../../scenarios/node/app/js/appWorkload.ts';
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
-import { MANAGED_DEFAULT } from '../../../sim/topology/managed.ts';
+import { MANAGED_DEFAULT } from '../../../sim/model/topology/managed.ts';
 
 const LIBRARIES = ['redis-py', 'go-redis', 'Lettuce'] as const;
 const SHAPES = ['sentinel', 'cluster'] as const;

@@ -4,9 +4,9 @@
  */
 import { chaosOn } from '../../../scenarios/authoring/chaosOn.ts';
 import { clusterTopology, sentinelTopology, topologyOf } from '../../../scenarios/authoring/topologies.ts';
-import { RandomStream } from '../../../sim/random/streams.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import { RandomStream } from '../../../sim/base/random/streams.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 
 type Directives = readonly (readonly string[])[];
 

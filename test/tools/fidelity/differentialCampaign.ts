@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { VersionName } from '../../../engine/index.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE } from '../../../sim/base/text/command.ts';
 import { virtualRuns } from '../../../scenarios/cli/compare/compareCommand.ts';
 import { loadInput } from '../../../scenarios/cli/options/inputs.ts';
 import type { Programs } from '../../../scenarios/node/real/programs.ts';

@@ -13,7 +13,7 @@ import type { Programs } from '../../../scenarios/node/real/programs.ts';
 import type { RealReport } from '../../../scenarios/node/real/realReport.ts';
 import { Interrupted, type RealRunner, runTogether } from '../../../scenarios/node/real/realRunner.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE } from '../../../sim/base/text/command.ts';
 
 /** The maximum number of attempts for each valid run that is required. */
 const ATTEMPTS_PER_RUN = 2;

@@ -1,7 +1,7 @@
 /** Renders `docs/reference/fidelity-real-time.md`: the result, the limitations, the measurements and the method. */
 import { readFileSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
-import { VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
+import { VERSION_DEFAULT } from '../../../sim/model/topology/topology.ts';
 import type { EnvironmentComparison } from '../../../scenarios/cli/documents/compareDocument.ts';
 import { OMITTED_SCENARIOS } from './fidelityList.ts';
 import { LIMITS } from './fidelityRemarks.ts';

@@ -7,7 +7,7 @@
 import { createHash } from 'node:crypto';
 import { appendFileSync, existsSync } from 'node:fs';
 import { ConfigError } from '../../../engine/core/errors.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import type { MeasuredRun } from '../../../scenarios/cli/compare/comparison.ts';
 import { stateLines } from '../../support/stateLines.ts';
 

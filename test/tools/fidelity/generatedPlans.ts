@@ -1,7 +1,7 @@
 /** Generates short fault plans from a seed, using only faults that can also be injected into real processes. */
 import type { VersionName } from '../../../engine/index.ts';
-import { RandomStreams } from '../../../sim/random/streams.ts';
-import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
+import { RandomStreams } from '../../../sim/base/random/streams.ts';
+import type { PlanEntry, Scenario } from '../../../sim/model/scenario.ts';
 import { at, command, kill, partition, pause, start, terminate } from '../../../scenarios/authoring/plan.ts';
 import { withVersions } from '../../../scenarios/authoring/topologies.ts';
 import { clusterClients, threeAndThree } from '../../../scenarios/catalog/cluster/deployment.ts';

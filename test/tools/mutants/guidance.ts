@@ -2,9 +2,9 @@
  * Measures the benefit of guided search: the number of runs needed to detect an injected bug, with new seeds only, and
  * with half of the plans mutated from interesting runs.
  */
-import { Campaign, type CampaignSetup } from '../../../sim/explore/campaign.ts';
-import { scenarioOf } from '../../../sim/explore/candidate.ts';
-import { type RunSummary, summaryOf } from '../../../sim/explore/runSummary.ts';
+import { Campaign, type CampaignSetup } from '../../../sim/search/explore/campaign.ts';
+import { scenarioOf } from '../../../sim/search/explore/candidate.ts';
+import { type RunSummary, summaryOf } from '../../../sim/search/explore/runSummary.ts';
 import { type BugSearchTarget, tryAgainst } from './search.ts';
 
 /** The runs per search round. Few, so that guidance starts early: the first round uses only new seeds. */

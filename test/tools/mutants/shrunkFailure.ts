@@ -1,7 +1,7 @@
 /** The failure that an injected bug causes, shrunk as `faultline shrink` would. */
 import { type SavedRun, saveRun } from '../../../scenarios/index.ts';
-import { failureClasses } from '../../../sim/explore/failureClass.ts';
-import { shrink } from '../../../sim/explore/shrink.ts';
+import { failureClasses } from '../../../sim/search/explore/failureClass.ts';
+import { shrink } from '../../../sim/search/explore/shrink.ts';
 import { type ResolvedScenario, type RunReport, runScenario } from '../../../sim/index.ts';
 import type { Mutant } from './table.ts';
 

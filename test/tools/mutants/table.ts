@@ -11,7 +11,7 @@ import { client, threeClients } from '../../../scenarios/authoring/plan.ts';
 import { clientsOf, sentinelDeployment } from '../../../scenarios/catalog/sentinel/deployment.ts';
 import { clusterTopology } from '../../../scenarios/authoring/topologies.ts';
 import type { ResolvedScenario, WorkloadSpec } from '../../../sim/index.ts';
-import type { Bugs } from '../../../sim/machine/serverProgram.ts';
+import type { Bugs } from '../../../sim/world/machine/serverProgram.ts';
 import { expiringKeys, pairWriter, wholePairs } from './customWorkloads.ts';
 import type { BugSearchTarget } from './search.ts';
 

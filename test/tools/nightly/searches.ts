@@ -10,7 +10,7 @@ import type { ExploreReport } from '../../../scenarios/cli/documents/exploreDocu
 import { findScenario, resolve } from '../../../scenarios/index.ts';
 import { readerIn } from '../../../scenarios/node/io/files.ts';
 import { type Scenario, runScenario } from '../../../sim/index.ts';
-import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/base/text/command.ts';
 import { withDrawnSettings } from '../../support/randomSettings.ts';
 import { COMMAND } from '../../support/programs.ts';
 import { type Violation, Violations } from './violations.ts';

@@ -6,13 +6,13 @@ import { findScenario } from '../../../scenarios/index.ts';
 import { withBinaryVersions } from '../../../scenarios/node/binary/binaryVersions.ts';
 import { realServers } from '../../../scenarios/node/binary/realServers.ts';
 import { testedBinaries } from '../../../scenarios/node/binary/selfTest.ts';
-import { candidateFailures } from '../../../sim/explore/candidate.ts';
-import { type FailureClass, detailOf } from '../../../sim/explore/failureClass.ts';
-import { shrink } from '../../../sim/explore/shrink.ts';
+import { candidateFailures } from '../../../sim/search/explore/candidate.ts';
+import { type FailureClass, detailOf } from '../../../sim/search/explore/failureClass.ts';
+import { shrink } from '../../../sim/search/explore/shrink.ts';
 import { expandScenario } from '../../../sim/fault/expandPlan.ts';
-import type { RunReport } from '../../../sim/report.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
 import { runScenario, runUntilConverged } from '../../../sim/run/run.ts';
-import type { ExpandedScenario, ResolvedScenario } from '../../../sim/scenario.ts';
+import type { ExpandedScenario, ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { releasePath } from '../../support/releasePath.ts';
 import type { Bug, Family } from './bugs.ts';
 

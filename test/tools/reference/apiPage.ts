@@ -29,12 +29,15 @@ const ESSENTIALS: readonly (readonly [name: string, purpose: string])[] = [
 /** The sections of the main entry point. An export is in the first one that matches the path of its source. */
 const PURPOSES: readonly (readonly [heading: string, source: RegExp])[] = [
   ['Tests', /^scenarios\/api\/(?:explore|runScenario|app|up|libraryCheck)\.ts/],
-  ['Deployments and topologies', /^scenarios\/(?:api|authoring\/topologies)|^sim\/(?:topology|secrets|importers)/],
+  [
+    'Deployments and topologies',
+    /^scenarios\/(?:api|authoring\/topologies)|^sim\/\w+\/(?:topology|secrets|importers)\//,
+  ],
   ['Plans, faults and clients', /^scenarios\/authoring\/(?:plan|chaos)|^sim\/fault/],
-  ['Scenarios and saved runs', /^scenarios\/|^sim\/(?:scenario|validate)/],
-  ['Custom invariants and workloads', /^sim\/(?:run\/(?:customCode|property)|verify\/check|client)/],
-  ['Failures and coverage', /^sim\/(?:explore|verify|report|trace|time\/traceEvent)/],
-  ['Interactive runs', /^sim\/live/],
+  ['Scenarios and saved runs', /^scenarios\/|^sim\/(?:model\/scenario|run\/validate)/],
+  ['Custom invariants and workloads', /^sim\/(?:run\/(?:customCode|property)|verify\/check|world\/client)/],
+  ['Failures and coverage', /^sim\/(?:search\/explore|verify|model\/report|world\/trace|base\/time\/traceEvent)/],
+  ['Interactive runs', /^sim\/run\/live/],
   ['Other exports', /^/],
 ];
 

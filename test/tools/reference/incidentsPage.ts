@@ -1,6 +1,6 @@
 /** Generates `docs/reference/incidents.md`. The same incidents always give the same text. */
 import type { Incident } from '../../../scenarios/catalog/incidents/incident.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE } from '../../../sim/base/text/command.ts';
 
 const HEAD = `# Public reports as scenarios
 

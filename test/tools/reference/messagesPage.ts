@@ -1,7 +1,7 @@
 /** Generates `docs/reference/log-messages.md` from the message table of `explain`, using each message's example. */
-import type { MessageRow } from '../../../sim/logs/messages/messageRow.ts';
-import { MESSAGE_SECTIONS, explanationOf } from '../../../sim/logs/messages/messageTable.ts';
-import { renderMessage } from '../../../sim/text/phrase.ts';
+import type { MessageRow } from '../../../sim/inputs/logs/messages/messageRow.ts';
+import { MESSAGE_SECTIONS, explanationOf } from '../../../sim/inputs/logs/messages/messageTable.ts';
+import { renderMessage } from '../../../sim/base/text/phrase.ts';
 import { code, page, pageHead } from './markdown.ts';
 
 const WRITERS = {

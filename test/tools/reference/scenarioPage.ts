@@ -3,11 +3,11 @@ import { CHECKS } from '../../../sim/verify/checkRows.ts';
 import { EVENTS } from '../../../sim/fault/eventPatterns.ts';
 import { CHAOS_KINDS } from '../../../sim/fault/generate/chaosKinds.ts';
 import { KINDS, type KindRow } from '../../../sim/fault/kinds.ts';
-import { describeParameter } from '../../../sim/schema/parameters.ts';
+import { describeParameter } from '../../../sim/base/schema/parameters.ts';
 import { TARGETS } from '../../../sim/fault/targetRows.ts';
-import type { Field, ObjectField } from '../../../sim/schema/field.ts';
-import { describeField } from '../../../sim/schema/readField.ts';
-import { SCENARIO } from '../../../sim/validate/scenarioFields.ts';
+import type { Field, ObjectField } from '../../../sim/base/schema/field.ts';
+import { describeField } from '../../../sim/base/schema/readField.ts';
+import { SCENARIO } from '../../../sim/run/validate/scenarioFields.ts';
 import { EXAMPLES } from '../../../scenarios/cli/catalog/scenarioExamples.ts';
 import { entryText, scenarioText } from '../../../scenarios/cli/catalog/scenarioText.ts';
 

@@ -1,8 +1,8 @@
 /** Generates the types of scenario files from their schema, so that an invalid scenario does not compile. */
-import type { Parameter } from '../../../sim/schema/parameters.ts';
+import type { Parameter } from '../../../sim/base/schema/parameters.ts';
 import { TARGETS } from '../../../sim/fault/targetRows.ts';
-import type { Field, ObjectField, SchemaFields, Variants } from '../../../sim/schema/field.ts';
-import { SCENARIO } from '../../../sim/validate/scenarioFields.ts';
+import type { Field, ObjectField, SchemaFields, Variants } from '../../../sim/base/schema/field.ts';
+import { SCENARIO } from '../../../sim/run/validate/scenarioFields.ts';
 
 interface Module {
   /** What the module's types describe. */
@@ -11,7 +11,7 @@ interface Module {
   readonly exports: Readonly<Record<string, string>>;
 }
 
-/** The generated files in `sim/validate`, without their extension. */
+/** The generated files in `sim/run/validate`, without their extension. */
 export const MODULES: Readonly<Record<string, Module>> = {
   scenarioFile: { subject: 'a scenario file', exports: { Scenario: 'ScenarioFile' } },
   topologyInput: {

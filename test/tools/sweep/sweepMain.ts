@@ -8,7 +8,7 @@ import { availableParallelism } from 'node:os';
 import { Command } from 'commander';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { VERSION_NAMES, type VersionName } from '../../../engine/index.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { parseBudget } from '../../../scenarios/cli/options/exploreOptions.ts';
 import { loadInput } from '../../../scenarios/cli/options/inputs.ts';
 import { WORKERS_MAX, parseCount } from '../../../scenarios/cli/options/options.ts';

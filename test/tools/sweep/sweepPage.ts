@@ -1,6 +1,6 @@
 /** Renders `docs/reference/fidelity.md`. */
 import { PER_CENT } from '../../../engine/core/units.ts';
-import { groupBy } from '../../../sim/groupBy.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
 import { type RowResult, SEEDS_MIN, differs } from './sweepRow.ts';
 
 export const SEEDS_AGAIN = 10;

@@ -1,5 +1,5 @@
 /** Decides whether the engine agrees with the real binary, for one scenario on one version. */
-import type { Tolerance } from '../../../sim/scenario.ts';
+import type { Tolerance } from '../../../sim/model/scenario.ts';
 import { isWithin, marginsOf, medianOf, rounded } from '../../../scenarios/cli/compare/comparison.ts';
 import { slowRunsLine, slowRunsOf } from '../../../scenarios/cli/compare/slowRuns.ts';
 import type { SweepMetrics, SweepRun } from './sweepRun.ts';

@@ -1,11 +1,11 @@
 /** Runs one scenario on the engine or on a real binary, and reduces the report to the compared metrics. */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { PER_CENT } from '../../../engine/core/units.ts';
-import { ApplicationError } from '../../../sim/app/applicationError.ts';
+import { ApplicationError } from '../../../sim/analysis/app/applicationError.ts';
 import { runScenario } from '../../../sim/index.ts';
-import { downtimeLengths } from '../../../sim/outcome/availability.ts';
-import type { NodeHistory } from '../../../sim/results/outcome.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import { downtimeLengths } from '../../../sim/analysis/outcome/availability.ts';
+import type { NodeHistory } from '../../../sim/model/results/outcome.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { rounded } from '../../../scenarios/cli/compare/comparison.ts';
 import type { Binaries } from '../../../scenarios/node/binary/binaries.ts';
 import { realServers } from '../../../scenarios/node/binary/realServers.ts';

@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest';
 import { findScenario, readSavedRun, resolve, saveRun, scenarioFor, scenarios } from '../../../scenarios/index.ts';
 import type { ResolvedScenario } from '../../../sim/index.ts';
 import { expandScenario } from '../../../sim/fault/expandPlan.ts';
-import { importDeployment, noOtherFiles } from '../../../sim/importers/deployment/importDeployment.ts';
-import type { ReadText } from '../../../sim/topology/topology.ts';
-import { allProcesses } from '../../../sim/topology/proxies.ts';
+import { importDeployment, noOtherFiles } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
+import type { ReadText } from '../../../sim/model/topology/topology.ts';
+import { allProcesses } from '../../../sim/model/topology/proxies.ts';
 
 const readSeed: ReadText = (file) => readFileSync(new URL(`../../../scenarios/seeds/${file}`, import.meta.url), 'utf8');
 

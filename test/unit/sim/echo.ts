@@ -2,10 +2,10 @@
 import { type Bytes, bytes } from '../../../engine/core/bytes.ts';
 import { micros, ms } from '../../../engine/core/units.ts';
 import type { Connection, Host, NetError } from '../../../engine/host.ts';
-import { Network } from '../../../sim/net/network.ts';
-import { Machine } from '../../../sim/machine/machine.ts';
-import { SimProcess, type Program } from '../../../sim/machine/simProcess.ts';
-import { Kernel } from '../../../sim/time/kernel.ts';
+import { Network } from '../../../sim/world/net/network.ts';
+import { Machine } from '../../../sim/world/machine/machine.ts';
+import { SimProcess, type Program } from '../../../sim/world/machine/simProcess.ts';
+import { Kernel } from '../../../sim/base/time/kernel.ts';
 
 export const PORT = 7000;
 export const SECOND = 1_000_000;

@@ -5,13 +5,13 @@
 import { type Reply, ReplyDecoder, ScenarioError, bytes, encodeCommand } from '../../../engine/index.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import type { Arrival } from '../../../sim/results/recordings.ts';
+import type { Arrival } from '../../../sim/model/results/recordings.ts';
 import { THE_OTHERS } from '../../../sim/fault/linkKinds.ts';
 import type { SteppedRun } from '../../../sim/run/steppedRun.ts';
-import type { StrikeReport } from '../../../sim/report.ts';
-import type { ExpandedScenario, PlanEntry } from '../../../sim/scenario.ts';
-import { unknownName } from '../../../sim/text/nearest.ts';
-import { passwordOf } from '../../../sim/topology/topology.ts';
+import type { StrikeReport } from '../../../sim/model/report.ts';
+import type { ExpandedScenario, PlanEntry } from '../../../sim/model/scenario.ts';
+import { unknownName } from '../../../sim/base/text/nearest.ts';
+import { passwordOf } from '../../../sim/model/topology/topology.ts';
 import type { Commands } from './connectionState.ts';
 import type { PlayedRun } from '../play.ts';
 import { replyText } from '../replyText.ts';

@@ -7,7 +7,7 @@
  * Source: ShiViz's input format. It has a regular expression that parses each event, then an empty line (meaning that
  * the log has only one execution), then two lines for each event.
  */
-import { KIND } from '../../../sim/time/kinds.ts';
+import { KIND } from '../../../sim/base/time/kinds.ts';
 import { NONE, type Recording } from '../recording.ts';
 import { describe } from '../story/why.ts';
 import { microsAsSeconds } from '../../../engine/core/units.ts';

@@ -25,14 +25,14 @@ import {
 } from '../../../scenarios/index.ts';
 import { type SavedExtras, needsBinaries } from '../../../scenarios/authoring/savedRun.ts';
 import { scenarioForSeed } from '../../../sim/fault/expandPlan.ts';
-import type { RunReport } from '../../../sim/report.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import { withRecordedTimers } from '../../../sim/machine/timers.ts';
-import { importDeployment, noOtherFiles } from '../../../sim/importers/deployment/importDeployment.ts';
-import { redactSecrets } from '../../../sim/secrets/placeholders.ts';
-import type { ReadText } from '../../../sim/topology/topology.ts';
-import { validateScenario } from '../../../sim/validate/validateScenario.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
+import { withRecordedTimers } from '../../../sim/world/machine/timers.ts';
+import { importDeployment, noOtherFiles } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
+import { redactSecrets } from '../../../sim/model/secrets/placeholders.ts';
+import type { ReadText } from '../../../sim/model/topology/topology.ts';
+import { validateScenario } from '../../../sim/run/validate/validateScenario.ts';
+import { FAULTLINE } from '../../../sim/base/text/command.ts';
 import { SOURCE_LENGTH_MAX } from './sourceLimit.ts';
 import { type TraceFile, readTraceHeader } from './traceFile.ts';
 

@@ -2,23 +2,23 @@
  * Reads a trace written by `--trace FILE`, line by line. If the trace's scenario is built in, it is run again with the
  * same plan and seed, and compared with the trace. Otherwise the trace is shown from its records alone.
  *
- * Source: `sim/trace/traceWriter.ts`. A trace is untrusted, so its records are validated, and its size is limited.
+ * Source: `sim/world/trace/traceWriter.ts`. A trace is untrusted, so its records are validated, and its size is limited.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Said, said } from '../../../engine/core/said.ts';
 import { SHARED_EXTRAS } from '../../../scenarios/authoring/savedRun.ts';
 import { targetsIn } from '../../../sim/fault/targetsIn.ts';
-import type { RunReport, StrikeReport } from '../../../sim/report.ts';
-import type { ClientSpec, ExpandedScenario } from '../../../sim/scenario.ts';
-import { generated } from '../../../sim/schema/field.ts';
-import { Problems } from '../../../sim/schema/problems.ts';
-import { readField } from '../../../sim/schema/readField.ts';
-import { like } from '../../../sim/schema/stored.ts';
-import { KIND, type TraceKindName } from '../../../sim/time/kinds.ts';
-import type { ProcessSpec } from '../../../sim/topology/topology.ts';
-import { TRACE_VERSION, type TraceRecord } from '../../../sim/time/traceEvent.ts';
-import { REPORT } from '../../../sim/validate/reportFields.ts';
-import { validateSaved } from '../../../sim/validate/validateScenario.ts';
+import type { RunReport, StrikeReport } from '../../../sim/model/report.ts';
+import type { ClientSpec, ExpandedScenario } from '../../../sim/model/scenario.ts';
+import { generated } from '../../../sim/base/schema/field.ts';
+import { Problems } from '../../../sim/base/schema/problems.ts';
+import { readField } from '../../../sim/base/schema/readField.ts';
+import { like } from '../../../sim/base/schema/stored.ts';
+import { KIND, type TraceKindName } from '../../../sim/base/time/kinds.ts';
+import type { ProcessSpec } from '../../../sim/model/topology/topology.ts';
+import { TRACE_VERSION, type TraceRecord } from '../../../sim/base/time/traceEvent.ts';
+import { REPORT } from '../../../sim/run/validate/reportFields.ts';
+import { validateSaved } from '../../../sim/run/validate/validateScenario.ts';
 import type { PlayedRun } from '../play.ts';
 import { Recording } from '../recording.ts';
 import { explainedTrace } from '../story/explainedTrace.ts';

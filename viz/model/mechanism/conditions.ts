@@ -3,9 +3,9 @@
  * priority.
  */
 import type { Note } from '../../../engine/core/notes.ts';
-import type { ExpandedScenario } from '../../../sim/scenario.ts';
-import { KIND } from '../../../sim/time/kinds.ts';
-import { allProcesses } from '../../../sim/topology/proxies.ts';
+import type { ExpandedScenario } from '../../../sim/model/scenario.ts';
+import { KIND } from '../../../sim/base/time/kinds.ts';
+import { allProcesses } from '../../../sim/model/topology/proxies.ts';
 import type { FaultSpan } from '../faults.ts';
 import type { Recording } from '../recording.ts';
 import type { Change } from './gauges.ts';

@@ -4,7 +4,7 @@
  * that expire, such as locks.
  */
 import type { DataPreview, KeyPreview } from '../../../engine/keyspace/preview.ts';
-import type { DataGauge } from '../../../sim/time/traceEvent.ts';
+import type { DataGauge } from '../../../sim/base/time/traceEvent.ts';
 import { StatusReader, type Statuses } from './statuses.ts';
 
 export interface Content extends DataPreview {

@@ -4,8 +4,8 @@
  */
 import type { Note } from '../../../engine/core/notes.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
-import { NoteDecoder } from '../../../sim/events/noteDecoder.ts';
+import type { DomainEvent } from '../../../sim/world/events/domainEvent.ts';
+import { NoteDecoder } from '../../../sim/world/events/noteDecoder.ts';
 import type { Recording } from '../recording.ts';
 
 /**

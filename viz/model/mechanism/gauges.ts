@@ -2,7 +2,7 @@
  * States that the trace has no record of, such as a pod's readiness. They are sampled while a run is recorded, and do
  * not affect its trace hash.
  */
-import type { Gauge } from '../../../sim/time/traceEvent.ts';
+import type { Gauge } from '../../../sim/base/time/traceEvent.ts';
 import { firstNot } from '../sorted.ts';
 
 /** A value that applies from `at` (simulated microseconds) until the next change. */

@@ -2,8 +2,8 @@
  * Computes when each client believes that it holds a lock: from the reply until it sends the release or its lease ends.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import { LOCK_DEFAULT } from '../../../sim/client/work/lockWork.ts';
-import type { ExpandedScenario } from '../../../sim/scenario.ts';
+import { LOCK_DEFAULT } from '../../../sim/world/client/work/lockWork.ts';
+import type { ExpandedScenario } from '../../../sim/model/scenario.ts';
 import type { Recording } from '../recording.ts';
 
 export interface LockHold {

@@ -1,6 +1,6 @@
 /** Records a data node's replication position, cluster view and file sizes over time, as read from the node. */
 import type { ClusterStatus, ReplicationStatus, ServerStatus } from '../../../engine/server/observe/status.ts';
-import type { DataGauge } from '../../../sim/time/traceEvent.ts';
+import type { DataGauge } from '../../../sim/base/time/traceEvent.ts';
 import { firstNot } from '../sorted.ts';
 
 export type FileKind = 'rdb' | 'aof';

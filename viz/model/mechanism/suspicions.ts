@@ -1,7 +1,7 @@
 /** Tracks each sentinel's view of its primary over time: whether it is down, and the progress of an election. */
 import type { SentinelNote } from '../../../engine/core/notes.ts';
-import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
-import type { ExpandedScenario } from '../../../sim/scenario.ts';
+import type { DomainEvent } from '../../../sim/world/events/domainEvent.ts';
+import type { ExpandedScenario } from '../../../sim/model/scenario.ts';
 import { domainEventsOf } from './domainEvents.ts';
 import type { Recording } from '../recording.ts';
 import type { Message } from '../story/flights.ts';

@@ -7,7 +7,7 @@
  */
 import { hashText } from '../../../engine/core/hash.ts';
 import type { HistoryNote, Note } from '../../../engine/core/notes.ts';
-import { KIND } from '../../../sim/time/kinds.ts';
+import { KIND } from '../../../sim/base/time/kinds.ts';
 import type { Lane } from '../lanes.ts';
 import type { Recording } from '../recording.ts';
 import { firstAtLeast } from '../sorted.ts';

@@ -11,7 +11,7 @@ import {
   bytes,
   encodeCommand,
 } from '../../../engine/index.ts';
-import type { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
+import type { InteractiveRun } from '../../../sim/run/live/interactiveRun.ts';
 import { replyText } from '../replyText.ts';
 import type { ConsoleCommand } from './script.ts';
 

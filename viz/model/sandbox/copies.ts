@@ -1,6 +1,6 @@
 /** Finds which nodes currently have a write that the user typed in a sandbox console. */
 import type { NodeView } from '../../../sim/verify/views/nodeView.ts';
-import type { Operation } from '../../../sim/client/history.ts';
+import type { Operation } from '../../../sim/world/client/history.ts';
 import type { World } from '../../../sim/run/world.ts';
 import type { Exchange } from './consoles.ts';
 

@@ -3,8 +3,8 @@
  * predicts exactly what will happen unless the user acts.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import type { ExplanationStep } from '../../../sim/results/explanation.ts';
-import { isOneOf } from '../../../sim/story/runHistory.ts';
+import type { ExplanationStep } from '../../../sim/model/results/explanation.ts';
+import { isOneOf } from '../../../sim/analysis/story/runHistory.ts';
 import type { Sentence } from '../story/storyMoment.ts';
 import { Sandbox } from './sandbox.ts';
 import { END_MICROS, type Script, START_MICROS } from './script.ts';

@@ -1,9 +1,9 @@
 /** Builds the frames that the web UI displays for an interactive run, each for one instant. */
 import { findKind } from '../../../sim/fault/kinds.ts';
-import { type InteractiveRun, WARM_UP_MS } from '../../../sim/live/interactiveRun.ts';
-import type { LiveEvent } from '../../../sim/live/liveEvents.ts';
-import { serverStates } from '../../../sim/live/liveState.ts';
-import type { StrikeReport } from '../../../sim/report.ts';
+import { type InteractiveRun, WARM_UP_MS } from '../../../sim/run/live/interactiveRun.ts';
+import type { LiveEvent } from '../../../sim/run/live/liveEvents.ts';
+import { serverStates } from '../../../sim/run/live/liveState.ts';
+import type { StrikeReport } from '../../../sim/model/report.ts';
 import type { BoardSource } from '../story/boardState.ts';
 import type { Exchange } from './consoles.ts';
 import { type WriteCopies, copiesOf, operationsOf } from './copies.ts';

@@ -2,11 +2,11 @@
  * Grades a sandbox challenge: replays the user's faults and commands, or tests the user's deployment with fixed faults.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import { describeOperation } from '../../../sim/client/history.ts';
-import type { Step } from '../../../sim/live/steps.ts';
+import { describeOperation } from '../../../sim/world/client/history.ts';
+import type { Step } from '../../../sim/run/live/steps.ts';
 import { runScenario } from '../../../sim/run/run.ts';
-import { withChanges } from '../../../sim/why/changes.ts';
-import { stepChanges } from '../../../sim/why/stepChanges.ts';
+import { withChanges } from '../../../sim/search/why/changes.ts';
+import { stepChanges } from '../../../sim/search/why/stepChanges.ts';
 import { categoriesOf } from '../console/commandWords.ts';
 import type { Challenge } from './challenges.ts';
 import { copiesOf } from './copies.ts';

@@ -1,10 +1,10 @@
 /** Builds the data for the web UI's diagram of servers and clients (the board), for a run that is still in progress. */
-import type { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
+import type { InteractiveRun } from '../../../sim/run/live/interactiveRun.ts';
 import type { World } from '../../../sim/run/world.ts';
-import { KIND } from '../../../sim/time/kinds.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import type { TraceRecord } from '../../../sim/time/traceEvent.ts';
-import { allProcesses } from '../../../sim/topology/proxies.ts';
+import { KIND } from '../../../sim/base/time/kinds.ts';
+import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
+import type { TraceRecord } from '../../../sim/base/time/traceEvent.ts';
+import { allProcesses } from '../../../sim/model/topology/proxies.ts';
 import type { PrimaryView } from '../primaryViews.ts';
 import { buildFaults } from '../faults.ts';
 import { type LaneKind, buildLanes } from '../lanes.ts';

@@ -1,6 +1,6 @@
 /** A copy of the run that `faultline up` serves, kept up to date from its recording. */
-import { type RecordingPart, applyIncrement } from '../../../sim/live/increments.ts';
-import { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
+import { type RecordingPart, applyIncrement } from '../../../sim/run/live/increments.ts';
+import { InteractiveRun } from '../../../sim/run/live/interactiveRun.ts';
 import { Frames } from './frame.ts';
 import { BoardRecording } from './liveBoard.ts';
 

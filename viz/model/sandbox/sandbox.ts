@@ -7,14 +7,14 @@
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { mapCommand, passwordsOf } from '../../../sim/secrets/mapPasswords.ts';
-import { Placeholders } from '../../../sim/secrets/placeholders.ts';
-import { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
+import { mapCommand, passwordsOf } from '../../../sim/model/secrets/mapPasswords.ts';
+import { Placeholders } from '../../../sim/model/secrets/placeholders.ts';
+import { InteractiveRun } from '../../../sim/run/live/interactiveRun.ts';
 import { withRecordedOverlaps } from '../../../sim/fault/holds.ts';
-import { withRecordedTimers } from '../../../sim/machine/timers.ts';
-import { idleScenario, openScenario } from '../../../sim/live/openScenario.ts';
-import { type Step, entryOf } from '../../../sim/live/steps.ts';
-import { Problems } from '../../../sim/schema/problems.ts';
+import { withRecordedTimers } from '../../../sim/world/machine/timers.ts';
+import { idleScenario, openScenario } from '../../../sim/run/live/openScenario.ts';
+import { type Step, entryOf } from '../../../sim/run/live/steps.ts';
+import { Problems } from '../../../sim/base/schema/problems.ts';
 import type { Flight } from '../story/flights.ts';
 import { Consoles } from './consoles.ts';
 import { Frames } from './frame.ts';

@@ -7,10 +7,10 @@
 import { isBytes } from '../../../engine/core/bytes.ts';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import type { Step } from '../../../sim/live/steps.ts';
-import { ANYTHING, TEXT, count, listOf, record } from '../../../sim/schema/stored.ts';
-import { text } from '../../../sim/schema/parameters.ts';
-import { readAs } from '../../../sim/schema/readField.ts';
+import type { Step } from '../../../sim/run/live/steps.ts';
+import { ANYTHING, TEXT, count, listOf, record } from '../../../sim/base/schema/stored.ts';
+import { text } from '../../../sim/base/schema/parameters.ts';
+import { readAs } from '../../../sim/base/schema/readField.ts';
 import { CONSOLES, type Count, PERSISTENCES, type Setup, boundsOf, serversOf } from './setup.ts';
 
 /** A command typed at a console. An empty `argv` closes the console's connection to the node. */

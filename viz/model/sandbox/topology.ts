@@ -1,6 +1,6 @@
 /** The topology of a sandbox's setup. */
 import { shapeTopology } from '../../../scenarios/authoring/shapes.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { type Setup, presetOf } from './setup.ts';
 
 export const topologyFor = (setup: Setup): Topology => {

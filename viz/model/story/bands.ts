@@ -5,9 +5,9 @@
  * group's outages.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import { DOWNTIME_PARTS, partSpans } from '../../../sim/outcome/downtimeParts.ts';
-import type { ClientGroup, Span } from '../../../sim/results/outcome.ts';
-import type { RunReport } from '../../../sim/report.ts';
+import { DOWNTIME_PARTS, partSpans } from '../../../sim/analysis/outcome/downtimeParts.ts';
+import type { ClientGroup, Span } from '../../../sim/model/results/outcome.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
 import type { BoardSource } from './boardState.ts';
 import { OPERATION_RESULTS } from '../operations.ts';
 import { type ClientOutcomes, OUTCOME_COLUMNS, RECENT_REPLY_MICROS } from './clientOutcomes.ts';

@@ -2,7 +2,7 @@
  * The data about a run that the web UI needs for its diagram of servers and clients (the board) and for the captions
  * that narrate the run. It is plain data, computed once, so it can be saved and played without a worker.
  */
-import { operationText } from '../../../sim/client/operationText.ts';
+import { operationText } from '../../../sim/world/client/operationText.ts';
 import type { FollowedWrite } from '../mechanism/cards.ts';
 import { buildClusterElections } from '../mechanism/clusterElections.ts';
 import type { NodeContents } from '../mechanism/contents.ts';
@@ -13,12 +13,12 @@ import { type OwnedSlots, buildOwnedSlots } from './ownedSlots.ts';
 import type { PlayedRun } from '../play.ts';
 import { type Conditions, buildConditions } from '../mechanism/conditions.ts';
 import { type Suspicions, buildSuspicions } from '../mechanism/suspicions.ts';
-import type { LostWrite } from '../../../sim/report.ts';
+import type { LostWrite } from '../../../sim/model/report.ts';
 import { type Position, type WriteTree, buildWriteTree } from '../mechanism/writeTree.ts';
 import { buildStory } from './story.ts';
 import type { StoryMoment, StorySource } from './storyMoment.ts';
 import { type ClientOutcomes, appOutcomes, buildClientOutcomes } from './clientOutcomes.ts';
-import { downtimeMsOf } from '../../../sim/outcome/metrics.ts';
+import { downtimeMsOf } from '../../../sim/analysis/outcome/metrics.ts';
 
 export interface BoardApp {
   readonly name: string;

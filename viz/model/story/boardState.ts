@@ -18,7 +18,7 @@ import { firstNot } from '../sorted.ts';
 import type { TimerSpan } from '../timers.ts';
 import type { RunView } from '../runStore.ts';
 import { clientOutcomeAt } from './clientOutcomes.ts';
-import { BETWEEN_SERVERS } from '../../../sim/proxy/proxyConfig.ts';
+import { BETWEEN_SERVERS } from '../../../sim/model/proxy/proxyConfig.ts';
 import { type OwnedRange, ownersAt, rangesText } from './ownedSlots.ts';
 import { type FileKind, replicationAt, seriesAt } from '../mechanism/statuses.ts';
 import { isSummarised } from '../mechanism/contents.ts';

@@ -1,8 +1,8 @@
 /** Finds the chain of causes that the web UI shows when the user asks "Why?" about an event or about the whole run. */
-import { lastCopyOf } from '../../../sim/story/dataSteps.ts';
-import type { ExplanationStep } from '../../../sim/results/explanation.ts';
-import { whyOf } from '../../../sim/story/why.ts';
-import type { LostWrite } from '../../../sim/report.ts';
+import { lastCopyOf } from '../../../sim/analysis/story/dataSteps.ts';
+import type { ExplanationStep } from '../../../sim/model/results/explanation.ts';
+import { whyOf } from '../../../sim/analysis/story/why.ts';
+import type { LostWrite } from '../../../sim/model/report.ts';
 import type { MomentKind } from '../moments.ts';
 import { momentOf } from './story.ts';
 import type { StoryMoment, StorySource } from './storyMoment.ts';

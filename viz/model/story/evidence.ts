@@ -1,9 +1,9 @@
 /** Collects the events and network messages behind a violated invariant, a lost write or a failed test. */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import { operationText } from '../../../sim/client/operationText.ts';
-import type { LostWrite, VerdictReport, ViolationReport } from '../../../sim/report.ts';
-import type { TestAction } from '../../../sim/results/testActions.ts';
-import { type Wording, phrase } from '../../../sim/text/phrase.ts';
+import { operationText } from '../../../sim/world/client/operationText.ts';
+import type { LostWrite, VerdictReport, ViolationReport } from '../../../sim/model/report.ts';
+import type { TestAction } from '../../../sim/model/results/testActions.ts';
+import { type Wording, phrase } from '../../../sim/base/text/phrase.ts';
 import { CHECKS } from '../../../sim/verify/checkRows.ts';
 import { failedVerdicts } from '../../../sim/verify/evidence/failedVerdicts.ts';
 import { lossEvidence } from '../../../sim/verify/evidence/lossEvidence.ts';

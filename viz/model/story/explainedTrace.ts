@@ -2,8 +2,8 @@
  * Explains a run for which only the trace is available. Node addresses are unknown, so the explanation is less
  * detailed.
  */
-import { withExplanation } from '../../../sim/story/explanation.ts';
-import { MilestoneLog } from '../../../sim/story/milestones.ts';
+import { withExplanation } from '../../../sim/analysis/story/explanation.ts';
+import { MilestoneLog } from '../../../sim/analysis/story/milestones.ts';
 import { domainEventsOf } from '../mechanism/domainEvents.ts';
 import type { PlayedRun } from '../play.ts';
 

@@ -10,7 +10,7 @@ import { COMMAND_REPLICAOF, COMMAND_SLAVEOF } from '../../../engine/protocol/wir
 import type { Lane, LaneKind } from '../lanes.ts';
 import type { Recording } from '../recording.ts';
 import { electionText, isSnapshot, replyLine, requestText } from './messageText.ts';
-import { SNAPSHOT_TEXT } from '../../../sim/trace/messageDecoder.ts';
+import { SNAPSHOT_TEXT } from '../../../sim/world/trace/messageDecoder.ts';
 
 /** The kinds of drawn message. `protocol` is a key migration, or any other message that a lesson discusses. */
 export const FLIGHT_KINDS = ['ask', 'reply', 'copy', 'vote', 'order', 'protocol'] as const;

@@ -1,8 +1,8 @@
 /** The short label that the diagram gives a message, from its first bytes. Passwords are redacted. */
-import { mapCommand } from '../../../sim/secrets/mapPasswords.ts';
+import { mapCommand } from '../../../sim/model/secrets/mapPasswords.ts';
 import { BUS_TEXTS, busType } from '../../../engine/cluster/busText.ts';
-import { commandText } from '../../../sim/trace/commandText.ts';
-import { FrameReader } from '../../../sim/trace/frameReader.ts';
+import { commandText } from '../../../sim/world/trace/commandText.ts';
+import { FrameReader } from '../../../sim/world/trace/frameReader.ts';
 
 const ELECTION_MESSAGES: readonly string[] = Object.values(BUS_TEXTS);
 

@@ -3,10 +3,10 @@
  *
  * Invariant: the story also includes every action of the user.
  */
-import { isToldByActions } from '../../../sim/actions/testAccount.ts';
-import type { TestAction } from '../../../sim/results/testActions.ts';
-import { isOneOf } from '../../../sim/story/runHistory.ts';
-import type { ExplanationStep } from '../../../sim/results/explanation.ts';
+import { isToldByActions } from '../../../sim/analysis/actions/testAccount.ts';
+import type { TestAction } from '../../../sim/model/results/testActions.ts';
+import { isOneOf } from '../../../sim/analysis/story/runHistory.ts';
+import type { ExplanationStep } from '../../../sim/model/results/explanation.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { NONE } from '../recording.ts';
 import type { StoryMoment, StorySource } from './storyMoment.ts';

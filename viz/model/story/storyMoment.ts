@@ -1,10 +1,10 @@
 /**
  * The types of a run's story, which is the series of captions that the web UI shows. Each event of the story (a moment)
- * is a step of the run's explanation (`sim/story`), positioned on the timeline.
+ * is a step of the run's explanation (`sim/analysis/story`), positioned on the timeline.
  */
-import type { ExplanationStep } from '../../../sim/results/explanation.ts';
-import type { Phrase } from '../../../sim/text/phrase.ts';
-import type { RunReport } from '../../../sim/report.ts';
+import type { ExplanationStep } from '../../../sim/model/results/explanation.ts';
+import type { Phrase } from '../../../sim/base/text/phrase.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
 import type { FaultSpan } from '../faults.ts';
 import type { Lane } from '../lanes.ts';
 import type { Moment } from '../moments.ts';

@@ -1,12 +1,12 @@
 /** Describes a run that has failed by a requirement, a bound or another expectation, rather than by an invariant. */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import { worstGroup } from '../../../sim/outcome/availability.ts';
-import { LATE_MS, endOf } from '../../../sim/outcome/spans.ts';
-import type { BoundReport, RunReport } from '../../../sim/report.ts';
-import type { Span } from '../../../sim/results/outcome.ts';
+import { worstGroup } from '../../../sim/analysis/outcome/availability.ts';
+import { LATE_MS, endOf } from '../../../sim/analysis/outcome/spans.ts';
+import type { BoundReport, RunReport } from '../../../sim/model/report.ts';
+import type { Span } from '../../../sim/model/results/outcome.ts';
 import { isWithin } from '../../../sim/run/judge.ts';
-import { duration } from '../../../sim/text/formatValues.ts';
-import { type Phrase, joinMessages } from '../../../sim/text/phrase.ts';
+import { duration } from '../../../sim/base/text/formatValues.ts';
+import { type Phrase, joinMessages } from '../../../sim/base/text/phrase.ts';
 import type { Evidence } from './evidence.ts';
 
 const EVENTS_MAX = 8;

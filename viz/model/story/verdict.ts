@@ -1,18 +1,18 @@
 /**
  * Summarises a run's outcome as short badges (pills). Each renders a value from the report; nothing is measured here.
  */
-import { anomaliesOf } from '../../../sim/story/dataSteps.ts';
-import { harmPhrases, harmsOf } from '../../../sim/outcome/appMetrics.ts';
+import { anomaliesOf } from '../../../sim/analysis/story/dataSteps.ts';
+import { harmPhrases, harmsOf } from '../../../sim/analysis/outcome/appMetrics.ts';
 import { CONSOLES } from '../sandbox/setup.ts';
 import { type Cohort, cohortsOf, membersPhrase, recoveryOf } from '../cohorts.ts';
-import { DOWNTIME_PARTS, downtimeParts } from '../../../sim/outcome/downtimeParts.ts';
-import { LATE_MS } from '../../../sim/outcome/spans.ts';
-import type { RunOutcome } from '../../../sim/results/outcome.ts';
-import { countOf } from '../../../sim/actions/actionWords.ts';
-import { MARK_NAMES, type MarkName, type TestAction } from '../../../sim/results/testActions.ts';
-import type { RunReport } from '../../../sim/report.ts';
-import type { Phrase, Wording } from '../../../sim/text/phrase.ts';
-import { duration } from '../../../sim/text/formatValues.ts';
+import { DOWNTIME_PARTS, downtimeParts } from '../../../sim/analysis/outcome/downtimeParts.ts';
+import { LATE_MS } from '../../../sim/analysis/outcome/spans.ts';
+import type { RunOutcome } from '../../../sim/model/results/outcome.ts';
+import { countOf } from '../../../sim/analysis/actions/actionWords.ts';
+import { MARK_NAMES, type MarkName, type TestAction } from '../../../sim/model/results/testActions.ts';
+import type { RunReport } from '../../../sim/model/report.ts';
+import type { Phrase, Wording } from '../../../sim/base/text/phrase.ts';
+import { duration } from '../../../sim/base/text/formatValues.ts';
 import { brokenLimit } from './unmet.ts';
 import { failedVerdicts } from '../../../sim/verify/evidence/failedVerdicts.ts';
 

@@ -1,6 +1,6 @@
 /** The messages and the log lines of some nodes in a range of time. */
-import { isHandshake } from '../../../sim/client/commands/appCommands.ts';
-import { KIND } from '../../../sim/time/kinds.ts';
+import { isHandshake } from '../../../sim/world/client/commands/appCommands.ts';
+import { KIND } from '../../../sim/base/time/kinds.ts';
 import type { PlayedRun } from '../play.ts';
 import { NONE, type Recording } from '../recording.ts';
 import { arrowAt } from './slice.ts';

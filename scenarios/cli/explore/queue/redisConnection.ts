@@ -13,7 +13,7 @@ import { codeOf } from '../../../node/io/files.ts';
 import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 import { PREFIX } from './sharedSearch.ts';
 import { withoutCredentials } from '../../../node/io/credentials.ts';
-import { REDIS_PORT } from '../../../../sim/topology/addresses.ts';
+import { REDIS_PORT } from '../../../../sim/model/topology/addresses.ts';
 
 export interface RedisAddress {
   /** The address without credentials, for messages: `redis://host:6379`. */

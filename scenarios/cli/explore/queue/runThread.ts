@@ -1,7 +1,7 @@
 /** One thread of `faultline worker`. It keeps the setup of one search loaded between runs. */
 import { UnrecoverableError } from 'bullmq';
 import type { Redis } from 'ioredis';
-import { ApplicationError } from '../../../../sim/app/applicationError.ts';
+import { ApplicationError } from '../../../../sim/analysis/app/applicationError.ts';
 import type { CustomModules } from '../../../node/runner/customModules.ts';
 import type { QueuedJob } from './queuePool.ts';
 import { APPLICATION_ERROR_PREFIX, fetchSetup } from './sharedSearch.ts';

@@ -26,9 +26,9 @@ import {
 } from '../../../node/runner/customCodeHashes.ts';
 import type { CustomModules } from '../../../node/runner/customModules.ts';
 import type { SeedSetup } from '../../../node/runner/seedPool.ts';
-import { TEXT, like, listOf, record } from '../../../../sim/schema/stored.ts';
-import { readAs } from '../../../../sim/schema/readField.ts';
-import { generated } from '../../../../sim/schema/field.ts';
+import { TEXT, like, listOf, record } from '../../../../sim/base/schema/stored.ts';
+import { readAs } from '../../../../sim/base/schema/readField.ts';
+import { generated } from '../../../../sim/base/schema/field.ts';
 
 export const PREFIX: string = 'faultline';
 const SEARCHES: string = `${PREFIX}:searches`;

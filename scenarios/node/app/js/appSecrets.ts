@@ -2,12 +2,12 @@
  * Finds the secrets in an application's environment variables, and replaces them with placeholders in saved files. The
  * application itself gets the real values.
  */
-import type { ResolvedScenario } from '../../../../sim/scenario.ts';
-import { secretsInVariable } from '../../../../sim/importers/secrets/findSecrets.ts';
-import { isSecretName } from '../../../../sim/secrets/secretNames.ts';
-import { Placeholders, isPlaceholder, realPasswords } from '../../../../sim/secrets/placeholders.ts';
-import { Redactor, URL_PASSWORD, namesIn } from '../../../../sim/secrets/redactor.ts';
-import type { Topology } from '../../../../sim/topology/topology.ts';
+import type { ResolvedScenario } from '../../../../sim/model/scenario.ts';
+import { secretsInVariable } from '../../../../sim/inputs/importers/secrets/findSecrets.ts';
+import { isSecretName } from '../../../../sim/model/secrets/secretNames.ts';
+import { Placeholders, isPlaceholder, realPasswords } from '../../../../sim/model/secrets/placeholders.ts';
+import { Redactor, URL_PASSWORD, namesIn } from '../../../../sim/model/secrets/redactor.ts';
+import type { Topology } from '../../../../sim/model/topology/topology.ts';
 import type { AppSpec } from '../appSpec.ts';
 
 type Variables = Readonly<Record<string, string>>;

@@ -3,7 +3,7 @@
  * before a run.
  */
 import { type Timer, micros, unixMs } from '../../../../engine/index.ts';
-import type { AppHost } from '../../../../sim/app/appHost.ts';
+import type { AppHost } from '../../../../sim/analysis/app/appHost.ts';
 
 const nothing = (): void => {};
 

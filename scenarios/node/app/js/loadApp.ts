@@ -10,7 +10,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { runInThisContext } from 'node:vm';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { type Said, type Sentence, said } from '../../../../engine/core/said.ts';
-import { checkedPatterns } from '../../../../sim/app/progress.ts';
+import { checkedPatterns } from '../../../../sim/analysis/app/progress.ts';
 import type { AppModule, AppSpec } from '../appSpec.ts';
 import { isDebugged } from '../watchdog/watchdog.ts';
 import { shownPath } from '../../io/files.ts';

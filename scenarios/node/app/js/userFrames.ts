@@ -5,7 +5,7 @@
 import { sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../../../engine/node/packageRoot.ts';
-import { messageOf } from '../../../../sim/explore/failureClass.ts';
+import { messageOf } from '../../../../sim/search/explore/failureClass.ts';
 import { shownPath } from '../../io/files.ts';
 
 export interface AppSourcePosition {

@@ -5,9 +5,9 @@
  * The generated templates are deterministic and follow the command's grammar. The server may still reject some, since
  * COMMAND DOCS does not describe which options exclude each other.
  */
-import { RandomStream } from '../../../../sim/random/streams.ts';
-import type { ServerCommand } from '../../../../sim/scenario.ts';
-import { TEXT_MAX } from '../../../../sim/schema/parameters.ts';
+import { RandomStream } from '../../../../sim/base/random/streams.ts';
+import type { ServerCommand } from '../../../../sim/model/scenario.ts';
+import { TEXT_MAX } from '../../../../sim/base/schema/parameters.ts';
 import { valuesFor } from './argumentValues.ts';
 import type { ArgumentDoc, CommandDoc } from './commandDocs.ts';
 

@@ -1,6 +1,6 @@
 /** Asks binaries for their write commands, in a short simulated run. */
 import { runScenario } from '../../../../sim/run/run.ts';
-import type { ResolvedScenario, ServerCommand } from '../../../../sim/scenario.ts';
+import type { ResolvedScenario, ServerCommand } from '../../../../sim/model/scenario.ts';
 import { at, command } from '../../../authoring/plan.ts';
 import { topologyOf } from '../../../authoring/topologies.ts';
 import type { Binaries, ServerFile } from '../binaries.ts';

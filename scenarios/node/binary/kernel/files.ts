@@ -4,8 +4,8 @@
  */
 import { posix } from 'node:path';
 import { type Bytes, EMPTY, type File, type FileError, HostFileError, bytes } from '../../../../engine/index.ts';
-import type { Disk } from '../../../../sim/disk/disk.ts';
-import type { Inode } from '../../../../sim/disk/inode.ts';
+import type { Disk } from '../../../../sim/world/disk/disk.ts';
+import type { Inode } from '../../../../sim/world/disk/inode.ts';
 import { CALL, ERROR, OPEN } from './linux.ts';
 import { waitForCallback } from './socketCalls.ts';
 import { type Handler, type Handlers, OpenFile, type System, type Task, type Wait, onFile } from './task.ts';

@@ -7,9 +7,9 @@
  */
 import { assert } from '../../../../engine/core/errors.ts';
 import { type Bytes, EMPTY, type Host, type Timer, ms } from '../../../../engine/index.ts';
-import type { SimDirectory } from '../../../../sim/disk/simDirectory.ts';
-import type { Disk } from '../../../../sim/disk/disk.ts';
-import type { RandomStream } from '../../../../sim/random/streams.ts';
+import type { SimDirectory } from '../../../../sim/world/disk/simDirectory.ts';
+import type { Disk } from '../../../../sim/world/disk/disk.ts';
+import type { RandomStream } from '../../../../sim/base/random/streams.ts';
 import { Printer, descriptorCalls, pipeWith } from './descriptors.ts';
 import { type ConfiguredPaths, fileCalls } from './files.ts';
 import { CALL, ERROR, SIGKILL, SIGTERM, SIGSEGV } from './linux.ts';

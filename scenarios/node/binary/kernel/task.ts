@@ -1,8 +1,8 @@
 /** The state of the simulated kernel: processes, their threads and their descriptors. */
 import type { Bytes, Host } from '../../../../engine/index.ts';
-import type { SimDirectory } from '../../../../sim/disk/simDirectory.ts';
-import type { Disk } from '../../../../sim/disk/disk.ts';
-import type { RandomStream } from '../../../../sim/random/streams.ts';
+import type { SimDirectory } from '../../../../sim/world/disk/simDirectory.ts';
+import type { Disk } from '../../../../sim/world/disk/disk.ts';
+import type { RandomStream } from '../../../../sim/base/random/streams.ts';
 import { ERROR } from './linux.ts';
 import { PROMISE, type Syscall, type SyscallResult } from './wire.ts';
 

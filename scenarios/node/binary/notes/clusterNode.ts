@@ -12,9 +12,9 @@ import {
   SLOTS,
   bytes,
 } from '../../../../engine/index.ts';
-import type { SimDirectory } from '../../../../sim/disk/simDirectory.ts';
+import type { SimDirectory } from '../../../../sim/world/disk/simDirectory.ts';
 import type { ConnectionObserver } from '../kernel/kernelObserver.ts';
-import type { LogMessageHandlers } from '../../../../sim/events/logMessages.ts';
+import type { LogMessageHandlers } from '../../../../sim/world/events/logMessages.ts';
 
 /**
  * The layout of a cluster bus message header: its signature, field offsets and size, and the message type of a vote.

@@ -16,14 +16,14 @@ import {
   replOffset,
 } from '../../../../engine/index.ts';
 import { parseMemory } from '../../../../engine/server/config/configValues.ts';
-import type { SimDirectory } from '../../../../sim/disk/simDirectory.ts';
+import type { SimDirectory } from '../../../../sim/world/disk/simDirectory.ts';
 import { inDataDirectory } from '../kernel/files.ts';
 import type { Task } from '../kernel/task.ts';
 import type { ConnectionObserver, KernelObserver, Position } from '../kernel/kernelObserver.ts';
 import { ClusterNode } from './clusterNode.ts';
 import { History } from './history.ts';
 import type { LogLine } from '../../../../engine/core/logLine.ts';
-import { type LogMessageHandlers, dispatchLogMessage } from '../../../../sim/events/logMessages.ts';
+import { type LogMessageHandlers, dispatchLogMessage } from '../../../../sim/world/events/logMessages.ts';
 import { Migrations } from './migrations.ts';
 import { Requests } from './requests.ts';
 import { type Contents, Storage } from './storage.ts';

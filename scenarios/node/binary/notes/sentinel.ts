@@ -10,11 +10,11 @@ import {
   bytes,
 } from '../../../../engine/index.ts';
 import { mark } from '../../../../engine/core/marks.ts';
-import type { SimDirectory } from '../../../../sim/disk/simDirectory.ts';
+import type { SimDirectory } from '../../../../sim/world/disk/simDirectory.ts';
 import { sentinelCommandObserver } from './sentinelCommandObserver.ts';
 import type { ConnectionObserver, KernelObserver } from '../kernel/kernelObserver.ts';
 import type { LogLine } from '../../../../engine/core/logLine.ts';
-import { type LogMessageHandlers, dispatchLogMessage } from '../../../../sim/events/logMessages.ts';
+import { type LogMessageHandlers, dispatchLogMessage } from '../../../../sim/world/events/logMessages.ts';
 
 /** The default `down-after-milliseconds`, which a sentinel omits when it rewrites its configuration. */
 const DOWN_AFTER_MS_DEFAULT = 30_000;

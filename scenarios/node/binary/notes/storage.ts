@@ -4,8 +4,8 @@
  */
 import { mark } from '../../../../engine/core/marks.ts';
 import { type Bytes, type Host, type LoggedNote, replOffset } from '../../../../engine/index.ts';
-import type { SimDirectory } from '../../../../sim/disk/simDirectory.ts';
-import type { Inode } from '../../../../sim/disk/inode.ts';
+import type { SimDirectory } from '../../../../sim/world/disk/simDirectory.ts';
+import type { Inode } from '../../../../sim/world/disk/inode.ts';
 import type { Task } from '../kernel/task.ts';
 import { type History, type ReplicationPosition, positionWithin, writeBytesOf } from './history.ts';
 

@@ -3,13 +3,13 @@
  * afterwards waits until the fault is over and the clients are back.
  */
 import { MICROS_PER_MS } from '../../../../engine/core/units.ts';
-import { patternOf } from '../../../../sim/client/commands/commandPattern.ts';
-import { type Passage, matchesPassage } from '../../../../sim/app/traps/passage.ts';
-import type { SentCommand } from '../../../../sim/app/appTraffic.ts';
+import { patternOf } from '../../../../sim/world/client/commands/commandPattern.ts';
+import { type Passage, matchesPassage } from '../../../../sim/analysis/app/traps/passage.ts';
+import type { SentCommand } from '../../../../sim/analysis/app/appTraffic.ts';
 import { COMMAND_FAULTS } from '../../../../sim/fault/commandKind.ts';
 import type { InteractiveRun, StrikeReport } from '../../../../sim/index.ts';
-import { isHealthy } from '../../../../sim/live/liveState.ts';
-import type { CommandFault } from '../../../../sim/text/stepKindName.ts';
+import { isHealthy } from '../../../../sim/run/live/liveState.ts';
+import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
 import { atCommandStep } from '../faults.ts';
 
 /** One fault at one command, as `atCommand` takes it. */

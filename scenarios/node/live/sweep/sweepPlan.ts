@@ -2,14 +2,14 @@
 import { ErrorReply, type Reply, Status } from '../../../../engine/index.ts';
 import { MS_PER_DAY } from '../../../../engine/core/units.ts';
 import { said } from '../../../../engine/core/said.ts';
-import type { SentCommand } from '../../../../sim/app/appTraffic.ts';
-import { itemsOf } from '../../../../sim/app/observedCommand.ts';
-import { type Passage, passageLabel, patternFor } from '../../../../sim/app/traps/passage.ts';
+import type { SentCommand } from '../../../../sim/analysis/app/appTraffic.ts';
+import { itemsOf } from '../../../../sim/analysis/app/observedCommand.ts';
+import { type Passage, passageLabel, patternFor } from '../../../../sim/analysis/app/traps/passage.ts';
 import { COMMAND_FAULTS, COMMAND_FAULT_NAMES } from '../../../../sim/fault/commandKind.ts';
-import { groupBy } from '../../../../sim/groupBy.ts';
-import type { SchemaFields } from '../../../../sim/schema/field.ts';
-import { listOf } from '../../../../sim/schema/stored.ts';
-import type { CommandFault } from '../../../../sim/text/stepKindName.ts';
+import { groupBy } from '../../../../sim/base/groupBy.ts';
+import type { SchemaFields } from '../../../../sim/base/schema/field.ts';
+import { listOf } from '../../../../sim/base/schema/stored.ts';
+import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
 import { oneOfNames, predicateField } from '../../../authoring/checkOptions.ts';
 import { type AimedFault, type Round, countedFor } from './round.ts';
 

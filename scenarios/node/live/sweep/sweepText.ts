@@ -1,9 +1,9 @@
 /** Describes a sweep and its rounds for people. Keys are quoted, but of values only numbers, nil and status replies. */
 import { ErrorReply, NULL_ARRAY, type Reply, Status } from '../../../../engine/index.ts';
 import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
-import type { SentCommand } from '../../../../sim/app/appTraffic.ts';
-import type { Passage } from '../../../../sim/app/traps/passage.ts';
-import type { CommandFault } from '../../../../sim/text/stepKindName.ts';
+import type { SentCommand } from '../../../../sim/analysis/app/appTraffic.ts';
+import type { Passage } from '../../../../sim/analysis/app/traps/passage.ts';
+import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
 import { type Round, countedFor } from './round.ts';
 import type { PlannedFault, SweepPlan } from './sweepPlan.ts';
 

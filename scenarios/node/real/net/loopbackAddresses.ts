@@ -11,7 +11,7 @@
  */
 import { ConfigError, ScenarioError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
-import type { ExpandedScenario } from '../../../../sim/scenario.ts';
+import type { ExpandedScenario } from '../../../../sim/model/scenario.ts';
 
 const MACHINES_MAX = 199;
 const CLIENTS_FROM = 200;

@@ -8,7 +8,7 @@
 import { type Server, type Socket, createConnection, createServer } from 'node:net';
 import { ConfigError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
-import { type ProcessSpec, isClusterNode } from '../../../../sim/topology/topology.ts';
+import { type ProcessSpec, isClusterNode } from '../../../../sim/model/topology/topology.ts';
 import type { LinkRules } from './linkRules.ts';
 import { BLOCKS, BLOCK_FIRST, clientAddress, lockAddress, privateAddress } from './loopbackAddresses.ts';
 import type { DnsRecords } from './dnsRecords.ts';

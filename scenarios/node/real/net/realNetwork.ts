@@ -12,7 +12,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ConfigError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
-import type { ProcessSpec } from '../../../../sim/topology/topology.ts';
+import type { ProcessSpec } from '../../../../sim/model/topology/topology.ts';
 import { NAMESPACE_FILES, killNamespaceProcesses } from '../cleanUpRun.ts';
 import { VNI_MAX, addressNumber } from './frame.ts';
 import { type FrameSwitch, SWITCH_ADDRESS, TUNNEL_ADDRESS, VXLAN_PORT } from './frameSwitch.ts';

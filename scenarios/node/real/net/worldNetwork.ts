@@ -7,7 +7,7 @@
  */
 import { ConfigError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
-import type { ProcessSpec } from '../../../../sim/topology/topology.ts';
+import type { ProcessSpec } from '../../../../sim/model/topology/topology.ts';
 import type { DnsRecords } from './dnsRecords.ts';
 
 export type NetworkKind = 'namespaces' | 'proxies';

@@ -4,7 +4,7 @@
  */
 import type net from 'node:net';
 import tls from 'node:tls';
-import type { PeerPlace } from '../../../../sim/live/peerNetwork.ts';
+import type { PeerPlace } from '../../../../sim/run/live/peerNetwork.ts';
 import { Handle } from '../../app/js/handle.ts';
 import { SOCKET_ERROR_CODES } from '../../app/js/nodeTcp.ts';
 import type { PeerEnd } from '../peers.ts';

@@ -3,7 +3,7 @@
  * run.
  */
 import type { World } from '../../../../sim/run/world.ts';
-import { isLoopback } from '../../../../sim/topology/addresses.ts';
+import { isLoopback } from '../../../../sim/model/topology/addresses.ts';
 import { endpointsOf } from '../../live/endpoints.ts';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 

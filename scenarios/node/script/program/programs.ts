@@ -1,10 +1,10 @@
 /** Implements `sim.start`: checks its arguments, and gives each machine's program a supervisor. */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
-import type { FieldDescriptions } from '../../../../sim/schema/field.ts';
-import { FLAG, FREE_TEXT, entries, listOf } from '../../../../sim/schema/stored.ts';
+import type { FieldDescriptions } from '../../../../sim/base/schema/field.ts';
+import { FLAG, FREE_TEXT, entries, listOf } from '../../../../sim/base/schema/stored.ts';
 import { checkArgument, checkOptions, integer } from '../../../authoring/checkOptions.ts';
 import { secretsOf } from '../../app/js/appSecrets.ts';
-import { mainGroupOf } from '../../../../sim/topology/serverGroups.ts';
+import { mainGroupOf } from '../../../../sim/model/topology/serverGroups.ts';
 import { serviceEnv } from '../../app/serviceEnv.ts';
 import type { Watchdog } from '../../app/watchdog/watchdog.ts';
 import { PATH } from '../../io/paths.ts';

@@ -1,9 +1,9 @@
 /** Keeps one program of `sim.start` running: whenever the process of its machine starts, it begins from scratch. */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { MICROS_PER_SECOND } from '../../../../engine/core/units.ts';
-import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
-import { withoutAnsi } from '../../../../sim/text/withoutAnsi.ts';
-import { isLoopback } from '../../../../sim/topology/addresses.ts';
+import type { SimProcess } from '../../../../sim/world/machine/simProcess.ts';
+import { withoutAnsi } from '../../../../sim/base/text/withoutAnsi.ts';
+import { isLoopback } from '../../../../sim/model/topology/addresses.ts';
 import { AppDisk } from '../../app/js/disk/appDisk.ts';
 import { framesOf, withFrames } from '../callSites.ts';
 import { runOutsideScript } from '../context.ts';

@@ -1,6 +1,6 @@
 /** Takes from a failed run of a sweep what its report needs, so that the run itself need not be kept. */
-import type { TestAction } from '../../../../sim/results/testActions.ts';
-import { withoutAnsi } from '../../../../sim/text/withoutAnsi.ts';
+import type { TestAction } from '../../../../sim/model/results/testActions.ts';
+import { withoutAnsi } from '../../../../sim/base/text/withoutAnsi.ts';
 import type { PlannedFault } from '../../live/sweep/sweepPlan.ts';
 import { reactionSentence } from '../../live/sweep/sweepText.ts';
 import { sourceLineOf } from '../commandOrigins.ts';

@@ -4,8 +4,8 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { VersionName } from '../../../../engine/versions.ts';
-import { MESSAGE_SECTIONS, explanationOf } from '../../../../sim/logs/messages/messageTable.ts';
-import { renderMessage } from '../../../../sim/text/phrase.ts';
+import { MESSAGE_SECTIONS, explanationOf } from '../../../../sim/inputs/logs/messages/messageTable.ts';
+import { renderMessage } from '../../../../sim/base/text/phrase.ts';
 import { simulatedTest } from '../../../support/machine/simulatedTest.ts';
 import { requireTool } from '../../../support/requireTool.ts';
 import { fewerInCi } from '../../../support/tiers.ts';

@@ -1,7 +1,7 @@
 /** Makes real binaries log each Cluster message, and checks that they behave as the message table describes. */
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { CLUSTER_MESSAGES } from '../../../../sim/logs/messages/clusterMessages.ts';
+import { CLUSTER_MESSAGES } from '../../../../sim/inputs/logs/messages/clusterMessages.ts';
 import { type ClusterProcess, freeNodePort, startNode } from '../../../support/clusterNodes.ts';
 import { machine } from '../../../support/machine/testMachine.ts';
 import { withServers } from '../../../support/redisServer.ts';

@@ -1,9 +1,9 @@
 /** Makes real binaries log each RDB and AOF message, and checks that they behave as the message table describes. */
 import { chmodSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { explanationOf, rowOf } from '../../../../sim/logs/messages/messageTable.ts';
-import { PERSISTENCE_MESSAGES } from '../../../../sim/logs/messages/persistenceMessages.ts';
-import { renderMessage } from '../../../../sim/text/phrase.ts';
+import { explanationOf, rowOf } from '../../../../sim/inputs/logs/messages/messageTable.ts';
+import { PERSISTENCE_MESSAGES } from '../../../../sim/inputs/logs/messages/persistenceMessages.ts';
+import { renderMessage } from '../../../../sim/base/text/phrase.ts';
 import { machine, sleep } from '../../../support/machine/testMachine.ts';
 import { type Case, ServerUnderTest, simulatedDisk, testRows } from './processCases.ts';
 

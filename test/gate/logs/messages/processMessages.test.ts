@@ -3,9 +3,9 @@
  */
 import { chmodSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { knownPart, rowOf } from '../../../../sim/logs/messages/messageTable.ts';
-import { PROCESS_MESSAGES } from '../../../../sim/logs/messages/processMessages.ts';
-import { START_FAILURE_MESSAGES } from '../../../../sim/logs/messages/startMessages.ts';
+import { knownPart, rowOf } from '../../../../sim/inputs/logs/messages/messageTable.ts';
+import { PROCESS_MESSAGES } from '../../../../sim/inputs/logs/messages/processMessages.ts';
+import { START_FAILURE_MESSAGES } from '../../../../sim/inputs/logs/messages/startMessages.ts';
 import { machine, sleep } from '../../../support/machine/testMachine.ts';
 import { type Case, ServerUnderTest, simulatedDisk, testRows } from './processCases.ts';
 

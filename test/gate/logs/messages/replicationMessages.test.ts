@@ -2,8 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { rowOf } from '../../../../sim/logs/messages/messageTable.ts';
-import { REPLICATION_MESSAGES } from '../../../../sim/logs/messages/replicationMessages.ts';
+import { rowOf } from '../../../../sim/inputs/logs/messages/messageTable.ts';
+import { REPLICATION_MESSAGES } from '../../../../sim/inputs/logs/messages/replicationMessages.ts';
 import { withDirectory } from '../../../support/clusterNodes.ts';
 import { machine, sleep } from '../../../support/machine/testMachine.ts';
 import { type ServerProcess, freePort, startServerProcess, withServers } from '../../../support/redisServer.ts';

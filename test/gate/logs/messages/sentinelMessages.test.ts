@@ -1,6 +1,6 @@
 /** Makes real binaries log each Sentinel message, and checks that they behave as the message table describes. */
 import { expect } from 'vitest';
-import { SENTINEL_MESSAGES } from '../../../../sim/logs/messages/sentinelMessages.ts';
+import { SENTINEL_MESSAGES } from '../../../../sim/inputs/logs/messages/sentinelMessages.ts';
 import { withDirectory } from '../../../support/clusterNodes.ts';
 import { machine, sleep } from '../../../support/machine/testMachine.ts';
 import { freePort, startServerProcess, withServers } from '../../../support/redisServer.ts';

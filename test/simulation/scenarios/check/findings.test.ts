@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { runFaultCase } from '../../../../scenarios/check/caseRun.ts';
 import { type Suspect, findingOf, suspectsOf } from '../../../../scenarios/check/findings/findingRules.ts';
-import { importDeployment } from '../../../../sim/importers/deployment/importDeployment.ts';
-import { editFiles } from '../../../../sim/importers/fix/editFiles.ts';
-import type { Topology } from '../../../../sim/topology/topology.ts';
+import { importDeployment } from '../../../../sim/inputs/importers/deployment/importDeployment.ts';
+import { editFiles } from '../../../../sim/inputs/importers/fix/editFiles.ts';
+import type { Topology } from '../../../../sim/model/topology/topology.ts';
 
 const noOtherFiles = (file: string): string => {
   throw new Error(`asked for ${file}`);

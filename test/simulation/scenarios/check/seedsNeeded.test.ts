@@ -7,7 +7,7 @@ import { checkDeployment } from '../../../../scenarios/check/checkDeployment.ts'
 import { parseRequirements } from '../../../../scenarios/check/requirements.ts';
 import type { CheckRunner } from '../../../../scenarios/check/runs.ts';
 import { seedsNeeded } from '../../../../scenarios/check/seedsNeeded.ts';
-import { measured } from '../../../../sim/results/outcome.ts';
+import { measured } from '../../../../sim/model/results/outcome.ts';
 import { readSeed } from '../../resolvedScenario.ts';
 
 const run = (downtimeMs: number, lost = 0): CaseOutcome => ({

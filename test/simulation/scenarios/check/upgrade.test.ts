@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { runFaultCase } from '../../../../scenarios/check/caseRun.ts';
 import { upgradeCases, upgradeRow, upgradeSummary } from '../../../../scenarios/check/upgrade.ts';
 import { clusterTopology, sentinelTopology } from '../../../../scenarios/authoring/topologies.ts';
-import type { Topology } from '../../../../sim/topology/topology.ts';
+import type { Topology } from '../../../../sim/model/topology/topology.ts';
 
 const topology = sentinelTopology({
   replicas: 2,

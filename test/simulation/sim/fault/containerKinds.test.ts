@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import type { Topology } from '../../../../sim/index.ts';
-import { KUBERNETES_DELAYS } from '../../../../sim/topology/platform.ts';
+import { KUBERNETES_DELAYS } from '../../../../sim/model/topology/platform.ts';
 import { END_MS, FAULT_MS, completed, runFault } from '../../../unit/sim/fault/faultWorld.ts';
 
 const volumes = (persistentData: boolean): Topology => {

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { at, slowDisk, threeClients } from '../../../../scenarios/authoring/plan.ts';
 import { appendOnly, loneNode } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import { runScenario } from '../../../../sim/run/run.ts';
-import type { PlanEntry, ResolvedScenario } from '../../../../sim/scenario.ts';
-import type { TraceRecord } from '../../../../sim/time/traceEvent.ts';
+import type { PlanEntry, ResolvedScenario } from '../../../../sim/model/scenario.ts';
+import type { TraceRecord } from '../../../../sim/base/time/traceEvent.ts';
 
 const run = (
   entry: Omit<PlanEntry, 'when' | 'target'>,

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { regressionTestText } from '../../../../scenarios/authoring/regressionTest.ts';
 import { readSavedRun, saveRun } from '../../../../scenarios/authoring/savedRun.ts';
 import { type ExpandedScenario, type PlanEntry, runScenario, shrink } from '../../../../sim/index.ts';
-import type { Overlaps } from '../../../../sim/scenario.ts';
+import type { Overlaps } from '../../../../sim/model/scenario.ts';
 import { Sandbox } from '../../../../viz/model/sandbox/sandbox.ts';
 import { START_MICROS, newScript, readScript } from '../../../../viz/model/sandbox/script.ts';
 import { SETUP_PRESETS } from '../../../../viz/model/sandbox/setup.ts';

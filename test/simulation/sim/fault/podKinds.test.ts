@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import type { HealthProbe, PlanEntry, Pod, ProcessSpec, Topology } from '../../../../sim/index.ts';
-import { withSparePods } from '../../../../sim/topology/sparePods.ts';
+import { withSparePods } from '../../../../sim/model/topology/sparePods.ts';
 import { END_MS, type FaultRun, FAULT_MS, completed, runFault } from '../../../unit/sim/fault/faultWorld.ts';
 
 const PROBE: HealthProbe = {

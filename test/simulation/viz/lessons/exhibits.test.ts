@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { lessons } from '../../../../scenarios/index.ts';
 import { LESSON_EXHIBITS } from '../../../../scenarios/catalog/lessons/exhibits.ts';
-import { importDeployment } from '../../../../sim/importers/deployment/importDeployment.ts';
-import type { Topology } from '../../../../sim/topology/topology.ts';
+import { importDeployment } from '../../../../sim/inputs/importers/deployment/importDeployment.ts';
+import type { Topology } from '../../../../sim/model/topology/topology.ts';
 import { readExhibitFile } from '../../../../viz/lessons/exhibitFiles.ts';
 import { excerptOf } from '../../../../viz/model/exhibitText.ts';
 import { lessonRuns } from '../../../support/lessonRuns.ts';

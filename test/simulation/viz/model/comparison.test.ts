@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { compareReports } from '../../../../viz/model/comparison.ts';
-import { renderMessage } from '../../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../../sim/base/text/phrase.ts';
 import { cachedRun } from '../../../unit/viz/model/cachedRun.ts';
 
 describe('compareReports', () => {

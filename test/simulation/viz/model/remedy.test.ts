@@ -1,7 +1,7 @@
 /** Tests that a setting is advised only if a trial run shows that it helps, and that its fork reproduces that run. */
 import { expect, test } from 'vitest';
 import { type Advice, advise } from '../../../../viz/model/remedy.ts';
-import { observe } from '../../../../sim/why/observation.ts';
+import { observe } from '../../../../sim/search/why/observation.ts';
 import { RunStore } from '../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../resolvedScenario.ts';
 import { finished } from '../../../support/finished.ts';

@@ -3,8 +3,8 @@
  * timeline labels, and trace records with their causes. Names, commands and server replies stay untranslated.
  */
 import { describe, expect, test } from 'vitest';
-import { type Wording, phrase, renderMessage } from '../../../../sim/text/phrase.ts';
-import type { RunReport } from '../../../../sim/report.ts';
+import { type Wording, phrase, renderMessage } from '../../../../sim/base/text/phrase.ts';
+import type { RunReport } from '../../../../sim/model/report.ts';
 import { decisionsOf, describe as described, why } from '../../../../viz/model/story/why.ts';
 import { buildMoments } from '../../../../viz/model/moments.ts';
 import { phrasesKorean } from '../../../../scenarios/locale/ko/phrases.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { readerIn } from '../../../../scenarios/node/io/files.ts';
 import { runScenario } from '../../../../sim/run/run.ts';
-import type { ResolvedScenario } from '../../../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../../../sim/model/scenario.ts';
 import { readSource } from '../../../../viz/model/files/source.ts';
 import { type RunView, RunStore } from '../../../../viz/model/runStore.ts';
 import {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { ConfigError, ScenarioError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
-import { renderMessage } from '../../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../../sim/base/text/phrase.ts';
 
 const sentence = said`${'plan.json'}: ${said`'${'x{0}'}' is given ${2} times`}`;
 const korean = { "'{0}' is given {1} times": "'{0}'{:이} {1}번 지정되었습니다" };

@@ -5,9 +5,9 @@
 import { describe, expect, test } from 'vitest';
 import { type Bytes, type Note, bytes, parseConfigText, startServer } from '../../../../engine/index.ts';
 import { encodeCommand } from '../../../../engine/protocol/encode.ts';
-import type { SimDirectory } from '../../../../sim/disk/simDirectory.ts';
-import { SimProcess } from '../../../../sim/machine/simProcess.ts';
-import type { TraceRecord } from '../../../../sim/time/traceEvent.ts';
+import type { SimDirectory } from '../../../../sim/world/disk/simDirectory.ts';
+import { SimProcess } from '../../../../sim/world/machine/simProcess.ts';
+import type { TraceRecord } from '../../../../sim/base/time/traceEvent.ts';
 import { makeWorld } from '../../sim/echo.ts';
 
 interface Outcome {

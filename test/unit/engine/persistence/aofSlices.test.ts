@@ -4,8 +4,8 @@
 import { expect, test } from 'vitest';
 import { type Bytes, bytes, parseConfigText, startServer } from '../../../../engine/index.ts';
 import { encodeCommand } from '../../../../engine/protocol/encode.ts';
-import { SimProcess } from '../../../../sim/machine/simProcess.ts';
-import type { TraceRecord } from '../../../../sim/time/traceEvent.ts';
+import { SimProcess } from '../../../../sim/world/machine/simProcess.ts';
+import type { TraceRecord } from '../../../../sim/base/time/traceEvent.ts';
 import { makeWorld } from '../../sim/echo.ts';
 
 const COMMANDS = 5000;

@@ -4,7 +4,7 @@
  */
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { HistoryNote } from '../../../../engine/index.ts';
-import type { TraceRecord } from '../../../../sim/time/traceEvent.ts';
+import type { TraceRecord } from '../../../../sim/base/time/traceEvent.ts';
 import { EngineDeployment, type Node, PORT, type Session, textOf } from '../server/engineDeployment.ts';
 
 let deployment: EngineDeployment;

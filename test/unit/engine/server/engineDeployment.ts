@@ -15,10 +15,10 @@ import {
   startServer,
 } from '../../../../engine/index.ts';
 import type { VersionName } from '../../../../engine/versions.ts';
-import { RedisClient } from '../../../../sim/client/redisClient.ts';
+import { RedisClient } from '../../../../sim/world/client/redisClient.ts';
 import type { Host } from '../../../../engine/host.ts';
-import { SimProcess } from '../../../../sim/machine/simProcess.ts';
-import type { Machine } from '../../../../sim/machine/machine.ts';
+import { SimProcess } from '../../../../sim/world/machine/simProcess.ts';
+import type { Machine } from '../../../../sim/world/machine/machine.ts';
 import { type World, makeWorld, must } from '../../sim/echo.ts';
 
 export const PORT = 6379;

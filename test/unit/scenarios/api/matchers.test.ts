@@ -12,8 +12,8 @@ import {
 import { matchers } from '../../../../scenarios/api/matchers.ts';
 import { runFaultCase } from '../../../../scenarios/check/caseRun.ts';
 import type { CheckRunner } from '../../../../scenarios/check/runs.ts';
-import { measured, notMeasured } from '../../../../sim/results/outcome.ts';
-import { phrase } from '../../../../sim/text/phrase.ts';
+import { measured, notMeasured } from '../../../../sim/model/results/outcome.ts';
+import { phrase } from '../../../../sim/base/text/phrase.ts';
 import { SHORT } from '../../../support/shortScenario.ts';
 
 expect.extend(matchers);

@@ -6,8 +6,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type TestedApp, regressionTestText } from '../../../../scenarios/authoring/regressionTest.ts';
 import type { OwnNames } from '../../../../scenarios/authoring/savedRun.ts';
-import type { ExpandedScenario } from '../../../../sim/scenario.ts';
-import { entry, scenarioWith } from '../../sim/explore/reports.ts';
+import type { ExpandedScenario } from '../../../../sim/model/scenario.ts';
+import { entry, scenarioWith } from '../../sim/search/explore/reports.ts';
 
 const textOf = (
   scenario: ExpandedScenario,

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { type SentinelPlan, sentinelTopology, topologyOf } from '../../../../scenarios/authoring/topologies.ts';
-import { sentinelServices } from '../../../../sim/topology/sentinelService.ts';
-import type { ProcessSpec, Topology } from '../../../../sim/topology/topology.ts';
+import { sentinelServices } from '../../../../sim/model/topology/sentinelService.ts';
+import type { ProcessSpec, Topology } from '../../../../sim/model/topology/topology.ts';
 
 const processOf = (topology: Topology, name: string): ProcessSpec => {
   const found = topology.processes.find((process) => process.name === name);

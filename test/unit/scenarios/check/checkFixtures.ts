@@ -6,9 +6,9 @@ import type { FaultCase } from '../../../../scenarios/check/failures.ts';
 import type { Finding } from '../../../../scenarios/check/findings/finding.ts';
 import { type CheckReport, type CheckRow, rowOf } from '../../../../scenarios/check/table.ts';
 import { sentinelTopology } from '../../../../scenarios/authoring/topologies.ts';
-import { type LossExtent, measured, notMeasured } from '../../../../sim/results/outcome.ts';
-import { phrase } from '../../../../sim/text/phrase.ts';
-import type { Topology } from '../../../../sim/topology/topology.ts';
+import { type LossExtent, measured, notMeasured } from '../../../../sim/model/results/outcome.ts';
+import { phrase } from '../../../../sim/base/text/phrase.ts';
+import type { Topology } from '../../../../sim/model/topology/topology.ts';
 
 export const faultCaseOf = (
   name: string,

@@ -4,7 +4,7 @@ import { caseScenario } from '../../../../scenarios/check/caseScenario.ts';
 import { componentsOf } from '../../../../scenarios/check/components.ts';
 import { faultCaseNamed, pairedFailures, planOf, singleFailures } from '../../../../scenarios/check/failures.ts';
 import { sentinelTopology } from '../../../../scenarios/authoring/topologies.ts';
-import type { Topology } from '../../../../sim/topology/topology.ts';
+import type { Topology } from '../../../../sim/model/topology/topology.ts';
 
 const beside = sentinelTopology({ replicas: 2, sentinels: 3, quorum: 2, placement: 'beside' });
 const zoned: Topology = {

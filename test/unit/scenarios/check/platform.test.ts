@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { loadDeployment } from '../../../../scenarios/check/checkDeployment.ts';
 import { type CheckInvocation, platformOf } from '../../../../scenarios/check/findings/platform.ts';
-import { SourceTexts } from '../../../../sim/importers/secrets/sourceTexts.ts';
+import { SourceTexts } from '../../../../sim/inputs/importers/secrets/sourceTexts.ts';
 import type { DeploymentFile } from '../../../../sim/index.ts';
 
 const commandFor = (files: readonly DeploymentFile[], invocation: CheckInvocation = {}, isPart = false): string => {

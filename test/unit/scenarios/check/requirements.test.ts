@@ -4,9 +4,9 @@ import type { CaseApp, CaseOutcome } from '../../../../scenarios/check/caseRun.t
 import type { FaultCase } from '../../../../scenarios/check/failures.ts';
 import { judgeRequirements, needsPairs, parseRequirements } from '../../../../scenarios/check/requirements.ts';
 import { rowOf } from '../../../../scenarios/check/table.ts';
-import { type AppHarms, HARM_NAMES } from '../../../../sim/outcome/appMetrics.ts';
-import { measured, notMeasured } from '../../../../sim/results/outcome.ts';
-import { phrase } from '../../../../sim/text/phrase.ts';
+import { type AppHarms, HARM_NAMES } from '../../../../sim/analysis/outcome/appMetrics.ts';
+import { measured, notMeasured } from '../../../../sim/model/results/outcome.ts';
+import { phrase } from '../../../../sim/base/text/phrase.ts';
 import { TOPOLOGY, down, faultCaseOf, losing, recovering, report, run, unverified } from './checkFixtures.ts';
 
 const judged = (text: string, ...rows: readonly (readonly [FaultCase, CaseOutcome])[]) =>

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { shownVerdict } from '../../../../scenarios/check/rowLabels.ts';
 import { korean } from '../../../../scenarios/locale/ko/index.ts';
-import { phrase, renderMessage } from '../../../../sim/text/phrase.ts';
+import { phrase, renderMessage } from '../../../../sim/base/text/phrase.ts';
 import { down, losing, recovering, row, run, unverified } from './checkFixtures.ts';
 
 describe('a row of the fault table', () => {

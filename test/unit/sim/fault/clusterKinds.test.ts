@@ -6,9 +6,9 @@ import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/index.ts';
 import { clusterClients, threeAndThree } from '../../../../scenarios/catalog/cluster/deployment.ts';
 import { addNode, afterStep, at, fixSlots, kill, moveSlots, removeNode } from '../../../../scenarios/authoring/plan.ts';
-import type { PlanEntry, ResolvedScenario } from '../../../../sim/scenario.ts';
+import type { PlanEntry, ResolvedScenario } from '../../../../sim/model/scenario.ts';
 import { World } from '../../../../sim/run/world.ts';
-import { NO_ENGINE_BUGS } from '../../../../sim/machine/serverProgram.ts';
+import { NO_ENGINE_BUGS } from '../../../../sim/world/machine/serverProgram.ts';
 import { runScenario } from '../../../../sim/run/run.ts';
 
 const topology = threeAndThree();

@@ -6,7 +6,7 @@ import { NodeView } from '../../../../sim/verify/views/nodeView.ts';
 import { SlotClaims } from '../../../../sim/verify/views/slotClaims.ts';
 import { checkTarget, resolveMachines, resolveProcess, resolveProcesses } from '../../../../sim/fault/target.ts';
 import type { FaultDependencies } from '../../../../sim/fault/faultDependencies.ts';
-import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
+import type { SimProcess } from '../../../../sim/world/machine/simProcess.ts';
 
 const HALF = SLOTS / 2;
 const range = (from: number, to: number): readonly number[] =>

@@ -2,7 +2,7 @@
 import { threeClients } from '../../../../scenarios/authoring/plan.ts';
 import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import type { PlanEntry, ResolvedScenario, Topology, TraceRecord } from '../../../../sim/index.ts';
-import type { RunReport, StrikeReport } from '../../../../sim/report.ts';
+import type { RunReport, StrikeReport } from '../../../../sim/model/report.ts';
 import { runScenario } from '../../../../sim/run/run.ts';
 
 /** The default time of the fault. The replicas have finished their first full sync by then. */

@@ -5,7 +5,7 @@ import { NodeView } from '../../../../sim/verify/views/nodeView.ts';
 import { SentinelView } from '../../../../sim/verify/views/sentinelView.ts';
 import { checkTarget, resolveMachines, resolveProcesses } from '../../../../sim/fault/target.ts';
 import type { FaultDependencies } from '../../../../sim/fault/faultDependencies.ts';
-import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
+import type { SimProcess } from '../../../../sim/world/machine/simProcess.ts';
 import { END_MS, FAULT_MS, completed, runFault } from './faultWorld.ts';
 
 interface Spec {

@@ -5,8 +5,8 @@ import { NodeView } from '../../../../sim/verify/views/nodeView.ts';
 import { SentinelView } from '../../../../sim/verify/views/sentinelView.ts';
 import { resolveMachine, resolveMachines, resolveProcess, resolveProcesses } from '../../../../sim/fault/target.ts';
 import type { FaultDependencies } from '../../../../sim/fault/faultDependencies.ts';
-import type { Machine } from '../../../../sim/machine/machine.ts';
-import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
+import type { Machine } from '../../../../sim/world/machine/machine.ts';
+import type { SimProcess } from '../../../../sim/world/machine/simProcess.ts';
 
 interface Spec {
   readonly name: string;

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { type ClassifiedFailure, failuresOf } from '../../../../sim/run/failures.ts';
 import { untestedOf } from '../../../../sim/run/judge.ts';
-import { type Phrase, phrase, renderMessage } from '../../../../sim/text/phrase.ts';
-import type { VerdictReport } from '../../../../sim/report.ts';
-import { reportWith } from '../explore/reports.ts';
+import { type Phrase, phrase, renderMessage } from '../../../../sim/base/text/phrase.ts';
+import type { VerdictReport } from '../../../../sim/model/report.ts';
+import { reportWith } from '../search/explore/reports.ts';
 
 const verdicts: readonly VerdictReport[] = [
   { name: 'convergence', verdict: 'violated', expected: 'holds', detail: 'apart' },

@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { expectHolds, explore } from '../../../../scenarios/api/library.ts';
 import { defineScenario } from '../../../../scenarios/index.ts';
-import { failureClasses } from '../../../../sim/explore/failureClass.ts';
+import { failureClasses } from '../../../../sim/search/explore/failureClass.ts';
 import {
   type CheckFactory,
   NO_COVERAGE,

@@ -14,7 +14,7 @@ import { OneOwnerPerSlotEpoch } from '../../../../sim/verify/invariants/oneOwner
 import { NO_SERVING_PRIMARY } from '../../../../sim/verify/views/serving.ts';
 import { SlotEpochsNeverGoBack } from '../../../../sim/verify/invariants/slotEpochsNeverGoBack.ts';
 import { SlotMapsAgree } from '../../../../sim/verify/invariants/slotMapsAgree.ts';
-import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
+import type { SimProcess } from '../../../../sim/world/machine/simProcess.ts';
 import { A, B, C, say, view } from './fixtures.ts';
 
 const ALL: readonly number[] = Array.from({ length: SLOTS }, (_, slot) => slot);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { defineScenario } from '../../../../scenarios/index.ts';
 import { type EventPattern, type ScenarioFile, runScenario } from '../../../../sim/index.ts';
 import { EventOrder } from '../../../../sim/verify/evidence/eventOrder.ts';
-import { renderMessage } from '../../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../../sim/base/text/phrase.ts';
 
 type Order = NonNullable<NonNullable<ScenarioFile['expects']>['order']>;
 

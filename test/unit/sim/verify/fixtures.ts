@@ -12,7 +12,7 @@ import {
 } from '../../../../engine/index.ts';
 import { NodeView } from '../../../../sim/verify/views/nodeView.ts';
 import { SentinelView } from '../../../../sim/verify/views/sentinelView.ts';
-import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
+import type { SimProcess } from '../../../../sim/world/machine/simProcess.ts';
 
 export const A: Bytes = bytes('a'.repeat(40));
 export const B: Bytes = bytes('b'.repeat(40));

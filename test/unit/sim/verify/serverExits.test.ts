@@ -2,15 +2,15 @@
  * Tests how server logs and other findings become failure classes: one class for each bug, with its own description.
  */
 import { expect, test } from 'vitest';
-import { detailOf, failureClasses, sameFailure } from '../../../../sim/explore/failureClass.ts';
-import type { ProcessEnd, SimProcess } from '../../../../sim/machine/simProcess.ts';
-import type { RunReport } from '../../../../sim/report.ts';
+import { detailOf, failureClasses, sameFailure } from '../../../../sim/search/explore/failureClass.ts';
+import type { ProcessEnd, SimProcess } from '../../../../sim/world/machine/simProcess.ts';
+import type { RunReport } from '../../../../sim/model/report.ts';
 import { type JudgedCheck, judge } from '../../../../sim/run/judge.ts';
-import { type Phrase, joinMessages, phrase, renderMessage } from '../../../../sim/text/phrase.ts';
+import { type Phrase, joinMessages, phrase, renderMessage } from '../../../../sim/base/text/phrase.ts';
 import { resultOf } from '../../../../sim/verify/check.ts';
 import { severalFindings } from '../../../../sim/verify/evidence/findings.ts';
 import { ServerExits } from '../../../../sim/verify/watch/serverExits.ts';
-import { reportWith, scenarioWith } from '../explore/reports.ts';
+import { reportWith, scenarioWith } from '../search/explore/reports.ts';
 
 const READY = 'Ready to accept connections';
 const CORRUPT = 'Unrecoverable error: corrupted cluster config file';

@@ -3,7 +3,7 @@ import { type MeasuredRun, compareEnvironments } from '../../../../scenarios/cli
 import { fisherP } from '../../../../scenarios/cli/compare/slowRuns.ts';
 import { readScenario } from '../../../../scenarios/index.ts';
 import { readerIn } from '../../../../scenarios/node/io/files.ts';
-import type { PlanEntry } from '../../../../sim/scenario.ts';
+import type { PlanEntry } from '../../../../sim/model/scenario.ts';
 import { unexplained } from '../../../tools/fidelity/differential.ts';
 import { generatedPlan } from '../../../tools/fidelity/generatedPlans.ts';
 

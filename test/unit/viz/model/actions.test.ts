@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { validateScenario } from '../../../../sim/validate/validateScenario.ts';
+import { validateScenario } from '../../../../sim/run/validate/validateScenario.ts';
 import {
   ACTIONS,
   type ActionTarget,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bySeverity } from '../../../../sim/logs/incidentLines.ts';
+import { bySeverity } from '../../../../sim/inputs/logs/incidentLines.ts';
 import { logBars } from '../../../../viz/model/logBars.ts';
 import { type CollectedFiles, analysed } from '../../../gate/logs/collectors.ts';
 import { outageFiles } from '../../../support/outageLogs.ts';

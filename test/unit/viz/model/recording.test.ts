@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { KIND } from '../../../../sim/time/kinds.ts';
+import { KIND } from '../../../../sim/base/time/kinds.ts';
 import { NONE, RECORDS_MAX, Recording } from '../../../../viz/model/recording.ts';
 import { cachedRun } from './cachedRun.ts';
 

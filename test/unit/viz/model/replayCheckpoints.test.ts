@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { TraceDetail } from '../../../../sim/time/traceEvent.ts';
+import type { TraceDetail } from '../../../../sim/base/time/traceEvent.ts';
 import { SteppedRun, queryServer } from '../../../../sim/run/steppedRun.ts';
 import { LADDER_MAX, ReplayCheckpoints } from '../../../../viz/model/replayCheckpoints.ts';
 import { play } from '../../../../viz/model/play.ts';

@@ -16,8 +16,8 @@ import { loadInput } from '../../../../../scenarios/cli/options/inputs.ts';
 import type { DeploymentFlags } from '../../../../../scenarios/cli/options/deploymentFlags.ts';
 import { type SavedRun, readSavedRun, scenarios } from '../../../../../scenarios/index.ts';
 import { NO_CUSTOM_MODULES } from '../../../../../scenarios/node/runner/customModules.ts';
-import type { CampaignFile, SavedCampaign } from '../../../../../sim/explore/campaignState.ts';
-import { realPasswords } from '../../../../../sim/secrets/placeholders.ts';
+import type { CampaignFile, SavedCampaign } from '../../../../../sim/search/explore/campaignState.ts';
+import { realPasswords } from '../../../../../sim/model/secrets/placeholders.ts';
 import { runScenario } from '../../../../../sim/index.ts';
 
 const PASSWORD = 'correct-horse-42';

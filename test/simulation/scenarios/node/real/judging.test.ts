@@ -10,17 +10,17 @@ import { comparedMetricsOf } from '../../../../../scenarios/node/real/comparedMe
 import { measureVirtual } from '../../../../../scenarios/cli/compare/measureVirtual.ts';
 import { eventOrdersByRole, orderDifferences } from '../../../../../scenarios/cli/compare/eventOrders.ts';
 import { type EndOfRun, judgeReal, needsOf } from '../../../../../scenarios/node/real/realChecks.ts';
-import { KUBERNETES_DELAYS } from '../../../../../sim/topology/platform.ts';
+import { KUBERNETES_DELAYS } from '../../../../../sim/model/topology/platform.ts';
 import { claimOf, slotOwners } from '../../../../../scenarios/node/real/clusterRoles.ts';
 import { type RealFaultDependencies, inject } from '../../../../../scenarios/node/real/realFaults.ts';
 import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import { findScenario, resolve } from '../../../../../scenarios/index.ts';
 import { observedLedger } from '../../../../../sim/verify/ledger/observedLedger.ts';
 import { newFinalRead } from '../../../../../sim/verify/ledger/finalRead.ts';
-import { History } from '../../../../../sim/client/history.ts';
-import type { Verdict } from '../../../../../sim/scenario.ts';
+import { History } from '../../../../../sim/world/client/history.ts';
+import type { Verdict } from '../../../../../sim/model/scenario.ts';
 import { type Roster, machineNames, processNames } from '../../../../../sim/fault/roles.ts';
-import { RestartBackoff } from '../../../../../sim/machine/restartBackoff.ts';
+import { RestartBackoff } from '../../../../../sim/world/machine/restartBackoff.ts';
 
 describe('parsing of server logs', () => {
   test('messageOf extracts the message of a Redis log line, and returns null for a banner line', () => {

@@ -10,8 +10,8 @@ import { DefectTracker } from '../../../../../sim/verify/excuses/defects.ts';
 import { sentinelExcuse } from '../../../../../sim/verify/excuses/sentinelExcuse.ts';
 import { SentinelView } from '../../../../../sim/verify/views/sentinelView.ts';
 import type { StalledWorld } from '../../../../../sim/verify/excuses/stalledWorld.ts';
-import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
-import { renderMessage } from '../../../../../sim/text/phrase.ts';
+import type { SimProcess } from '../../../../../sim/world/machine/simProcess.ts';
+import { renderMessage } from '../../../../../sim/base/text/phrase.ts';
 import { runScenario } from '../../../../../sim/run/run.ts';
 
 const run = (

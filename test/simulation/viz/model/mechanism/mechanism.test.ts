@@ -1,6 +1,6 @@
 /** Compares the writes, sentinels and pods that the board shows with the nodes' replies at the same instant. */
 import { describe, expect, test } from 'vitest';
-import type { ResolvedScenario } from '../../../../../sim/scenario.ts';
+import type { ResolvedScenario } from '../../../../../sim/model/scenario.ts';
 import { runScenario } from '../../../../../sim/run/run.ts';
 import { tallyOf } from '../../../../../viz/model/mechanism/tallies.ts';
 import { Board, type BoardServer } from '../../../../../viz/model/story/boardState.ts';

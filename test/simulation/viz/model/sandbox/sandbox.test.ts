@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { SHAPES, shapeTopology } from '../../../../../scenarios/authoring/shapes.ts';
 import { readScenario } from '../../../../../scenarios/index.ts';
 import { readerIn } from '../../../../../scenarios/node/io/files.ts';
-import { type RecordingPart, incrementAfter } from '../../../../../sim/live/increments.ts';
+import { type RecordingPart, incrementAfter } from '../../../../../sim/run/live/increments.ts';
 import { runScenario } from '../../../../../sim/index.ts';
 import { queryServer } from '../../../../../sim/run/steppedRun.ts';
 import { Mirror } from '../../../../../viz/model/sandbox/mirror.ts';

@@ -1,6 +1,6 @@
 /** Tests what the web UI shows of a sandbox session: data, messages, voters and upcoming events. */
 import { describe, expect, test } from 'vitest';
-import { InteractiveRun } from '../../../../../sim/live/interactiveRun.ts';
+import { InteractiveRun } from '../../../../../sim/run/live/interactiveRun.ts';
 import { tallyOf } from '../../../../../viz/model/mechanism/tallies.ts';
 import { votersOf } from '../../../../../viz/model/mechanism/voters.ts';
 import { forecast, latestOf, pendingOf } from '../../../../../viz/model/sandbox/forecast.ts';

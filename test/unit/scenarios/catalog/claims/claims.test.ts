@@ -13,7 +13,7 @@ import { claimsPage, firstDifference } from '../../../../../scenarios/cli/catalo
 import { claimsText } from '../../../../../scenarios/cli/catalog/claimsText.ts';
 import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import { scenarios } from '../../../../../scenarios/index.ts';
-import type { ReadText } from '../../../../../sim/topology/topology.ts';
+import type { ReadText } from '../../../../../sim/model/topology/topology.ts';
 
 const readSeed: ReadText = (file) =>
   readFileSync(new URL(`../../../../../scenarios/seeds/${file}`, import.meta.url), 'utf8');

@@ -10,9 +10,9 @@ import { checkJson } from '../../../../../scenarios/cli/check/checkText.ts';
 import type { PrintableCheck } from '../../../../../scenarios/cli/ci/printableCheck.ts';
 import { type Baseline, parseBaseline } from '../../../../../scenarios/cli/ci/baselineFile.ts';
 import { type GateDecision, type GateRules, gateJson, judgeCheck } from '../../../../../scenarios/cli/ci/gate.ts';
-import { type LossExtent, measured, notMeasured } from '../../../../../sim/results/outcome.ts';
-import { phrase } from '../../../../../sim/text/phrase.ts';
-import type { Topology } from '../../../../../sim/topology/topology.ts';
+import { type LossExtent, measured, notMeasured } from '../../../../../sim/model/results/outcome.ts';
+import { phrase } from '../../../../../sim/base/text/phrase.ts';
+import type { Topology } from '../../../../../sim/model/topology/topology.ts';
 import { NOTHING_WRITTEN } from '../../../../../scenarios/cli/check/fixedFiles.ts';
 
 export const COMPOSE = `# The shop's cache.

@@ -11,7 +11,7 @@ import { Locator } from '../../../../../scenarios/cli/ci/locations.ts';
 import { markdownText } from '../../../../../scenarios/cli/ci/markdownText.ts';
 import { sarifText } from '../../../../../scenarios/cli/ci/sarifText.ts';
 import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
-import { type DeploymentFile, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
+import { type DeploymentFile, noOtherFiles } from '../../../../../sim/inputs/importers/deployment/importDeployment.ts';
 import { COMPOSE, baselineOf, finding, judgeFixture, row } from './checkResultFixtures.ts';
 
 const AWKWARD =

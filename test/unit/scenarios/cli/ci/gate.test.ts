@@ -6,9 +6,9 @@ import { parseBaseline } from '../../../../../scenarios/cli/ci/baselineFile.ts';
 import type { GateDecision, GateRules } from '../../../../../scenarios/cli/ci/gate.ts';
 import { gateText } from '../../../../../scenarios/cli/ci/gateText.ts';
 import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
-import { applySize } from '../../../../../sim/importers/deployment/applySize.ts';
-import { phrase } from '../../../../../sim/text/phrase.ts';
-import type { WrittenSize } from '../../../../../sim/topology/sizeFields.ts';
+import { applySize } from '../../../../../sim/inputs/importers/deployment/applySize.ts';
+import { phrase } from '../../../../../sim/base/text/phrase.ts';
+import type { WrittenSize } from '../../../../../sim/model/topology/sizeFields.ts';
 import {
   type CheckResultSpec,
   type Harm,

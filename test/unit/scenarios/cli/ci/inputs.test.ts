@@ -12,8 +12,8 @@ import { findDeployment, pathArguments } from '../../../../../scenarios/cli/ci/f
 import { configText } from '../../../../../scenarios/cli/ci/initTexts.ts';
 import { readStandardInput } from '../../../../../scenarios/cli/ci/standardInput.ts';
 import { sizeChoiceOf } from '../../../../../scenarios/cli/options/sizeFlags.ts';
-import { applySize } from '../../../../../sim/importers/deployment/applySize.ts';
-import { applyPlacement } from '../../../../../sim/importers/deployment/placement.ts';
+import { applySize } from '../../../../../sim/inputs/importers/deployment/applySize.ts';
+import { applyPlacement } from '../../../../../sim/inputs/importers/deployment/placement.ts';
 import { COMPOSE, topologyOf } from './checkResultFixtures.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'faultline-ci-')).replaceAll('\\', '/');

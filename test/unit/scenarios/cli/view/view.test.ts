@@ -17,7 +17,7 @@ import { withRun } from '../../../../../scenarios/cli/output/singlePage.ts';
 import { parsePort } from '../../../../../scenarios/cli/view/viewCommand.ts';
 import { findScenario, readSavedRun, resolve, saveRun } from '../../../../../scenarios/index.ts';
 import { runScenario } from '../../../../../sim/index.ts';
-import { validateScenario } from '../../../../../sim/validate/validateScenario.ts';
+import { validateScenario } from '../../../../../sim/run/validate/validateScenario.ts';
 
 const NAME = 'replication/primary-power-loss';
 const scenario = resolve(findScenario(NAME) ?? expect.fail(NAME), readerIn(null));

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { renderMessage } from '../../../../../sim/text/phrase.ts';
-import type { AdminTask } from '../../../../../sim/client/cluster/clusterAdmin.ts';
+import { renderMessage } from '../../../../../sim/base/text/phrase.ts';
+import type { AdminTask } from '../../../../../sim/world/client/cluster/clusterAdmin.ts';
 import { DnsRecords } from '../../../../../scenarios/node/real/net/dnsRecords.ts';
 import { Holds } from '../../../../../sim/fault/holds.ts';
 import { type RealFaultDependencies, inject } from '../../../../../scenarios/node/real/realFaults.ts';

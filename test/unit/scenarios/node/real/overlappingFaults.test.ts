@@ -6,7 +6,7 @@ import {
   inject,
 } from '../../../../../scenarios/node/real/realFaults.ts';
 import { Holds } from '../../../../../sim/fault/holds.ts';
-import type { Overlaps, PlanEntry } from '../../../../../sim/scenario.ts';
+import type { Overlaps, PlanEntry } from '../../../../../sim/model/scenario.ts';
 
 const mocks = (overlaps: Overlaps = 'independent') => {
   const stop = (): void => void (process.state = 'dead');

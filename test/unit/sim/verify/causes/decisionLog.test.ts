@@ -15,8 +15,8 @@ import { recordsOfTrace } from '../../../../../sim/verify/causes/causeRecord.ts'
 import { DecisionLog } from '../../../../../sim/verify/causes/decisionLog.ts';
 import { explain } from '../../../../../sim/verify/causes/explain.ts';
 import { DisruptionLog } from '../../../../../sim/verify/causes/disruptionLog.ts';
-import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
-import type { TraceRecord } from '../../../../../sim/time/traceEvent.ts';
+import type { SimProcess } from '../../../../../sim/world/machine/simProcess.ts';
+import type { TraceRecord } from '../../../../../sim/base/time/traceEvent.ts';
 import { A, B, C, say } from '../fixtures.ts';
 
 const R0 = '10.0.0.1:6379';

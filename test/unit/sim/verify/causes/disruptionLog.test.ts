@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { causeId } from '../../../../../engine/index.ts';
 import { DisruptionLog, type FaultScope } from '../../../../../sim/verify/causes/disruptionLog.ts';
-import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
+import type { SimProcess } from '../../../../../sim/world/machine/simProcess.ts';
 
 const process = (name: string): SimProcess => ({ name, machine: { name, stack: { name } } }) as unknown as SimProcess;
 const here = process('here');

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { korean } from '../../../../../scenarios/locale/ko/index.ts';
 import { noteDetail } from '../../../../../sim/verify/causes/noteDetails.ts';
-import { renderMessage } from '../../../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../../../sim/base/text/phrase.ts';
 
 describe('the detail text of an instrumentation event', () => {
   test.each([

@@ -1,7 +1,7 @@
 /** Builds histories for tests of the consistency checkers, and provides a brute-force checker to compare them with. */
 import { NO_CAUSE, bytes, micros } from '../../../../../engine/index.ts';
 import type { Model } from '../../../../../sim/verify/consistency/model.ts';
-import type { Call, CallKind, CallResult, DataModel } from '../../../../../sim/client/call.ts';
+import type { Call, CallKind, CallResult, DataModel } from '../../../../../sim/world/client/call.ts';
 
 export interface CallSpec {
   readonly client?: string;

@@ -10,8 +10,8 @@ import { FINAL_READER } from '../../../../../sim/verify/consistency/keyHistories
 import { judge } from '../../../../../sim/verify/consistency/linearizability.ts';
 import { modelOf } from '../../../../../sim/verify/consistency/models.ts';
 import { search } from '../../../../../sim/verify/consistency/search.ts';
-import type { DataModel } from '../../../../../sim/client/call.ts';
-import { History } from '../../../../../sim/client/history.ts';
+import type { DataModel } from '../../../../../sim/world/client/call.ts';
+import { History } from '../../../../../sim/world/client/history.ts';
 import { type CallSpec, callsOf, resultOf } from './histories.ts';
 
 type Short = Omit<CallSpec, 'model'>;

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Bytes, NO_CAUSE, bytes, micros } from '../../../../../engine/index.ts';
 import { FreshReads, judgeReads, staleness } from '../../../../../sim/verify/consistency/staleReads.ts';
-import { History } from '../../../../../sim/client/history.ts';
+import { History } from '../../../../../sim/world/client/history.ts';
 
 const KEY = bytes('register:C1:0');
 const MS = 1000;

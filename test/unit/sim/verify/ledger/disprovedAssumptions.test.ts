@@ -8,8 +8,8 @@ import { disprovedAssumptionsOf, unlessDisproved } from '../../../../../sim/veri
 import type { WriteRecord } from '../../../../../sim/verify/ledger/ledger.ts';
 import type { LossStep } from '../../../../../sim/verify/ledger/loss.ts';
 import { type LossExplanation, isReplacement } from '../../../../../sim/verify/ledger/lossExplanation.ts';
-import type { LossRule } from '../../../../../sim/text/lossPhrases.ts';
-import { phrase } from '../../../../../sim/text/phrase.ts';
+import type { LossRule } from '../../../../../sim/base/text/lossPhrases.ts';
+import { phrase } from '../../../../../sim/base/text/phrase.ts';
 
 const ASYNCHRONOUS = 'rule.asynchronous';
 const DIED = 'rule.memoryOnly';

@@ -4,7 +4,7 @@ import { type Bytes, bytes, micros } from '../../../../../engine/index.ts';
 import { type FinalReadResult, finalReader, newFinalRead } from '../../../../../sim/verify/ledger/finalRead.ts';
 import type { WriteRecord } from '../../../../../sim/verify/ledger/ledger.ts';
 import { modelAgrees } from '../../../../../sim/verify/invariants/modelAgrees.ts';
-import { History } from '../../../../../sim/client/history.ts';
+import { History } from '../../../../../sim/world/client/history.ts';
 import { PORT, type World, makeWorld } from '../../echo.ts';
 
 const KEYS = [

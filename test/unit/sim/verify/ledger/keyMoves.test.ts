@@ -15,9 +15,9 @@ import { HistoryTree } from '../../../../../sim/verify/views/historyTree.ts';
 import { Ledger } from '../../../../../sim/verify/ledger/ledger.ts';
 import type { NodeView } from '../../../../../sim/verify/views/nodeView.ts';
 import { servedByRanges } from '../../../../../sim/verify/views/serving.ts';
-import { History } from '../../../../../sim/client/history.ts';
-import type { LedgerReport } from '../../../../../sim/report.ts';
-import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
+import { History } from '../../../../../sim/world/client/history.ts';
+import type { LedgerReport } from '../../../../../sim/model/report.ts';
+import type { SimProcess } from '../../../../../sim/world/machine/simProcess.ts';
 import { A, B, C, history, stream, view } from '../fixtures.ts';
 
 /** The client connection on which the test's writes arrive. */

@@ -13,7 +13,7 @@ import type { NodeView } from '../../../../../sim/verify/views/nodeView.ts';
 import { SentinelView } from '../../../../../sim/verify/views/sentinelView.ts';
 import { PositionLog } from '../../../../../sim/verify/ledger/positionLog.ts';
 import { servedByOne } from '../../../../../sim/verify/views/serving.ts';
-import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
+import type { SimProcess } from '../../../../../sim/world/machine/simProcess.ts';
 import { A, B, C, history, stream, view } from '../fixtures.ts';
 
 /**

@@ -9,7 +9,7 @@ import { DefectTracker } from '../../../../../sim/verify/excuses/defects.ts';
 import { Ledger } from '../../../../../sim/verify/ledger/ledger.ts';
 import { HistoryTree } from '../../../../../sim/verify/views/historyTree.ts';
 import { servedByOne } from '../../../../../sim/verify/views/serving.ts';
-import { History } from '../../../../../sim/client/history.ts';
+import { History } from '../../../../../sim/world/client/history.ts';
 import { A, B, history, stream, view } from '../fixtures.ts';
 
 const KEY = bytes('register');

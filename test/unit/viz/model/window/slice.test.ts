@@ -9,7 +9,7 @@ import {
   sliceMessages,
   sliceOperations,
 } from '../../../../../viz/model/window/slice.ts';
-import { KIND } from '../../../../../sim/time/kinds.ts';
+import { KIND } from '../../../../../sim/base/time/kinds.ts';
 import { cachedRun } from '../cachedRun.ts';
 
 const COLUMNS = 100;

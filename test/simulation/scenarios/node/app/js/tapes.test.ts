@@ -7,8 +7,8 @@ import { appWorkloads } from '../../../../../../scenarios/node/app/js/appWorkloa
 import { readerIn } from '../../../../../../scenarios/node/io/files.ts';
 import { at } from '../../../../../../scenarios/authoring/plan.ts';
 import { type PlanEntry, type Scenario, runScenario, validateScenario } from '../../../../../../sim/index.ts';
-import { Tapes } from '../../../../../../sim/app/appRecorder.ts';
-import type { ResolvedScenario } from '../../../../../../sim/scenario.ts';
+import { Tapes } from '../../../../../../sim/analysis/app/appRecorder.ts';
+import type { ResolvedScenario } from '../../../../../../sim/model/scenario.ts';
 import { fewerInCi } from '../../../../../support/tiers.ts';
 
 const SLOW_MS = 120_000;

@@ -21,8 +21,8 @@ import { runNames } from '../../../../../../scenarios/node/real/names.ts';
 import { ProxyNetwork, takeBlock } from '../../../../../../scenarios/node/real/net/proxyNetwork.ts';
 import { inodeOf, ownerOfSocket, procEndpoint } from '../../../../../../scenarios/node/real/net/socketOwner.ts';
 import { type RealMachine, networkKindOf } from '../../../../../../scenarios/node/real/net/worldNetwork.ts';
-import type { ExpandedScenario } from '../../../../../../sim/scenario.ts';
-import type { ProcessSpec } from '../../../../../../sim/topology/topology.ts';
+import type { ExpandedScenario } from '../../../../../../sim/model/scenario.ts';
+import type { ProcessSpec } from '../../../../../../sim/model/topology/topology.ts';
 
 const WHOLE: LinkState = { isCut: false, delayMs: 0, lossPercent: 0, bytesPerSecond: null };
 const CUT: LinkState = { ...WHOLE, isCut: true };

@@ -1,0 +1,88 @@
+/** Shortens the list of a test's actions: it folds repetitions, and chooses the actions that are shown first. */
+import { groupBy } from '../../base/groupBy.ts';
+import { MARK_NAMES, type TestAction } from '../../model/results/testActions.ts';
+
+/** The most actions that the terminal prints, and that the web UI shows at first. */
+const SHOWN_MAX = 10;
+/** How often an action must happen to be folded. */
+const REPEATS_MIN = 3;
+/** The most faults without a mark that take precedence over ordinary commands. */
+const FAULTS_MAX = 4;
+
+export interface DraftAction {
+  readonly action: TestAction;
+  /** Equal for commands that differ only in IDs, numbers and values. Null for a fault or the failure. */
+  readonly shape: string | null;
+  /** Equal for commands that ended alike. */
+  readonly ending: string;
+  readonly isError: boolean;
+  /** The numbers of the commands that its marks refer to. */
+  readonly earlier: readonly number[];
+}
+
+const foldedRun = (run: readonly DraftAction[]): DraftAction => {
+  const [first, { action: last }] = [run[0], run.at(-1)] as [DraftAction, DraftAction];
+  const until = run.reduce((latest, { action }) => Math.max(latest, action.until), 0);
+  const repeats = { count: run.length, text: last.text, result: last.result };
+  return { ...first, action: { ...first.action, until, repeats } };
+};
+
+/**
+ * Folds the actions of one machine that have the same shape, server, ending and marks. Others may lie between them, as in
+ * a loop or with several tasks. A fault ends every repetition, and so does an action of that shape with another outcome.
+ */
+export const folded = (drafts: readonly DraftAction[]): readonly DraftAction[] => {
+  const runs: DraftAction[][] = [];
+  const open = new Map<string, { readonly outcome: string; readonly run: DraftAction[] }>();
+  // The first command that each kind of mark refers to keeps its own row.
+  const cited = new Set(
+    groupBy(
+      drafts.filter(({ earlier }) => earlier.length > 0),
+      ({ action, shape }) => `${action.marks[0]?.name} ${shape}`,
+    ).flatMap(([{ earlier }]) => earlier),
+  );
+  for (const draft of drafts) {
+    const { action, shape, ending } = draft;
+    const key = `${action.machine} ${action.server} ${shape}`;
+    const isCited = action.marks.length === 0 && cited.has(action.index);
+    const outcome = [ending, isCited, ...action.marks.map(({ name }) => name), ...action.others].join();
+    const known = open.get(key);
+    if (shape === null) open.clear();
+    if (shape !== null && known?.outcome === outcome) known.run.push(draft);
+    else open.set(key, { outcome, run: runs[runs.push([draft]) - 1] as DraftAction[] });
+  }
+  const order = new Map(drafts.map((draft, index) => [draft.action, index]));
+  return runs
+    .flatMap((run) =>
+      run.length < REPEATS_MIN
+        ? run.map((one) => [one, one] as const)
+        : [[foldedRun(run), run[0] as DraftAction] as const],
+    )
+    .sort(([, left], [, right]) => (order.get(left.action) ?? 0) - (order.get(right.action) ?? 0))
+    .map(([draft]) => draft);
+};
+
+/** Chooses the failure, one action of each mark, the faults and further marks, and then whatever happened last. */
+export const withShown = (drafts: readonly DraftAction[]): readonly TestAction[] => {
+  const latest = drafts.toReversed().sort((left, right) => right.action.until - left.action.until);
+  const marked = MARK_NAMES.map((name) =>
+    latest.filter(({ action }) => action.marks.some((mark) => mark.name === name)),
+  );
+  const firsts = marked.flatMap((same) => same.slice(0, 1));
+  const faults = drafts.filter(({ action }) => action.kind === 'fault').toReversed();
+  const cited = firsts.flatMap(({ earlier }) => earlier);
+  const ranked = new Set([
+    ...drafts.filter(({ action }) => action.kind === 'failure'),
+    ...firsts,
+    ...(marked[0] ?? []).slice(0, FAULTS_MAX),
+    ...drafts.filter(({ action, shape }) => shape !== null && cited.includes(action.index)),
+    ...faults.slice(0, 1),
+    ...latest.filter(({ shape }) => shape !== null).slice(0, 1),
+    ...faults.slice(0, FAULTS_MAX),
+    ...latest.filter(({ action }) => action.marks.length > 0),
+    ...latest.filter(({ isError }) => isError).slice(0, 1),
+    ...latest,
+  ]);
+  const shown = new Set([...ranked].slice(0, SHOWN_MAX));
+  return drafts.map((draft) => ({ ...draft.action, isShown: shown.has(draft) }));
+};

@@ -1,0 +1,116 @@
+/** What a `simulate` test did: the part that only its own process knew, and the list of actions that a failure shows. */
+import type { Wording } from '../../base/text/phrase.ts';
+import type { Statement } from './outcome.ts';
+
+/** A call such as `sim.kill(…)` that a `simulate` test made, or that test's failure. */
+export interface TestStep {
+  /** The simulated machine on which the test's code made the call. */
+  readonly machine: string;
+  /** The simulated start time of the call, in microseconds. `to` is its end time. */
+  readonly from: number;
+  readonly to: number;
+  /** A description of the call, or the message of the failure. */
+  readonly text: string;
+  /** The source location, such as `failover.test.ts:12`. It is only displayed: the file is never opened. */
+  readonly place?: string;
+  /** The source code at `place`, with secrets removed. */
+  readonly code?: string;
+}
+
+/** A command that its client library rejected by itself, such as after a timeout or without a connection. */
+export interface RejectedCommand {
+  /** When it was rejected, in simulated microseconds. */
+  readonly at: number;
+  readonly machine: string;
+  /** The message of the library's error. */
+  readonly error: string;
+  /** Its number among the commands of the run. Absent if it had not been sent; then `text` and `place` describe it. */
+  readonly command?: number;
+  readonly text?: string;
+  readonly place?: string;
+}
+
+/** The recorded calls of a `simulate` test, for the timeline. */
+export interface SavedTest {
+  /** The test's calls, sorted by start time. */
+  readonly steps: readonly TestStep[];
+  /** The number of earlier steps that were omitted. */
+  readonly omitted: number;
+  /** The test's own failure. Absent if only a built-in invariant failed. */
+  readonly failure?: TestStep;
+  /** Set if the failure is an unhandled rejection or an uncaught exception, other than an assertion. */
+  readonly isUncaught?: boolean;
+  /** The source lines of some commands. The commands and HTTP requests of a run are numbered from 0, as they are sent. */
+  readonly sources?: readonly { readonly command: number; readonly place: string; readonly code?: string }[];
+  /** The commands that a client library sent again by itself, each with the number of its next attempt. */
+  readonly resent?: readonly { readonly command: number; readonly again: number }[];
+  /** The commands that a client library rejected by itself, without a reply of a server. */
+  readonly rejected?: readonly RejectedCommand[];
+  /** The indexes of the plan's steps that `everyFault` injected, or that shrinking could not remove. */
+  readonly kept?: readonly number[];
+}
+
+/**
+ * What was abnormal about an action:
+ *
+ * - `kept`: the fault of `everyFault`, or one that shrinking could not remove.
+ * - `twice`: a retry that was executed although the first attempt had been.
+ * - `lost`: a write that was acknowledged, and then lost.
+ * - `stale`: a read on a server that lacked an acknowledged write to its key.
+ * - `missed`: a message that a subscriber did not receive.
+ * - `rejected`: a command that its client library rejected after a fault, without sending it or before its reply.
+ * - `replyLost`: a command that was executed, but whose reply never arrived.
+ * - `unanswered`: any other command or request that a fault left without a reply.
+ * - `late`: a reply that took more than a second after a fault.
+ */
+export type MarkName = (typeof MARK_NAMES)[number];
+
+export const MARK_NAMES = [
+  'kept',
+  'twice',
+  'lost',
+  'stale',
+  'missed',
+  'rejected',
+  'replyLost',
+  'unanswered',
+  'late',
+] as const;
+
+/** A fact that the run knows about an action. It does not say that this made the test fail. */
+export interface ActionMark extends Statement {
+  readonly name: MarkName;
+  /** For a missed message, the period in which the subscriber's machine was not subscribed. */
+  readonly gap?: { readonly machine: string; readonly from: number; readonly to: number };
+}
+
+/** A command, HTTP request, fault or failure of a test. Alike ones that repeat are one action. */
+export interface TestAction {
+  readonly kind: 'command' | 'request' | 'fault' | 'failure';
+  /**
+   * The number of the first command or request among those of the run, or the index of a fault's step. It is -1 for a
+   * command that was not sent.
+   */
+  readonly index: number;
+  /** When it began, in simulated microseconds. */
+  readonly at: number;
+  /** When it ended, at the latest with the test. For a repeated action, when the last one did. */
+  readonly until: number;
+  /** The machine whose code did it. Null for a fault. */
+  readonly machine: string | null;
+  /** The server or machine that it was sent to, if that is known. */
+  readonly server: string | null;
+  /** The other servers and machines that it or its marks concern. */
+  readonly others: readonly string[];
+  readonly text: Wording;
+  /** The reply, or what happened instead. For a fault, how long it lasted. Null if there is nothing to say. */
+  readonly result: Wording | null;
+  readonly marks: readonly ActionMark[];
+  /** Set if it is repeated: how often it happened, and the text and result of the last time. */
+  readonly repeats?: { readonly count: number; readonly text: Wording; readonly result: Wording | null };
+  /** Whether it is among the at most ten actions that are shown first. */
+  readonly isShown: boolean;
+  /** The source location, such as `failover.test.ts:12`, and the code there. */
+  readonly place?: string;
+  readonly code?: string;
+}
