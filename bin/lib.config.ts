@@ -24,7 +24,7 @@ const ENTRIES: Readonly<Record<string, string>> = {
   snapshotChild: 'engine/node/snapshotChild',
   realMain: 'scenarios/node/real/realMain',
   seedWorker: 'scenarios/node/runner/seedWorker',
-  samplerWorker: 'scenarios/node/app/watchdog/samplerWorker',
+  samplerWorker: 'scenarios/node/runtime/watchdog/samplerWorker',
   silenceWorker: 'scenarios/node/live/silenceWorker',
   claimsWorker: 'scenarios/cli/catalog/claimsWorker',
   compareWorker: 'scenarios/cli/compare/compareWorker',
@@ -127,7 +127,7 @@ const config: UserConfig = {
       input: {
         ...Object.fromEntries(Object.entries(ENTRIES).map(([name, module]) => [name, `${ROOT}${module}.ts`])),
         ...Object.fromEntries(
-          INSIDE.map((name) => [`inside/${name}`, `${ROOT}scenarios/node/app/js/inside/${name}.cjs`]),
+          INSIDE.map((name) => [`inside/${name}`, `${ROOT}scenarios/node/runtime/inside/${name}.cjs`]),
         ),
       },
       // An entry point exposes only its module's exports, not internals that other chunks need.

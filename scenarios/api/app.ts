@@ -7,7 +7,7 @@ import { readAs } from '../../sim/base/schema/readField.ts';
 import { FREE_TEXT } from '../../sim/base/schema/stored.ts';
 import { RESTART_POLICIES } from '../../sim/model/topology/topology.ts';
 import { VARIABLES, checkArgument, checkOptions, integer, oneOfNames } from '../authoring/checkOptions.ts';
-import type { AppOptions } from '../node/app/js/loadApp.ts';
+import type { AppOptions } from '../node/app/loadApp.ts';
 import { type FilePath, PATH, urlOf } from '../node/io/paths.ts';
 
 /** Options for `app`. */

@@ -6,7 +6,7 @@ import { NO_ENGINE_BUGS } from '../../sim/world/machine/serverProgram.ts';
 import type { Field, FieldDescriptions } from '../../sim/base/schema/field.ts';
 import { FREE_TEXT, listOf } from '../../sim/base/schema/stored.ts';
 import { oneOfNames, predicateField } from '../authoring/checkOptions.ts';
-import { loadApp } from '../node/app/js/loadApp.ts';
+import { loadApp } from '../node/app/loadApp.ts';
 import {
   type CustomModules,
   type LoadedCustomModules,

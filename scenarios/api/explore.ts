@@ -29,7 +29,7 @@ import { ANYTHING } from '../../sim/base/schema/stored.ts';
 import { checkScenario } from '../../sim/run/validate/checkScenario.ts';
 import { chaosOn } from '../authoring/chaosOn.ts';
 import { FUNCTION, checkArgument, checkOptions, integer, predicateField } from '../authoring/checkOptions.ts';
-import { withSecretNames } from '../node/app/js/appSecrets.ts';
+import { withSecretNames } from '../node/runtime/appSecrets.ts';
 import { withFittedPlan } from '../node/runner/fittedPlan.ts';
 import { evaluateProperty } from '../node/runner/evaluateProperty.ts';
 import { NO_CUSTOM_MODULES, loadCustomModules } from '../node/runner/customModules.ts';

@@ -23,7 +23,7 @@ export { defineScenario } from '../index.ts';
 // The options and results of the main functions.
 export { type Exploration, type ExploreOptions, FoundFailure } from './explore.ts';
 export { App, type TestAppOptions } from './app.ts';
-export type { AppOptions } from '../node/app/js/loadApp.ts';
+export type { AppOptions } from '../node/app/loadApp.ts';
 export type { BinaryOptions, CustomCode } from './customCode.ts';
 export type { FindCausesOptions } from './findCauses.ts';
 export type { Causes, ChangeReport, Experiment, HarmReport } from '../../sim/model/results/experiments.ts';

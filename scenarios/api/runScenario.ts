@@ -34,7 +34,7 @@ import {
   oneOfNames,
   predicateField,
 } from '../authoring/checkOptions.ts';
-import { withSecretNames } from '../node/app/js/appSecrets.ts';
+import { withSecretNames } from '../node/runtime/appSecrets.ts';
 import { withFittedPlan } from '../node/runner/fittedPlan.ts';
 import { replayLine } from '../node/io/replayLine.ts';
 import { withOrigin } from '../node/runner/resultOrigin.ts';

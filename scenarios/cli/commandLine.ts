@@ -26,7 +26,7 @@ const reportError = async (error: unknown, argv: readonly string[]): Promise<num
     if (HELP_CODES.includes(error.code)) return error.exitCode === 0 ? 0 : 2;
     return fail((await import('./usageErrors.ts')).usageSentence(oneLine(error.message)), 2);
   }
-  const frames = (await import('../node/app/js/userFrames.ts')).userFrames(error);
+  const frames = (await import('../node/runtime/userFrames.ts')).userFrames(error);
   const place = frames.map((frame) => `    at ${frame}\n`).join('');
   if (error instanceof ConfigError || error instanceof ScenarioError) {
     const problems =

@@ -5,7 +5,7 @@ import { packageRoot } from '../../engine/node/packageRoot.ts';
 import { GENERATOR_VERSION } from '../../sim/fault/random/generatorVersion.ts';
 import { CHALLENGES } from '../../viz/model/sandbox/challenges.ts';
 import { SETUP_PRESETS } from '../../viz/model/sandbox/setup.ts';
-import { HEAL, isolate, kill, runSandboxScript } from '../unit/viz/model/sandbox/runSandboxScript.ts';
+import { HEAL, isolate, kill, runSandboxScript } from '../support/runSandboxScript.ts';
 
 /** An arbitrary base URL. The compatibility of a link does not depend on where the web UI is hosted. */
 const PAGE = 'https://page.example/faultline/index.html';

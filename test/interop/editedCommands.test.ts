@@ -11,7 +11,7 @@ import type { Fix } from '../../sim/inputs/importers/fix/fix.ts';
 import { loadTexts } from '../support/deploymentTexts.ts';
 import { startServerProcess, withServers } from '../support/redisServer.ts';
 import { REAL_VERSIONS, requireVersions } from '../support/versionPrograms.ts';
-import { refusalOf } from '../unit/sim/model/topology/refusalOf.ts';
+import { refusalOf } from '../support/sim/refusalOf.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const COMPOSE = `services:

@@ -11,7 +11,7 @@ import { ms } from '../../engine/core/units.ts';
 import { encodeCommand, parseConfigText, startServer } from '../../engine/index.ts';
 import { startServerProcess, withServers } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { makeWorld, SECOND } from '../unit/sim/echo.ts';
+import { makeWorld, SECOND } from '../support/sim/echo.ts';
 import { until } from '../support/serverState.ts';
 
 const PORT = 7000;

@@ -13,7 +13,7 @@ import { editFiles } from '../../sim/inputs/importers/fix/editFiles.ts';
 import type { Fix } from '../../sim/inputs/importers/fix/fix.ts';
 import type { Topology } from '../../sim/model/topology/topology.ts';
 import { type Texts, withoutOrigins } from '../support/deploymentTexts.ts';
-import { refusalOf } from '../unit/sim/model/topology/refusalOf.ts';
+import { refusalOf } from '../support/sim/refusalOf.ts';
 import { reportMissing } from '../support/requireTool.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'faultline-rendered-'));

@@ -7,7 +7,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ErrorReply, type Note, type Reply } from '../../engine/index.ts';
-import { EngineDeployment, type Node, PORT, type Session } from '../unit/engine/server/engineDeployment.ts';
+import { EngineDeployment, type Node, PORT, type Session } from '../support/engineDeployment.ts';
 
 const LOADING_TRIES_MAX = 100;
 const STORIES = Number(process.env['FAULTLINE_PLANS'] ?? 60);

@@ -10,7 +10,7 @@ import { SHRINK_PARTS, SHRINK_RUNS_MAX, shrink } from '../../sim/search/explore/
 import { RandomStream } from '../../sim/base/random/streams.ts';
 import type { RunReport } from '../../sim/model/report.ts';
 import type { ExpandedScenario, PlanEntry } from '../../sim/model/scenario.ts';
-import { reportWith, scenarioWith } from '../unit/sim/search/explore/reports.ts';
+import { reportWith, scenarioWith } from '../support/sim/exploredReports.ts';
 
 const KINDS = ['kill', 'power', 'pause', 'partition', 'clog', 'start'] as const;
 

@@ -8,7 +8,7 @@ import { bytes } from '../../engine/core/bytes.ts';
 import { ms } from '../../engine/core/units.ts';
 import type { Connection } from '../../engine/host.ts';
 import type { NetworkPartition } from '../../sim/world/net/partition.ts';
-import { makeWorld, PORT } from '../unit/sim/echo.ts';
+import { makeWorld, PORT } from '../support/sim/echo.ts';
 
 const step = fc.record({
   act: fc.constantFrom('write', 'big', 'cut', 'oneWay', 'heal', 'pause', 'resume', 'wait', 'lossy'),

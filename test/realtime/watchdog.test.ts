@@ -10,7 +10,7 @@ import { expect, test } from 'vitest';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
 import { app, explore } from '../../scenarios/api/library.ts';
 import { appsOf } from '../../scenarios/cli/options/appFlags.ts';
-import { liveBytes } from '../../scenarios/node/app/watchdog/memory.ts';
+import { liveBytes } from '../../scenarios/node/runtime/watchdog/memory.ts';
 import { ApplicationError } from '../../sim/analysis/app/applicationError.ts';
 import { createAppDirectory, linesOf, scenario } from '../support/appRun.ts';
 import { faultline } from '../support/programs.ts';

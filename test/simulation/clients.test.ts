@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
-import { appWorkloads } from '../../scenarios/node/app/js/appWorkload.ts';
+import { appWorkloads } from '../../scenarios/node/app/appWorkload.ts';
 import { type Advice, type CitedMetric, LEAVE, RECOMMENDED } from '../tools/clients/clientAdvice.ts';
 import {
   CLIENT_CASES,

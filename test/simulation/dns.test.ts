@@ -9,7 +9,7 @@ import { type Suspect, findingOf, suspectsOf, verificationOf } from '../../scena
 import { slowDns } from '../../scenarios/check/findings/slowDns.ts';
 import { type RunReport, type Topology, runScenario } from '../../sim/index.ts';
 import { type Dns, ownNamesOf } from '../../sim/model/topology/dns.ts';
-import { must } from '../unit/sim/echo.ts';
+import { must } from '../support/sim/echo.ts';
 import { withFix } from '../../sim/inputs/importers/fix/withFix.ts';
 
 const seed = (file: string): string => readFileSync(new URL(`../../scenarios/seeds/${file}`, import.meta.url), 'utf8');

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { Campaign, type CampaignSetup, ROUND_RUNS, candidateOf } from '../../sim/search/explore/campaign.ts';
 import { expandedOf, scenarioOf } from '../../sim/search/explore/candidate.ts';
 import { failureClasses, sameFailure } from '../../sim/search/explore/failureClass.ts';
-import { summaryOf } from '../../sim/search/explore/runSummary.ts';
+import { summaryOf } from '../../sim/search/explore/campaignRecord.ts';
 import { shrink } from '../../sim/search/explore/shrink.ts';
 import { type ResolvedScenario, runScenario, validateScenario } from '../../sim/index.ts';
 import { resolvedScenario } from './resolvedScenario.ts';

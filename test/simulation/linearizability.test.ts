@@ -10,7 +10,7 @@ import { counterModel, lockModel, queueModel, registerModel, setModel } from '..
 import { judge } from '../../sim/verify/consistency/linearizability.ts';
 import { search } from '../../sim/verify/consistency/search.ts';
 import type { Call, DataModel } from '../../sim/world/client/call.ts';
-import { type CallSpec, callsOf, isLinearizable } from '../unit/sim/verify/consistency/histories.ts';
+import { type CallSpec, callsOf, isLinearizable } from '../support/sim/histories.ts';
 
 const MODELS: readonly Model[] = [registerModel, setModel, queueModel, counterModel, lockModel];
 const SMALL = 6;

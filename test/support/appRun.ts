@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll } from 'vitest';
-import { type AppOptions, loadApp } from '../../scenarios/node/app/js/loadApp.ts';
-import { appWorkloads } from '../../scenarios/node/app/js/appWorkload.ts';
+import { type AppOptions, loadApp } from '../../scenarios/node/app/loadApp.ts';
+import { appWorkloads } from '../../scenarios/node/app/appWorkload.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
 

@@ -7,7 +7,7 @@ import { dirname, join, resolve } from 'node:path';
 import { quoteArgument } from '../../../sim/base/text/command.ts';
 import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { speaksTls } from '../../../sim/model/topology/topology.ts';
-import { serviceEnv } from '../../node/app/serviceEnv.ts';
+import { serviceEnv } from '../../node/runtime/serviceEnv.ts';
 
 export interface Starter {
   readonly text: string;

@@ -19,7 +19,7 @@ import { checkDocument } from '../../check/checkDocument.ts';
 import { type PlacedApp, singleFailures } from '../../check/failures.ts';
 import type { DeploymentFile } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
 import { appsOf, assignAppZones, servicesIn } from '../options/appFlags.ts';
-import { type AppSpec, instanceNames } from '../../node/app/appSpec.ts';
+import { type AppSpec, instanceNames } from '../../node/runtime/appSpec.ts';
 import { type CheckFlags, type CheckOptions, parseCheckFlags } from '../options/checkOptions.ts';
 import { dnsArguments, dnsOf } from '../options/dnsFlags.ts';
 import { CheckRuns } from '../../node/runner/checkRuns.ts';

@@ -10,7 +10,7 @@
 import { Campaign, type CampaignSetup } from '../../../sim/search/explore/campaign.ts';
 import type { Candidate } from '../../../sim/search/explore/candidate.ts';
 import { CAMPAIGN_VERSION, type CampaignFile, type CampaignState } from '../../../sim/search/explore/campaignState.ts';
-import type { RunSummary } from '../../../sim/search/explore/runSummary.ts';
+import type { RunSummary } from '../../../sim/search/explore/campaignRecord.ts';
 import { Budget } from '../../node/io/budget.ts';
 import type { Search } from '../options/exploreOptions.ts';
 import type { Input } from '../options/inputs.ts';

@@ -2,7 +2,7 @@
 import type { ExcuseGroup } from '../../../sim/search/explore/campaignState.ts';
 import { isEnglish, localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, wrap } from '../../node/io/tables.ts';
-import { KNOWN_DEFECT } from '../../../sim/search/explore/runSummary.ts';
+import { KNOWN_DEFECT } from '../../../sim/search/explore/campaignRecord.ts';
 
 const SEEDS_SHOWN_MAX = 12;
 

@@ -18,7 +18,7 @@ import { isEnglish, localize, translate } from '../../node/io/language.ts';
 import { Outputs, checkOutput } from '../../node/io/outputs.ts';
 import { type RunFlags, parseRunFlags } from '../options/options.ts';
 import { NO_CUSTOM_MODULES } from '../../node/runner/customModules.ts';
-import { messageWithLocation } from '../../node/app/js/userFrames.ts';
+import { messageWithLocation } from '../../node/runtime/userFrames.ts';
 import { type Outcome, runInputs, runOnce } from './runCommand.ts';
 import { runnerFor } from '../../node/runner/runner.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';

@@ -25,9 +25,9 @@ import { type Progress, progressBar } from '../output/progress.ts';
 import { type Style, grouped, indent, plural, seconds, styleFor, table, wrap } from '../../node/io/tables.ts';
 import { findScenario } from '../../index.ts';
 import { allowingLessHarm, runAs, versionNamed } from '../options/versionFlag.ts';
-import { CompiledModules } from '../../node/app/js/modules/compiledModules.ts';
-import { holdsSecret } from '../../node/app/js/appSecrets.ts';
-import { appWorkloads } from '../../node/app/js/appWorkload.ts';
+import { CompiledModules } from '../../node/runtime/modules/compiledModules.ts';
+import { holdsSecret } from '../../node/runtime/appSecrets.ts';
+import { appWorkloads } from '../../node/app/appWorkload.ts';
 import { columnRanges, metricRows } from '../output/appMetrics.ts';
 import {
   APP_METRICS,

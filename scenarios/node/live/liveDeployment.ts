@@ -24,7 +24,7 @@ import { armedSteps, isMissed } from '../../../sim/run/live/steps.ts';
 import { runInSteps } from '../../../sim/run/run.ts';
 import { type SavedRun, saveRun } from '../../index.ts';
 import { mainGroupOf } from '../../../sim/model/topology/serverGroups.ts';
-import { serviceEnv } from '../app/serviceEnv.ts';
+import { serviceEnv } from '../runtime/serviceEnv.ts';
 import { fullHeapMb } from '../io/heap.ts';
 import { ControlServer } from './controlServer.ts';
 import { endpointsOf } from './endpoints.ts';

@@ -11,8 +11,8 @@ import { AppOutput } from '../../../sim/analysis/app/appOutput.ts';
 import { withoutAnsi } from '../../../sim/base/text/withoutAnsi.ts';
 import type { AppLine } from '../../../sim/model/report.ts';
 import type { ExpandedScenario } from '../../../sim/model/scenario.ts';
-import { type AppSpec, instanceNames } from '../app/appSpec.ts';
-import { serviceEnv } from '../app/serviceEnv.ts';
+import { type AppSpec, instanceNames } from '../runtime/appSpec.ts';
+import { serviceEnv } from '../runtime/serviceEnv.ts';
 import { type ProcessEnvironment, SupervisedProcess } from './supervisedProcess.ts';
 
 /** An application in a real run. Only its starts and its output are observed. */

@@ -21,7 +21,12 @@ import {
   messageOf,
   sameFailure,
 } from '../../../sim/search/explore/failureClass.ts';
-import { type RunSummary, describeFailures, listFailures, summaryOf } from '../../../sim/search/explore/runSummary.ts';
+import {
+  type RunSummary,
+  describeFailures,
+  listFailures,
+  summaryOf,
+} from '../../../sim/search/explore/campaignRecord.ts';
 import type { AsyncRun } from '../../../sim/search/explore/shrink.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import type { RunReport } from '../../../sim/model/report.ts';

@@ -4,13 +4,13 @@
  */
 import { rethrowApplicationError } from '../../../sim/analysis/app/applicationError.ts';
 import { sometimesOf } from '../../../sim/search/explore/coverage.ts';
-import { type Excuse, excusesOf } from '../../../sim/search/explore/runSummary.ts';
+import { type Excuse, excusesOf } from '../../../sim/search/explore/campaignRecord.ts';
 import { METRICS } from '../../../sim/analysis/outcome/metrics.ts';
 import type { MetricName } from '../../../sim/model/results/metricName.ts';
 import { type Caveat, caveatsOf } from '../../../sim/analysis/outcome/caveats.ts';
 import { type RunReport, type AppReport } from '../../../sim/model/report.ts';
 import type { Wording } from '../../../sim/base/text/phrase.ts';
-import { messageWithLocation } from '../app/js/userFrames.ts';
+import { messageWithLocation } from '../runtime/userFrames.ts';
 import { APP_METRICS, UNKNOWN, combineValues } from '../../../sim/analysis/outcome/appMetrics.ts';
 
 /** One run of a campaign. */

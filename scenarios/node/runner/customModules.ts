@@ -10,7 +10,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { AnyProperty, CheckFactory, OwnParts, WorkloadFactory } from '../../../sim/index.ts';
-import type { AppSpec } from '../app/appSpec.ts';
+import type { AppSpec } from '../runtime/appSpec.ts';
 import type { Binaries } from '../binary/binaries.ts';
 import { shownPath } from '../io/files.ts';
 import { quoteArgument } from '../../../sim/base/text/command.ts';
@@ -97,7 +97,7 @@ const serversOf = async (binaries: Binaries): Promise<Pick<OwnParts, 'realServer
  */
 const workloadsOf = async (apps: readonly AppSpec[]): Promise<readonly WorkloadFactory[]> => {
   if (apps.length === 0) return [];
-  const { appWorkloads } = await import('../app/js/appWorkload.ts');
+  const { appWorkloads } = await import('../app/appWorkload.ts');
   return apps.flatMap((app) => appWorkloads(app));
 };
 

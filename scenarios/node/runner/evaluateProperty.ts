@@ -7,7 +7,7 @@ import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { RunReport } from '../../../sim/model/report.ts';
 import { type AnyProperty, thrownText, withProperty } from '../../../sim/run/property.ts';
-import { userFrames } from '../app/js/userFrames.ts';
+import { userFrames } from '../runtime/userFrames.ts';
 import { withOrigin } from './resultOrigin.ts';
 import { isThenable } from '../../../sim/world/client/synchronous.ts';
 

@@ -5,11 +5,11 @@ import { type BaseComparison, comparisonOf } from '../../../sim/search/explore/b
 import { type Candidate, expandedOf, scenarioOf } from '../../../sim/search/explore/candidate.ts';
 import { type Consequence, consequencesOf } from '../../../sim/search/explore/consequences.ts';
 import { type FailureClass, dependsOnDeployment } from '../../../sim/search/explore/failureClass.ts';
-import { type RunSummary, summaryOf, summaryOfError } from '../../../sim/search/explore/runSummary.ts';
+import { type RunSummary, summaryOf, summaryOfError } from '../../../sim/search/explore/campaignRecord.ts';
 import { type Shrunk, shrink } from '../../../sim/search/explore/shrink.ts';
 import { isExpanded } from '../../../sim/fault/expandPlan.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
-import { messageWithLocation } from '../app/js/userFrames.ts';
+import { messageWithLocation } from '../runtime/userFrames.ts';
 import { comparedSummary, shrinkRunAgainstBase } from './againstBase.ts';
 import type { Runner } from './runner.ts';
 

@@ -15,7 +15,7 @@ import { type SavedRun, saveRun, savedRunText } from '../../authoring/savedRun.t
 import { regressionTestText } from '../../authoring/regressionTest.ts';
 import { codeOf, pathFrom } from '../io/files.ts';
 import { type CustomModules, NO_CUSTOM_MODULES } from './customModules.ts';
-import { redactedEnv } from '../app/js/appSecrets.ts';
+import { redactedEnv } from '../runtime/appSecrets.ts';
 import { recordApps } from './recordApps.ts';
 import { type Outputs, writeTextFile, writeTextFiles } from '../io/outputs.ts';
 import type { RunnerSetup } from './runner.ts';

@@ -9,7 +9,7 @@ import type { OwnParts, RunReport } from '../../../sim/index.ts';
 import { runScenario } from '../../../sim/run/run.ts';
 import { messageOf } from '../../../sim/search/explore/failureClass.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
-import { userFrames } from '../app/js/userFrames.ts';
+import { userFrames } from '../runtime/userFrames.ts';
 
 /** The result of one seed: its report, or the error that prevented a report. */
 export type SeedResult =

@@ -2,9 +2,9 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { Verification } from '../../../sim/index.ts';
 import type { RecordedHostCall } from '../../../sim/model/results/recordings.ts';
-import type { AppSpec } from '../app/appSpec.ts';
-import { SourceMaps, modulesOf } from '../app/js/sourceMaps.ts';
-import { userFrames } from '../app/js/userFrames.ts';
+import type { AppSpec } from '../runtime/appSpec.ts';
+import { SourceMaps, modulesOf } from '../runtime/sourceMaps.ts';
+import { userFrames } from '../runtime/userFrames.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 
 type Difference = Extract<Verification, { readonly equal: false }>;

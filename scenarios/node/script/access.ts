@@ -7,7 +7,7 @@ import { allProcesses } from '../../../sim/model/topology/proxies.ts';
 import { sentinelServices } from '../../../sim/model/topology/sentinelService.ts';
 import { mainGroupOf, serverGroupsOf } from '../../../sim/model/topology/serverGroups.ts';
 import { type Topology, passwordOf, speaksTls } from '../../../sim/model/topology/topology.ts';
-import { serviceEnv } from '../app/serviceEnv.ts';
+import { serviceEnv } from '../runtime/serviceEnv.ts';
 import type { NodeAddress, SentinelAccess } from './simulation.ts';
 
 const wrongAccess = (topology: Topology, problem: string): Error => {

@@ -10,8 +10,8 @@ import type { SavedTest } from '../../../sim/model/results/testActions.ts';
 import { patternName } from '../../../sim/world/client/commands/commandPattern.ts';
 import { append } from '../../../sim/analysis/app/observedCommand.ts';
 import { isHandshake } from '../../../sim/world/client/commands/appCommands.ts';
-import { withLongStacks } from '../app/js/longStacks.ts';
-import { userFrames } from '../app/js/userFrames.ts';
+import { withLongStacks } from '../runtime/longStacks.ts';
+import { userFrames } from '../runtime/userFrames.ts';
 
 /** The number of latest calls whose stacks are kept. */
 const STACKS_MAX = 10_000;

@@ -14,7 +14,7 @@ import type { StrikeReport } from '../../../sim/index.ts';
 import { thrownText } from '../../../sim/run/property.ts';
 import { instant } from '../../../sim/base/text/formatValues.ts';
 import { renderMessage } from '../../../sim/base/text/phrase.ts';
-import { userFrames } from '../app/js/userFrames.ts';
+import { userFrames } from '../runtime/userFrames.ts';
 import { firstDifference } from './difference.ts';
 import { hasFakeTimers } from './intercept/timers.ts';
 import { type Rerun, type ScriptResult, type ScriptSetup, runScript } from './runScript.ts';

@@ -11,7 +11,7 @@ import {
 } from '../../../sim/index.ts';
 import { SETTLED_MICROS } from '../../../sim/run/live/liveState.ts';
 import type { World } from '../../../sim/run/world.ts';
-import { secretsOf } from '../app/js/appSecrets.ts';
+import { secretsOf } from '../runtime/appSecrets.ts';
 import { quotedAccount } from '../io/accountText.ts';
 import { warmUpLimitMs } from '../live/warmRun.ts';
 import { withOrigin } from '../runner/resultOrigin.ts';

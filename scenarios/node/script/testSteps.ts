@@ -9,7 +9,7 @@ import { passwordsInText } from '../../../sim/inputs/importers/secrets/findSecre
 import type { Redactor } from '../../../sim/model/secrets/redactor.ts';
 import { withoutAnsi } from '../../../sim/base/text/withoutAnsi.ts';
 import type { SavedTest, TestStep } from '../../../sim/model/results/testActions.ts';
-import { userFrames } from '../app/js/userFrames.ts';
+import { userFrames } from '../runtime/userFrames.ts';
 import { BODY_MACHINE } from './tasks.ts';
 
 /**

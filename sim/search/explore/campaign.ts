@@ -32,7 +32,7 @@ import {
   interestingOf,
   updateBestRuns,
 } from './objectives.ts';
-import type { Excuse, RunSummary } from './runSummary.ts';
+import type { Excuse, RunSummary } from './campaignRecord.ts';
 
 /** The runs per round: enough that workers rarely idle at its end, and few enough that the search adapts quickly. */
 export const ROUND_RUNS = 64;

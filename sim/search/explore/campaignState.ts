@@ -9,7 +9,7 @@ import type { Candidate } from './candidate.ts';
 import { type Coverage, NO_COVERAGE } from './coverage.ts';
 import { type Detail, type FailureClass, sameFailure } from './failureClass.ts';
 import { type BestRuns, type InterestingRun, NO_BEST_RUNS } from './objectives.ts';
-import type { RunSummary } from './runSummary.ts';
+import type { RunSummary } from './campaignRecord.ts';
 import { proxiesWithoutOrigins } from '../../model/topology/proxies.ts';
 import { LATER_FIELDS } from '../../model/topology/topology.ts';
 

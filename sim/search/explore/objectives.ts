@@ -7,7 +7,7 @@
 import type { DowntimeLengths } from '../../analysis/outcome/availability.ts';
 import type { Caveat } from '../../analysis/outcome/caveats.ts';
 import type { Candidate } from './candidate.ts';
-import type { RunSummary } from './runSummary.ts';
+import type { RunSummary } from './campaignRecord.ts';
 import type { Feature } from './signature.ts';
 
 export const OBJECTIVES = ['loss', 'outage', 'rare'] as const;

@@ -21,7 +21,7 @@ const load = async () => ({
   ...(await import('../../../sim/search/explore/campaignFile.ts')),
   ...(await import('../../../sim/search/explore/failureClass.ts')),
   ...(await import('../../../sim/search/explore/mergeCampaigns.ts')),
-  ...(await import('../../../sim/search/explore/runSummary.ts')),
+  ...(await import('../../../sim/search/explore/campaignRecord.ts')),
   ...(await import('../../../sim/run/run.ts')),
   ...(await import('../../../scenarios/cli/run/replayCommand.ts')),
   ...(await import('../../../scenarios/cli/explore/shrinkCommand.ts')),

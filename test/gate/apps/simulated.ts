@@ -1,8 +1,8 @@
 /** Runs a generated program in the simulation, with and without `--progress`. */
 import { shapeTopology } from '../../../scenarios/authoring/shapes.ts';
-import { appWorkloads } from '../../../scenarios/node/app/js/appWorkload.ts';
-import { loadApp } from '../../../scenarios/node/app/js/loadApp.ts';
-import { CompiledModules } from '../../../scenarios/node/app/js/modules/compiledModules.ts';
+import { appWorkloads } from '../../../scenarios/node/app/appWorkload.ts';
+import { loadApp } from '../../../scenarios/node/app/loadApp.ts';
+import { CompiledModules } from '../../../scenarios/node/runtime/modules/compiledModules.ts';
 import { type PlanEntry, idleScenario, runScenario } from '../../../sim/index.ts';
 import {
   FILE,

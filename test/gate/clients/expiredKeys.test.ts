@@ -5,7 +5,7 @@ import { topologyOf } from '../../../scenarios/authoring/topologies.ts';
 import { type PlanEntry, type RunReport, runScenario } from '../../../sim/index.ts';
 import { createAppDirectory, linesOf, scenario } from '../../support/appRun.ts';
 import { fewerInCi } from '../../support/tiers.ts';
-import { step } from '../../unit/sim/world/operators/operatorRuns.ts';
+import { step } from '../../support/sim/operatorRuns.ts';
 
 const apps = createAppDirectory();
 

@@ -2,13 +2,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { topologyOf } from '../../../scenarios/authoring/topologies.ts';
-import { appWorkloads } from '../../../scenarios/node/app/js/appWorkload.ts';
-import { loadApp } from '../../../scenarios/node/app/js/loadApp.ts';
+import { appWorkloads } from '../../../scenarios/node/app/appWorkload.ts';
+import { loadApp } from '../../../scenarios/node/app/loadApp.ts';
 import { type PlanEntry, runScenario } from '../../../sim/index.ts';
 import type { Span } from '../../../sim/model/results/outcome.ts';
 import { createAppDirectory, scenario } from '../../support/appRun.ts';
 import { fewerInCi } from '../../support/tiers.ts';
-import { step } from '../../unit/sim/world/operators/operatorRuns.ts';
+import { step } from '../../support/sim/operatorRuns.ts';
 
 const apps = createAppDirectory();
 

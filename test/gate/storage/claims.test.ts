@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { editFiles } from '../../../sim/inputs/importers/fix/editFiles.ts';
 import { fewerInCi } from '../../support/tiers.ts';
-import { load } from '../../unit/sim/world/operators/operatorRuns.ts';
+import { load } from '../../support/sim/operatorRuns.ts';
 import { type ManifestOptions, type StorageKind, manifestsOf } from './manifests.ts';
 
 const fixed = (text: string): string | undefined => {

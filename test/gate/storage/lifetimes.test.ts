@@ -6,7 +6,7 @@ import { SAFETY_ONLY } from '../../../sim/run/judge.ts';
 import { validateTopology } from '../../../sim/model/topology/validateTopology.ts';
 import { falseSteps } from '../../support/stepFacts.ts';
 import { fewerInCi } from '../../support/tiers.ts';
-import { load, step } from '../../unit/sim/world/operators/operatorRuns.ts';
+import { load, step } from '../../support/sim/operatorRuns.ts';
 import { FAULTS, type Fault, STORAGE_KINDS, manifestsOf, survives } from './manifests.ts';
 
 const run = (imported: Topology, plan: readonly PlanEntry[]): RunReport => {

@@ -3,7 +3,7 @@
  * value of the same key must not be reported.
  */
 import { describe, expect, test } from 'vitest';
-import { load, opstree, run, step } from '../../unit/sim/world/operators/operatorRuns.ts';
+import { load, opstree, run, step } from '../../support/sim/operatorRuns.ts';
 import { type ManifestOptions, manifestsOf } from './manifests.ts';
 
 const omissionsOf = (text: string): readonly string[] => (load(text).omissions ?? []).map(({ name }) => name);

@@ -7,8 +7,8 @@
  * from simulating less.
  */
 import { fileURLToPath } from 'node:url';
-import { appWorkloads } from '../../../scenarios/node/app/js/appWorkload.ts';
-import { loadApp } from '../../../scenarios/node/app/js/loadApp.ts';
+import { appWorkloads } from '../../../scenarios/node/app/appWorkload.ts';
+import { loadApp } from '../../../scenarios/node/app/loadApp.ts';
 import { readerIn } from '../../../scenarios/node/io/files.ts';
 import { resolve } from '../../../scenarios/index.ts';
 import { primaryPowerLoss } from '../../../scenarios/catalog/replication/primaryPowerLoss.ts';

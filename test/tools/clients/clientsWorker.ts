@@ -2,8 +2,8 @@
 import { parentPort } from 'node:worker_threads';
 import { runScenario } from '../../../sim/index.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
-import type { AppSpec } from '../../../scenarios/node/app/appSpec.ts';
-import { appWorkloads } from '../../../scenarios/node/app/js/appWorkload.ts';
+import type { AppSpec } from '../../../scenarios/node/runtime/appSpec.ts';
+import { appWorkloads } from '../../../scenarios/node/app/appWorkload.ts';
 
 export interface ClientJob {
   readonly scenario: ResolvedScenario;

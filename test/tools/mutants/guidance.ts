@@ -4,7 +4,7 @@
  */
 import { Campaign, type CampaignSetup } from '../../../sim/search/explore/campaign.ts';
 import { scenarioOf } from '../../../sim/search/explore/candidate.ts';
-import { type RunSummary, summaryOf } from '../../../sim/search/explore/runSummary.ts';
+import { type RunSummary, summaryOf } from '../../../sim/search/explore/campaignRecord.ts';
 import { type BugSearchTarget, tryAgainst } from './search.ts';
 
 /** The runs per search round. Few, so that guidance starts early: the first round uses only new seeds. */

@@ -2,7 +2,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { bytes } from '../../../engine/index.ts';
 import { VERSION_NAMES, type VersionName, versionOf } from '../../../engine/versions.ts';
-import { EngineDeployment, PORT, textOf } from './server/engineDeployment.ts';
+import { EngineDeployment, PORT, textOf } from '../../support/engineDeployment.ts';
 
 let deployment: EngineDeployment;
 beforeEach(() => {

@@ -2,7 +2,7 @@
 import http from 'node:http';
 import { performance as nodePerformance } from 'node:perf_hooks';
 import { MICROS_PER_MS, MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../../../engine/core/units.ts';
-import { hrtimeOf } from '../../app/js/appTimers.ts';
+import { hrtimeOf } from '../../runtime/appTimers.ts';
 import { currentProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { type AnyFunction, type InterceptedCall, intercept, interceptGetter, invoke, replace } from './replace.ts';

@@ -3,7 +3,7 @@
  * a time and in the order of the calls. Those that have a synchronous form use it.
  */
 import fs from 'node:fs';
-import { callBackOnTick } from '../../app/js/callBackOnTick.ts';
+import { callBackOnTick } from '../../runtime/callBackOnTick.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { type AnyFunction, intercept, invoke } from './replace.ts';
 import { inOrder } from './threadPool.ts';

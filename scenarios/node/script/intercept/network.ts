@@ -7,7 +7,7 @@ import dgram from 'node:dgram';
 import net from 'node:net';
 import timers from 'node:timers';
 import tls from 'node:tls';
-import { connectOptionsOf } from '../../app/js/nodeTcp.ts';
+import { connectOptionsOf } from '../../runtime/nodeTcp.ts';
 import { wakingProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { ANY_ADDRESS } from '../peers.ts';

@@ -2,7 +2,7 @@
  * Moves the timers that Node.js sets internally, such as that of `socket.setTimeout`, to a script's simulated clock.
  * They do not use the global `setTimeout`, so they are taken over when an async hook reports them.
  */
-import type { Timeout } from '../../app/js/appTimers.ts';
+import type { Timeout } from '../../runtime/appTimers.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 
 /** The longest delay of a real timer, 24 days. */

@@ -8,7 +8,7 @@ import asyncHooks, { AsyncResource, createHook, executionAsyncResource } from 'n
 import timers from 'node:timers';
 import { promiseHooks } from 'node:v8';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
-import { unsupportedError } from '../../app/js/unsupportedError.ts';
+import { unsupportedError } from '../../runtime/unsupportedError.ts';
 import { callSites, withFrames } from '../callSites.ts';
 import { currentProcess, resumeInScript, runOutsideScript } from '../context.ts';
 import type { EventLoop } from '../eventLoop.ts';

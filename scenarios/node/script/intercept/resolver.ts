@@ -12,7 +12,7 @@ import timers from 'node:timers';
 import { promisify } from 'node:util';
 import { runInThisContext } from 'node:vm';
 import { utf8 } from '../../../../engine/index.ts';
-import { LOOKUP_ERRNOS, dnsOf, withOneResult } from '../../app/js/appNet.ts';
+import { LOOKUP_ERRNOS, dnsOf, withOneResult } from '../../runtime/appNet.ts';
 import { currentProcess } from '../context.ts';
 import { type AnyFunction, type InterceptedCall, intercept, nodeBinding } from './replace.ts';
 import { isSimulatedAddress, onlySimulated } from './simulatedAddresses.ts';

@@ -5,8 +5,8 @@
 import type net from 'node:net';
 import tls from 'node:tls';
 import type { PeerPlace } from '../../../../sim/run/live/peerNetwork.ts';
-import { Handle } from '../../app/js/handle.ts';
-import { SOCKET_ERROR_CODES } from '../../app/js/nodeTcp.ts';
+import { Handle } from '../../runtime/handle.ts';
+import { SOCKET_ERROR_CODES } from '../../runtime/nodeTcp.ts';
 import type { PeerEnd } from '../peers.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { watchRequests } from './requestTimeouts.ts';

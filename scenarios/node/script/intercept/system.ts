@@ -1,7 +1,7 @@
 /** Intercepts the randomness, side effects, output and uncaught errors of a script (a `simulate()` test body). */
 import childProcess from 'node:child_process';
 import crypto from 'node:crypto';
-import { randomFraction } from '../../app/js/appCrypto.ts';
+import { randomFraction } from '../../runtime/appCrypto.ts';
 import { runOutsideScript } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { type AnyFunction, type InterceptedCall, intercept, invoke, realProcess, redirect, refuse } from './replace.ts';

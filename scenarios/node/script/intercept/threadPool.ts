@@ -6,8 +6,8 @@
 import crypto from 'node:crypto';
 import zlib from 'node:zlib';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
-import { zlibOf } from '../../app/js/appCrypto.ts';
-import { callBackOnTick } from '../../app/js/callBackOnTick.ts';
+import { zlibOf } from '../../runtime/appCrypto.ts';
+import { callBackOnTick } from '../../runtime/callBackOnTick.ts';
 import { runOutsideScript } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { type AnyFunction, intercept, invoke, redirect } from './replace.ts';

@@ -3,8 +3,8 @@ import { createRequire } from 'node:module';
 import timers from 'node:timers';
 import timerPromises from 'node:timers/promises';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
-import { insidePath } from '../../app/js/appModules.ts';
-import { isSimulatedTimer } from '../../app/js/appTimers.ts';
+import { insidePath } from '../../runtime/appModules.ts';
+import { isSimulatedTimer } from '../../runtime/appTimers.ts';
 import { type InterceptedCall, intercept, redirect, sourceOf } from './replace.ts';
 
 const SETTERS = ['setTimeout', 'setInterval', 'setImmediate'];

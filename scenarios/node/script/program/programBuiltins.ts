@@ -7,11 +7,11 @@ import { Console } from 'node:console';
 import { fileURLToPath } from 'node:url';
 import { type Context, createContext, runInContext } from 'node:vm';
 import type { UnixMs } from '../../../../engine/core/units.ts';
-import { osOf } from '../../app/js/appBuiltins.ts';
-import { type AppModules, insidePath } from '../../app/js/appModules.ts';
-import type { AppDisk } from '../../app/js/disk/appDisk.ts';
-import { filesOf } from '../../app/js/disk/appFiles.ts';
-import type { LoaderRealm } from '../../app/js/runtime.ts';
+import { osOf } from '../../runtime/appBuiltins.ts';
+import { type AppModules, insidePath } from '../../runtime/appModules.ts';
+import type { AppDisk } from '../../runtime/disk/appDisk.ts';
+import { filesOf } from '../../runtime/disk/appFiles.ts';
+import type { LoaderRealm } from '../../runtime/runtime.ts';
 import { realProcess } from '../intercept/replace.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 

@@ -1,11 +1,11 @@
 /** Loads the code of a program of `sim.start`. It is compiled once for the whole test process. */
 import { realpathSync, statSync } from 'node:fs';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
-import type { AppModule } from '../../app/appSpec.ts';
-import { loadApp } from '../../app/js/loadApp.ts';
-import { CompiledModules } from '../../app/js/modules/compiledModules.ts';
-import { needsCompiling } from '../../app/js/modules/moduleKind.ts';
-import { SourceMaps, modulesOf } from '../../app/js/sourceMaps.ts';
+import type { AppModule } from '../../runtime/appSpec.ts';
+import { loadApp } from '../../app/loadApp.ts';
+import { CompiledModules } from '../../runtime/modules/compiledModules.ts';
+import { needsCompiling } from '../../runtime/modules/moduleKind.ts';
+import { SourceMaps, modulesOf } from '../../runtime/sourceMaps.ts';
 import { type FilePath, pathOf } from '../../io/paths.ts';
 import { realProcess } from '../intercept/replace.ts';
 

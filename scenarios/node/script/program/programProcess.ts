@@ -2,8 +2,8 @@
 import { EventEmitter } from 'node:events';
 import { isBuiltin } from 'node:module';
 import { Readable, Writable } from 'node:stream';
-import { plainName } from '../../app/js/appMocks.ts';
-import { processFacts } from '../../app/js/processFacts.ts';
+import { plainName } from '../../runtime/appMocks.ts';
+import { processFacts } from '../../runtime/processFacts.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 
 /** The members that describe Node.js itself, or that `simulate` intercepts. */

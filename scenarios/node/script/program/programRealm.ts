@@ -3,7 +3,7 @@
  * Node's own modules therefore work in it, while `globalThis` and the prototypes of its literals are the program's.
  */
 import { Script, constants, createContext, runInThisContext } from 'node:vm';
-import type { LoaderRealm } from '../../app/js/runtime.ts';
+import type { LoaderRealm } from '../../runtime/runtime.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 
 const nodeGlobal = runInThisContext('globalThis') as Record<string, unknown>;

@@ -5,9 +5,9 @@
  * are run within the turn instead, so that the watchdog can stop them too.
  */
 import { AsyncResource } from 'node:async_hooks';
-import { withLongStacks } from '../../app/js/longStacks.ts';
-import { samplerOfThread } from '../../app/watchdog/sampler.ts';
-import { Watchdog } from '../../app/watchdog/watchdog.ts';
+import { withLongStacks } from '../../runtime/longStacks.ts';
+import { samplerOfThread } from '../../runtime/watchdog/sampler.ts';
+import { Watchdog } from '../../runtime/watchdog/watchdog.ts';
 import { framesOf } from '../callSites.ts';
 import { currentProcess, runOutsideScript } from '../context.ts';
 import { withText } from '../errorText.ts';

@@ -4,7 +4,7 @@ import { MICROS_PER_SECOND } from '../../../../engine/core/units.ts';
 import type { SimProcess } from '../../../../sim/world/machine/simProcess.ts';
 import { withoutAnsi } from '../../../../sim/base/text/withoutAnsi.ts';
 import { isLoopback } from '../../../../sim/model/topology/addresses.ts';
-import { AppDisk } from '../../app/js/disk/appDisk.ts';
+import { AppDisk } from '../../runtime/disk/appDisk.ts';
 import { framesOf, withFrames } from '../callSites.ts';
 import { runOutsideScript } from '../context.ts';
 import { messageOf } from '../errorText.ts';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { faultCaseNamed, operatorFailures } from '../../../../scenarios/check/failures.ts';
 import { changeOf } from '../../../../scenarios/check/findings/deploymentChange.ts';
 import { checkDeployment } from '../../../../scenarios/index.ts';
-import { failover, load } from '../../../unit/sim/world/operators/operatorRuns.ts';
+import { failover, load } from '../../../support/sim/operatorRuns.ts';
 
 const text = readFileSync('test/gate/cases/operator.yaml', 'utf8');
 

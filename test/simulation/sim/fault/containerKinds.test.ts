@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import type { Topology } from '../../../../sim/index.ts';
 import { KUBERNETES_DELAYS } from '../../../../sim/model/topology/platform.ts';
-import { END_MS, FAULT_MS, completed, runFault } from '../../../unit/sim/fault/faultWorld.ts';
+import { END_MS, FAULT_MS, completed, runFault } from '../../../support/sim/faultWorld.ts';
 
 const volumes = (persistentData: boolean): Topology => {
   const topology = primaryWithReplicas(appendOnly('always'));

@@ -1,6 +1,6 @@
 /** Tests network faults in a plan: which traffic stops or slows down, and which is unaffected. */
 import { describe, expect, test } from 'vitest';
-import { END_MS, FAULT_MS, completed, runFault } from '../../../unit/sim/fault/faultWorld.ts';
+import { END_MS, FAULT_MS, completed, runFault } from '../../../support/sim/faultWorld.ts';
 
 const FOR_MS = 3000;
 const DURING = [FAULT_MS, FAULT_MS + FOR_MS] as const;

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import type { HealthProbe, PlanEntry, Pod, ProcessSpec, Topology } from '../../../../sim/index.ts';
 import { withSparePods } from '../../../../sim/model/topology/sparePods.ts';
-import { END_MS, type FaultRun, FAULT_MS, completed, runFault } from '../../../unit/sim/fault/faultWorld.ts';
+import { END_MS, type FaultRun, FAULT_MS, completed, runFault } from '../../../support/sim/faultWorld.ts';
 
 const PROBE: HealthProbe = {
   asks: [{ command: ['PING'], wants: ['PONG'] }],

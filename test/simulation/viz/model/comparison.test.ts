@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { compareReports } from '../../../../viz/model/comparison.ts';
 import { renderMessage } from '../../../../sim/base/text/phrase.ts';
-import { cachedRun } from '../../../unit/viz/model/cachedRun.ts';
+import { cachedRun } from '../../../support/cachedRun.ts';
 
 describe('compareReports', () => {
   const { report } = cachedRun('sentinel/primary-killed');

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { buildFaults } from '../../../../viz/model/faults.ts';
 import { buildLanes } from '../../../../viz/model/lanes.ts';
 import { type PlayedRun } from '../../../../viz/model/play.ts';
-import { cachedRun } from '../../../unit/viz/model/cachedRun.ts';
+import { cachedRun } from '../../../support/cachedRun.ts';
 
 const faultsOf = ({ recording, report, scenario }: PlayedRun): ReturnType<typeof buildFaults> =>
   buildFaults(recording, report, buildLanes(recording, scenario));

@@ -7,7 +7,7 @@ import {
   buildOperations,
   worstOperation,
 } from '../../../../viz/model/operations.ts';
-import { cachedRun } from '../../../unit/viz/model/cachedRun.ts';
+import { cachedRun } from '../../../support/cachedRun.ts';
 
 test('buildOperations marks lost writes, and links them to the events that caused the loss', () => {
   const { recording, report } = cachedRun('sentinel/minority-primary');

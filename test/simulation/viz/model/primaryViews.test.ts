@@ -3,7 +3,7 @@ import { buildPrimaryViews } from '../../../../viz/model/primaryViews.ts';
 import { RunStore } from '../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../resolvedScenario.ts';
 import { finished } from '../../../support/finished.ts';
-import { cachedRun } from '../../../unit/viz/model/cachedRun.ts';
+import { cachedRun } from '../../../support/cachedRun.ts';
 
 test('nodes and clients see the old primary before a failover, and no longer after it', () => {
   const { recording, scenario } = cachedRun('sentinel/primary-killed');

@@ -5,7 +5,7 @@ import { observe } from '../../../../sim/search/why/observation.ts';
 import { RunStore } from '../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../resolvedScenario.ts';
 import { finished } from '../../../support/finished.ts';
-import { cachedRun } from '../../../unit/viz/model/cachedRun.ts';
+import { cachedRun } from '../../../support/cachedRun.ts';
 
 const adviceFor = (name: string): Advice => finished(advise(cachedRun(name).scenario, cachedRun(name).report));
 

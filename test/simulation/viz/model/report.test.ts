@@ -9,7 +9,7 @@ import { decisionsOf, describe as described, why } from '../../../../viz/model/s
 import { buildMoments } from '../../../../viz/model/moments.ts';
 import { phrasesKorean } from '../../../../scenarios/locale/ko/phrases.ts';
 import { SENTENCES } from '../../../../viz/texts/sentences.ts';
-import { cachedRun } from '../../../unit/viz/model/cachedRun.ts';
+import { cachedRun } from '../../../support/cachedRun.ts';
 
 /** Scenarios that produce a wide range of messages: sentinels, a cluster, losses, disks and consistency checks. */
 const RUNS: readonly string[] = [

@@ -8,7 +8,7 @@ import { encodeCommand } from '../../../../engine/protocol/encode.ts';
 import type { SimDirectory } from '../../../../sim/world/disk/simDirectory.ts';
 import { SimProcess } from '../../../../sim/world/machine/simProcess.ts';
 import type { TraceRecord } from '../../../../sim/base/time/traceEvent.ts';
-import { makeWorld } from '../../sim/echo.ts';
+import { makeWorld } from '../../../support/sim/echo.ts';
 
 interface Outcome {
   /** Whether the server process is still running. */

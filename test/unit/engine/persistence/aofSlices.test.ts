@@ -6,7 +6,7 @@ import { type Bytes, bytes, parseConfigText, startServer } from '../../../../eng
 import { encodeCommand } from '../../../../engine/protocol/encode.ts';
 import { SimProcess } from '../../../../sim/world/machine/simProcess.ts';
 import type { TraceRecord } from '../../../../sim/base/time/traceEvent.ts';
-import { makeWorld } from '../../sim/echo.ts';
+import { makeWorld } from '../../../support/sim/echo.ts';
 
 const COMMANDS = 5000;
 const SET = encodeCommand(['SET', 'k', 'v'] as unknown as readonly Bytes[]);

@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import type { HistoryNote } from '../../../../engine/index.ts';
 import { bytes } from '../../../../engine/index.ts';
 import { NULL_ARRAY } from '../../../../engine/protocol/reply.ts';
-import { EngineDeployment, type Node, PORT, type Session, textOf } from '../server/engineDeployment.ts';
+import { EngineDeployment, type Node, PORT, type Session, textOf } from '../../../support/engineDeployment.ts';
 
 let deployment: EngineDeployment;
 beforeEach(() => {

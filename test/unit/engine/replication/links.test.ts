@@ -5,7 +5,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { HistoryNote } from '../../../../engine/index.ts';
 import type { TraceRecord } from '../../../../sim/base/time/traceEvent.ts';
-import { EngineDeployment, type Node, PORT, type Session, textOf } from '../server/engineDeployment.ts';
+import { EngineDeployment, type Node, PORT, type Session, textOf } from '../../../support/engineDeployment.ts';
 
 let deployment: EngineDeployment;
 let log: string[];

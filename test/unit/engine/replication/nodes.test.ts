@@ -4,7 +4,7 @@
  */
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { HistoryNote } from '../../../../engine/index.ts';
-import { EngineDeployment, type Node, PORT, type Session, textOf } from '../server/engineDeployment.ts';
+import { EngineDeployment, type Node, PORT, type Session, textOf } from '../../../support/engineDeployment.ts';
 
 let deployment: EngineDeployment;
 beforeEach(() => {

@@ -1,6 +1,6 @@
 /** Tests that a deletion is propagated as UNLINK if its lazyfree setting is on, and as DEL otherwise, as in Redis. */
 import { expect, test } from 'vitest';
-import { EngineDeployment, type Node, type Session, takeStream } from './engineDeployment.ts';
+import { EngineDeployment, type Node, type Session, takeStream } from '../../../support/engineDeployment.ts';
 
 const withReplica = (configuration: string): { deployment: EngineDeployment; node: Node; session: Session } => {
   const deployment = new EngineDeployment();

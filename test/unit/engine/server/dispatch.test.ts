@@ -1,6 +1,13 @@
 /** Tests command dispatch: the order of its checks, EXEC after a role change, and what is propagated to replicas. */
 import { describe, expect, test } from 'vitest';
-import { EngineDeployment, type Node, type Session, takeStream, textOf, writesOf } from './engineDeployment.ts';
+import {
+  EngineDeployment,
+  type Node,
+  type Session,
+  takeStream,
+  textOf,
+  writesOf,
+} from '../../../support/engineDeployment.ts';
 
 const single = (configuration = ''): { deployment: EngineDeployment; node: Node; session: Session } => {
   const deployment = new EngineDeployment();

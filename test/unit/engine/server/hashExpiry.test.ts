@@ -1,6 +1,6 @@
 /** Tests hash field expiry: what is propagated, and what replicas return before they receive the deletion. */
 import { beforeEach, expect, test } from 'vitest';
-import { EngineDeployment, type Node, PORT, type Session, takeStream } from './engineDeployment.ts';
+import { EngineDeployment, type Node, PORT, type Session, takeStream } from '../../../support/engineDeployment.ts';
 
 const FAR = 4_102_444_800_000;
 let deployment: EngineDeployment;

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { ms } from '../../../../engine/core/units.ts';
-import { EngineDeployment, type Node, PORT, takeStream, textOf, writesOf } from './engineDeployment.ts';
+import { EngineDeployment, type Node, PORT, takeStream, textOf, writesOf } from '../../../support/engineDeployment.ts';
 
 /** Opens a connection and sends `line`. Returns an array that collects the chunks that it receives. */
 const listen = (deployment: EngineDeployment, node: Node, line: string): string[] => {

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { ErrorReply, type Reply, Status } from '../../../../engine/protocol/reply.ts';
-import { EngineDeployment, type Node, type Session, takeStream } from './engineDeployment.ts';
+import { EngineDeployment, type Node, type Session, takeStream } from '../../../support/engineDeployment.ts';
 
 const LOOP = 'while true do end';
 const SLOW = 'busy-reply-threshold 5';

@@ -4,7 +4,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { InvariantError } from '../../../../engine/core/errors.ts';
 import { Database } from '../../../../engine/keyspace/database.ts';
-import { EngineDeployment } from './engineDeployment.ts';
+import { EngineDeployment } from '../../../support/engineDeployment.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();

@@ -1,7 +1,7 @@
 /** Tests which operations count as a change to a key under WATCH. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { NULL_ARRAY } from '../../../../engine/index.ts';
-import { EngineDeployment, type Session, textOf } from './engineDeployment.ts';
+import { EngineDeployment, type Session, textOf } from '../../../support/engineDeployment.ts';
 
 let deployment: EngineDeployment;
 let watcher: Session;

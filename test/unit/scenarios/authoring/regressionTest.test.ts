@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { type TestedApp, regressionTestText } from '../../../../scenarios/authoring/regressionTest.ts';
 import type { OwnNames } from '../../../../scenarios/authoring/savedRun.ts';
 import type { ExpandedScenario } from '../../../../sim/model/scenario.ts';
-import { entry, scenarioWith } from '../../sim/search/explore/reports.ts';
+import { entry, scenarioWith } from '../../../support/sim/exploredReports.ts';
 
 const textOf = (
   scenario: ExpandedScenario,

@@ -1,7 +1,7 @@
 /** Tests DNS faults, using a replica that must resolve its primary's name after losing its link. */
 import { describe, expect, test } from 'vitest';
 import type { PlanEntry } from '../../../../sim/index.ts';
-import { END_MS, FAULT_MS, type FaultRun, runFault } from './faultWorld.ts';
+import { END_MS, FAULT_MS, type FaultRun, runFault } from '../../../support/sim/faultWorld.ts';
 
 const RESET_AT_MS = FAULT_MS + 100;
 const RESET: PlanEntry = { when: { atMs: RESET_AT_MS }, do: 'reset', target: 'redis-replica-1' };

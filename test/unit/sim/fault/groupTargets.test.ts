@@ -6,7 +6,7 @@ import { SentinelView } from '../../../../sim/verify/views/sentinelView.ts';
 import { checkTarget, resolveMachines, resolveProcesses } from '../../../../sim/fault/target.ts';
 import type { FaultDependencies } from '../../../../sim/fault/faultDependencies.ts';
 import type { SimProcess } from '../../../../sim/world/machine/simProcess.ts';
-import { END_MS, FAULT_MS, completed, runFault } from './faultWorld.ts';
+import { END_MS, FAULT_MS, completed, runFault } from '../../../support/sim/faultWorld.ts';
 
 interface Spec {
   readonly name: string;

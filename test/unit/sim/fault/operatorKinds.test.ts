@@ -1,7 +1,7 @@
 /** Tests an operator's commands on a deployment that requires a password. */
 import { describe, expect, test } from 'vitest';
 import { primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
-import { runFault } from './faultWorld.ts';
+import { runFault } from '../../../support/sim/faultWorld.ts';
 
 const GUARDED = primaryWithReplicas([
   ['requirepass', 'geheim'],

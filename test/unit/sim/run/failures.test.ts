@@ -4,7 +4,7 @@ import { type ClassifiedFailure, failuresOf } from '../../../../sim/run/failures
 import { untestedOf } from '../../../../sim/run/judge.ts';
 import { type Phrase, phrase, renderMessage } from '../../../../sim/base/text/phrase.ts';
 import type { VerdictReport } from '../../../../sim/model/report.ts';
-import { reportWith } from '../search/explore/reports.ts';
+import { reportWith } from '../../../support/sim/exploredReports.ts';
 
 const verdicts: readonly VerdictReport[] = [
   { name: 'convergence', verdict: 'violated', expected: 'holds', detail: 'apart' },

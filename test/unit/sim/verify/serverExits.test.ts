@@ -10,7 +10,7 @@ import { type Phrase, joinMessages, phrase, renderMessage } from '../../../../si
 import { resultOf } from '../../../../sim/verify/check.ts';
 import { severalFindings } from '../../../../sim/verify/evidence/findings.ts';
 import { ServerExits } from '../../../../sim/verify/watch/serverExits.ts';
-import { reportWith, scenarioWith } from '../search/explore/reports.ts';
+import { reportWith, scenarioWith } from '../../../support/sim/exploredReports.ts';
 
 const READY = 'Ready to accept connections';
 const CORRUPT = 'Unrecoverable error: corrupted cluster config file';

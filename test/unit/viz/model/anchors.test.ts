@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { FIRST_PRIMARY, onDown, onNote, onStep } from '../../../../scenarios/catalog/lessons/lesson.ts';
 import { findAnchors } from '../../../../viz/model/anchors.ts';
-import { cachedRun } from './cachedRun.ts';
+import { cachedRun } from '../../../support/cachedRun.ts';
 
 const { recording } = cachedRun('lessons/two-sentinels');
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { SENTINEL_EVENT } from '../../../../engine/protocol/sentinelNames.ts';
 import { CausalLinks } from '../../../../viz/model/causalLinks.ts';
-import { cachedRun } from './cachedRun.ts';
+import { cachedRun } from '../../../support/cachedRun.ts';
 
 describe('CausalLinks', () => {
   const { recording } = cachedRun('sentinel/primary-killed');

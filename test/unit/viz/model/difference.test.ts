@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { firstDifference } from '../../../../viz/model/difference.ts';
 import { play } from '../../../../viz/model/play.ts';
-import { cachedRun } from './cachedRun.ts';
+import { cachedRun } from '../../../support/cachedRun.ts';
 import { finished } from '../../../support/finished.ts';
 
 test('a forked run first differs from the original run at the time of the added fault', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { messageWords } from '../../../../viz/model/events.ts';
-import { cachedRun } from './cachedRun.ts';
+import { cachedRun } from '../../../support/cachedRun.ts';
 
 test('messageWords counts messages by name, the most frequent first', () => {
   const { recording } = cachedRun('sentinel/primary-killed');

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type Lane, buildLanes } from '../../../../viz/model/lanes.ts';
-import { cachedRun } from './cachedRun.ts';
+import { cachedRun } from '../../../support/cachedRun.ts';
 
 const statesOf = (lanes: readonly Lane[], name: string): readonly string[] =>
   lanes.find((lane) => lane.name === name)?.spans.map(({ state }) => state) ?? [];

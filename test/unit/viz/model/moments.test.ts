@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { buildMoments } from '../../../../viz/model/moments.ts';
-import { cachedRun } from './cachedRun.ts';
+import { cachedRun } from '../../../support/cachedRun.ts';
 
 test('a failover produces timeline markers for SDOWN, ODOWN, leader, promotion and switch, in order', () => {
   const { recording, report } = cachedRun('sentinel/primary-killed');

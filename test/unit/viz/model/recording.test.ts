@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { KIND } from '../../../../sim/base/time/kinds.ts';
 import { NONE, RECORDS_MAX, Recording } from '../../../../viz/model/recording.ts';
-import { cachedRun } from './cachedRun.ts';
+import { cachedRun } from '../../../support/cachedRun.ts';
 
 describe('Recording', () => {
   const { recording, report } = cachedRun('sentinel/primary-killed');

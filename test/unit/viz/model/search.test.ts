@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { MATCHES_MAX, parseQuery, search } from '../../../../viz/model/search.ts';
 import { Recording } from '../../../../viz/model/recording.ts';
 import { describe as describeRow } from '../../../../viz/model/story/why.ts';
-import { cachedRun } from './cachedRun.ts';
+import { cachedRun } from '../../../support/cachedRun.ts';
 
 const find = (recording: Recording, query: string): readonly number[] => [...search(recording, parseQuery(query)).rows];
 

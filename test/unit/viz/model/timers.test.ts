@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { buildTimers } from '../../../../viz/model/timers.ts';
-import { cachedRun } from './cachedRun.ts';
+import { cachedRun } from '../../../support/cachedRun.ts';
 
 test("the timeline's timers last for down-after-milliseconds and failover-timeout", () => {
   const { recording, scenario } = cachedRun('sentinel/primary-killed');

@@ -15,7 +15,7 @@ import {
   rememberNodes,
 } from '../../../../../sim/model/topology/nodeAddresses.ts';
 import type { NodeNames } from '../../../../../sim/model/topology/topology.ts';
-import { SECOND, makeWorld } from '../../../../unit/sim/echo.ts';
+import { SECOND, makeWorld } from '../../../../support/sim/echo.ts';
 import { clientsFor, zonesOf } from '../../../../../sim/world/client/defaultClients.ts';
 
 const NODES: NodeNames = { names: ['a', 'b', 'c'], tries: 3, pauseMs: 5000, whileRunning: true };

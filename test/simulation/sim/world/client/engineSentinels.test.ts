@@ -16,9 +16,9 @@ import { type WriterSpec, workloadClient } from '../../../../../sim/world/client
 import { runScenario } from '../../../../../sim/run/run.ts';
 import type { PlanEntry, ResolvedScenario } from '../../../../../sim/model/scenario.ts';
 import type { Locator } from '../../../../../sim/model/topology/serviceLocator.ts';
-import { EngineDeployment, type Node, PORT } from '../../../../unit/engine/server/engineDeployment.ts';
-import { SECOND } from '../../../../unit/sim/echo.ts';
-import { SERVICE } from '../../../../unit/sim/world/client/fakeServers.ts';
+import { EngineDeployment, type Node, PORT } from '../../../../support/engineDeployment.ts';
+import { SECOND } from '../../../../support/sim/echo.ts';
+import { SERVICE } from '../../../../support/sim/fakeServers.ts';
 
 const SENTINEL_PORT = 26379;
 const CONFIG_FILE = bytes('sentinel.conf');

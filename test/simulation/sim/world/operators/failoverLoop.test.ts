@@ -1,6 +1,6 @@
 /** Tests the model of spotahome's redis-operator by the state of the servers after its reconcile passes. */
 import { describe, expect, test } from 'vitest';
-import { failover, operatorActions, roles, run, step } from '../../../../unit/sim/world/operators/operatorRuns.ts';
+import { failover, operatorActions, roles, run, step } from '../../../../support/sim/operatorRuns.ts';
 
 const SHOP = failover('redis: { replicas: 2 }');
 

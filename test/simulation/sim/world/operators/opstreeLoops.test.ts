@@ -1,6 +1,6 @@
 /** Tests the model of OT-CONTAINER-KIT's operator, with the probes and hooks of its pods. */
 import { describe, expect, test } from 'vitest';
-import { operatorActions, opstree, roles, run, step } from '../../../../unit/sim/world/operators/operatorRuns.ts';
+import { operatorActions, opstree, roles, run, step } from '../../../../support/sim/operatorRuns.ts';
 
 const replication = (spec: string): string => opstree('RedisReplication', 'a', `clusterSize: 2, ${spec}`);
 

@@ -4,7 +4,7 @@ import { perfettoText } from '../../../../../viz/model/export/exportPerfetto.ts'
 import { buildFaults } from '../../../../../viz/model/faults.ts';
 import { buildLanes } from '../../../../../viz/model/lanes.ts';
 import { buildMoments } from '../../../../../viz/model/moments.ts';
-import { cachedRun } from '../../../../unit/viz/model/cachedRun.ts';
+import { cachedRun } from '../../../../support/cachedRun.ts';
 
 interface TraceEvent {
   readonly ph: string;

@@ -11,7 +11,7 @@ import {
   kill,
   restart,
   runSandboxScript,
-} from '../../../../unit/viz/model/sandbox/runSandboxScript.ts';
+} from '../../../../support/runSandboxScript.ts';
 import { fewerInCi } from '../../../../support/tiers.ts';
 
 const named = (name: Challenge['name']): Challenge => CHALLENGES.find((one) => one.name === name) as Challenge;

@@ -20,7 +20,7 @@ import {
   kill,
   restart,
   runSandboxScript,
-} from '../../../../unit/viz/model/sandbox/runSandboxScript.ts';
+} from '../../../../support/runSandboxScript.ts';
 
 const last = (sandbox: Sandbox) => sandbox.frames.scene().exchanges.at(-1);
 const hashOf = ({ run }: Pick<Sandbox, 'run'>): string => run.world.kernel.hash;

@@ -16,7 +16,7 @@ import {
   kill,
   restart,
   runSandboxScript,
-} from '../../../../unit/viz/model/sandbox/runSandboxScript.ts';
+} from '../../../../support/runSandboxScript.ts';
 
 const stateOf = (sandbox: Sandbox) => new Board(sandbox.frames.scene().board).stateAt(sandbox.run.nowMicros);
 const serversOf = (sandbox: Sandbox) => stateOf(sandbox).servers;

@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import { factOf } from '../../../../../engine/server/catalogue/commandMetadataReader.ts';
 import type { Reply } from '../../../../../engine/index.ts';
-import { EngineDeployment } from '../engineDeployment.ts';
+import { EngineDeployment } from '../../../../support/engineDeployment.ts';
 
 interface Row {
   readonly name: string;

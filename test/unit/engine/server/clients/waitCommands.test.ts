@@ -1,6 +1,6 @@
 /** Tests WAIT and the REPLCONF GETACK that it adds to the replication stream. */
 import { expect, test } from 'vitest';
-import { EngineDeployment, takeStream } from '../engineDeployment.ts';
+import { EngineDeployment, takeStream } from '../../../../support/engineDeployment.ts';
 
 const GETACK = 'REPLCONF GETACK *';
 

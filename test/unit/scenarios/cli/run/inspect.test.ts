@@ -2,8 +2,8 @@
 import { pathToFileURL } from 'node:url';
 import inspector, { type Debugger } from 'node:inspector';
 import { expect, test } from 'vitest';
-import { loadApp } from '../../../../../scenarios/node/app/js/loadApp.ts';
-import { appWorkloads } from '../../../../../scenarios/node/app/js/appWorkload.ts';
+import { loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
+import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
 import { withBreakOnStart } from '../../../../../scenarios/cli/run/inspect.ts';
 import { runScenario } from '../../../../../sim/index.ts';
 import { createAppDirectory, linesOf, scenario } from '../../../../support/appRun.ts';

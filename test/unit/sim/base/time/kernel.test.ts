@@ -1,5 +1,5 @@
 /** Tests the simulation kernel: event order, record IDs, causes and the trace hash. */
-import { must } from '../../echo.ts';
+import { must } from '../../../../support/sim/echo.ts';
 import { expect, it } from 'vitest';
 import { type CauseId, micros } from '../../../../../engine/core/units.ts';
 import { Kernel } from '../../../../../sim/base/time/kernel.ts';

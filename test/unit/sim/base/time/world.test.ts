@@ -3,7 +3,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { TraceWriter } from '../../../../../sim/world/trace/traceWriter.ts';
-import { echoClient, echoLog, echoServer, makeWorld, must } from '../../echo.ts';
+import { echoClient, echoLog, echoServer, makeWorld, must } from '../../../../support/sim/echo.ts';
 
 const runEcho = (seed: number, lines: string[] | null): { hash: string; received: number; events: number } => {
   const world = makeWorld(seed);

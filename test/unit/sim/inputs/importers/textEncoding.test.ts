@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { encodingOf } from '../../../../../sim/inputs/importers/textEncoding.ts';
 import { readYaml } from '../../../../../sim/inputs/importers/yamlTree.ts';
-import { refusalOf } from '../../model/topology/refusalOf.ts';
+import { refusalOf } from '../../../../support/sim/refusalOf.ts';
 
 const TEXT = '# 배포 파일입니다\nservices: {}\n';
 const little = (text: string): Buffer => Buffer.from(text, 'utf16le');

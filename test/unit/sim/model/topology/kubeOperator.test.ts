@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { readScenario } from '../../../../../scenarios/index.ts';
 import { type Topology, runScenario } from '../../../../../sim/index.ts';
 import { validateTopology } from '../../../../../sim/model/topology/validateTopology.ts';
-import { refusalOf } from './refusalOf.ts';
+import { refusalOf } from '../../../../support/sim/refusalOf.ts';
 
 const PAIR = [{ name: 'a' }, { name: 'b', follows: 'a' }];
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/inputs/importers/deployment/importDeployment.ts';
 import { dockerBytes, quantityBytes } from '../../../../../sim/model/topology/memorySizes.ts';
 import type { ProcessSpec } from '../../../../../sim/model/topology/topology.ts';
-import { refusalOf } from './refusalOf.ts';
+import { refusalOf } from '../../../../support/sim/refusalOf.ts';
 
 const load = (text: string, file = 'a.yaml'): readonly ProcessSpec[] =>
   importDeployment([{ file, text }], noOtherFiles).processes;

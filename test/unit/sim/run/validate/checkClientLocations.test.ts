@@ -3,7 +3,7 @@ import { checkClientLocations } from '../../../../../sim/run/validate/checkClien
 import type { ResolvedScenario } from '../../../../../sim/index.ts';
 import { scenarios } from '../../../../../scenarios/index.ts';
 import { resolvedScenario } from '../../../../simulation/resolvedScenario.ts';
-import { refusalOf } from '../../model/topology/refusalOf.ts';
+import { refusalOf } from '../../../../support/sim/refusalOf.ts';
 import { Problems } from '../../../../../sim/base/schema/problems.ts';
 
 const check = (scenario: ResolvedScenario): void => {

@@ -17,11 +17,11 @@ import {
 } from '../../../../../sim/search/explore/campaignState.ts';
 import { mergeCampaigns } from '../../../../../sim/search/explore/mergeCampaigns.ts';
 import type { Candidate } from '../../../../../sim/search/explore/candidate.ts';
-import type { Excuse, RunSummary } from '../../../../../sim/search/explore/runSummary.ts';
+import type { Excuse, RunSummary } from '../../../../../sim/search/explore/campaignRecord.ts';
 import { resolve } from '../../../../../scenarios/index.ts';
 import { noOtherFiles } from '../../../../../sim/inputs/importers/deployment/importDeployment.ts';
 import { validateScenario } from '../../../../../sim/run/validate/validateScenario.ts';
-import { entry, scenarioWith, summaryWith } from './reports.ts';
+import { entry, scenarioWith, summaryWith } from '../../../../support/sim/exploredReports.ts';
 import { readCampaignFile } from '../../../../../sim/search/explore/campaignFile.ts';
 
 const PLAN = [

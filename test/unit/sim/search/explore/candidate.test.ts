@@ -1,7 +1,7 @@
 /** Tests which expectations apply to a plan that the search itself has generated. */
 import { expect, test } from 'vitest';
 import { scenarioOf } from '../../../../../sim/search/explore/candidate.ts';
-import { entry, scenarioWith } from './reports.ts';
+import { entry, scenarioWith } from '../../../../support/sim/exploredReports.ts';
 
 const plan = [entry('power', 0, { target: 'n1' })];
 

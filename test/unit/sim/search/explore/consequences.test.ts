@@ -4,7 +4,7 @@ import { type NodeLogLine, consequencesOf } from '../../../../../sim/search/expl
 import { expandScenario } from '../../../../../sim/fault/expandPlan.ts';
 import type { ExpandedScenario } from '../../../../../sim/model/scenario.ts';
 import type { TraceRecord, TraceSink } from '../../../../../sim/base/time/traceEvent.ts';
-import { scenarioWith } from './reports.ts';
+import { scenarioWith } from '../../../../support/sim/exploredReports.ts';
 
 const [kill, clog, pause] = ['kill', 'clog', 'pause'].map((kind) => ({
   when: { atMs: 1000 },

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { type FailureClass, failureClasses, sameFailure } from '../../../../../sim/search/explore/failureClass.ts';
 import { type Phrase, phrase, renderMessage } from '../../../../../sim/base/text/phrase.ts';
 import type { LostWrite, VerdictReport } from '../../../../../sim/model/report.ts';
-import { reportWith } from './reports.ts';
+import { reportWith } from '../../../../support/sim/exploredReports.ts';
 
 const violated = (name: string, detail: string, event?: number): VerdictReport => ({
   name,

@@ -1,7 +1,7 @@
 /** Tests that signatures distinguish runs by their behaviour, not by exact times or names. */
 import { expect, test } from 'vitest';
 import { featuresOf, signatureOf } from '../../../../../sim/search/explore/signature.ts';
-import { reportWith } from './reports.ts';
+import { reportWith } from '../../../../support/sim/exploredReports.ts';
 
 test('two runs get the same fingerprint if their event counts are similar and their nodes end in the same states', () => {
   const base = { marks: { tiltEntered: 5 }, fired: { kill: 2 }, unavailableMs: 4100 };

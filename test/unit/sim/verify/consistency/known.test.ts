@@ -12,7 +12,7 @@ import { modelOf } from '../../../../../sim/verify/consistency/models.ts';
 import { search } from '../../../../../sim/verify/consistency/search.ts';
 import type { DataModel } from '../../../../../sim/world/client/call.ts';
 import { History } from '../../../../../sim/world/client/history.ts';
-import { type CallSpec, callsOf, resultOf } from './histories.ts';
+import { type CallSpec, callsOf, resultOf } from '../../../../support/sim/histories.ts';
 
 type Short = Omit<CallSpec, 'model'>;
 

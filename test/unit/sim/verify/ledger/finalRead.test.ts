@@ -5,7 +5,7 @@ import { type FinalReadResult, finalReader, newFinalRead } from '../../../../../
 import type { WriteRecord } from '../../../../../sim/verify/ledger/ledger.ts';
 import { modelAgrees } from '../../../../../sim/verify/invariants/modelAgrees.ts';
 import { History } from '../../../../../sim/world/client/history.ts';
-import { PORT, type World, makeWorld } from '../../echo.ts';
+import { PORT, type World, makeWorld } from '../../../../support/sim/echo.ts';
 
 const KEYS = [
   { key: bytes('set'), isSet: true },

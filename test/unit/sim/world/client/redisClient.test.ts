@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { type Bytes, type Connection, type Host, type Reply, bytes } from '../../../../../engine/index.ts';
 import { type Greeting, RedisClient, parseServerName } from '../../../../../sim/world/client/redisClient.ts';
 import type { SimProcess } from '../../../../../sim/world/machine/simProcess.ts';
-import { PORT, type World, makeWorld, must } from '../../echo.ts';
+import { PORT, type World, makeWorld, must } from '../../../../support/sim/echo.ts';
 
 interface Setup {
   readonly world: World;

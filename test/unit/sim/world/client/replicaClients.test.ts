@@ -7,8 +7,14 @@ import { History, type Read } from '../../../../../sim/world/client/history.ts';
 import { readerClient } from '../../../../../sim/world/client/reader.ts';
 import { REPLICAS_REFRESH_MS } from '../../../../../sim/world/client/replicaClients.ts';
 import { SENTINEL_RETRY_MS } from '../../../../../sim/world/client/sentinels.ts';
-import { SECOND, type World, makeWorld, must } from '../../echo.ts';
-import { type FakeDataNode, type FakeSentinel, SERVICE, fakeDataNode, fakeSentinel } from './fakeServers.ts';
+import { SECOND, type World, makeWorld, must } from '../../../../support/sim/echo.ts';
+import {
+  type FakeDataNode,
+  type FakeSentinel,
+  SERVICE,
+  fakeDataNode,
+  fakeSentinel,
+} from '../../../../support/sim/fakeServers.ts';
 
 interface Setup {
   readonly world: World;

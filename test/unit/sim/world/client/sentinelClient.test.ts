@@ -10,8 +10,14 @@ import type { ServerClient } from '../../../../../sim/world/client/serverClient.
 import { LISTENER_PING_PERIOD_MS } from '../../../../../sim/world/client/switchListener.ts';
 import type { SimProcess } from '../../../../../sim/world/machine/simProcess.ts';
 import type { Locator } from '../../../../../sim/model/topology/serviceLocator.ts';
-import { PORT, type World, makeWorld, must } from '../../echo.ts';
-import { type FakeDataNode, type FakeSentinel, SERVICE, fakeDataNode, fakeSentinel } from './fakeServers.ts';
+import { PORT, type World, makeWorld, must } from '../../../../support/sim/echo.ts';
+import {
+  type FakeDataNode,
+  type FakeSentinel,
+  SERVICE,
+  fakeDataNode,
+  fakeSentinel,
+} from '../../../../support/sim/fakeServers.ts';
 
 const CONNECT_TIMEOUT_MS = 1000;
 

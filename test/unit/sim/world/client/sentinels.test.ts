@@ -3,8 +3,15 @@ import { describe, expect, test } from 'vitest';
 import { type Host, bytes } from '../../../../../engine/index.ts';
 import type { ServerName } from '../../../../../sim/world/client/redisClient.ts';
 import { SENTINEL_TIMEOUT_MS, Sentinels } from '../../../../../sim/world/client/sentinels.ts';
-import { PORT, type World, makeWorld, must } from '../../echo.ts';
-import { type FakeDataNode, type FakeSentinel, SERVICE, fakeDataNode, fakeSentinel, serve } from './fakeServers.ts';
+import { PORT, type World, makeWorld, must } from '../../../../support/sim/echo.ts';
+import {
+  type FakeDataNode,
+  type FakeSentinel,
+  SERVICE,
+  fakeDataNode,
+  fakeSentinel,
+  serve,
+} from '../../../../support/sim/fakeServers.ts';
 
 interface Setup {
   readonly world: World;

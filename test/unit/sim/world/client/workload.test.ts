@@ -11,8 +11,8 @@ import {
 import { readerClient, readerLocators } from '../../../../../sim/world/client/reader.ts';
 import { type Recorder, isWriter, workloadClient, workloadKeys } from '../../../../../sim/world/client/workload.ts';
 import type { ClientSpec, ClientWork } from '../../../../../sim/model/scenario.ts';
-import { PORT, SECOND, makeWorld } from '../../echo.ts';
-import { type Respond, SERVICE, fakeDataNode, fakeSentinel, serve } from './fakeServers.ts';
+import { PORT, SECOND, makeWorld } from '../../../../support/sim/echo.ts';
+import { type Respond, SERVICE, fakeDataNode, fakeSentinel, serve } from '../../../../support/sim/fakeServers.ts';
 
 const spec = (fields: Partial<ClientWork>): ClientSpec => ({
   name: 'C1',

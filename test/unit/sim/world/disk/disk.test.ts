@@ -4,7 +4,7 @@ import { type Bytes, bytes } from '../../../../../engine/core/bytes.ts';
 import { ms } from '../../../../../engine/core/units.ts';
 import { type File, type FileError, type Host, HostFileError } from '../../../../../engine/host.ts';
 import type { SimProcess } from '../../../../../sim/world/machine/simProcess.ts';
-import { makeWorld, type World, must } from '../../echo.ts';
+import { makeWorld, type World, must } from '../../../../support/sim/echo.ts';
 
 const A = bytes('a.aof');
 const B = bytes('b.aof');

@@ -7,7 +7,7 @@ import { SimProcess } from '../../../../../sim/world/machine/simProcess.ts';
 import { runEntrypoint } from '../../../../../sim/world/machine/entrypoint.ts';
 import type { EntrypointContainer } from '../../../../../sim/model/topology/nodeAddresses.ts';
 import type { AskSentinels, ProcessSpec } from '../../../../../sim/model/topology/topology.ts';
-import { SECOND, type World, makeWorld } from '../../echo.ts';
+import { SECOND, type World, makeWorld } from '../../../../support/sim/echo.ts';
 
 type Directives = ProcessSpec['directives'];
 

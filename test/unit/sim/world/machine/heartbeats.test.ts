@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { recoveryWindowMs } from '../../../../../scenarios/check/caseScenario.ts';
 import type { PlanEntry, RunReport } from '../../../../../sim/index.ts';
-import { load, operatorActions, opstree, run, step } from '../operators/operatorRuns.ts';
+import { load, operatorActions, opstree, run, step } from '../../../../support/sim/operatorRuns.ts';
 
 const manifests = (kind: string, pod: string = ''): string => `
 apiVersion: apps/v1

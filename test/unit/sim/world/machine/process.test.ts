@@ -8,7 +8,7 @@ import { ms } from '../../../../../engine/core/units.ts';
 import type { Child, ChildResult, Connection, Host } from '../../../../../engine/host.ts';
 import { CHILD_SLICE_BYTES_MAX } from '../../../../../sim/world/machine/costs.ts';
 import type { ProcessEnd, SimProcess } from '../../../../../sim/world/machine/simProcess.ts';
-import { echoClient, echoLog, makeWorld, type World, must } from '../../echo.ts';
+import { echoClient, echoLog, makeWorld, type World, must } from '../../../../support/sim/echo.ts';
 
 const program = (run: (host: Host) => void): { world: World; process: SimProcess } => {
   const world = makeWorld(5);

@@ -4,7 +4,7 @@ import { appendOnly, primaryWithReplicas } from '../../../../../scenarios/catalo
 import type { PlanEntry, PodUpdate, ProcessSpec, Topology } from '../../../../../sim/index.ts';
 import { withSuccessors } from '../../../../../sim/model/topology/sparePods.ts';
 import { validateTopology } from '../../../../../sim/model/topology/validateTopology.ts';
-import { type FaultRun, FAULT_MS, runFault } from '../../fault/faultWorld.ts';
+import { type FaultRun, FAULT_MS, runFault } from '../../../../support/sim/faultWorld.ts';
 
 /** Returns a topology with the first `count` servers of a primary and its replicas, run as containers. */
 const containers = (count: number, process: Partial<ProcessSpec> = {}): Topology => {

@@ -4,7 +4,7 @@ import { bytes } from '../../../../../engine/core/bytes.ts';
 import { ms } from '../../../../../engine/core/units.ts';
 import type { Connection, NetError } from '../../../../../engine/host.ts';
 import { SimProcess } from '../../../../../sim/world/machine/simProcess.ts';
-import { EngineDeployment, type Node, PORT } from '../../../engine/server/engineDeployment.ts';
+import { EngineDeployment, type Node, PORT } from '../../../../support/engineDeployment.ts';
 
 const SECURE = `port 0\ntls-port ${PORT}\ntls-cert-file a\ntls-key-file b\ntls-auth-clients no`;
 

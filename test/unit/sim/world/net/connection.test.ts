@@ -7,7 +7,7 @@ import { ms } from '../../../../../engine/core/units.ts';
 import type { Connection, NetError } from '../../../../../engine/host.ts';
 import { RECEIVE_BUFFER_BYTES, SEND_BUFFER_BYTES } from '../../../../../sim/world/net/limits.ts';
 import type { SimProcess } from '../../../../../sim/world/machine/simProcess.ts';
-import { makeWorld, PORT, type World, must } from '../../echo.ts';
+import { makeWorld, PORT, type World, must } from '../../../../support/sim/echo.ts';
 
 interface Side {
   connection: Connection | null;

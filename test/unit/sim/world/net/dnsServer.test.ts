@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { bytes } from '../../../../../engine/core/bytes.ts';
-import { makeWorld } from '../../echo.ts';
+import { makeWorld } from '../../../../support/sim/echo.ts';
 
 it("each machine's resolver has its own cache, which keeps a DNS answer for its TTL", () => {
   const world = makeWorld(1);

@@ -10,7 +10,7 @@ import {
   sliceOperations,
 } from '../../../../../viz/model/window/slice.ts';
 import { KIND } from '../../../../../sim/base/time/kinds.ts';
-import { cachedRun } from '../cachedRun.ts';
+import { cachedRun } from '../../../../support/cachedRun.ts';
 
 const COLUMNS = 100;
 

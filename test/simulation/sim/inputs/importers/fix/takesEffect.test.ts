@@ -14,7 +14,7 @@ import type { Fix } from '../../../../../../sim/inputs/importers/fix/fix.ts';
 import { takesEffect } from '../../../../../../sim/inputs/importers/fix/takesEffect.ts';
 import { chartChoiceOf } from '../../../../../../sim/inputs/importers/helm/chartNaming.ts';
 import { type Topology, directiveOf } from '../../../../../../sim/model/topology/topology.ts';
-import { DEPLOYMENTS, type SampleDeployment } from '../../../../../unit/sim/inputs/importers/fix/deployments.ts';
+import { DEPLOYMENTS, type SampleDeployment } from '../../../../../support/sim/fixedDeployments.ts';
 
 const readerOf =
   ({ beside = {} }: SampleDeployment) =>

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { ConfigError } from '../../../../../../engine/core/errors.ts';
 import { JobBatch } from '../../../../../../scenarios/cli/explore/queue/jobBatch.ts';
 import { parseRedisAddress } from '../../../../../../scenarios/cli/explore/queue/redisConnection.ts';
-import { summaryWith } from '../../../../sim/search/explore/reports.ts';
+import { summaryWith } from '../../../../../support/sim/exploredReports.ts';
 import type { ExploreResult } from '../../../../../../scenarios/node/runner/exploreJob.ts';
 
 describe('the Redis URL of the queue', () => {

@@ -6,7 +6,7 @@ import { ScenarioError } from '../../../../../../engine/core/errors.ts';
 import { importDeployment, noOtherFiles } from '../../../../../../sim/inputs/importers/deployment/importDeployment.ts';
 import { passwordOf } from '../../../../../../sim/model/topology/topology.ts';
 import type { Topology } from '../../../../../../sim/model/topology/topology.ts';
-import { refusalOf } from '../../../model/topology/refusalOf.ts';
+import { refusalOf } from '../../../../../support/sim/refusalOf.ts';
 
 const seed = (name: string): string =>
   readFileSync(new URL(`../../../../../../scenarios/seeds/${name}`, import.meta.url), 'utf8');

@@ -5,7 +5,7 @@ import { suspectsOf } from '../../../../../../scenarios/check/findings/findingRu
 import { importDeployment } from '../../../../../../sim/inputs/importers/deployment/importDeployment.ts';
 import { UnreadableFileError, passwordOf, type Topology } from '../../../../../../sim/model/topology/topology.ts';
 import { validateTopology } from '../../../../../../sim/model/topology/validateTopology.ts';
-import { refusalOf } from '../../../model/topology/refusalOf.ts';
+import { refusalOf } from '../../../../../support/sim/refusalOf.ts';
 
 type Files = Readonly<Record<string, string>>;
 

@@ -5,7 +5,7 @@ import { scenarioFor } from '../../../../../../scenarios/index.ts';
 import { runScenario } from '../../../../../../sim/run/run.ts';
 import { importDeployment, noOtherFiles } from '../../../../../../sim/inputs/importers/deployment/importDeployment.ts';
 import { type Topology, passwordOf } from '../../../../../../sim/model/topology/topology.ts';
-import { refusalOf } from '../../../model/topology/refusalOf.ts';
+import { refusalOf } from '../../../../../support/sim/refusalOf.ts';
 
 const load = (files: Readonly<Record<string, string>>): Topology =>
   importDeployment(

@@ -4,7 +4,7 @@ import { importDeployment, noOtherFiles } from '../../../../../../sim/inputs/imp
 import { sentinelServices } from '../../../../../../sim/model/topology/sentinelService.ts';
 import type { Topology } from '../../../../../../sim/model/topology/topology.ts';
 import { validateTopology } from '../../../../../../sim/model/topology/validateTopology.ts';
-import { refusalOf } from '../../../model/topology/refusalOf.ts';
+import { refusalOf } from '../../../../../support/sim/refusalOf.ts';
 
 type Files = Readonly<Record<string, string>>;
 

@@ -4,7 +4,7 @@ import { ScenarioError } from '../../../../../../engine/core/errors.ts';
 import { importApplication } from '../../../../../../sim/inputs/importers/deployment/importApplication.ts';
 import { importDeployment } from '../../../../../../sim/inputs/importers/deployment/importDeployment.ts';
 import type { ReadText } from '../../../../../../sim/model/topology/topology.ts';
-import { refusalOf } from '../../../model/topology/refusalOf.ts';
+import { refusalOf } from '../../../../../support/sim/refusalOf.ts';
 
 const COMPOSE = `
 services:

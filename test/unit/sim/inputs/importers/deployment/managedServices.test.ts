@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../../sim/inputs/importers/deployment/importDeployment.ts';
-import { refusalOf } from '../../../model/topology/refusalOf.ts';
+import { refusalOf } from '../../../../../support/sim/refusalOf.ts';
 
 const WHY = 'whose failover logic is not public; you can simulate';
 const HOW = "write it as a scenario's topology";

@@ -11,7 +11,7 @@ import {
   processNamed,
   withoutOrigins,
 } from '../../../../../support/deploymentTexts.ts';
-import { refusalOf } from '../../../model/topology/refusalOf.ts';
+import { refusalOf } from '../../../../../support/sim/refusalOf.ts';
 
 const compose = (...services: readonly string[]): string =>
   `services:\n${services.map((one) => `  ${one}\n`).join('')}`;

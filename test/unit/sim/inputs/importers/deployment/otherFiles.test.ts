@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { readInfoSize } from '../../../../../../sim/inputs/importers/deployment/infoSize.ts';
 import { editFiles } from '../../../../../../sim/inputs/importers/fix/editFiles.ts';
 import { loadTexts, withoutOrigins } from '../../../../../support/deploymentTexts.ts';
-import { refusalOf } from '../../../model/topology/refusalOf.ts';
+import { refusalOf } from '../../../../../support/sim/refusalOf.ts';
 
 const FORMATS =
   "pass a Compose file, Helm values, Kubernetes manifests, redis.conf and sentinel.conf, or a cluster's nodes.conf";

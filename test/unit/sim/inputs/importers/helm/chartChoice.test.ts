@@ -5,7 +5,7 @@ import type { Fix } from '../../../../../../sim/inputs/importers/fix/fix.ts';
 import { chartChoiceOf } from '../../../../../../sim/inputs/importers/helm/chartNaming.ts';
 import type { Topology } from '../../../../../../sim/model/topology/topology.ts';
 import { linesOf, loadTexts, processNamed, withoutOrigins } from '../../../../../support/deploymentTexts.ts';
-import { refusalOf } from '../../../model/topology/refusalOf.ts';
+import { refusalOf } from '../../../../../support/sim/refusalOf.ts';
 
 const load = (text: string, chart?: string): Topology =>
   loadTexts({ 'v.yaml': text }, {}, chart === undefined ? {} : { chart });

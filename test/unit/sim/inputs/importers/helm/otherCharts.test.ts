@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../../sim/inputs/importers/deployment/importDeployment.ts';
 import { type ProcessSpec, type Topology, passwordOf } from '../../../../../../sim/model/topology/topology.ts';
 import { validateTopology } from '../../../../../../sim/model/topology/validateTopology.ts';
-import { refusalOf } from '../../../model/topology/refusalOf.ts';
+import { refusalOf } from '../../../../../support/sim/refusalOf.ts';
 
 const load = (text: string): Topology => {
   const topology = importDeployment([{ file: 'v.yaml', text }], noOtherFiles);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../../sim/inputs/importers/deployment/importDeployment.ts';
 import type { Topology } from '../../../../../../sim/model/topology/topology.ts';
-import { refusalOf } from '../../../model/topology/refusalOf.ts';
+import { refusalOf } from '../../../../../support/sim/refusalOf.ts';
 
 const load = (...texts: readonly string[]): Topology =>
   importDeployment(

@@ -7,7 +7,7 @@ import { ScenarioError } from '../../../../../../engine/core/errors.ts';
 import { importDeployment } from '../../../../../../sim/inputs/importers/deployment/importDeployment.ts';
 import type { ProcessSpec, Topology } from '../../../../../../sim/model/topology/topology.ts';
 import { validateTopology } from '../../../../../../sim/model/topology/validateTopology.ts';
-import { refusalOf } from '../../../model/topology/refusalOf.ts';
+import { refusalOf } from '../../../../../support/sim/refusalOf.ts';
 
 type Files = Readonly<Record<string, string>>;
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ScenarioError } from '../../../../../../engine/core/errors.ts';
 import { importDeployment } from '../../../../../../sim/inputs/importers/deployment/importDeployment.ts';
 import { type Topology, directiveOf, passwordOf } from '../../../../../../sim/model/topology/topology.ts';
-import { refusalOf } from '../../../model/topology/refusalOf.ts';
+import { refusalOf } from '../../../../../support/sim/refusalOf.ts';
 
 const SET = `apiVersion: apps/v1
 kind: StatefulSet

@@ -12,7 +12,7 @@ import {
   passwordOf,
 } from '../../../../../../sim/model/topology/topology.ts';
 import { validateTopology } from '../../../../../../sim/model/topology/validateTopology.ts';
-import { refusalOf } from '../../../model/topology/refusalOf.ts';
+import { refusalOf } from '../../../../../support/sim/refusalOf.ts';
 
 const load = (...texts: readonly string[]): Topology => {
   const topology = importDeployment(

@@ -7,7 +7,7 @@ import { importDeployment, noOtherFiles } from '../../../../../../sim/inputs/imp
 import { editFiles } from '../../../../../../sim/inputs/importers/fix/editFiles.ts';
 import { type Topology, directiveOf } from '../../../../../../sim/model/topology/topology.ts';
 import { validateTopology } from '../../../../../../sim/model/topology/validateTopology.ts';
-import { refusalOf } from '../../../model/topology/refusalOf.ts';
+import { refusalOf } from '../../../../../support/sim/refusalOf.ts';
 
 const load = (...texts: readonly string[]): Topology => {
   const topology = importDeployment(

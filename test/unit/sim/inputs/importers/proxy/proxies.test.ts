@@ -1,6 +1,6 @@
 /** Tests the import of HAProxy from each kind of deployment file. */
 import { describe, expect, test } from 'vitest';
-import { serviceEnv } from '../../../../../../scenarios/node/app/serviceEnv.ts';
+import { serviceEnv } from '../../../../../../scenarios/node/runtime/serviceEnv.ts';
 import { redactTopology } from '../../../../../../sim/model/secrets/placeholders.ts';
 import { serversBehind } from '../../../../../../sim/model/topology/proxies.ts';
 import type { Topology } from '../../../../../../sim/model/topology/topology.ts';

@@ -18,8 +18,8 @@ import {
   ClusterClient,
 } from '../../../../../../sim/world/client/cluster/clusterClient.ts';
 import type { SimProcess } from '../../../../../../sim/world/machine/simProcess.ts';
-import { PORT, type World, makeWorld, must } from '../../../echo.ts';
-import { type FakeServer, serve } from '../fakeServers.ts';
+import { PORT, type World, makeWorld, must } from '../../../../../support/sim/echo.ts';
+import { type FakeServer, serve } from '../../../../../support/sim/fakeServers.ts';
 
 const CONNECT_TIMEOUT_MS = 1000;
 const KEY: Bytes = bytes('k');

@@ -12,8 +12,8 @@ import {
 } from '../../../../../../sim/world/client/work/keys.ts';
 import { oneValue } from '../../../../../../sim/world/client/work/multiKeyWork.ts';
 import { type WriterSpec, workloadClient } from '../../../../../../sim/world/client/workload.ts';
-import { PORT, SECOND, makeWorld } from '../../../echo.ts';
-import { type Respond, serve } from '../fakeServers.ts';
+import { PORT, SECOND, makeWorld } from '../../../../../support/sim/echo.ts';
+import { type Respond, serve } from '../../../../../support/sim/fakeServers.ts';
 
 const OK = new Status('OK');
 const QUEUED = new Status('QUEUED');
