@@ -1,6 +1,6 @@
 /**
- * Exports the built-in scenarios, and the functions that resolve a scenario's topology. Everything here is data or a
- * pure function. Files are read through a reader that the caller passes in, so this module also works in a browser.
+ * The library as a browser gets it: the built-in scenarios and lessons, the helpers for writing and resolving a scenario,
+ * saved runs, and `checkDeployment` on the calling thread. Files are read through a reader that the caller passes in.
  *
  * Invariant: this module never imports code that needs Node.js, even indirectly.
  */

@@ -14,7 +14,7 @@ export type LinkState =
   | {
       readonly state: 'handshake';
       readonly connection: Connection;
-      readonly talk: HandshakeSession;
+      readonly handshake: HandshakeSession;
       readonly channel: SnapshotChannel | null;
     }
   | {

@@ -279,15 +279,15 @@ export class ReplicaSide {
     }
     host.log('notice', 'Non blocking connect for SYNC fired the event.');
     this.recordInput();
-    const talk = new HandshakeSession({
+    const handshake = new HandshakeSession({
       nodeId: this.services.clusterNodeId(),
       host,
       settings: this.services.settings,
       connection: result,
       psync: () => this.psyncRequest(),
-      entered: (step) => this.enter({ state: 'handshake', connection: result, talk, channel: null }, step),
+      entered: (step) => this.enter({ state: 'handshake', connection: result, handshake, channel: null }, step),
     });
-    talk.begin();
+    handshake.begin();
   }
 
   /** PSYNC with our history ID and offset if we can continue, else a request for a full synchronisation. */
@@ -334,7 +334,7 @@ export class ReplicaSide {
   }
 
   private receivedAnswer(link: LinkState & { state: 'handshake' }, chunk: Bytes): void {
-    const result = link.talk.receive(chunk);
+    const result = link.handshake.receive(chunk);
     if (result.kind === 'problem') this.lost(result.reason);
     else if (result.kind === 'psync') this.receivedPsync(link.connection, result.answer, result.rest);
   }

@@ -24,7 +24,7 @@ import { type PrimaryAddress, connectToPrimary } from './primaryConnection.ts';
 
 /** The state of a Valkey sync whose snapshot is buffered until the main connection has requested the stream. */
 interface Rejoining {
-  readonly talk: HandshakeSession;
+  readonly handshake: HandshakeSession;
   readonly id: Bytes;
   readonly offset: number;
   readonly snapshot: Bytes[];
@@ -139,7 +139,7 @@ export class SnapshotChannel {
 
   private rejoin(channelId: Bytes, id: Bytes, offset: number, rest: Bytes): void {
     const { host, settings, main } = this.deps;
-    const talk = new HandshakeSession({
+    const handshake = new HandshakeSession({
       host,
       settings,
       connection: main,
@@ -147,13 +147,13 @@ export class SnapshotChannel {
       psync: () => [bytes('PSYNC'), id, bytes(String(offset + 1))],
       entered: () => {},
     });
-    this.rejoining = { talk, id, offset, snapshot: [rest], closed: null };
+    this.rejoining = { handshake, id, offset, snapshot: [rest], closed: null };
     this.connection?.pause();
-    talk.begin();
+    handshake.begin();
   }
 
-  private rejoined({ talk, id, offset, snapshot, closed }: Rejoining, chunk: Bytes): void {
-    const result = talk.receive(chunk);
+  private rejoined({ handshake, id, offset, snapshot, closed }: Rejoining, chunk: Bytes): void {
+    const result = handshake.receive(chunk);
     if (result.kind === 'problem') this.end(result.reason);
     if (result.kind !== 'psync' || this.connection === null) return;
     if (result.answer.kind !== 'continue') return this.end('the primary does not continue after its snapshot');

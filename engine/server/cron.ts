@@ -30,7 +30,7 @@ export class Cron {
   private run(): void {
     const { host, config, state, dispatch } = this.parts;
     const isSecond = ++this.loops % config.number('hz') === 0;
-    if (this.machine !== null) this.parts.pace.take({ atMs: host.wallMs(), ...state.stats });
+    if (this.machine !== null) this.parts.throughput.take({ atMs: host.wallMs(), ...state.stats });
     this.expiring.cycle('slow');
     if (state.saver.reap()) this.parts.primarySide.childEnded();
     this.replicate(isSecond);

@@ -141,7 +141,7 @@ class SentinelServer implements ServerHandle {
   private readonly context: (client: Client) => CallContext;
   private readonly pause: Pause = new Pause();
   private readonly postponed: PostponedRequests;
-  private readonly pace: ThroughputMeter = new ThroughputMeter();
+  private readonly throughput: ThroughputMeter = new ThroughputMeter();
   /** The lines of the server's directives. A sentinel has no CONFIG SET, so they are the same in each rewrite. */
   private fixedLines: readonly RewrittenOption[] | null = null;
 
@@ -334,7 +334,7 @@ class SentinelServer implements ServerHandle {
               pubsub: this.pubsub,
               sentinel: this.sentinel,
               machine: this.options.machine ?? null,
-              pace: this.pace,
+              throughput: this.throughput,
             },
             argv.slice(1),
           ),
@@ -391,7 +391,7 @@ class SentinelServer implements ServerHandle {
   private scheduleCron(): void {
     this.host.setTimer(ms(MS_PER_SECOND), () => {
       this.networking.cron(1);
-      if (this.options.machine !== undefined) this.pace.take({ atMs: this.host.wallMs(), ...this.state.stats });
+      if (this.options.machine !== undefined) this.throughput.take({ atMs: this.host.wallMs(), ...this.state.stats });
       this.scheduleCron();
     });
   }

@@ -101,13 +101,13 @@ class Server implements DataServerHandle {
   private readonly eviction: Eviction;
   private readonly memory: MemoryUse;
   private readonly options: ServerOptions;
-  private readonly end: TurnEnd;
-  private readonly emptying: FlushTiming;
+  private readonly turnEnd: TurnEnd;
+  private readonly flushTiming: FlushTiming;
   private readonly cron: Cron;
 
   constructor(host: HeldHost, config: Config, options: ServerOptions) {
     this.host = host;
-    this.emptying = new FlushTiming(host);
+    this.flushTiming = new FlushTiming(host);
     this.config = config;
     this.options = options;
     this.listening = new ListeningSockets(host, config, (connection) => this.networking.accept(connection));
@@ -152,7 +152,7 @@ class Server implements DataServerHandle {
     );
     this.blocked = new BlockedClients({
       retry: (client, blocking, argv, key) => this.dispatch.retry(client, blocking, argv, key),
-      released: (client) => this.end.release(client),
+      released: (client) => this.turnEnd.release(client),
       replicasAt: (offset) => this.primarySide.replicasAt(offset),
       disksAt: (offset, logOffset) => this.primarySide.fsyncedAt(offset, logOffset),
       waitTimedOut: () => mark(host, 'waitTimedOut'),
@@ -212,10 +212,10 @@ class Server implements DataServerHandle {
       ending: this.ending,
       scripting: new Scripting(parts, dispatch, clusterMode !== null, options.scripting ?? null),
       migrations: new Migrations({ ...parts, host, dispatch, isClustered: clusterMode !== null }),
-      pace: new ThroughputMeter(),
+      throughput: new ThroughputMeter(),
     };
     const expiring = new ExpiringKeys(all);
-    this.end = new TurnEnd(all, expiring);
+    this.turnEnd = new TurnEnd(all, expiring);
     this.cron = new Cron(all, expiring, options.machine ?? null);
     dispatch.install(
       serverCommands(all, {
@@ -277,8 +277,8 @@ class Server implements DataServerHandle {
     const flush = (): void => void keyspace.flush(-1, this.config.flag('replica-lazy-flush'));
     if (behaviour.answersWhileEmptying) {
       this.persistence.startLoading(false);
-      this.emptying.inSlices(flush, progress, done);
-    } else this.emptying.blocking(flush, progress, done);
+      this.flushTiming.inSlices(flush, progress, done);
+    } else this.flushTiming.blocking(flush, progress, done);
   }
 
   private makePersistence(bugs: PlantedBugs): Persistence {
@@ -386,7 +386,7 @@ class Server implements DataServerHandle {
 
   start(): void {
     if (!startAccess(this.host, this.config)) return;
-    this.host.onTurnEnd(() => this.end.run());
+    this.host.onTurnEnd(() => this.turnEnd.run());
     const replicaof = this.config.text('replicaof');
     if (replicaof !== '' && replicaof.toLowerCase() !== 'no one') {
       const [name, port] = replicaof.split(' ');
@@ -530,7 +530,7 @@ class Server implements DataServerHandle {
   }
 
   private flushed(keys: number, isLazy: boolean, ballastBytes: number): void {
-    if (!isLazy) this.emptying.removed(keys, ballastBytes);
+    if (!isLazy) this.flushTiming.removed(keys, ballastBytes);
     this.tracking.flushed();
     this.slotMigrations?.flushed(this.dispatch.propagation.unit.depth > 0);
   }

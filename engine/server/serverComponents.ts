@@ -22,7 +22,7 @@ export interface ServerComponents extends DispatchDependencies {
   readonly scripting: Scripting;
   readonly memory: MemoryUse;
   readonly ending: Shutdown;
-  readonly pace: ThroughputMeter;
+  readonly throughput: ThroughputMeter;
   /** The node's cluster support, or null outside cluster mode. */
   readonly clusterMode: ClusterMode | null;
   /** The atomic slot migrations, or null outside cluster mode and in versions that lack them. */

@@ -61,7 +61,7 @@ export interface FaultDependencies {
   /** The cluster nodes and slot owners. Empty if there is no cluster. */
   readonly cluster: Pick<ClusterWatch, 'nodes' | 'nameOf' | 'owner' | 'owners'>;
   /** Which faults affected which processes. Faults register themselves when injected. */
-  readonly hindrances: DisruptionLog;
+  readonly disruptions: DisruptionLog;
   /** The faults that currently share an effect. */
   readonly holds: Holds;
   readonly commands: UserCommands;

@@ -169,7 +169,7 @@ export class PlanRunner {
 
   /** When a fault or an action last began or ended, in simulated microseconds. */
   get changedAt(): number {
-    return Math.max(this.deps.hindrances.changes.lastAt, ...this.steps.map(({ atMicros }) => atMicros ?? 0));
+    return Math.max(this.deps.disruptions.changes.lastAt, ...this.steps.map(({ atMicros }) => atMicros ?? 0));
   }
 
   reports(): StrikeReport[] {
@@ -239,7 +239,7 @@ export class PlanRunner {
     step.outlastsPlan = made.outlastsPlan === true;
     step.isActive = made.isActive ?? null;
     if (made.reach !== undefined) {
-      step.disruption = this.deps.hindrances.add(
+      step.disruption = this.deps.disruptions.add(
         event,
         kernel.now,
         causePhrase('struck', { what: step.entry.do, whom: step.resolved ?? '' }),
@@ -279,7 +279,7 @@ export class PlanRunner {
       2,
       kernel.tracing ? { do: step.entry.do, ends: true } : null,
     );
-    if (step.disruption !== null) this.deps.hindrances.end(step.disruption, event, kernel.now);
+    if (step.disruption !== null) this.deps.disruptions.end(step.disruption, event, kernel.now);
     undo();
     this.deps.pods.noticeNodes();
   }

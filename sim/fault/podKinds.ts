@@ -65,13 +65,13 @@ const rollingUpdate: KindRow['strike'] = (deps, entry, report) => {
 };
 
 const evictPods = replacing((pods, machines, startMs, replaced) => {
-  const evicted = pods.besides(machines);
+  const evicted = pods.podsOnSameHosts(machines);
   for (const machine of evicted) pods.evict(machine, startMs, () => replaced(machine));
   return evicted;
 });
 
 const drain: KindRow['strike'] = (deps, entry, report) => {
-  const pods = deps.pods.besides(resolveMachines(deps, entry.target as string));
+  const pods = deps.pods.podsOnSameHosts(resolveMachines(deps, entry.target as string));
   return pods.length > 0 && pods.every((pod) => deps.pods.isPinned(pod))
     ? { targets: namesOf(pods), outcome: phrase('strike.notEvicted'), reach: {} }
     : evictPods(deps, entry, report);

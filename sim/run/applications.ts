@@ -143,7 +143,7 @@ export class Applications {
   private addCustomWorkload(make: WorkloadFactory): void {
     const { world, recorder } = this;
     const { scenario, kernel } = world;
-    const { always, sometimes } = world.statements;
+    const { always, sometimes } = world.assertions;
     const wrote = (key: Bytes, kind: WriteKind): void => void this.ownKeys.set(key, { key, isSet: kind === 'setAdd' });
     const made: OwnWorkload | AppWorkload = withSynchronousMethods(
       'workload',

@@ -67,10 +67,10 @@ export interface ObservedWorld {
   readonly sentinels: readonly SentinelView[];
   readonly groups: GroupViews;
   readonly names: DnsServer;
-  readonly hindrances: DisruptionLog;
+  readonly disruptions: DisruptionLog;
   readonly probes: readonly ProbeRecord[];
   /** The `always` and `sometimes` assertions for custom invariants. */
-  readonly statements: Statements;
+  readonly assertions: Statements;
 }
 
 /** The kinds of data node events that are recorded as possible causes of later decisions, such as a failover. */
@@ -114,7 +114,7 @@ export class Observers {
   endedAt = 0;
   private readonly kernel: Kernel;
   private readonly views: readonly NodeView[];
-  private readonly hindrances: DisruptionLog;
+  private readonly disruptions: DisruptionLog;
   /** The invariants subscribed to each kind of instrumentation event. Most subscribe to only a few kinds. */
   private readonly subscribers: Map<Note['kind'], NoteSubscriber[]> = new Map();
   private readonly streamSubscribers: readonly NoteSubscriber[];
@@ -131,23 +131,23 @@ export class Observers {
       sentinels,
       groups,
       names,
-      hindrances,
+      disruptions,
       probes,
-      statements: { always, sometimes },
+      assertions: { always, sometimes },
     }: ObservedWorld,
     own: OwnParts,
   ) {
     const now = (): number => kernel.now;
     this.kernel = kernel;
     this.views = views;
-    this.hindrances = hindrances;
+    this.disruptions = disruptions;
     const defects = (this.defects = new DefectTracker(scenario.excuses !== false));
     const places = (this.places = new EndpointLookup(names, views, sentinels));
     this.watch = new SentinelWatch({
       nodes: views,
       sentinels,
       find: (endpoint) => places.node(endpoint),
-      hindrances,
+      disruptions,
       now,
     });
     const timeouts = nodeTimeouts(scenario.topology);
@@ -157,7 +157,7 @@ export class Observers {
     });
     this.clusterWatch = new ClusterWatch({
       nodes: new Map(members),
-      hindrances,
+      disruptions,
       defects,
       forced: forcedSlots(scenario.plan),
       now,
@@ -171,7 +171,7 @@ export class Observers {
     this.chronicle = new DecisionLog({
       find: (endpoint) => places.process(endpoint),
       followed: (process) => viewOf.get(process)?.primary ?? null,
-      hindrances,
+      disruptions,
       clusterProcess: (id) => this.clusterWatch.processCalled(id),
       clusterName: (process) => this.clusterWatch.nameOf(process),
     });
@@ -305,7 +305,7 @@ export class Observers {
       (end.kind === 'exit' ? causePhrase('exit', { node: process.name, status: end.status }) : null);
     const { starts } = process;
     if (what !== null)
-      this.hindrances.add(
+      this.disruptions.add(
         kernel.lastId,
         kernel.now,
         what,
@@ -341,8 +341,8 @@ export class Observers {
     const server = this.places.node((this.beliefs.get(client.name) ?? '') as Bytes);
     return server === null
       ? []
-      : this.hindrances
-          .whySilent(client, server.process, this.hindrances.lastBefore(invokedAt))
+      : this.disruptions
+          .whySilent(client, server.process, this.disruptions.lastBefore(invokedAt))
           .map(({ event }) => event);
   }
 

@@ -102,7 +102,7 @@ export const verdictsOf = (
     ...(inspection === null ? [] : inspectionResults(world, state, inspection)),
     { name: SERVICE_CHECK, isSafety: false, ...serviceRestored(world, state) },
   ];
-  judged.push(...world.statements.results(judged.map(({ name }) => name)));
+  judged.push(...world.assertions.results(judged.map(({ name }) => name)));
   const { verdicts: expected } = scenario.expects;
   const results = withExcuses(judged, stalledWorld(world, strikes), state, EXCUSE_CHECK in expected);
   return {

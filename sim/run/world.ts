@@ -2,6 +2,9 @@
  * A world is the simulation of one scenario with one seed. It holds the machines, data nodes, clients, operator and
  * plan. `observers.ts` has everything that observes them. `runScenario` (in `run.ts`) runs the world and builds the
  * report.
+ *
+ * The constructor builds it in five steps, and starts nothing. The fields and the methods that build them follow the
+ * order of those steps.
  */
 import { type Bytes, type Note, ScenarioError, bytes } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -67,55 +70,59 @@ const WORKLOAD_SEEDS = 0x7fff_ffff;
 export class World {
   readonly scenario: ExpandedScenario;
   readonly kernel: Kernel;
-  readonly network: Network;
   readonly bugs: Bugs;
-  readonly history: History = new History();
+  /** The real server binaries of this run, or null if the engine runs all servers. */
+  readonly binaries: BinaryRun | null;
+  readonly network: Network;
+  readonly restarts: RestartPolicies;
+
+  private readonly machines: Map<string, Machine> = new Map();
+  private readonly pods: Pods;
+  private readonly processes: Map<string, SimProcess> = new Map();
+  private readonly viewOf: Map<SimProcess, NodeView | SentinelView> = new Map();
+  readonly proxies: Proxies = new Proxies(this);
   /** The data nodes, sorted by name, as are `sentinels`. */
   readonly views: readonly NodeView[];
   readonly sentinels: readonly SentinelView[];
-  readonly observers: Observers;
+  /** Maps each `address:port` to the name of the server that started there, or to null if several did. */
+  readonly places: Map<string, string | null> = new Map();
+
+  readonly history: History = new History();
   readonly probes: readonly ProbeRecord[];
   readonly groups: GroupViews;
   readonly probeWrites: ProbeWrites = new ProbeWrites();
-  readonly nodeLog: NodeLog;
-  /** The state for simulating a declared dataset size, or null if no size is declared. */
-  readonly sized: SizedRun | null;
-  /** Maps each `address:port` to the name of the server that started there, or to null if several did. */
-  readonly places: Map<string, string | null> = new Map();
   /** The `always` and `sometimes` assertions of custom invariants and workloads. */
-  readonly statements: AssertionRecorder;
-  readonly plan: PlanRunner;
-  readonly restarts: RestartPolicies;
-  private readonly pods: Pods;
-  readonly proxies: Proxies = new Proxies(this);
-  /** The Kubernetes operator, or null if the deployment has none. */
-  readonly reconciler: Reconciler | null;
-  /** The controller of the managed service, or null if the deployment is not managed. */
-  readonly managed: ManagedService<NodeView> | null;
-  readonly applications: Applications;
-  /** The number of log lines that have matched each of the scenario's log expectations. */
-  readonly logged: Map<LogExpectation, number> = new Map();
+  readonly assertions: AssertionRecorder;
   /** Checks the order of events, or null if the scenario expects no order. */
   readonly order: EventOrder | null;
-  private readonly machines: Map<string, Machine> = new Map();
-  private readonly processes: Map<string, SimProcess> = new Map();
-  private readonly viewOf: Map<SimProcess, NodeView | SentinelView> = new Map();
-  private clientMachines = 0;
-  /** The number of redis-cli processes that actions of the plan have started. */
-  toolsStarted = 0;
+  readonly observers: Observers;
+  readonly nodeLog: NodeLog;
+  /** The number of log lines that have matched each of the scenario's log expectations. */
+  readonly logged: Map<LogExpectation, number> = new Map();
+
   /** Clients that start when the cluster is up. */
   private waiting: SimProcess[] = [];
   /** What cluster creation is waiting for, or null if the cluster exists or none is needed. */
   clusterWaitsFor: Phrase | null = null;
+  private clientMachines = 0;
+  /** The number of redis-cli processes that actions of the plan have started. */
+  toolsStarted = 0;
+  /** Skips client requests during quiet periods, or null if the clients send all their requests. */
+  readonly thinning: Thinning | null;
+  /** The state for simulating a declared dataset size, or null if no size is declared. */
+  readonly sized: SizedRun | null;
+  readonly applications: Applications;
+
+  /** The Kubernetes operator, or null if the deployment has none. */
+  readonly reconciler: Reconciler | null;
+  /** The controller of the managed service, or null if the deployment is not managed. */
+  readonly managed: ManagedService<NodeView> | null;
+  readonly plan: PlanRunner;
   /**
    * Whether the simulator ends the remaining faults for the recovery phase. False in an interactive run with no fault
    * still active.
    */
   repairs = true;
-  /** The real server binaries of this run, or null if the engine runs all servers. */
-  readonly binaries: BinaryRun | null;
-  /** Skips client requests during quiet periods, or null if the clients send all their requests. */
-  readonly thinning: Thinning | null;
 
   /** `sink` receives the whole trace. `own` holds the custom invariants and workloads, and the store of recordings. */
   constructor(
@@ -129,45 +136,40 @@ export class World {
       readonly isTest?: boolean;
     } = {},
   ) {
-    // Copy the scenario, because a run with a declared size extends its phases.
+    // 1. The clock and the network. The trace is attached first, so that it misses no event. The scenario is a copy,
+    // because a run with a declared size extends its phases.
     const scenario = { ...expandScenario(resolved, seed) };
     const size = runSizeOf(scenario);
     checkExpected(scenario);
     const kernel = new Kernel(seed, scenario.startUnixSeconds);
-    const hindrances = new DisruptionLog();
+    kernel.attach(sink);
     this.scenario = scenario;
     this.kernel = kernel;
     this.bugs = bugs;
     this.binaries = own.realServers?.(scenario) ?? null;
-    this.statements = new AssertionRecorder(kernel);
-    this.order = scenario.expects.order === undefined ? null : new EventOrder(scenario.expects.order);
-    kernel.attach(sink);
     this.network = new Network(kernel, scenario.topology, size);
     this.restarts = new RestartPolicies(kernel);
-    for (const spec of scenario.topology.machines) {
+
+    // 2. The deployment. Pods come between machines and servers, because a server asks whether its machine is a pod.
+    for (const spec of scenario.topology.machines)
       this.addMachine(spec.name, spec.zone, bytes(spec.address), spec.clockOffsetMs);
-    }
     const processes = allProcesses(scenario.topology);
     this.pods = new Pods(kernel, this.network, { ...scenario.topology, processes }, (name) => this.machines.get(name));
     for (const spec of processes) this.addServer(spec, bugs);
     const views = [...this.viewOf.values()].sort((left, right) => (left.name < right.name ? -1 : 1));
     this.views = views.filter((view) => view instanceof NodeView);
     this.sentinels = views.filter((view) => view instanceof SentinelView);
+
+    // 3. The observers, which need the view of every server.
+    const disruptions = new DisruptionLog();
     this.probes = scenario.workload.probes.map((spec) => newProbeRecord(spec));
     this.groups = new GroupViews(scenario.topology, this);
+    this.assertions = new AssertionRecorder(kernel);
+    this.order = scenario.expects.order === undefined ? null : new EventOrder(scenario.expects.order);
+    const { history, sentinels, groups, probes, assertions } = this;
+    const { names } = this.network;
     this.observers = new Observers(
-      {
-        scenario,
-        kernel,
-        history: this.history,
-        views: this.views,
-        sentinels: this.sentinels,
-        groups: this.groups,
-        names: this.network.names,
-        hindrances,
-        probes: this.probes,
-        statements: this.statements,
-      },
+      { scenario, kernel, history, views: this.views, sentinels, groups, names, disruptions, probes, assertions },
       own,
     );
     if (sink?.acknowledge !== undefined) this.observers.ledger.onAcknowledged(sink.acknowledge.bind(sink));
@@ -176,64 +178,24 @@ export class World {
     );
     traceCompletions({
       kernel,
-      history: this.history,
+      history,
       processes: this.processes,
       faultsSince: (client, invokedAt) => this.observers.silenced(client, invokedAt),
     });
     for (const process of this.servers) this.watchLog(process, own);
+
+    // 4. The clients. Each takes the next free address and starts in this order, so another order changes every trace.
     if (scenario.topology.cluster !== undefined) this.addCreator();
     this.thinning = own.isThinned === true ? new Thinning(this) : null;
     this.addUsers();
     this.sized = size === undefined ? null : new SizedRun(this, size, scenario);
     if (this.sized !== null) this.addUser(this.sized.client);
     this.applications = new Applications(this, own);
+
+    // 5. What acts on the deployment. The plan comes last, because its steps can target everything above.
     this.reconciler = this.addReconciler();
     this.managed = this.addManagedService();
-    this.plan = new PlanRunner(this.faultDependencies(hindrances), scenario.plan);
-  }
-
-  /** Returns the parts of the simulation that plan steps can act on. */
-  private faultDependencies(hindrances: DisruptionLog): FaultDependencies {
-    const {
-      scenario: { topology, workload },
-      observers,
-    } = this;
-    const operator = new Operator();
-    const operatorProcess = this.addClientProcess(this.freeName('operator'), 'operator', operator.program);
-    observers.ledger.commands.sender = operatorProcess.machine.address;
-    this.pods.heartbeats.controlPlane = operatorProcess.machine;
-    const passwords = new Map(topology.processes.map((spec) => [spec.name, passwordOf(spec)]));
-    return {
-      kernel: this.kernel,
-      network: this.network,
-      machines: this.machines,
-      processes: this.processes,
-      views: this.views,
-      sentinels: this.sentinels,
-      groups: this.groups,
-      proxies: this.proxies.processes,
-      operator,
-      operatorProcess,
-      beliefs: observers.beliefs,
-      hindrances,
-      holds: new Holds(overlapsOf(this.scenario)),
-      sentinelLeader: () => observers.watch.leader,
-      cluster: observers.clusterWatch,
-      clients: new Set([...workload.clients, ...workload.probes, ...this.applications.outside].map(({ name }) => name)),
-      bootedByItself: (machine) => this.restarts.booted(machine),
-      restart: (processes) =>
-        this.restartServers(
-          [...this.servers, ...this.applications.outside.map(({ running }) => running)].filter((process) =>
-            processes.includes(process),
-          ),
-        ),
-      commands: this.applications.traps,
-      pods: this.pods,
-      passwordOf: ({ name }) => passwords.get(name) ?? null,
-      startTool: (task) => this.startTool(task),
-      clusterPassword: clusterPassword(topology),
-      syncingMs: () => this.sized?.extendedMs ?? 0,
-    };
+    this.plan = new PlanRunner(this.faultDependencies(disruptions), scenario.plan);
   }
 
   /**
@@ -245,11 +207,6 @@ export class World {
     for (const { agent, isUp } of this.machines.values()) if (isUp) agent?.start();
     for (const process of this.processes.values())
       if (!this.waiting.includes(process) && process.machine.isUp) process.start();
-  }
-
-  /** The processes of the deployment: data nodes, sentinels and proxies. */
-  get servers(): readonly SimProcess[] {
-    return [...this.viewOf.keys(), ...this.proxies.processes];
   }
 
   /** Records the states of the servers. To be called every `SAMPLE_MS`. */
@@ -268,6 +225,14 @@ export class World {
     this.plan.settle();
   }
 
+  /** Stops the built-in clients and availability probes early. The clients in `waiting` stay connected. */
+  stopClients(waiting: readonly WaitingClient[]): void {
+    const { clients, probes } = this.scenario.workload;
+    for (const { open } of waiting) open.isLast = true;
+    for (const { name } of [...clients, ...probes])
+      if (!waiting.some(({ process }) => process.name === name)) this.processes.get(name)?.kill();
+  }
+
   /**
    * Starts the servers that are down, as an operator would, and returns their names. Pods that were removed by scaling
    * down are not started.
@@ -284,6 +249,16 @@ export class World {
     return down.map(({ name }) => name);
   }
 
+  /** The processes of the deployment: data nodes, sentinels and proxies. */
+  get servers(): readonly SimProcess[] {
+    return [...this.viewOf.keys(), ...this.proxies.processes];
+  }
+
+  /** The server, proxy or client with this name. */
+  process(name: string): SimProcess | undefined {
+    return this.processes.get(name);
+  }
+
   /**
    * Whether the platform (such as Docker or Kubernetes) has nothing left to do for a server. Either the server is
    * running and ready, or it is down and nothing will restart it.
@@ -296,57 +271,14 @@ export class World {
     return state === 'running' && !process.isSuspected && (!this.pods.isPod(machine) || this.pods.isReady(machine));
   }
 
-  /** The server, proxy or client with this name. */
-  process(name: string): SimProcess | undefined {
-    return this.processes.get(name);
-  }
-
   /** Whether the machine is a pod that its StatefulSet or Deployment does not currently need. */
   isSpare(machine: Machine): boolean {
     return this.pods.isSpare(machine);
   }
 
-  /** Stops the built-in clients and availability probes early. The clients in `waiting` stay connected. */
-  stopClients(waiting: readonly WaitingClient[]): void {
-    const { clients, probes } = this.scenario.workload;
-    for (const { open } of waiting) open.isLast = true;
-    for (const { name } of [...clients, ...probes])
-      if (!waiting.some(({ process }) => process.name === name)) this.processes.get(name)?.kill();
-  }
-
-  /** Returns an unused name for an internal client, adding a suffix if the scenario already uses `name`. */
-  freeName(name: string): string {
-    let free = name;
-    for (let ordinal = 2; this.machines.has(free); ordinal++) free = `${name}-${ordinal}`;
-    return free;
-  }
-
-  /** Adds a client process on a machine of its own. Names are unique in the world. */
-  addClientProcess(name: string, zone: string, program: SimProcess['program']): SimProcess {
-    // Skip addresses in the client network that the deployment already uses.
-    const taken = new Set<string>(this.scenario.topology.machines.map((machine) => machine.address));
-    do this.clientMachines++;
-    while (taken.has(`${CLIENT_NETWORK}${this.clientMachines}`));
-    const address = bytes(`${CLIENT_NETWORK}${this.clientMachines}`);
-    const machine = this.addMachine(name, zone, address);
-    const process = new SimProcess(machine, {
-      name,
-      program,
-      notes: { note: (from, note) => this.clientNote(from, note) },
-    });
-    this.processes.set(name, process);
-    return process;
-  }
-
-  private startTool(task: AdminTask): SimProcess {
-    this.toolsStarted++;
-    const process = this.addClientProcess(
-      this.toolsStarted === 1 ? TOOL : `${TOOL}-${this.toolsStarted}`,
-      'operator',
-      adminProgram(task),
-    );
-    process.start();
-    return process;
+  /** @deprecated Use `assertions`. */
+  get statements(): AssertionRecorder {
+    return this.assertions;
   }
 
   private addMachine(name: string, zone: string, address: Bytes, clockOffsetMs: number = 0): Machine {
@@ -377,13 +309,13 @@ export class World {
               hasExactExpiry: hasExactExpiry(this.scenario),
               configured: () => {
                 const { operator } = this.scenario.topology;
-                const given = this.pods.configured({ ...spec, ...process.revision });
+                const given = this.pods.withCurrentAddresses({ ...spec, ...process.revision });
                 if (process.starts === 1 && !isSpare) return given;
                 return operator === undefined
                   ? (this.managed?.configured(given) ?? given)
                   : withoutOperatorSettings(operator, given);
               },
-              routedEndpoints: (places) => this.pods.served(places),
+              routedEndpoints: (places) => this.pods.readyEndpoints(places),
               addressOf: (name, whileRunning) => this.addressOf(name, whileRunning),
             }),
       onExit: (ended, end) => this.ended(ended, end),
@@ -419,26 +351,6 @@ export class World {
           machine.address === address && machine.isUp && machine.processes.some(({ state }) => state !== 'dead'),
       );
     return addresses.find((address) => !whileRunning || isRunning(address)) ?? null;
-  }
-
-  /** Passes an instrumentation event to the plan's triggers and to the check of event order. */
-  private notifyTriggers(process: SimProcess, note: Note): void {
-    this.plan.note(process, note);
-    this.order?.happened(this.kernel.now / MICROS_PER_MS, (pattern) =>
-      matchesEventPattern(pattern, process.name, note),
-    );
-  }
-
-  private watchLog(process: SimProcess, { onServerLine }: Pick<RunOptions, 'onServerLine'>): void {
-    const own = (this.scenario.expects.logs ?? []).filter(({ node }) => node === undefined || node === process.name);
-    const view = this.viewOf.get(process);
-    process.onLog = (message, line) => {
-      for (const expectation of own)
-        if (message.includes(expectation.text)) this.logged.set(expectation, (this.logged.get(expectation) ?? 0) + 1);
-      if (view === undefined) return;
-      this.observers.logged(process, message);
-      onServerLine?.(process.name, line('role' in view ? (view.role === 'replica' ? 'S' : 'M') : 'X'));
-    };
   }
 
   private watchDataNode(process: SimProcess, port: number): NoteSink {
@@ -481,6 +393,55 @@ export class World {
     return this.kernel.tracing ? { because: (process, note) => this.observers.chronicle.because(process, note) } : {};
   }
 
+  private watchLog(process: SimProcess, { onServerLine }: Pick<RunOptions, 'onServerLine'>): void {
+    const own = (this.scenario.expects.logs ?? []).filter(({ node }) => node === undefined || node === process.name);
+    const view = this.viewOf.get(process);
+    process.onLog = (message, line) => {
+      for (const expectation of own)
+        if (message.includes(expectation.text)) this.logged.set(expectation, (this.logged.get(expectation) ?? 0) + 1);
+      if (view === undefined) return;
+      this.observers.logged(process, message);
+      onServerLine?.(process.name, line('role' in view ? (view.role === 'replica' ? 'S' : 'M') : 'X'));
+    };
+  }
+
+  /** Passes an instrumentation event to the plan's triggers and to the check of event order. */
+  private notifyTriggers(process: SimProcess, note: Note): void {
+    this.plan.note(process, note);
+    this.order?.happened(this.kernel.now / MICROS_PER_MS, (pattern) =>
+      matchesEventPattern(pattern, process.name, note),
+    );
+  }
+
+  private clientNote(process: SimProcess, note: Note): void {
+    if (note.kind === 'step') this.notifyTriggers(process, note);
+    this.observers.clientNote(process, note);
+  }
+
+  private ended(process: SimProcess, end: ProcessEnd): void {
+    const view = this.viewOf.get(process);
+    if (view instanceof NodeView) this.nodeLog.ended(view, this.kernel.now / MICROS_PER_MS);
+    if (view instanceof NodeView) this.sized?.ended(view, end);
+    this.observers.ended(process, end, view);
+    this.restarts.ended(process, end);
+  }
+
+  /** Creates a cluster from the nodes, and then starts the clients. */
+  private addCreator(): void {
+    const { name, zone, program } = creatorOf(this.scenario, {
+      waits: (what) => {
+        this.clusterWaitsFor = what;
+      },
+      created: () => {
+        this.clusterWaitsFor = null;
+        const { waiting } = this;
+        this.waiting = [];
+        for (const process of waiting) process.start();
+      },
+    });
+    this.addClientProcess(name, zone, program);
+  }
+
   private addUsers(): void {
     const { kernel, history, probes } = this;
     const seed = kernel.streams.named('workloads').below(WORKLOAD_SEEDS);
@@ -498,6 +459,44 @@ export class World {
       const probe = probes.find(({ spec }) => spec.name === user.name);
       if (probe !== undefined) this.probeWrites.follow(probe, machine.address);
     }
+  }
+
+  private addUser({ name, zone, program }: ClientProgram): SimProcess {
+    const process = this.addClientProcess(name, zone, program);
+    if (this.scenario.topology.cluster !== undefined) this.waiting.push(process);
+    return process;
+  }
+
+  /** Adds a client whose process has a restart policy. */
+  addRestarted(user: ClientProgram, restart: RestartPolicy = 'no'): SimProcess {
+    const process = this.addUser(user);
+    process.onExit = (ended, end) => this.restarts.ended(ended, end);
+    this.restarts.set(process, restart);
+    return process;
+  }
+
+  /** Adds a client process on a machine of its own. Names are unique in the world. */
+  addClientProcess(name: string, zone: string, program: SimProcess['program']): SimProcess {
+    // Skip addresses in the client network that the deployment already uses.
+    const taken = new Set<string>(this.scenario.topology.machines.map((machine) => machine.address));
+    do this.clientMachines++;
+    while (taken.has(`${CLIENT_NETWORK}${this.clientMachines}`));
+    const address = bytes(`${CLIENT_NETWORK}${this.clientMachines}`);
+    const machine = this.addMachine(name, zone, address);
+    const process = new SimProcess(machine, {
+      name,
+      program,
+      notes: { note: (from, note) => this.clientNote(from, note) },
+    });
+    this.processes.set(name, process);
+    return process;
+  }
+
+  /** Returns an unused name for an internal client, adding a suffix if the scenario already uses `name`. */
+  freeName(name: string): string {
+    let free = name;
+    for (let ordinal = 2; this.machines.has(free); ordinal++) free = `${name}-${ordinal}`;
+    return free;
   }
 
   private addReconciler(): Reconciler | null {
@@ -523,46 +522,58 @@ export class World {
     });
   }
 
-  /** Adds a client whose process has a restart policy. */
-  addRestarted(user: ClientProgram, restart: RestartPolicy = 'no'): SimProcess {
-    const process = this.addUser(user);
-    process.onExit = (ended, end) => this.restarts.ended(ended, end);
-    this.restarts.set(process, restart);
+  /** Returns the parts of the simulation that plan steps can act on. */
+  private faultDependencies(disruptions: DisruptionLog): FaultDependencies {
+    const {
+      scenario: { topology, workload },
+      observers,
+    } = this;
+    const operator = new Operator();
+    const operatorProcess = this.addClientProcess(this.freeName('operator'), 'operator', operator.program);
+    observers.ledger.commands.sender = operatorProcess.machine.address;
+    this.pods.heartbeats.controlPlane = operatorProcess.machine;
+    const passwords = new Map(topology.processes.map((spec) => [spec.name, passwordOf(spec)]));
+    return {
+      kernel: this.kernel,
+      network: this.network,
+      machines: this.machines,
+      processes: this.processes,
+      views: this.views,
+      sentinels: this.sentinels,
+      groups: this.groups,
+      proxies: this.proxies.processes,
+      operator,
+      operatorProcess,
+      beliefs: observers.beliefs,
+      disruptions,
+      holds: new Holds(overlapsOf(this.scenario)),
+      sentinelLeader: () => observers.watch.leader,
+      cluster: observers.clusterWatch,
+      clients: new Set([...workload.clients, ...workload.probes, ...this.applications.outside].map(({ name }) => name)),
+      bootedByItself: (machine) => this.restarts.booted(machine),
+      restart: (processes) =>
+        this.restartServers(
+          [...this.servers, ...this.applications.outside.map(({ running }) => running)].filter((process) =>
+            processes.includes(process),
+          ),
+        ),
+      commands: this.applications.traps,
+      pods: this.pods,
+      passwordOf: ({ name }) => passwords.get(name) ?? null,
+      startTool: (task) => this.startTool(task),
+      clusterPassword: clusterPassword(topology),
+      syncingMs: () => this.sized?.extendedMs ?? 0,
+    };
+  }
+
+  private startTool(task: AdminTask): SimProcess {
+    this.toolsStarted++;
+    const process = this.addClientProcess(
+      this.toolsStarted === 1 ? TOOL : `${TOOL}-${this.toolsStarted}`,
+      'operator',
+      adminProgram(task),
+    );
+    process.start();
     return process;
-  }
-
-  private addUser({ name, zone, program }: ClientProgram): SimProcess {
-    const process = this.addClientProcess(name, zone, program);
-    if (this.scenario.topology.cluster !== undefined) this.waiting.push(process);
-    return process;
-  }
-
-  /** Creates a cluster from the nodes, and then starts the clients. */
-  private addCreator(): void {
-    const { name, zone, program } = creatorOf(this.scenario, {
-      waits: (what) => {
-        this.clusterWaitsFor = what;
-      },
-      created: () => {
-        this.clusterWaitsFor = null;
-        const { waiting } = this;
-        this.waiting = [];
-        for (const process of waiting) process.start();
-      },
-    });
-    this.addClientProcess(name, zone, program);
-  }
-
-  private clientNote(process: SimProcess, note: Note): void {
-    if (note.kind === 'step') this.notifyTriggers(process, note);
-    this.observers.clientNote(process, note);
-  }
-
-  private ended(process: SimProcess, end: ProcessEnd): void {
-    const view = this.viewOf.get(process);
-    if (view instanceof NodeView) this.nodeLog.ended(view, this.kernel.now / MICROS_PER_MS);
-    if (view instanceof NodeView) this.sized?.ended(view, end);
-    this.observers.ended(process, end, view);
-    this.restarts.ended(process, end);
   }
 }

@@ -22,7 +22,7 @@ import { helpRow } from '../../commands/help.ts';
 export interface ConfigCommandDependencies extends DispatchDependencies {
   readonly dispatch: Dispatch;
   readonly listening: ListeningSockets;
-  readonly pace: ThroughputMeter;
+  readonly throughput: ThroughputMeter;
 }
 
 type Pair = readonly [Bytes, Bytes];
@@ -55,13 +55,13 @@ const configGet = (config: Config, patterns: readonly Bytes[]): Reply => {
 const resetStatistics = ({
   dispatch,
   keyspace,
-  pace,
+  throughput,
   persistence: { aof },
   primarySide,
   state,
 }: ConfigCommandDependencies): Reply => {
   state.resetStats();
-  pace.reset();
+  throughput.reset();
   keyspace.hits = 0;
   keyspace.misses = 0;
   keyspace.lazilyFreed = 0;

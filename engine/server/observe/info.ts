@@ -25,7 +25,7 @@ export interface InfoDependencies extends DispatchDependencies {
   readonly scripting: Scripting;
   /** Reads the metrics of the real machine, or null if the server does not run on one. */
   readonly machine: (() => MachineFigures) | null;
-  readonly pace: ThroughputMeter;
+  readonly throughput: ThroughputMeter;
   /** Returns how much longer a pending shutdown will wait, or null if none is pending. */
   readonly shutdownMs: () => number | null;
 }
@@ -84,10 +84,10 @@ export const sectionsText = (
 export const infoText = (deps: InfoDependencies, requested: readonly Bytes[]): Bytes =>
   sectionsText(requested, DEFAULT_SECTIONS, ALL_SECTIONS, (name) => {
     const lines = section(deps, name);
-    const { host, keyspace, machine, pace, state } = deps;
+    const { host, keyspace, machine, throughput, state } = deps;
     return lines === null || machine === null
       ? lines
-      : withMachineLines(name, lines, machine(), pace, Math.floor((host.wallMs() - state.startedMs) / 1000), {
+      : withMachineLines(name, lines, machine(), throughput, Math.floor((host.wallMs() - state.startedMs) / 1000), {
           unexpected_error_replies: state.stats.unexpectedErrors,
           [INFO_EXPIRES_TRACKED]: keyspace.ownExpiring.size,
           reply_buffer_shrinks: state.bufferResizing.shrunk,

@@ -59,13 +59,13 @@ export const withMachineLines = (
   section: string,
   lines: readonly InfoLine[],
   metrics: MachineFigures,
-  pace: ThroughputMeter,
+  throughput: ThroughputMeter,
   uptimeSeconds: number,
   counted: Readonly<Record<string, number>>,
 ): InfoLine[] => {
   const known = new Map(lines.map(([name, value]) => [name, value]));
   const number = (name: string): number => Number(known.get(name) ?? 0);
-  const added = linesOf(section, metrics, pace, uptimeSeconds, number);
+  const added = linesOf(section, metrics, throughput, uptimeSeconds, number);
   const result: InfoLine[] = [...(added.get(FIRST) ?? [])];
   for (const line of lines) result.push(line, ...(added.get(line[0]) ?? []));
   return result.map(([name, value]): InfoLine => [name, counted[name] ?? value]);
@@ -78,7 +78,7 @@ type Added = ReadonlyMap<string, readonly InfoLine[]>;
 const linesOf = (
   section: string,
   metrics: MachineFigures,
-  pace: ThroughputMeter,
+  throughput: ThroughputMeter,
   uptimeSeconds: number,
   number: (name: string) => number,
 ): Added => {
@@ -118,7 +118,7 @@ const linesOf = (
     case 'memory':
       return memoryLines(metrics, number);
     case 'stats':
-      return statisticsLines(pace);
+      return statisticsLines(throughput);
     case 'cpu': {
       const [user, system] = [seconds(metrics.userMicros), seconds(metrics.systemMicros)];
       return new Map([
@@ -206,11 +206,11 @@ const memoryLines = ({ residentBytes, machineBytes }: MachineFigures, number: (n
   ]);
 };
 
-const statisticsLines = (pace: ThroughputMeter): Added => {
-  const kilobytes = (metric: 'bytesIn' | 'bytesOut'): string => (pace.perSecond(metric) / 1024).toFixed(2);
+const statisticsLines = (throughput: ThroughputMeter): Added => {
+  const kilobytes = (metric: 'bytesIn' | 'bytesOut'): string => (throughput.perSecond(metric) / 1024).toFixed(2);
   const none = (...names: readonly string[]): InfoLine[] => names.map((name): InfoLine => [name, 0]);
   return new Map<string, readonly InfoLine[]>([
-    ['total_commands_processed', [['instantaneous_ops_per_sec', Math.floor(pace.perSecond('commands'))]]],
+    ['total_commands_processed', [['instantaneous_ops_per_sec', Math.floor(throughput.perSecond('commands'))]]],
     [
       'total_net_output_bytes',
       [

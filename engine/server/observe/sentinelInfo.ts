@@ -14,16 +14,16 @@ export interface SentinelInfoDependencies extends ProcessInfoDependencies {
   readonly sentinel: Sentinel;
   /** Reads the metrics of the real machine, or null if the sentinel does not run on one. */
   readonly machine: (() => MachineFigures) | null;
-  readonly pace: ThroughputMeter;
+  readonly throughput: ThroughputMeter;
 }
 
 export const sentinelInfoText = (deps: SentinelInfoDependencies, asked: readonly Bytes[]): Bytes =>
   sectionsText(asked, SECTIONS, SECTIONS, (name) => {
     const lines = section(deps, name);
-    const { host, machine, pace, state } = deps;
+    const { host, machine, throughput, state } = deps;
     return lines === null || machine === null
       ? lines
-      : withMachineLines(name, lines, machine(), pace, Math.floor((host.wallMs() - state.startedMs) / 1000), {});
+      : withMachineLines(name, lines, machine(), throughput, Math.floor((host.wallMs() - state.startedMs) / 1000), {});
   });
 
 const section = (deps: SentinelInfoDependencies, name: string): readonly InfoLine[] | null => {

@@ -84,17 +84,17 @@ export interface ValidationContext {
 /** Maps every property of `Type` to its schema (`Field`). Omitting a property is a compile error. */
 export type FieldDescriptions<Type> = { readonly [Name in keyof Type]-?: Field };
 
-export const list = (says: string, max: number, of: Field, min: number = 0): ListField => ({
+export const list = (description: string, max: number, of: Field, min: number = 0): ListField => ({
   type: 'list',
-  says,
+  says: description,
   of,
   min,
   max,
 });
 
-export const map = (says: string, max: number, of: Field, known: MapField['known'] = {}): MapField => ({
+export const map = (description: string, max: number, of: Field, known: MapField['known'] = {}): MapField => ({
   type: 'map',
-  says,
+  says: description,
   of,
   max,
   known,
@@ -102,28 +102,32 @@ export const map = (says: string, max: number, of: Field, known: MapField['known
 
 export const object = <Type>(
   name: string,
-  says: string,
+  description: string,
   fields: FieldDescriptions<Type>,
   finish?: (value: Type, context: ValidationContext) => unknown,
   variants?: Variants,
 ): ObjectField => ({
   type: 'object',
   name,
-  is: says,
-  says,
+  is: description,
+  says: description,
   fields: fields as SchemaFields,
   ...(finish === undefined ? {} : { finish }),
   ...(variants === undefined ? {} : { variants }),
 });
 
-export const either = (says: string, forms: readonly Field[], formOf: EitherField['formOf']): EitherField => ({
+export const either = (description: string, forms: readonly Field[], formOf: EitherField['formOf']): EitherField => ({
   type: 'either',
-  says,
+  says: description,
   forms,
   formOf,
 });
 
-export const generated = (says: string, read: GeneratedField['read']): GeneratedField => ({ type: 'made', says, read });
+export const generated = (description: string, read: GeneratedField['read']): GeneratedField => ({
+  type: 'made',
+  says: description,
+  read,
+});
 
 /** Marks a field as required. */
 export const needed = <Kind extends Field>(field: Kind): Kind => ({ ...field, isNeeded: true });

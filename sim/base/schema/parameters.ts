@@ -45,7 +45,10 @@ export type ParameterType =
 
 /** Fields common to all parameter descriptions. */
 export interface FieldBase {
-  /** A short description of the field, worded to follow the field's name in documentation. */
+  /**
+   * A short description of the field, worded to follow its name in documentation. The name `says` is public, in
+   * `PLAN_KINDS` and in the output of `list --json`.
+   */
   readonly says: string;
   /** Set if the field is required. Required fault parameters are listed in the fault's definition instead. */
   readonly isNeeded?: true;
@@ -89,10 +92,10 @@ interface Limits {
   readonly initial?: number;
 }
 
-export const number = (unit: string, says: string, limits: Limits): Parameter => ({
+export const number = (unit: string, description: string, limits: Limits): Parameter => ({
   type: 'number',
   unit,
-  says,
+  says: description,
   min: 0,
   ...limits,
 });
@@ -107,7 +110,7 @@ export const milliseconds = (description: string, initial?: number): Parameter =
 
 const plain =
   (type: ParameterType) =>
-  (says: string): Parameter => ({ type, says });
+  (description: string): Parameter => ({ type, says: description });
 export const flag: (description: string) => Parameter = plain('flag');
 export const target: (description: string) => Parameter = plain('target');
 export const groups: (description: string) => Parameter = plain('groups');
@@ -119,9 +122,9 @@ export const fileName: (description: string) => Parameter = plain('fileName');
 export const hostPort: (description: string) => Parameter = plain('place');
 export const address: (description: string) => Parameter = plain('address');
 export const oneByteText: (description: string) => Parameter = plain('bytes');
-export const text = (says: string, oneOf?: readonly string[]): Parameter => ({
+export const text = (description: string, oneOf?: readonly string[]): Parameter => ({
   type: 'text',
-  says,
+  says: description,
   ...(oneOf === undefined ? {} : { oneOf }),
 });
 

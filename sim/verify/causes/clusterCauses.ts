@@ -18,7 +18,7 @@ export interface ClusterCausesWorld {
   clusterProcess(id: Bytes): SimProcess | null;
   /** Returns the node ID of this process, or `null` if it has none or has not reported it yet. */
   clusterName(process: SimProcess): Bytes | null;
-  readonly hindrances: DisruptionLog;
+  readonly disruptions: DisruptionLog;
 }
 
 type Records = Map<Bytes, Map<SimProcess, CauseId>>;
@@ -137,13 +137,13 @@ export class ClusterCauses {
     if (last === undefined || other === null) return NOTHING;
     return withFoundCauses(
       because,
-      this.world.hindrances.whySilent(process, other, last).map((hindrance) => hindrance.event),
+      this.world.disruptions.whySilent(process, other, last).map((hindrance) => hindrance.event),
     );
   }
 
   /** Returns the cause of a manual failover: the last action applied to the process. */
   private operatorCause(process: SimProcess): readonly CauseId[] {
-    const last = this.world.hindrances.lastOn(process);
+    const last = this.world.disruptions.lastOn(process);
     return last === undefined ? NOTHING : [last.event];
   }
 }

@@ -83,7 +83,7 @@ export class DecisionLog implements CauseRecords {
   }
 
   find(id: number): CauseRecord | undefined {
-    const hindrance = this.world.hindrances.find(id as CauseId);
+    const hindrance = this.world.disruptions.find(id as CauseId);
     return hindrance === undefined ? this.index.find(id) : faultRecord(id, hindrance.at, 0, hindrance.what);
   }
 
@@ -99,13 +99,13 @@ export class DecisionLog implements CauseRecords {
     const [last] = because;
     const other = endpoint === null ? null : this.world.find(endpoint);
     if (last === undefined || other === null) return NOTHING;
-    const found = this.world.hindrances.whySilent(process, other, last).map((hindrance) => hindrance.event);
+    const found = this.world.disruptions.whySilent(process, other, last).map((hindrance) => hindrance.event);
     return found.length === 0 ? NOTHING : [...because, ...found];
   }
 
   /** Attributes a failover with no recorded cause to the operator's last action on the sentinel. */
   private operatorCause(process: SimProcess, because: readonly CauseId[]): readonly CauseId[] {
-    const last = because.some((cause) => cause > 0) ? undefined : this.world.hindrances.lastOn(process);
+    const last = because.some((cause) => cause > 0) ? undefined : this.world.disruptions.lastOn(process);
     return last === undefined ? NOTHING : [last.event];
   }
 

@@ -28,7 +28,7 @@ const WITHOUT_SLOT: readonly string[] = ['function', 'flushall', 'flushdb'];
 
 export interface MinorityDependencies {
   readonly views: readonly ClusterView[];
-  readonly hindrances: Pick<DisruptionLog, 'changes'>;
+  readonly disruptions: Pick<DisruptionLog, 'changes'>;
   nodeTimeoutMs(view: NodeView): number;
   /** Whether the node can be checked: it was neither paused nor slowed, and its clock was not changed. */
   isJudged(view: NodeView): boolean;
@@ -110,7 +110,7 @@ export class MinorityStopsWrites implements Check {
   /** Updates which nodes are in a minority. This changes only with faults and when processes start or exit. */
   private updateReachability(isForced: boolean = false): void {
     const {
-      hindrances: { changes },
+      disruptions: { changes },
       views,
       now,
     } = this.deps;

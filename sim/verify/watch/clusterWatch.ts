@@ -25,7 +25,7 @@ import { SlotMapsAgree } from '../invariants/slotMapsAgree.ts';
 export interface ClusteredWorld {
   /** The cluster nodes in name order, each with its `cluster-node-timeout`. */
   readonly nodes: ReadonlyMap<NodeView, number>;
-  readonly hindrances: DisruptionLog;
+  readonly disruptions: DisruptionLog;
   readonly defects: DefectTracker;
   /** The slots that the plan assigns without a migration. */
   readonly forced: ReadonlySet<number>;
@@ -48,7 +48,7 @@ export class ClusterWatch {
   private readonly claims: SlotClaims = new SlotClaims();
   private readonly viewOf: Map<NodeView, ClusterView>;
 
-  constructor({ nodes, hindrances, defects, forced, now }: ClusteredWorld) {
+  constructor({ nodes, disruptions, defects, forced, now }: ClusteredWorld) {
     this.viewOf = new Map([...nodes.keys()].map((node) => [node, new ClusterView(node)]));
     this.views = [...this.viewOf.values()];
     const { views } = this;
@@ -65,7 +65,7 @@ export class ClusterWatch {
             this.majority,
             new MinorityStopsWrites({
               views,
-              hindrances,
+              disruptions,
               now,
               canTalk,
               isOneWay,

@@ -23,7 +23,7 @@ export interface WatchedWorld {
   readonly nodes: readonly NodeView[];
   readonly sentinels: readonly SentinelView[];
   readonly find: FindNode;
-  readonly hindrances: DisruptionLog;
+  readonly disruptions: DisruptionLog;
   /** The simulated time, in microseconds. */
   now(): number;
 }
@@ -37,7 +37,7 @@ export class SentinelWatch {
   private readonly world: WatchedWorld;
 
   constructor(world: WatchedWorld) {
-    const { nodes, sentinels, find, hindrances } = world;
+    const { nodes, sentinels, find, disruptions } = world;
     const now = (): number => world.now();
     this.world = world;
     this.nodes = new MonitoredNodes(find);
@@ -51,7 +51,7 @@ export class SentinelWatch {
             new FailoverNeedsQuorum(),
             new PriorityZero(),
             new OnlyListedPromoted(this.nodes, find),
-            new SentinelsAgree(now, (view) => hindrances.lastAt(view.process, now())),
+            new SentinelsAgree(now, (view) => disruptions.lastAt(view.process, now())),
             new OneWritablePrimary({ nodes: this.nodes, find, views: nodes, sentinels, now }),
           ];
   }

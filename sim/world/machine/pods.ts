@@ -114,7 +114,7 @@ export class Pods {
             process.machine === spec.name ? [process.name, ...process.aliases] : [],
           ),
           kubelet: hasAgent
-            ? new Kubelet(machine, spec.pod?.graceMs ?? GRACE_MS_DEFAULT, (places) => this.served(places))
+            ? new Kubelet(machine, spec.pod?.graceMs ?? GRACE_MS_DEFAULT, (places) => this.readyEndpoints(places))
             : null,
         },
       ];
@@ -259,7 +259,7 @@ export class Pods {
    * Returns `spec` as its pod's start script would configure it now: the original address of each pod that has moved is
    * replaced by that pod's current address.
    */
-  configured(spec: ProcessSpec): ProcessSpec {
+  withCurrentAddresses(spec: ProcessSpec): ProcessSpec {
     const moved = new Map(
       this.members
         .filter(({ machine, spec: { address, pod } }) => pod !== undefined && machine.address !== address)
@@ -285,7 +285,7 @@ export class Pods {
   }
 
   /** Filters `host:port` addresses to those whose pods a service considers ready. */
-  served(places: readonly string[]): readonly string[] {
+  readyEndpoints(places: readonly string[]): readonly string[] {
     return places.filter((place) => {
       const { host } = parseServerName(place);
       const addresses = this.network.names.find(host)?.addresses ?? [host];
@@ -308,7 +308,7 @@ export class Pods {
   }
 
   /** Returns the pods on the same hosts as these machines. */
-  besides(machines: readonly Machine[]): readonly Machine[] {
+  podsOnSameHosts(machines: readonly Machine[]): readonly Machine[] {
     const hosts = machines.map((machine) => this.hostOf(machine));
     return this.members
       .filter(({ machine, isSpare }) => !isSpare && hosts.includes(this.hostOf(machine)))

@@ -57,7 +57,7 @@ class ConditionReader {
     try {
       if (signs.length > WORDS_MAX) return null;
       if (signs.length === 0) return FAILED;
-      const condition = this.parseLogical(true);
+      const condition = this.parseOr();
       if (this.at < signs.length) throw new Malformed();
       return (yield* condition()) ? DONE : FAILED;
     } catch (error) {
@@ -73,19 +73,32 @@ class ConditionReader {
     return this.operands.signs[this.at] === sign && ++this.at > 0;
   }
 
-  private parseLogical(isEither: boolean): Condition {
-    const left = isEither ? this.parseLogical(false) : this.parsePrimary();
-    const isPlain = this.operands.form === '[';
-    if (!this.accept(isEither ? (isPlain ? '-o' : '||') : isPlain ? '-a' : '&&')) return left;
-    const right = this.parseLogical(isEither);
+  /** Whether this is `test` or `[`, which evaluates both sides of an operator, and so rejects a bad operand on either. */
+  private get isPlain(): boolean {
+    return this.operands.form === '[';
+  }
+
+  private parseOr(): Condition {
+    const { isPlain } = this;
+    const left = this.parseAnd();
+    if (!this.accept(isPlain ? '-o' : '||')) return left;
+    const right = this.parseOr();
     return function* () {
       const first = yield* left();
-      // `test` does not short-circuit, so it rejects a bad operand on either side.
-      return first === isEither && !isPlain
-        ? first
-        : (yield* right()) === isEither || first === isEither
-          ? isEither
-          : !isEither;
+      if (first && !isPlain) return true;
+      return (yield* right()) || first;
+    };
+  }
+
+  private parseAnd(): Condition {
+    const { isPlain } = this;
+    const left = this.parsePrimary();
+    if (!this.accept(isPlain ? '-a' : '&&')) return left;
+    const right = this.parseAnd();
+    return function* () {
+      const first = yield* left();
+      if (!first && !isPlain) return false;
+      return (yield* right()) && first;
     };
   }
 
@@ -105,7 +118,7 @@ class ConditionReader {
       };
     }
     if (at + 1 < signs.length && this.accept('(')) {
-      const inner = this.parseLogical(true);
+      const inner = this.parseOr();
       if (!this.accept(')')) throw new Malformed();
       return inner;
     }

@@ -186,7 +186,7 @@ export const deployNodes = (
         restart: node.service.restart,
         ...(node.service.restartsMax === null ? {} : { restartsMax: node.service.restartsMax }),
         isContainer: true,
-        ...node.service.care,
+        ...node.service.supervision,
         origin: `${reader.projectAt(node.service.line)}: ${node.service.path}`,
         ...version,
         ...(node.kind === 'sentinel' && alwaysResolves(node.image) ? { resolvesOnce: true } : {}),

@@ -98,12 +98,12 @@ const serverOnHost = (
   // Other machines connect to the port that is published on the host.
   const port = Number(place.isOnHost ? portOf(node) : (/:(\d+)\//.exec(published?.text ?? '')?.[1] ?? portOf(node)));
   // Drop the Docker DNS settings: these servers are on separate machines, so their names are ordinary host names.
-  const { dockerDns: _dockerDns, ...care } = node.service.care;
+  const { dockerDns: _dockerDns, ...supervision } = node.service.supervision;
   const container: HostedContainer = {
     machine,
     restart,
     ...storageOf(node),
-    ...care,
+    ...supervision,
     ...versions.of(node.image),
     origin: `${reader.projectAt(line)}: ${path}`,
   };

@@ -215,7 +215,7 @@ const PORT_MAX = 65_535;
 
 const instanceOf = (reader: ComposeReader, servers: Deployed, service: ComposeService, name: string): ProxyInstance => {
   const { place, restart, restartsMax, replicas, addresses } = service;
-  const { memoryBytesMax: _memory, ...care } = service.care;
+  const { memoryBytesMax: _memory, ...supervision } = service.supervision;
   const beside = servers.processes.find((process) =>
     [process.name, ...process.aliases].includes(place.beside?.text ?? ''),
   );
@@ -233,7 +233,7 @@ const instanceOf = (reader: ComposeReader, servers: Deployed, service: ComposeSe
     restart,
     ...(restartsMax === null ? {} : { restartsMax }),
     isContainer: true,
-    ...care,
+    ...supervision,
     origin: `${reader.file}: ${service.path}`,
   };
 };

@@ -59,7 +59,7 @@ export interface ComposeService {
   /** The maximum number of restarts, or null for no limit. */
   readonly restartsMax: number | null;
   /** How the platform supervises the container: memory limit, probes, grace period and restart delays. */
-  readonly care: ContainerSupervision;
+  readonly supervision: ContainerSupervision;
   /** The service's profiles. If there are any, the service starts only when one of them is active. */
   readonly profiles: readonly LocatedText[];
   readonly place: ComposePlacement;
@@ -160,7 +160,7 @@ export const readService = (
     environment: readEnvironment(reader, map, path, read, { image, mounts }),
     restart: readRestart(reader, tree, map, path),
     restartsMax: readRestartsMax(reader, tree, map, path),
-    care: readSupervision(reader, tree, map, path),
+    supervision: readSupervision(reader, tree, map, path),
     profiles: reader.names(map, 'profiles', path),
     place: readPlacement(reader, map, path),
     dependsOn: reader.names(map, 'depends_on', path),

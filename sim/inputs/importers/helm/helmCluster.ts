@@ -64,7 +64,7 @@ export const clusterPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'm
     reader.boolean('pdb.create', true) ? budgetOf(reader, 'pdb', nodes, 1) : null,
     updateOf(reader, 'redis', nodes),
   );
-  const care = probesOf(reader, 'redis', {
+  const supervision = probesOf(reader, 'redis', {
     liveness: { asks: [LIVENESS_PING], defaults: { delay: 5, every: 5, timeout: 5, failures: 5 } },
     readiness: {
       asks: [PING, { command: ['CLUSTER', 'INFO'], wants: ['cluster_state:ok'], once: true }],
@@ -95,7 +95,7 @@ export const clusterPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'm
       restart: 'always',
       persistentData: reader.boolean('persistence.enabled', true),
       origin: `${reader.file}: pod ${pod}`,
-      ...care,
+      ...supervision,
       ...limits,
     })),
     cluster: setup(reader, pods),

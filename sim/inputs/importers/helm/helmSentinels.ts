@@ -79,7 +79,7 @@ export const sentinelPods = (reader: HelmReader, chart: Chart): Pick<Topology, '
   const graceMs = graceMsOf(reader, 'sentinel.terminationGracePeriodSeconds');
   const budget = reader.boolean('replica.pdb.create', true) ? budgetOf(reader, 'replica.pdb', pods.length, 1) : null;
   const update = updateOf(reader, 'replica', pods.length);
-  const care = lifecycleOf(reader, values, graceMs);
+  const supervision = lifecycleOf(reader, values, graceMs);
   return {
     machines: pods.map(({ name, address }, index): MachineSpec => ({
       name,
@@ -88,8 +88,8 @@ export const sentinelPods = (reader: HelmReader, chart: Chart): Pick<Topology, '
       ...podIn(`${values.name}-node`, graceMs, budget, update, mayShareNodes(reader, 'replica')),
     })),
     processes: pods.flatMap((pod) => [
-      { ...dataNode(values, pods, pod, reader.file), ...care.redis },
-      { ...sentinel(values, pods, pod, reader.file), ...care.sentinel },
+      { ...dataNode(values, pods, pod, reader.file), ...supervision.redis },
+      { ...sentinel(values, pods, pod, reader.file), ...supervision.sentinel },
     ]),
   };
 };

@@ -58,7 +58,7 @@ export const valkeyPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'ma
           storageClass: reader.text('dataStorage.className', ''),
         }),
   );
-  const care = probesOf(reader, '', {
+  const supervision = probesOf(reader, '', {
     startup: { asks: [LIVENESS_PING], defaults: PROBE_DEFAULTS },
     liveness: { asks: [LIVENESS_PING], defaults: PROBE_DEFAULTS },
     readiness: { asks: [LIVENESS_PING], defaults: { ...PROBE_DEFAULTS, isOff: true } },
@@ -92,9 +92,9 @@ export const valkeyPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'ma
           dataDirectory: { path: '/data', missingValue: 'dataStorage.requestedSize' },
         }),
       origin: `${reader.file}: pod ${pod}`,
-      ...care,
+      ...supervision,
       ...memory,
-      ...(index === 0 && (isReplicated || care.probes?.readiness !== undefined)
+      ...(index === 0 && (isReplicated || supervision.probes?.readiness !== undefined)
         ? { services: [name, `${name}.${cluster}`] }
         : {}),
     })),

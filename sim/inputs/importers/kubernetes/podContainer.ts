@@ -69,7 +69,7 @@ export const serviceOf = (given: PodContainer): ComposeService => {
     replicas: 1,
     restart: 'always',
     restartsMax: null,
-    care: memoryMaxOf(reader, container),
+    supervision: memoryMaxOf(reader, container),
     profiles: [],
     place: { machine: null, zone, isOnHost: false, beside: beside === null ? null : { ...own, text: beside } },
     dependsOn: [],

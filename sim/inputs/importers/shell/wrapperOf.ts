@@ -60,4 +60,4 @@ export const wrapperOf = (
 
 /** Returns the service with `wrapper`, the behaviour of its PID 1 script, added to its settings. */
 export const withWrapper = (service: ComposeService, wrapper: Wrapper | null): ComposeService =>
-  wrapper === null ? service : { ...service, care: { ...service.care, wrapper } };
+  wrapper === null ? service : { ...service, supervision: { ...service.supervision, wrapper } };

@@ -29,7 +29,7 @@ export interface WriteBlocker {
 
 interface State {
   readonly atMs: number;
-  readonly hindrances: readonly WriteBlocker[];
+  readonly blockers: readonly WriteBlocker[];
 }
 
 /**
@@ -61,7 +61,7 @@ const statesOf = (history: LogHistory, node: string): readonly State[] => {
     if (holds === (standing !== undefined)) return;
     if (holds) open.set(reason, { reason, first: event, last: event, end: null });
     else open.delete(reason);
-    states.push({ atMs: event.atMs, hindrances: [...open.values()] });
+    states.push({ atMs: event.atMs, blockers: [...open.values()] });
   };
   const [first, known] = [events[0], events.find(isKind('starting', 'clusterUp', 'clusterDown'))];
   if (first !== undefined && known?.kind === 'clusterUp' && known.atMs - first.atMs < OUTAGE_MS_USUAL)
@@ -99,7 +99,7 @@ export class ServerStates {
   writeBlockers(node: string, fromMs: number, toMs: number = -Infinity): readonly WriteBlocker[] {
     const states = this.states.get(node) ?? [];
     const later = within(states, fromMs, toMs);
-    return [...new Set([lastUpTo(states, fromMs) ?? [], later].flat().flatMap(({ hindrances }) => hindrances))];
+    return [...new Set([lastUpTo(states, fromMs) ?? [], later].flat().flatMap(({ blockers }) => blockers))];
   }
 
   /**

@@ -76,7 +76,7 @@ const linkClosedByExit = (history: LogHistory, { subject: primary, node, atMs }:
     : lost;
 };
 
-const byHindrance = (history: LogHistory, { reason, first, last, end }: WriteBlocker): OutagePeriod => {
+const byBlocker = (history: LogHistory, { reason, first, last, end }: WriteBlocker): OutagePeriod => {
   const { kind, node, atMs } = first;
   const before = lastUpTo(history.of(node), atMs - 1);
   const isLogged =
@@ -271,7 +271,7 @@ const allOutagePeriods = (history: LogHistory, episode: Episode): readonly Outag
         : endMs;
       const startMs = index === 0 ? (episode.previous?.served?.atMs ?? -Infinity) : since.atMs;
       return [
-        ...own.map((blocker) => byHindrance(history, blocker)),
+        ...own.map((blocker) => byBlocker(history, blocker)),
         ...(index === 0 ? scripts : []),
         ...byOthers(history, episode, node, endMs),
       ]

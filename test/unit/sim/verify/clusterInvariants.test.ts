@@ -215,7 +215,7 @@ describe('minority-stops-writes', () => {
     const world = { now: 0, isReached: true, changes: { count: 0, lastAt: 0 } };
     const check = new MinorityStopsWrites({
       views,
-      hindrances: { changes: world.changes },
+      disruptions: { changes: world.changes },
       nodeTimeoutMs: () => 1000,
       isJudged: () => true,
       canTalk: (_, peer) => (world.isReached || isNear(peer)) && peer.process.state === 'running',

@@ -27,14 +27,14 @@ class Told {
   readonly r0 = process('r0');
   readonly s1 = process('s1');
   readonly s2 = process('s2');
-  readonly hindrances = new DisruptionLog();
+  readonly disruptions = new DisruptionLog();
   /** The processes by cluster node ID. */
   readonly nodes: Map<Bytes, SimProcess> = new Map();
   readonly trace: TraceRecord[] = [];
   readonly chronicle = new DecisionLog({
     find: (place: Bytes) => (place === R0 ? this.r0 : null),
     followed: () => bytes(R0),
-    hindrances: this.hindrances,
+    disruptions: this.disruptions,
     clusterProcess: (id) => this.nodes.get(id) ?? null,
     clusterName: (of) => [...this.nodes].find(([, process]) => process === of)?.[0] ?? null,
   });
@@ -56,7 +56,7 @@ class Told {
   }
 
   strike(id: number): void {
-    this.hindrances.add(causeId(id), id * 1000, 'kill: r0', { processes: [this.r0] }, false);
+    this.disruptions.add(causeId(id), id * 1000, 'kill: r0', { processes: [this.r0] }, false);
     this.trace.push({
       id,
       at: id * 1000,
@@ -123,7 +123,7 @@ describe('explain', () => {
 
   test('a requested failover is explained by the command that requested it', () => {
     const told = failover();
-    told.hindrances.add(causeId(500), 500_000, 'command: s1', { processes: [told.s1] }, false);
+    told.disruptions.add(causeId(500), 500_000, 'command: s1', { processes: [told.s1] }, false);
     told.note(502, told.s1, 501, say.event(SENTINEL_EVENT.tryFailover, R0, [0]));
     expect(explain(told.chronicle, 502)).toEqual([
       'at 0.502 s s1 started a failover of mymain (#502)',
@@ -213,7 +213,7 @@ describe('causal chains in a cluster', () => {
   test("a manual failover is attributed to the operator's command", () => {
     const told = new Told();
     names(told);
-    told.hindrances.add(causeId(100), 100_000, 'command: s2', { processes: [told.s2] }, false);
+    told.disruptions.add(causeId(100), 100_000, 'command: s2', { processes: [told.s2] }, false);
     expect(told.chronicle.because(told.s2, cluster('election', 'by hand', [101]))).toEqual([100]);
     expect(told.chronicle.because(told.s2, say.leader(7, C, 0, 3, 2, true))).toEqual([100]);
   });

@@ -15,10 +15,10 @@ const stack = ({ machine }: SimProcess): SimProcess['machine']['stack'] => machi
  * `since`.
  */
 const silenced = (reach: FaultScope, since: number, isLasting = false, endedBy?: number): boolean => {
-  const hindrances = new DisruptionLog();
-  const entry = hindrances.add(causeId(10), 1000, 'it', reach, isLasting);
-  if (endedBy !== undefined) hindrances.end(entry, causeId(endedBy), 2000);
-  return hindrances.whySilent(here, there, causeId(since)).length === 1;
+  const disruptions = new DisruptionLog();
+  const entry = disruptions.add(causeId(10), 1000, 'it', reach, isLasting);
+  if (endedBy !== undefined) disruptions.end(entry, causeId(endedBy), 2000);
+  return disruptions.whySilent(here, there, causeId(since)).length === 1;
 };
 
 describe('the reach of a fault', () => {
@@ -73,22 +73,22 @@ describe('the time of a fault', () => {
 
 describe('lookups of recorded faults', () => {
   test('recorded faults can be looked up by time, by ID and by the process that they affected', () => {
-    const hindrances = new DisruptionLog();
-    expect(hindrances.lastBefore(5000)).toBe(0);
-    expect(hindrances.lastAt(here, 9000)).toBeNull();
-    hindrances.add(causeId(10), 1000, 'first', { processes: [here] }, false);
-    const cut = hindrances.add(
+    const disruptions = new DisruptionLog();
+    expect(disruptions.lastBefore(5000)).toBe(0);
+    expect(disruptions.lastAt(here, 9000)).toBeNull();
+    disruptions.add(causeId(10), 1000, 'first', { processes: [here] }, false);
+    const cut = disruptions.add(
       causeId(20),
       2000,
       'second',
       { paths: [{ from: [stack(aside)], to: [stack(here)] }] },
       true,
     );
-    expect([hindrances.lastBefore(2000), hindrances.lastBefore(2001)]).toEqual([10, 20]);
-    expect(hindrances.lastOn(here)?.what).toBe('first');
-    expect(hindrances.find(causeId(20))?.what).toBe('second');
-    expect(hindrances.lastAt(here, 9000)).toBe(9000);
-    hindrances.end(cut, causeId(30), 3000);
-    expect([hindrances.lastAt(here, 9000), hindrances.lastAt(there, 9000)]).toEqual([3000, null]);
+    expect([disruptions.lastBefore(2000), disruptions.lastBefore(2001)]).toEqual([10, 20]);
+    expect(disruptions.lastOn(here)?.what).toBe('first');
+    expect(disruptions.find(causeId(20))?.what).toBe('second');
+    expect(disruptions.lastAt(here, 9000)).toBe(9000);
+    disruptions.end(cut, causeId(30), 3000);
+    expect([disruptions.lastAt(here, 9000), disruptions.lastAt(there, 9000)]).toEqual([3000, null]);
   });
 });
