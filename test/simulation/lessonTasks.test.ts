@@ -68,6 +68,12 @@ describe.each(fewerInCi(lessons, { every: 3 }).map((lesson) => [lesson.name, les
       expect(task.goal.every((claim) => claimHolds(given, claim))).toBe(false);
       expect(grade).toBe('solved');
     });
+
+    test('a student who also reads and writes keys still solves it', () => {
+      const node = lessonRuns(lesson).a.lanes.find(({ kind }) => kind === 'data')?.name;
+      const lines = [`${node}> SET mine hello`, `${node}> CONFIG GET port`, ...(SOLUTIONS[name] ?? [])];
+      expect(attempt(lesson, [...lines, `${node}> GET mine`]).grade).toBe('solved');
+    });
   },
 );
 
@@ -82,6 +88,11 @@ test.each([
   ['quorum-and-majority', ['kill s1'], 'missed'],
   ['min-replicas', ['split n1 C1 C2'], 'missed'],
   ['replica-reads', ['n3> REPLICAOF NO ONE'], 'missed'],
+  ['replica-reads', ['n3> REPLICAOF NO ONE', 'n3> SET y 1'], 'missed'],
+  ['replica-reads', ['n2> CONFIG SET replica-read-only no'], 'otherMeans'],
+  ['lost-reply', ['n1> SET foo bar', 'n1> SET foo bar'], 'missed'],
+  ['lost-reply', ['n1> SADD orders 8', 'n1> SADD orders 8'], 'missed'],
+  ['lost-reply', ['n1> SADD orders 7', 'n1> SADD orders 7', 'n1> DEL orders'], 'missed'],
   ['compose-file', ['kill redis-sentinel-1'], 'missed'],
   ['lost-reply', ['n1> SADD orders 7'], 'missed'],
   ['lost-reply', ['n1> GET orders', 'n1> GET orders'], 'missed'],
@@ -95,9 +106,20 @@ test.each([
   ['pods', ['kill n2'], { failovers: 1, runningSentinels: 2 }],
   ['two-sentinels', ['kill n1'], { odown: expect.any(Number), leaders: 1 }],
   ['lost-reply', ['n1> RPUSH orders 7', 'n1> RPUSH orders 7'], { retried: 1, countedTwice: 1 }],
-  ['lost-reply', ['n1> INCR orders', 'n1> INCR orders'], { retried: 1, countedTwice: 1 }],
+  ['lost-reply', ['n1> INCRBY orders 7', 'n1> INCRBY orders 7'], { retried: 1, countedTwice: 1 }],
 ])('in the lesson %s, the attempt %j is told its measured result', (name, lines, figures) => {
   const { task, run, grade } = attempt(lessons.find((one) => one.name === name) as Lesson, lines);
   expect(grade).toBe('missed');
   expect(Object.fromEntries(task.goal.map((claim) => [claim.figure, taskValueOf(run, claim)]))).toEqual(figures);
+});
+
+test('a student can correct a retry that counted twice', () => {
+  const lines = ['RPUSH orders 7', 'RPUSH orders 7', 'DEL orders', 'SADD orders 7', 'SADD orders 7'];
+  const lesson = lessons.find(({ name }) => name === 'lost-reply') as Lesson;
+  expect(
+    attempt(
+      lesson,
+      lines.map((line) => `n1> ${line}`),
+    ).grade,
+  ).toBe('solved');
 });

@@ -57,8 +57,8 @@ export const QUIZ: readonly QuizStatement[] = [
   {
     claim: 33,
     cases: [0],
-    en: 'With an AOF, acknowledged writes survive a crash of the Redis process.',
-    ko: 'AOF를 쓰면, OK로 응답한 쓰기는 Redis 프로세스가 크래시해도 보존된다.',
+    en: 'With an AOF on a healthy disk, acknowledged writes survive a crash of the Redis process.',
+    ko: '정상적인 디스크에 AOF를 쓰면, OK로 응답한 쓰기는 Redis 프로세스가 크래시해도 보존된다.',
   },
   {
     claim: 34,

@@ -1,7 +1,9 @@
 /** Builds the scenario for a lesson's exercise, and grades the faults, commands and settings that a student adds. */
+import { COMMAND_REPLICAOF, COMMAND_SLAVEOF } from '../../engine/protocol/wireNames.ts';
 import { type Lesson, stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
 import type { LessonTask, TaskClaim } from '../../scenarios/catalog/lessons/tasks.ts';
 import { errorsOf, lastState, lessonMetricOf } from './lessonMetrics.ts';
+import { isKey } from './mechanism/cards.ts';
 import type { ForkChange, RunView } from './runStore.ts';
 import { Board, type BoardServer } from './story/boardState.ts';
 import type { Flight } from './story/flights.ts';
@@ -13,8 +15,13 @@ import type { Flight } from './story/flights.ts';
 export type TaskGrade = 'open' | 'missed' | 'otherMeans' | 'solved';
 
 const SAMPLE_MICROS = 1_000_000;
-/** The commands with which a student only looks at a server. Every task allows them. */
-const LOOKING: readonly string[] = ['info', 'role', 'ping', 'get', 'keys', 'dbsize'];
+/** The commands that act on a server itself, rather than on keys. Only these can be the wrong means for a task. */
+const ADMINISTRATIVE: readonly string[] = [
+  ...'acl bgrewriteaof bgsave client cluster config debug failover flushall flushdb'.split(' '),
+  ...['migrate', 'save', 'sentinel', 'shutdown', COMMAND_REPLICAOF, COMMAND_SLAVEOF],
+];
+/** Matches the subcommands of those that only read. */
+const READING = /^(?:get.*|info|list|nodes|slots|shards|keyslot|myid|masters?|replicas|sentinels|ckquorum)$/i;
 
 export const taskScenario = (lesson: Lesson, { without }: LessonTask): Lesson['scenario'] => ({
   ...stagedScenario(lesson),
@@ -44,18 +51,24 @@ const mostBehind = (run: RunView): number =>
       .map(({ state, holding }) => (state === 'dead' ? 0 : (holding?.behind ?? 0))),
   );
 
-/** Returns, for each write that the student sent twice in a row, whether the second one changed the data again. */
-const retriesOf = (run: RunView): readonly boolean[] => {
+/** Returns, for each lasting write that the student sent twice in a row, whether the second one changed the data again. */
+const retriesOf = (run: RunView, command: RegExp): readonly boolean[] => {
   const board = new Board(run);
   const sent = run.board.flights.filter(({ kind, from }) => kind === 'ask' && from !== 'app');
-  const dataAt = (at: number): string =>
+  /** Returns what the servers hold in the keys that a command names. */
+  const dataAt = (at: number, { text }: Flight): string =>
     JSON.stringify(
-      board.stateAt(at).servers.map(({ card }) => card?.data.map(({ what }) => JSON.stringify(what)).sort()),
+      board
+        .stateAt(at)
+        .servers.flatMap(({ card }) => card?.data ?? [])
+        .filter(({ what, state }) => state === 'held' && isKey(what) && text.split(' ').includes(what.key))
+        .map(({ what }) => what),
     );
-  const changes = ({ sentAt, at }: Flight): boolean => dataAt(sentAt) !== dataAt(at);
+  const changes = (write: Flight): boolean => dataAt(write.sentAt, write) !== dataAt(write.at, write);
   return sent.flatMap((retry, index) => {
     const first = sent[index - 1];
-    return first?.text === retry.text && changes(first) ? changes(retry) : [];
+    const isRetry = first?.text === retry.text && command.test(retry.text) && changes(first);
+    return isRetry && dataAt(retry.at, retry) === dataAt(run.recoveryAt - 1, retry) ? changes(retry) : [];
   });
 };
 
@@ -70,14 +83,16 @@ export const taskValueOf = (run: RunView, claim: TaskClaim): number | string | n
       return Math.min(...samplesOf(run).map((servers) => servers.filter(isRunningSentinel).length));
     case 'asks':
       return errorsOf(run, ['ASK']).filter(({ to }) => to !== 'app').length;
+    case 'accepted':
+      return run.board.flights.filter(({ to, text }) => to === 'app' && text === 'OK').length;
     case 'behind':
       return mostBehind(run);
     case 'lossSpan':
       return data?.measured === true ? data.value.spanMs : 0;
     case 'retried':
-      return retriesOf(run).length;
+      return retriesOf(run, claim.command).length;
     case 'countedTwice':
-      return retriesOf(run).filter(Boolean).length;
+      return retriesOf(run, claim.command).filter(Boolean).length;
     default:
       return lessonMetricOf(run, figure);
   }
@@ -89,10 +104,12 @@ export const claimHolds = (run: RunView, claim: TaskClaim): boolean => {
   return is === undefined ? typeof value === 'number' && value >= min && value <= max : value === is;
 };
 
-const meansOf = (change: ForkChange): readonly string[] =>
-  change.kind === 'plan'
-    ? change.entries.map((entry) => entry.do)
-    : [change.kind === 'console' ? (change.argv[0]?.toLowerCase() ?? '') : change.kind];
+const meansOf = (change: ForkChange): readonly string[] => {
+  if (change.kind !== 'console')
+    return change.kind === 'plan' ? change.entries.map((entry) => entry.do) : [change.kind];
+  const [name = '', subcommand = ''] = change.argv.map((word) => word.toLowerCase());
+  return ADMINISTRATIVE.includes(name) && !READING.test(subcommand) ? [name] : [];
+};
 
 /**
  * Grades a student's attempt at a lesson's exercise. `changes` are what the student did to the exercise's initial run,
@@ -101,6 +118,5 @@ const meansOf = (change: ForkChange): readonly string[] =>
 export const gradeTask = ({ by, goal }: LessonTask, run: RunView, changes: readonly ForkChange[]): TaskGrade => {
   if (changes.length === 0) return 'open';
   if (!goal.every((claim) => claimHolds(run, claim))) return 'missed';
-  const isAllowed = (means: string): boolean => by === undefined || [...by, ...LOOKING].includes(means);
-  return changes.flatMap(meansOf).every(isAllowed) ? 'solved' : 'otherMeans';
+  return changes.flatMap(meansOf).every((means) => by.includes(means)) ? 'solved' : 'otherMeans';
 };

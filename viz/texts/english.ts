@@ -250,8 +250,9 @@ export const english = {
   'figure.runningSentinels': 'sentinels left running',
   'figure.asks': 'ASK replies to your commands',
   'figure.keys': 'keys on {node}',
-  'figure.retried': 'writes sent twice',
-  'figure.countedTwice': 'writes that counted twice',
+  'figure.retried': 'retries of order 7',
+  'figure.countedTwice': 'retries that counted twice',
+  'figure.accepted': 'writes of the app that got OK',
   'figure.nobody': 'none',
 
   'check.title': 'What {topology} survives, and what it loses',

@@ -252,8 +252,9 @@ export const korean: Readonly<Record<keyof typeof english, string>> = {
   'figure.runningSentinels': '남아서 실행된 센티널',
   'figure.asks': '내 명령에 대한 ASK 응답',
   'figure.keys': '{node}의 키',
-  'figure.retried': '두 번 보낸 쓰기',
-  'figure.countedTwice': '두 번 반영된 쓰기',
+  'figure.retried': '7번 주문의 재시도',
+  'figure.countedTwice': '두 번 반영된 재시도',
+  'figure.accepted': '앱이 OK를 받은 쓰기',
   'figure.nobody': '없음',
 
   'check.title': '{topology}: 무엇을 견디고 무엇을 잃는가',

@@ -12,13 +12,16 @@ import { COMMAND_SLAVEOF } from '../../../sim/base/protocolNames.ts';
 /**
  * A goal of a task, as a bound on a metric. `behind` is the most writes that a running replica lacks. `lossSpan` is the
  * time from the first lost write to the last, in ms. `asks` counts ASK replies to the student's commands.
- * `runningSentinels` is the fewest sentinels that ran at any time. `retried` counts the student's writes that were sent
- * twice in a row, and `countedTwice` those of them that changed the data twice.
+ * `runningSentinels` is the fewest sentinels that ran at any time. `accepted` counts the OK replies to
+ * the client `app`. `retried` counts the student's writes that match `command`, were sent twice in a row, and were not
+ * undone. `countedTwice` counts those of them that changed the data twice.
  */
 export type TaskClaim =
   | LessonClaim
+  | { readonly figure: 'behind' | 'lossSpan' | 'runningSentinels' | 'asks' | 'accepted'; readonly min?: number }
   | {
-      readonly figure: 'behind' | 'lossSpan' | 'runningSentinels' | 'asks' | 'retried' | 'countedTwice';
+      readonly figure: 'retried' | 'countedTwice';
+      readonly command: RegExp;
       readonly min?: number;
       readonly max?: number;
     }
@@ -30,10 +33,10 @@ export interface LessonTask {
   /** The key of the lesson's step at whose time the student takes over. */
   readonly from: string;
   /**
-   * The actions that the student may use to reach the goal: kinds of plan steps, or commands in lower case. If it is
-   * absent, any action counts.
+   * The actions that the student may use to reach the goal: kinds of plan steps, or administrative commands in lower
+   * case. Commands that only read or write keys are always allowed.
    */
-  readonly by?: readonly string[];
+  readonly by: readonly string[];
   /** The metrics that a failed attempt is told. One without a bound only helps to understand the result. */
   readonly goal: readonly TaskClaim[];
 }
@@ -45,6 +48,7 @@ const ANY_FAULT: readonly string[] = [...CRASH, ...NETWORK, 'pause', 'repair'];
 const FAILOVER: TaskClaim = { figure: 'failovers', min: 1 };
 const NO_FAILOVER: TaskClaim = { figure: 'failovers', max: 0 };
 const LOSS: TaskClaim = { figure: 'lost', min: 1 };
+const ORDER_7 = /\borders\b.*(?<!\d)7(?!\d)/;
 
 /** The task of each lesson, by lesson name. */
 export const LESSON_TASKS: Readonly<Record<string, LessonTask>> = {
@@ -70,15 +74,16 @@ export const LESSON_TASKS: Readonly<Record<string, LessonTask>> = {
     without: [3],
     from: 'kill',
     by: ['promote', 'replicaof', COMMAND_SLAVEOF],
-    goal: [{ figure: 'acknowledged', min: 3 }],
+    goal: [{ figure: 'accepted', min: 3 }],
   },
   'compose-file': { without: [], from: 'before', by: ANY_FAULT, goal: [NO_FAILOVER] },
   'lost-reply': {
     without: [],
     from: 'twice',
+    by: [],
     goal: [
-      { figure: 'retried', min: 1 },
-      { figure: 'countedTwice', max: 0 },
+      { figure: 'retried', command: ORDER_7, min: 1 },
+      { figure: 'countedTwice', command: ORDER_7, max: 0 },
     ],
   },
   discovery: {
@@ -90,14 +95,14 @@ export const LESSON_TASKS: Readonly<Record<string, LessonTask>> = {
       { figure: 'runningSentinels', min: 3 },
     ],
   },
-  slots: { without: [0, 1], from: 'tag', by: ['mset', 'set'], goal: [{ figure: 'keys', on: 'n2', min: 3 }] },
+  slots: { without: [0, 1], from: 'tag', by: [], goal: [{ figure: 'keys', on: 'n2', min: 3 }] },
   'cluster-failover': {
     without: [0, 1],
     from: 'kill',
     by: [...ANY_FAULT, 'cluster'],
     goal: [{ figure: 'chosen', is: 'n6' }],
   },
-  resharding: { without: [], from: 'open', by: ['set', 'del'], goal: [{ figure: 'asks', min: 1 }] },
+  resharding: { without: [], from: 'open', by: [], goal: [{ figure: 'asks', min: 1 }] },
   pods: { without: [], from: 'power', by: ANY_FAULT, goal: [NO_FAILOVER, { figure: 'runningSentinels' }] },
   'quorum-and-majority': { without: [0, 1], from: 'two-die', by: ANY_FAULT, goal: [{ figure: 'odown', max: 0 }] },
   'two-sentinels': {

@@ -9,7 +9,7 @@ export const practiceEnglish = {
   'lesson.compose-file.step.before':
     "Did it work? Send INFO sentinel to a sentinel, and read the last line. It has the primary's status and address. Its two counts must match the file: two replicas and three sentinels.",
   'lesson.compose-file.step.down':
-    'redis-main is killed. Three seconds later it is objectively down, and the status is odown. The address is still the old one.',
+    'redis-main was killed three seconds ago. Now it is objectively down, and the status is odown. The address is still the old one.',
   'lesson.compose-file.question':
     'One replica will be promoted, while redis-main is still dead. What will the line say then?',
   'lesson.compose-file.option.odown': 'status=odown, until redis-main returns.',
@@ -26,7 +26,7 @@ export const practiceEnglish = {
   'lesson.compose-file.conclusion':
     'One missing line delays every failover by a minute, and INFO sentinel does not show that. Check, at the top of this page, runs such faults on your own file.',
   'lesson.compose-file.task':
-    'redis-main will be killed in five seconds. Prevent the failover. Then choose Run a command… on a running sentinel: does INFO sentinel show what you did?',
+    'redis-main will be killed in five seconds. Prevent the failover. Then choose Run a command… on a running sentinel, and see that INFO sentinel still counts the nodes that you stopped.',
   'lesson.compose-file.hint':
     'A failover needs two of the three sentinels, and one of the two replicas. So one kill is not enough.',
 

@@ -11,7 +11,7 @@ export const practiceKorean: Readonly<Record<keyof typeof practiceEnglish, strin
   'lesson.compose-file.step.before':
     '제대로 떴을까요? 센티널에 INFO sentinel을 보내고 마지막 줄을 읽으세요. 프라이머리의 상태와 주소가 나옵니다. 두 개수는 파일과 같아야 합니다. 복제본 둘, 센티널 셋입니다.',
   'lesson.compose-file.step.down':
-    'redis-main이 강제 종료됩니다. 3초 뒤 객관적 다운이 되어 status가 odown으로 바뀝니다. 주소는 아직 그대로입니다.',
+    '3초 전에 redis-main이 강제 종료되었습니다. 이제 객관적 다운이 되어 status가 odown으로 바뀝니다. 주소는 아직 그대로입니다.',
   'lesson.compose-file.question':
     '복제본 하나가 승격되고 redis-main은 다운된 채로 남습니다. 그때 이 줄에는 무엇이 나올까요?',
   'lesson.compose-file.option.odown': 'redis-main이 돌아올 때까지 status=odown.',
@@ -28,7 +28,7 @@ export const practiceKorean: Readonly<Record<keyof typeof practiceEnglish, strin
   'lesson.compose-file.conclusion':
     '한 줄이 빠지면 모든 페일오버가 1분 늦어지지만, INFO sentinel로는 알 수 없습니다. 페이지 위쪽의 검사 메뉴에서 내 파일에 이런 장애를 실행해 볼 수 있습니다.',
   'lesson.compose-file.task':
-    'redis-main은 5초 뒤에 강제 종료됩니다. 페일오버를 막아 보세요. 그런 다음 실행 중인 센티널에서 ‘명령 실행…’을 고르세요. 방금 한 일이 INFO sentinel에 드러날까요?',
+    'redis-main은 5초 뒤에 강제 종료됩니다. 페일오버를 막아 보세요. 그런 다음 실행 중인 센티널에서 ‘명령 실행…’을 골라, 멈춘 노드를 INFO sentinel이 여전히 세는 것을 확인하세요.',
   'lesson.compose-file.hint':
     '페일오버에는 센티널 셋 중 둘과 복제본 둘 중 하나가 필요합니다. 그래서 하나만 종료해서는 부족합니다.',
 

@@ -126,7 +126,7 @@ export const replicationEnglish = {
   'lesson.replica-reads.step.stale':
     'The app reads 1, although it has written 2. Nothing in the reply says that it is stale. The rest of the chain is behind too: n3 has x = 1.',
   'lesson.replica-reads.step.kill':
-    'The link returns, so n2 has x = 2. Then n1 is killed. Five seconds later there is still no primary: a replica never promotes itself.',
+    'The link has returned, so n2 has x = 2. Then n1 was killed, five seconds ago. There is still no primary: a replica never promotes itself.',
   'lesson.replica-reads.step.promoted':
     'An operator promotes n2 with REPLICAOF NO ONE. Choose the replica with the largest offset in INFO replication, since the writes that it lacks are lost.',
   'lesson.replica-reads.step.follows':
@@ -139,7 +139,7 @@ export const replicationEnglish = {
   'lesson.replica-reads.task':
     'n1 is dead, and in four seconds the app will send a write to n2. Make that write succeed.',
   'lesson.replica-reads.hint':
-    'n2 refuses writes as long as it is a replica. Choose Run a command… in its menu, and tell it to replicate from no one.',
+    'n2 must stop being a replica. Choose Run a command… in its menu, and tell it to replicate from no one.',
 
   'lesson.wait-is-not-consensus.intro':
     'A primary and two replicas, with no sentinels: failover is manual. The clients send WAIT 1 after each write and treat the write as safe once a replica has confirmed it.',

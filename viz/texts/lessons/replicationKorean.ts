@@ -129,7 +129,7 @@ export const replicationKorean: Readonly<Record<keyof typeof replicationEnglish,
   'lesson.replica-reads.step.stale':
     '앱은 2를 썼는데도 1을 읽습니다. 응답만으로는 오래된 값인지 알 수 없습니다. 체인의 뒤쪽도 뒤처져서, n3에도 x = 1이 있습니다.',
   'lesson.replica-reads.step.kill':
-    '링크가 복구되어 n2에 x = 2가 도착합니다. 그 뒤 n1이 강제 종료됩니다. 5초가 지나도 프라이머리는 없습니다. 복제본은 스스로 승격하지 않습니다.',
+    '링크가 복구되어 n2에 x = 2가 도착했습니다. 그 뒤 n1이 강제 종료되고 5초가 지났지만, 아직 프라이머리는 없습니다. 복제본은 스스로 승격하지 않습니다.',
   'lesson.replica-reads.step.promoted':
     '운영자가 REPLICAOF NO ONE으로 n2를 승격합니다. 승격된 복제본에 없는 쓰기는 유실되므로, INFO replication의 오프셋이 가장 큰 복제본을 고르세요.',
   'lesson.replica-reads.step.follows':
@@ -141,7 +141,7 @@ export const replicationKorean: Readonly<Record<keyof typeof replicationEnglish,
     '이제 링크가 끊긴 복제본은 읽기를 거부합니다. 그래도 여기의 n3처럼 링크가 살아 있는 복제본은 여전히 뒤처질 수 있습니다.',
   'lesson.replica-reads.task': 'n1은 다운되었고, 4초 뒤에 앱이 n2에 쓰기를 보냅니다. 그 쓰기가 성공하게 하세요.',
   'lesson.replica-reads.hint':
-    'n2는 복제본인 동안 쓰기를 거부합니다. n2의 메뉴에서 ‘명령 실행…’을 골라, 아무도 복제하지 말라고 하세요.',
+    'n2가 더는 복제본이 아니어야 합니다. n2의 메뉴에서 ‘명령 실행…’을 골라, 아무도 복제하지 말라고 하세요.',
 
   'lesson.wait-is-not-consensus.intro':
     '프라이머리 하나와 복제본 둘이 있고, 센티널 없이 운영자가 승격합니다. 클라이언트는 쓰기마다 WAIT 1을 보내고, 복제본 하나가 확인하면 안전하다고 여깁니다.',

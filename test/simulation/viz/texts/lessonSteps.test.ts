@@ -160,7 +160,7 @@ const RULES: readonly Rule[] = [
   [/here is (?:still )?no primary/, (s) => s.primaries === 0],
   [/(\S+) is the primary/, (s, name) => s.follows(name, name)],
   [/(n\d) is the only primary/, (s, name) => s.follows(name, name) && s.primaries === 1],
-  [/(n\d) is dead|(redis-main) is killed/, (s, ...n) => s.isDead(n.find(Boolean))],
+  [/(n\d) is dead|(redis-main|n1) was killed/, (s, ...n) => s.isDead(n.find(Boolean))],
   [/n3 is cut off/, (s) => isParted(s, 'n1', 'n3')],
   [/only subjectively down/, (s) => s.count(({ suspicion }) => suspicion?.isOdown === true) === 0],
   [/still has byte 78/, (s) => s.backlogFrom <= 78],
