@@ -25,20 +25,20 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'engine/index.ts',
   'engine/node',
   'sim/base/groupBy.ts',
+  'sim/base/protocolNames.ts',
   'sim/base/text',
   'sim/base/schema',
   'sim/base/random',
   'sim/base/time',
-  'sim/world/disk',
   'sim/model/proxy',
   'sim/model/topology',
-  'sim/world/net',
   'sim/model/results',
   'sim/model/scenario.ts',
   'sim/model/report.ts',
   'sim/model/secrets',
+  'sim/world/disk',
+  'sim/world/net',
   'sim/world/events',
-  'sim/base/protocolNames.ts',
   'sim/world/client',
   'sim/world/trace',
   'sim/world/shell',
@@ -55,9 +55,9 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'sim/run/validate',
   'sim/run/live',
   'sim/inputs/importers',
+  'sim/inputs/logs',
   'sim/search/explore',
   'sim/search/why',
-  'sim/inputs/logs',
   'sim/index.ts',
   'scenarios/locale',
   'scenarios/authoring',
@@ -66,6 +66,8 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'scenarios/index.ts',
   'scenarios/node/io',
   'scenarios/node/store',
+  'scenarios/node/internals',
+  'scenarios/node/runtime',
   'scenarios/node/app',
   'scenarios/node/binary',
   'scenarios/node/runner',
@@ -184,6 +186,21 @@ describe('the source layout', () => {
       named(internal.filter(({ from, to }) => layerOf(from) !== layerOf(to) && rankOf(to) >= rankOf(from))),
     ).toEqual([]);
   });
+
+  test('a run depends neither on the inputs nor on the search', () => {
+    const isOutsideRun = (path: string): boolean => isIn(path, 'sim/inputs') || isIn(path, 'sim/search');
+    const ofRun = internal.filter(({ from }) => isIn(from, 'sim') && from !== 'sim/index.ts' && !isOutsideRun(from));
+    expect(named(ofRun.filter(({ to }) => isOutsideRun(to)))).toEqual([]);
+  });
+
+  test('scripts take from applications only the loading of a program', () =>
+    expect(
+      new Set(
+        internal.flatMap(({ from, to }) =>
+          isIn(from, 'scenarios/node/script') && isIn(to, 'scenarios/node/app') ? to : [],
+        ),
+      ),
+    ).toEqual(new Set(['scenarios/node/app/loadApp.ts'])));
 
   test.each(ACYCLIC)('the subfolders of %s have no import cycle', (layer) =>
     expect(named(cyclesIn(layer))).toEqual([]),

@@ -14,6 +14,7 @@ import type { CheckFlags } from './options/checkOptions.ts';
 import type { ClaimsFlags } from './catalog/claimsCommand.ts';
 import type { CompareFlags } from './compare/compareCommand.ts';
 import { tuneCompiler } from './tuneCompiler.ts';
+import { groupFlags } from './flagGroups.ts';
 import { addSizeOptions } from './sizeOptions.ts';
 import { FAULTLINE } from '../../sim/base/text/command.ts';
 import { nearest } from '../../sim/base/text/nearest.ts';
@@ -177,6 +178,7 @@ export const buildProgram = (finish: (status: number) => void, argv: readonly st
   for (const command of program.commands)
     if (['explore', 'merge'].includes(command.name())) command.option(...AGAINST()).option(...AGAINST_MODULE());
   for (const command of program.commands) if (WITH_EXCUSES.includes(command.name())) command.option(...NO_EXCUSES());
+  program.commands.forEach(groupFlags);
   for (const [name, text] of Object.entries(SHORT_EXAMPLES()))
     program.commands.find((command) => command.name() === name)?.addHelpText('after', text);
   return program;

@@ -9,7 +9,6 @@ const COMMANDS: readonly string[] = ['check', 'run', 'explore'];
 export const addSizeOptions = (command: Command): void => {
   if (!COMMANDS.includes(command.name())) return;
   command
-    .optionsGroup(translate`Production size (docs/guides/sizing.md):`)
     .option('--data <size>', translate`Simulate a dataset of this size: 500MB, 20GB (default: a tiny dataset)`)
     .option('--write-rate <rate>', translate`Keep up this write rate, as the replication stream grows: 30MB/s`)
     .option('--keys <count>', translate`Divide the dataset into this many keys: 20M (default: one for each KB)`)

@@ -117,3 +117,12 @@ test.each(LINES)('faultline %s exits with the expected status and output', async
 );
 
 test.each(Object.entries(OTHERS))('the smoke test of faultline %s passes', (_name, run) => run());
+
+test('a command with many flags lists each under a heading, the everyday ones first', () => {
+  const large = buildProgram(() => {}, []).commands.filter(({ options }) => options.length >= 20);
+  expect(large.map((command) => command.name())).toEqual(expect.arrayContaining(['run', 'explore', 'check', 'up']));
+  const options = large.flatMap((command) => command.options.filter(({ hidden }) => !hidden));
+  expect(options.filter(({ helpGroupHeading }) => helpGroupHeading === undefined).map(({ long }) => long)).toEqual([]);
+  const help = large.find((command) => command.name() === 'check')?.helpInformation() ?? '';
+  expect(help).toMatch(/\nRuns:\n {2}--seed <seed>[^]*\nReal servers:\n {2}--binary <path>/);
+});

@@ -24,7 +24,8 @@ import { AppTimers, hrtimeOf } from '../runtime/appTimers.ts';
 import { userFrames } from '../runtime/userFrames.ts';
 import { mockAdviceFor, unsupportedError } from '../runtime/unsupportedError.ts';
 import { withLongStacks } from '../runtime/longStacks.ts';
-import { SIGNAL_STATUS_BASE, processFacts, signalNumber } from '../runtime/processFacts.ts';
+import { Exited, signalStatus, uncaughtListeners } from '../runtime/processEnd.ts';
+import { processFacts, signalNumber } from '../runtime/processFacts.ts';
 import { Realm, type UncaughtErrorOrigin } from '../runtime/realm.ts';
 import type { InsideGlobals } from '../runtime/runtime.ts';
 import type { SourceMaps } from '../runtime/sourceMaps.ts';
@@ -49,9 +50,6 @@ type InsideCalls = (
 ) => (path: string, exports: unknown) => void;
 
 const IN_PACKAGE = /[\\/]node_modules[\\/]/;
-
-/** Thrown by `process.exit`, so that the code after the call does not run. */
-class Exited extends Error {}
 
 export class AppProcess {
   private readonly host: AppHost;
@@ -270,7 +268,7 @@ export class AppProcess {
       if (this.isOver) return;
       this.isOver = true;
       this.say(`[terminated by ${name}]`);
-      host.exit(SIGNAL_STATUS_BASE + signalNumber(name));
+      host.exit(signalStatus(name));
       return;
     }
     realm.atRest = () => {
@@ -303,15 +301,11 @@ export class AppProcess {
     if (error instanceof ScenarioError) throw error;
     const explanation = this.problems.explanationOf(error);
     if (explanation !== null) throw explanation;
-    const listened = [...(origin === 'unhandledRejection' ? [origin] : []), 'uncaughtException'].find(
-      (name) => this.process.listenerCount(name) > 0,
-    );
-    if (listened !== undefined) {
+    const notify = uncaughtListeners(this.process, error, origin, promise);
+    if (notify !== null) {
       // Log an assertion error even if a handler catches it, because a failed assertion must fail the run.
       if (String((error as Error | null)?.name).endsWith('AssertionError')) this.say(`[handled ${String(error)}]`);
-      this.realm.enter(
-        () => void this.process.emit(listened, error, listened === 'unhandledRejection' ? promise : origin),
-      );
+      this.realm.enter(notify);
       return;
     }
     const unset = this.life.destinations?.explain(String(error)) ?? null;

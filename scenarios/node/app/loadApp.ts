@@ -7,12 +7,12 @@ import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import { basename, dirname, extname, isAbsolute, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { runInThisContext } from 'node:vm';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import { checkedPatterns } from '../../../sim/analysis/app/progress.ts';
 import type { AppModule, AppSpec } from '../runtime/appSpec.ts';
 import { isDebugged } from '../runtime/watchdog/watchdog.ts';
+import { nodeRequire } from '../runtime/modules/nodeRequire.ts';
 import { shownPath } from '../io/files.ts';
 import { notFound } from '../runtime/modules/loadProblems.ts';
 import { isCommonJs, needsCompiling, resolveCommonJs } from '../runtime/modules/moduleKind.ts';
@@ -226,10 +226,6 @@ const reasonOf = (error: unknown, path: string): Sentence => {
     ? said`line ${loc.line}: ${reason}`
     : said`line ${loc.line} of ${shownPath(loc.file)}: ${reason}`;
 };
-
-/** Loads a file with Node's own `require`, whatever test runner this runs in. */
-export const nodeRequire = (path: string): unknown =>
-  (runInThisContext('process') as NodeJS.Process).getBuiltinModule('node:module').createRequire(path)(path);
 
 /** Imports Vite. If it is not installed, returns `null` for JavaScript and throws for a file that needs compiling. */
 const viteFor = async (path: string, file: string): Promise<Vite | null> => {

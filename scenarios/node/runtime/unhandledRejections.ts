@@ -1,12 +1,11 @@
 /**
  * Collects unhandled promise rejections during a run. Node reports them only when it is idle, which would be after the
- * run, so this file calls Node's `_tickCallback` directly. With no other ticks pending, that call has no other effect
+ * run, so this file runs Node's queues itself. With no other ticks pending, that call has no other effect
  * and takes a tenth of a microsecond.
  */
+import { runQueues } from '../internals/process.ts';
 
-/** Node's `process` object, including the undocumented `_tickCallback`. */
 interface NodeProcess {
-  _tickCallback?(): void;
   emit(name: string, ...values: readonly unknown[]): boolean;
 }
 
@@ -26,7 +25,7 @@ export class UnhandledRejections {
     const { emit } = node;
     node.emit = this.interceptEmit;
     try {
-      node._tickCallback?.();
+      runQueues();
     } finally {
       node.emit = emit;
     }

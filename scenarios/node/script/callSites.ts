@@ -1,5 +1,6 @@
 /** Reads the stack without formatting it, and without touching the `Error` of the test runner. */
 import { runInNewContext } from 'node:vm';
+import { LOADER_FILE } from '../internals/asyncResources.ts';
 
 type Capture = (below: (...args: never) => unknown, count: number) => readonly NodeJS.CallSite[];
 
@@ -14,11 +15,11 @@ export const callSites: Capture = runInNewContext(`
   }
 `) as Capture;
 
-const LOADER =
-  /^node:internal\/(?:modules\/|process\/esm_loader)|[\\/](?:vite-node|jest-runtime)[\\/]|[\\/]vite(?:st)?[\\/].*module-(?:runner|evaluator)/;
+const RUNNER_LOADER_FILE = /[\\/](?:vite-node|jest-runtime)[\\/]|[\\/]vite(?:st)?[\\/].*module-(?:runner|evaluator)/;
 
 /** Whether the frame belongs to the module loader of Node.js, Vitest or Jest. */
-export const isInLoader = (site: NodeJS.CallSite): boolean => LOADER.test(site.getFileName() ?? '');
+export const isInLoader = (site: NodeJS.CallSite): boolean =>
+  [LOADER_FILE, RUNNER_LOADER_FILE].some((file) => file.test(site.getFileName() ?? ''));
 
 /** Replaces the frames of the error's stack with `frames`. */
 export const withFrames = <Failure extends Error>(error: Failure, frames: readonly string[]): Failure =>

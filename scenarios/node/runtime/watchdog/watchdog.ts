@@ -11,12 +11,13 @@
 import { executionAsyncId } from 'node:async_hooks';
 import inspector from 'node:inspector';
 import { performance } from 'node:perf_hooks';
-import { runInNewContext, runInThisContext } from 'node:vm';
+import { runInNewContext } from 'node:vm';
 import { type Said, said } from '../../../../engine/core/said.ts';
 import { MICROS_PER_MS, MS_PER_SECOND, msAsSeconds } from '../../../../engine/core/units.ts';
 import { ApplicationError } from '../../../../sim/analysis/app/applicationError.ts';
 import type { EventGuard, GuardedWork } from '../../../../sim/base/time/kernel.ts';
 import type { AppSpec } from '../appSpec.ts';
+import { unwindAsyncContexts } from '../../internals/process.ts';
 import { BYTES_PER_MB, heapLimitMb, liveBytes, usedBytes } from './memory.ts';
 import { type Slice, samplerOfThread } from './sampler.ts';
 
@@ -175,25 +176,3 @@ const runInRealTime = ({ limitMs, work }: Slice): boolean => {
 };
 
 const timeOf = (now: () => number): Said => said`${msAsSeconds(now() / MICROS_PER_MS, 3)} s`;
-
-/** Node's process, with the function that it calls for an uncaught exception. */
-interface NodeProcess {
-  _fatalException?(error: unknown): boolean;
-  emit(): boolean;
-}
-
-/**
- * Clears Node's stack of async contexts by faking an uncaught exception, which is the only way to clear it. Code
- * terminated inside `AsyncLocalStorage` leaves entries there, and Node would abort at the next callback.
- */
-const unwindAsyncContexts = (): void => {
-  // Under Jest, `process` is a copy.
-  const node = runInThisContext('process') as NodeProcess;
-  const { emit } = node;
-  node.emit = () => true;
-  try {
-    node._fatalException?.(new Error('stopped by the watchdog'));
-  } finally {
-    node.emit = emit;
-  }
-};

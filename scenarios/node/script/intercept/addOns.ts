@@ -4,7 +4,8 @@
  */
 import { types } from 'node:util';
 import type { ScriptProcess } from '../scriptProcess.ts';
-import { type AnyFunction, type InterceptedCall, intercept, realProcess, replace } from './replace.ts';
+import { loadedModules, realProcess } from '../../internals/process.ts';
+import { type AnyFunction, type InterceptedCall, intercept, replace } from './replace.ts';
 
 /** Calls a function of an add-on. If it starts a job, its promise or last callback waits for the turn reserved here. */
 const callInOrder = (process: ScriptProcess, { args, real }: InterceptedCall): unknown => {
@@ -50,8 +51,7 @@ let isInstalled = false;
 export const interceptAddOns = (): void => {
   if (isInstalled) return;
   isInstalled = true;
-  const loaded = Reflect.get(realProcess.getBuiltinModule('node:module'), '_cache') as Record<string, object>;
-  for (const [file, module] of Object.entries(loaded)) if (file.endsWith('.node')) interceptExports(module);
+  for (const [file, module] of Object.entries(loadedModules())) if (file.endsWith('.node')) interceptExports(module);
   replace(realProcess, 'dlopen', {
     apply: (dlopen, self, args: [object]) => {
       Reflect.apply(dlopen, self, args);

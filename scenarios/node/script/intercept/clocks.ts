@@ -3,6 +3,7 @@ import http from 'node:http';
 import { performance as nodePerformance } from 'node:perf_hooks';
 import { MICROS_PER_MS, MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../../../engine/core/units.ts';
 import { hrtimeOf } from '../../runtime/appTimers.ts';
+import { HEADER_METHOD } from '../../internals/http.ts';
 import { currentProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { type AnyFunction, type InterceptedCall, intercept, interceptGetter, invoke, replace } from './replace.ts';
@@ -38,7 +39,7 @@ const interceptDate = (): void => {
     },
   });
   Reflect.set(Date.prototype, 'constructor', Date);
-  intercept(http.ServerResponse.prototype, '_storeHeader', storeHeader);
+  intercept(http.ServerResponse.prototype, HEADER_METHOD, storeHeader);
   const { prototype } = Intl.DateTimeFormat;
   intercept(prototype, 'formatToParts', (script, { args: [date = wallMs(script)], real }) => real(date));
   interceptGetter(prototype, 'format', (_, { real }) => {

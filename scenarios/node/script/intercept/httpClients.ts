@@ -5,7 +5,9 @@
 import http from 'node:http';
 import { compileFunction, runInThisContext } from 'node:vm';
 import type { ScriptProcess } from '../scriptProcess.ts';
-import { type AnyFunction, type InterceptedCall, intercept, invoke, nodeBinding, realProcess } from './replace.ts';
+import { type AnyFunction, type InterceptedCall, intercept, invoke } from './replace.ts';
+import { type AgentInternals, DISPATCHERS, UNDICI } from '../../internals/http.ts';
+import { builtinSource, realProcess } from '../../internals/process.ts';
 
 const perProcess = <Value>(make: (process: ScriptProcess) => Value): ((process: ScriptProcess) => Value) => {
   const made = new WeakMap<ScriptProcess, Value>();
@@ -15,13 +17,6 @@ const perProcess = <Value>(make: (process: ScriptProcess) => Value): ((process: 
 /** An option of a request, which becomes part of the name of its agent's pool. */
 const POOL = 'faultlinePool';
 let pools = 0;
-
-interface AgentInternals {
-  readonly sockets: Record<string, readonly unknown[]>;
-  readonly freeSockets: Record<string, readonly unknown[]>;
-  readonly requests: Record<string, readonly unknown[]>;
-  totalSocketCount: number;
-}
 
 /** The name of a process's pools, and the agents that have one. They forget it when the process or its run ends. */
 const poolOf = perProcess((process) => {
@@ -49,9 +44,6 @@ const interceptAgents = (): void => {
   intercept(http.Agent.prototype, 'getName', (_, call) => nameOf(call), nameOf);
 };
 
-const UNDICI = 'internal/deps/undici/undici';
-/** The keys of undici's global dispatcher, one for each version of its interface. */
-const DISPATCHERS = [1, 2].map((version) => Symbol.for(`undici.globalDispatcher.${version}`));
 /** The globals that undici must take from the test, which under Jest are not those of Node's own code. */
 const GLOBALS = [
   ...['Timeout', 'Interval', 'Immediate'].flatMap((kind) => [`set${kind}`, `clear${kind}`]),
@@ -84,7 +76,7 @@ const wasm = {
  * not do, because all agents of one evaluation share the clock of their timeouts.
  */
 const dispatchersOf = perProcess((process): Record<symbol, object | undefined> => {
-  const source = Reflect.get(nodeBinding('natives') ?? {}, UNDICI) as string | undefined;
+  const source = builtinSource(UNDICI);
   if (source === undefined)
     process.refuse('fetch', "fetch under Node's permission model", 'use http.request, or mock it');
   const names = ['module', 'exports', 'require', 'globalThis', 'WebAssembly', ...GLOBALS];

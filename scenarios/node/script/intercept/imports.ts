@@ -7,6 +7,7 @@
  * module was cached.
  */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
+import { HOOK_DISPATCHER_FILE, IMPORT_FRAME } from '../../internals/asyncResources.ts';
 import { callSites, isInLoader } from '../callSites.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 
@@ -14,16 +15,16 @@ import type { ScriptProcess } from '../scriptProcess.ts';
 const CREATOR_FRAMES = 2;
 const FRAMES_MAX = 50;
 
-/** Matches the name and file of the functions that implement `import()` in Node.js, Vite, vite-node and Vitest. */
-const IMPORTER =
-  /^(?:importModuleDynamicallyCallback node:|dynamicRequest .*module-runner|request .*vite-node|import(?:Actual|Mock) .*vitest)/;
+/** Matches the name and file of the functions that implement `import()` in Vite, vite-node and Vitest. */
+const IMPORTER = /^(?:dynamicRequest .*module-runner|request .*vite-node|import(?:Actual|Mock) .*vitest)/;
 
 /** Matches the functions with which Vitest waits for its main process, as for `annotate`. */
 const REQUESTER = /^(?:_call|sendCall|finishSendTasksUpdate) .*vitest/;
 
 const nameOf = (site: NodeJS.CallSite): string => `${site.getFunctionName()} ${site.getFileName()}`;
 
-const isImporter = (site: NodeJS.CallSite): boolean => IMPORTER.test(nameOf(site));
+const isImporter = (site: NodeJS.CallSite): boolean =>
+  [IMPORT_FRAME, IMPORTER].some((frame) => frame.test(nameOf(site)));
 
 /** Makes `await promise` and `promise.then` use the result of `other` instead. */
 export const divert = (promise: Promise<unknown>, other: Promise<unknown>): void =>
@@ -40,7 +41,7 @@ export const watchImport = (
   hook: (...args: never) => void,
 ): void => {
   const sites = callSites(hook, CREATOR_FRAMES);
-  const depth = sites[0]?.getFileName()?.endsWith('promise_hooks') === true ? 1 : 0;
+  const depth = HOOK_DISPATCHER_FILE.test(sites[0]?.getFileName() ?? '') ? 1 : 0;
   const [creator, { imports, isInTurn, realWork }] = [sites[depth], process.loop];
   if (creator !== undefined && imports.size === 0 && REQUESTER.test(nameOf(creator))) {
     const forget = (): void => void realWork.delete(promise);

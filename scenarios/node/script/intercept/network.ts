@@ -8,11 +8,12 @@ import net from 'node:net';
 import timers from 'node:timers';
 import tls from 'node:tls';
 import { connectOptionsOf } from '../../runtime/nodeTcp.ts';
+import { LISTEN_METHOD, setHandle } from '../../internals/sockets.ts';
 import { wakingProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { ANY_ADDRESS } from '../peers.ts';
 import { interceptHttpClients } from './httpClients.ts';
-import { ServerHandle, type ServerInternals } from './serverHandle.ts';
+import { ServerHandle } from './serverHandle.ts';
 import { refuseRealConnection } from './realConnections.ts';
 import { type InterceptedCall, intercept } from './replace.ts';
 import { isSimulatedAddress, onlySimulated } from './simulatedAddresses.ts';
@@ -82,19 +83,19 @@ const connectSecurely = ({ refuse }: ScriptProcess, { args }: InterceptedCall): 
 
 /** Lets Node.js listen, on a handle that uses the simulated network. It has resolved the arguments of `listen` by now. */
 const listenSimulated = (process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
-  const server = self as ServerInternals;
+  const server = self as net.Server;
   const [given, port, ...rest] = args as readonly [string | null, number | null, ...unknown[]];
   if (port === null || port < 0)
     process.refuse('server.listen', 'Unix sockets, handles and file descriptors', 'specify a port');
   const address = given || ANY_ADDRESS;
-  server._handle = new ServerHandle(process, server, address, port ?? 0);
+  setHandle(server, new ServerHandle(process, server, address, port ?? 0));
   return real(address, port, ...rest);
 };
 
 const interceptSockets = (): void => {
   intercept(tls, 'connect', connectSecurely, connectUnlessSimulated);
   intercept(net.Socket.prototype, 'connect', connectSimulated, connectUnlessSimulated);
-  intercept(net.Server.prototype, '_listen2', listenSimulated);
+  intercept(net.Server.prototype, LISTEN_METHOD, listenSimulated);
   for (const name of ['bind', 'connect', 'send'])
     intercept(dgram.Socket.prototype, name, ({ refuse }) => refuse(`dgram.${name}`, 'UDP', MOCK_IT));
 };

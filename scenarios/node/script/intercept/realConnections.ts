@@ -7,25 +7,23 @@
 import net from 'node:net';
 import { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { WRITE_METHOD, handleOf } from '../../internals/sockets.ts';
 import { runOutsideScript, wakingProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
-import { type InterceptedCall, intercept, realProcess } from './replace.ts';
+import { activeHandles, isBuiltinLoaded, realProcess } from '../../internals/process.ts';
+import { type InterceptedCall, intercept } from './replace.ts';
 import { TcpHandle } from './tcpHandle.ts';
 
 /** How long, in real time, a new connection must be silent before its handshake counts as finished. */
 const QUIET_MS = 25;
 const QUIET_CHECKS_MAX = 40;
 
-interface SocketInternals extends net.Socket {
-  readonly fd?: number;
-  readonly _handle?: object | null;
-}
-
 export const refuseRealConnection = ({ refuse }: ScriptProcess): never =>
   refuse('socket.write', 'real connections', 'create a Redis client inside the body, and mock others');
 
 const guardedWrite = (process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
-  const { fd, _handle: handle, connecting, remotePort } = self as SocketInternals;
+  const { fd, connecting, remotePort } = self as net.Socket & { readonly fd?: number };
+  const handle = handleOf(self as net.Socket);
   if (!handle || handle instanceof TcpHandle) return real(...args);
   const isLoaderPipe = !connecting && remotePort === undefined && process.isLoading();
   return fd === 1 || fd === 2 || isLoaderPipe ? runOutsideScript(() => real(...args)) : refuseRealConnection(process);
@@ -42,8 +40,7 @@ let http2Session: object | undefined;
 
 /** Returns the prototype of HTTP/2 client sessions, which Node.js does not export, if anything has loaded HTTP/2. */
 const http2SessionPrototype = (): object | undefined => {
-  const loaded = Reflect.get(realProcess, 'moduleLoadList') as readonly string[];
-  if (http2Session !== undefined || !loaded.includes('NativeModule http2')) return http2Session;
+  if (http2Session !== undefined || !isBuiltinLoaded('http2')) return http2Session;
   const createConnection = (): Duplex => new Duplex({ read: () => {}, write: (_chunk, _encoding, done) => done() });
   const session = realProcess.getBuiltinModule('node:http2').connect('http://localhost', { createConnection });
   session.on('error', () => {}).destroy();
@@ -51,8 +48,8 @@ const http2SessionPrototype = (): object | undefined => {
 };
 
 export const guardRealConnections = (): void => {
-  // `_writeGeneric` catches callers that have kept `write` from before, or that use the one of `Duplex`.
-  for (const name of ['write', '_writeGeneric']) guardCalls(net.Socket.prototype, name, guardedWrite);
+  // The second catches callers that have kept `write` from before, or that use the one of `Duplex`.
+  for (const name of ['write', WRITE_METHOD]) guardCalls(net.Socket.prototype, name, guardedWrite);
   guardCalls(net.Socket.prototype, 'end', (process, call) => {
     const [data] = call.args;
     return data && typeof data !== 'function' ? guardedWrite(process, call) : call.real(...call.args);
@@ -73,8 +70,7 @@ const isNewlyConnecting = (handle: unknown): handle is net.Socket =>
  * then, their clients would queue a body's request, and send it later from a callback that is not the body's.
  */
 export const awaitRealConnections = async (): Promise<void> => {
-  const handles = (realProcess as unknown as { _getActiveHandles(): readonly unknown[] })._getActiveHandles();
-  const sockets = handles.filter(isNewlyConnecting);
+  const sockets = activeHandles().filter(isNewlyConnecting);
   for (const socket of sockets) awaited.add(socket);
   const trafficOf = (): number => sockets.reduce((sum, socket) => sum + socket.bytesRead + socket.bytesWritten, 0);
   for (let checks = 0, before = -1; sockets.length > 0 && checks < QUIET_CHECKS_MAX; checks++) {

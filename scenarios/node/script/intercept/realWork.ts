@@ -4,11 +4,21 @@
  * Invariant: real work never races with simulated time. Time stands still for module loads, file access and the work of
  * native add-ons. Node's internal timers move to the simulated clock. Any other real work fails the test.
  */
-import asyncHooks, { AsyncResource, createHook, executionAsyncResource } from 'node:async_hooks';
+import { AsyncResource, createHook, executionAsyncResource } from 'node:async_hooks';
 import timers from 'node:timers';
 import { promiseHooks } from 'node:v8';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { unsupportedError } from '../../runtime/unsupportedError.ts';
+import {
+  FILE_REQUEST,
+  HANDLE,
+  JOB,
+  NODE_TYPES,
+  TIMER,
+  TIMER_FILE,
+  WEB_CRYPTO_FILE,
+  hasCallback,
+} from '../../internals/asyncResources.ts';
 import { callSites, withFrames } from '../callSites.ts';
 import { currentProcess, resumeInScript, runOutsideScript } from '../context.ts';
 import type { EventLoop } from '../eventLoop.ts';
@@ -18,16 +28,6 @@ import { adoptTimeout } from './nodeTimeouts.ts';
 
 const FRAMES_MAX = 30;
 const NEVER = new Promise(() => {});
-
-const FILE_REQUEST = /^(?:FSREQ|FILEHANDLECLOSEREQ)/;
-const TIMER = /^(?:Timeout|Immediate)$/;
-const HANDLE = /^(?:WORKER|FSEVENTWRAP|STATWATCHER)$/;
-/** Matches the async resource types of the jobs of `crypto`. Its synchronous calls create these resources too. */
-const JOB = /^(?!HTTP)[A-Z\d]+REQUEST$/;
-/** The resource types of Node.js itself. Any other native resource belongs to an add-on, which has named its type. */
-const NODE_TYPES = new Set([...Object.keys(Reflect.get(asyncHooks, 'asyncWrapProviders')), 'TickObject', 'Microtask']);
-/** Matches the files that lie between a caller and the timer that it creates. */
-const TIMER_FILE = /^node:(?:internal\/)?(?:async_hooks|timers)|^$/;
 
 /** The action to run when each asynchronous resource calls back. */
 const completions = new WeakMap<object, () => unknown>();
@@ -83,8 +83,8 @@ const onTimer = (process: ScriptProcess, type: string, resource: object, sites: 
 const onJob = (loop: EventLoop, type: string, job: object, sites: readonly NodeJS.CallSite[]): void => {
   const fail = (): void => void loop.fail(workRefusal(type, sites));
   completions.set(job, fail);
-  if (sites.some((site) => fileOf(site) === 'node:internal/crypto/webcrypto')) fail();
-  else loop.schedule(0, () => void ('ondone' in job && fail()));
+  if (sites.some((site) => fileOf(site) === WEB_CRYPTO_FILE)) fail();
+  else loop.schedule(0, () => void (hasCallback(job) && fail()));
 };
 
 const onResource = (_id: number, type: string, _trigger: number, resource: object): void => {

@@ -5,13 +5,9 @@
  * Invariant: one interception never disables another. A function that its owner inherits, or shares with another owner,
  * gets a proxy of its own around the first. Intercepting one property twice is an error.
  */
-import { runInThisContext } from 'node:vm';
 import { assert } from '../../../../engine/core/errors.ts';
 import { currentProcess, runOutsideScript } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
-
-/** The real `process` object. Jest gives a test a copy, on which Node.js emits no events. */
-export const realProcess = runInThisContext('process') as NodeJS.Process;
 
 export type AnyFunction = (...args: readonly unknown[]) => unknown;
 
@@ -139,20 +135,3 @@ export const refuse = (owner: object, name: string, ...refusal: Parameters<Scrip
 
 export const invoke = (module: object, name: string, args: readonly unknown[]): unknown =>
   Reflect.apply(Reflect.get(module, name) as AnyFunction, module, args);
-
-/** Returns one of Node's internal bindings without a deprecation warning, or null if Node.js denies it. */
-export const nodeBinding = (name: string): object | null => {
-  const { noDeprecation } = realProcess;
-  Reflect.set(realProcess, 'noDeprecation', true);
-  try {
-    return invoke(realProcess, 'binding', [name]) as object;
-  } catch {
-    return null;
-  } finally {
-    Reflect.set(realProcess, 'noDeprecation', noDeprecation);
-  }
-};
-
-/** Returns the value of an internal property of one of Node's objects, whose key is a symbol. */
-export const internalOf = (owner: object, name: string): unknown =>
-  Object.getOwnPropertySymbols(owner).flatMap((key) => (key.description === name ? [Reflect.get(owner, key)] : []))[0];

@@ -2,25 +2,8 @@
 import type net from 'node:net';
 import { MICROS_PER_MS } from '../../../../engine/core/units.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
-import { internalOf } from './replace.ts';
+import { type ConnectionsList, type HttpSocket, type Parser, connectionsListOf } from '../../internals/http.ts';
 import type { TcpHandle } from './tcpHandle.ts';
-
-/** Node's native parser of one connection. */
-interface Parser {
-  /** The last request whose headers have arrived. */
-  readonly incoming: { readonly complete: boolean } | null;
-}
-
-/** The parsers of a server. Node.js calls `expired` periodically, and answers their connections with 408. */
-interface ConnectionsList {
-  /** Returns those in the middle of a request, or before their first. */
-  active(): readonly Parser[];
-  expired(headersTimeoutMs: number, requestTimeoutMs: number): readonly Parser[];
-}
-
-interface HttpSocket extends net.Socket {
-  readonly parser?: Parser | null;
-}
 
 /** For each parser, a function that returns for how many simulated milliseconds its request has been arriving. */
 const ages = new WeakMap<Parser, () => number>();
@@ -43,7 +26,7 @@ export const watchRequests = (
   socket: HttpSocket,
   handle: TcpHandle,
 ): void => {
-  const list = internalOf(server, 'http.server.connections') as ConnectionsList | undefined;
+  const list = connectionsListOf(server);
   if (list === undefined) return;
   const { run } = process.loop;
   let since: number | null = run.nowMicros;

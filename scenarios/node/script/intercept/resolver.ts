@@ -10,67 +10,22 @@ import dns from 'node:dns';
 import { isIP } from 'node:net';
 import timers from 'node:timers';
 import { promisify } from 'node:util';
-import { runInThisContext } from 'node:vm';
 import { utf8 } from '../../../../engine/index.ts';
 import { LOOKUP_ERRNOS, dnsOf, withOneResult } from '../../runtime/appNet.ts';
+import { type DnsRequest, requestPrototypes, resolverBinding } from '../../internals/dns.ts';
 import { currentProcess } from '../context.ts';
-import { type AnyFunction, type InterceptedCall, intercept, nodeBinding } from './replace.ts';
+import { type AnyFunction, type InterceptedCall, intercept } from './replace.ts';
 import { isSimulatedAddress, onlySimulated } from './simulatedAddresses.ts';
-
-interface Request {
-  /** The caller's callback. Absent in requests from `dns.promises`. */
-  readonly callback?: AnyFunction;
-  oncomplete(status: number, addresses: readonly string[]): void;
-}
-
-const binding = nodeBinding('cares_wrap');
-
-/** The prototypes of Node's requests by the name of their call, shared by all copies of this module in the process. */
-const PROTOTYPES = Symbol.for('faultline.dnsRequests');
-
-/** Returns the prototype of the request that `start` creates. It stops that request when its `hostname` is set. */
-const requestPrototypeOf = (start: () => unknown): object => {
-  const root = runInThisContext('Object.prototype') as object;
-  let prototype = {};
-  // oxlint-disable-next-line no-extend-native
-  Object.defineProperty(root, 'hostname', {
-    configurable: true,
-    set(this: object) {
-      prototype = Object.getPrototypeOf(this) as object;
-      throw new Error('stopped');
-    },
-  });
-  try {
-    start();
-  } catch {
-    // The request has been stopped.
-  }
-  Reflect.deleteProperty(root, 'hostname');
-  return prototype;
-};
-
-const ignore = (): void => {};
-
-const requestPrototypes = (): Readonly<Record<string, object>> => {
-  const known = dns as { [PROTOTYPES]?: Readonly<Record<string, object>> };
-  const prototypeOf = (type: string, start: () => unknown): object =>
-    binding === null ? requestPrototypeOf(start) : (Reflect.get(binding, type) as { prototype: object }).prototype;
-  return (known[PROTOTYPES] ??= {
-    'dns.lookup': prototypeOf('GetAddrInfoReqWrap', () => dns.lookup('localhost', ignore)),
-    'dns.lookupService': prototypeOf('GetNameInfoReqWrap', () => dns.lookupService('127.0.0.1', 0, ignore)),
-    'dns.resolve': prototypeOf('QueryReqWrap', () => dns.resolve4('localhost', ignore)),
-  });
-};
 
 /** Guards DNS requests with a setter for `hostname`, which Node.js sets on each request before sending it. */
 const guardRequests = (name: string, prototype: object): void => {
   const isLookup = name === 'dns.lookup';
   Object.defineProperty(prototype, 'hostname', {
     configurable: true,
-    set(this: Request, value: string) {
+    set(this: DnsRequest, value: string) {
       Object.defineProperty(this, 'hostname', { value, writable: true, enumerable: true, configurable: true });
       // A lookup with a callback continues to `getaddrinfo`, which is intercepted separately.
-      if (isLookup && this.callback !== undefined && binding !== null) return;
+      if (isLookup && this.callback !== undefined && resolverBinding !== null) return;
       const call = isLookup && this.callback === undefined ? 'dns.promises.lookup' : name;
       const wayOut = isLookup
         ? "import 'faultline/test' before the library that calls it"
@@ -90,17 +45,17 @@ const lookUpUnlessSimulated = ({ args, real }: InterceptedCall, host: string, do
 export const interceptResolver = (): void => {
   for (const [name, prototype] of Object.entries(requestPrototypes())) guardRequests(name, prototype);
   intercept(
-    binding ?? {},
+    resolverBinding ?? {},
     'getaddrinfo',
     ({ host, realm }, { args: [request, name] }) =>
       host.resolve(
         utf8(String(name)),
         realm.inContext((addresses, isUnanswered) => {
           const status = addresses.length > 0 ? 0 : LOOKUP_ERRNOS[isUnanswered === true ? 'EAI_AGAIN' : 'ENOTFOUND'];
-          (request as Request).oncomplete(status, [...addresses]);
+          (request as DnsRequest).oncomplete(status, [...addresses]);
         }),
       ),
-    (call) => lookUpUnlessSimulated(call, String(call.args[1]), (call.args[0] as Request).callback),
+    (call) => lookUpUnlessSimulated(call, String(call.args[1]), (call.args[0] as DnsRequest).callback),
   );
   // Intercept `dns.lookup` too, so that a test's own ban on real lookups does not block simulated lookups.
   intercept(

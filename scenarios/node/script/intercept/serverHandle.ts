@@ -7,23 +7,19 @@ import tls from 'node:tls';
 import type { PeerPlace } from '../../../../sim/run/live/peerNetwork.ts';
 import { Handle } from '../../runtime/handle.ts';
 import { SOCKET_ERROR_CODES } from '../../runtime/nodeTcp.ts';
+import { handleOf, handshakeListenerOf, resetServer } from '../../internals/sockets.ts';
 import type { PeerEnd } from '../peers.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { watchRequests } from './requestTimeouts.ts';
 import { makeSecure, simulateSocket } from './simulatedSocket.ts';
-import { type SocketInternals, TcpHandle, contextOf, describeEndpoint, errnoOf } from './tcpHandle.ts';
-
-export interface ServerInternals extends net.Server {
-  _handle: object | null;
-  _connections: number;
-}
+import { TcpHandle, contextOf, describeEndpoint, errnoOf } from './tcpHandle.ts';
 
 /** Replaces the listener with which a `tls.Server` would begin a real handshake. A real connection still gets one. */
 const skipHandshakes = (server: tls.Server): void => {
-  const real = server.listeners('connection').find(({ name }) => name === 'tlsConnectionListener');
+  const real = handshakeListenerOf(server);
   if (real === undefined) return;
-  server.off('connection', real as () => void).prependListener('connection', (socket: SocketInternals) => {
-    if (socket._handle instanceof TcpHandle) server.emit('secureConnection', makeSecure(socket, undefined));
+  server.off('connection', real).prependListener('connection', (socket: net.Socket) => {
+    if (handleOf(socket) instanceof TcpHandle) server.emit('secureConnection', makeSecure(socket, undefined));
     else real.call(server, socket);
   });
 };
@@ -32,13 +28,13 @@ export class ServerHandle {
   /** Creates the socket of an accepted connection. Node.js sets it. */
   onconnection: ((status: number, handle: TcpHandle) => void) | null = null;
   readonly #process: ScriptProcess;
-  readonly #server: ServerInternals;
+  readonly #server: net.Server;
   readonly #inContext: (call: () => void) => void;
   readonly #alive: Handle;
   #place: PeerPlace;
   #unlisten: (() => void) | null = null;
 
-  constructor(process: ScriptProcess, server: ServerInternals, address: string, port: number) {
+  constructor(process: ScriptProcess, server: net.Server, address: string, port: number) {
     this.#process = process;
     this.#server = server;
     this.#alive = new Handle(process.realm);
@@ -76,13 +72,13 @@ export class ServerHandle {
   }
 
   #forget(): void {
-    if (this.#server._handle === this) Object.assign(this.#server, { _handle: null, _connections: 0 });
+    if (handleOf(this.#server) === this) resetServer(this.#server);
   }
 
   #accept(): PeerEnd {
     const server = this.#server;
     const handle = new TcpHandle(this.#process, undefined, this.#inContext);
-    const adopt = (socket: SocketInternals): void => {
+    const adopt = (socket: net.Socket): void => {
       handle.adopt(socket);
       simulateSocket(socket);
       watchRequests(this.#process, server, socket, handle);

@@ -5,8 +5,15 @@
 import net from 'node:net';
 import tls from 'node:tls';
 import { currentProcess, runOutsideScript } from '../context.ts';
-import { invoke } from './replace.ts';
-import { type SocketInternals, TcpHandle, type WriteCallback } from './tcpHandle.ts';
+import {
+  WRITE_METHOD,
+  clearPendingWrite,
+  handleOf,
+  keepPlainHandles,
+  resetSocket,
+  swapHandles,
+} from '../../internals/sockets.ts';
+import { TcpHandle, type WriteCallback } from './tcpHandle.ts';
 
 const { prototype } = net.Socket;
 
@@ -25,38 +32,34 @@ const defineMethods = (socket: net.Socket, methods: object): void => {
 };
 
 export const hasRealHandle = (socket: net.Socket): boolean => {
-  const { _handle: handle } = socket as SocketInternals;
+  const handle = handleOf(socket);
   return Boolean(handle) && !(handle instanceof TcpHandle);
 };
 
 /** Makes each handle that Node.js gives this socket inside a script a simulated one. */
-export const simulateSocket = (given: net.Socket): void => {
-  const socket = given as SocketInternals;
-  if (Object.hasOwn(socket, '_handle')) return;
-  Object.defineProperty(socket, '_handle', {
-    configurable: true,
-    get: () => Reflect.get(prototype, '_handle', socket),
-    set: (handle: { close(): void } | null) => {
-      const process = handle === null ? undefined : currentProcess();
-      if (process !== undefined) runOutsideScript(() => handle?.close());
-      Reflect.set(prototype, '_handle', process === undefined ? handle : new TcpHandle(process, socket), socket);
-    },
+export const simulateSocket = (socket: net.Socket): void => {
+  const isNew = swapHandles(socket, (handle) => {
+    const process = currentProcess();
+    if (process === undefined) return handle;
+    runOutsideScript(() => handle.close());
+    return new TcpHandle(process, socket);
   });
+  if (!isNew) return;
   const inherited = (name: string, ...args: readonly unknown[]): unknown =>
     Reflect.get(prototype, name).apply(socket, args);
   defineMethods(socket, {
     // Node.js passes the results of a native write through memory that is not reachable from here.
-    _writeGeneric: (isMany: boolean, data: Chunk | Write[], encoding: BufferEncoding, done: WriteCallback) => {
-      const { _handle: handle } = socket;
+    [WRITE_METHOD]: (isMany: boolean, data: Chunk | Write[], encoding: BufferEncoding, done: WriteCallback) => {
+      const handle = handleOf(socket);
       if (socket.connecting || !(handle instanceof TcpHandle))
-        return inherited('_writeGeneric', isMany, data, encoding, done);
-      Object.assign(socket, { _pendingData: null, _pendingEncoding: '' });
+        return inherited(WRITE_METHOD, isMany, data, encoding, done);
+      clearPendingWrite(socket);
       return handle.write(Buffer.concat((Array.isArray(data) ? data : [{ chunk: data, encoding }]).map(bytesOf)), done);
     },
     // Node's own accepts only a native handle.
     resetAndDestroy: () => {
-      if (!(socket._handle instanceof TcpHandle)) return inherited('resetAndDestroy');
-      const reset = (): unknown => invoke(socket, '_reset', []);
+      if (!(handleOf(socket) instanceof TcpHandle)) return inherited('resetAndDestroy');
+      const reset = (): unknown => resetSocket(socket);
       return socket.connecting ? socket.once('connect', reset) : reset();
     },
   });
@@ -66,11 +69,7 @@ export const simulateSocket = (given: net.Socket): void => {
 export const makeSecure = (socket: net.Socket, servername: string | undefined): net.Socket => {
   Object.setPrototypeOf(socket, tls.TLSSocket.prototype);
   defineMethods(socket, { getPeerCertificate: () => ({}), getProtocol: () => 'TLSv1.3', getCipher: () => undefined });
-  // That of `TLSSocket` expects a native handle.
-  const reinitialize = Object.getOwnPropertySymbols(prototype).filter(
-    ({ description }) => description === 'kReinitializeHandle',
-  );
-  for (const key of reinitialize) Reflect.set(socket, key, Reflect.get(prototype, key));
+  keepPlainHandles(socket);
   return Object.assign(socket, {
     encrypted: true,
     authorized: false,

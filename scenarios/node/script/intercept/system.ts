@@ -4,7 +4,8 @@ import crypto from 'node:crypto';
 import { randomFraction } from '../../runtime/appCrypto.ts';
 import { runOutsideScript } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
-import { type AnyFunction, type InterceptedCall, intercept, invoke, realProcess, redirect, refuse } from './replace.ts';
+import { realProcess } from '../../internals/process.ts';
+import { type AnyFunction, type InterceptedCall, intercept, invoke, redirect, refuse } from './replace.ts';
 
 const CRYPTO = ['randomBytes', 'randomInt', 'randomFill', 'randomFillSync', 'randomUUID', 'pbkdf2', 'scrypt', 'hkdf'];
 const UUID_TIME_DIGITS = 12;

@@ -20,15 +20,9 @@ import { currentProcess, runOutsideScript } from '../context.ts';
 import { PHASE, type Phase } from '../eventLoop.ts';
 import type { PeerEnd } from '../peers.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
-import { internalOf } from './replace.ts';
+import { onReadOf, restartTimeout } from '../../internals/sockets.ts';
 
 export type WriteCallback = (error?: Error | null) => void;
-
-export interface SocketInternals extends net.Socket {
-  readonly _handle: object | null;
-  /** Restarts the timer of `setTimeout`. */
-  _unrefTimer(): void;
-}
 
 interface Request {
   oncomplete?(status: number, ...others: readonly unknown[]): void;
@@ -65,7 +59,7 @@ export class TcpHandle {
   /** Called after the socket has been handed data. */
   afterRead: (() => void) | null = null;
   readonly #process: ScriptProcess;
-  #socket: SocketInternals;
+  #socket: net.Socket;
   readonly #inContext: (call: () => void) => void;
   readonly #alive: Handle;
   #attempt: { cancel(): void } | null = null;
@@ -91,13 +85,9 @@ export class TcpHandle {
   #userBuffer: Uint8Array | null = null;
 
   /** An accepted connection gets its socket later. */
-  constructor(
-    process: ScriptProcess,
-    socket?: SocketInternals,
-    inContext: (call: () => void) => void = contextOf(process),
-  ) {
+  constructor(process: ScriptProcess, socket?: net.Socket, inContext: (call: () => void) => void = contextOf(process)) {
     this.#process = process;
-    this.#socket = socket as SocketInternals;
+    this.#socket = socket as net.Socket;
     this.#lastWriter = process;
     this.#inContext = inContext;
     this.#alive = new Handle(process.realm);
@@ -149,7 +139,7 @@ export class TcpHandle {
   }
 
   /** Gives an accepted connection its socket. */
-  adopt(socket: SocketInternals): void {
+  adopt(socket: net.Socket): void {
     this.#socket = socket;
   }
 
@@ -217,7 +207,7 @@ export class TcpHandle {
   write(data: Buffer, done: WriteCallback): void {
     this.#lastWriter = currentProcess() ?? this.#process;
     checkUse(this.#process, this.#lastWriter);
-    this.#socket._unrefTimer();
+    restartTimeout(this.#socket);
     if (this.#isBroken || this.#isShut) return done(systemError('write', 'EPIPE'));
     // A peer that has closed answers the first data with a reset.
     this.#isBroken = this.#ending === null ? data.length > 0 && !this.#isHalfClosed : this.#ending !== undefined;
@@ -279,7 +269,7 @@ export class TcpHandle {
   #finishWrite(error: Error | null): void {
     const done = this.#blockedWrite;
     this.#blockedWrite = null;
-    if (done !== null && error === null) this.#socket._unrefTimer();
+    if (done !== null && error === null) restartTimeout(this.#socket);
     done?.(error);
   }
 
@@ -321,13 +311,13 @@ export class TcpHandle {
       const chunk = Buffer.from(this.#unread.slice(0, this.#userBuffer?.length ?? READ_BYTES_MAX), 'latin1');
       this.#unread = this.#unread.slice(chunk.length);
       this.bytesRead += chunk.length;
-      socket._unrefTimer();
+      restartTimeout(socket);
       if (!(this.#userBuffer === null ? socket.push(chunk) : this.#fill(this.#userBuffer, chunk))) this.reading = false;
       else this.#readLater();
       this.afterRead?.();
     } else if (this.#ending !== undefined && !this.#isEndReported) {
       this.#isEndReported = true;
-      socket._unrefTimer();
+      restartTimeout(socket);
       if (this.#ending !== null) return void socket.destroy(systemError('read', SOCKET_ERROR_CODES[this.#ending]));
       socket.push(null);
       socket.read(0);
@@ -336,8 +326,7 @@ export class TcpHandle {
 
   /** Delivers a chunk as the option `onread` asks, and returns whether its callback wants more. */
   #fill(buffer: Uint8Array, chunk: Buffer): boolean {
-    const callback = internalOf(this.#socket, 'kBufferCb') as (count: number, buffer: Uint8Array) => unknown;
-    const nextBuffer = internalOf(this.#socket, 'kBufferGen') as (() => Uint8Array) | null;
+    const { callback, nextBuffer } = onReadOf(this.#socket);
     buffer.set(chunk);
     const wantsMore = callback.call(this.#socket, chunk.length, buffer) !== false;
     this.#userBuffer = nextBuffer?.() ?? buffer;

@@ -8,6 +8,7 @@ import zlib from 'node:zlib';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { zlibOf } from '../../runtime/appCrypto.ts';
 import { callBackOnTick } from '../../runtime/callBackOnTick.ts';
+import { ZLIB_HANDLES } from '../../internals/zlib.ts';
 import { runOutsideScript } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { type AnyFunction, intercept, invoke, redirect } from './replace.ts';
@@ -70,19 +71,6 @@ const interceptCrypto = (): void => {
     });
 };
 
-interface ZlibStream extends zlib.Gzip {
-  readonly _handle: object;
-}
-
-/** The prototypes of the native handles of compression streams. */
-const ZLIB_HANDLES = Object.keys(zlib)
-  .filter((name) => /^create(?:Gzip|(?:Brotli|Zstd)(?:Dec|C)ompress)$/.test(name))
-  .map((name) => {
-    const stream = invoke(zlib, name, []) as ZlibStream;
-    const prototype = Object.getPrototypeOf(stream._handle) as object;
-    stream.close();
-    return prototype;
-  });
 /** The function that each handle calls when it has done a step. */
 const callbacks = new WeakMap<object, AnyFunction>();
 

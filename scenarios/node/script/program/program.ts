@@ -11,9 +11,10 @@ import { consoleOf } from '../../runtime/appConsole.ts';
 import { randomFraction } from '../../runtime/appCrypto.ts';
 import { AppModules, insidePath } from '../../runtime/appModules.ts';
 import type { AppDisk } from '../../runtime/disk/appDisk.ts';
-import { nodeRequire } from '../../app/loadApp.ts';
+import { nodeRequire } from '../../runtime/modules/nodeRequire.ts';
 import { LoadProblems } from '../../runtime/modules/loadProblems.ts';
-import { SIGNAL_STATUS_BASE, signalNumber } from '../../runtime/processFacts.ts';
+import { Exited, signalStatus, uncaughtListeners } from '../../runtime/processEnd.ts';
+import { signalNumber } from '../../runtime/processFacts.ts';
 import type { InsideGlobals } from '../../runtime/runtime.ts';
 import { framesOf } from '../callSites.ts';
 import { runOutsideScript } from '../context.ts';
@@ -41,9 +42,6 @@ export interface ProgramSetup {
   readonly say: (text: string) => void;
   readonly exited: (exit: ProgramExit) => void;
 }
-
-/** Thrown by `process.exit`, so that the code after the call does not run. */
-class Exited extends Error {}
 
 export class Program implements ProcessOwner {
   readonly script: ScriptProcess;
@@ -115,14 +113,12 @@ export class Program implements ProcessOwner {
   }
 
   uncaught(error: unknown, origin: 'uncaughtException' | 'unhandledRejection', promise?: unknown): void {
-    const emitter: EventEmitter = this.process;
     if (error instanceof Exited || this.script.isKilled || this.script.loop.state === 'ended') return;
     const fatal = error instanceof ScenarioError ? error : this.problems.explanationOf(error);
-    const listened = [origin, 'uncaughtException'].find((name) => emitter.listenerCount(name) > 0);
+    const notify = uncaughtListeners(this.process, error, origin, promise);
     let last = fatal ?? error;
     try {
-      if (fatal === null && listened !== undefined)
-        return void emitter.emit(listened, error, listened === 'unhandledRejection' ? promise : origin);
+      if (fatal === null && notify !== null) return notify();
     } catch (other) {
       last = other;
     }
@@ -131,8 +127,7 @@ export class Program implements ProcessOwner {
 
   private signal(name: string): void {
     this.isSignalled = true;
-    if (!(this.process as EventEmitter).emit(name, name, signalNumber(name)))
-      this.end({ status: SIGNAL_STATUS_BASE + signalNumber(name) });
+    if (!(this.process as EventEmitter).emit(name, name, signalNumber(name))) this.end({ status: signalStatus(name) });
   }
 
   private exit(exit: ProgramExit): void {

@@ -12,7 +12,7 @@ import { type AppModules, insidePath } from '../../runtime/appModules.ts';
 import type { AppDisk } from '../../runtime/disk/appDisk.ts';
 import { filesOf } from '../../runtime/disk/appFiles.ts';
 import type { LoaderRealm } from '../../runtime/runtime.ts';
-import { realProcess } from '../intercept/replace.ts';
+import { loaderMembers, realProcess } from '../../internals/process.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 
 type Members = Readonly<Record<string, unknown>>;
@@ -49,11 +49,11 @@ const idleHistogram = (): object => ({
 });
 
 const moduleOf = ({ script, modules }: ProgramParts): object => {
-  const { builtinModules, isBuiltin, _nodeModulePaths } = real('module');
+  const { builtinModules, isBuiltin } = real('module');
   const hook = (): never => script.refuse('module.register', 'loader hooks', 'start the program without them');
   function Module(): void {}
   return Object.assign(Module, {
-    ...{ Module, builtinModules, isBuiltin, _nodeModulePaths, _extensions: {}, _cache: {}, globalPaths: [] },
+    ...{ Module, builtinModules, isBuiltin, globalPaths: [], ...loaderMembers() },
     register: hook,
     registerHooks: hook,
     findSourceMap: () => {},

@@ -7,7 +7,7 @@ import { CompiledModules } from '../../runtime/modules/compiledModules.ts';
 import { needsCompiling } from '../../runtime/modules/moduleKind.ts';
 import { SourceMaps, modulesOf } from '../../runtime/sourceMaps.ts';
 import { type FilePath, pathOf } from '../../io/paths.ts';
-import { realProcess } from '../intercept/replace.ts';
+import { realProcess } from '../../internals/process.ts';
 
 export interface ProgramCode {
   readonly entry: AppModule;

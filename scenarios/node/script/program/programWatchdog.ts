@@ -12,9 +12,7 @@ import { framesOf } from '../callSites.ts';
 import { currentProcess, runOutsideScript } from '../context.ts';
 import { withText } from '../errorText.ts';
 import type { EventLoop } from '../eventLoop.ts';
-import { realProcess } from '../intercept/replace.ts';
-
-const runQueues = Reflect.get(realProcess, '_tickCallback') as () => void;
+import { runQueues } from '../../internals/process.ts';
 
 /** Matches a frame that has a file, other than one of Node.js. */
 const FRAME_WITH_FILE = /^(?!.*[( ]node:).*[\\/].*:\d+:\d+\)?$/;

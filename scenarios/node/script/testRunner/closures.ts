@@ -1,7 +1,7 @@
 /** Reads the variables that a function has captured. Test runners keep the state of their mocks in such variables. */
 import type { Session } from 'node:inspector';
 import { runInThisContext } from 'node:vm';
-import { realProcess } from '../intercept/replace.ts';
+import { realProcess } from '../../internals/process.ts';
 
 /** The name of the global through which the function and its scopes pass to and from the inspector. */
 const PASSAGE = '__faultlineClosure';

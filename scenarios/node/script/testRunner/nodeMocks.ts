@@ -3,7 +3,8 @@
  * created after Faultline is loaded. Nor can it read their implementations, which therefore stay as a script leaves them.
  */
 import { currentProcess } from '../context.ts';
-import { type InterceptedCall, intercept, realProcess } from '../intercept/replace.ts';
+import { realProcess } from '../../internals/process.ts';
+import { type InterceptedCall, intercept } from '../intercept/replace.ts';
 import type { SavedMocks } from './savedMocks.ts';
 
 interface MockContext {
