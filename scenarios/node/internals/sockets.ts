@@ -24,7 +24,9 @@ export const swapHandles = (socket: net.Socket, swap: (handle: { close(): void }
   Object.defineProperty(socket, '_handle', {
     configurable: true,
     get: () => Reflect.get(prototype, '_handle', socket),
-    set: (handle: { close(): void } | null) => void Reflect.set(prototype, '_handle', handle && swap(handle), socket),
+    set: (handle: { close(): void } | null) => {
+      Reflect.set(prototype, '_handle', handle && swap(handle), socket);
+    },
   });
   return true;
 };

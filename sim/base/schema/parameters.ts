@@ -45,10 +45,8 @@ export type ParameterType =
 
 /** Fields common to all parameter descriptions. */
 export interface FieldBase {
-  /**
-   * A short description of the field, worded to follow its name in documentation. The name `says` is public, in
-   * `PLAN_KINDS` and in the output of `list --json`.
-   */
+  // The name `says` is public, in `PLAN_KINDS` and in the output of `list --json`.
+  /** A short description of the field, worded to follow the field's name in documentation. */
   readonly says: string;
   /** Set if the field is required. Required fault parameters are listed in the fault's definition instead. */
   readonly isNeeded?: true;

@@ -5,7 +5,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { onArrival, stagedScenario } from '../../../../scenarios/catalog/lessons/lesson.ts';
-import { type Lesson, lessons } from '../../../../scenarios/index.ts';
+import { type Lesson, lessons, resolve } from '../../../../scenarios/index.ts';
 import type { ResolvedScenario } from '../../../../sim/model/scenario.ts';
 import { KIND } from '../../../../sim/base/time/kinds.ts';
 import { findAnchors } from '../../../../viz/model/anchors.ts';
@@ -13,6 +13,7 @@ import type { Recording } from '../../../../viz/model/recording.ts';
 import { type RunView, RunStore } from '../../../../viz/model/runStore.ts';
 import { Board, type BoardServer } from '../../../../viz/model/story/boardState.ts';
 import { scenarioWithFile } from '../../../../viz/worker/files.ts';
+import { readSeedFile } from '../../../support/lessonRuns.ts';
 import { finished } from '../../../support/finished.ts';
 import { REPLY_MICROS, keysOnDisk, truthAt } from '../../../support/serverTruth.ts';
 import { fewerInCi } from '../../../support/tiers.ts';
@@ -95,7 +96,7 @@ test.each(lessons.map((lesson) => [lesson.name, lesson] as const))(
   "the drawn values match the servers' state at each step of the lesson %s",
   (_name, lesson) => {
     const store = new RunStore();
-    const run = finished(store.open(stagedScenario(lesson) as ResolvedScenario, lesson.seed));
+    const run = finished(store.open(resolve(stagedScenario(lesson), readSeedFile), lesson.seed));
     const anchors = findAnchors(
       store.recording(run.id),
       lesson.steps.map(({ when }) => when),
@@ -143,7 +144,7 @@ test.each(['one-write', 'one-replica'])(
   'in the lesson %s, the diagram shows a written value or an OK only once its message has arrived',
   (name) => {
     const lesson = lessons.find((one) => one.name === name) as Lesson;
-    const run = finished(new RunStore().open(stagedScenario(lesson) as ResolvedScenario, lesson.seed));
+    const run = finished(new RunStore().open(resolve(stagedScenario(lesson), readSeedFile), lesson.seed));
     const board = new Board(run);
     const flights = run.board.flights.filter(({ text }) => /^(?:OK|SET x \d)$/.test(text));
     expect(flights.length).toBeGreaterThan(1);
