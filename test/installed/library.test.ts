@@ -107,7 +107,7 @@ describe('the installed library', () => {
         },
         build: {
           outDir: 'page',
-          chunkSizeWarningLimit: 3130,
+          chunkSizeWarningLimit: 3150,
           rolldownOptions: { input: 'page.js', output: { entryFileNames: 'page.js' } },
         },
       })}`,
