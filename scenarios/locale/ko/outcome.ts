@@ -286,6 +286,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'unmeasured.noOutside': '데이터를 읽거나 쓴 외부 클라이언트가 없음',
   'unmeasured.neverDone': '{app}의 {work} 작업이 한 번도 성공하지 않음',
   'unmeasured.doneLate': '{app}의 {work} 작업이 첫 장애 뒤인 {at}에 처음 성공했고, 더 일찍 필요했을 수 있음',
+  'unmeasured.exited': '{app}의 {work} 작업이 {at}에 마지막으로 성공한 뒤 프로세스가 종료되었고, 재시작되지 않음',
   'unmeasured.notDue': '{app}의 {work} 작업이 {at}에 마지막으로 성공했고, 계속되는지 확인하기 전에 실행이 끝남',
   'unmeasured.paused':
     '{app}의 {work} 작업은 불규칙하고 아무 문제가 없던 {at}에 잠시 멈춰서, 할 일이 없었는지 막혔는지 알 수 없음. 일정한 간격으로 실행하세요',

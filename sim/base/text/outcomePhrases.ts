@@ -292,6 +292,7 @@ export const OUTCOME = {
   'unmeasured.neverDone': '{work} of {app} never succeeded',
   'unmeasured.doneLate':
     '{work} of {app} first succeeded at {at}, after the first fault, and may have been due earlier',
+  'unmeasured.exited': '{work} of {app} last succeeded at {at}; its process then exited, and nothing restarted it',
   'unmeasured.notDue': '{work} of {app} last succeeded at {at}, and the run ended too soon to show whether it goes on',
   'unmeasured.paused':
     '{work} of {app} comes irregularly, and paused at {at} while nothing was wrong, so it may have been idle or stuck; give it a steady pace',

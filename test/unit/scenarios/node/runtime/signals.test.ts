@@ -93,3 +93,14 @@ test('an application can send a signal to itself, but not to another process', a
     /^process\.kill: the simulation does not support signalling other processes/,
   );
 });
+
+test('the report says that an application has exited, if that is why its work is not measured', async () => {
+  const report = await run(
+    `
+    const redis = new (require(${IOREDIS}))(process.env.REDIS_URL).on('close', () => process.exit(0));
+    setInterval(() => redis.incr('jobs'), 200);`,
+    { restart: 'no', progress: ['INCR jobs'] },
+    [{ when: at(3100), do: 'kill', target: 'redis', forMs: 100 }],
+  );
+  expect(JSON.stringify(report.outcome)).toContain('its process then exited, and nothing restarted it');
+});
