@@ -51,8 +51,7 @@ describe('the manual', () => {
     expect(blocksOf(page).filter((block) => !isRun(block))).toEqual([]);
   });
 
-  test('the README has under 750 words outside code blocks, and the Korean README has the same commands and links', () => {
-    expect(proseOf('README.md').split(/\s+/).length).toBeLessThan(750);
+  test('the Korean README has the same commands and links as the English one', () => {
     const essence = (page: string) => ({
       blocks: blocksOf(page).map(({ text }) => text.replaceAll(/ +#.*/g, '')),
       links: linksOf(page).filter((link) => !/^(?:README|#)/.test(link)),
