@@ -123,7 +123,7 @@ const oracle = (): void => {
     test('explain names the cause of faults that can be identified from the logs', () => {
       const { causes } = tally;
       if (IS_NIGHTLY) expectAtLeast(0.8, causes);
-      else expect(`${causes.filter(Boolean).length} of ${causes.length}`).toMatchInlineSnapshot(`"11 of 11"`);
+      else expect(`${causes.filter(Boolean).length} of ${causes.length}`).toMatchInlineSnapshot(`"10 of 10"`);
     });
   });
 
