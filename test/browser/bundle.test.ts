@@ -12,7 +12,7 @@ const ASSETS = fileURLToPath(new URL('../../dist/page/assets/', import.meta.url)
 const PAGE_BYTES_MAX = 300_000;
 /** The chunks that are loaded on demand, each with a string that identifies its code. */
 const ON_DEMAND: readonly (readonly [string, string])[] = [
-  ['files', 'MULTILINE_IMPLICIT_KEY'],
+  ['seedFiles', 'MULTILINE_IMPLICIT_KEY'],
   ['luaEngine', 'attempt to yield'],
   ['exports', 'displayTimeUnit'],
   ['exportSvg', 'http://www.w3.org/2000/svg"'],
