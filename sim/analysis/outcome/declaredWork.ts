@@ -131,9 +131,11 @@ export const declaredWorkDowntime = (
     const isLate = firstMs - around.firstStepMs > (all[0]?.overdueMs ?? 0) && (others[0] ?? Infinity) > firstMs;
     if (isLate && early === undefined) return phrase('unmeasured.doneLate', { ...values, at: instant(firstMs) });
     const { doubt } = all.find((gaps) => gaps.doubt !== undefined) ?? {};
-    // An exit ends the observation of the work, so a longer run would show no more.
-    const kind = doubt?.kind === 'notDue' && app.exitedMs !== null && !app.isOutside ? 'exited' : doubt?.kind;
-    if (doubt !== undefined) return phrase(`unmeasured.${kind}`, { ...values, at: instant(doubt.atMs) });
+    if (doubt !== undefined) {
+      // An exit ends the observation of the work, so a longer run would show no more.
+      const kind = doubt.kind === 'notDue' && app.exitedMs !== null && !app.isOutside ? 'exited' : doubt.kind;
+      return phrase(`unmeasured.${kind}`, { ...values, at: instant(doubt.atMs) });
+    }
     return failing.unsettled === undefined ? null : whyUnsettled(app, work.title, failing.unsettled);
   };
   return { work, spans, doubt: whyUnknown(), failures };
