@@ -149,8 +149,7 @@ const screenBody = (state: PanelState, events: PanelEvents): readonly HTMLElemen
 };
 
 const stepBody = ({ lesson, anchor, isFullView }: PanelState, index: number, events: PanelEvents): HTMLElement => {
-  const why = element('button', { type: 'button', class: 'link' }, text('lessons.why'));
-  why.addEventListener('click', () => events.open());
+  const why = linkButton(text('lessons.why'), () => events.open());
   return element(
     'p',
     {},
