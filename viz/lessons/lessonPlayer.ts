@@ -1,7 +1,7 @@
 /**
  * Plays a lesson in the web UI. It opens the run, steps through its events, and hides everything after the question
- * until the student answers. It then shows run B (the same seed with one change) and ends with the student's
- * task.
+ * until the student answers. It then shows run B (the same seed with one change) and the student's task. Some
+ * lessons have a closing screen after that.
  *
  * Invariant: nothing after the question's event is shown, played or opened until the student has answered.
  */

@@ -1,8 +1,8 @@
 /**
  * The undocumented parts of `process` and of the module loader.
  *
- * This folder holds all that `scenarios` knows of Node's internals. `test/unit/scenarios/node/internals.test.ts` tries
- * each of them on the running Node.js, and names the one that a new version has changed.
+ * This folder holds the accesses to Node's internals, except for the simulated TCP handles in `script/intercept`.
+ * `test/unit/scenarios/node/internals.test.ts` tries each on the running Node.js, and names the one that has changed.
  */
 import { runInThisContext } from 'node:vm';
 
