@@ -31,6 +31,30 @@ describe('a service that sends commands', () => {
     expect(text).toContain('This assumes that setup does not run again: its FLUSHALL would erase the data.');
   });
 
+  test('is removed before a rollout on Kubernetes, which would run it again', async () => {
+    const files = {
+      'k.yaml': `
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: redis }
+spec:
+  serviceName: redis
+  template: { spec: { containers: [{ name: redis, image: 'redis:7.4', volumeMounts: [{ name: data, mountPath: /data }] }] } }
+  volumeClaimTemplates: [{ metadata: { name: data }, spec: { accessModes: [ReadWriteOnce] } }]
+---
+apiVersion: batch/v1
+kind: Job
+metadata: { name: setup }
+spec:
+  ttlSecondsAfterFinished: 60
+  template: { spec: { containers: [{ name: setup, image: 'redis:7.4', command: [redis-cli, -h, redis, FLUSHALL] }] } }
+`,
+    };
+    const { text } = await checkFiles(files, 'k.yaml --only kill --seeds 1 --finding restarts-empty');
+    expect(text).toMatch(/1\. Remove FLUSHALL from setup\. Otherwise the deployment runs it again.* Run kubectl apply/);
+    expect(text).not.toContain('does not run again');
+  });
+
   test('fails a requirement if it changes a setting, until the omission is accepted', async () => {
     const files = { 'c.yaml': compose({ redis: server(), tune: sending('CONFIG SET appendonly no') }) };
     const { status, text } = await checkFiles(files, `c.yaml ${GATED}`);

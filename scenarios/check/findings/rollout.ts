@@ -89,7 +89,9 @@ export const findRollouts = async (
   for (;;) {
     const open = attempts.filter(({ result }) => result === undefined);
     if (open.length === 0)
-      return attempts.map(({ result, change }) => (result ? withConditions(result, change) : null));
+      return attempts.map(({ result, change }) =>
+        result ? withConditions(withRemovals(result, change), change) : null,
+      );
     const samples = await sampleRaces(
       tools.runs,
       open.map(({ change, untried: [procedure = []] }) => ({
@@ -276,12 +278,30 @@ const rolloutOf = (
   phrases: phrasesOf([...steps, hazard ?? '', evidence]),
 });
 
+/** Whether a deployment runs the set-up containers again. Only a Compose command can leave them out. */
+const repeatsSetUp = (topology: Topology): boolean => topology.processes.some((process) => isPod(topology, process));
+
+/** Puts the removal of each erasing command before the steps, if they would otherwise send that command. */
+const withRemovals = (rollout: Rollout, { before }: DeploymentChange): Rollout => {
+  const removals = (repeatsSetUp(before) ? (before.erasures ?? []) : []).map(
+    ({ by, command }) =>
+      said`Remove ${command} from ${by}. Otherwise the deployment runs it again, and erases the data.`,
+  );
+  if (removals.length === 0) return rollout;
+  return {
+    ...rollout,
+    safety: rollout.safety === 'direct' ? 'steps' : rollout.safety,
+    steps: [...removals.map((removal) => renderMessage(removal)), ...rollout.steps],
+    phrases: { ...rollout.phrases, ...phrasesOf(removals) },
+  };
+};
+
 const withConditions = (rollout: Rollout, { before, changed }: DeploymentChange): Rollout => {
   const primary = primaryOf(before);
   const resetsRoles =
     primary !== null && sentinelsOf(before).length > 0 && !isPod(before, primary) && changed.includes(primary);
   const conditions = [
-    ...(before.erasures ?? []).map(
+    ...(repeatsSetUp(before) ? [] : (before.erasures ?? [])).map(
       ({ by, command }) => said`This assumes that ${by} does not run again: its ${command} would erase the data.`,
     ),
     ...(resetsRoles && rollout.safety !== 'migration'

@@ -305,5 +305,7 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   'the data is lost, since it is not on a volume': '데이터가 볼륨에 없어서 유실됩니다',
   'This assumes that {0} does not run again: its {1} would erase the data.':
     '{0:이} 다시 실행되지 않는다고 가정합니다. 실행되면 {1:이} 데이터를 지웁니다.',
+  'Remove {0} from {1}. Otherwise the deployment runs it again, and erases the data.':
+    '{1}에서 {0:을} 빼세요. 그러지 않으면 배포할 때 다시 실행되어 데이터를 지웁니다.',
   'it does not make the selected fault worse': '선택한 장애의 결과가 나빠지지 않음',
 };
