@@ -51,7 +51,7 @@ const NANOS_PER_SECOND = 1e9;
 
 /**
  * The CPU time of saving, loading, writing and flushing, in nanoseconds: a cost per key or command (`each`) plus a cost
- * per byte. See docs/guides/sizing.md for how these were derived.
+ * per byte. See docs/reference/sizes.md for how these were derived.
  */
 const NANOS = {
   save: { each: 300, byte: 11 },

@@ -1,6 +1,6 @@
 /**
  * Finds the causes of a run's harms (data loss, downtime, lost redundancy and violated invariants) by rerunning it with
- * changes. `docs/guides/why.md` describes the method.
+ * changes. `docs/reference/causes.md` describes the method.
  */
 import { said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../../inputs/importers/deployment/importDeployment.ts';

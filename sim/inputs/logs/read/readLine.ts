@@ -1,7 +1,7 @@
 /**
  * Extracts a server's log line from a log collector's wrapping. The text before the line identifies its source.
  *
- * Sources: server.c serverLogRaw of Redis 2.8 to 8 and Valkey 9, and the output of the collectors in docs/guides/explain.md.
+ * Sources: server.c serverLogRaw of Redis 2.8 to 8 and Valkey 9, and the output of the collectors in docs/reference/explain.md.
  */
 import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 import { isMessage } from '../../../world/events/logMessages.ts';
