@@ -2,7 +2,7 @@
  * Generates the newest generation of the compatibility corpus with this build, from the input files in its folder (see
  * README.md):
  *
- *     npm run build && npx tsc -b test && node build/test/compat/make.js v8
+ *     npm run build && npx tsc -b test && node build/test/compat/make.js v9
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -89,16 +89,18 @@ const GATES: Readonly<Record<string, string>> = {
   project: 'check --config project/faultline.yaml --only primary/kill --workers 1',
 };
 
+const GROUP_CHECK = 'check deployments/groups.compose.yaml --group cache --only cache/kill --within 10s --seeds 1';
+
 /** Check commands whose embedded report documents are saved, keyed by their name in `checks`. */
-const CHECKS: Readonly<Record<string, string>> = {
-  cache: 'check project/compose.yaml --cache --only primary/kill --within 10s --seeds 1',
-};
+const CHECKS: Readonly<Record<string, string>> = { group: GROUP_CHECK };
 
 /** Command lines whose exit status, output structure and written files are recorded. */
 const LINES: readonly string[] = [
   `replay runs/binary.json ${BINARY} --json`,
   `replay ${RECORDING} --json`,
   `explore scenarios/short.json ${BINARY} --against redis-server --seeds 1 --workers 1 --json`,
+  'replay recordings/service/standalone-seed-2.json --json',
+  `${GROUP_CHECK} --json`,
   'explain logs/refused.log --json',
   'run created/template.json --json',
   ...Object.entries(SEARCHES).map(
@@ -219,5 +221,5 @@ const make = async (generation: string): Promise<void> => {
 };
 
 const [generation] = process.argv.slice(2);
-if (generation === undefined || !/^v\d+$/.test(generation)) throw new Error('make.js: name the generation, such as v8');
+if (generation === undefined || !/^v\d+$/.test(generation)) throw new Error('make.js: name the generation, such as v9');
 await make(generation);
