@@ -277,6 +277,18 @@ describe('what fails a sweep', () => {
         ),
     ],
     [
+      'a loop that polls after a retry',
+      /The same command was sent 4 more times, by the client library or by the code above it/,
+      async (sim) => {
+        const redis = io(sim);
+        let polls = 0;
+        await sim.everyFault(async () => {
+          while ((await redis.set('lock', 1, 'NX')) === null && ++polls < 4) await sim.sleep(10);
+        }, LOST);
+        expect(polls).toBe(0);
+      },
+    ],
+    [
       'a function that never settles',
       /^the function of sim.everyFault did not finish within 20 s.*1\. replyLost at GET k.*did not send it again/s,
       (sim) => sim.everyFault(() => io(sim, { autoResendUnfulfilledCommands: false }).get('k'), LOST),

@@ -4,6 +4,7 @@
  */
 import { inspect } from 'node:util';
 import { ScenarioError } from '../../../engine/core/errors.ts';
+import { isAssertion } from './assertions.ts';
 
 /** The test ends once its connections have been silent for this long. */
 const QUIET_MICROS = 10_000;
@@ -11,11 +12,6 @@ const QUIET_MICROS = 10_000;
 const COMMANDS_MICROS_MAX = 5_000_000;
 /** The number of callbacks after which a loop of commands is stopped. */
 const TURNS_MAX = 1000;
-
-export const isAssertion = (error: unknown): boolean =>
-  typeof error === 'object' &&
-  error !== null &&
-  ('matcherResult' in error || ('name' in error && error.name === 'AssertionError'));
 
 const CAUSES_MAX = 5;
 const CLIENT_FILE = /node_modules[\\/](?:ioredis|iovalkey|@?redis(?:-parser)?|bullmq)[\\/]/;

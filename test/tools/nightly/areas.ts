@@ -3,7 +3,8 @@ export const AREAS = {
   engine:
     /^test\/(?:interop|property|binary|unit\/engine|realtime\/(?:cluster|sentinel|server|swap|operators|valkey|library))/,
   scenarios: /^test\/(?:simulation|golden|smoke|unit\/sim|gate\/(?:story|causes)|command\/why)/,
-  scripts: /^test\/(?:scripts|interop\/(?:nodeTwin|commandFaults)|installed\/(?:scripts|commonjs|libraries|services))/,
+  scripts:
+    /^test\/(?:scripts|interop\/(?:nodeTwin|commandFaults)|installed\/(?:assertions|scripts|commonjs|libraries|services))/,
   check:
     /^test\/gate\/(?:[^/]+$|storage|shortcuts)|ordinary|processOne|serverArguments|cannotStart|brokenScripts|check|importers|Findings|rollout|shell|startScripts|publishedFiles|renderedFiles|haproxy/i,
   explain: /\blogs\b|explain/,

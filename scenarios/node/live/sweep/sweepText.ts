@@ -68,7 +68,7 @@ const attemptsOf = (passages: readonly Passage[], command: SentCommand): readonl
   return [...new Set(same.flatMap((one) => (one.command === null || detours.has(one.command) ? [] : one.command)))];
 };
 
-const RUN_COUNTS: readonly string[] = ['', 'it ran once', 'it ran twice'];
+const RUN_COUNTS: readonly string[] = ['', '; it ran once', '; it ran twice'];
 
 /** For a command that also repeats without a fault, a retry cannot be told from the next call. */
 const repeatSentence = ({ passages, aimed }: Round, hit: SentCommand): string => {
@@ -86,6 +86,9 @@ const retrySentence = (round: Round, clean: Round, hit: SentCommand): string => 
   const [attempts, usual] = [attemptsOf(round.passages, hit), attemptsOf(clean.own, hit).length];
   if (usual > 1 || attempts[0] !== hit) return repeatSentence(round, hit);
   if (attempts.length === 1) return round.aimed?.fault === 'delayed' ? '' : 'The client did not send it again.';
+  // A client library resends a command once for each reset. Any further copies may be a loop that polls.
+  if (attempts.length > 2)
+    return `The same command was sent ${attempts.length - 1} more times, by the client library or by the code above it.`;
   const replies = attempts.map((one) =>
     round.passages.find(({ command, side }) => command === one && side === 'reply'),
   );
@@ -93,9 +96,8 @@ const retrySentence = (round: Round, clean: Round, hit: SentCommand): string => 
     ({ operation }, index) => operation !== null || (replies[index] && !(replies[index].reply instanceof ErrorReply)),
   ).length;
   const texts = replies.map((one) => replyText(one?.reply));
-  const ran = runs === 0 ? '' : `; ${RUN_COUNTS[runs] ?? `it ran ${runs} times`}`;
-  const differ = texts.length === 2 && !texts.includes(null) && texts[0] !== texts[1];
-  return `The client sent it again${ran}${differ ? `, with the replies ${texts[0]} and then ${texts[1]}` : ''}.`;
+  const differ = !texts.includes(null) && texts[0] !== texts[1];
+  return `The client sent it again${RUN_COUNTS[runs] ?? ''}${differ ? `, with the replies ${texts[0]} and then ${texts[1]}` : ''}.`;
 };
 
 /** Says what the client did after the fault of `round`, as far as its commands show. `clean` had no fault. */

@@ -13,7 +13,7 @@ import {
 import { counted } from '../../live/sweep/sweepText.ts';
 import type { CommandOrigins } from '../commandOrigins.ts';
 import { runOutsideScript } from '../context.ts';
-import { isAssertion } from '../drain.ts';
+import { assertionIn } from '../assertions.ts';
 import { withText } from '../errorText.ts';
 import type { EventLoop } from '../eventLoop.ts';
 import type { ScriptPrograms } from '../program/programs.ts';
@@ -44,16 +44,6 @@ const missedError = (): Error =>
   new ScenarioError(
     "sim.everyFault: a rerun did not send the command that the first run sent. Look for state that outlives the body, such as a module's cache, and import 'faultline/test' before libraries that keep Math.random or Date",
   );
-
-const CAUSES_MAX = 5;
-
-/** Returns the failed assertion that an error is or wraps, as `Promise.any` and the option `cause` do. */
-const assertionIn = (error: unknown, depth: number = CAUSES_MAX): unknown => {
-  if (isAssertion(error)) return error;
-  const { cause, errors } = Object(error) as { cause?: unknown; errors?: unknown };
-  const inner = depth === 0 ? [] : [cause, ...(Array.isArray(errors) ? errors : [])].filter(Boolean);
-  return inner.map((one) => assertionIn(one, depth - 1)).find(Boolean);
-};
 
 export class EveryFault {
   /** The finished calls of a run without a fault. */

@@ -4,7 +4,7 @@ import { withoutAnsi } from '../../../../sim/base/text/withoutAnsi.ts';
 import type { PlannedFault } from '../../live/sweep/sweepPlan.ts';
 import { reactionSentence } from '../../live/sweep/sweepText.ts';
 import { sourceLineOf } from '../commandOrigins.ts';
-import { isAssertion } from '../drain.ts';
+import { isAssertion } from '../assertions.ts';
 import { messageOf } from '../errorText.ts';
 import { type FailureSetup, saveRecording } from '../failure.ts';
 import type { ScriptResult } from '../runScript.ts';
