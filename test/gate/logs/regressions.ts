@@ -80,4 +80,5 @@ export const REGRESSIONS: readonly Regression[] = [
     version: 'redis-6.2',
     seed: 270104011,
   },
+  { file: 'repointed-before-failover', name: 'claims/sentinel-duties', version: 'redis-6.2', seed: 1 },
 ];

@@ -21,6 +21,8 @@ export const CLUSTER_MESSAGES: readonly string[] = [
 ];
 const ADDRESS_MESSAGES: readonly string[] = ['event', 'connecting', 'replicaAsks'];
 const BROKEN_LINK_MESSAGES: readonly string[] = ['connectFailed', 'connectTimedOut', 'linkTimedOut'];
+const SYNC_MESSAGES: readonly string[] = ['fullSync', 'channelSync', 'resumed'];
+const PROMOTIONS: readonly string[] = ['promoted', SENTINEL_EVENT.promotedReplica, SENTINEL_EVENT.switchPrimary];
 /** Matches generic host names, which could be the name of any server's log. */
 const COMMON_HOST = /^(?:redis|valkey|server|sentinel)(?:\.|$)/;
 const SHORT_ID_LENGTH = 8;
@@ -333,18 +335,25 @@ export const claimByElimination = (aliases: Aliases, all: readonly NodeLogEntry[
   const promoted = new Set(
     all.filter(({ kind }) => kind === 'branched' || kind === 'promoted').map(({ node }) => node),
   );
-  const seen = new Set<string>();
+  const having = (role: string): readonly NodeLogEntry[] =>
+    [...latest.values()].filter((last) => last.entry.role === role);
+  const [seen, suspected] = [new Set<string>(), new Set<string>()];
+  // Sentinels repoint a replica from its primary's name to the IP address, so remember the name that it last synced with.
+  const synced = new Map<LoggedNode, string>();
   for (const one of all) {
     const { node, entry } = one;
+    if (SYNC_MESSAGES.includes(entry.name)) synced.set(node, one.primary);
+    else if (PROMOTIONS.includes(one.kind)) synced.clear();
     const isSuspicion = one.kind === SENTINEL_EVENT.sdown && sentinelEventOf(entry)?.instance === 'primary';
     const address = isSuspicion ? one.address : BROKEN_LINK_MESSAGES.includes(entry.name) ? one.primary : '';
-    if (address !== '' && !seen.has(address) && seen.add(address)) {
-      const having = (role: string): readonly NodeLogEntry[] =>
-        [...latest.values()].filter((last) => last.entry.role === role);
-      const [followed = '', ...others] = new Set(having('S').map(({ primary }) => primary));
+    if (isSuspicion && !suspected.has(address) && suspected.add(address)) {
+      const [followed = '', ...others] = new Set(
+        having('S').map((last) => (last.primary === address ? synced.get(last.node) : undefined) ?? last.primary),
+      );
       // Replicas may refer to the primary by host name while sentinels use its IP address.
-      if (isSuspicion && others.length === 0 && isNumeric(address) && !isNumeric(followed))
-        aliases.equate(address, followed);
+      if (others.length === 0 && isNumeric(address) && !isNumeric(followed)) aliases.equate(address, followed);
+    }
+    if (address !== '' && !seen.has(address) && seen.add(address)) {
       const [only, second] = having('M').map((last) => last.node);
       const isFree = only !== undefined && second === undefined && only !== node && !promoted.has(only);
       if (isFree && aliases.owner(address) === null && aliases.addressesOf(only.name).length === 0) {

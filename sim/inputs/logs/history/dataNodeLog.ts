@@ -56,6 +56,8 @@ export class DataNodeLog {
   private loaded: LoadedData = { ...NOTHING, source: 'unknown' };
   /** The replica that last asked for a sync. */
   private syncRequester = '';
+  /** The replicas that have begun a dual-channel sync, and have not yet asked for its stream. */
+  private readonly offered: Set<string> = new Set();
   private replicationPosition: { readonly replicationId: string; readonly offset: number } = {
     replicationId: '',
     offset: 0,
@@ -363,11 +365,16 @@ export class DataNodeLog {
       }
       case 'snapshotStarted':
         return [{ kind: name }];
+      case 'channelOffered':
+        this.offered.add(first);
+        return null;
       case 'replicaLost':
       case 'replicaTimedOut':
       case 'replicaOnline':
       case 'resumeAccepted':
       case 'backlogLacking':
+        // In a dual-channel sync, a partial resync is a step of the full sync.
+        if (this.offered.delete(first) && name === 'resumeAccepted') return [];
         return [{ kind: name, ...this.peer(first || this.syncRequester) }];
       case 'overflowed': {
         // Only the next line names the replica. The limit is not logged.
