@@ -1,8 +1,9 @@
 /** The downtime of generated programs, with and without `--progress`, agrees with what they count themselves. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { WORK_ONLY, isHealthy, kindOf, patternOf, programs } from './programs.ts';
+import { type GeneratedProgram, WORK_ONLY, isHealthy, kindOf, mayPass, patternOf, programs } from './programs.ts';
 import { run, tryProgram } from './simulated.ts';
+import { holdsRate } from '../../support/knownLimits.ts';
 import { HAS_FIXED_CASES } from '../../support/seed.ts';
 import { fewerInCi } from '../../support/tiers.ts';
 
@@ -53,5 +54,28 @@ test(
     }
     expect(kinds).not.toContain('never');
     expect(kinds.filter((kind) => kind === 'figure').length).toBeGreaterThan(kinds.length / 4);
+  },
+);
+
+test(
+  'work that dies beside a heartbeat passes only if it is not declared, and succeeded fewer than three times',
+  { timeout: 3_600_000 },
+  async () => {
+    const killed = programs.filter(({ place }) => place.shape !== 'cluster' && place.fault.do === 'kill');
+    const paced = fc.tuple(killed, fc.integer({ min: 1000, max: 8000 }));
+    const passes: boolean[] = [];
+    for (const [one, everyMs] of fc.sample(paced, { numRuns: fewerInCi(200, 10), unbiased: true })) {
+      const work = { ...one.work, everyMs, isPlain: false };
+      const program: GeneratedProgram = { ...one, ...WORK_ONLY, work, reaction: 'ends', heartbeat: 'SET' };
+      const { lines, result } = await run(program, []);
+      if (!lines.some(({ what }) => what === 'ended')) continue;
+      const declared = await run(program, [patternOf(program)]);
+      const isRegular = lines.filter(({ what }) => what === 'ok').length >= 3;
+      expect([mayPass(declared.result), isRegular && mayPass(result)], JSON.stringify(program)).toEqual([false, false]);
+      passes.push(mayPass(result));
+    }
+    const misses = passes.filter(Boolean).length;
+    if (HAS_FIXED_CASES) expect([misses, passes.length]).toEqual([0, 3]);
+    else expect(holdsRate('dead loops that pass without --progress', misses, passes.length)).toBe(true);
   },
 );

@@ -165,12 +165,13 @@ export const isHealthy = ({ place, heartbeat, subscriber, worker }: GeneratedPro
   subscriber !== 'dies' &&
   (place.fault.do === 'kill' || place.fault.do === 'pause' || !(heartbeat || subscriber || worker));
 
+/** Whether a result meets some limit on downtime. One that recovers only after the faults have ended has no `totalMs`. */
+export const mayPass = ({ downtime }: Result): boolean => downtime.measured && 'totalMs' in downtime.value;
+
 /** Returns what is wrong with a result obtained without `--progress`, or null. */
 export const observedProblem = (program: GeneratedProgram, truth: ProgramTruth, result: Result): string | null => {
   const kind = kindOf(result);
-  // An application that recovers only after the faults have ended has no `totalMs`, so it cannot meet any limit.
-  const mayPass = result.downtime.measured && 'totalMs' in result.downtime.value;
-  if (mayPass && isBroken(truth)) return 'a broken program passes';
+  if (mayPass(result) && isBroken(truth)) return 'a broken program passes';
   return kind === 'never' && isHealthy(program, truth) ? 'a healthy program is said not to have recovered' : null;
 };
 

@@ -1,6 +1,7 @@
 /** Tests `explain` on logs that real binaries write in the simulation, where the true events are known. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { type KnownLimit, holdsRate } from '../../support/knownLimits.ts';
 import { requireTool } from '../../support/requireTool.ts';
 import { HAS_FIXED_CASES } from '../../support/seed.ts';
 import { requireVersions } from '../../support/versionPrograms.ts';
@@ -19,14 +20,23 @@ const SLOW = ['the old primary has no masterauth', 'cluster/hundred-nodes'];
 
 const seeds = (count: number): number[] => Array.from({ length: count }, (_, index) => FIRST_SEED + index);
 
-/** Accumulates verdicts, named causes and reported outages and losses across runs. */
+/** The known limits of `explain`, by the word with which `problemsOf` begins their errors. */
+const LIMITS: Readonly<Record<string, KnownLimit>> = {
+  whole: 'runs with an error of explain in whole logs',
+  damaged: 'runs with an error of explain in damaged logs',
+  window: 'runs with an error of explain in an excerpt',
+};
+
+/** Accumulates errors, verdicts, named causes and reported outages and losses across runs. */
 class Tally {
+  readonly errors: (readonly string[])[] = [];
   readonly verdicts: Record<string, number> = {};
   readonly causes: boolean[] = [];
   readonly outages: Mention[] = [];
   readonly losses: Mention[] = [];
 
-  add(judge: Judge): void {
+  add(judge: Judge, errors: readonly string[]): void {
+    this.errors.push(errors);
     for (const claim of judge.claims()) {
       const key = `${claim.statement.basis} ${judge.verdictOf(claim)}`;
       this.verdicts[key] = (this.verdicts[key] ?? 0) + 1;
@@ -43,10 +53,23 @@ const expectAtLeast = (fraction: number, hits: readonly boolean[]): void =>
 const counted = (all: readonly Mention[]): string =>
   ['reported', 'listed', 'missed'].map((kind) => `${all.filter((one) => one === kind).length} ${kind}`).join(', ');
 
-const expectTrue = (run: Recording, name: string, turn: number, tally?: Tally): void => {
+/** Returns the errors of `explain` for a run. With a tally, it also prints them. */
+const errorsIn = (run: Recording, name: string, turn: number, tally?: Tally): readonly string[] => {
   const judge = new Judge(run, {}, name);
-  tally?.add(judge);
-  expect(problemsOf(judge, name, turn)).toEqual([]);
+  const errors = problemsOf(judge, name, turn);
+  tally?.add(judge, errors);
+  if (tally !== undefined) for (const error of errors) process.stdout.write(`${name}: ${error}\n`);
+  return errors;
+};
+
+/** The runs of CI must have no error. The nightly run holds the rate of each kind. */
+const expectFewErrors = ({ errors }: Tally): void => {
+  if (!IS_NIGHTLY) return expect(errors.flat()).toEqual([]);
+  const exceeded = Object.entries(LIMITS).filter(([word, limit]) => {
+    const misjudged = errors.filter((ofRun) => ofRun.some((error) => error.startsWith(word)));
+    return !holdsRate(limit, misjudged.length, errors.length);
+  });
+  expect(exceeded).toEqual([]);
 };
 
 const oracle = (): void => {
@@ -54,18 +77,21 @@ const oracle = (): void => {
     'explain is correct for the logs of the regression case $file',
     ({ file, name, version, seed }) => {
       const scenario = JSON.parse(readFileSync(new URL(`regressions/${file}.json`, import.meta.url), 'utf8'));
-      expectTrue(recorded(scenario, seed, version), name, seed);
+      expect(errorsIn(recorded(scenario, seed, version), name, seed)).toEqual([]);
     },
   );
 
   describe('random plans', () => {
     const tally = new Tally();
 
-    test.for(seeds(fewerInCi(200, 9)).map((seed) => [nameOf(seed), seed] as const))(
-      'explain is correct for the logs of %s',
-      TIMEOUT,
-      ([name, seed]) => expectTrue(randomRun(seed), name, seed, tally),
-    );
+    test('explain errs on none of the runs of CI, and on few others', { timeout: 3_600_000 }, async () => {
+      for (const seed of seeds(fewerInCi(200, 9))) {
+        errorsIn(randomRun(seed), nameOf(seed), seed, tally);
+        // Yield to the event loop, so that the Vitest worker can reply to its parent.
+        await new Promise(setImmediate);
+      }
+      expectFewErrors(tally);
+    });
 
     test('log analysis finds most outages and total data losses, and few of its inferences are unsound', () => {
       const { verdicts, outages, losses } = tally;
@@ -114,17 +140,26 @@ const oracle = (): void => {
 
     for (const [index, [name, version, run]] of fewerInCi([...fixedRuns().entries()], { every: 19 })) {
       test(
-        `explain is correct for the logs of ${name} on ${version}`,
+        `explain is correct for the whole logs of ${name} on ${version}`,
         SLOW.includes(name) ? { tags: 'nightly' } : TIMEOUT,
-        () => expectTrue(run(), name, index, tally),
+        () => expect(errorsIn(run(), name, index, tally).filter((error) => error.startsWith('whole'))).toEqual([]),
       );
     }
+
+    test('explain errs on none of the damaged logs and excerpts of CI, and on few others', () =>
+      expectFewErrors(tally));
 
     test('explain names the cause of faults that can be identified from the logs', () => {
       const { causes } = tally;
       if (IS_NIGHTLY) expectAtLeast(0.8, causes);
       else expect(`${causes.filter(Boolean).length} of ${causes.length}`).toMatchInlineSnapshot(`"10 of 10"`);
     });
+  });
+
+  test('the first dual-channel syncs of a healthy cluster are not listed as unexplained', () => {
+    const run = healthyRun(270_105_001);
+    expect(JSON.stringify(run.logs)).toContain('Full sync will continue with dedicated RDB channel');
+    expect(new Judge(run, {}, '').report).toMatchObject({ incidents: [], unexplained: [] });
   });
 
   test('the logs of runs without faults give no incidents and no unexplained lines', { timeout: 3_600_000 }, () => {

@@ -1,8 +1,8 @@
 /**
  * `npm run races [-- --count 100 --state FILE --shard 1/2 --release DIRECTORY]`: compares the default check with
  * `--seeds 30` on generated deployments. It resumes from the state file, which shards may share. `--release` also
- * measures the build in that directory. The exit status is 1 if the default misses a loss of a shard or the dataset, or
- * passes fewer than 95 % of the requirements that `--seeds 30` passes.
+ * measures the build in that directory. The exit status is 1 if the default misses a loss of a shard or the dataset,
+ * passes fewer than 95 % of the requirements that `--seeds 30` passes, or passes too many that `--seeds 30` fails.
  */
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -11,6 +11,7 @@ import type { checkDeployment } from '../../../scenarios/check/checkDeployment.t
 import { parseFlags, positiveOf } from '../../support/flags.ts';
 import { deploymentNumber } from './deployments.ts';
 import { type RaceCheckResult, type RaceCheckResults, type Rates, checkResultsFor, ratesOf } from './oracle.ts';
+import { holdsRate } from '../../support/knownLimits.ts';
 import { stateLines } from '../../support/stateLines.ts';
 
 const PASSED_MIN = 0.95;
@@ -79,4 +80,9 @@ print(
   lines.flatMap(({ released: old }) => (old === undefined ? [] : [[old.byDefault, old.bySeeds] as const])),
 );
 const isMet = own.found === own.losses && plain.found === plain.losses && own.passed >= PASSED_MIN * own.passes;
-process.exitCode = isMet ? 0 : 1;
+const isHeld = holdsRate(
+  'passes of the default check that fail with --seeds 30',
+  own.falsePasses,
+  own.passed + own.falsePasses,
+);
+process.exitCode = isMet && isHeld ? 0 : 1;
