@@ -37,7 +37,7 @@ const EARLIER_MAX = 200;
 const HEALTHY: readonly string[] = [
   ...START_MESSAGES,
   ...['routine', 'ready', 'sentinelId', 'ownAddress', 'addressUpdated', 'slotAssigned', 'backlogFreed'],
-  ...['replicaAsks', 'backlogCreated', 'snapshotStarted', 'channelOffered', 'replicaOnline'],
+  ...['replicaAsks', 'backlogCreated', 'snapshotStarted', 'channelOffered', 'channelStreamed', 'replicaOnline'],
 ];
 const REASSURING: readonly LogStatement['kind'][] = ['nothing', 'saved', 'inSync'];
 

@@ -156,11 +156,14 @@ const oracle = (): void => {
     });
   });
 
-  test('the first dual-channel syncs of a healthy cluster are not listed as unexplained', () => {
-    const run = healthyRun(270_105_001);
-    expect(JSON.stringify(run.logs)).toContain('Full sync will continue with dedicated RDB channel');
-    expect(new Judge(run, {}, '').report).toMatchObject({ incidents: [], unexplained: [] });
-  });
+  test.each([270_105_001, 270_105_004])(
+    'the first dual-channel syncs of healthy run %i are not listed as unexplained',
+    (seed) => {
+      const run = healthyRun(seed);
+      expect(JSON.stringify(run.logs)).toContain('Full sync will continue with dedicated RDB channel');
+      expect(new Judge(run, {}, '').report).toMatchObject({ incidents: [], unexplained: [] });
+    },
+  );
 
   test('the logs of runs without faults give no incidents and no unexplained lines', { timeout: 3_600_000 }, () => {
     const wanted = fewerInCi(50, 2);
