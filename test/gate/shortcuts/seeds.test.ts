@@ -5,10 +5,12 @@ import { runFaultCase } from '../../../scenarios/check/caseRun.ts';
 import { caseScenario, recoveryWindowMs } from '../../../scenarios/check/caseScenario.ts';
 import { loadDeployment } from '../../../scenarios/check/checkDeployment.ts';
 import { singleFailures } from '../../../scenarios/check/failures.ts';
+import type { Finding } from '../../../scenarios/check/findings/finding.ts';
 import { twinsOf } from '../../../scenarios/check/interchangeable.ts';
 import { type DeploymentFile, runScenario } from '../../../sim/index.ts';
 import { readSeed } from '../../simulation/resolvedScenario.ts';
 import { checkDeployment } from '../../support/inProcess.ts';
+import { holdsRate } from '../../support/knownLimits.ts';
 import { anySettings, composeFile, sampled } from '../deployments.ts';
 import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';
 import { conclusions } from './conclusions.ts';
@@ -17,10 +19,20 @@ const LONG_MS = 1_800_000;
 
 const sample = (file: string): DeploymentFile => ({ file, text: readSeed(file) });
 
+/** For each comparison, whether the default check missed a harm that only a rare seed shows. */
+const misses: boolean[] = [];
+
+/** Requires the same conclusions. In the nightly run, the default check may lack a finding about an unexplained harm. */
 const expectAgreement = async (file: DeploymentFile, only = ''): Promise<void> => {
   const oracle = await checkDeployment([file], { only, seeds: 12 });
   expect(oracle.report.faults.every(({ runs, sameAs }) => runs === 12 && sameAs === undefined)).toBe(true);
-  expect(conclusions(await checkDeployment([file], { only }))).toEqual(conclusions(oracle));
+  const own = await checkDeployment([file], { only });
+  const isMissed = ({ id }: Finding): boolean =>
+    IS_NIGHTLY && id.startsWith('unexplained-') && !own.findings.some((other) => other.id === id);
+  misses.push(oracle.findings.some(isMissed));
+  expect(conclusions(own)).toEqual(
+    conclusions({ ...oracle, findings: oracle.findings.filter((one) => !isMissed(one)) }),
+  );
 };
 
 describe('the default check compared with --seeds 12', () => {
@@ -51,6 +63,11 @@ describe('the default check compared with --seeds 12', () => {
     { tags: 'nightly' },
     (settings, seconds) => expectAgreement(composeFile({ ...settings, downAfterMs: seconds * 1000 }), 'node1/'),
   );
+
+  test('the default check misses a rare harm in few of those deployments', { tags: 'nightly' }, () => {
+    const count = misses.filter(Boolean).length;
+    expect(holdsRate('deployments in which the default check misses a rare harm', count, misses.length)).toBe(true);
+  });
 
   test('varying downtime triggers more seeds, which find a loss that only one seed in twelve shows', async () => {
     const { report } = await checkDeployment([sample('kubernetes.values.yaml')], {
