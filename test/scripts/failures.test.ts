@@ -240,7 +240,7 @@ test('after the body, timers do not fire, endless loops stop, and errors of clos
   }));
 
 test.each([
-  ['a plain error', () => Promise.reject(new Error('expected 200, got 500'))],
+  ['a plain error', () => Promise.reject(new Error('the status is 500'))],
   ['a TypeError', () => JSON.parse('null').field],
   ['a string', () => Promise.reject('wrong' as unknown as Error)],
   ['an error with a code', () => Promise.reject(Object.assign(new Error('wrong'), { code: 'E_WRONG' }))],
