@@ -1,7 +1,7 @@
 /**
  * The known limits of the product, which docs/concepts/trust.md states with their measured rates. The nightly run holds
  * each rate below a ceiling, so that a new seed fails it only if the product has become worse. A ceiling leaves room for
- * the variation between seeds: at the measured rate, fewer than one night in a hundred exceeds it.
+ * the variation between seeds.
  */
 const CEILINGS = {
   'runs with an error of explain in whole logs': 0.04,

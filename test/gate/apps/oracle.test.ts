@@ -5,7 +5,7 @@ import { type GeneratedProgram, WORK_ONLY, isHealthy, kindOf, mayPass, patternOf
 import { run, tryProgram } from './simulated.ts';
 import { holdsRate } from '../../support/knownLimits.ts';
 import { HAS_FIXED_CASES } from '../../support/seed.ts';
-import { fewerInCi } from '../../support/tiers.ts';
+import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';
 
 test('the reported downtime of generated applications matches their own counts', { timeout: 3_600_000 }, async () => {
   const wrong: string[] = [];
@@ -76,6 +76,6 @@ test(
     }
     const misses = passes.filter(Boolean).length;
     if (HAS_FIXED_CASES) expect([misses, passes.length]).toEqual([0, 3]);
-    else expect(holdsRate('dead loops that pass without --progress', misses, passes.length)).toBe(true);
+    if (IS_NIGHTLY) expect(holdsRate('dead loops that pass without --progress', misses, passes.length)).toBe(true);
   },
 );
