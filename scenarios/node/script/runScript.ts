@@ -11,7 +11,6 @@ import {
 } from '../../../sim/index.ts';
 import { SETTLED_MICROS } from '../../../sim/run/live/liveState.ts';
 import type { World } from '../../../sim/run/world.ts';
-import { secretsOf } from '../runtime/appSecrets.ts';
 import { quotedAccount } from '../io/accountText.ts';
 import { warmUpLimitMs } from '../live/warmRun.ts';
 import { withOrigin } from '../runner/resultOrigin.ts';
@@ -25,6 +24,7 @@ import { addDeployment } from './intercept/simulatedAddresses.ts';
 import { rejectFakeTimers } from './intercept/timers.ts';
 import { ScriptPrograms } from './program/programs.ts';
 import { Script } from './script.ts';
+import { watchSecrets, withoutSecrets } from './scriptSecrets.ts';
 import type { Simulation } from './simulation.ts';
 import { EveryFault, type SweepTarget } from './sweep/everyFault.ts';
 import { BODY_MACHINE, Tasks } from './tasks.ts';
@@ -93,7 +93,10 @@ export interface ScriptResult {
  * Runs a script with one seed. A failure of the script is part of the result. Rejects with `ScenarioError` if the
  * deployment cannot be set up.
  */
-export const runScript = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<ScriptResult> => {
+export const runScript = (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<ScriptResult> =>
+  withoutSecrets((options) => runOnce(setup, seed, options), rerun);
+
+const runOnce = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<ScriptResult> => {
   const [result, softErrors] = await setup.runner.isolate(() => runWorld(setup, seed, rerun));
   const [first, ...others] = softErrors;
   if (softErrors.length === 0) return result;
@@ -106,14 +109,13 @@ export const runScript = async (setup: ScriptSetup, seed: number, rerun?: Rerun)
   };
 };
 
-/** The secrets of the environment at the first run of each script. */
-const secretsBySetup = new WeakMap<ScriptSetup, readonly string[]>();
+/** The scripts that have had a run. */
+const started = new WeakSet<ScriptSetup>();
 
 const runWorld = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<ScriptResult> => {
   rejectFakeTimers();
-  interceptNode(secretsBySetup.has(setup));
-  const secrets = secretsBySetup.get(setup) ?? secretsOf({ env: process.env as Record<string, string> });
-  secretsBySetup.set(setup, secrets);
+  interceptNode(started.has(setup));
+  started.add(setup);
   const run = new InteractiveRun(scenarioFor(setup, seed), seed, {
     ...setup.servers,
     healthySettlingMs: HEALTHY_SETTLING_MS,
@@ -122,7 +124,6 @@ const runWorld = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promis
   try {
     warmUp(run, setup);
     addDeployment(run.world);
-    for (const secret of secrets) run.world.applications.secrets.redactor.add(secret);
     return await runBody(run, setup, rerun);
   } finally {
     addDeployment(run.world);
@@ -174,6 +175,7 @@ const checkTracked = ({ world }: InteractiveRun): void => {
 const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): Promise<ScriptResult> => {
   const { redactor } = run.world.applications.secrets;
   const loop = new EventLoop(run, setup.limitMs, rerun !== undefined && rerun.isShown !== true);
+  watchSecrets(setup, loop);
   const [tasks, chaos] = [new Tasks(loop), new Chaos(loop, rerun?.faults ?? null)];
   const programs = new ScriptPrograms(loop, tasks);
   const sweep = new EveryFault(loop, tasks, programs, rerun?.target ?? null);
