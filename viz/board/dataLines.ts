@@ -3,7 +3,7 @@
  * not all fit, the least important are omitted.
  */
 import type { KeyPreview } from '../../engine/keyspace/preview.ts';
-import { decodeUtf8Lossy } from '../../sim/world/trace/commandText.ts';
+import { decodeUtf8Lossy } from '../../sim/base/text/decodeUtf8Lossy.ts';
 import { type Card, type CardItem, isKey } from '../model/mechanism/cards.ts';
 import { number, text } from '../texts/text.ts';
 import { set, setText, svg } from '../ui/svg.ts';

@@ -100,6 +100,8 @@ export class CommandOrigins {
   private readonly starts: Map<string, { readonly Own: ErrorConstructor; readonly calls: Call[] }> = new Map();
   private count = 0;
   private pairings: ReadonlyMap<string, Pairing> | null = null;
+  /** The simulated time for which `pairings` holds. */
+  private pairedAt = 0;
 
   constructor(log: ActionLog) {
     this.log = log;
@@ -124,7 +126,7 @@ export class CommandOrigins {
     }
   }
 
-  /** Returns an error whose stack leads to the command's call, or null if that is unknown. Call it after the run. */
+  /** Returns an error whose stack leads to the command's call, or null if that is unknown. */
   originOf(command: SentCommand): Error | null {
     const { calls = [], previous, firstAttempts = [] } = this.paired().get(keyOf(command.by, command.argv)) ?? {};
     let entry = [...(previous?.keys() ?? []), ...firstAttempts].find((one) => one.command === command);
@@ -194,6 +196,7 @@ export class CommandOrigins {
   }
 
   private paired(): ReadonlyMap<string, Pairing> {
+    if (this.pairedAt !== this.log.now()) [this.pairings, this.pairedAt] = [null, this.log.now()];
     const commands = this.pairings === null ? this.log.entries.filter((entry) => 'command' in entry) : [];
     const keyed = commands.map((entry) => ({ entry, key: keyOf(entry.machine, entry.command.argv) }));
     return (this.pairings ??= new Map(

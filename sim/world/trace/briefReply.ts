@@ -10,7 +10,7 @@ import {
   Status,
   VerbatimReply,
 } from '../../../engine/index.ts';
-import { decodeUtf8Lossy } from './commandText.ts';
+import { decodeUtf8Lossy } from '../../base/text/decodeUtf8Lossy.ts';
 
 const TEXT_LENGTH_MAX = 40;
 const ERROR_LENGTH_MAX = 100;

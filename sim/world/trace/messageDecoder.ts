@@ -11,7 +11,8 @@ import { SENTINEL_COMMAND, busText, splitBusMessages } from '../../../engine/ind
 import { beginsOpaque, labelsIn } from '../net/opaqueData.ts';
 import { isPasswordParameter, mapCommand } from '../../model/secrets/mapPasswords.ts';
 import { Redactor } from '../../model/secrets/redactor.ts';
-import { commandText, decodeUtf8Lossy } from './commandText.ts';
+import { decodeUtf8Lossy } from '../../base/text/decodeUtf8Lossy.ts';
+import { commandText } from './commandText.ts';
 import { type Frame, FrameReader, NIL } from './frameReader.ts';
 import type { TraceDetail } from '../../base/time/traceEvent.ts';
 

@@ -11,6 +11,7 @@ import type { SchemaFields } from '../../../../sim/base/schema/field.ts';
 import { listOf } from '../../../../sim/base/schema/stored.ts';
 import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
 import { oneOfNames, predicateField } from '../../../authoring/checkOptions.ts';
+import { commandContent } from './commandContent.ts';
 import { type AimedFault, type Round, countedFor } from './round.ts';
 
 /** Options for the `everyFault` method of `Simulation`. */
@@ -51,8 +52,10 @@ export interface SweptCommand {
   /** Absent if the command was sent before the round. */
   readonly request: Passage | undefined;
   readonly reply: Passage | undefined;
-  /** Equal for commands that are alike: in machine, name, script, key pattern and kind of reply. */
+  /** Equal for commands whose failures are listed together: by machine, name, script, key pattern and kind of reply. */
   readonly shape: string;
+  /** The passage that describes it. For MULTI, that is the EXEC of its transaction. */
+  readonly whole: Passage;
 }
 
 export interface PlannedFault extends AimedFault {
@@ -71,10 +74,12 @@ export interface SweepPlan {
   readonly repeats: ReadonlyMap<string, number>;
 }
 
-/** Which machines a sweep may pause and kill. */
+/** Which machines a sweep may pause and kill, and what is known about their code. */
 export interface SweepTargets {
   mayPause(machine: string): boolean;
   mayKill(machine: string): boolean;
+  /** Returns the source lines that led to a command. Absent if the clients run in other processes. */
+  linesOf?(command: SentCommand): readonly string[];
 }
 
 const kindOfReply = (reply: Reply | undefined): string => {
@@ -103,10 +108,20 @@ const commandsOf = (passages: readonly Passage[]): readonly SweptCommand[] => {
       const patterns = whole.subjects.map((subject) => patternFor(subject));
       const shape = JSON.stringify([machine, sent?.name, sent?.hash, patterns, kindOfReply(reply?.reply)]);
       const label = passageLabel({ ...whole, command: sent });
-      return { machine, label, sent, request, reply, shape };
+      return { machine, label, sent, request, reply, shape, whole };
     })
     .toReversed();
 };
+
+/** Commands are alike if they have the same machine, name, content, source lines and kind of reply. */
+const likenessOf = ({ machine, sent, reply, whole }: SweptCommand, { linesOf }: SweepTargets): string =>
+  JSON.stringify([
+    machine,
+    sent?.name,
+    commandContent(whole),
+    whole.command && linesOf?.(whole.command),
+    kindOfReply(reply?.reply),
+  ]);
 
 /** Of commands that are alike, the first ones and the last are tried. */
 const chosenOf = (alike: readonly SweptCommand[], repeats: number): readonly SweptCommand[] =>
@@ -135,7 +150,8 @@ export const planSweep = (round: Round, options: EveryFaultOptions, targets: Swe
   const { kinds = COMMAND_FAULT_NAMES, lengthsMs = LENGTHS_MS, repeats = REPEATS } = options;
   const lengths = [...new Set(lengthsMs.map(Math.round))].sort((left, right) => left - right);
   const commands = commandsOf(round.own);
-  const chosen = new Set(groupBy(commands, ({ shape }) => shape).flatMap((alike) => chosenOf(alike, repeats)));
+  const groups = groupBy(commands, (command) => likenessOf(command, targets));
+  const chosen = new Set(groups.flatMap((alike) => chosenOf(alike, repeats)));
   const leftOut = new Map<string, number>();
   const faults = commands.flatMap((command) => {
     const { machine, request, reply } = command;

@@ -11,6 +11,7 @@ import {
   planSweep,
 } from '../../live/sweep/sweepPlan.ts';
 import { counted } from '../../live/sweep/sweepText.ts';
+import { callPath } from '../callPath.ts';
 import type { CommandOrigins } from '../commandOrigins.ts';
 import { runOutsideScript } from '../context.ts';
 import { assertionIn } from '../assertions.ts';
@@ -134,7 +135,11 @@ export class EveryFault {
     const mayPause = (machine: string): boolean => machine !== BODY_MACHINE && machine !== caller;
     const mayKill = (machine: string): boolean =>
       mayPause(machine) && (spawned.includes(machine) || this.programs.runsOn(machine));
-    const plan = planSweep(call.round, options, { mayPause, mayKill });
+    const plan = planSweep(call.round, options, {
+      mayPause,
+      mayKill,
+      linesOf: (command) => callPath(call.origins.originOf(command)),
+    });
     if (plan.seen === 0)
       throw new ScenarioError(
         'sim.everyFault: the function sent no command, so no fault was tried. It must return a promise for its work; handshakes, PING and commands to sentinels do not count',

@@ -80,7 +80,7 @@ export class CommandGate {
     const { traps, name, isOutside } = this.owner;
     let isPaused = false;
     const passes = (about: SentCommand | Bytes, reply: Reply): boolean => {
-      const passage = typeof about === 'string' ? traps.messageOf(name, about) : traps.passageOf(about, reply);
+      const passage = typeof about === 'string' ? traps.messageOf(name, about, reply) : traps.passageOf(about, reply);
       const trap = passage === null ? undefined : traps.pass(passage);
       if (passage === null || trap === undefined) return true;
       trap.caught(this.caught(passage));

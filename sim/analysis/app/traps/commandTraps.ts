@@ -85,9 +85,11 @@ export class CommandTraps implements UserCommands {
   }
 
   /** Like `passageOf`, for a Pub/Sub message. */
-  messageOf(machine: string, channel: Bytes): Passage | null {
+  messageOf(machine: string, channel: Bytes, message: Reply): Passage | null {
     const subject = { name: 'subscribe', keys: [channel] };
-    return this.isIdle ? null : { machine, side: 'reply', command: null, subjects: [subject], reply: undefined };
+    return this.isIdle
+      ? null
+      : { machine, side: 'reply', command: null, subjects: [subject], reply: undefined, message };
   }
 
   /** Counts a passage, and returns the trap that it springs, if any. Of several, the others take their next match. */

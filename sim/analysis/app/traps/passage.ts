@@ -1,6 +1,6 @@
 /** A command, a reply or a Pub/Sub message at the moment when it passes the sender's end of a connection. */
 import type { Bytes, Reply } from '../../../../engine/index.ts';
-import { decodeUtf8Lossy } from '../../../world/trace/commandText.ts';
+import { decodeUtf8Lossy } from '../../../base/text/decodeUtf8Lossy.ts';
 import {
   type CommandPattern,
   matchedKey,
@@ -24,6 +24,8 @@ export interface Passage {
   readonly subjects: readonly [Subject, ...Subject[]];
   /** Undefined on the side of the request. */
   readonly reply: Reply | undefined;
+  /** A Pub/Sub message as the server sent it. */
+  readonly message?: Reply;
 }
 
 const KEY_LENGTH_MAX = 60;

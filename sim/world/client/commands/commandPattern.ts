@@ -1,6 +1,7 @@
 /** Patterns such as `SET order:*`: a command, and a glob for one of its keys or its channel. */
 import { type Bytes, type KeySpec, factOf, globMatch, placesOf, utf8 } from '../../../../engine/index.ts';
 import { type Said, said } from '../../../../engine/core/said.ts';
+import { decodeUtf8Lossy } from '../../../base/text/decodeUtf8Lossy.ts';
 import { unifiedName } from './appCommands.ts';
 
 export const PATTERN_LENGTH_MAX = 200;
@@ -59,12 +60,12 @@ export const matchedKey = (
 
 /** Matches the parts of a key to replace with `*`: IDs, random tokens, numbers and characters invalid in a pattern. */
 const VARYING =
-  /(?:[\da-f-]{8,}|(?<=:)(?:[^:\d]*\d|(?=[^:]{16})(?:[^:A-Z]*[A-Z]){5})[^:]*|\d+|[^\x21-\x7e]|[*?[\]\\'"])+/g;
+  /(?:[\da-f-]{8,}|(?<=:)(?:[^:\d]*\d|(?=[^:]{16})(?:[^:A-Z]*[A-Z]){5})[^:]*|\d+|[\s\p{Cc}\p{Cf}\p{Cs}\uFFFD*?[\]\\'"])+/gu;
 const SHAPE_LENGTH_MAX = 60;
 
-/** Generalises a command to a pattern: `SET order:17` becomes `SET order:*`. */
+/** Generalises a command to a pattern: `SET order:17` becomes `SET order:*`. `key` is a byte string, and the pattern is text. */
 export const patternLike = (name: string, key: string | undefined): string => {
   if (key === undefined) return name.toUpperCase();
-  const shape = key.length > SHAPE_LENGTH_MAX ? `${key.slice(0, SHAPE_LENGTH_MAX)}*` : key;
+  const shape = decodeUtf8Lossy(key.length > SHAPE_LENGTH_MAX ? `${key.slice(0, SHAPE_LENGTH_MAX)}*` : key);
   return `${name.toUpperCase()} ${shape.replaceAll(VARYING, '*')}`.trim();
 };
