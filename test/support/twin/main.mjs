@@ -5,6 +5,7 @@
  *     node main.mjs real|simulated PORT CLOSED_PORT SEED COUNT [nightly]
  */
 import { ask, opened, show } from './observe.mjs';
+import { generateCommonCases } from './commonCasePrograms.mjs';
 import { generatePrograms } from './generatedPrograms.mjs';
 import { SERVER_PROGRAMS } from './serverPrograms.mjs';
 import { SOCKET_PROGRAMS } from './socketPrograms.mjs';
@@ -12,9 +13,11 @@ import { TIMER_PROGRAMS } from './timerPrograms.mjs';
 
 /** Round trips after which all that the server and the kernel had to do is done, however slow the machine is. */
 const SETTLING_TRIPS = 6;
+const COMMON_CASES = 8;
 
 const [side, ...words] = process.argv.slice(2);
 const [port, closedPort, seed, count] = words.map(Number);
+const boundsRealTime = words[4] === 'nightly';
 const place = { host: '127.0.0.1', port };
 
 const observe = async (program, closedPlace) => {
@@ -52,7 +55,8 @@ const programs = {
   ...SOCKET_PROGRAMS,
   ...SERVER_PROGRAMS,
   ...TIMER_PROGRAMS,
-  ...generatePrograms(seed, count, words[4] === 'nightly'),
+  ...generatePrograms(seed, count, boundsRealTime),
+  ...(boundsRealTime && generateCommonCases(seed, COMMON_CASES)),
 };
 const observed = {};
 for (const [title, program] of Object.entries(programs))
