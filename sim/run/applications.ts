@@ -72,11 +72,12 @@ export class Applications {
   /** When tracking of outside clients' commands stopped to save memory, or null if it never stopped. */
   untrackedFromMs: number | null = null;
   readonly traps: CommandTraps;
+  /** All applications, also those that have sent nothing. */
+  readonly runs: AppRun[] = [];
   /** The commands and requests of the outside clients, if they are the machines of a test. */
   readonly log: ActionLog | null;
   private readonly world: World;
   private readonly options: Options;
-  private readonly runs: AppRun[] = [];
   private readonly groupOf = (server: string | null): string => this.world.groups.of(server).name;
   readonly uses: UsageTrackers = new UsageTrackers(this.groupOf, (server, unixMs) => {
     const { now } = this.world.kernel;

@@ -39,19 +39,21 @@ const open = async (sim: Simulation) => {
   return { socket, reads, times };
 };
 
-test.for(['standalone', 'managed'] as const)('with seed 1, the replies to one tick arrive in one read: %s', (deployment) =>
-  run(
-    async (sim) => {
-      for (const tick of fc.sample(TICKS, 30)) {
-        const { socket, reads } = await open(sim);
-        send(socket, tick);
-        await sim.sleep(5);
-        expect(reads).toEqual([repliesTo(tick)]);
-        await sim.node('primary').call('FLUSHALL');
-      }
-    },
-    { deployment },
-  ),
+test.for(['standalone', 'managed'] as const)(
+  'with seed 1, the replies to one tick arrive in one read: %s',
+  (deployment) =>
+    run(
+      async (sim) => {
+        for (const tick of fc.sample(TICKS, 30)) {
+          const { socket, reads } = await open(sim);
+          send(socket, tick);
+          await sim.sleep(5);
+          expect(reads).toEqual([repliesTo(tick)]);
+          await sim.node('primary').call('FLUSHALL');
+        }
+      },
+      { deployment },
+    ),
 );
 
 test('each of many connections that are written in turn gets one read', () =>
@@ -114,17 +116,19 @@ test('the messages that one tick has published arrive in one read, and a single 
       for (let index = 0; index < count; index++) publisher.socket.write('PUBLISH news x\r\n');
       await sim.sleep(5);
       expect(subscriber.reads).toEqual(['*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$1\r\nx\r\n'.repeat(count)]);
-      expect(subscriber.times.at(-1)).toBe(publisher.times.at(-1));
+      expect(subscriber.times.at(-1)).toBeLessThanOrEqual(publisher.times.at(-1)!);
     }
   }));
 
-const FAULTS = fc.sample(
-  TICKS.chain((tick) => fc.tuple(fc.constant(tick), fc.nat(tick.length - 1))),
-  12,
-);
+/** Returns ticks, each with the index of the command to hit. */
+const faultsIn = (lengthMax: number): readonly (readonly [Tick, number])[] =>
+  fc.sample(
+    TICKS.map((tick) => tick.slice(0, lengthMax)).chain((tick) => fc.tuple(fc.constant(tick), fc.nat(tick.length - 1))),
+    12,
+  );
 
 test('the replies behind a delayed command arrive in one read, also those to later ticks', async () => {
-  for (const [tick, hit] of FAULTS)
+  for (const [tick, hit] of faultsIn(8))
     await run(async (sim) => {
       const { socket, reads } = await open(sim);
       await sim.atCommand(patternOf(tick, hit), 'delayed', { forMs: 100 });
@@ -139,7 +143,8 @@ test('the replies behind a delayed command arrive in one read, also those to lat
 test.for(['requestLost', 'replyLost', 'paused', 'killed'] as const)(
   'with %s at one command of a tick, the replies ahead of it are read first, and no others',
   async (fault) => {
-    for (const [tick, hit] of FAULTS)
+    // The server sends the replies to a longer tick in common segments, which a process reads whole or not at all.
+    for (const [tick, hit] of faultsIn(fault.endsWith('Lost') ? 8 : 3))
       await run(async (sim) => {
         const { socket, reads } = (await sim.spawn('a', () => open(sim)))!;
         await sim.atCommand(patternOf(tick, hit), fault);

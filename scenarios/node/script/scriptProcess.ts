@@ -5,9 +5,8 @@
  * Invariant: callbacks are delayed while the process is paused, and are never called once it has been killed.
  */
 import { AsyncResource } from 'node:async_hooks';
-import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { Said } from '../../../engine/core/said.ts';
-import { type Bytes, ScenarioError, type Timer } from '../../../engine/index.ts';
+import { type Bytes, ScenarioError } from '../../../engine/index.ts';
 import type { SimProcess } from '../../../sim/world/machine/simProcess.ts';
 import { Resolver } from '../../../sim/world/net/dnsServer.ts';
 import { Destinations } from '../runtime/destinations.ts';
@@ -20,14 +19,12 @@ import { runInScript } from './context.ts';
 import { type EventLoop, PHASE, type Phase } from './eventLoop.ts';
 import { outlivingConnection } from './outlivingConnection.ts';
 import { Peers } from './peers.ts';
+import { ReplyReads } from './replyReads.ts';
+import { ScriptTimers } from './scriptTimers.ts';
 import { addSimulatedAddress } from './intercept/simulatedAddresses.ts';
 
 /** Enough stack frames to reach from a library's `Math.random` call to the module loader that evaluates the library. */
 const FRAMES_MAX = 50;
-
-interface ScriptTimer extends Timer {
-  cancel(): void;
-}
 
 /** What a program of `sim.start` does in place of the test. */
 export interface ProcessOwner {
@@ -177,18 +174,11 @@ export class ScriptProcess {
     const { name, machine } = this.simulated;
     // Use a separate resolver: a replay makes no DNS lookups, so these must not fill the machine's resolver cache.
     const resolver = new Resolver(run.world.kernel, run.world.network.names);
+    const timers = new ScriptTimers(this);
     return {
       monotonicMicros: () => machine.clock.monotonicMicros(run.nowMicros),
-      // Only an immediate has no delay.
-      setTimer: (delayMs, call): ScriptTimer => ({
-        timer: true,
-        cancel: this.post(
-          call,
-          machine.clock.virtualDelay(delayMs * MICROS_PER_MS),
-          delayMs > 0 ? PHASE.timers : PHASE.check,
-        ),
-      }),
-      clearTimer: (timer) => (timer as ScriptTimer).cancel(),
+      setTimer: (delayMs, call) => timers.set(delayMs, call),
+      clearTimer: (timer) => timers.clear(timer),
       entropy: (count) => this.entropy(count),
       resolve: (host, done) => {
         const { addresses, delayMicros, isUnanswered } = resolver.lookup(host);
@@ -199,20 +189,28 @@ export class ScriptProcess {
       connect: (host, port, _keepAliveMs, handlers, opened, isTls) => {
         let isOpen = false;
         addSimulatedAddress(host, port);
-        return run.connect(
+        const reads = new ReplyReads(
+          this,
+          () => attempt.isMoreDue(),
+          (chunk) => handlers.onData(chunk),
+        );
+        const attempt = run.connect(
           name,
           { host, port, isTls },
           {
-            onData: (chunk) => void this.post(() => handlers.onData(chunk)),
+            onData: (chunk) => reads.receive(chunk),
             onWritable: () => void this.post(() => handlers.onWritable()),
-            onClose: (problem) =>
-              void this.post(() => (isOpen ? handlers.onClose(problem) : opened(problem ?? 'reset'))),
+            onClose: (problem) => {
+              reads.end();
+              this.post(() => (isOpen ? handlers.onClose(problem) : opened(problem ?? 'reset')));
+            },
           },
           (connection) => {
             isOpen = true;
             this.post(() => opened(outlivingConnection(this, connection, handlers)));
           },
         );
+        return attempt;
       },
     };
   }

@@ -86,6 +86,15 @@ export class AppConnectionTraffic {
       : [];
   }
 
+  /** Returns up to `count` commands whose replies come next, including housekeeping. */
+  awaited(count: number): readonly SentCommand[] {
+    const length = this.isPaired && this.isAwaited ? Math.min(count, this.sent - this.answered) : 0;
+    const commands: SentCommand[] = [];
+    for (let place = 1; place <= length; place++)
+      commands.push(this.unanswered.get(this.answered + place) as SentCommand);
+    return commands;
+  }
+
   /** Whether the connection is open to a data node, and the application has not finished with it. */
   get isInUse(): boolean {
     return this.isData && this.connectingSince === null && !this.isLeft;

@@ -71,13 +71,13 @@ export class AppRun {
    * connections unless it is a scripted client, which only sends fixed commands at fixed times.
    */
   readonly isOutside: boolean;
+  readonly traffic: AppTraffic;
   readonly crashes: Crashes = new Crashes();
   /** When the application's process exited, or null while it runs. */
   exitedMs: number | null = null;
   private readonly app: AppWorkload | AppRecording | OutsideClient;
   private readonly recorder: Recorder;
   private readonly sentinels: ReadonlySet<string>;
-  private readonly traffic: AppTraffic;
   private readonly uses: UsageTrackers;
   private readonly secrets: ClientSecrets;
   private readonly calls: AppCalls;

@@ -135,6 +135,17 @@ export class AppTraffic implements AppRequestIndex {
     connection.server = this.context.serverAt(bytes(`${remoteAddress}:${remotePort}`));
   }
 
+  connectionAt(localPort: number): AppConnectionTraffic | undefined {
+    return this.connections.get(localPort);
+  }
+
+  /** Whether a PUBLISH of the application is among the next `count` commands to be answered on one of its connections. */
+  isPublishing(count: number): boolean {
+    for (const connection of this.connections.values())
+      if (connection.awaited(count).some(({ name }) => name === 'publish' || name === 'spublish')) return true;
+    return false;
+  }
+
   relayed(port: number, proxy: string, server: string | null): void {
     const connection = this.connections.get(port);
     if (connection !== undefined) Object.assign(connection, { proxy, server });

@@ -18,6 +18,7 @@ import {
 } from '../../../engine/index.ts';
 import { said } from '../../../engine/core/said.ts';
 import { BYTES_PER_MIB, MICROS_PER_MS } from '../../../engine/core/units.ts';
+import type { AppConnectionTraffic } from '../../analysis/app/appConnection.ts';
 import { ARRIVALS_MAX } from '../../analysis/app/outside/arrivals.ts';
 import type { WorkResult } from '../../model/results/recordings.ts';
 import type { OutsideClient } from '../../analysis/app/outside/outsideClient.ts';
@@ -32,6 +33,7 @@ import { DURATION_MS_MAX, type ExpandedScenario, type ResolvedScenario } from '.
 import { unknownName } from '../../base/text/nearest.ts';
 import type { TraceSink } from '../../base/time/traceEvent.ts';
 import { PLAN_ENTRIES_MAX } from '../validate/planFields.ts';
+import { isDataDue } from './dueData.ts';
 import { LiveEvents } from './liveEvents.ts';
 import { type LiveState, SETTLED_MICROS, isHealthy, liveState } from './liveState.ts';
 import { connectOutside } from './outsideConnection.ts';
@@ -188,24 +190,30 @@ export class InteractiveRun {
    * Connects an external client to a host of the deployment. On success, `opened` receives the connection. On failure,
    * `handlers.onClose` receives the reason. Callbacks run during `advance`, and must not call it. Passwords are
    * replaced with placeholders before they enter the run. Without `isTls`, the connection uses TLS exactly if the
-   * server's port does.
+   * server's port does. `isMoreDue` returns whether more data is about to arrive on the connection.
    */
   connect(
     client: string,
     { host, port, isTls }: { readonly host: string; readonly port: number; readonly isTls?: boolean | undefined },
     handlers: ConnectionHandlers,
     opened: (connection: Connection) => void,
-  ): { cancel(): void } {
-    return connectOutside(
+  ): { cancel(): void; isMoreDue(): boolean } {
+    const { applications } = this.world;
+    let traffic: AppConnectionTraffic | undefined;
+    const { cancel, isWriting } = connectOutside(
       this.client(client),
-      this.world.applications.secrets,
+      applications.secrets,
       isTls === undefined ? [bytes(host), port] : [bytes(host), port, isTls],
       handlers,
-      opened,
+      (connection) => {
+        traffic = applications.runs.find(({ name }) => name === client)?.traffic.connectionAt(connection.localPort);
+        opened(connection);
+      },
       (length) => {
         this.arrivalBytes += ARRIVAL_BYTES + TEXT_COPIES * length;
       },
     );
+    return { cancel, isMoreDue: () => traffic !== undefined && isDataDue(applications, client, traffic, isWriting()) };
   }
 
   /**

@@ -22,12 +22,19 @@ export interface OutsideEnd {
   readonly writing: (atMicros: number, chunk: Bytes) => Arrival;
 }
 
+/** A connection of an external client, from the attempt to open it on. */
+export interface OutsideAttempt {
+  cancel(): void;
+  /** Whether the connection lasts, and has written data that has not entered the run yet. */
+  isWriting(): boolean;
+}
+
 /** Passes the events of the connection to `handlers`, and the connection itself to `opened` once it is open. */
 export const attachOutside = (
   { client, number, arrived, writing }: OutsideEnd,
   handlers: ConnectionHandlers,
   opened: (connection: Connection) => void,
-): { cancel(): void } => {
+): OutsideAttempt => {
   let queued = 0;
   let hasRoom = true;
   let isWaiting = false;
@@ -73,7 +80,7 @@ export const attachOutside = (
     },
     onClose: (problem) => handlers.onClose(problem),
   });
-  return { cancel: act('reset') };
+  return { cancel: act('reset'), isWriting: () => queued > 0 && client.listeners.has(number) };
 };
 
 /** Opens a connection from an external client to a server. Its secrets are redacted before they enter the run. */
@@ -84,7 +91,7 @@ export const connectOutside = (
   handlers: ConnectionHandlers,
   opened: (connection: Connection) => void,
   arrived: OutsideEnd['arrived'],
-): { cancel(): void } => {
+): OutsideAttempt => {
   const [number, inData] = [client.connections, secrets.guardsData];
   const onData = (chunk: Bytes): void => handlers.onData(chunk);
   const attempt = attachOutside(

@@ -65,6 +65,8 @@ export class Expiries {
   private readonly keys: Map<string, readonly KeyLifetime[]> = new Map();
   /** The key lifetimes that each operation wrote to, or null if it used a command with an unknown effect on expiry. */
   private readonly written: Map<Operation, KeyLifetime[] | null> = new Map();
+  /** The first expiry time that was set for each simulated millisecond, whether or not its key still has it. */
+  private readonly times: Map<number, number> = new Map();
 
   constructor(tree: HistoryTree) {
     this.tree = tree;
@@ -73,6 +75,18 @@ export class Expiries {
   /** Returns when the last key that the operation wrote expires, or Infinity if any of them does not. */
   of(operation: Operation): number {
     return this.written.get(operation)?.reduce((last, { expiresAt }) => Math.max(last, expiresAt), 0) ?? Infinity;
+  }
+
+  /**
+   * If a key was set to expire in the millisecond up to `atMicros`, returns when that key is certainly gone, and
+   * otherwise null. Redis keeps a key until its clock has passed the millisecond of the expiry.
+   */
+  goneAfter(atMicros: number): number | null {
+    const ms = Math.floor(atMicros / MICROS_PER_MS);
+    const expiresAt = [this.times.get(ms), this.times.get(ms - 1)].find(
+      (time) => time !== undefined && time <= atMicros && atMicros < time + MICROS_PER_MS,
+    );
+    return expiresAt === undefined ? null : expiresAt + MICROS_PER_MS;
   }
 
   /** Updates the expiry times for an executed write. `operation` is null for a command from the plan. */
@@ -87,6 +101,8 @@ export class Expiries {
     const keys = note.argv.slice(1, name === 'del' || name === 'unlink' ? undefined : 2);
     const options = optionsOf(name, note.argv);
     const expiresAt = expiryOf(options, view, now);
+    const ms = Math.floor(expiresAt / MICROS_PER_MS);
+    if (Number.isFinite(ms) && !this.times.has(ms)) this.times.set(ms, expiresAt);
     for (const key of keys) {
       const life = this.write(`${note.database} ${key}`, note, { name, options, expiresAt }, now);
       if (operation === null) continue;

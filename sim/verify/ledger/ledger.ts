@@ -83,7 +83,7 @@ export class Ledger {
   readonly expired: Set<Operation> = new Set();
   /** The acknowledged writes whose fate `report` could not determine, because no primary serves them. */
   readonly unknown: Set<Operation> = new Set();
-  private readonly expiries: Expiries;
+  readonly expiries: Expiries;
   private readonly defects: DefectTracker;
   private readonly history: History;
   private readonly tree: HistoryTree;

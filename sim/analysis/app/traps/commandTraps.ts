@@ -39,6 +39,11 @@ export interface TrapWorld {
   replicasOf(server: string): readonly NodeView[];
 }
 
+const isCounted = ({ fault, machine, pattern }: Trap, passage: Passage): boolean =>
+  COMMAND_FAULTS[fault].side === passage.side &&
+  (machine ?? passage.machine) === passage.machine &&
+  matchesPassage(pattern, passage);
+
 export class CommandTraps implements UserCommands {
   readonly senders: string[] = [];
   /** Called for each passage. They must not affect the run. */
@@ -97,13 +102,23 @@ export class CommandTraps implements UserCommands {
     for (const observe of this.observers) observe(passage);
     let sprung: Trap | undefined;
     for (const trap of this.traps) {
-      const { fault, machine = passage.machine, pattern } = trap;
-      const isCounted = COMMAND_FAULTS[fault].side === passage.side && machine === passage.machine;
-      if (isCounted && matchesPassage(pattern, passage) && --trap.left <= 0 && this.applies(fault, passage))
-        sprung ??= trap;
+      if (isCounted(trap, passage) && --trap.left <= 0 && this.applies(trap.fault, passage)) sprung ??= trap;
     }
     if (sprung !== undefined) this.traps.delete(sprung);
     return sprung;
+  }
+
+  /**
+   * Whether a trap would spring at the reply to one of these commands if they were answered next, or, if the machine
+   * `receivesMessages`, may spring at its next Pub/Sub message.
+   */
+  awaitsReply(machine: string, commands: readonly SentCommand[], receivesMessages: boolean): boolean {
+    return [...this.traps].some((trap) => {
+      if (COMMAND_FAULTS[trap.fault].side !== 'reply' || (trap.machine ?? machine) !== machine) return false;
+      if (receivesMessages && trap.pattern.name === 'subscribe' && trap.left <= 1) return true;
+      const replies = commands.flatMap((command) => this.passageOf(command, null) ?? []);
+      return replies.filter((reply) => isCounted(trap, reply)).length >= trap.left;
+    });
   }
 
   /** Whether a fault can begin at this passage. Only a primary with a replica can be lost. */
