@@ -21,6 +21,14 @@ const FAILURES: Readonly<Record<string, readonly string[]>> = {
   outcome_in_block: ['my own verdict', "faultline.at_command('INCRBY a', 'delayed', seconds=0.05)"],
   lost_write: ["assert None == b'paid'", "faultline.at_command('SET order', 'primaryLost')"],
   error_without_fault: ['ValueError: a plain bug', 'The test failed before every_fault injected any fault.'],
+  nothing_to_answer: [
+    'RuntimeError: taken twice',
+    'the block raised RuntimeError, but no client raised an error',
+    'read `fault.error` after the block',
+    "faultline.at_command('INCRBY a', 'replyLost')",
+  ],
+  type_error: ['TypeError: the JSON object', 'it ran twice', "faultline.at_command('LPOP jobs', 'replyLost')"],
+  wrapped_assertion: ['AssertionError', 'RuntimeError: the order failed', 'with the replies 4 and then 3'],
   swallowed: ['an exception left `with fault` and was caught'],
   never_entered: ['a round never entered `with fault`'],
   entered_twice: ['a round entered `with fault` twice'],
@@ -48,7 +56,12 @@ if (hasToolchain(PYTEST)) {
   const parent = mkdtempSync(join(tmpdir(), 'faultline-pytest-'));
   let output = '';
   beforeAll(async () => {
-    ({ output } = await runInCopy('test/support/pythonSweeps', ['pytest', '-n', '2', '--tb=short'], {}, parent));
+    ({ output } = await runInCopy(
+      'test/support/pythonSweeps',
+      ['pytest', '-n', '2', '--tb=short', 'test_sweeps.py'],
+      {},
+      parent,
+    ));
   }, 180_000);
   afterAll(() => rmSync(parent, { recursive: true }));
 
@@ -58,6 +71,11 @@ if (hasToolchain(PYTEST)) {
 
   test('the summary of pytest has one line for each sweep that has not failed', () => {
     expect(output).toContain(`=\n${SUMMARY.map((line) => `test_sweeps.py::test_${line}\n`).join('')}=`);
+  });
+
+  test('an exception of the block passes exactly if it is an answer to the fault', { timeout: 180_000 }, async () => {
+    const answers = await runInCopy('test/support/pythonSweeps', ['pytest', '-n', '2', 'test_answers.py'], {}, parent);
+    expect(answers.status, answers.output).toBe(0);
   });
 
   test.each(Object.entries(FAILURES))('the report of the Python test %s explains its failure', (name, pieces) => {

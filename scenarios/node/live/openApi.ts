@@ -102,6 +102,7 @@ const REPLIES: Readonly<Record<ControlRoute['returns'] | 'Event' | 'Server' | 'E
     summary: typed('string', 'what the sweep tries and leaves out, for people'),
     reaction: typed('string', 'what the client did after the fault, for people; empty if nothing is known'),
     applies: typed('boolean', 'false if no replica replaced the lost primary, so that the round shows nothing'),
+    hasErrorReply: typed('boolean', 'whether a command of the round got an error other than NOSCRIPT or a redirection'),
   }),
   Nothing: { type: 'object' },
   Saved: {

@@ -1,6 +1,7 @@
 """Tests of `every_fault` and `at_command`. test/realtime/pytestSweeps.test.ts has the result that each must have."""
 
 import contextlib
+import json
 
 import pytest
 from redis import ConnectionError, Redis, Sentinel
@@ -114,6 +115,30 @@ def test_error_without_fault(faultline, client):
         with fault:
             client.incr("a")
             raise ValueError("a plain bug")
+
+
+def test_nothing_to_answer(faultline, client):
+    for fault in faultline.every_fault(kinds=["replyLost"]):
+        with fault:
+            if client.incr("a") > 1:
+                raise RuntimeError("taken twice")
+
+
+def test_type_error(faultline, client):
+    for fault in faultline.every_fault(kinds=["replyLost"]):
+        client.rpush("jobs", '{"id": 1}')
+        with fault:
+            json.loads(client.lpop("jobs"))["id"]
+
+
+def test_wrapped_assertion(faultline, client):
+    for fault in faultline.every_fault(kinds=["replyLost"]):
+        client.set("stock", 5)
+        with fault:
+            try:
+                assert client.decr("stock") == 4
+            except Exception as error:
+                raise RuntimeError("the order failed") from error
 
 
 def test_swallowed(faultline, client):

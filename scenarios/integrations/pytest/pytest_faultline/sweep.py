@@ -1,13 +1,14 @@
 """The loop of `Faultline.every_fault`: one round without a fault, then one for each fault at each of its commands."""
 
 import contextlib
-import unittest
 from collections.abc import Callable, Iterator
 from typing import Any, NoReturn
 
 import pytest
 
+from .client_errors import ClientErrors
 from .command import FaultlineError
+from .verdicts import is_failure, is_interruption
 
 Json = dict[str, Any]
 Request = Callable[[str, Json], Json]
@@ -15,20 +16,10 @@ Request = Callable[[str, Json], Json]
 _UNREPLACED = "no replica replaced the lost primary"
 
 
-def _fail(problem: str) -> NoReturn:
+def _fail(problem: str, cause: Exception | None = None) -> NoReturn:
     """Fails the test with an outcome, which neither `with fault` nor `except Exception` catches."""
     __tracebackhide__ = True
-    raise pytest.fail.Exception(f"every_fault: {problem}") from None
-
-
-def _is_verdict(error: BaseException) -> bool:
-    """Whether an exception comes from the test or its runner, and not from the code under test."""
-    own = (AssertionError, pytest.exit.Exception, unittest.SkipTest)
-    if not isinstance(error, Exception) or isinstance(error, own):
-        return True
-    # Python 3.10 has no name for the class of an exception group.
-    members = getattr(error, "exceptions", ())
-    return isinstance(members, tuple) and any(isinstance(one, BaseException) and _is_verdict(one) for one in members)
+    raise pytest.fail.Exception(f"every_fault: {problem}") from cause
 
 
 def _counted(count: int) -> str:
@@ -39,14 +30,21 @@ class Fault:
     """One round of `Faultline.every_fault`. Only the commands of its `with` block are hit."""
 
     def __init__(self, request: Request, begin: Json) -> None:
-        self.error: Exception | None = None
-        """The exception that the block has raised, and that was suppressed."""
+        self._error: Exception | None = None
+        self._needs_reading = False
+        self._client_errors: ClientErrors | None = None
         self._request = request
         self._begin = begin
         self._entries = 0
         self._planned: Json | None = None
         self._result: Json | None = None
         self._problem = ""
+
+    @property
+    def error(self) -> Exception | None:
+        """The exception that the block has raised, and that was suppressed. Reading it after the block accepts it."""
+        self._needs_reading = False
+        return self._error
 
     @property
     def kind(self) -> str | None:
@@ -64,27 +62,43 @@ class Fault:
         if self._entries > 1:
             _fail("a round entered `with fault` twice; put all that is to be hit in one block")
         self._planned = self._request("/sweep/begin", self._begin)["fault"]
+        if self._planned is not None:
+            self._client_errors = ClientErrors()
         return self
 
     def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> bool:
         """Returns when held commands are delivered, the deployment is healthy, and clients had time to reconnect."""
         __tracebackhide__ = True
-        if error is not None and (self._planned is None or _is_verdict(error)):
-            if isinstance(error, (AssertionError, pytest.fail.Exception)) and self._planned is not None:
-                # The report needs the client's reaction.
-                with contextlib.suppress(FaultlineError):
-                    self._result = self._request("/sweep/end", {})
+        has_client_error = self._client_errors is not None and self._client_errors.stop(error)
+        if error is not None and self._planned is not None and is_failure(error):
+            # The report needs the client's reaction.
+            with contextlib.suppress(FaultlineError):
+                self._result = self._request("/sweep/end", {})
             return False
-        self.error = error if isinstance(error, Exception) else None
+        if error is not None and (self._planned is None or is_interruption(error)):
+            return False
+        self._error = error if isinstance(error, Exception) else None
         try:
             self._result = self._request("/sweep/end", {})
         except FaultlineError as problem:
             self._problem = str(problem)
         if self._problem:
             _fail(self._problem)
-        if self._is_void and self.error is None:
-            self.error = FaultlineError(_UNREPLACED)
+        if self._is_void:
+            self._error = FaultlineError(_UNREPLACED) if self._error is None else self._error
+        elif self._error is not None and self._result is not None:
+            self._needs_reading = not has_client_error and not self._result["hasErrorReply"]
         return True
+
+    def _check_answer(self) -> None:
+        """Fails the test if the block has raised an exception with nothing to answer, and the test has ignored it."""
+        __tracebackhide__ = True
+        if self._needs_reading:
+            _fail(
+                f"the block raised {type(self._error).__name__}, but no client raised an error and no command got an "
+                "error reply. If that is an acceptable answer to the fault, read `fault.error` after the block",
+                self._error,
+            )
 
     @property
     def _is_void(self) -> bool:
@@ -106,8 +120,8 @@ class Fault:
             lines = [f"The round of {planned['kind']} at {planned['pattern']} was not completed."]
         else:
             lines = [planned["text"], self._result["reaction"]]
-        if self.error is not None:
-            lines.append(f"The block raised {type(self.error).__name__}: {self.error}")
+        if self._error is not None:
+            lines.append(f"The block raised {type(self._error).__name__}: {self._error}")
         repeat = f"To repeat it, call this in place of `with fault`: faultline.at_command({arguments})"
         lines.append(repeat)
         if planned["forMs"]:
@@ -140,6 +154,7 @@ class Sweep:
                 _fail("a round never entered `with fault`, so its fault was not tried")
             if fault._result is None:
                 _fail(fault._problem or "an exception left `with fault` and was caught, so the round shows nothing")
+            fault._check_answer()
             self._plan = fault._result
         self.is_finished = True
 

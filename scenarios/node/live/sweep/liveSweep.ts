@@ -11,6 +11,7 @@ import { type SchemaFields, list } from '../../../../sim/base/schema/field.ts';
 import { text, whole } from '../../../../sim/base/schema/parameters.ts';
 import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
 import { LiveError } from '../waits.ts';
+import { isRefusal } from './errorReplies.ts';
 import { Round } from './round.ts';
 import { type EveryFaultOptions, type PlannedFault, type SweepPlan, planSweep } from './sweepPlan.ts';
 import { commandText, faultSentence, reactionSentence, repeatsSentence, sweptText } from './sweepText.ts';
@@ -66,6 +67,8 @@ export interface RoundResult {
   readonly reaction: string;
   /** False if no replica replaced the lost primary, so that the round shows nothing. */
   readonly applies: boolean;
+  /** Whether a command got an error reply that its client passes on. */
+  readonly hasErrorReply: boolean;
 }
 
 /** The deployment, as far as a sweep needs it. */
@@ -125,6 +128,7 @@ export class LiveSweep {
       summary: `${sweptText(plan.faults)}. ${repeatsSentence([plan], 'raising `repeats`')}`.trim(),
       reaction: reactionSentence(round, first),
       applies: !round.isUnreplaced,
+      hasErrorReply: round.own.some(({ reply }) => isRefusal(reply)),
     };
   }
 

@@ -4,6 +4,7 @@ import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 import type { SentCommand } from '../../../../sim/analysis/app/appTraffic.ts';
 import type { Passage } from '../../../../sim/analysis/app/traps/passage.ts';
 import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
+import { isDetour } from './errorReplies.ts';
 import { type Round, countedFor } from './round.ts';
 import type { PlannedFault, SweepPlan } from './sweepPlan.ts';
 
@@ -62,9 +63,7 @@ const isSameCommand = (one: SentCommand, other: SentCommand): boolean =>
 /** Returns the commands that were sent with the same arguments, leaving out those that got NOSCRIPT or a redirection. */
 const attemptsOf = (passages: readonly Passage[], command: SentCommand): readonly SentCommand[] => {
   const same = passages.filter((one) => one.command !== null && isSameCommand(one.command, command));
-  const isDetour = ({ reply }: Passage): boolean =>
-    reply instanceof ErrorReply && /^(?:NOSCRIPT|MOVED|ASK)$/.test(reply.code);
-  const detours = new Set(same.filter(isDetour).map((one) => one.command));
+  const detours = new Set(same.filter(({ reply }) => isDetour(reply)).map((one) => one.command));
   return [...new Set(same.flatMap((one) => (one.command === null || detours.has(one.command) ? [] : one.command)))];
 };
 
