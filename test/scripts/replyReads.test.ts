@@ -14,17 +14,19 @@ import type { Simulation } from '../../scenarios/api/test.ts';
 import { ignore } from './clients.ts';
 import { run } from './helpers.ts';
 
+type Exchange = readonly [command: string, reply: string];
+type Tick = readonly Exchange[];
+
 /** Commands on the key `k<index>`, with their replies. */
 const COMMANDS = {
-  incr: (index: number) => [`INCR k${index}`, ':1\r\n'],
-  get: (index: number) => [`GET k${index}`, '$-1\r\n'],
-  set: (index: number) => [`SET k${index} ${'x'.repeat(900)}`, '+OK\r\n'],
-  script: (index: number) => [`EVAL "for i = 1, 200 do end return 7" 1 k${index}`, ':7\r\n'],
+  incr: (index: number): Exchange => [`INCR k${index}`, ':1\r\n'],
+  get: (index: number): Exchange => [`GET k${index}`, '$-1\r\n'],
+  set: (index: number): Exchange => [`SET k${index} ${'x'.repeat(900)}`, '+OK\r\n'],
+  script: (index: number): Exchange => [`EVAL "for i = 1, 200 do end return 7" 1 k${index}`, ':7\r\n'],
 } as const;
 const TICKS = fc
   .array(fc.constantFrom(...Object.values(COMMANDS)), { minLength: 2, maxLength: 8 })
   .map((makers) => makers.map((make, index) => make(index)));
-type Tick = readonly (readonly [command: string, reply: string])[];
 
 const repliesTo = (tick: Tick): string => tick.map(([, reply]) => reply).join('');
 const patternOf = (tick: Tick, index: number): string => `${tick[index]?.[0].split(' ')[0]} k${index}`;
@@ -38,6 +40,8 @@ const open = async (sim: Simulation) => {
   await once(socket, 'connect');
   return { socket, reads, times };
 };
+
+const openInTask = (sim: Simulation) => sim.spawn('a', () => open(sim)) as ReturnType<typeof open>;
 
 test.for(['standalone', 'managed'] as const)(
   'with seed 1, the replies to one tick arrive in one read: %s',
@@ -99,12 +103,38 @@ test('a single reply does not wait, and one ahead of a blocking command waits fo
     }
   }));
 
-test('a reply that waits for another is read before the end of its connection', () =>
-  run(async (sim) => {
-    const { socket, reads } = await open(sim);
-    for (const command of ['QUIT', 'PING']) socket.write(`${command}\r\n`);
-    await new Promise((resolve) => socket.once('close', resolve));
+test.for(['during', 'after'])(
+  'a reply that waits for another is read before its connection ends: %s the body',
+  async (when) => {
+    let reads: readonly string[] = [];
+    await run(async (sim) => {
+      const opened = await open(sim);
+      ({ reads } = opened);
+      for (const command of ['QUIT', 'PING']) opened.socket.write(`${command}\r\n`);
+      if (when === 'during') await sim.sleep(5);
+    });
     expect(reads).toEqual(['+OK\r\n']);
+  },
+);
+
+test('a full read does not wait', () =>
+  run(async (sim) => {
+    const { socket, times } = await open(sim);
+    await sim.node('primary').call('SETRANGE', 'big', '70000', 'x');
+    const sentAt = performance.now();
+    for (const command of ['GET big', 'BLPOP absent 0']) socket.write(`${command}\r\n`);
+    await sim.sleep(5);
+    expect(times[0]).toBeLessThan(sentAt + 0.5);
+  }));
+
+test('a process that was paused finds the replies of that time in one read', () =>
+  run(async (sim) => {
+    const { socket, reads } = await openInTask(sim);
+    await sim.spawn('a', () => void socket.write('BLPOP absent 0.2\r\nBLPOP absent 0.2\r\n'));
+    await sim.sleep(5);
+    await sim.pause('a', { forMs: 1000 });
+    await sim.sleep(1100);
+    expect(reads).toEqual(['*-1\r\n*-1\r\n']);
   }));
 
 test('the messages that one tick has published arrive in one read, and a single one does not wait', () =>
@@ -116,7 +146,7 @@ test('the messages that one tick has published arrive in one read, and a single 
       for (let index = 0; index < count; index++) publisher.socket.write('PUBLISH news x\r\n');
       await sim.sleep(5);
       expect(subscriber.reads).toEqual(['*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$1\r\nx\r\n'.repeat(count)]);
-      expect(subscriber.times.at(-1)).toBeLessThanOrEqual(publisher.times.at(-1)!);
+      expect(subscriber.times.at(-1)).toBeLessThanOrEqual(publisher.times.at(-1) as number);
     }
   }));
 
@@ -146,7 +176,7 @@ test.for(['requestLost', 'replyLost', 'paused', 'killed'] as const)(
     // The server sends the replies to a longer tick in common segments, which a process reads whole or not at all.
     for (const [tick, hit] of faultsIn(fault.endsWith('Lost') ? 8 : 3))
       await run(async (sim) => {
-        const { socket, reads } = (await sim.spawn('a', () => open(sim)))!;
+        const { socket, reads } = await openInTask(sim);
         await sim.atCommand(patternOf(tick, hit), fault);
         void sim.spawn('a', () => send(socket, tick));
         await sim.sleep(100);
@@ -159,7 +189,7 @@ test.for(['requestLost', 'replyLost', 'paused', 'killed'] as const)(
 
 test('a fault finds the reply ahead read also if its command is sent late, or is the nth', () =>
   run(async (sim) => {
-    const all = (await sim.spawn('a', () => Promise.all(Array.from({ length: 25 }, () => open(sim)))))!;
+    const all = await Promise.all(Array.from({ length: 25 }, () => openInTask(sim)));
     await sim.atCommand('INCR 0:*', 'killed', { nth: 2 });
     void sim.spawn('a', () => {
       for (const key of ['a', 'b']) all.forEach(({ socket }, index) => socket.write(`INCR ${index}:${key}\r\n`));
@@ -170,7 +200,7 @@ test('a fault finds the reply ahead read also if its command is sent late, or is
 
 test('a kill at one message of several finds those ahead read', () =>
   run(async (sim) => {
-    const { socket, reads } = (await sim.spawn('a', () => open(sim)))!;
+    const { socket, reads } = await openInTask(sim);
     await sim.spawn('a', () => once(socket, 'data', void socket.write('SUBSCRIBE news\r\n')));
     const publisher = await open(sim);
     await sim.atCommand('SUBSCRIBE news', 'killed', { nth: 2 });
