@@ -20,6 +20,7 @@ import { type FailureSetup, explainFailure } from '../node/script/failure.ts';
 import { interceptNode } from '../node/script/intercept/interceptNode.ts';
 import { awaitRealConnections } from '../node/script/intercept/realConnections.ts';
 import { type ScriptResult, runScript } from '../node/script/runScript.ts';
+import { withoutSecretsIn } from '../node/script/scriptSecrets.ts';
 import type { Simulation } from '../node/script/simulation.ts';
 import { Sweeps } from '../node/script/sweep/runSweep.ts';
 import { explainSweep } from '../node/script/sweep/sweepFailure.ts';
@@ -207,7 +208,9 @@ export const simulate = async (options: SimulateOptions, body: (sim: Simulation)
   const setup = setupOf(options, body);
   // When a single seed or fault is replayed, it need not satisfy every `sometimes` assertion.
   const judgesSometimes = (first === undefined || count !== undefined) && fault === undefined;
-  await runSeeds(setup, seedsOf(options.seeds ?? 1, first, count), judgesSometimes, fault).finally(requireAwait());
+  await runSeeds(setup, seedsOf(options.seeds ?? 1, first, count), judgesSometimes, fault)
+    .catch((error: unknown) => Promise.reject(withoutSecretsIn(error, setup)))
+    .finally(requireAwait());
 };
 
 interceptNode();

@@ -209,3 +209,33 @@ test('the library leaks no password in files or errors, and a custom workload ca
     await explore({ scenario, seeds: 1, saveTo: null, workloads: [loggingIn(password)] });
   expect(outcomes.map((outcome) => outcome === 'ok')).toEqual([true, false]);
 });
+
+test('a token is hidden whatever its variable is called, and a setting is not', async () => {
+  const report = await reportOf(
+    `npx faultline run compose.yaml --app worker=${APP} --env GH_PAT=x9Q${MARKER}kF2 --env QUEUE=orders-v2 --save out/run.json`,
+  );
+  expect(report.replay).toMatch(/--env GH_PAT --env QUEUE=orders-v2/);
+  expectNoLeak();
+});
+
+test.each([
+  ['a command line', `redis-server --rename-command FLUSHALL ${MARKER}`],
+  ['a start script', `sh -c 'echo "rename-command FLUSHALL ${MARKER}" > /tmp/r.conf && redis-server /tmp/r.conf'`],
+])('the new name of a command in %s is hidden, and a step of the plan can call it', async (_, command) => {
+  const plan = [{ when: { atMs: 1000 }, do: 'command', target: 'redis', with: { argv: [MARKER.toUpperCase()] } }];
+  const files = {
+    'renamed.yaml': `services:\n  redis:\n    image: redis:7.4\n    command: ${JSON.stringify(command)}\n`,
+    'renamed.json': JSON.stringify({ ...FAILING, plan, topology: { file: 'renamed.yaml' } }),
+  };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
+  const { traceHash, strikes } = await reportOf('npx faultline run renamed.json --save out/run.json');
+  expect(JSON.stringify(strikes)).toMatch(/redacted-1.*OK/);
+  expect(await reportOf('npx faultline replay out/run.json')).toMatchObject({ traceHash });
+  expectNoLeak();
+});
+
+test('an error does not quote the new name of a command', async () => {
+  writeFileSync(join(directory, 'bad.conf'), `rename-command NOSUCH ${MARKER} extra\n`);
+  expect(await typed('npx faultline run bad.conf')).toMatchObject({ status: 2 });
+  expectNoLeak();
+});

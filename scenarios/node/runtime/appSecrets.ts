@@ -5,6 +5,7 @@
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { secretsInVariable } from '../../../sim/inputs/importers/secrets/findSecrets.ts';
 import { isSecretName } from '../../../sim/model/secrets/secretNames.ts';
+import { isPathValue, unrecognisedIn } from '../../../sim/model/secrets/secretValues.ts';
 import { Placeholders, isPlaceholder, realPasswords } from '../../../sim/model/secrets/placeholders.ts';
 import { Redactor, URL_PASSWORD, namesIn } from '../../../sim/model/secrets/redactor.ts';
 import type { Topology } from '../../../sim/model/topology/topology.ts';
@@ -18,12 +19,28 @@ type Variables = Readonly<Record<string, string>>;
  */
 const PART_LENGTH_MIN = 6;
 
+/** Returns the secrets that a variable's name or text marks as such. A path only leads to a secret. */
+const markedIn = (name: string, value: string): readonly string[] =>
+  secretsInVariable(name, value).filter((secret) => !isPathValue(secret));
+
+/** Returns the secrets in a variable: those that are marked, and all that is not recognised as harmless. */
+const secretsIn = (name: string, value: string): readonly string[] => [
+  ...markedIn(name, value),
+  ...unrecognisedIn(value),
+];
+
+/** Returns the secrets that are both marked and unlike any ordinary word. */
+export const certainSecretsOf = (env: Variables): readonly string[] =>
+  Object.entries(env)
+    .flatMap(([name, value]) => markedIn(name, String(value)))
+    .filter((secret) => unrecognisedIn(secret).length > 0);
+
 /**
  * Whether an environment variable holds a secret. It does if its name or value looks like a secret, or if the value
  * matches a password of one of the deployments in `topologies`.
  */
 export const holdsSecret = (name: string, value: string, topologies: readonly Topology[]): boolean =>
-  secretsInVariable(name, value).some((secret) => !isPlaceholder(secret)) ||
+  secretsIn(name, value).some((secret) => !isPlaceholder(secret)) ||
   topologies.some((topology) => {
     const passwords = [...realPasswords(topology).values()];
     const redactor = new Redactor(passwords, namesIn(topology));
@@ -54,7 +71,7 @@ export const isSecretOf = ({ env, secretNames = [] }: AppSpec, name: string): bo
  */
 export const secretsOf = ({ env, service }: Pick<AppSpec, 'env' | 'service'>): readonly string[] =>
   Object.entries(env).flatMap(([name, value]) => [
-    ...secretsInVariable(name, value),
+    ...secretsIn(name, value),
     ...(service?.fromSecrets?.includes(name) === true ? [value] : []),
   ]);
 
@@ -87,7 +104,7 @@ export const redactedEnv = (app: AppSpec, scenarios: readonly ResolvedScenario[]
       const isChance =
         !isSecretName(name) && passwords.includes(value) && new Redactor([value], names).text(value) === value;
       if (isChance || !isSecretOf(marked, name)) return [name, value];
-      const inner = secretsInVariable(name, value);
+      const inner = secretsIn(name, value);
       const redactor = new Redactor([...inner, ...passwords], names);
       const withUrls = value.replace(
         URL_PASSWORD,

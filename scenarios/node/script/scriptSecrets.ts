@@ -1,20 +1,120 @@
-/** Keeps the secrets of environment variables out of the runs of a script (a `simulate()` test body). */
-import { secretsOf } from '../runtime/appSecrets.ts';
+/**
+ * Keeps the secrets of environment variables out of the errors and recordings of a script (a `simulate()` test body).
+ *
+ * A run replaces only the certain secrets as they are sent: tokens in variables with a secret's name, which existed
+ * before it. Any other may become known after it was sent, and a placeholder for what only looks secret could change
+ * what the test does. So a run that will be shown is searched afterwards, and is repeated if it has revealed one.
+ *
+ * Invariant: a repeat replaces a run only if it ends in the same way.
+ */
+import type { ExpandedScenario } from '../../../sim/index.ts';
+import { realPasswords } from '../../../sim/model/secrets/placeholders.ts';
+import { Redactor, namesIn } from '../../../sim/model/secrets/redactor.ts';
+import { certainSecretsOf, secretsOf } from '../runtime/appSecrets.ts';
+import { type CommandOrigins, sourceLineOf } from './commandOrigins.ts';
+import { withText } from './errorText.ts';
 import type { EventLoop } from './eventLoop.ts';
+import { redactError } from './redactError.ts';
 import type { Rerun, ScriptResult, ScriptSetup } from './runScript.ts';
+import { watchEnvironment } from './watchEnvironment.ts';
 
-/** The secrets of the environment at the first run of each script. */
-const secretsBySetup = new WeakMap<ScriptSetup, readonly string[]>();
+const UNSAVED_LINE =
+  'No recording is saved. The commands contain what may be the secret of an environment variable, and the test does not fail in the same way with a placeholder for it.';
 
-/** Makes a run redact the secrets of its script. Call it before the body starts. */
-export const watchSecrets = (setup: ScriptSetup, { run }: EventLoop): void => {
-  const secrets = secretsBySetup.get(setup) ?? secretsOf({ env: process.env as Record<string, string> });
-  secretsBySetup.set(setup, secrets);
-  for (const secret of secrets) run.world.applications.secrets.redactor.add(secret);
+const environment = (): Record<string, string> => process.env as Record<string, string>;
+
+class ScriptSecrets {
+  /** The secrets of all variables that the script has had so far. */
+  readonly known: Set<string> = new Set();
+  /** The secrets that the next run replaces as they are sent. */
+  replaced: ReadonlySet<string> = new Set(certainSecretsOf(environment()));
+  private readonly setup: ScriptSetup;
+  private readonly judged: Set<string> = new Set();
+
+  constructor(setup: ScriptSetup) {
+    this.setup = setup;
+  }
+
+  note(name: string, value: string): void {
+    const variable = `${name}=${value}`;
+    if (this.judged.has(variable)) return;
+    this.judged.add(variable);
+    for (const secret of secretsOf({ env: { [name]: value } })) this.known.add(secret);
+  }
+
+  noteEnvironment(): void {
+    for (const [name, value] of Object.entries(process.env)) this.note(name, String(value));
+  }
+
+  redactorOf(secrets: Iterable<string>): Redactor {
+    return new Redactor(secrets, namesIn(this.setup.scenario.topology));
+  }
+
+  /** Whether the run that has just ended has sent a secret without replacing it. */
+  isRevealedBy({ recording }: ScriptResult): boolean {
+    const redactor = this.redactorOf([...this.known].filter((secret) => !this.replaced.has(secret)));
+    return recording !== null && textsOf(recording).some((text) => redactor.isRevealedBy(text));
+  }
+}
+
+const textsOf = ({ plan, workload: { outside = [] } }: ExpandedScenario): readonly string[] => {
+  const within = (value: unknown): readonly string[] =>
+    typeof value === 'string' ? [value] : typeof value === 'object' ? Object.values(value ?? {}).flatMap(within) : [];
+  return within([plan, outside]);
 };
 
-/** Runs a script with `run`, and returns a result that has none of its secrets. */
-export const withoutSecrets = (
+const bySetup = new WeakMap<ScriptSetup, ScriptSecrets>();
+/** The key stands for a run: both its event loop and its result have it. */
+const byRun = new WeakMap<CommandOrigins, ScriptSecrets>();
+
+/** Makes a run redact the secrets of its script, and collect new ones. Call it before the body starts. */
+export const watchSecrets = (setup: ScriptSetup, loop: EventLoop): void => {
+  const secrets = bySetup.get(setup) ?? new ScriptSecrets(setup);
+  const { redactor } = loop.run.world.applications.secrets;
+  bySetup.set(setup, secrets);
+  byRun.set(loop.origins, secrets);
+  secrets.noteEnvironment();
+  for (const secret of secrets.replaced) redactor.add(secret);
+  loop.cleanups.push(
+    watchEnvironment((name, value) => secrets.note(name, value)),
+    () => {
+      // This finds what was set natively, or through an earlier reference to `process.env`.
+      secrets.noteEnvironment();
+      for (const secret of secrets.known) redactor.add(secret);
+    },
+  );
+};
+
+/** Notes a variable of a program of `sim.start`. */
+export const noteVariable = ({ origins }: EventLoop, name: string, value: string): void =>
+  byRun.get(origins)?.note(name, value);
+
+const endingOf = ({ failure }: ScriptResult): string =>
+  JSON.stringify(failure && [failure.isInvariant, (failure.error as Error | null)?.name, sourceLineOf(failure.error)]);
+
+/** Runs a script with `run`, and returns a result whose recording has none of its secrets. */
+export const withoutSecrets = async (
   run: (rerun: Rerun | undefined) => Promise<ScriptResult>,
   rerun: Rerun | undefined,
-): Promise<ScriptResult> => run(rerun);
+): Promise<ScriptResult> => {
+  const first = await run(rerun);
+  const secrets = byRun.get(first.origins) as ScriptSecrets;
+  // The commands of a sweep's first run name its faults.
+  const isShown = first.failure !== null || first.sweep.calls.length > 0;
+  if (!isShown || !secrets.isRevealedBy(first)) return first;
+  const { replaced } = secrets;
+  secrets.replaced = new Set(secrets.known);
+  const second = await run({ faults: null, ...rerun, isShown: false });
+  if (endingOf(second) === endingOf(first) && !secrets.isRevealedBy(second)) return second;
+  secrets.replaced = replaced;
+  const failure = first.failure && { ...first.failure, error: withText(first.failure.error, UNSAVED_LINE) };
+  return Object.assign(first, { failure, recording: null });
+};
+
+/** Removes the secrets of a script from the error with which its test fails, and returns the error. */
+export const withoutSecretsIn = (error: unknown, setup: ScriptSetup): unknown => {
+  const secrets = bySetup.get(setup);
+  const passwords = realPasswords(setup.scenario.topology).values();
+  if (secrets !== undefined) redactError(error, secrets.redactorOf([...secrets.known, ...passwords]));
+  return error;
+};

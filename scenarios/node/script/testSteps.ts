@@ -97,14 +97,12 @@ export class TestSteps {
    * Removes secrets from text, including the start of a secret that an assertion library truncated with an ellipsis.
    */
   private redact(text: string): string {
-    return withoutAnsi(text)
-      .replace(
+    return this.redactor.shortened(
+      withoutAnsi(text).replace(
         LITERAL_SECRET,
         (found, quote: string, secret: string) => `${found.slice(0, -secret.length - 1)}redacted${quote}`,
-      )
-      .split('…')
-      .map((part) => String(this.redactor.sentence(part)))
-      .join('…');
+      ),
+    );
   }
 }
 

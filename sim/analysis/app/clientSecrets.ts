@@ -9,7 +9,7 @@
 import { type Bytes, bytes } from '../../../engine/index.ts';
 import type { ResolvedScenario } from '../../model/scenario.ts';
 import { mapCommand } from '../../model/secrets/mapPasswords.ts';
-import { Placeholders, isPlaceholder } from '../../model/secrets/placeholders.ts';
+import { Placeholders, commandNamesOf, isPlaceholder } from '../../model/secrets/placeholders.ts';
 import { Redactor, namesIn } from '../../model/secrets/redactor.ts';
 import { type Topology, passwordOf } from '../../model/topology/topology.ts';
 import { serversBehind } from '../../model/topology/proxies.ts';
@@ -22,35 +22,52 @@ export interface RemoteServerEndpoint {
 
 /** The maximum number of passwords that the redactor searches for, since an application could generate any number. */
 const SEARCHED_MAX = 64;
-const STORED = /\[redacted-(\d+)\]/g;
+/** Matches the placeholder of a stored secret, also as it is escaped in a glob. */
+const STORED = /\\\[redacted-(\d+)\\\]|\[redacted-(\d+)\]/g;
+/** Matches the password of a URL in stored data. It ends at a quote, since the data may be JSON with a later `@`. */
+const STORED_PASSWORD = /(?<=\b[a-z][a-z0-9+.-]{0,30}:\/\/[^\s:/@"]{0,200}:)[^\0-\x20/"]{1,400}(?=@)/gi;
+/** Matches the name of a command that a script calls. */
+const CALLED = /(?<=\.p?call\s{0,20}\(\s{0,20}["'])[^"'\s]+/g;
+
+/** Whether the word at `index` is a glob, in which the brackets of a placeholder must be escaped. */
+const isGlob = (argv: readonly string[], index: number): boolean =>
+  /^(?:keys|p(?:un)?subscribe)$/i.test(argv[0] ?? '') ||
+  (/^[hsz]?scan$/i.test(argv[0] ?? '') && /^match$/i.test(argv[index - 1] ?? ''));
 
 export class ClientSecrets {
   readonly redactor: Redactor;
   private readonly topology: Topology;
   private readonly placeholders: Placeholders;
+  /** Returns the name under which the run's servers know a command. */
+  readonly commandName: (name: string) => string;
   /** The secrets that applications wrote in keys or values. `[redacted-N]` stands for the one at index N - 1. */
   private readonly stored: string[] = [];
+  private readonly numbers: Map<string, number> = new Map();
 
   constructor(scenario: ResolvedScenario) {
     this.topology = scenario.topology;
     this.placeholders = Placeholders.of(scenario.topology, scenario);
+    this.commandName = commandNamesOf(scenario.topology);
     this.redactor = new Redactor(this.placeholders.real.values(), namesIn(scenario.topology));
   }
 
-  /** Whether an application may know a secret that it could write as data. */
-  get guardsData(): boolean {
-    return this.topology.redacted !== undefined || this.redactor.hasDistinctive;
+  /** Whether a secret has been replaced in data, so that replies may have its placeholder. */
+  get hasStored(): boolean {
+    return this.stored.length > 0;
   }
 
   /**
-   * Replaces a command's passwords with placeholders. With `inData`, also replaces recognisable secrets inside keys and
+   * Replaces a command's passwords and secret name with placeholders. With `inData`, also replaces recognisable secrets inside keys and
    * values; `restored` puts these back into replies.
    */
   command(argv: readonly Bytes[], peer: RemoteServerEndpoint, inData: boolean): readonly Bytes[] {
     const mapped = mapCommand(argv, (password, user) => this.placeholderFor(password, peer, user));
-    return (
-      inData ? mapped.map((word, index) => (word === argv[index] ? this.inData(word) : word)) : mapped
-    ) as readonly Bytes[];
+    return mapped.map((word, index) => {
+      if (index === 0) return this.commandName(word);
+      if (word !== argv[index]) return word;
+      const called = word.includes('call') ? word.replace(CALLED, this.commandName) : word;
+      return inData ? this.inData(called, () => isGlob(argv, index)) : called;
+    }) as readonly Bytes[];
   }
 
   /** Replaces the placeholders in data from a server with the secrets that the application originally wrote. */
@@ -58,15 +75,25 @@ export class ClientSecrets {
     return bytes(
       this.stored.length === 0
         ? data
-        : data.replace(STORED, (whole, number: string) => this.stored[Number(number) - 1] ?? whole),
+        : data.replace(
+            STORED,
+            (whole, inGlob?: string, number?: string) => this.stored[Number(inGlob ?? number) - 1] ?? whole,
+          ),
     );
   }
 
-  private inData(word: string): string {
-    return this.redactor.everywhere(
-      word,
-      (found) => `[redacted-${this.stored.indexOf(found) + 1 || this.stored.push(found)}]`,
-    );
+  private inData(word: string, isInGlob: () => boolean): string {
+    const placeholderOf = (found: string): string => {
+      if (!this.numbers.has(found)) this.numbers.set(found, this.stored.push(found));
+      const name = `redacted-${this.numbers.get(found)}`;
+      return isInGlob() ? `\\[${name}\\]` : `[${name}]`;
+    };
+    // URLs come first, so that no stored secret contains the placeholder of another.
+    const withUrls =
+      word.includes('://') && word.includes('@')
+        ? word.replace(STORED_PASSWORD, (found) => (isPlaceholder(found) ? found : placeholderOf(found)))
+        : word;
+    return this.redactor.everywhere(withUrls, placeholderOf);
   }
 
   private placeholderFor(password: string, peer: RemoteServerEndpoint, user: string | undefined): string {

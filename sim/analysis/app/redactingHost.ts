@@ -27,18 +27,17 @@ export const redactingHost = (host: AppHost, secrets: ClientSecrets): AppHost =>
     },
     subscribes: (channel, isWanted) => host.subscribes(bytes(redactor.text(channel)), isWanted),
     connect: (address, port, keepAliveMs, handlers, opened, isTls) => {
-      const inData = secrets.guardsData;
       const onData = (chunk: Bytes): void => handlers.onData(chunk);
       return host.connect(
         address,
         port,
         keepAliveMs,
         {
-          onData: inData ? restoringSecrets(onData, secrets) : onData,
+          onData: restoringSecrets(onData, secrets),
           onWritable: () => handlers.onWritable(),
           onClose: (problem) => handlers.onClose(problem),
         },
-        (result) => opened(typeof result === 'string' ? result : redactingConnection(result, secrets, inData)),
+        (result) => opened(typeof result === 'string' ? result : redactingConnection(result, secrets, true)),
         isTls,
       );
     },
@@ -93,14 +92,20 @@ export const redactingConnection = (connection: Connection, secrets: ClientSecre
 const CRLF = '\r\n';
 
 /**
- * Wraps `onData` to restore, in replies, the secrets that the application stored. A bulk string is buffered until it is
- * complete, because its length may change.
+ * Wraps `onData` to restore, in replies, the secrets that the application stored. Until it stores one, chunks pass
+ * as they are. After that, a bulk string is buffered until it is complete, because its length may change.
  */
 export const restoringSecrets = (onData: (chunk: Bytes) => void, secrets: ClientSecrets): ((chunk: Bytes) => void) => {
   let input = '';
   let needed = 0;
+  /** How much of `input` has been passed on as it is. */
+  let passed = 0;
   return (chunk) => {
     input += chunk;
+    if (!secrets.hasStored) {
+      passed = input.length;
+      onData(chunk);
+    }
     if (input.length < needed) return;
     let output = '';
     let at = 0;
@@ -114,11 +119,14 @@ export const restoringSecrets = (onData: (chunk: Bytes) => void, secrets: Client
         needed = next - at;
         break;
       }
-      const data = secrets.restored(length >= 0 ? input.slice(start, start + length) : input.slice(at, end));
-      output += length >= 0 ? `${type}${data.length}${CRLF}${data}${CRLF}` : `${data}${CRLF}`;
+      if (at < passed) output += input.slice(passed, next);
+      else {
+        const data = secrets.restored(length >= 0 ? input.slice(start, start + length) : input.slice(at, end));
+        output += length >= 0 ? `${type}${data.length}${CRLF}${data}${CRLF}` : `${data}${CRLF}`;
+      }
       at = next;
     }
-    input = input.slice(at);
+    [input, passed] = [input.slice(at), Math.max(0, passed - at)];
     if (output !== '') onData(bytes(output));
   };
 };

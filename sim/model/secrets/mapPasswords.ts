@@ -4,13 +4,15 @@
  *
  * Source: redis.conf, sentinel.conf and the command reference of Redis 7.0.
  */
+import { factOf } from '../../../engine/index.ts';
 import { mapSentPasswords } from '../proxy/sentPasswords.ts';
 
 /**
  * Returns the replacement for a password. A password known only by its SHA-256 is passed as `#HASH`. `user` is set if a
- * client logs in with the password.
+ * client logs in with the password. The new name of a renamed command protects it as a password does, and is passed
+ * with `isCommand`.
  */
-export type MapPassword = (password: string, user?: string) => string;
+export type MapPassword = (password: string, user?: string, isCommand?: true) => string;
 
 const PARAMETER = /^(?:requirepass|(?:master|primary)auth|tls-(?:client-)?key-file-pass|auth-pass|sentinel-pass)$/i;
 
@@ -23,6 +25,13 @@ export const isPasswordHash = (text: string): boolean => /^#[0-9a-f]{64}$/.test(
 /** Applies `map` to a password. An empty value means that there is no password, and stays unchanged. */
 const mapValue = (value: string, map: MapPassword, user?: string): string =>
   value === '' || value === '""' ? value : map(value, user);
+
+/** Whether the new name in `rename-command` is a secret. It is none if it is empty, or a name that Redis has anyway. */
+export const isSecretCommand = (name: string): boolean =>
+  name !== '' && name !== '""' && factOf(name.toLowerCase()).categories.length === 0;
+
+const mapNewName = (name: string, map: MapPassword): string =>
+  isSecretCommand(name) ? map(name, undefined, true) : name;
 
 const mapFrom = (
   words: readonly string[],
@@ -46,6 +55,8 @@ const mapRule = (rule: string, map: MapPassword): string => {
 export const mapDirective = (words: readonly string[], map: MapPassword): readonly string[] => {
   const [name = '', option = ''] = words.map((word) => word.toLowerCase());
   if (name === 'tcp-check' && option === 'send') return mapFrom(words, 2, (sent) => mapSentPasswords(sent, map));
+  if (name === 'rename-command' || (name === 'sentinel' && option === 'rename-command'))
+    return mapFrom(words, name === 'sentinel' ? 4 : 2, (word) => mapNewName(word, map));
   if (name === 'user') return mapFrom(words, 2, (rule) => mapRule(rule, map));
   const first = PARAMETER.test(name)
     ? 1
@@ -80,7 +91,13 @@ export const mapCommand = (argv: readonly string[], map: MapPassword): readonly 
     }
     default:
       return lower.includes('set')
-        ? mapFrom(argv, 3, (word, index) => (PARAMETER.test(argv[index - 1] ?? '') ? mapValue(word, map) : word))
+        ? mapFrom(argv, 3, (word, index) =>
+            lower[index - 2] === 'rename-command'
+              ? mapNewName(word, map)
+              : PARAMETER.test(argv[index - 1] ?? '')
+                ? mapValue(word, map)
+                : word,
+          )
         : argv;
   }
 };
@@ -90,11 +107,15 @@ const OPAQUE: readonly string[] = ['redacted', 'phrases', 'apps'];
 
 /**
  * Copies a topology or scenario, applying `map` to the passwords in each `password`, `directives` and `argv` field, in
- * field order.
+ * field order. `mapName` gets the name of the command in each `argv`.
  */
-export const mapPasswords = <Value>(value: Value, map: MapPassword): Value => {
+export const mapPasswords = <Value>(
+  value: Value,
+  map: MapPassword,
+  mapName: (name: string) => string = (name) => name,
+): Value => {
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map((item: unknown) => mapPasswords(item, map)) as Value;
+  if (Array.isArray(value)) return value.map((item: unknown) => mapPasswords(item, map, mapName)) as Value;
   return Object.fromEntries(
     Object.entries(value).map(([name, field]: [string, unknown]) => {
       if (name === 'password' && typeof field === 'string') return [name, mapValue(field, map)];
@@ -103,12 +124,12 @@ export const mapPasswords = <Value>(value: Value, map: MapPassword): Value => {
       if (name === 'argv' && Array.isArray(field)) {
         // An argument may be an `{idOf}` object, which represents a node ID.
         const words = mapCommand(
-          field.map((word: unknown) => (typeof word === 'string' ? word : '')),
+          field.map((word: unknown, index) => (typeof word !== 'string' ? '' : index === 0 ? mapName(word) : word)),
           map,
         );
         return [name, field.map((word: unknown, index) => (typeof word === 'string' ? words[index] : word))];
       }
-      return [name, OPAQUE.includes(name) ? field : mapPasswords(field, map)];
+      return [name, OPAQUE.includes(name) ? field : mapPasswords(field, map, mapName)];
     }),
   ) as Value;
 };

@@ -20,6 +20,19 @@ const hashOf = (password: string): string => `#${toHex(sha256(isBytes(password) 
 export const realPasswords = ({ redacted }: Topology): ReadonlyMap<string, string> =>
   redacted !== undefined && Symbol.iterator in redacted ? (redacted as ReadonlyMap<string, string>) : new Map();
 
+/**
+ * Returns a function that replaces the secret name of a renamed command with its placeholder in a redacted topology, and
+ * leaves other names. As in Redis, the case of a name does not matter.
+ */
+export const commandNamesOf = (topology: Topology): ((name: string) => string) => {
+  const [real, placeholders] = [realPasswords(topology), new Map<string | undefined, string>()];
+  mapPasswords(real.size === 0 ? null : topology, (word, _user, isCommand) => {
+    if (isCommand) placeholders.set(real.get(word)?.toLowerCase(), word);
+    return word;
+  });
+  return (name) => (placeholders.size === 0 ? name : (placeholders.get(name.toLowerCase()) ?? name));
+};
+
 /** Assigns placeholders to passwords, and remembers the mapping. */
 export class Placeholders {
   /** The real passwords by their placeholders. */
@@ -78,7 +91,18 @@ const redact = <Whole extends object>(
 ): Whole => {
   const kept = [...Object.values(ASSUMED_PASSWORDS), ...passwordsOf(whole).filter(isPlaceholder)];
   const placeholders = new Placeholders(realPasswords(topology), kept);
-  const replaced = mapPasswords(whole, (password) => placeholders.for(password));
+  const known = commandNamesOf(topology);
+  /** The first spelling of each new name of a command, by its lower case. */
+  const spellings = new Map<string, string>();
+  const firstSpelling = (name: string): string => {
+    if (!spellings.has(name.toLowerCase())) spellings.set(name.toLowerCase(), known(name));
+    return spellings.get(name.toLowerCase()) as string;
+  };
+  const replaced = mapPasswords(
+    whole,
+    (word, _user, isCommand) => placeholders.for(isCommand ? firstSpelling(word) : word),
+    known,
+  );
   return placeholders.real.size === 0 ? whole : put(replaced, placeholders.real);
 };
 
@@ -106,5 +130,6 @@ export const revealSecrets = <Kind extends ResolvedScenario>(scenario: Kind): Ki
   const real = realPasswords(scenario.topology);
   if (real.size === 0) return scenario;
   const { redacted: _, ...topology } = scenario.topology;
-  return mapPasswords({ ...scenario, topology }, (password) => real.get(password) ?? password);
+  const reveal = (word: string): string => real.get(word) ?? word;
+  return mapPasswords({ ...scenario, topology }, reveal, reveal);
 };

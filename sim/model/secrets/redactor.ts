@@ -7,7 +7,9 @@
  *
  * - `distinctive`: 12 characters or more, or at least 8 that mix letters with other characters. It is replaced
  *   everywhere, also when URL-encoded, escaped, in Base64 or in hex.
- * - `word`: shorter than that. The secret and its encodings are replaced only as whole words.
+ * - `unusual`: shorter than that, but neither a number nor up to 9 letters of one case. The secret and its encodings
+ *   are replaced as whole words.
+ * - `word`: the same, but it is not replaced in stored data, where it is more likely an ordinary word or number.
  * - `weak`: a common word, a name in the deployment, or very short. It is replaced only after `requirepass`,
  *   `password=`, `AUTH` and the like.
  */
@@ -20,9 +22,10 @@ import { isPlaceholder } from './placeholders.ts';
 import { REDACTED } from './secretNames.ts';
 
 const COMMON =
-  /^(?:valkey|password|passwd|secret|default|localhost|primary|replica|sentinel|cluster|server|client|docker|worker|production|development|requirepass|(?:master|slave)s?)$/i;
+  /^(?:valkey|password|passwd|secret|default|localhost|primary|replica|sentinel|cluster|server|client|docker|worker|production|development|requirepass|postgres|example|changeme|faultline|(?:master|slave)s?)$/i;
 const WEAK = /^(?:.{0,4}|[A-Za-z]{5}|[\d.]{0,7})$/s;
 const DISTINCTIVE = /^(?:.{12,}|(?=.*[A-Za-z])(?=.*[^A-Za-z]).{8,})$/s;
+const ORDINARY = /^(?:[a-z]{1,9}|[A-Z]{1,9}|[\d.]+)$/;
 
 /** Matches the password in a URL. The password may contain `@`, so it extends to the last `@`. */
 export const URL_PASSWORD: RegExp = /(\b[a-z][a-z0-9+.-]{0,30}:\/\/[^\s:/@]{0,200}:)([^\s/]{1,400})(?=@)/gi;
@@ -33,7 +36,7 @@ const URL_TOKEN = /(\b[a-z][a-z0-9+.-]{0,30}:\/\/)[\w.~%-]{16,400}(?=@)/gi;
 /** Matches text that introduces a password, such as `requirepass` or `password=`. */
 const PASSWORD_PREFIX = new RegExp(
   `(?:${[
-    String.raw`(?:requirepass|\wauth|-pass|password|\bauth(?:\s+default)?|auth-pass\s+\S+|\s-a)["',]*\s+(?:is\s+|-\s+)?`,
+    String.raw`(?:requirepass|\wauth|-pass|password|\bauth(?:\s+default)?|auth-pass\s+\S+|rename-command(?:\s+\S+){1,2}|\s-a)["',]*\s+(?:is\s+|-\s+)?`,
     String.raw`(?:pass(?:word|wd|phrase)?|pwd|pw|auth|secret|token|_key)\\?["']?\s*[:=]\s*`,
     String.raw`\s>`,
   ].join('|')})\\\\?["']?$`,
@@ -50,7 +53,7 @@ const WORD_AFTER = /^(?:\w|[./-]\w)/;
 const LINE_LENGTH_MIN = 16;
 const START_LENGTH_MIN = 6;
 
-type Strength = 'distinctive' | 'word' | 'weak';
+type Strength = 'distinctive' | 'unusual' | 'word' | 'weak';
 
 /**
  * Returns the names of a deployment's servers. A `Redactor` needs them, because in free text it cannot tell a server's
@@ -79,25 +82,30 @@ export class Redactor {
     this.secrets.add(secret);
     this.ordered = null;
     const isWeak = WEAK.test(secret) || COMMON.test(secret) || this.names.has(secret);
-    const strength = isWeak ? 'weak' : DISTINCTIVE.test(secret) ? 'distinctive' : 'word';
+    const short = ORDINARY.test(secret) ? 'word' : 'unusual';
+    const strength = isWeak ? 'weak' : DISTINCTIVE.test(secret) ? 'distinctive' : short;
     for (const form of isWeak ? [secret] : encodings(secret, strength === 'distinctive'))
       this.forms.set(form, strength);
     this.add(secret.trim());
     for (const line of secret.split(/\r?\n/)) if (line.length >= LINE_LENGTH_MIN) this.add(line);
   }
 
-  /** Whether any secret is long or unusual enough to be replaced wherever it appears. */
-  get hasDistinctive(): boolean {
-    return this.sorted().some(([, strength]) => strength === 'distinctive');
-  }
-
-  /** Replaces every occurrence of the secrets that are too long or unusual to be ordinary words. */
+  /** Replaces the secrets that are too long or unusual to be ordinary words, whatever text surrounds them. */
   everywhere(text: string, replacement: (found: string) => string): string {
     return this.sorted().reduce(
       (rest, [form, strength]) =>
-        strength === 'distinctive' && rest.includes(form) ? rest.replaceAll(form, replacement) : rest,
+        strength === 'word' || strength === 'weak' || !rest.includes(form)
+          ? rest
+          : rest.replaceAll(form, (_, at: number) =>
+              strength === 'distinctive' || isWholeWord(rest, at, form) ? replacement(form) : form,
+            ),
       text,
     );
+  }
+
+  /** Whether data has a secret that `everywhere` would replace, or is cut off in the middle of one. */
+  isRevealedBy(data: string): boolean {
+    return this.everywhere(data, () => '') !== data || this.withoutCutSecret(data) !== data;
   }
 
   /**
@@ -112,9 +120,9 @@ export class Redactor {
           : rest.replaceAll(form, (_, at: number) => {
               if (strength === 'distinctive') return replacement;
               const before = rest.slice(Math.max(0, at - CONTEXT_LENGTH), at);
-              const isWhole =
-                !WORD_BEFORE.test(before) && !WORD_AFTER.test(rest.slice(at + form.length, at + form.length + 2));
-              return isWhole && (strength === 'word' || PASSWORD_PREFIX.test(before)) ? replacement : form;
+              return isWholeWord(rest, at, form) && (strength !== 'weak' || PASSWORD_PREFIX.test(before))
+                ? replacement
+                : form;
             }),
       text,
     );
@@ -126,6 +134,14 @@ export class Redactor {
       .replace(URL_PASSWORD, (whole, start: string, password: string) =>
         isPlaceholder(password) || /^\$[({]/.test(password) ? whole : `${start}${REDACTED}`,
       );
+  }
+
+  /** Like `text`, but also removes the start of a secret that was cut off with an ellipsis, as assertion libraries do. */
+  shortened(text: string): string {
+    return this.text(text)
+      .split(/(…|\.{3})/)
+      .map((part) => this.withoutCutSecret(part))
+      .join('');
   }
 
   /** Redacts a message. Only its values can contain a secret, so its template is unchanged. */
@@ -148,7 +164,10 @@ export class Redactor {
 
   /** Redacts a quotation from a file, which may have been truncated in the middle of a secret. */
   private quotation(given: string): string {
-    const text = this.text(given);
+    return this.withoutCutSecret(this.text(given));
+  }
+
+  private withoutCutSecret(text: string): string {
     const body = text.replace(/…$/, '');
     for (const [form, strength] of this.sorted()) {
       const at = strength === 'distinctive' ? body.lastIndexOf(form.slice(0, START_LENGTH_MIN)) : -1;
@@ -170,6 +189,10 @@ export class Redactor {
     return this.ordered;
   }
 }
+
+const isWholeWord = (text: string, at: number, word: string): boolean =>
+  !WORD_BEFORE.test(text.slice(Math.max(0, at - CONTEXT_LENGTH), at)) &&
+  !WORD_AFTER.test(text.slice(at + word.length, at + word.length + 2));
 
 /** Decodes a byte string as UTF-8. Returns the input unchanged if it is not valid UTF-8 bytes. */
 const decoded = (text: string): string => {

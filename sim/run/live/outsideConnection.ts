@@ -92,16 +92,16 @@ export const connectOutside = (
   opened: (connection: Connection) => void,
   arrived: OutsideEnd['arrived'],
 ): OutsideAttempt => {
-  const [number, inData] = [client.connections, secrets.guardsData];
+  const number = client.connections;
   const onData = (chunk: Bytes): void => handlers.onData(chunk);
   const attempt = attachOutside(
     { client, number, arrived, writing: (atMicros, chunk) => [atMicros, 'write', number, chunk] },
     {
-      onData: inData ? restoringSecrets(onData, secrets) : onData,
+      onData: restoringSecrets(onData, secrets),
       onWritable: () => handlers.onWritable(),
       onClose: (problem) => handlers.onClose(problem),
     },
-    (connection) => opened(redactingConnection(connection, secrets, inData)),
+    (connection) => opened(redactingConnection(connection, secrets, true)),
   );
   client.arrive([client.nextMicros, 'connect', number, ...destination]);
   arrived(0);

@@ -67,9 +67,11 @@ export const entryOf = (world: World, step: Step, atMicros: number): PlanEntry =
   );
   const spelled = mapTargets(step, (target) => (names.has(target) ? target : (ROLES.get(target) ?? fullRole(target))));
   const { argv, groups, command } = spelled.with ?? {};
-  const { redactor } = world.applications.secrets;
+  const { redactor, commandName } = world.applications.secrets;
   const completed = {
-    ...(typeof command === 'string' && { command: redactor.everywhere(command, () => '*') }),
+    ...(typeof command === 'string' && {
+      command: redactor.everywhere(command.replace(/\S+/, commandName), () => '*'),
+    }),
     ...(Array.isArray(argv) && { argv: redacted(world, argv) }),
     ...(Array.isArray(groups) && groups.length === 1 && { groups: [...groups, [THE_OTHERS]] }),
   };

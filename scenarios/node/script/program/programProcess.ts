@@ -5,6 +5,8 @@ import { Readable, Writable } from 'node:stream';
 import { plainName } from '../../runtime/appMocks.ts';
 import { processFacts } from '../../runtime/processFacts.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
+import { noteVariable } from '../scriptSecrets.ts';
+import { watched } from '../watchEnvironment.ts';
 
 /** The members that describe Node.js itself, or that `simulate` intercepts. */
 const SHARED = 'version versions platform arch release features config execPath report hrtime uptime nextTick';
@@ -28,13 +30,25 @@ export const createProcess = (script: ScriptProcess, actions: ProcessActions): N
     done();
   };
   const output = (fd: number): Writable => Object.assign(new Writable({ write }), { fd, isTTY: false, _isStdio: true });
-  const variables = new Proxy({}, { set: (own, name, value) => Reflect.set(own, name, String(value)) });
-  const own = Object.defineProperty(new EventEmitter(), Symbol.toStringTag, { value: 'process' });
+  const variablesOf = (given: object): NodeJS.ProcessEnv =>
+    Object.assign(
+      watched({}, (name, value) => noteVariable(script.loop, name, value)),
+      given,
+    );
+  let variables = variablesOf(env);
+  const own = Object.defineProperties(new EventEmitter(), {
+    [Symbol.toStringTag]: { value: 'process' },
+    env: {
+      get: () => variables,
+      set: (given: object) => void (variables = variablesOf(given)),
+      enumerable: true,
+      configurable: true,
+    },
+  });
   const shared = Object.fromEntries(SHARED.split(' ').map((name) => [name, Reflect.get(process, name)]));
   return Object.assign(own, processFacts(), shared, {
     ...{ cwd, chdir, exit, pid, ppid: 1, title: 'node', execArgv: [] },
     argv: [process.execPath, ...argv],
-    env: Object.assign(variables, env),
     stdin: Object.assign(Readable.from([]), { fd: 0, isTTY: false }),
     stdout: output(1),
     stderr: output(2),

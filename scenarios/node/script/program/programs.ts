@@ -3,7 +3,7 @@ import { ScenarioError } from '../../../../engine/core/errors.ts';
 import type { FieldDescriptions } from '../../../../sim/base/schema/field.ts';
 import { FLAG, FREE_TEXT, entries, listOf } from '../../../../sim/base/schema/stored.ts';
 import { checkArgument, checkOptions, integer } from '../../../authoring/checkOptions.ts';
-import { secretsOf } from '../../runtime/appSecrets.ts';
+import { certainSecretsOf } from '../../runtime/appSecrets.ts';
 import { mainGroupOf } from '../../../../sim/model/topology/serverGroups.ts';
 import { serviceEnv } from '../../runtime/serviceEnv.ts';
 import type { Watchdog } from '../../runtime/watchdog/watchdog.ts';
@@ -72,7 +72,7 @@ export class ScriptPrograms {
       ...serviceEnv(mainGroupOf(scenario.topology)),
       ...options.env,
     };
-    for (const secret of secretsOf({ env: options.env ?? {} })) applications.secrets.redactor.add(secret);
+    for (const secret of certainSecretsOf(options.env ?? {})) applications.secrets.redactor.add(secret);
     supervisor.start({ code: await inOrder(caller, () => codeOf(file, options.mocks)), env });
     await supervisor.ready();
     return supervisor.view;

@@ -5,6 +5,7 @@
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { fromBase64 } from '../../../base/text/base64.ts';
 import { type YamlEntry, type YamlValue, entryAt, readYamlDocuments, textAt } from '../yamlTree.ts';
+import { isSecretCommand } from '../../../model/secrets/mapPasswords.ts';
 import { URL_PASSWORD } from '../../../model/secrets/redactor.ts';
 import { isSecretName } from '../../../model/secrets/secretNames.ts';
 
@@ -17,6 +18,10 @@ const DIRECTIVE = String.raw`\b(?:requ[\w-]{0,8}pas\w{0,8}|(?:mast|prim)\w{1,4}-
 
 const AFTER_WORD = new RegExp(
   String.raw`(?:${DIRECTIVE}|auth-pass${GAP}\S{1,200}?|--pass(?:word)?|-cli\b[^\n]{0,200}?[\s"']-a)(?:${GAP}|=)${VALUE}`,
+  'gi',
+);
+const NEW_NAME = new RegExp(
+  String.raw`(?:sentinel${GAP}["']?rename-command${GAP}\S{1,200}?|rename-command)${GAP}["']?[a-z]{1,40}${GAP}${VALUE}`,
   'gi',
 );
 const REST_OF_LINE = new RegExp(
@@ -35,6 +40,9 @@ const ONLY_REFERENCE = /^\$+(?:[{(]|[A-Z_][A-Z0-9_]*$)/;
 
 const valueIn = (groups: readonly (string | undefined)[]): string => groups.find((group) => group !== undefined) ?? '';
 
+const valuesAfter = (pattern: RegExp, text: string): readonly string[] =>
+  [...text.matchAll(pattern)].map((match) => valueIn(match.slice(1)));
+
 const unescaped = (text: string): string => {
   try {
     return decodeURIComponent(text);
@@ -49,9 +57,9 @@ const urlPasswords = (text: string): readonly string[] =>
 
 /** Returns the passwords that appear in a text's directives, command lines and URLs. */
 export const passwordsInText = (text: string): readonly string[] => [
-  ...[...text.matchAll(AFTER_WORD)]
-    .map((match) => valueIn(match.slice(1)))
-    .filter((value) => !/^(?:--|\\+$)/.test(value)),
+  ...[...valuesAfter(AFTER_WORD, text), ...valuesAfter(NEW_NAME, text).filter(isSecretCommand)].filter(
+    (value) => !/^(?:--|\\+$)/.test(value),
+  ),
   ...urlPasswords(text),
   ...[...text.matchAll(USER_LINE)].flatMap(([line]) =>
     [...line.matchAll(USER_RULE)].map((match) => valueIn(match.slice(1))),
