@@ -214,7 +214,7 @@ test('a token is hidden whatever its variable is called, and a setting is not', 
   const report = await reportOf(
     `npx faultline run compose.yaml --app worker=${APP} --env GH_PAT=x9Q${MARKER}kF2 --env QUEUE=orders-v2 --save out/run.json`,
   );
-  expect(report.replay).toMatch(/--env GH_PAT --env QUEUE=orders-v2/);
+  expect(report.replay).toContain("--env GH_PAT --env 'QUEUE=orders-v2'");
   expectNoLeak();
 });
 

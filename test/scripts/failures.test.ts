@@ -321,7 +321,7 @@ test('a saved recording contains neither passwords nor secret environment variab
     { settings: { requirepass: password }, saveTo },
   );
   const [own, ...added] = message.split('\n');
-  expect(own).toBe(`${password} ${token}`);
+  expect(own).toBe('[redacted] [redacted]');
   const saved = readFileSync(join(saveTo, 'standalone-seed-1.json'), 'utf8');
   expect(saved).toContain('redacted-1');
   expect(saved + added.join()).not.toMatch(/hunter|tok-/);
