@@ -35,7 +35,7 @@ export const sourcesOf = (
   const takesVariables = !/\.json$/i.test(argument) && topology.machines.every(({ pod }) => pod === undefined);
   const variables = Object.fromEntries(Object.entries(shell).filter(([name]) => takesVariables && words.has(name)));
   const files = present.map((text) => ({ text }));
-  const redactor = new SourceTexts(files, noOtherFiles, variables).redactor(topology);
+  const redactor = new SourceTexts(files, noOtherFiles, variables).passwordRedactor(topology);
   const secrets = [...new Set(secretsInFiles(present, variables))];
   const redacted = (text: string): unknown =>
     secrets.includes(text)

@@ -91,6 +91,8 @@ const redact = <Whole extends object>(
 ): Whole => {
   const kept = [...Object.values(ASSUMED_PASSWORDS), ...passwordsOf(whole).filter(isPlaceholder)];
   const placeholders = new Placeholders(realPasswords(topology), kept);
+  // Passwords are numbered before the names of commands, as they are in the scenarios of saved searches.
+  mapPasswords(whole, (word, _user, isCommand) => (isCommand ? word : placeholders.for(word)));
   const known = commandNamesOf(topology);
   /** The first spelling of each new name of a command, by its lower case. */
   const spellings = new Map<string, string>();

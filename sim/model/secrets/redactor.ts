@@ -22,7 +22,7 @@ import { isPlaceholder } from './placeholders.ts';
 import { REDACTED } from './secretNames.ts';
 
 const COMMON =
-  /^(?:valkey|password|passwd|secret|default|localhost|primary|replica|sentinel|cluster|server|client|docker|worker|production|development|requirepass|postgres|example|changeme|faultline|(?:master|slave)s?)$/i;
+  /^(?:valkey|password|passwd|secret|default|localhost|primary|replica|sentinel|cluster|server|client|docker|worker|production|development|requirepass|(?:master|slave)s?)$/i;
 const WEAK = /^(?:.{0,4}|[A-Za-z]{5}|[\d.]{0,7})$/s;
 const DISTINCTIVE = /^(?:.{12,}|(?=.*[A-Za-z])(?=.*[^A-Za-z]).{8,})$/s;
 const ORDINARY = /^(?:[a-z]{1,9}|[A-Z]{1,9}|[\d.]+)$/;

@@ -57,14 +57,16 @@ const urlPasswords = (text: string): readonly string[] =>
 
 /** Returns the passwords that appear in a text's directives, command lines and URLs. */
 export const passwordsInText = (text: string): readonly string[] => [
-  ...[...valuesAfter(AFTER_WORD, text), ...valuesAfter(NEW_NAME, text).filter(isSecretCommand)].filter(
-    (value) => !/^(?:--|\\+$)/.test(value),
-  ),
+  ...valuesAfter(AFTER_WORD, text).filter((value) => !/^(?:--|\\+$)/.test(value)),
   ...urlPasswords(text),
   ...[...text.matchAll(USER_LINE)].flatMap(([line]) =>
     [...line.matchAll(USER_RULE)].map((match) => valueIn(match.slice(1))),
   ),
 ];
+
+/** Returns the secret names that a text's `rename-command` directives give to commands. */
+export const commandNamesInText = (text: string): readonly string[] =>
+  valuesAfter(NEW_NAME, text).filter(isSecretCommand);
 
 /** The secrets in one variable. */
 export const secretsInVariable = (name: string, value: string): readonly string[] =>

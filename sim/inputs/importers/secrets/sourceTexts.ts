@@ -4,11 +4,14 @@ import type { Phrase } from '../../../../engine/core/message.ts';
 import type { Sentence } from '../../../../engine/core/said.ts';
 import { ASSUMED_PASSWORDS, type ReadText, type Topology } from '../../../model/topology/topology.ts';
 import { ImportError } from '../warnings.ts';
-import { namesInFiles, passwordsInText, secretsInFiles } from './findSecrets.ts';
+import { commandNamesInText, namesInFiles, passwordsInText, secretsInFiles } from './findSecrets.ts';
 import { passwordsOf } from '../../../model/secrets/mapPasswords.ts';
-import { realPasswords } from '../../../model/secrets/placeholders.ts';
+import { commandNamesOf, realPasswords } from '../../../model/secrets/placeholders.ts';
 import { Redactor, namesIn } from '../../../model/secrets/redactor.ts';
 import { phrasesOf } from '../../../base/text/phrase.ts';
+
+const usedIn = (topology: Topology | null): readonly string[] =>
+  topology === null ? [] : [...passwordsOf(topology), ...realPasswords(topology).values()];
 
 export class SourceTexts {
   /** Reads a referenced file with the constructor's reader, and records its text. */
@@ -32,8 +35,15 @@ export class SourceTexts {
 
   /** Returns a redactor for the secrets in the texts read so far, in `topology`, and in `more`. */
   redactor(topology: Topology | null, more: readonly string[] = []): Redactor {
+    const commands = [...this.texts].flatMap(commandNamesInText);
+    return this.passwordRedactor(topology, [...commands, ...usedIn(topology), ...more]);
+  }
+
+  /** Like `redactor`, but leaves the new names of renamed commands. Saved searches have hashes of its results. */
+  passwordRedactor(topology: Topology | null, more: readonly string[] = []): Redactor {
     const texts = [...this.texts];
-    const used = topology === null ? [] : [...passwordsOf(topology), ...realPasswords(topology).values()];
+    const nameOf = topology === null ? String : commandNamesOf(topology);
+    const used = usedIn(topology).filter((secret) => nameOf(secret) === secret);
     const assumed: readonly string[] = Object.values(ASSUMED_PASSWORDS);
     return new Redactor(
       [...used, ...secretsInFiles(texts, this.variables), ...more].filter((secret) => !assumed.includes(secret)),

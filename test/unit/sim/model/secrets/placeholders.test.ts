@@ -30,3 +30,11 @@ test('SENTINEL SET has the new name of a command too', () =>
   expect(
     mapCommand(['SENTINEL', 'SET', 'mymaster', 'rename-command', 'CONFIG', 'guessme'], () => '?').slice(4),
   ).toEqual(['CONFIG', '?']));
+
+test('the new name of a command does not change the placeholder of a later password', () =>
+  expect(
+    redacted([
+      ['rename-command', 'CONFIG', 'guessme'],
+      ['requirepass', 'hunter2'],
+    ])?.map((words) => words.at(-1)),
+  ).toEqual(['redacted-2', 'redacted-1']));
