@@ -198,7 +198,9 @@ test('neither the recording nor its hash depends on unrelated variables', async 
   vi.stubEnv('SSH_KEY', '/home/runner/.ssh/id_ed25519');
   const again = await outputsOf(body);
   expect(JSON.parse(again.saved[0] ?? '').traceHash).toBe(JSON.parse(saved[0] ?? '').traceHash);
-  expect(again.text).not.toContain('redacted');
+  expect(again.saved[0]?.includes('redacted')).toBe(false);
+  // In free text, only the word that is also a password is hidden.
+  expect(again.error.message.match(/\S+ \[redacted\]/g)).toEqual(['production [redacted]']);
 });
 
 test('a client uses the secret name of a renamed command, which no output has', async () => {

@@ -62,12 +62,13 @@ export class ClientSecrets {
    */
   command(argv: readonly Bytes[], peer: RemoteServerEndpoint, inData: boolean): readonly Bytes[] {
     const mapped = mapCommand(argv, (password, user) => this.placeholderFor(password, peer, user));
-    return mapped.map((word, index) => {
+    const words: readonly string[] = mapped.map((word, index) => {
       if (index === 0) return this.commandName(word);
       if (word !== argv[index]) return word;
       const called = word.includes('call') ? word.replace(CALLED, this.commandName) : word;
       return inData ? this.inData(called, () => isGlob(argv, index)) : called;
-    }) as readonly Bytes[];
+    });
+    return words as readonly Bytes[];
   }
 
   /** Replaces the placeholders in data from a server with the secrets that the application originally wrote. */

@@ -40,7 +40,9 @@ export const createProcess = (script: ScriptProcess, actions: ProcessActions): N
     [Symbol.toStringTag]: { value: 'process' },
     env: {
       get: () => variables,
-      set: (given: object) => void (variables = variablesOf(given)),
+      set: (given: object) => {
+        variables = variablesOf(given);
+      },
       enumerable: true,
       configurable: true,
     },

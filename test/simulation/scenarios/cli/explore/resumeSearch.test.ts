@@ -185,6 +185,16 @@ describe('resuming with another importer', () => {
     expect([...realPasswords(again.setup.scenario.topology).values()]).toEqual([PASSWORD]);
   });
 
+  test('a file with a renamed command has the hash that release 1.0.0 saved for it', () => {
+    const lines = [
+      'services:',
+      '  redis: { image: redis:7.4, command: redis-server --rename-command FLUSHALL madeup7f3a91c2e5d84b06a1 --requirepass abcdefgh1234 }',
+      '  db: { image: postgres, environment: { POSTGRES_PASSWORD: postgres } }',
+    ];
+    write('renamed.yaml', `${lines.join('\n')}\n`);
+    expect(sourcesOf(loadInput(at('renamed.yaml')), [], {}).files[0]?.hash).toBe('ce4bd3030d250e3a');
+  });
+
   test('a search still resumes if this release reads other input files, or an unrelated variable is set', async () => {
     const { sources, ...saved } = ofOtherImporter((await start()).saved);
     const files = [...(sources?.files ?? []).filter(({ file }) => file !== 'redis.conf'), { file: 'gone', hash: 'a' }];
