@@ -1,0 +1,98 @@
+/**
+ * Tests that a body sends nothing to a real database. The libraries are published ones, as the lock file of the folder
+ * `databases` has them, and the oracle is a server that keeps all it receives.
+ */
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { beforeAll, describe, expect, inject, test } from 'vitest';
+import { NEWEST_NODE } from '../support/nodeVersions.ts';
+import { fewerInCi } from '../support/tiers.ts';
+import { INSTALL_MS, installLocked } from './scriptRunners.ts';
+
+const PROJECT = join(inject('fromTarball'), '../databases');
+
+const OWN_CLIENT = 'a client of its own';
+const POOLS = [
+  ...['pg', 'pg with callbacks', 'mysql2', 'mysql2/promise', 'mongodb', 'postgres.js', 'postgres.js as CommonJS'],
+  ...['knex', 'sequelize', 'generic-pool', OWN_CLIENT],
+];
+const BUSY_LATER = 'busy once the body has begun';
+const STATES = ['idle', 'busy', 'busy for a moment', BUSY_LATER, 'reserved', 'connecting', 'reconnecting'];
+/** Whether Faultline is loaded before the pool connects, or after. */
+const ORDERS = ['first', 'last'];
+
+/** MongoDB cannot reserve a connection. A client in the user's code is recognised only by its socket and its timer. */
+const applies = (pool: string, state: string, order: string): boolean =>
+  pool === OWN_CLIENT
+    ? ![BUSY_LATER, 'reserved'].includes(state) && (order === 'first' || state !== 'reconnecting')
+    : pool !== 'mongodb' || state !== 'reserved';
+
+const CASES = POOLS.flatMap((pool) =>
+  STATES.flatMap((state) =>
+    ORDERS.filter((order) => applies(pool, state, order)).flatMap((order) =>
+      ['forgets', 'awaits'].map((body) => ({ pool, state, body, order })),
+    ),
+  ),
+);
+
+const outputOf = async (argv: readonly string[], node = process.execPath): Promise<string> =>
+  (await promisify(execFile)(node, argv, { cwd: PROJECT, timeout: INSTALL_MS })).stdout;
+
+interface Result {
+  readonly error: string | null;
+  readonly isSent: boolean;
+  /** What becomes of a later query from outside the body. */
+  readonly after: string;
+}
+
+const resultOf = async (...words: readonly string[]): Promise<Result> =>
+  JSON.parse(await outputOf(['queuedQuery.cjs', ...words])) as Result;
+
+beforeAll(() => installLocked('databases', PROJECT), INSTALL_MS);
+
+describe.concurrent('a pool from outside the body', () => {
+  test.for(fewerInCi(CASES, { every: 13 }))(
+    '$pool, $state, sends no query that the body $body, with Faultline loaded $order',
+    async ({ pool, state, body, order }) => {
+      const { error, isSent } = await resultOf(pool, state, body, order);
+      expect(isSent).toBe(false);
+      if (body === 'awaits') expect(error).not.toBeNull();
+    },
+  );
+
+  test.for([
+    ['pg', 'busy', /^simulate: .* to 127.0.0.1:PORT, which pg opened, still awaits a reply .* or close/],
+    [OWN_CLIENT, 'reconnecting', /^simulate: .* to 127.0.0.1:PORT, which pools.cjs opened, is still .*connect/],
+  ] as const)('no body begins while %s is %s', async ([pool, state, refusal]) => {
+    expect(await resultOf(pool, state, 'ignores', 'first')).toEqual({
+      error: expect.stringMatching(refusal),
+      isSent: false,
+      after: 'works',
+    });
+  });
+
+  test.for([
+    ['pg', 'first', /^works$/],
+    ['mysql2', 'last', /^works$/],
+    ['postgres.js', 'last', /a body .* has used postgres/],
+  ] as const)('a query for the reserved connection of %s fails the test', async ([pool, order, after]) => {
+    expect(await resultOf(pool, 'reserved', 'forgets', order)).toEqual({
+      error: expect.stringMatching(/does not support real connections/),
+      isSent: false,
+      after: expect.stringMatching(after),
+    });
+  });
+
+  test.for(fewerInCi(POOLS.flatMap((pool) => ['busy for a moment', 'idle'].map((state) => [pool, state]))))(
+    'a body that does not use %s, which is %s, passes and leaves it working',
+    async ([pool = '', state = '']) => {
+      expect(await resultOf(pool, state, 'ignores', 'first')).toEqual({ error: null, isSent: false, after: 'works' });
+    },
+  );
+
+  test.for(ORDERS)('connections that await no reply hold up no body, with Faultline loaded %s', async (order) => {
+    for (const node of [process.execPath, NEWEST_NODE])
+      expect(await outputOf(['bystanders.cjs', order], node)).toBe("fetched 'own'\n".repeat(2));
+  });
+});

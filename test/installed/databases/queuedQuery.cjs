@@ -1,0 +1,87 @@
+/**
+ * `node queuedQuery.cjs POOL STATE BODY ORDER` brings a pool into a state, runs a body, and then lets the pool send all
+ * that it has kept. It prints how the test ended, and whether the server has received the body's query.
+ */
+const { setImmediate: nextIteration, setTimeout: sleep } = require('node:timers/promises');
+const pools = require('./pools.cjs');
+const { startServer } = require('./stubServers.cjs');
+
+const [name, state, body, order] = process.argv.slice(2);
+const MARK = 'DELETE FROM orders';
+/** How long a pool gets to send what it has kept, if it no longer replies. */
+const FLUSH_MS = 1500;
+const ignore = () => {};
+
+const until = async (isMet) => {
+  while (!isMet()) await nextIteration();
+};
+
+const occupy = (pool, server) => {
+  server.holds = (request) => request.includes('slow');
+  pool.query('SELECT slow()').catch(ignore);
+  return until(() => server.held.length > 0);
+};
+
+let hasBegun = false;
+
+/** Each may resolve to a function that ends the state. */
+const STATES = {
+  idle: (pool) => pool.query('SELECT 1').then(ignore),
+  busy: occupy,
+  'busy for a moment': async (pool, server) => {
+    await occupy(pool, server);
+    setTimeout(server.release, 200);
+  },
+  'busy once the body has begun': async (pool, server) => {
+    await pool.query('SELECT 1');
+    void until(() => hasBegun).then(() => occupy(pool, server));
+  },
+  reserved: (pool) => pool.query('SELECT 1').then(pool.reserve),
+  connecting: (pool, server) => {
+    server.holds = () => true;
+    pool.query('SELECT 1').catch(ignore);
+    return until(() => server.held.length > 0);
+  },
+  reconnecting: async (pool, server) => {
+    await pool.query('SELECT 1');
+    server.isDown = true;
+    for (const socket of server.sockets) socket.destroy();
+    await sleep(20);
+    pool.query('SELECT 2').catch(ignore);
+    await sleep(20);
+  },
+};
+
+const BODIES = {
+  awaits: (pool) => pool.query(MARK),
+  forgets: (pool) => void (async () => pool.query(MARK))().catch(ignore),
+  ignores: ignore,
+};
+
+const main = async () => {
+  if (order === 'first') require('faultline/test');
+  const server = await startServer(pools[name].protocol);
+  const pool = await pools[name].open(server.place);
+  const end = await STATES[state](pool, server);
+  const options = { deployment: 'standalone', saveTo: null };
+  const error = await require('faultline/test')
+    .simulate(options, async (sim) => {
+      hasBegun = true;
+      if (state === 'busy once the body has begun') while (server.held.length === 0) await sim.sleep(1);
+      await BODIES[body](pool);
+    })
+    .then(
+      () => null,
+      ({ message }) => message.replace(`:${server.place.port}`, ':PORT'),
+    );
+  server.release();
+  await Promise.resolve(end?.()).catch(ignore);
+  // A long query also flushes a buffer of writes.
+  const query = () => pool.query(`SELECT '${'-'.repeat(2000)}'`);
+  const flushed = query().catch(ignore).then(query);
+  const after = await Promise.race([flushed.then(() => 'works', String), sleep(FLUSH_MS, 'hangs')]);
+  console.log(JSON.stringify({ error, isSent: server.received.includes(MARK), after }));
+  process.exit();
+};
+
+void main();
