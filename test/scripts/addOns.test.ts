@@ -1,13 +1,13 @@
 /** Tests the asynchronous work of a native add-on in a body. Versions of Node.js differ in the context of its callbacks. */
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { forEachNode } from '../support/nodeVersions.ts';
 import { requireTool } from '../support/requireTool.ts';
-import { failureOf } from './helpers.ts';
+import { type Body, failureOf, run } from './helpers.ts';
 
 const PROGRAM = `
 const { simulate } = require('faultline/test');
@@ -32,12 +32,12 @@ run(async (sim) => {
   }).catch(() => {}),
 );`;
 
-/** Returns the path of the compiled add-on. */
-const compile = (): string => {
+/** Returns the path of the compiled add-on. `more` is further C code. */
+const compile = (more = ''): string => {
   const folder = mkdtempSync(join(tmpdir(), 'faultline-add-on-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'addOn.node');
-  execFileSync('gcc', ['-shared', '-fPIC', '-o', file, 'test/binary/programs/addOn.c']);
+  execFileSync('gcc', ['-shared', '-fPIC', '-o', file, 'test/binary/programs/addOn.c', '-xc', '-'], { input: more });
   return file;
 };
 
@@ -47,6 +47,16 @@ requireTool('gcc', () => {
       const output = execFileSync(node, ['--input-type=commonjs', '--eval', PROGRAM, compile()], { encoding: 'utf8' });
       expect(output).toBe('[ undefined, 2023 ] 0\n01234567\n2023\n');
     });
+  });
+
+  test('a program may load an add-on, unless it has SQLite behind functions that are not understood', async () => {
+    const starting = (addOn: string): Body => {
+      writeFileSync(`${addOn}.cjs`, `try { require(${JSON.stringify(addOn)}); } catch {}`);
+      return (sim) => sim.start('a', `${addOn}.cjs`);
+    };
+    await run(starting(compile()));
+    const { message } = await failureOf(starting(compile('void sqlite3_open(void) {}')));
+    expect(message).toMatch(/^addOn.node: .*this binding of SQLite.*':memory:'/);
   });
 
   test("an add-on's job that never finishes is refused by its name", { tags: 'nightly' }, async () => {

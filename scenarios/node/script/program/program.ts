@@ -11,7 +11,6 @@ import { consoleOf } from '../../runtime/appConsole.ts';
 import { randomFraction } from '../../runtime/appCrypto.ts';
 import { AppModules, insidePath } from '../../runtime/appModules.ts';
 import type { AppDisk } from '../../runtime/disk/appDisk.ts';
-import { nodeRequire } from '../../runtime/modules/nodeRequire.ts';
 import { LoadProblems } from '../../runtime/modules/loadProblems.ts';
 import { Exited, signalStatus, uncaughtListeners } from '../../runtime/processEnd.ts';
 import { signalNumber } from '../../runtime/processFacts.ts';
@@ -24,6 +23,7 @@ import { builtinsOf } from './programBuiltins.ts';
 import type { ProgramCode } from './programCode.ts';
 import { createProcess } from './programProcess.ts';
 import { bridgeClasses, createRealm } from './programRealm.ts';
+import { loadAddOn } from './sqliteFiles.ts';
 
 const STATUS_MASK = 0xff;
 
@@ -68,8 +68,7 @@ export class Program implements ProcessOwner {
     this.modules = Object.assign(new AppModules(realm, code.compiled, this.problems, builtin), {
       main: code.entry.file,
       loaded: (path: string, exports: unknown) => guardModule(path, () => exports),
-      // An add-on loads once for the whole test process.
-      loadAddOn: (path: string) => runOutsideScript(() => nodeRequire(path)),
+      loadAddOn: (path: string) => loadAddOn(script, path),
     });
     this.process = createProcess(script, {
       ...{ env, builtin, say, argv: [code.entry.file, ...args] },

@@ -14,6 +14,7 @@ import { filesOf } from '../../runtime/disk/appFiles.ts';
 import type { LoaderRealm } from '../../runtime/runtime.ts';
 import { loaderMembers, realProcess } from '../../internals/process.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
+import { guardBuiltInSqlite } from './sqliteFiles.ts';
 
 type Members = Readonly<Record<string, unknown>>;
 
@@ -113,6 +114,10 @@ const MAKERS: Readonly<Record<string, (parts: ProgramParts, builtin: (name: stri
   fs: fileSystemOf,
   'fs/promises': (_, builtin) => (builtin('fs') as Members)['promises'],
   os: (parts) => copyOf('os', machineOf(parts)),
+  sqlite: () => {
+    guardBuiltInSqlite(real('sqlite'));
+    return copyOf('sqlite');
+  },
   tty: () => copyOf('tty', { isatty: () => false }),
   async_hooks: (parts) => copyOf('async_hooks', { AsyncLocalStorage: storageOf(parts) }),
   worker_threads: () =>
