@@ -1,20 +1,22 @@
 /**
- * Tests that a body sends nothing to a real database. The libraries are published ones, as the lock file of the folder
- * `databases` has them, and the oracle is a server that keeps all it receives.
+ * Tests that a body sends nothing to a real database, and that a program changes no real SQLite file. The libraries are
+ * published ones, as the lock file of the folder `databases` has them.
  */
 import { execFile } from 'node:child_process';
+import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
 import { NEWEST_NODE } from '../support/nodeVersions.ts';
 import { fewerInCi } from '../support/tiers.ts';
+import { outsideNpm } from './outsideNpm.ts';
 import { INSTALL_MS, installLocked } from './scriptRunners.ts';
 
 const PROJECT = join(inject('fromTarball'), '../databases');
 
 const OWN_CLIENT = 'a client of its own';
 const POOLS = [
-  ...['pg', 'pg with callbacks', 'mysql2', 'mysql2/promise', 'mongodb', 'postgres.js', 'postgres.js as CommonJS'],
+  ...['pg', 'pg with callbacks', 'mysql2', 'mysql2/promise', 'mongodb', 'postgres.js', 'postgres.js 3'],
   ...['knex', 'sequelize', 'generic-pool', OWN_CLIENT],
 ];
 const BUSY_LATER = 'busy once the body has begun';
@@ -73,11 +75,13 @@ describe.concurrent('a pool from outside the body', () => {
   });
 
   test.for([
-    ['pg', 'first', /^works$/],
-    ['mysql2', 'last', /^works$/],
-    ['postgres.js', 'last', /a body .* has used postgres/],
-  ] as const)('a query for the reserved connection of %s fails the test', async ([pool, order, after]) => {
-    expect(await resultOf(pool, 'reserved', 'forgets', order)).toEqual({
+    ['pg', 'reserved', 'first', /^works$/],
+    ['mysql2', 'reserved', 'last', /^works$/],
+    ['mongodb', BUSY_LATER, 'first', /^works$/],
+    ['postgres.js', 'reconnecting', 'first', /a body .* has used postgres/],
+    ['postgres.js', 'reconnecting', 'last', /a body .* has used postgres/],
+  ] as const)('a query for %s, %s, fails the test, with Faultline loaded %s', async ([pool, state, order, after]) => {
+    expect(await resultOf(pool, state, 'forgets', order)).toEqual({
       error: expect.stringMatching(/does not support real connections/),
       isSent: false,
       after: expect.stringMatching(after),
@@ -95,4 +99,29 @@ describe.concurrent('a pool from outside the body', () => {
     for (const node of [process.execPath, NEWEST_NODE])
       expect(await outputOf(['bystanders.cjs', order], node)).toBe("fetched 'own'\n".repeat(2));
   });
+});
+
+describe.concurrent('SQLite in a program', () => {
+  const expectRefusals = async (driver: string, node?: string): Promise<void> => {
+    const counts = JSON.parse(await outputOf(['sqlite.cjs', driver], node)) as { refused: number; equal: number };
+    expect(Math.min(counts.refused, counts.equal)).toBeGreaterThan(15);
+  };
+
+  test('node:sqlite changes no file, and works in memory', () => expectRefusals('node:sqlite', NEWEST_NODE));
+
+  test('libsql changes no file, and works in memory', () => expectRefusals('libsql'));
+
+  // Their packages have no binaries, so they are compiled with the headers of this Node.js.
+  test.for(['better-sqlite3', 'sqlite3'])(
+    '%s changes no file, and works in memory',
+    { tags: 'nightly' },
+    async (name) => {
+      const headers = `--nodedir=${join(realpathSync(process.execPath), '../..')}`;
+      await promisify(execFile)(join(PROJECT, 'node_modules/.bin/node-gyp'), ['rebuild', '--loglevel=error', headers], {
+        cwd: join(PROJECT, 'node_modules', name),
+        env: { ...outsideNpm(), CFLAGS: '-O0', CXXFLAGS: '-O0' },
+      });
+      await expectRefusals(name);
+    },
+  );
 });

@@ -13,6 +13,9 @@ const { prototype } = net.Socket;
 /** Returns the native handle of a socket, a server or a compression stream. */
 export const handleOf = (owner: object): object | null => (Reflect.get(owner, '_handle') as object | undefined) ?? null;
 
+/** Whether a server has accepted the socket. */
+export const isAccepted = (socket: net.Socket): boolean => Boolean(Reflect.get(socket, 'server'));
+
 export const setHandle = (server: net.Server, handle: object): void => void Reflect.set(server, '_handle', handle);
 
 /** Makes a server forget its handle and its connections, so that it can listen again. */

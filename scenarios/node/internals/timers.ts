@@ -16,6 +16,9 @@ export const scheduleOf = (timeout: NodeJS.Timeout): { readonly delayMs: number;
   return { delayMs, repeats: repeat !== null };
 };
 
+/** Whether a timer has neither fired for the last time, nor been cleared. */
+export const isTimeoutPending = (timeout: NodeJS.Timeout): boolean => !(timeout as TimeoutFields)._destroyed;
+
 /** Calls a timer's callback, and returns true, unless the timer has been cleared. */
 export const fireTimeout = (timeout: NodeJS.Timeout): boolean => {
   const fields = timeout as TimeoutFields;

@@ -1,6 +1,8 @@
 /** Reads the stack without formatting it, and without touching the `Error` of the test runner. */
+import { fileURLToPath } from 'node:url';
 import { runInNewContext } from 'node:vm';
 import { LOADER_FILE } from '../internals/asyncResources.ts';
+import { isFaultlineFile } from '../runtime/userFrames.ts';
 
 type Capture = (below: (...args: never) => unknown, count: number) => readonly NodeJS.CallSite[];
 
@@ -14,6 +16,14 @@ export const callSites: Capture = runInNewContext(`
     return holder.stack;
   }
 `) as Capture;
+
+/** Returns the path of the innermost of those frames that belongs neither to Node.js nor to Faultline. */
+export const callerFile = (...frames: Parameters<Capture>): string | undefined => {
+  const file = callSites(...frames)
+    .map((site) => site.getFileName() ?? '')
+    .find((one) => !/^node:|^$/.test(one) && !isFaultlineFile(one));
+  return file?.startsWith('file:') === true ? fileURLToPath(file) : file;
+};
 
 const RUNNER_LOADER_FILE = /[\\/](?:vite-node|jest-runtime)[\\/]|[\\/]vite(?:st)?[\\/].*module-(?:runner|evaluator)/;
 

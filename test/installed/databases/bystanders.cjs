@@ -10,7 +10,9 @@ const main = async () => {
   if (process.argv[2] === 'first') require('faultline/test');
   const [lines, silent, postgres] = await Promise.all(['lines', 'lines', 'postgres'].map(startServer));
   silent.holds = () => true;
-  const web = http.createServer((request, response) => (request.url === '/events' ? response.write('.') : response.end()));
+  const web = http.createServer((request, response) =>
+    request.url === '/events' ? response.write('.') : response.end(),
+  );
   await once(web.listen(0, '127.0.0.1'), 'listening');
   const url = `http://127.0.0.1:${web.address().port}`;
   await (await fetch(url)).text();

@@ -66,9 +66,9 @@ module.exports = {
     'postgres',
     postgres(async () => (await import('postgres')).default),
   ),
-  'postgres.js as CommonJS': pool(
+  'postgres.js 3': pool(
     'postgres',
-    postgres(() => require('postgres')),
+    postgres(() => require('postgres3')),
   ),
   knex: pool('postgres', (place) => {
     const options = { client: 'pg', version: '16', connection: { ...place, ...LOGIN }, pool: { min: 0, max: 1 } };

@@ -74,6 +74,8 @@ const main = async () => {
       () => null,
       ({ message }) => message.replace(`:${server.place.port}`, ':PORT'),
     );
+  // A library that has lost a reserved connection may throw.
+  process.on('uncaughtException', ignore);
   server.release();
   await Promise.resolve(end?.()).catch(ignore);
   // A long query also flushes a buffer of writes.

@@ -9,7 +9,13 @@ const mysqlPacket = (sequence, text) => Buffer.concat([int32(text.length + seque
 const MYSQL_GREETING = `\x0a8.0.0\0\x01\0\0\0aaaaaaaa\0\x0f\xa2\x21\x02\0\x08\0\x15${'\0'.repeat(10)}aaaaaaaaaaaa\0mysql_native_password\0`;
 
 const mongoReply = (request) => {
-  const document = require('mongodb').BSON.serialize({ ok: 1, n: 1, ismaster: true, minWireVersion: 0, maxWireVersion: 17 });
+  const document = require('mongodb').BSON.serialize({
+    ok: 1,
+    n: 1,
+    ismaster: true,
+    minWireVersion: 0,
+    maxWireVersion: 17,
+  });
   const isLegacy = request.readInt32LE(12) === 2004;
   const fields = isLegacy ? [1, 0, 0, 0, 0, 1].map(int32) : [int32(2013), Buffer.alloc(5)];
   const rest = Buffer.concat([int32(1), request.subarray(4, 8), ...fields, document]);
@@ -17,13 +23,8 @@ const mongoReply = (request) => {
 };
 
 const PROTOCOLS = {
-  postgres: {
-    replyTo: (data) => bytes(`${data[0] === 0 ? 'R\0\0\0\x08\0\0\0\0' : 'C\0\0\0\x07OK\0'}Z\0\0\0\x05I`),
-  },
-  mysql: {
-    greeting: mysqlPacket(0, MYSQL_GREETING),
-    replyTo: (data) => mysqlPacket(data[3] + 1, '\0\0\0\x02\0\0\0'),
-  },
+  postgres: { replyTo: (data) => bytes(`${data[0] === 0 ? 'R\0\0\0\x08\0\0\0\0' : 'C\0\0\0\x07OK\0'}Z\0\0\0\x05I`) },
+  mysql: { greeting: mysqlPacket(0, MYSQL_GREETING), replyTo: (data) => mysqlPacket(data[3] + 1, '\0\0\0\x02\0\0\0') },
   mongo: { replyTo: mongoReply },
   lines: { replyTo: () => 'OK\n' },
 };

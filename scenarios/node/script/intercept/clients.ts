@@ -14,6 +14,7 @@ import { OF_ANOTHER_RUN, checkUse } from '../borrowing.ts';
 import { currentProcess, runAsClient, wakingProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { refuseRealConnection } from './realConnections.ts';
+import { createdByScripts, guardRealLibraries } from './realLibraries.ts';
 import { type InterceptedCall, intercept, sourceOf } from './replace.ts';
 
 /** Match the files that export a class of clients, pipelines or pools. */
@@ -37,7 +38,6 @@ interface Client {
 
 const { cache } = createRequire(import.meta.url);
 const owners = new WeakMap<Client, ScriptProcess>();
-const createdByScripts = new WeakSet<Client>();
 /** The command objects of ioredis that scripts have created. */
 const scriptCommands = new WeakSet<object>();
 const guarded = new WeakSet<object>();
@@ -120,4 +120,5 @@ export const guardClients = (): void => {
 
 export const guardLoadedClients = (): void => {
   for (const file of Object.keys(cache)) guardModule(file, () => cache[file]?.exports);
+  guardRealLibraries();
 };

@@ -11,8 +11,6 @@ import { HOOK_DISPATCHER_FILE, IMPORT_FRAME } from '../../internals/asyncResourc
 import { callSites, isInLoader } from '../callSites.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 
-/** The number of stack frames needed to find a promise's creator, which may be below the hook dispatcher. */
-const CREATOR_FRAMES = 2;
 const FRAMES_MAX = 50;
 
 /** Matches the name and file of the functions that implement `import()` in Vite, vite-node and Vitest. */
@@ -33,14 +31,14 @@ export const divert = (promise: Promise<unknown>, other: Promise<unknown>): void
 
 /**
  * Tracks a promise if it comes from `import()`. `hook` is the V8 promise hook, which must call this function for each
- * new promise that has no parent promise.
+ * new promise that has no parent promise. `sites` are the first frames below the hook.
  */
 export const watchImport = (
   process: ScriptProcess,
   promise: Promise<unknown>,
+  sites: readonly NodeJS.CallSite[],
   hook: (...args: never) => void,
 ): void => {
-  const sites = callSites(hook, CREATOR_FRAMES);
   const depth = HOOK_DISPATCHER_FILE.test(sites[0]?.getFileName() ?? '') ? 1 : 0;
   const [creator, { imports, isInTurn, realWork }] = [sites[depth], process.loop];
   if (creator !== undefined && imports.size === 0 && REQUESTER.test(nameOf(creator))) {

@@ -9,17 +9,22 @@ import timers from 'node:timers';
 import tls from 'node:tls';
 import { connectOptionsOf } from '../../runtime/nodeTcp.ts';
 import { LISTEN_METHOD, setHandle } from '../../internals/sockets.ts';
+import { callerFile } from '../callSites.ts';
 import { wakingProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { ANY_ADDRESS } from '../peers.ts';
 import { interceptHttpClients } from './httpClients.ts';
 import { ServerHandle } from './serverHandle.ts';
 import { refuseRealConnection } from './realConnections.ts';
+import { addSimulatedClient } from './realLibraries.ts';
+import { followNewSocket } from './realSockets.ts';
 import { type InterceptedCall, intercept } from './replace.ts';
 import { isSimulatedAddress, onlySimulated } from './simulatedAddresses.ts';
 import { hasRealHandle, secureSocket, simulateSocket } from './simulatedSocket.ts';
 
 const PORT_MAX = 65_535;
+/** Enough frames to reach the caller of `net.connect` or `tls.connect`. */
+const CALLER_FRAMES = 12;
 const MOCK_IT = 'mock it, or call it before or after simulate()';
 
 /**
@@ -27,10 +32,14 @@ const MOCK_IT = 'mock it, or call it before or after simulate()';
  * to `socket.connect` as one array.
  */
 const connectUnlessSimulated = ({ self, args, real }: InterceptedCall): unknown => {
-  const { host, port } = connectOptionsOf(args.flat());
+  const { host, port, path } = connectOptionsOf(args.flat());
   const waker = wakingProcess();
   if (waker !== undefined) refuseRealConnection(waker);
-  if (!isSimulatedAddress(String(host), Number(port))) return real(...args);
+  if (!isSimulatedAddress(String(host), Number(port))) {
+    const opened = real(...args) as net.Socket;
+    followNewSocket(opened, path || (port === undefined ? 'a server' : `${host ?? 'localhost'}:${port}`));
+    return opened;
+  }
   const socket = Object.assign(self instanceof net.Socket ? self : new net.Socket(), { connecting: true });
   timers.setImmediate(() => socket.destroy(onlySimulated('net.connect', `${host}:${port}`)));
   return socket;
@@ -58,6 +67,7 @@ const connectSimulated = (process: ScriptProcess, { self, args, real }: Intercep
       'specify a host and port. A native client, such as valkey-glide, needs up(), which has real ports',
     );
   simulateSocket(socket);
+  addSimulatedClient(callerFile(connectSimulated, CALLER_FRAMES));
   const [name, number] = [host || 'localhost', Number(port)];
   // Node.js throws for a port that is not valid. A machine of the script has every port.
   if (!(number >= 0 && number <= PORT_MAX) || process.peers.addressOf(name, number) !== undefined) return real(...args);

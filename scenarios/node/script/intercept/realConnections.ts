@@ -7,16 +7,20 @@
 import net from 'node:net';
 import { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { ScenarioError } from '../../../../engine/core/errors.ts';
+import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 import { WRITE_METHOD, handleOf } from '../../internals/sockets.ts';
-import { runOutsideScript, wakingProcess } from '../context.ts';
+import { runOutsideScript } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { activeHandles, isBuiltinLoaded, realProcess } from '../../internals/process.ts';
-import { type InterceptedCall, intercept } from './replace.ts';
+import { busyConnection, followOldSocket, noteWrite } from './realSockets.ts';
+import { type InterceptedCall, guardCalls } from './replace.ts';
 import { TcpHandle } from './tcpHandle.ts';
 
-/** How long, in real time, a new connection must be silent before its handshake counts as finished. */
+/** The real time between two looks at a busy connection. */
 const QUIET_MS = 25;
-const QUIET_CHECKS_MAX = 40;
+/** How long a body waits for a busy connection. It is well below the default timeouts of Vitest and Jest. */
+const BUSY_MS_MAX = 2000;
 
 export const refuseRealConnection = ({ refuse }: ScriptProcess): never =>
   refuse('socket.write', 'real connections', 'create a Redis client inside the body, and mock others');
@@ -29,12 +33,10 @@ const guardedWrite = (process: ScriptProcess, { self, args, real }: InterceptedC
   return fd === 1 || fd === 2 || isLoaderPipe ? runOutsideScript(() => real(...args)) : refuseRealConnection(process);
 };
 
-/** Applies `guard` to a script's calls of `owner[name]`, and to those of other code that a script has woken. */
-const guardCalls = (owner: object, name: string, guard: typeof guardedWrite): void =>
-  intercept(owner, name, guard, (call) => {
-    const process = wakingProcess();
-    return process === undefined ? call.real(...call.args) : guard(process, call);
-  });
+const realWrite = ({ self, args, real }: InterceptedCall): unknown => {
+  noteWrite(self as net.Socket);
+  return real(...args);
+};
 
 let http2Session: object | undefined;
 
@@ -49,7 +51,7 @@ const http2SessionPrototype = (): object | undefined => {
 
 export const guardRealConnections = (): void => {
   // The second catches callers that have kept `write` from before, or that use the one of `Duplex`.
-  for (const name of ['write', WRITE_METHOD]) guardCalls(net.Socket.prototype, name, guardedWrite);
+  for (const name of ['write', WRITE_METHOD]) guardCalls(net.Socket.prototype, name, guardedWrite, realWrite);
   guardCalls(net.Socket.prototype, 'end', (process, call) => {
     const [data] = call.args;
     return data && typeof data !== 'function' ? guardedWrite(process, call) : call.real(...call.args);
@@ -60,22 +62,21 @@ export const guardRealConnections = (): void => {
   );
 };
 
-const awaited = new WeakSet<net.Socket>();
-
-const isNewlyConnecting = (handle: unknown): handle is net.Socket =>
-  handle instanceof net.Socket && handle.connecting && !awaited.has(handle);
-
 /**
- * Waits, for about a second at most, until the real sockets that are connecting have finished their handshakes. Until
- * then, their clients would queue a body's request, and send it later from a callback that is not the body's.
+ * Waits until no real connection is busy, and rejects if one stays so. Its client would queue a body's request, and send
+ * it later from a callback that is not the body's.
  */
 export const awaitRealConnections = async (): Promise<void> => {
-  const sockets = activeHandles().filter(isNewlyConnecting);
-  for (const socket of sockets) awaited.add(socket);
-  const trafficOf = (): number => sockets.reduce((sum, socket) => sum + socket.bytesRead + socket.bytesWritten, 0);
-  for (let checks = 0, before = -1; sockets.length > 0 && checks < QUIET_CHECKS_MAX; checks++) {
-    if (before === trafficOf() && !sockets.some(({ connecting }) => connecting)) return;
-    before = trafficOf();
+  for (const handle of activeHandles()) followOldSocket(handle);
+  // A handshake has pauses, so a connection that was busy must be idle twice in a row.
+  for (let waitedMs = 0, wasBusy = false; ; waitedMs += QUIET_MS) {
+    const busy = busyConnection();
+    if (busy === null && !wasBusy) return;
+    if (busy !== null && waitedMs >= BUSY_MS_MAX)
+      throw new ScenarioError(
+        `simulate: ${busy} after ${BUSY_MS_MAX / MS_PER_SECOND} s, so its client could queue a request of the body and send it to the real server; await its work or close it before simulate(), or mock that client`,
+      );
+    wasBusy = busy !== null;
     await sleep(QUIET_MS);
   }
 };

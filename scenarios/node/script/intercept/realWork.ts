@@ -20,13 +20,16 @@ import {
   hasCallback,
 } from '../../internals/asyncResources.ts';
 import { callSites, withFrames } from '../callSites.ts';
-import { currentProcess, resumeInScript, runOutsideScript } from '../context.ts';
+import { currentProcess, resumeInScript, runOutsideScript, wakingProcess } from '../context.ts';
 import type { EventLoop } from '../eventLoop.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { divert, watchImport } from './imports.ts';
 import { adoptTimeout } from './nodeTimeouts.ts';
+import { checkPromiseCreator } from './realLibraries.ts';
 
 const FRAMES_MAX = 30;
+/** Enough frames to find a promise's creator, which may be below the hook dispatcher and `new Promise`. */
+const CREATOR_FRAMES = 3;
 const NEVER = new Promise(() => {});
 
 /** The action to run when each asynchronous resource calls back. */
@@ -128,12 +131,18 @@ const onCallback = (): void => {
 
 const onPromise = (promise: Promise<unknown>, parent: Promise<unknown> | undefined): void => {
   const process = currentProcess();
+  const waker = process === undefined && parent === undefined ? wakingProcess() : undefined;
+  if (waker !== undefined) checkPromiseCreator(waker, callSites(onPromise, CREATOR_FRAMES));
   if (process === undefined || process.loop.state === 'ended') return;
   const { loop } = process;
   if (loop.imports.size + loop.requireDepth > 0) loaderPromises.add(promise);
   // An endless promise loop cannot be stopped by throwing from this hook, so make its next promise never settle.
   if (loop.countStep() !== null) divert(promise, NEVER);
-  else if (parent === undefined && process.program === null) watchImport(process, promise, onPromise);
+  else if (parent === undefined && process.program === null) {
+    const sites = callSites(onPromise, CREATOR_FRAMES);
+    checkPromiseCreator(process, sites);
+    watchImport(process, promise, sites, onPromise);
+  }
 };
 
 const resourceHook = createHook({ init: onResource, before: onCallback });

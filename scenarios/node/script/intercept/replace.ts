@@ -6,7 +6,7 @@
  * gets a proxy of its own around the first. Intercepting one property twice is an error.
  */
 import { assert } from '../../../../engine/core/errors.ts';
-import { currentProcess, runOutsideScript } from '../context.ts';
+import { currentProcess, runOutsideScript, wakingProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 
 export type AnyFunction = (...args: readonly unknown[]) => unknown;
@@ -106,6 +106,18 @@ const trapsOf = (inScript: InScript, elsewhere?: Elsewhere): ProxyHandler<AnyFun
 /** Redirects calls of `owner[name]` to `inScript` inside a script, and to `elsewhere`, if given, outside it. */
 export const intercept = (owner: object, name: string, inScript: InScript, elsewhere?: Elsewhere): void =>
   replace(owner, name, trapsOf(inScript, elsewhere));
+
+/** Like `intercept`, but `guard` also gets the calls of other code that a script has woken. */
+export const guardCalls = (
+  owner: object,
+  name: string,
+  guard: InScript,
+  elsewhere: Elsewhere = ({ args, real }) => real(...args),
+): void =>
+  intercept(owner, name, guard, (call) => {
+    const process = wakingProcess();
+    return process === undefined ? elsewhere(call) : guard(process, call);
+  });
 
 /** Redirects a script's reads of a property that `owner` defines with a getter. */
 export const interceptGetter = (owner: object, name: string, inScript: InScript): void => {

@@ -11,10 +11,16 @@ import tls from 'node:tls';
 import { expect, onTestFinished, test } from 'vitest';
 import * as resources from '../../../../scenarios/node/internals/asyncResources.ts';
 import { requestPrototypes, resolverBinding } from '../../../../scenarios/node/internals/dns.ts';
+import { filesOfFunctions } from '../../../../scenarios/node/internals/functionFiles.ts';
 import * as web from '../../../../scenarios/node/internals/http.ts';
 import * as own from '../../../../scenarios/node/internals/process.ts';
 import * as sockets from '../../../../scenarios/node/internals/sockets.ts';
-import { fireTimeout, scheduleOf, suspendTimeout } from '../../../../scenarios/node/internals/timers.ts';
+import {
+  fireTimeout,
+  isTimeoutPending,
+  scheduleOf,
+  suspendTimeout,
+} from '../../../../scenarios/node/internals/timers.ts';
 import { ZLIB_HANDLES } from '../../../../scenarios/node/internals/zlib.ts';
 import { ServerHandle } from '../../../../scenarios/node/script/intercept/serverHandle.ts';
 import { TcpHandle } from '../../../../scenarios/node/script/intercept/tcpHandle.ts';
@@ -87,6 +93,11 @@ const INTERNALS: Record<string, Record<string, () => unknown>> = {
       await connected(socket, (await quietServer()).port);
       expect(handles.map((handle) => handle === sockets.handleOf(socket))).toEqual([true]);
     },
+    'gives an accepted socket its server': async () => {
+      const { server, port } = await quietServer();
+      const [[accepted], client] = await Promise.all([once(server, 'connection'), connected(new net.Socket(), port)]);
+      expect([accepted, client].map(sockets.isAccepted)).toEqual([true, false]);
+    },
     'sends every write through one method': async () => {
       const socket = await connected(new net.Socket(), (await quietServer()).port);
       const written: unknown[] = [];
@@ -148,8 +159,18 @@ const INTERNALS: Record<string, Record<string, () => unknown>> = {
       expect(scheduleOf(timeout)).toEqual({ delayMs: 70, repeats: true });
       suspendTimeout(timeout);
       const fired = fireTimeout(timeout);
+      expect(isTimeoutPending(timeout)).toBe(true);
       clearInterval(timeout);
+      expect(isTimeoutPending(timeout)).toBe(false);
       expect([fired, fireTimeout(timeout), calls, timeout.hasRef()]).toEqual([true, false, ['a'], false]);
+    },
+  },
+  'functionFiles.ts': {
+    'knows the file of a function, also of a bound one': () => {
+      const require = createRequire(import.meta.url);
+      const { alea } = require('seedrandom') as { alea: () => void };
+      const file = require.resolve('seedrandom/lib/alea.js');
+      expect(filesOfFunctions([alea, net.connect, alea.bind(null)])).toEqual([file, file]);
     },
   },
   'zlib.ts': {
@@ -173,6 +194,17 @@ const INTERNALS: Record<string, Record<string, () => unknown>> = {
         true,
         true,
       ]);
+    },
+    'opens the connections of its HTTP clients in known functions': async () => {
+      const { port } = await quietServer();
+      const stack = await new Promise<string | undefined>((resolve) => {
+        const createConnection = () => (resolve(new Error().stack), net.connect(port, '127.0.0.1'));
+        http
+          .request({ createConnection })
+          .on('error', () => {})
+          .destroy();
+      });
+      expect(stack?.split(/\n +at /).some((frame) => resources.HTTP_CLIENT_FRAME.test(frame))).toBe(true);
     },
     'has the files and functions that stacks are searched for': () => {
       const files = Object.keys(own.nodeBinding('natives') ?? {}).map((name) => `node:${name}`);
