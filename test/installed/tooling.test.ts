@@ -3,23 +3,28 @@
  * lock file of the folder `tooling` has them.
  */
 import { execFile, spawn } from 'node:child_process';
-import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify, stripVTControlCharacters } from 'node:util';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
+import { readPage } from '../support/manualPages.ts';
 import { NEWEST_NODE } from '../support/nodeVersions.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { INSTALL_MS, installLocked } from './scriptRunners.ts';
 
 const PROJECT = join(inject('fromTarball'), '../tooling');
-const [VITEST, JEST, C8, FAULTLINE] = ['vitest/vitest.mjs', 'jest/bin/jest.js', 'c8/bin/c8.js', 'faultline/bin/faultline'].map(
-  (file) => join(PROJECT, 'node_modules', file),
-) as [string, string, string, string];
+const [VITEST, JEST, C8, FAULTLINE] = [
+  'vitest/vitest.mjs',
+  'jest/bin/jest.js',
+  'c8/bin/c8.js',
+  'faultline/bin/faultline',
+].map((file) => join(PROJECT, 'node_modules', file)) as [string, string, string, string];
 
 const folderWith = (name: string, files: Readonly<Record<string, string>>): string => {
   const folder = join(PROJECT, name);
   mkdirSync(folder, { recursive: true });
-  for (const [file, text] of Object.entries({ 'package.json': '{}', ...files })) writeFileSync(join(folder, file), text);
+  for (const [file, text] of Object.entries({ 'package.json': '{}', ...files }))
+    writeFileSync(join(folder, file), text);
   return folder;
 };
 
@@ -67,13 +72,24 @@ const TOOLS = [
     loads: ['cjs'],
     argv: [JEST, '--coverage', '--coverageProvider=v8', '--coverageReporters=lcovonly'],
   },
-  { name: 'c8', head: NODE_TEST, file: 'all.test.js', loads: ['cjs', 'mjs'], argv: [C8, '--reporter=lcovonly', process.execPath, 'all.test.js'] },
+  {
+    name: 'c8',
+    head: NODE_TEST,
+    file: 'all.test.js',
+    loads: ['cjs', 'mjs'],
+    argv: [C8, '--reporter=lcovonly', process.execPath, 'all.test.js'],
+  },
   {
     name: 'node --test',
     head: NODE_TEST,
     file: 'all.test.js',
     loads: ['cjs', 'mjs'],
-    argv: ['--test', '--experimental-test-coverage', '--test-reporter=lcov', '--test-reporter-destination=coverage/lcov.info'],
+    argv: [
+      '--test',
+      '--experimental-test-coverage',
+      '--test-reporter=lcov',
+      '--test-reporter-destination=coverage/lcov.info',
+    ],
   },
 ];
 
@@ -90,10 +106,17 @@ beforeAll(() => installLocked('tooling', PROJECT), INSTALL_MS);
 
 describe.concurrent('the programs of sim.start', () => {
   test.for(TOOLS)('add no line that never ran to the coverage of $name', async ({ name, head, file, loads, argv }) => {
-    const imported = Object.keys(SERVICES).filter((one) => one.startsWith('both') && loads.includes(one.split('.')[1] ?? ''));
+    const imported = Object.keys(SERVICES).filter(
+      (one) => one.startsWith('both') && loads.includes(one.split('.')[1] ?? ''),
+    );
     const tests = [
-      ...Object.keys(SERVICES).map((one) => `test('starts ${one}', () => ${starting(one)}${head === NODE_TEST ? '' : ', 120_000'});`),
-      ...imported.map((one) => `test('loads ${one}', async () => void (await ${name === 'Jest' ? 'require' : 'import'}('./${one}')));`),
+      ...Object.keys(SERVICES).map(
+        (one) => `test('starts ${one}', () => ${starting(one)}${head === NODE_TEST ? '' : ', 120_000'});`,
+      ),
+      ...imported.map(
+        (one) =>
+          `test('loads ${one}', async () => void (await ${name === 'Jest' ? 'require' : 'import'}('./${one}')));`,
+      ),
     ];
     const folder = folderWith(`coverage of ${name}`, { ...SERVICES, [file]: [head, ...tests].join('\n') });
     mkdirSync(join(folder, 'coverage'));
@@ -142,21 +165,35 @@ describe.concurrent('the programs of sim.start', () => {
     },
   );
 
-  test.for(['Vitest', 'node --test'])('run again after each edit in the watch mode of %s', async (name, { onTestFinished }) => {
-    const isVitest = name === 'Vitest';
-    const cwd = isVitest ? await vitestProject('watch') : folderWith('node watch', { ...EDITED, 'service.test.js': NODE_TEST + PRINTS });
-    const child = isVitest
-      ? spawn(process.execPath, [VITEST, '--watch', '--no-isolate', '--testTimeout=120000'], { cwd })
-      : spawn(NEWEST_NODE, ['--test', '--watch', '--test-reporter=spec'], { cwd });
-    onTestFinished(() => void child.kill());
-    let output = '';
-    child.stdout.on('data', (data) => (output += stripVTControlCharacters(String(data))));
-    const ran = (values: string) =>
-      expect.poll(() => output, { timeout: 120_000 }).toMatch(new RegExp(`printed ${values}\\n[^]*(?:Waiting for|duration_ms)`));
-    await ran('0 0 0');
-    for (const [file, text, values] of EDITS) {
-      appendFileSync(join(cwd, file), text);
-      await ran(values);
-    }
+  test('are named by faultline new with the setting of the guide, if the project has a configuration', async () => {
+    const folder = folderWith('configured', { 'vite.config.ts': 'export default {};' });
+    const [setting] = /forceRerunTriggers: .*/.exec(readPage('docs/guides/services.md')) ?? [];
+    expect(await outputOf(folder, [FAULTLINE, 'new', 'starter.test.ts'])).toContain(`vite.config.ts:\n  ${setting}`);
+    expect(readdirSync(folder)).toEqual(['package.json', 'starter.test.ts', 'vite.config.ts']);
   });
+
+  test.for(['Vitest', 'node --test'])(
+    'run again after each edit in the watch mode of %s',
+    async (name, { onTestFinished }) => {
+      const isVitest = name === 'Vitest';
+      const cwd = isVitest
+        ? await vitestProject('watch')
+        : folderWith('node watch', { ...EDITED, 'service.test.js': NODE_TEST + PRINTS });
+      const child = isVitest
+        ? spawn(process.execPath, [VITEST, '--watch', '--no-isolate', '--testTimeout=120000'], { cwd })
+        : spawn(NEWEST_NODE, ['--test', '--watch', '--test-reporter=spec'], { cwd });
+      onTestFinished(() => void child.kill());
+      let output = '';
+      child.stdout.on('data', (data) => (output += stripVTControlCharacters(String(data))));
+      const ran = (values: string) =>
+        expect
+          .poll(() => output, { timeout: 120_000 })
+          .toMatch(new RegExp(`printed ${values}\\n[^]*(?:Waiting for|duration_ms)`));
+      await ran('0 0 0');
+      for (const [file, text, values] of EDITS) {
+        appendFileSync(join(cwd, file), text);
+        await ran(values);
+      }
+    },
+  );
 });

@@ -159,6 +159,18 @@ describe('a start', () => {
       expect(output).toContain('Uncaught RangeError: planted');
     }));
 
+  test.each(['mjs', 'ts'])('runs the current text of a module that its .%s file imports', async (extension) => {
+    const imported = fileWith('export let value = 1;', extension);
+    const barrel = fileWith(`export * from ${JSON.stringify(imported)};`, extension);
+    const file = fileWith(`import { value } from ${JSON.stringify(barrel)}; console.log(value);`, extension);
+    const prints = (text: string) => run(async (sim) => expect((await sim.start('a', file)).output).toEqual([text]));
+    await prints('1');
+    writeFileSync(imported, 'export let value = 22;');
+    await prints('22');
+    writeFileSync(barrel, 'export let value = 3;');
+    await prints('3');
+  });
+
   test('gets its mocks', () =>
     run(async (sim) => {
       const mocks = fileWith(`export const modules = { pg: { query: () => 1 } }; export const globals = { extra: 2 };`);
@@ -223,6 +235,11 @@ describe('a test fails', () => {
     [/crashed: module.register: /, start("import { register } from 'module'; register('x')")],
     [/nothing is simulated at absent:80/, start("await fetch('http://absent/').catch(() => {})")],
   ])('with %s', async ([message, body]) => expect((await failureOf(body)).message).toMatch(message));
+
+  test('at an error of Node.js, with the path of the program', async () => {
+    const file = fileWith("\nnew URL('nowhere');", "with ' and space.mjs");
+    expect((await failureOf((sim) => sim.start('a', file))).stack).toContain(`${file}:2:1`);
+  });
 
   test('when everyFault kills a program between two commands, and names the source line', async () => {
     const { message } = await failureOf(async (sim) => {

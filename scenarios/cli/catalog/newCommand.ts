@@ -2,7 +2,7 @@
  * `faultline new`: writes a working scenario or test for the user to edit. JSON has no comments, so a scenario file
  * refers to its JSON Schema, which lets an editor show a description of each field.
  */
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -16,6 +16,7 @@ import { scenarioText } from './scenarioText.ts';
 import { deployment as topologyIn } from '../../api/deployment.ts';
 import { shapeTopology } from '../../authoring/shapes.ts';
 import { mainGroupOf } from '../../../sim/model/topology/serverGroups.ts';
+import { CONFIG_FILE, RERUN_SETTING, STARTER_CONFIG, configIn } from './starterConfig.ts';
 import { isTestFile, starterTest } from './starterTest.ts';
 
 /**
@@ -48,13 +49,32 @@ export const newCommand = (name: string, deployment?: string): number => {
 };
 
 const newTest = (path: string, file?: string): number => {
-  const { text, commands } =
+  const { text, commands, isJest } =
     file === undefined
       ? starterTest(path, 'sentinel', shapeTopology('sentinel'))
       : starterTest(path, shownPath(file), mainGroupOf(topologyIn(file)));
   create(path, text);
-  process.stdout.write([translate`Created ${path}. To run it:`, ...commands.map((line) => `  ${line}`), ''].join('\n'));
+  const lines = [translate`Created ${path}. To run it:`, ...commands.map((line) => `  ${line}`)];
+  process.stdout.write([...lines, ...(isJest ? [] : configureVitest()), ''].join('\n'));
   return 0;
+};
+
+/** Creates the configuration of Vitest, unless the project has one. Returns the lines to print. */
+const configureVitest = (): readonly string[] => {
+  const existing = configIn(process.cwd());
+  if (existing === undefined) {
+    create(CONFIG_FILE, STARTER_CONFIG);
+    return [
+      '',
+      translate`Created ${CONFIG_FILE}, so that watch mode reruns tests when a program of sim.start changes.`,
+    ];
+  }
+  if (readFileSync(existing, 'utf8').includes('forceRerunTriggers')) return [];
+  return [
+    '',
+    translate`For watch mode to see the programs of sim.start, add this under test in ${shownPath(existing)}:`,
+    `  ${RERUN_SETTING} // configDefaults: vitest/config`,
+  ];
 };
 
 const create = (path: string, text: string): void => {

@@ -11,6 +11,7 @@ import { serviceEnv } from '../../node/runtime/serviceEnv.ts';
 
 export interface Starter {
   readonly text: string;
+  readonly isJest: boolean;
   /** The commands that install any missing packages and run the test. */
   readonly commands: readonly string[];
 }
@@ -83,6 +84,7 @@ export const starterTest = (path: string, deployment: string, topology: Topology
     '  }), 120_000);',
   ];
   return {
+    isJest,
     text: [
       load('simulate', 'faultline/test'),
       load('Redis', 'ioredis'),

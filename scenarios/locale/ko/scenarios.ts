@@ -8,6 +8,10 @@ export const scenariosKorean: Readonly<Record<string, string>> = {
   'new: the scenario must be in the same directory as its deployment file, but {0} and {1} are in different directories':
     'new: 시나리오는 배포 파일 옆에 있어야 합니다. {0:은} {1:과} 다른 디렉터리에 있습니다',
   'Created {0}. To run it:': '{0:을} 만들었습니다. 그대로 실행할 수 있습니다:',
+  'Created {0}, so that watch mode reruns tests when a program of sim.start changes.':
+    'sim.start의 프로그램이 바뀌면 watch 모드가 테스트를 다시 실행하도록 {0:을} 만들었습니다.',
+  'For watch mode to see the programs of sim.start, add this under test in {0}:':
+    'watch 모드가 sim.start의 프로그램을 감지하게 하려면 {0}의 test 아래에 다음을 추가하세요:',
   'Your editor can describe its fields and autocomplete names. To list the names in the terminal:':
     '편집기가 필드를 설명하고 이름을 자동 완성합니다. 이름은 터미널에서도 볼 수 있습니다:',
   '--{0}: only one list can be shown at a time': '--{0}: 목록은 한 번에 하나만 볼 수 있습니다',

@@ -21,6 +21,7 @@ import type { AppSpec } from '../runtime/appSpec.ts';
 import { CLASSES, fetchClasses } from './appClasses.ts';
 import { type ConsoleDependencies, consoleOf } from '../runtime/appConsole.ts';
 import { AppTimers, hrtimeOf } from '../runtime/appTimers.ts';
+import { withPaths } from '../runtime/modules/scriptNames.ts';
 import { userFrames } from '../runtime/userFrames.ts';
 import { mockAdviceFor, unsupportedError } from '../runtime/unsupportedError.ts';
 import { withLongStacks } from '../runtime/longStacks.ts';
@@ -312,7 +313,7 @@ export class AppProcess {
     if (unset !== null)
       throw new ApplicationError(
         unset,
-        String((error as Error | null)?.stack)
+        withPaths(String((error as Error | null)?.stack))
           .split('\n')
           .filter((line) => /^\s+at /.test(line)),
       );

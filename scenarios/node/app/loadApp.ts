@@ -11,7 +11,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import { checkedPatterns } from '../../../sim/analysis/app/progress.ts';
 import type { AppModule, AppSpec } from '../runtime/appSpec.ts';
-import { isDebugged } from '../runtime/watchdog/watchdog.ts';
+import { isDebugged } from '../runtime/modules/scriptNames.ts';
 import { nodeRequire } from '../runtime/modules/nodeRequire.ts';
 import { shownPath } from '../io/files.ts';
 import { notFound } from '../runtime/modules/loadProblems.ts';
@@ -51,6 +51,8 @@ export interface AppOptions {
   readonly watchdogMemoryMb?: number;
 }
 
+type Reading = (file: string) => void;
+
 const INSTANCES_MAX = 100;
 /** The largest allowed `watchdogMs`: one day. */
 export const WATCHDOG_MS_MAX = 86_400_000;
@@ -59,8 +61,13 @@ export const WATCHDOG_MB_MAX = 1_048_576;
 
 /**
  * Validates the options and bundles the application and its mocks. Rejects with a `ScenarioError` that names the file.
+ * `reading` is called with each file that goes into a bundle.
  */
-export const loadApp = async (path: string, options: AppOptions = {}): Promise<AppSpec> => {
+export const loadApp = async (
+  path: string,
+  options: AppOptions = {},
+  reading: Reading = () => {},
+): Promise<AppSpec> => {
   const file = resolve(path);
   const {
     name = basename(file, extname(file)),
@@ -86,14 +93,15 @@ export const loadApp = async (path: string, options: AppOptions = {}): Promise<A
     ...(progress.length > 0 && { progress }),
     ...limitsOf(path, options),
   };
-  if (options.standIns === undefined) return { ...spec, ...(await bundleOf(path, file)) };
+  if (options.standIns === undefined) return { ...spec, ...(await bundleOf(path, file, reading)) };
   const standIns = await loadMocks(
     options.standIns instanceof URL ? fileURLToPath(options.standIns) : options.standIns,
+    reading,
   );
   // Import lazily: reading mocks needs the whole application runtime, and every command loads this file.
   const { readMocks } = await import('./readMocks.ts');
   const { modules } = readMocks({ ...spec, bundle: null, standIns });
-  return { ...spec, standIns, ...(await bundleOf(path, file, modules)) };
+  return { ...spec, standIns, ...(await bundleOf(path, file, reading, modules)) };
 };
 
 const limitsOf = (path: string, { watchdogMs, watchdogMemoryMb }: AppOptions): Partial<AppSpec> => {
@@ -114,26 +122,27 @@ const checkFile = (path: string, wanted: Said): void => {
   if (!statSync(path).isFile()) throw new ScenarioError(said`${path}: not a file; ${wanted}`);
 };
 
-const loadMocks = async (path: string): Promise<AppModule> => {
+const loadMocks = async (path: string, reading: Reading): Promise<AppModule> => {
   checkFile(path, said`specify the module that exports the mocks`);
   const file = resolve(path);
-  return bundleOf(path, file);
+  return bundleOf(path, file, reading);
 };
 
 /** Bundles a TypeScript or ES module with Vite. The packages in `replaced` are mocked, so they are not bundled. */
 const bundleOf = async (
   path: string,
   file: string,
+  reading: Reading,
   replaced: Pick<ReadonlyMap<string, unknown>, 'has'> = new Set(),
 ): Promise<AppModule> => {
   const vite = isCommonJs(file) ? null : await viteFor(path, file);
   if (vite === null) return { file, bundle: null };
   try {
-    return await bundled(vite, file, replaced, 'cjs').then(
+    return await bundled(vite, file, reading, replaced, 'cjs').then(
       (bundle) => ({ file, bundle }),
       async (error: unknown) => {
         if (!/top-level await/i.test(String(error))) throw error;
-        return { file, bundle: await bundled(vite, file, replaced, 'es'), isEsBundle: true };
+        return { file, bundle: await bundled(vite, file, reading, replaced, 'es'), isEsBundle: true };
       },
     );
   } catch (error) {
@@ -155,6 +164,7 @@ interface Output {
 const bundled = async (
   vite: Vite,
   file: string,
+  reading: Reading,
   replaced: Pick<ReadonlyMap<string, unknown>, 'has'>,
   format: 'cjs' | 'es',
 ): Promise<string> => {
@@ -172,6 +182,7 @@ const bundled = async (
     configFile: false,
     root: dirname(file),
     logLevel: 'silent',
+    plugins: [{ name: 'faultline', enforce: 'pre', load: (id: string) => void reading(id) }],
     ssr: { noExternal: true, target: 'node' },
     build: {
       // Nothing is written to `outDir`, but the paths in the source map are relative to it.

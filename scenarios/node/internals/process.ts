@@ -43,6 +43,11 @@ export const unwindAsyncContexts = (): void => {
 /** Returns the sockets, servers and other objects that keep the process alive. */
 export const activeHandles = (): readonly unknown[] => internal._getActiveHandles();
 
+/** Makes `node --watch` restart the process when a file changes, as it does for the modules that Node.js loads. */
+export const reportToWatchMode = (file: string): void => {
+  if (realProcess.env['WATCH_REPORT_DEPENDENCIES']) realProcess.send?.({ 'watch:require': [file] });
+};
+
 /** Whether anything has loaded a built-in module, such as `http2`. */
 export const isBuiltinLoaded = (name: string): boolean => internal.moduleLoadList.includes(`NativeModule ${name}`);
 

@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import { messageOf } from '../../../sim/search/explore/failureClass.ts';
 import { shownPath } from '../io/files.ts';
+import { withPaths } from './modules/scriptNames.ts';
 
 export interface AppSourcePosition {
   readonly path: string;
@@ -35,7 +36,7 @@ export const userFrames = (
 ): readonly string[] => {
   // `instanceof Error` would not work here, because an application's errors come from another realm.
   if (typeof error !== 'object' || error === null || !('stack' in error)) return [];
-  const frames = String(error.stack)
+  const frames = withPaths(String(error.stack))
     .split('\n')
     .flatMap((line) => {
       const [, name, place = '', row = '', column = ''] = FRAME.exec(line) ?? [];

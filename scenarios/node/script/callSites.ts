@@ -2,6 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { runInNewContext } from 'node:vm';
 import { LOADER_FILE } from '../internals/asyncResources.ts';
+import { withPaths } from '../runtime/modules/scriptNames.ts';
 import { isFaultlineFile } from '../runtime/userFrames.ts';
 
 type Capture = (below: (...args: never) => unknown, count: number) => readonly NodeJS.CallSite[];
@@ -37,4 +38,6 @@ export const withFrames = <Failure extends Error>(error: Failure, frames: readon
 
 /** The lines of the error's stack that are frames. */
 export const framesOf = ({ stack = '' }: Error): readonly string[] =>
-  stack.split('\n').filter((line) => /^\s+at /.test(line));
+  withPaths(stack)
+    .split('\n')
+    .filter((line) => /^\s+at /.test(line));

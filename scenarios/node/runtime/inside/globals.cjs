@@ -89,7 +89,9 @@ const stacksWith = (shown) => (error, sites) => {
     const column = site.getColumnNumber();
     if (typeof path !== 'string' || line === null || column === null) return [String(site)];
     const place = shown(path, line, column);
-    return place === null ? [] : [String(site).replace(`${path}:${line}:${column}`, () => place)];
+    return place === null
+      ? []
+      : [String(site).replace(`${site.getScriptNameOrSourceURL()}:${line}:${column}`, () => place)];
   });
   return [Error.prototype.toString.call(error), ...frames.map((frame) => `    at ${frame}`)].join('\n');
 };

@@ -5,6 +5,7 @@ import { Script } from 'node:vm';
 import type { AppModule } from '../appSpec.ts';
 import { isCommonJs, resolveCommonJs, resolveImport } from './moduleKind.ts';
 import { type EsText, commonJsText, esText } from './moduleText.ts';
+import { withHiddenName } from './scriptNames.ts';
 
 export interface Compiled {
   readonly script: Script;
@@ -26,14 +27,18 @@ export class CompiledModules {
   private readonly resolvedPaths: Map<string, string> = new Map();
   /** The module that a debugger stops in when it is first run. */
   private stopsIn: string | null;
+  private readonly reading: (file: string) => void;
 
-  constructor(stopsIn: string | null = null) {
+  /** `reading` is called with each file before it is compiled, and with each that an import resolves to. */
+  constructor(stopsIn: string | null = null, reading: (file: string) => void = () => {}) {
+    this.reading = reading;
     this.stopsIn = stopsIn;
   }
 
   get(module: AppModule): Compiled | SyntaxProblem {
     const known = this.modules.get(module.file);
     if (known !== undefined) return known;
+    this.reading(module.file);
     const stops = this.stopsIn === module.file;
     const made = compile(module, stops ? 'debugger;' : '');
     if (stops) this.stopsIn = null;
@@ -46,21 +51,26 @@ export class CompiledModules {
    */
   resolve(directory: string, name: string, by: 'require' | 'import'): string {
     const key = `${by}\0${directory}\0${name}`;
-    const place = this.resolvedPaths.get(key) ?? (by === 'import' ? resolveImport : resolveCommonJs)(directory, name);
+    const known = this.resolvedPaths.get(key);
+    if (known !== undefined) return known;
+    const place = (by === 'import' ? resolveImport : resolveCommonJs)(directory, name);
+    this.reading(place);
     this.resolvedPaths.set(key, place);
     return place;
   }
 }
+
+const scriptOf = (code: string, file: string): Script => new Script(withHiddenName(code, file), { filename: file });
 
 const compile = ({ file, bundle, isEsBundle = false }: AppModule, prefix: string): Compiled | SyntaxProblem => {
   const source = (bundle ?? readFileSync(file, 'utf8')).replace(/^\uFEFF?#!.*/, '');
   const asEs = (): Compiled | SyntaxProblem =>
     attempt(() => {
       const { code, ...es } = esText(source, prefix);
-      return { script: new Script(code, { filename: file }), es };
+      return { script: scriptOf(code, file), es };
     });
   if (bundle === null ? !isCommonJs(file) : isEsBundle) return asEs();
-  const common = attempt(() => ({ script: new Script(commonJsText(source, prefix), { filename: file }), es: null }));
+  const common = attempt(() => ({ script: scriptOf(commonJsText(source, prefix), file), es: null }));
   if ('script' in common) return common;
   const es = extname(file) === '.cjs' ? common : asEs();
   if ('script' in es || ES_SYNTAX.test(common.reason)) return es;

@@ -9,7 +9,6 @@
  * Invariant: the watchdog changes no event. A run either ends with an `ApplicationError` or is unaffected.
  */
 import { executionAsyncId } from 'node:async_hooks';
-import inspector from 'node:inspector';
 import { performance } from 'node:perf_hooks';
 import { runInNewContext } from 'node:vm';
 import { type Said, said } from '../../../../engine/core/said.ts';
@@ -18,6 +17,7 @@ import { ApplicationError } from '../../../../sim/analysis/app/applicationError.
 import type { EventGuard, GuardedWork } from '../../../../sim/base/time/kernel.ts';
 import type { AppSpec } from '../appSpec.ts';
 import { unwindAsyncContexts } from '../../internals/process.ts';
+import { isDebugged } from '../modules/scriptNames.ts';
 import { BYTES_PER_MB, heapLimitMb, liveBytes, usedBytes } from './memory.ts';
 import { type Slice, samplerOfThread } from './sampler.ts';
 
@@ -43,9 +43,6 @@ export interface WatchedProcess {
   /** The lines of the current stack. */
   frames(): readonly string[];
 }
-
-/** Whether a debugger can attach, and pause the application for as long as it likes. */
-export const isDebugged = (): boolean => inspector.url() !== undefined;
 
 /** The watchdog of one run. With several applications, the most generous limits apply. */
 export class Watchdog implements EventGuard {

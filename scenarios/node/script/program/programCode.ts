@@ -1,4 +1,4 @@
-/** Loads the code of a program of `sim.start`. It is compiled once for the whole test process. */
+/** Loads the code of a program of `sim.start`. It is compiled again only when one of its files has changed. */
 import { realpathSync, statSync } from 'node:fs';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import type { AppModule } from '../../runtime/appSpec.ts';
@@ -8,6 +8,7 @@ import { needsCompiling } from '../../runtime/modules/moduleKind.ts';
 import { SourceMaps, modulesOf } from '../../runtime/sourceMaps.ts';
 import { type FilePath, pathOf } from '../../io/paths.ts';
 import { realProcess } from '../../internals/process.ts';
+import { SourceFiles } from './sourceFiles.ts';
 
 export interface ProgramCode {
   readonly entry: AppModule;
@@ -16,7 +17,7 @@ export interface ProgramCode {
   readonly sources: SourceMaps;
 }
 
-const loaded = new Map<string, Promise<ProgramCode>>();
+const loaded = new Map<string, { readonly code: Promise<ProgramCode>; readonly sourceFiles: SourceFiles }>();
 
 const fileOf = (given: FilePath): string => {
   const path = pathOf(given);
@@ -24,11 +25,15 @@ const fileOf = (given: FilePath): string => {
   throw new ScenarioError(`sim.start: there is no file ${path}; give a URL, or a path from ${process.cwd()}`);
 };
 
-const bundle = async (file: string, mocks: string | undefined): Promise<AppModule & { standIns?: AppModule }> => {
+const bundle = async (
+  file: string,
+  mocks: string | undefined,
+  { add }: SourceFiles,
+): Promise<AppModule & { standIns?: AppModule }> => {
   const { env } = realProcess;
   const isUnset = env['NODE_ENV'] === undefined;
   try {
-    return await loadApp(file, mocks === undefined ? {} : { standIns: mocks });
+    return await loadApp(file, mocks === undefined ? {} : { standIns: mocks }, add);
   } finally {
     // Vite sets it.
     if (isUnset) delete env['NODE_ENV'];
@@ -36,15 +41,21 @@ const bundle = async (file: string, mocks: string | undefined): Promise<AppModul
 };
 
 /** JavaScript is not bundled, so that each module keeps its own path. */
-const load = async (file: string, mocks: string | undefined): Promise<ProgramCode> => {
+const load = async (file: string, mocks: string | undefined, sourceFiles: SourceFiles): Promise<ProgramCode> => {
   const entry = [file, mocks ?? file].some(needsCompiling)
-    ? await bundle(file, mocks)
+    ? await bundle(file, mocks, sourceFiles)
     : { file, bundle: null, ...(mocks !== undefined && { standIns: { file: mocks, bundle: null } }) };
-  return { entry, mocks: entry.standIns, compiled: new CompiledModules(), sources: new SourceMaps(modulesOf([entry])) };
+  const compiled = new CompiledModules(null, sourceFiles.add);
+  return { entry, mocks: entry.standIns, compiled, sources: new SourceMaps(modulesOf([entry])) };
 };
 
 export const codeOf = async (file: FilePath, mocks: FilePath | undefined): Promise<ProgramCode> => {
   const files = [fileOf(file), mocks === undefined ? undefined : fileOf(mocks)] as const;
   const key = files.join('\0');
-  return loaded.get(key) ?? (loaded.set(key, load(...files)).get(key) as Promise<ProgramCode>);
+  const known = loaded.get(key);
+  if (known?.sourceFiles.hasChanged() === false) return known.code;
+  const sourceFiles = new SourceFiles();
+  const code = load(...files, sourceFiles);
+  loaded.set(key, { code, sourceFiles });
+  return code;
 };

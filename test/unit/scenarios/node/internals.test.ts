@@ -71,6 +71,8 @@ const INTERNALS: Record<string, Record<string, () => unknown>> = {
       const socket = await connected(new net.Socket(), (await quietServer()).port);
       expect(own.activeHandles().includes(socket)).toBe(true);
     },
+    'tells its watch mode of each module in a message': () =>
+      expect(own.builtinSource('internal/modules/cjs/loader')).toMatch(/WATCH_REPORT_DEPENDENCIES[^]*'watch:require'/),
     'lists the loaded modules': () => {
       const require = createRequire(import.meta.url);
       require('seedrandom');
