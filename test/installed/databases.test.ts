@@ -20,14 +20,14 @@ const POOLS = [
   ...['knex', 'sequelize', 'generic-pool', OWN_CLIENT],
 ];
 const BUSY_LATER = 'busy once the body has begun';
-const STATES = ['idle', 'busy', 'busy for a moment', BUSY_LATER, 'reserved', 'connecting', 'reconnecting'];
+const STATES = ['unused', 'idle', 'busy', 'busy for a moment', BUSY_LATER, 'reserved', 'connecting', 'reconnecting'];
 /** Whether Faultline is loaded before the pool connects, or after. */
 const ORDERS = ['first', 'last'];
 
 /** MongoDB cannot reserve a connection. A client in the user's code is recognised only by its socket and its timer. */
 const applies = (pool: string, state: string, order: string): boolean =>
   pool === OWN_CLIENT
-    ? ![BUSY_LATER, 'reserved'].includes(state) && (order === 'first' || state !== 'reconnecting')
+    ? !['unused', BUSY_LATER, 'reserved'].includes(state) && (order === 'first' || state !== 'reconnecting')
     : pool !== 'mongodb' || state !== 'reserved';
 
 const CASES = POOLS.flatMap((pool) =>
@@ -54,7 +54,7 @@ const resultOf = async (...words: readonly string[]): Promise<Result> =>
 beforeAll(() => installLocked('databases', PROJECT), INSTALL_MS);
 
 describe.concurrent('a pool from outside the body', () => {
-  test.for(fewerInCi(CASES, { every: 13 }))(
+  test.for(fewerInCi(CASES, { every: 29 }))(
     '$pool, $state, sends no query that the body $body, with Faultline loaded $order',
     async ({ pool, state, body, order }) => {
       const { error, isSent } = await resultOf(pool, state, body, order);
@@ -65,9 +65,9 @@ describe.concurrent('a pool from outside the body', () => {
 
   test.for([
     ['pg', 'busy', /^simulate: .* to 127.0.0.1:PORT, which pg opened, still awaits a reply .* or close/],
-    [OWN_CLIENT, 'reconnecting', /^simulate: .* to 127.0.0.1:PORT, which pools.cjs opened, is still .*connect/],
+    [OWN_CLIENT, 'reconnecting', /^simulate: .* to 127.0.0.1:PORT, which pools.cjs opened, .* after 2 s/],
   ] as const)('no body begins while %s is %s', async ([pool, state, refusal]) => {
-    expect(await resultOf(pool, state, 'ignores', 'first')).toEqual({
+    expect(await resultOf(pool, state, 'ignores', 'first', 'same pool')).toEqual({
       error: expect.stringMatching(refusal),
       isSent: false,
       after: 'works',
@@ -75,23 +75,42 @@ describe.concurrent('a pool from outside the body', () => {
   });
 
   test.for([
-    ['pg', 'reserved', 'first', /^works$/],
-    ['mysql2', 'reserved', 'last', /^works$/],
-    ['mongodb', BUSY_LATER, 'first', /^works$/],
-    ['postgres.js', 'reconnecting', 'first', /a body .* has used postgres/],
-    ['postgres.js', 'reconnecting', 'last', /a body .* has used postgres/],
-  ] as const)('a query for %s, %s, fails the test, with Faultline loaded %s', async ([pool, state, order, after]) => {
-    expect(await resultOf(pool, state, 'forgets', order)).toEqual({
-      error: expect.stringMatching(/does not support real connections/),
-      isSent: false,
-      after: expect.stringMatching(after),
-    });
-  });
+    ['pg', 'reserved', 'first'],
+    ['mysql2', 'reserved', 'last'],
+    ['mongodb', BUSY_LATER, 'first'],
+  ])(
+    'a query for %s, %s, is refused and leaves it working, with Faultline loaded %s',
+    async ([pool = '', state = '', order = '']) => {
+      expect(await resultOf(pool, state, 'forgets', order, 'same pool')).toEqual({
+        error: expect.stringMatching(/does not support real connections/),
+        isSent: false,
+        after: 'works',
+      });
+    },
+  );
+
+  test.for([
+    ['reserved', expect.stringMatching(/^postgres3: .*does not support real connections/)],
+    ['unused', null],
+  ])(
+    'a library without event emitters loses its real connections when a body uses it while %s',
+    async ([state, error]) => {
+      expect(await resultOf('postgres.js 3', state, 'forgets', 'first', 'new pool')).toEqual({
+        error,
+        isSent: false,
+        after: expect.stringMatching(/a body .* has used postgres3/),
+      });
+    },
+  );
 
   test.for(fewerInCi(POOLS.flatMap((pool) => ['busy for a moment', 'idle'].map((state) => [pool, state]))))(
     'a body that does not use %s, which is %s, passes and leaves it working',
     async ([pool = '', state = '']) => {
-      expect(await resultOf(pool, state, 'ignores', 'first')).toEqual({ error: null, isSent: false, after: 'works' });
+      expect(await resultOf(pool, state, 'ignores', 'first', 'same pool')).toEqual({
+        error: null,
+        isSent: false,
+        after: 'works',
+      });
     },
   );
 

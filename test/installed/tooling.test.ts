@@ -160,7 +160,7 @@ describe.concurrent('the programs of sim.start', () => {
     async (name) => {
       const folder = await vitestProject(name);
       const related = (file: string) => outputOf(folder, [VITEST, 'related', file, '--run', '--testTimeout=120000']);
-      for (const [file] of fewerInCi(EDITS, 2)) expect(await related(file)).toContain('printed 0 0 0');
+      for (const [file] of fewerInCi(EDITS)) expect(await related(file)).toContain('printed 0 0 0');
       expect(await related('starter.test.ts')).not.toContain('printed');
     },
   );
@@ -174,7 +174,7 @@ describe.concurrent('the programs of sim.start', () => {
 
   test.for(['Vitest', 'node --test'])(
     'run again after each edit in the watch mode of %s',
-    async (name, { onTestFinished }) => {
+    async (name, { expect, onTestFinished }) => {
       const isVitest = name === 'Vitest';
       const cwd = isVitest
         ? await vitestProject('watch')

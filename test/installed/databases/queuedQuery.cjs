@@ -1,12 +1,12 @@
 /**
- * `node queuedQuery.cjs POOL STATE BODY ORDER` brings a pool into a state, runs a body, and then lets the pool send all
+ * `node queuedQuery.cjs POOL STATE BODY ORDER [CHECK]` brings a pool into a state, runs a body, and then lets the pool send all
  * that it has kept. It prints how the test ended, and whether the server has received the body's query.
  */
 const { setImmediate: nextIteration, setTimeout: sleep } = require('node:timers/promises');
 const pools = require('./pools.cjs');
 const { startServer } = require('./stubServers.cjs');
 
-const [name, state, body, order] = process.argv.slice(2);
+const [name, state, body, order, check = 'flush'] = process.argv.slice(2);
 const MARK = 'DELETE FROM orders';
 /** How long a pool gets to send what it has kept, if it no longer replies. */
 const FLUSH_MS = 1500;
@@ -26,6 +26,7 @@ let hasBegun = false;
 
 /** Each may resolve to a function that ends the state. */
 const STATES = {
+  unused: ignore,
   idle: (pool) => pool.query('SELECT 1').then(ignore),
   busy: occupy,
   'busy for a moment': async (pool, server) => {
@@ -58,6 +59,16 @@ const BODIES = {
   ignores: ignore,
 };
 
+/** A long query also flushes a buffer of writes. */
+const outcomeOf = (pool) => pool.query(`SELECT '${'-'.repeat(2000)}'`).then(() => 'works', String);
+
+/** What happens outside the body afterwards. */
+const CHECKS = {
+  flush: (pool) => Promise.race([outcomeOf(pool).then(() => outcomeOf(pool)), sleep(FLUSH_MS, 'hangs')]),
+  'same pool': outcomeOf,
+  'new pool': async (_, server) => outcomeOf(await pools[name].open(server.place)),
+};
+
 const main = async () => {
   if (order === 'first') require('faultline/test');
   const server = await startServer(pools[name].protocol);
@@ -78,10 +89,7 @@ const main = async () => {
   process.on('uncaughtException', ignore);
   server.release();
   await Promise.resolve(end?.()).catch(ignore);
-  // A long query also flushes a buffer of writes.
-  const query = () => pool.query(`SELECT '${'-'.repeat(2000)}'`);
-  const flushed = query().catch(ignore).then(query);
-  const after = await Promise.race([flushed.then(() => 'works', String), sleep(FLUSH_MS, 'hangs')]);
+  const after = await CHECKS[check](pool, server);
   console.log(JSON.stringify({ error, isSent: server.received.includes(MARK), after }));
   process.exit();
 };

@@ -19,6 +19,8 @@ import { addRealLibrary, isGuarded } from './realLibraries.ts';
 import { TcpHandle } from './tcpHandle.ts';
 
 const FRAMES_MAX = 20;
+/** How long a lost connection counts as reconnecting in any case, since its client may act only when it has closed. */
+const CLOSING_MS = 25;
 
 interface Connection {
   readonly place: string;
@@ -64,6 +66,7 @@ const collectRetries = ({ file, retries }: Connection): void => {
 
 const watchLoss = (socket: net.Socket, connection: Connection): void => {
   const onLoss = (): void => {
+    connection.retries.push(runOutsideScript(() => timers.setTimeout(() => {}, CLOSING_MS).unref()));
     collectRetries(connection);
     socket.prependOnceListener('close', () => collectRetries(connection));
   };
