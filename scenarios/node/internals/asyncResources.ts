@@ -20,6 +20,8 @@ export const WEB_CRYPTO_FILE = 'node:internal/crypto/webcrypto';
 export const LOADER_FILE: RegExp = /^node:internal\/(?:modules\/|process\/esm_loader)/;
 /** Matches the name and file of the function that creates the promise of `import()`. */
 export const IMPORT_FRAME: RegExp = /^importModuleDynamicallyCallback node:/;
+/** Matches the files of Node's HTTP clients. */
+export const HTTP_CLIENT_FILE: RegExp = /^node:(?:_http_(?:agent|client)|internal\/deps\/undici)/;
 /** Matches the frames through which Node's HTTP clients open a connection. */
 export const HTTP_CLIENT_FRAME: RegExp = /^new ClientRequest \(node:|node:(?:_http_agent|internal\/deps\/undici)/;
 /** Matches the file of the function that calls the promise hooks, if there are several. */

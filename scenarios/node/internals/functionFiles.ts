@@ -35,7 +35,7 @@ export const filesOfFunctions = (functions: readonly unknown[]): readonly string
   for (const index of functions.keys())
     session.post('Runtime.evaluate', { expression: `${PASSAGE}[${index}]` }, (_, reply) => {
       const url = urls.get(scriptOf(session, reply?.result.objectId));
-      if (url?.startsWith('file:') === true) files.push(fileURLToPath(url));
+      if (url) files.push(url.startsWith('file:') ? fileURLToPath(url) : url);
     });
   session.disconnect();
   Reflect.deleteProperty(global, PASSAGE);

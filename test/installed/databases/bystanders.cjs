@@ -3,6 +3,7 @@ const { once } = require('node:events');
 const { spawn } = require('node:child_process');
 const http = require('node:http');
 const net = require('node:net');
+const axios = require('axios');
 const { Client } = require('pg');
 const { startServer } = require('./stubServers.cjs');
 
@@ -17,6 +18,7 @@ const main = async () => {
   const url = `http://127.0.0.1:${web.address().port}`;
   await (await fetch(url)).text();
   await fetch(`${url}/events`);
+  await axios.get(`${url}/events`, { responseType: 'stream', proxy: false });
   await (await once(http.get(url), 'response'))[0].toArray();
 
   const [subscriber, unused, log] = [lines, lines, silent].map(({ place }) => net.connect(place));
@@ -33,7 +35,7 @@ const main = async () => {
   for (const accepted of lines.sockets) accepted.write('a message');
   await simulate({ deployment: 'standalone', seeds: 2, saveTo: null }, async () => {
     http.createServer((_, response) => response.end('fetched')).listen(80);
-    console.log(await (await fetch('http://test/')).text(), new Client().escapeLiteral('own'));
+    console.log((await axios.get('http://test/', { proxy: false })).data, new Client().escapeLiteral('own'));
   });
   process.exit();
 };

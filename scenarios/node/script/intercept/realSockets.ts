@@ -4,11 +4,11 @@
  * are not followed.
  */
 import { createHook } from 'node:async_hooks';
-import { errorMonitor } from 'node:events';
+import { type EventEmitter, errorMonitor } from 'node:events';
 import net from 'node:net';
 import { basename } from 'node:path';
 import timers from 'node:timers';
-import { HTTP_CLIENT_FRAME } from '../../internals/asyncResources.ts';
+import { HTTP_CLIENT_FILE, HTTP_CLIENT_FRAME } from '../../internals/asyncResources.ts';
 import { filesOfFunctions } from '../../internals/functionFiles.ts';
 import { handleOf, isAccepted, onReadOf } from '../../internals/sockets.ts';
 import { isTimeoutPending } from '../../internals/timers.ts';
@@ -70,7 +70,8 @@ const watchLoss = (socket: net.Socket, connection: Connection): void => {
     collectRetries(connection);
     socket.prependOnceListener('close', () => collectRetries(connection));
   };
-  socket.once(errorMonitor, onLoss).prependOnceListener('end', () => void (socket.writableEnded || onLoss()));
+  (socket as EventEmitter).once(errorMonitor, onLoss);
+  socket.prependOnceListener('end', () => void (socket.writableEnded || onLoss()));
 };
 
 const closeAllOf = (name: string, error: Error): void => {
@@ -101,8 +102,9 @@ export const followOldSocket = (socket: unknown): void => {
   const { connecting, destroyed, remoteAddress, remotePort } = socket;
   if (destroyed || handleOf(socket) instanceof TcpHandle || (!connecting && remotePort === undefined)) return;
   const files = filesOfFunctions(['error', 'close', 'data'].flatMap((event) => socket.listeners(event)));
-  const file = files.find((one) => packageOf(one) !== null) ?? files[0];
-  follow(socket, connecting ? 'a server' : `${remoteAddress}:${remotePort}`, file);
+  const file = files.find((one) => packageOf(one) !== null) ?? files.find((one) => !one.startsWith('node:'));
+  const isHttp = files.some((one) => HTTP_CLIENT_FILE.test(one));
+  follow(socket, connecting ? 'a server' : `${remoteAddress}:${remotePort}`, isHttp ? undefined : file);
 };
 
 /** Notes that code outside a script writes to a socket. */

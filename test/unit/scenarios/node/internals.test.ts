@@ -172,7 +172,7 @@ const INTERNALS: Record<string, Record<string, () => unknown>> = {
       const require = createRequire(import.meta.url);
       const { alea } = require('seedrandom') as { alea: () => void };
       const file = require.resolve('seedrandom/lib/alea.js');
-      expect(filesOfFunctions([alea, net.connect, alea.bind(null)])).toEqual([file, file]);
+      expect(filesOfFunctions([alea, net.connect, alea.bind(null)])).toEqual([file, 'node:net', file]);
     },
   },
   'zlib.ts': {
