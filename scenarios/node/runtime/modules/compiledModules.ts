@@ -5,7 +5,7 @@ import { Script } from 'node:vm';
 import type { AppModule } from '../appSpec.ts';
 import { isCommonJs, resolveCommonJs, resolveImport } from './moduleKind.ts';
 import { type EsText, commonJsText, esText } from './moduleText.ts';
-import { withHiddenName } from './scriptNames.ts';
+import { isDebugged, withHiddenName } from './scriptNames.ts';
 
 export interface Compiled {
   readonly script: Script;
@@ -27,12 +27,15 @@ export class CompiledModules {
   private readonly resolvedPaths: Map<string, string> = new Map();
   /** The module that a debugger stops in when it is first run. */
   private stopsIn: string | null;
+  /** A debugger needs the true names of the modules for its breakpoints. */
+  private readonly isDebugged: boolean;
   private readonly reading: (file: string) => void;
 
   /** `reading` is called with each file before it is compiled, and with each that an import resolves to. */
   constructor(stopsIn: string | null = null, reading: (file: string) => void = () => {}) {
     this.reading = reading;
     this.stopsIn = stopsIn;
+    this.isDebugged = stopsIn !== null || isDebugged();
   }
 
   get(module: AppModule): Compiled | SyntaxProblem {
@@ -40,7 +43,7 @@ export class CompiledModules {
     if (known !== undefined) return known;
     this.reading(module.file);
     const stops = this.stopsIn === module.file;
-    const made = compile(module, stops ? 'debugger;' : '');
+    const made = compile(module, stops ? 'debugger;' : '', !this.isDebugged);
     if (stops) this.stopsIn = null;
     else this.modules.set(module.file, made);
     return made;
@@ -60,17 +63,21 @@ export class CompiledModules {
   }
 }
 
-const scriptOf = (code: string, file: string): Script => new Script(withHiddenName(code, file), { filename: file });
-
-const compile = ({ file, bundle, isEsBundle = false }: AppModule, prefix: string): Compiled | SyntaxProblem => {
+const compile = (
+  { file, bundle, isEsBundle = false }: AppModule,
+  prefix: string,
+  isHidden: boolean,
+): Compiled | SyntaxProblem => {
+  const scriptOf = (code: string): Script =>
+    new Script(isHidden ? withHiddenName(code, file) : code, { filename: file });
   const source = (bundle ?? readFileSync(file, 'utf8')).replace(/^\uFEFF?#!.*/, '');
   const asEs = (): Compiled | SyntaxProblem =>
     attempt(() => {
       const { code, ...es } = esText(source, prefix);
-      return { script: scriptOf(code, file), es };
+      return { script: scriptOf(code), es };
     });
   if (bundle === null ? !isCommonJs(file) : isEsBundle) return asEs();
-  const common = attempt(() => ({ script: scriptOf(commonJsText(source, prefix), file), es: null }));
+  const common = attempt(() => ({ script: scriptOf(commonJsText(source, prefix)), es: null }));
   if ('script' in common) return common;
   const es = extname(file) === '.cjs' ? common : asEs();
   if ('script' in es || ES_SYNTAX.test(common.reason)) return es;

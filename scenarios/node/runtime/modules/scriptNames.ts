@@ -13,11 +13,9 @@ const HIDDEN_URL = /FILE:\/\/\S+(?=:\d+:\d+)/g;
 /** Whether a debugger can attach, and pause the application for as long as it likes. */
 export const isDebugged = (): boolean => inspector.url() !== undefined;
 
-/** Adds the hidden name to the code of `file`, unless a debugger needs the true one for its breakpoints. */
+/** Adds the hidden name to the code of `file`. V8 accepts no quotes in it. */
 export const withHiddenName = (code: string, file: string): string =>
-  isDebugged()
-    ? code
-    : `${code}\n//# sourceURL=FILE${pathToFileURL(file).href.slice('file'.length).replaceAll("'", '%27')}`;
+  `${code}\n//# sourceURL=FILE${pathToFileURL(file).href.slice('file'.length).replaceAll("'", '%27')}`;
 
 /** Replaces the hidden names in a stack with paths. */
 export const withPaths = (stack: string): string => stack.replace(HIDDEN_URL, (url) => fileURLToPath(url));
