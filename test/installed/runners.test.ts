@@ -1,0 +1,124 @@
+/**
+ * The oracle of verdicts: generated files mix tests that pass, fail and time out, with and without `simulate`, in turn
+ * and concurrently. Each runner must give every test its known verdict, and exit with the status that follows.
+ */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname, join } from 'node:path';
+import fc from 'fast-check';
+import { beforeAll, describe, expect, inject, test } from 'vitest';
+import { NEWEST_NODE } from '../support/nodeVersions.ts';
+import { SEED } from '../support/seed.ts';
+import { fewerInCi } from '../support/tiers.ts';
+import { INSTALL_MS, installLocked, runNode } from './scriptRunners.ts';
+
+const PROJECT = join(inject('fromTarball'), '../runners');
+const requireIn = (folder: string) => createRequire(join(PROJECT, folder, 'package.json'));
+const programOf = (folder: string, name: string, file: string) =>
+  join(dirname(requireIn(folder).resolve(`${name}/package.json`)), file);
+
+const IN_MODULE = "import { createRequire } from 'node:module';\nconst require = createRequire(import.meta.url);";
+const FAMILIES = {
+  vitest: {
+    file: 'plan.spec.mjs',
+    head: `${IN_MODULE}\nimport * as api from 'vitest';`,
+    argv: (folder: string) => [programOf(folder, 'vitest', 'vitest.mjs'), 'run', '--reporter=json', '--outputFile=out'],
+  },
+  jest: {
+    file: 'plan.spec.js',
+    head: 'const api = { jest, expect, describe, test, afterEach };',
+    argv: (folder: string) => [
+      programOf(folder, 'jest', 'bin/jest.js'),
+      '--config={"transform":{}}',
+      '--json',
+      '--outputFile=out',
+    ],
+  },
+  node: {
+    file: 'plan.mjs',
+    head: `${IN_MODULE}\nimport * as api from 'node:test';`,
+    argv: () => ['--test', '--test-reporter=../reporter.mjs', '--test-reporter-destination=out', 'plan.mjs'],
+  },
+};
+const RUNNERS = [
+  { folder: 'vitest3', family: 'vitest', node: process.execPath },
+  { folder: 'vitest4', family: 'vitest', node: process.execPath },
+  { folder: 'vitest5', family: 'vitest', node: NEWEST_NODE },
+  { folder: 'jest29', family: 'jest', node: process.execPath },
+  { folder: 'jest30', family: 'jest', node: NEWEST_NODE },
+  { folder: 'node', family: 'node', node: process.execPath },
+  { folder: 'newest-node', family: 'node', node: NEWEST_NODE },
+] as const;
+
+const REASONS = { fails: /planted/, 'times out': /timed out|Exceeded timeout|STACK_TRACE_ERROR/ };
+/** Jest 29 starts only this many concurrent tests, and one that never settles keeps its place. */
+const GROUP_SIZE = 5;
+
+/** Has each of the kinds once in turn and once concurrently, in a random order, with random timeouts. */
+const plans = (kinds: readonly string[]) => {
+  const testsOf = (label: string) =>
+    fc
+      .tuple(
+        fc.shuffledSubarray([...kinds], { minLength: kinds.length }),
+        fc.array(fc.integer({ min: 20, max: 300 }), { minLength: kinds.length, maxLength: kinds.length }),
+      )
+      .map(([order, timeouts]) =>
+        order.map((kind, index) => ({
+          kind,
+          title: `${kind}, ${label}`,
+          ...(kind.startsWith('times out') && { timeoutMs: timeouts[index] }),
+        })),
+      );
+  return fc
+    .tuple(testsOf('in turn'), testsOf('concurrently'))
+    .map(([inTurn, concurrent]) =>
+      Array.from({ length: Math.ceil(kinds.length / GROUP_SIZE) }, (_, index) =>
+        [inTurn, concurrent].map((tests) => ({
+          isConcurrent: tests === concurrent,
+          tests: tests.slice(index * GROUP_SIZE, (index + 1) * GROUP_SIZE),
+        })),
+      ).flat(),
+    );
+};
+
+interface Result {
+  readonly title: string;
+  readonly status: string;
+  readonly failureMessages: readonly string[];
+}
+
+beforeAll(() => installLocked('runners', PROJECT), INSTALL_MS);
+
+describe.for(RUNNERS)('$folder', ({ folder, family, node }) => {
+  const runFile = (code: string) => {
+    const [{ file, head, argv }, cwd] = [FAMILIES[family], join(PROJECT, folder)];
+    mkdirSync(cwd, { recursive: true });
+    writeFileSync(join(cwd, file), `${head}\n${code}\n`);
+    const ended = runNode(cwd, argv(folder), node);
+    const { testResults } = JSON.parse(readFileSync(join(cwd, 'out'), 'utf8'));
+    return { ...ended, results: testResults[0].assertionResults as readonly Result[] };
+  };
+
+  test.for([
+    ['tests of all kinds', /./, 1],
+    ['tests that pass', /^passes/, 0],
+    ['tests whose only failure is a timeout', /^times out: seeds|^passes: seeds/, 1],
+  ] as const)('%s get their verdicts and exit status', ([, pattern, status]) => {
+    const kinds = (requireIn('.')('./kinds.cjs').KINDS as readonly string[]).filter((kind) => pattern.test(kind));
+    const seed = SEED + RUNNERS.findIndex((runner) => runner.folder === folder);
+    for (const plan of fc.sample(plans(kinds), { seed, numRuns: fewerInCi(5, 1), unbiased: true })) {
+      const ended = runFile(
+        `const { adapters, register } = require('../kinds.cjs');\nregister(${JSON.stringify(plan)}, adapters.${family}(api));`,
+      );
+      expect(ended.results, ended.output).toHaveLength(2 * kinds.length + 1);
+      const wrong = ended.results.filter(({ title, status, failureMessages }) => {
+        const reason = title.includes('not awaited')
+          ? /await or return/
+          : Reflect.get(REASONS, title.split(':')[0] ?? '');
+        return reason === undefined ? status !== 'passed' : status !== 'failed' || !reason.test(failureMessages.join());
+      });
+      expect(wrong).toEqual([]);
+      expect(ended.status, ended.output).toBe(status);
+    }
+  });
+});
