@@ -80,11 +80,11 @@ export const expectCounts = (project: string, argv: readonly string[], node: str
   for (const { title, status, failureMessages } of tests) {
     const seed = /^fails with seed (\d)/.exec(title)?.[1];
     const problem = seed === undefined ? 'await or return' : `(?:no assertion with seed |FAULTLINE_SEED=)${seed}`;
-    // Jest adds its own message about `expect.assertions`.
-    expect({ status, failureMessages: failureMessages.slice(0, 1) }, title).toEqual(
+    // The runner also has its own messages, about `expect.assertions` and for each failure that was not thrown.
+    expect({ status, failureMessages }, title).toEqual(
       title.startsWith('passes')
         ? { status: 'passed', failureMessages: [] }
-        : { status: 'failed', failureMessages: [expect.stringMatching(problem)] },
+        : { status: 'failed', failureMessages: expect.arrayContaining([expect.stringMatching(problem)]) },
     );
   }
 };

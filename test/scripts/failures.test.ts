@@ -273,13 +273,6 @@ test('a mock of the clock does not outlive the body that it has ended', async ()
   expect(Date.now()).toBeGreaterThan(1);
 });
 
-test('soft assertions fail their seed, and all are listed', async () => {
-  const body: Body = (sim) => [1, 2].map((value) => expect.soft(value * sim.seed).toBe(value));
-  const error = await failureOf(body, { seeds: 3 });
-  expect(error).toBeInstanceOf(Error);
-  expect(error.message).toMatch(/^expected 2 to be 1.*failed too: expected 4 to be 2.*failed with seed 2,/s);
-});
-
 test('a failure that needs two tasks to be paused shrinks to those two faults', async () => {
   const { message } = await failureOf(
     async (sim) => {

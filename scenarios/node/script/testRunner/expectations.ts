@@ -78,16 +78,10 @@ const watchSnapshots = ({ snapshotState = {} }: Partial<ExpectState>): (() => ()
   };
 };
 
-/** Returns the new failures of a test of Vitest. They are taken from it, unless it may be another than the script's. */
-const watchSoftFailures = ({ result }: VitestTask, isOwn: boolean): (() => readonly unknown[]) => {
-  const [state = 'run', count] = [result?.state, result?.errors?.length ?? 0];
-  return () => {
-    if (result?.errors === undefined || !isOwn) return result?.errors?.slice(count) ?? [];
-    result.state = state;
-    const failures = result.errors.splice(count);
-    if (count === 0) delete result.errors;
-    return failures;
-  };
+/** Returns the new failures of a test of Vitest. They stay with it, since one may be its timeout. */
+const watchSoftFailures = ({ result }: VitestTask): (() => readonly unknown[]) => {
+  const count = result?.errors?.length ?? 0;
+  return () => result?.errors?.slice(count) ?? [];
 };
 
 /** Call this before a run, and the function that it returns after the run. */
@@ -96,7 +90,7 @@ export const watchExpectations = (): (() => Expectations) => {
   const before = new Map(statesOf(tests).map((state) => [state, state.assertionCalls]));
   const [global] = before.keys();
   const suppressed = global?.suppressedErrors?.length ?? 0;
-  const softFailures = tests.map((test) => watchSoftFailures(test, tests.length === 1));
+  const softFailures = tests.map(watchSoftFailures);
   const snapshots = watchSnapshots(global ?? {});
   return () => {
     const assertions = new Map(
@@ -104,7 +98,7 @@ export const watchExpectations = (): (() => Expectations) => {
     );
     const undoSnapshots = snapshots();
     return {
-      failures: [...softFailures.flatMap((take) => take()), ...(global?.suppressedErrors?.splice(suppressed) ?? [])],
+      failures: [...softFailures.flatMap((take) => take()), ...(global?.suppressedErrors?.slice(suppressed) ?? [])],
       assertions,
       undo: () => {
         for (const [state, count] of assertions) state.assertionCalls -= count;
