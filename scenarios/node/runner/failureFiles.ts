@@ -3,7 +3,7 @@
  * names derive from the scenario, seed and invariant, so the same search writes the same files.
  */
 import { createHash } from 'node:crypto';
-import { existsSync, linkSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { linkSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -127,6 +127,14 @@ export const makeDirectory = (directory: string): void => {
   }
 };
 
+const hasText = (file: string, text: string): boolean => {
+  try {
+    return readFileSync(file, 'utf8').trimEnd() === text;
+  } catch {
+    return false;
+  }
+};
+
 /**
  * Saves a test's run in `directory`, which it creates, and returns the file's path. The file is named
  * `<scenario>-seed-<seed>.json`. If a different run is already saved under that name, the name also gets a hash of the
@@ -145,7 +153,7 @@ export const saveUnderFreeName = (directory: string, saved: SavedRun): string =>
     // Unlike a rename, a link fails if a parallel test has taken the name.
     linkSync(unique, usual);
   } catch {
-    if (!existsSync(usual) || readFileSync(usual, 'utf8').trimEnd() !== text) return unique;
+    if (!hasText(usual, text)) return unique;
   }
   rmSync(unique, { force: true });
   return usual;
