@@ -19,14 +19,13 @@ import { currentProcess } from '../node/script/context.ts';
 import { type FailureSetup, explainFailure } from '../node/script/failure.ts';
 import { interceptNode } from '../node/script/intercept/interceptNode.ts';
 import { awaitRealConnections } from '../node/script/intercept/realConnections.ts';
-import { type ScriptResult, runScript } from '../node/script/runScript.ts';
+import type { ScriptResult } from '../node/script/runScript.ts';
 import { withoutSecretsIn } from '../node/script/scriptSecrets.ts';
 import type { Simulation } from '../node/script/simulation.ts';
 import { Sweeps } from '../node/script/sweep/runSweep.ts';
 import { explainSweep } from '../node/script/sweep/sweepFailure.ts';
 import { BODY_MACHINE } from '../node/script/tasks.ts';
 import { RunnerState } from '../node/script/testRunner/runnerState.ts';
-import { requireAwait } from '../node/script/testRunner/unawaited.ts';
 import { BINARY_OPTIONS, type BinaryOptions, CUSTOM_CODE, type LoadedCode, inlineCode } from './customCode.ts';
 import { SAVE_DIRECTORY_DEFAULT } from './librarySave.ts';
 import { type FilePath, isPath, pathOf } from '../node/io/paths.ts';
@@ -170,13 +169,14 @@ const runSeeds = async (
   };
   let passedSeed: number | null = null;
   for (const seed of seeds) {
-    const result = await runScript(setup, seed);
+    const result = await sweeps.begin(seed);
     if (result.failure !== null) throw await explainFailure(setup, result, passedSeed);
     passed(result);
     const failures = await sweeps.run(result, passed);
     if (failures.length > 0) throw await explainSweep(setup, sweeps, failures, seed);
     passedSeed ??= seed;
   }
+  setup.runner.checkTest();
   setup.runner.finish();
   const never = [...sometimes].flatMap(([name, wasTrue]) => (wasTrue ? [] : [`'${name}'`]));
   if (never.length > 0 && judgesSometimes)
@@ -208,9 +208,9 @@ export const simulate = async (options: SimulateOptions, body: (sim: Simulation)
   const setup = setupOf(options, body);
   // When a single seed or fault is replayed, it need not satisfy every `sometimes` assertion.
   const judgesSometimes = (first === undefined || count !== undefined) && fault === undefined;
-  await runSeeds(setup, seedsOf(options.seeds ?? 1, first, count), judgesSometimes, fault)
-    .catch((error: unknown) => Promise.reject(withoutSecretsIn(error, setup)))
-    .finally(requireAwait());
+  await setup.runner
+    .during(() => runSeeds(setup, seedsOf(options.seeds ?? 1, first, count), judgesSometimes, fault))
+    .catch((error: unknown) => Promise.reject(withoutSecretsIn(error, setup)));
 };
 
 interceptNode();

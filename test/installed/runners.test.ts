@@ -2,7 +2,7 @@
  * The oracle of verdicts: generated files mix tests that pass, fail and time out, with and without `simulate`, in turn
  * and concurrently. Each runner must give every test its known verdict, and exit with the status that follows.
  */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import fc from 'fast-check';
@@ -90,11 +90,11 @@ interface Result {
 beforeAll(() => installLocked('runners', PROJECT), INSTALL_MS);
 
 describe.for(RUNNERS)('$folder', ({ folder, family, node }) => {
-  const runFile = (code: string) => {
+  const runFile = (code: string, env = {}) => {
     const [{ file, head, argv }, cwd] = [FAMILIES[family], join(PROJECT, folder)];
     mkdirSync(cwd, { recursive: true });
-    writeFileSync(join(cwd, file), `${head}\n${code}\n`);
-    const ended = runNode(cwd, argv(folder), node);
+    writeFileSync(join(cwd, file), `${head}\n{\n${code}\n}\n`);
+    const ended = runNode(cwd, argv(folder), node, env);
     const { testResults } = JSON.parse(readFileSync(join(cwd, 'out'), 'utf8'));
     return { ...ended, results: testResults[0].assertionResults as readonly Result[] };
   };
@@ -120,5 +120,86 @@ describe.for(RUNNERS)('$folder', ({ folder, family, node }) => {
       expect(wrong).toEqual([]);
       expect(ended.status, ended.output).toBe(status);
     }
+  });
+
+  test('state outside the body is found behind an assertion that fails without the function', () => {
+    const check =
+      family === 'node' ? "require('node:assert').equal(...values)" : 'api.expect(values[0]).toBe(values[1])';
+    const { results } = runFile(
+      `const [{ sweep }, seen, check] = [require('../sweeps.cjs'), new Set(), (...values) => ${check}];
+      const checks = (stock) => {
+        check(stock, '4');
+        check(seen.has('OK'), true);
+      };
+      const leak = () => sweep('set', checks, (reply) => seen.add(reply));
+      api.describe('group', () => void api.test('leaks', leak, 280_000));`,
+    );
+    expect(results).toMatchObject([{ failureMessages: [expect.stringContaining('state outside the body can hide')] }]);
+  });
+
+  if (family !== 'node')
+    test('dry runs write no snapshot, and a failure that is not thrown is recorded once', () => {
+      const soft = family === 'vitest' ? 'expect.soft(stock).toBe("4")' : 'expect(stock).toMatchInlineSnapshot(`"4"`)';
+      const { results, output } = runFile(
+        `const { test, expect } = api;
+        const { sweep } = require('../sweeps.cjs');
+        test('passes', () => sweep('set', (stock) => expect(stock).toMatchSnapshot()), 280_000);
+        test('passes too', () => sweep('set', (stock) => ${soft}), 280_000);
+        test('fails', () => sweep('decr', (stock) => ${soft}), 280_000);`,
+        { CI: '' },
+      );
+      expect(results.map(({ status }) => status)).toEqual(['passed', 'passed', 'failed']);
+      expect(results[2]?.failureMessages.filter((text) => !text.includes('replyLost at DECR'))).toHaveLength(1);
+      expect(results[2]?.failureMessages).toHaveLength(2);
+      expect(output.match(/everyFault: passed/g)).toHaveLength(2);
+      const snapshots = join(PROJECT, folder, '__snapshots__');
+      expect(readFileSync(join(snapshots, `${FAMILIES[family].file}.snap`), 'utf8').match(/^exports.*/gm)).toEqual([
+        'exports[`passes 1`] = `"4"`;',
+      ]);
+      rmSync(snapshots, { recursive: true });
+    });
+});
+
+describe('where the verdict cannot be seen', () => {
+  const UNSEEN = /^sim.everyFault: the body threw no error with 1 fault at 1 command\./m;
+  const runFile = (code: string, ...runner: string[]) => {
+    writeFileSync(
+      join(PROJECT, 'unseen.cjs'),
+      `const { equal } = require('node:assert');\nconst { sweep } = require('./sweeps.cjs');\n${code}`,
+    );
+    return runNode(PROJECT, [...runner, 'unseen.cjs'], NEWEST_NODE, { TAP_TIMEOUT: '280' });
+  };
+  const onTap = (command: string) =>
+    runFile(
+      `require('tap').test('stock', async (t) => (await null, sweep('${command}', (stock) => t.equal(stock, '4'))));`,
+    );
+
+  test('tap fails a wrong test, which Faultline does not call passed', () => {
+    expect(onTap('decr')).toEqual({ status: 1, output: expect.stringMatching(UNSEEN) });
+  });
+
+  test('tap passes a right test, since the dry runs are left out', () => {
+    expect(onTap('set')).toEqual({ status: 0, output: expect.stringMatching(/Not checked: whether state outside/) });
+  });
+
+  test('Mocha and a plain script have dry runs', () => {
+    const leak = `const seen = new Set(); return sweep('decr', () => equal(seen.has(4), true), (count) => seen.add(count));`;
+    const mocha = [programOf('.', 'mocha', 'bin/mocha.js'), '--timeout=0'];
+    for (const ended of [runFile(`it('leaks', () => { ${leak} });`, ...mocha), runFile(leak)])
+      expect(ended).toEqual({
+        status: 1,
+        output: expect.stringContaining('state outside the body can hide a failure'),
+      });
+  });
+
+  test("a plain script prints the body's output once, and no pass", () => {
+    const { output } = runFile(`require('faultline/test').simulate({ deployment: 'standalone' }, async (sim) => {
+      for (const word of ['first', 'second']) {
+        console.log('before the', word);
+        await sim.everyFault(() => sim.node('n1').call('GET', word).then(() => console.log('in the', word)));
+      }
+      console.log('end');
+    });`);
+    expect(output).toMatch(/^before the first\nin the first\nbefore the second\nin the second\nend\n.*threw no error/);
   });
 });

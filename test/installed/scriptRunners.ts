@@ -25,7 +25,8 @@ const run = (cwd: string, program: string, argv: readonly string[], env: object)
   return { status, output: stdout + stderr };
 };
 
-export const runNode = (cwd: string, argv: readonly string[], node = process.execPath) => run(cwd, node, argv, {});
+export const runNode = (cwd: string, argv: readonly string[], node = process.execPath, env = {}) =>
+  run(cwd, node, argv, env);
 
 export const INSTALL_MS = 600_000;
 const NPM_FLAGS = ['--ignore-scripts', '--prefer-offline', '--fetch-timeout=60000', '--no-audit', '--no-fund'];

@@ -59,7 +59,7 @@ describe('the faults of a sweep', () => {
       ...[...network, 'primaryLost'].map((name) => `${name} SET b`),
     ]);
     expect(printed).toBe(
-      'sim.everyFault: passed 7 faults at 2 commands. Not tried: paused (needs a task of sim.spawn), killed (needs a task that the function spawns).\n',
+      'sim.everyFault: passed 7 faults at 2 commands. Not tried: paused (needs a task of sim.spawn), killed (needs a task that the function spawns). The assertions after the call hold even when the function does nothing.\n',
     );
   });
 
@@ -184,7 +184,9 @@ describe('the end of the call', () => {
         const redis = io(sim, { enableOfflineQueue: false, commandTimeout: 20, retryStrategy: () => retryMs });
         await sim.sleep(10);
         const start = Date.now();
-        await sim.everyFault(() => redis.set('k', 1), LOST);
+        let isCalled = false;
+        await sim.everyFault(() => ((isCalled = true), redis.set('k', 1)), LOST);
+        if (!isCalled) return;
         waits.push(Math.round((Date.now() - start) / 1000));
         expect(redis.status).toBe(retryMs === null && waits.length === 4 ? 'end' : 'ready');
       });
@@ -212,7 +214,8 @@ describe('the end of the call', () => {
       const result = await sim.everyFault(() => redis.incr('n'), LOST);
       results.push(result.status === 'fulfilled' ? `${result.value}` : result.reason.code);
     });
-    expect(results).toEqual(['1', 'ECONNRESET']);
+    // The first run is a dry run.
+    expect(results).toEqual(['undefined', '1', 'ECONNRESET']);
     expect(printed).toContain('the function rejected with 1 of them (read ECONNRESET)');
   });
 });
@@ -253,6 +256,11 @@ describe('what fails a sweep', () => {
     ],
     [
       'a rerun that skips the call',
+      /a rerun did not send the command/,
+      (sim) => runs++ < 2 && sim.everyFault(() => io(sim).get('k'), LOST),
+    ],
+    [
+      'a call that only the dry run makes',
       /a rerun did not send the command/,
       (sim) => runs++ === 0 && sim.everyFault(() => io(sim).get('k'), LOST),
     ],
@@ -325,7 +333,8 @@ describe('what fails a sweep', () => {
     [
       'state that outlives the body',
       /State outlives the body/,
-      (sim) => sim.everyFault(() => io(sim).get('k'), LOST).then(() => expect(runs++).toBe(0)),
+      (sim) =>
+        sim.everyFault(() => io(sim).get(`${Math.min(0, runs++)}`), LOST).then(() => expect(runs).toBeLessThan(2)),
     ],
   ])('%s', async ([, expected, body]) => {
     expect((await failureOf(body, { limitMs: 20_000 })).message).toMatch(expected);

@@ -1,5 +1,5 @@
 /** Tests which conditions make `simulate` fail, and the contents of its error. */
-import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -323,4 +323,37 @@ test('a saved recording contains neither passwords nor secret environment variab
 test('different failures save separate recordings, and a repeated failure saves no duplicate', async () => {
   for (const key of ['x', 'y', 'x', 'y']) await failureOf((sim) => sim.node('n1').call('NO', key), { saveTo });
   expect(readdirSync(saveTo)).toHaveLength(2);
+});
+
+test('a sleep of 30 days does not return early', async () => {
+  const { message } = await failureOf((sim) => sim.sleep(30 * 24 * 3600 * 1000), { limitMs: 1000 });
+  expect(message).toMatch(/^the body did not finish within 1 s/);
+});
+
+test.for<[string, RegExp, Body]>([
+  [
+    'large values',
+    /more than 256 MiB/,
+    async (sim) => {
+      const redis = new Redis(sim.url).on('error', ignore);
+      for (;;) await redis.set('page', 'x'.repeat(4_000_000));
+    },
+  ],
+  [
+    'many faults',
+    /more than 1,000 faults/,
+    async (sim) => {
+      for (;;) await sim.resetConnections('a').then(() => sim.sleep(1));
+    },
+  ],
+])('a run that is too large through %s is refused after one attempt, with its limit', async ([, limit, body]) => {
+  let runs = 0;
+  expect((await failureOf((sim) => (runs++, body(sim)))).message).toMatch(limit);
+  expect(runs).toBe(1);
+});
+
+test("a file that cannot be read in the folder of failures does not replace the test's error", async () => {
+  mkdirSync(join(saveTo, 'standalone-seed-1.json'));
+  const { message } = await failureOf(() => expect.fail('the stock is wrong'), { saveTo });
+  expect(message).toMatch(/^the stock is wrong.*standalone-seed-1-\w+\.json/s);
 });

@@ -29,3 +29,6 @@ export const HOOK_DISPATCHER_FILE: RegExp = /promise_hooks$/;
 
 /** Whether a job of `crypto` was started with a callback, rather than run synchronously. */
 export const hasCallback = (job: object): boolean => 'ondone' in job;
+
+/** Whether a resource is a test of `node:test`, which calls the test's function in its scope, with its context as `this`. */
+export const isTestResource = (resource: object): boolean => resource.constructor?.name === 'Test';

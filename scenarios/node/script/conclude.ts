@@ -38,3 +38,9 @@ export const judged = (run: InteractiveRun, recording: ExpandedScenario): Conclu
   const end = (): EndedRun => (ended ??= replay(recording, run.world.kernel.seed));
   return { isOk: run.judge().ok || end().report.ok, end };
 };
+
+/** Leaves a run whose invariants are of no interest as it is, unless its report is read. */
+export const unjudged = (run: InteractiveRun): Conclusion => {
+  let conclusion: Conclusion | undefined;
+  return { isOk: true, end: () => (conclusion ??= finished(run)).end() };
+};

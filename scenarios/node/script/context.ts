@@ -12,6 +12,9 @@ let lastProcess: WeakRef<ScriptProcess> | undefined;
 /** Returns the simulated process whose code is running, or undefined outside a `simulate()` test body. */
 export const currentProcess = (): ScriptProcess | undefined => storage.getStore() ?? undefined;
 
+/** Whether the running code is a script's, or work that Faultline does for it outside the simulation. */
+export const isScriptCode = (): boolean => storage.getStore() !== undefined;
+
 /**
  * Returns the simulated process that has woken the running code, which is not its own. An example is a loop from outside
  * the body that awaited a job. Nothing else can run during a turn of the process's event loop.

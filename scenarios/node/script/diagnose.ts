@@ -28,6 +28,10 @@ const UNPROVEN_LINES = [
   'To tell which, run the test without sim.chaos. The first run is shown here.',
 ];
 
+const RECORDED_LINES = [
+  'The test runner has recorded this failure, so the body was not run again to find out what the failure needs.',
+];
+
 export const timeText = (ms: number): string => renderMessage(instant(ms));
 
 /**
@@ -71,7 +75,7 @@ const shrink = async (
     return yield faults;
   });
   for (let step = search.next(); step.done !== true;) {
-    const result = await runScript(setup, seed, { faults: step.value });
+    const result = await runScript(setup, seed, { faults: step.value, isSheltered: true });
     const isSame = signatureOf(result) === signatureOf(failed);
     if (isSame) smallest = result;
     if (result.failure === null) passed = { seed, faults: step.value };
@@ -109,7 +113,7 @@ const shrinkLines = (
 
 /** Repeats a run that has passed. If it now fails, returns the lines that say so, since no rerun can then be trusted. */
 export const outlivingLines = async (setup: ScriptSetup, passed: PassedRun | null): Promise<readonly string[]> => {
-  const again = passed === null ? null : await runScript(setup, passed.seed, passed);
+  const again = passed === null ? null : await runScript(setup, passed.seed, { ...passed, isSheltered: true });
   if (passed === null || again === null || again.failure === null) return [];
   return [
     `State outlives the body: seed ${passed.seed} passed${passed.faults === null ? '' : ' with fewer faults'}, but fails when it is run again.`,
@@ -136,9 +140,10 @@ export const diagnose = async (
   passedSeed: number | null,
 ): Promise<Diagnosis> => {
   const asItWas = { shown: failed, faultLines: [], testLines: [], keptSteps: [], isSeedEnough: true };
-  // A test body that has enabled fake timers cannot be rerun.
-  if (hasFakeTimers()) return asItWas;
-  const again = await runScript(setup, failed.seed, { faults: null });
+  // A body that has enabled fake timers cannot be rerun, and one that has no recording may be too large for another run.
+  if (hasFakeTimers() || failed.recording === null) return asItWas;
+  if (failed.runner.hasRecorded) return { ...asItWas, testLines: RECORDED_LINES };
+  const again = await runScript(setup, failed.seed, { faults: null, isSheltered: true });
   const shrunk = signatureOf(again) === signatureOf(failed) ? await shrink(setup, failed) : null;
   const passed = passedSeed === null ? (shrunk?.passed ?? null) : { seed: passedSeed, faults: null };
   const outliving = await outlivingLines(setup, passed);

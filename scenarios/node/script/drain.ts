@@ -2,9 +2,9 @@
  * Decides how long a `simulate()` test continues after its body has returned, so that a check which the body did not
  * await can still fail. Meanwhile only I/O and the timers of Redis clients run.
  */
-import { inspect } from 'node:util';
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import { isAssertion } from './assertions.ts';
+import { isAssertion, isOfClient } from './errorKinds.ts';
+import { promiseState } from './promiseState.ts';
 
 /** The test ends once its connections have been silent for this long. */
 const QUIET_MICROS = 10_000;
@@ -13,28 +13,12 @@ const COMMANDS_MICROS_MAX = 5_000_000;
 /** The number of callbacks after which a loop of commands is stopped. */
 const TURNS_MAX = 1000;
 
-const CAUSES_MAX = 5;
-const CLIENT_FILE = /node_modules[\\/](?:ioredis|iovalkey|@?redis(?:-parser)?|bullmq)[\\/]/;
-/** The codes of the errors of sockets, of `fetch` and of aborted calls. */
-const CONNECTION_CODE = /^(?:ECONN[A-Z]+|E(?:HOST|NET)UNREACH|EPIPE|ETIMEDOUT|UND_ERR_\w+|ABORT_ERR)$/;
-
-/** Whether a Redis client or a connection raised the error, or one of its causes. */
-const isOfConnection = (error: unknown, depth: number = CAUSES_MAX): boolean => {
-  const { stack, code, cause } = Object(error) as { stack?: unknown; code?: unknown; cause?: unknown };
-  const [origin = ''] = /^\s+at (?!.*[( ]node:).*[\\/].*/m.exec(String(stack)) ?? [];
-  if (CLIENT_FILE.test(origin) || CONNECTION_CODE.test(String(code))) return true;
-  return depth > 0 && cause !== undefined && isOfConnection(cause, depth - 1);
-};
-
 /**
  * Whether an error after the body fails the test. A check cannot be told by its class, since many libraries throw a plain
  * `Error`. So all errors count, except those of work that the body has cut off or left behind.
  */
 export const isFailedCheck = (error: unknown): boolean =>
-  isAssertion(error) || !(error instanceof ScenarioError || isOfConnection(error));
-
-/** A callback on the promise would count as handling its rejection. */
-const isPending = (promise: unknown): boolean => /^\w+ \{\s+<pending>/.test(inspect(promise, { depth: 0 }));
+  isAssertion(error) || !(error instanceof ScenarioError || isOfClient(error));
 
 export class Drain {
   private readonly commands: unknown[];
@@ -58,7 +42,7 @@ export class Drain {
   endMicros(): number {
     const { commands } = this;
     if (this.turns >= TURNS_MAX) return 0;
-    while (commands.length > 0 && !isPending(commands.at(-1))) commands.pop();
+    while (commands.length > 0 && promiseState(commands.at(-1)) !== '<pending>') commands.pop();
     return Math.max(this.quietAt, commands.length > 0 ? this.startMicros + COMMANDS_MICROS_MAX : 0);
   }
 }

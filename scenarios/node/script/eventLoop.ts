@@ -65,6 +65,10 @@ export class EventLoop {
   readonly realWork: Map<object, () => Error> = new Map();
   /** The promises of the commands that Redis clients have been given since the current turn began. */
   readonly commands: unknown[] = [];
+  /** Receives the promise of each such command, with the first argument of the client's method. */
+  onCall: ((promise: unknown, command: unknown) => void) | null = null;
+  /** Whether the test has ended. The script is then stopped before its next callback. */
+  isCancelled: () => boolean = () => false;
   /** Receives the calls of Redis clients. */
   readonly origins: CommandOrigins;
   /** What the body is waiting for, if that is known. The error for running out of time names it. */
@@ -85,7 +89,7 @@ export class EventLoop {
   /** The number of `require` calls on the stack. */
   requireDepth = 0;
   /** Whether the test's output is dropped, because an earlier run with the same seed has already printed it. */
-  readonly isSilent: boolean;
+  isSilent: boolean;
   private readonly queue = new EventQueue();
   private readonly waiters: Waiter[] = [];
   private readonly limitMs: number;
@@ -122,6 +126,12 @@ export class EventLoop {
   /** Calls `call` once, as soon as `isMet` returns true. `isMet` runs after every event, so it must be cheap. */
   when(isMet: () => boolean, call: () => void): void {
     this.waiters.push({ isMet, call });
+  }
+
+  /** Notes the promise of a command that a Redis client has been given. */
+  addCall(promise: unknown, command: unknown): void {
+    this.commands.push(promise);
+    this.onCall?.(promise, command);
   }
 
   extendLimit(ms: number): void {
@@ -182,7 +192,7 @@ export class EventLoop {
           this.isAsleep = false;
           this.isInTurn = !this.isWaiting();
           if (!this.isInTurn) setTimeout(proceed, 1);
-          else if (turns.next().done === true) resolve();
+          else if ((this.isCancelled() ? turns.return() : turns.next()).done === true) resolve();
           else proceed();
         } catch (error) {
           reject(error);

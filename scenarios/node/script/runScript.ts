@@ -1,5 +1,4 @@
 /** Runs a script (a `simulate()` test body) with one seed, and checks the run's invariants. */
-import { types } from 'node:util';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import {
   type ExpandedScenario,
@@ -9,6 +8,7 @@ import {
   type RunReport,
   runScenario,
 } from '../../../sim/index.ts';
+import type { RecordingLimit } from '../../../sim/run/live/interactiveRun.ts';
 import { SETTLED_MICROS } from '../../../sim/run/live/liveState.ts';
 import type { World } from '../../../sim/run/world.ts';
 import { quotedAccount } from '../io/accountText.ts';
@@ -16,7 +16,7 @@ import { warmUpLimitMs } from '../live/warmRun.ts';
 import { withOrigin } from '../runner/resultOrigin.ts';
 import { Chaos } from './chaos.ts';
 import type { CommandOrigins } from './commandOrigins.ts';
-import { finished, judged } from './conclude.ts';
+import { finished, judged, unjudged } from './conclude.ts';
 import { EventLoop, type ScriptFailure } from './eventLoop.ts';
 import { interceptNode } from './intercept/interceptNode.ts';
 import { watchRealWork } from './intercept/realWork.ts';
@@ -26,9 +26,9 @@ import { ScriptPrograms } from './program/programs.ts';
 import { Script } from './script.ts';
 import { watchSecrets, withoutSecrets } from './scriptSecrets.ts';
 import type { Simulation } from './simulation.ts';
-import { EveryFault, type SweepTarget } from './sweep/everyFault.ts';
+import { EveryFault, type Skip, type SweepTarget } from './sweep/everyFault.ts';
 import { BODY_MACHINE, Tasks } from './tasks.ts';
-import type { RunnerState } from './testRunner/runnerState.ts';
+import type { RunnerState, RunnerView } from './testRunner/runnerState.ts';
 import { TestSteps } from './testSteps.ts';
 import { unfiredError } from './unfired.ts';
 
@@ -43,6 +43,13 @@ const HEALTHY_SETTLING_MS = 3000;
  * sentinel's PING and of a replica's acknowledgement.
  */
 const PHASE_MS = 1000;
+
+const LIMIT_TEXTS: Readonly<Record<RecordingLimit, string>> = {
+  bytes:
+    'its recording needs more than 256 MiB, which is about 300,000 small commands or 128 MiB of large values; add await sim.sleep(10) to busy loops, or send less in each run',
+  steps: 'it has more than 1,000 faults; use more seeds and shorter runs',
+  time: 'it lasts more than 24 simulated hours; use more seeds and shorter runs',
+};
 
 export interface ScriptSetup {
   /** The scenario to run. The first client in its `workload.outside` is the machine that runs the test body. */
@@ -61,6 +68,10 @@ export interface Rerun {
   readonly faults: readonly number[] | null;
   /** The fault of `sim.everyFault` to inject. */
   readonly target?: SweepTarget;
+  /** The calls of `sim.everyFault` whose functions are skipped. From the first of them on, the run is sheltered. */
+  readonly skip?: Skip;
+  /** Whether the run is kept from the test runner, so that it can fail without failing the test. */
+  readonly isSheltered?: boolean;
   /** Whether the test's output is printed. By default, only that of the first run is. */
   readonly isShown?: boolean;
 }
@@ -73,6 +84,7 @@ export interface ScriptResult {
   readonly failure: (ScriptFailure & { readonly isInvariant?: true }) | null;
   /** The soft assertions that failed in addition. */
   readonly otherErrors: readonly unknown[];
+  readonly runner: RunnerView;
   readonly seed: number;
   readonly endedMicros: number;
   /** The run after its whole recovery phase. For a run that passed, reading this or `world` replays its recording. */
@@ -97,22 +109,23 @@ export const runScript = (setup: ScriptSetup, seed: number, rerun?: Rerun): Prom
   withoutSecrets((options) => runOnce(setup, seed, options), rerun);
 
 const runOnce = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<ScriptResult> => {
-  const [result, softErrors] = await setup.runner.isolate(() => runWorld(setup, seed, rerun));
-  const [first, ...others] = softErrors;
-  if (softErrors.length === 0) return result;
-  if (result.failure !== null && result.failure.isInvariant !== true) return { ...result, otherErrors: softErrors };
-  // Vitest keeps a soft assertion's error as a plain object.
-  return {
-    ...result,
-    failure: { error: types.isNativeError(first) ? first : Object.assign(new Error(), first) },
-    otherErrors: others,
-  };
+  const [ended, runner] = await setup.runner.isolate(() => runWorld(setup, seed, rerun));
+  const [result, [first, ...others]] = [Object.assign(ended, { runner }), runner.softErrors];
+  if (runner.softErrors.length === 0) return result;
+  if (result.failure !== null && result.failure.isInvariant !== true)
+    return Object.assign(result, { otherErrors: runner.softErrors });
+  // The runner's own error must stay as it is. Vitest keeps it as a plain object.
+  const { name, message, stack } = first as Error;
+  const error = Object.assign(new Error(message), first, { name, stack });
+  return Object.assign(result, { failure: { error }, otherErrors: others });
 };
+
+type EndedScript = Omit<ScriptResult, 'runner'>;
 
 /** The scripts that have had a run. */
 const started = new WeakSet<ScriptSetup>();
 
-const runWorld = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<ScriptResult> => {
+const runWorld = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<EndedScript> => {
   rejectFakeTimers();
   interceptNode(started.has(setup));
   started.add(setup);
@@ -165,20 +178,19 @@ const warmUp = (run: InteractiveRun, setup: ScriptSetup): void => {
   throw new ScenarioError(`simulate: '${scenario.name}' accepts no writes before the body starts\n\n${account}`);
 };
 
-const checkTracked = ({ world }: InteractiveRun): void => {
-  if (world.applications.untrackedFromMs !== null)
-    throw new ScenarioError(
-      'the run has outgrown what can be checked (about 300,000 small commands, 1,000 faults or 24 hours); add await sim.sleep(10) to busy loops, or use more seeds and shorter runs',
-    );
+const checkTracked = (run: InteractiveRun): void => {
+  const exceededLimit = run.checkLimits();
+  if (exceededLimit !== null)
+    throw new ScenarioError(`the run has outgrown what can be checked: ${LIMIT_TEXTS[exceededLimit]}`);
 };
 
-const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): Promise<ScriptResult> => {
+const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): Promise<EndedScript> => {
   const { redactor } = run.world.applications.secrets;
   const loop = new EventLoop(run, setup.limitMs, rerun !== undefined && rerun.isShown !== true);
   watchSecrets(setup, loop);
   const [tasks, chaos] = [new Tasks(loop), new Chaos(loop, rerun?.faults ?? null)];
   const programs = new ScriptPrograms(loop, tasks);
-  const sweep = new EveryFault(loop, tasks, programs, rerun?.target ?? null);
+  const sweep = new EveryFault({ loop, tasks, programs, runner: setup.runner }, rerun ?? {});
   const sometimes = new Map<string, boolean>();
   const replay = (): RunReport => {
     checkTracked(run);
@@ -197,14 +209,18 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
     loop.guard(() => sweep.checkFinished());
     loop.end();
   };
+  loop.isCancelled = setup.runner.hasTestEnded;
+  if (rerun?.isSheltered === true) setup.runner.shelter();
   loop.watchers.push(rejectFakeTimers, () => checkTracked(run));
   loop.schedule(0, () => tasks.start(BODY_MACHINE, () => setup.body(sim), ended));
   await watchRealWork(() => loop.complete());
-  const [endedMicros, unfired] = [run.nowMicros, loop.failure === null ? unfiredError(run) : null];
+  setup.runner.checkTest();
+  const [endedMicros, unfired] = [run.nowMicros, loop.failure === null && !sweep.isDry ? unfiredError(run) : null];
   // A run that ends right after a fault gets the long recovery phase, which costs more than the wait.
   if (sweep.round !== null) run.advance(run.world.plan.changedAt + SETTLED_MICROS);
   const [recording, own] = [run.recording(), loop.failure ?? (unfired && { error: unfired })];
-  const { isOk, end } = own === null && recording !== null && isTrusted(setup) ? judged(run, recording) : finished(run);
+  const isShort = own === null && recording !== null && isTrusted(setup);
+  const { isOk, end } = sweep.isDry ? unjudged(run) : isShort ? judged(run, recording) : finished(run);
   return {
     failure: own ?? (isOk ? null : { error: new Error(end().report.failures.join('\n')), isInvariant: true }),
     otherErrors: [],

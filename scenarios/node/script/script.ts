@@ -4,6 +4,7 @@ import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { CLUSTER_KINDS } from '../../../sim/fault/clusterKinds.ts';
 import type { InteractiveRun, RunReport, Step, StrikeReport } from '../../../sim/index.ts';
 import { SETTLED_MICROS, isHealthy } from '../../../sim/run/live/liveState.ts';
+import { DURATION_MS_MAX } from '../../../sim/model/scenario.ts';
 import { isMissed } from '../../../sim/run/live/steps.ts';
 import { FREE_TEXT } from '../../../sim/base/schema/stored.ts';
 import { FUNCTION, checkArgument, checkOptions, integer, predicateField } from '../../authoring/checkOptions.ts';
@@ -92,7 +93,9 @@ export class Script extends Faults implements Simulation {
       call: <Reply>(...words: readonly unknown[]) =>
         this.#await(`call ${server.name} ${String(words[0])}`, (caller) => {
           caller.loop.origins.add(caller.simulated.name, 'call', [words]);
-          return this.#calls.call(caller, server, address, words) as Promise<Reply>;
+          const reply = this.#calls.call(caller, server, address, words);
+          caller.loop.onCall?.(reply, words);
+          return reply as Promise<Reply>;
         }),
     };
   };
@@ -147,7 +150,7 @@ export class Script extends Faults implements Simulation {
     new Promise((resolve) => {
       checkArgument('sim.sleep', 'ms', ms, DURATION);
       const end = this.#begin(`sleep ${ms}`, new Error());
-      this.#caller().timers.set(ms, () => resolve(end()));
+      this.#setTimer(ms, () => resolve(end()));
     });
 
   readonly wait: Simulation['wait'] = (event, options = {}) =>
@@ -206,7 +209,13 @@ export class Script extends Faults implements Simulation {
 
   /** Waits like `sleep`, but is not recorded as a step of the test. */
   #sleep(ms: number): Promise<void> {
-    return new Promise((resolve) => void this.#caller().timers.set(ms, resolve));
+    return new Promise((resolve) => this.#setTimer(ms, resolve));
+  }
+
+  /** Node.js would fire a timer of more than 24 days at once. No run lasts longer than a day, so that one never fires. */
+  #setTimer(ms: number, call: () => void): void {
+    const { timers } = this.#caller();
+    if (ms <= DURATION_MS_MAX) timers.set(ms, call);
   }
 
   #begin(text: string, origin: Error): () => void {

@@ -100,11 +100,11 @@ export const withoutSecrets = async (
   const first = await run(rerun);
   const secrets = byRun.get(first.origins) as ScriptSecrets;
   // The commands of a sweep's first run name its faults.
-  const isShown = first.failure !== null || first.sweep.calls.length > 0;
+  const isShown = !first.sweep.isDry && (first.failure !== null || first.sweep.calls.length > 0);
   if (!isShown || !secrets.isRevealedBy(first)) return first;
   const { replaced } = secrets;
   secrets.replaced = new Set(secrets.known);
-  const second = await run({ faults: null, ...rerun, isShown: false });
+  const second = await run({ faults: null, ...rerun, isShown: false, ...(first.failure && { isSheltered: true }) });
   if (endingOf(second) === endingOf(first) && !secrets.isRevealedBy(second)) return second;
   secrets.replaced = replaced;
   const failure = first.failure && { ...first.failure, error: withText(first.failure.error, UNSAVED_LINE) };

@@ -8,9 +8,15 @@ import { ScriptProcess } from './scriptProcess.ts';
 /** The name of the machine that runs the test body. */
 export const BODY_MACHINE = 'test';
 
+export interface Task {
+  readonly machine: string;
+  readonly code: () => unknown;
+  isKilled: boolean;
+}
+
 export class Tasks {
-  /** The machine of each task so far, in order. */
-  readonly started: string[] = [];
+  /** The tasks so far, in order. */
+  readonly started: Task[] = [];
   private readonly loop: EventLoop;
   private readonly processes: Map<SimProcess, ScriptProcess> = new Map();
 
@@ -32,11 +38,13 @@ export class Tasks {
         () => this.start(machine, task, ended),
       );
     if (simulated.state === 'dead') runOutsideScript(() => loop.run.inject({ do: 'start', target: machine }));
-    this.started.push(machine);
+    const started: Task = { machine, code: task, isKilled: false };
+    this.started.push(started);
     let isOver = false;
     const end: typeof ended = (result) => {
-      if (!isOver) ended(result);
-      isOver = true;
+      if (isOver) return;
+      [isOver, started.isKilled] = [true, result === null];
+      ended(result);
     };
     simulated.whenEnded(() => end(null));
     this.processOf(simulated).enter(() => {

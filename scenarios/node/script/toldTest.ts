@@ -5,7 +5,7 @@ import { wordsText } from '../../../sim/analysis/actions/entryText.ts';
 import type { RejectedCommand, SavedTest, TestAction } from '../../../sim/model/results/testActions.ts';
 import { actionsOf } from '../../../sim/run/actionsOf.ts';
 import { bytesOf } from './commandOrigins.ts';
-import { isAssertion } from './assertions.ts';
+import { isAssertion } from './errorKinds.ts';
 import { messageOf } from './errorText.ts';
 import type { ScriptResult } from './runScript.ts';
 

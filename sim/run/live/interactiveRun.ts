@@ -60,6 +60,9 @@ export interface InteractiveOptions extends Pick<RunOptions, 'realServers' | 'bu
 /** What happens to an attempt to connect: it is accepted, refused, or gets no reply. */
 export type Reach = 'open' | 'refused' | 'silent';
 
+/** What a recording can have too much of. */
+export type RecordingLimit = 'bytes' | 'steps' | 'time';
+
 const RECORDING_BYTES_MAX = 256 * BYTES_PER_MIB;
 /** The estimated memory overhead of a recorded socket operation and of a command, measured with `SET` on 64-bit V8. */
 const ARRIVAL_BYTES = 200;
@@ -86,6 +89,7 @@ export class InteractiveRun {
   readonly peers: PeerNetwork;
   private readonly recordingBytesMax: number;
   private readonly healthySettlingMs: number | undefined;
+  private exceededLimit: RecordingLimit | null = null;
   private arrivalBytes = 0;
   private isFinished = false;
 
@@ -132,7 +136,7 @@ export class InteractiveRun {
       if (this.nowMicros < sampleAt) return;
       world.sample();
       this.events.look();
-      if (this.isOverLimit) world.applications.untrack();
+      this.checkLimits();
     }
   }
 
@@ -248,6 +252,19 @@ export class InteractiveRun {
     return { ...scenario, ...this.ending, workload: { ...scenario.workload, outside: recordings } };
   }
 
+  /** Gives the recording up if it has become too large, as each sample does. Returns the limit that it exceeded, or null. */
+  checkLimits(): RecordingLimit | null {
+    if (this.exceededLimit !== null) return this.exceededLimit;
+    const { plan, applications } = this.world;
+    const bytes = applications.apps.reduce((sum, app) => sum + app.commands * COMMAND_BYTES, this.arrivalBytes);
+    if (bytes > this.recordingBytesMax || applications.outside.some(({ arrived }) => arrived > ARRIVALS_MAX / 2))
+      this.exceededLimit = 'bytes';
+    else if (plan.length > PLAN_ENTRIES_MAX) this.exceededLimit = 'steps';
+    else if (this.nowMicros >= DURATION_MS_MAX * MICROS_PER_MS) this.exceededLimit = 'time';
+    if (this.exceededLimit !== null) applications.untrack();
+    return this.exceededLimit;
+  }
+
   /** Ends the faults, lets the deployment recover, and reads the data back. Nothing can be done with the run afterwards. */
   finish(): RunReport {
     return completed(this.finishInSteps());
@@ -299,19 +316,6 @@ export class InteractiveRun {
     this.isFinished = true;
     this.events.close();
     return world;
-  }
-
-  private get isOverLimit(): boolean {
-    const { plan, applications } = this.world;
-    const { apps, outside, untrackedFromMs } = applications;
-    if (untrackedFromMs !== null) return false;
-    const commands = apps.reduce((sum, app) => sum + app.commands, 0);
-    return (
-      this.arrivalBytes + commands * COMMAND_BYTES > this.recordingBytesMax ||
-      outside.some(({ arrived }) => arrived > ARRIVALS_MAX / 2) ||
-      plan.length > PLAN_ENTRIES_MAX ||
-      this.nowMicros >= DURATION_MS_MAX * MICROS_PER_MS
-    );
   }
 
   private client(name: string): OutsideClient {

@@ -27,6 +27,9 @@ const CHECKS = {
   'chai.expect': (count) => chai.expect(count).to.equal(1),
   'chai.assert with a message': (count) => chai.assert(count === 1, 'counted twice'),
   "Jest's expect": (count) => expect(count).toBe(1),
+  "Jest's toMatch on null": (count) => expect(count === 1 ? 'job' : null).toMatch(/job/),
+  "Jest's toContain on null": (count) => expect(count === 1 ? 'job' : null).toContain('job'),
+  "Jest's toMatchObject on null": (count) => expect(count === 1 ? {} : null).toMatchObject({}),
   "Jest's rejects": (count) => expect(count === 1 ? Promise.reject(new Error()) : Promise.resolve()).rejects.toThrow(),
   "Jest's resolves": (count) => expect(count === 1 ? Promise.resolve(1) : Promise.reject(new Error())).resolves.toBe(1),
   'expect.js': (count) => expectJs(count).to.be(1),
@@ -53,9 +56,10 @@ const ERRORS = [
 ];
 
 const countThen = (check) =>
-  simulate({ deployment: 'standalone', saveTo: null }, (sim) => {
+  simulate({ deployment: 'standalone', saveTo: null }, async (sim) => {
     const redis = new Redis(sim.url).on('error', () => {});
-    return sim.everyFault(async () => check(await redis.incr('n')), { kinds: ['replyLost'] });
+    // Looking at the result accepts any error that is no failed check.
+    return (await sim.everyFault(async () => check(await redis.incr('n')), { kinds: ['replyLost'] })).status;
   });
 
 for (const [name, check] of Object.entries(CHECKS))

@@ -6,6 +6,6 @@ import { itemsOf } from '../../../../sim/analysis/app/observedCommand.ts';
 export const isDetour = (reply: Reply | undefined): boolean =>
   reply instanceof ErrorReply && /^(?:NOSCRIPT|MOVED|ASK)$/.test(reply.code);
 
-/** Whether the reply is an error for the caller, or has one among the results of a transaction. */
-export const isRefusal = (reply: Reply | undefined): boolean =>
-  [reply, ...itemsOf(reply)].some((one) => one instanceof ErrorReply && !isDetour(one));
+/** Returns the reply if it is an error for the caller, or those errors among the results of a transaction. */
+export const refusalsIn = (reply: Reply | undefined): readonly ErrorReply[] =>
+  [reply, ...itemsOf(reply)].filter((one): one is ErrorReply => one instanceof ErrorReply && !isDetour(one));

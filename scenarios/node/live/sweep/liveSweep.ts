@@ -11,7 +11,7 @@ import { type SchemaFields, list } from '../../../../sim/base/schema/field.ts';
 import { text, whole } from '../../../../sim/base/schema/parameters.ts';
 import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
 import { LiveError } from '../waits.ts';
-import { isRefusal } from './errorReplies.ts';
+import { refusalsIn } from './errorReplies.ts';
 import { Round } from './round.ts';
 import { type EveryFaultOptions, type PlannedFault, type SweepPlan, planSweep } from './sweepPlan.ts';
 import { commandText, faultSentence, reactionSentence, repeatsSentence, sweptText } from './sweepText.ts';
@@ -128,7 +128,7 @@ export class LiveSweep {
       summary: `${sweptText(plan.faults)}. ${repeatsSentence([plan], 'raising `repeats`')}`.trim(),
       reaction: reactionSentence(round, first),
       applies: !round.isUnreplaced,
-      hasErrorReply: round.own.some(({ reply }) => isRefusal(reply)),
+      hasErrorReply: round.own.some(({ reply }) => refusalsIn(reply).length > 0),
     };
   }
 

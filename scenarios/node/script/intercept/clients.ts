@@ -80,7 +80,7 @@ const send = (method: string, process: ScriptProcess, { self, args, real }: Inte
     process.program?.Error,
   );
   const result = real(...args);
-  if (types.isPromise(result) && process.loop.state !== 'ended') process.loop.commands.push(result);
+  if (types.isPromise(result) && process.loop.state !== 'ended') process.loop.addCall(result, command);
   return result;
 };
 

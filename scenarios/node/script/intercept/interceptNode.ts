@@ -3,7 +3,7 @@
  * originals are never restored, because a Redis client can outlive the run that created it.
  */
 import { syncBuiltinESMExports } from 'node:module';
-import { watchMocks } from '../testRunner/runnerState.ts';
+import { watchRunner } from '../testRunner/runners.ts';
 import { guardClients, guardLoadedClients } from './clients.ts';
 import { interceptClocks } from './clocks.ts';
 import { interceptNetwork } from './network.ts';
@@ -30,7 +30,7 @@ export const interceptNode = (isRerun: boolean = false): void => {
     interceptResolver();
     interceptSystem();
     interceptThreads();
-    watchMocks();
+    watchRunner();
   });
   syncBuiltinESMExports();
 };

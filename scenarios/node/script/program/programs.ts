@@ -61,7 +61,7 @@ export class ScriptPrograms {
       throw new ScenarioError(
         `sim.start: '${machine}' already has a program; add another machine, or call sim.heal('${machine}') to start it again`,
       );
-    if (tasks.started.includes(machine))
+    if (tasks.started.some((task) => task.machine === machine))
       throw new ScenarioError(`sim.start: '${machine}' runs the body or a task; add another machine for the program`);
     (this.watchdog ??= watchTurns(loop)).add({ ...options, name: machine });
     const supervisor = new Supervisor(loop, tasks, simulated, options);

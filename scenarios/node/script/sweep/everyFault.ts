@@ -14,16 +14,33 @@ import { counted } from '../../live/sweep/sweepText.ts';
 import { callPath } from '../callPath.ts';
 import type { CommandOrigins } from '../commandOrigins.ts';
 import { runOutsideScript } from '../context.ts';
-import { assertionIn } from '../assertions.ts';
+import { inexcusableIn, isOfClient } from '../errorKinds.ts';
 import { withText } from '../errorText.ts';
 import type { EventLoop } from '../eventLoop.ts';
 import type { ScriptPrograms } from '../program/programs.ts';
-import { BODY_MACHINE, type Tasks } from '../tasks.ts';
+import { BODY_MACHINE, type Task, type Tasks } from '../tasks.ts';
+import type { RunnerState } from '../testRunner/runnerState.ts';
+import { watchClientFailures } from './clientFailures.ts';
 
 /** The fault of a run, and the call of `sim.everyFault` that it belongs to. */
 export interface SweepTarget {
   readonly call: SweptCall;
   readonly fault: PlannedFault;
+}
+
+/** The calls of `sim.everyFault` that a dry run skips. */
+export interface Skip {
+  /** The position of the first. */
+  readonly from: number;
+  /** The value that each call reports, by its position. */
+  readonly values?: readonly unknown[];
+}
+
+interface SweepParts {
+  readonly loop: EventLoop;
+  readonly tasks: Tasks;
+  readonly programs: ScriptPrograms;
+  readonly runner: RunnerState;
 }
 
 /** A call of `sim.everyFault` in the run without a fault. */
@@ -33,6 +50,9 @@ export interface SweptCall {
   readonly round: Round;
   readonly plan: SweepPlan;
   readonly origins: CommandOrigins;
+  readonly value: unknown;
+  /** The ways in which the calls of clients fail even without a fault. */
+  readonly clientFailures: ReadonlySet<string>;
   /** The most commands in one second, from the call to the end of the body. */
   readonly peak: { commands: number };
 }
@@ -40,11 +60,28 @@ export interface SweptCall {
 /** The commands in one second that count as a flood: this many, and ten times the most without the fault. */
 const FLOOD_COMMANDS = 2000;
 const FLOOD_FACTOR = 10;
+/** The commands in one second that end a dry run, which may come before the run that shows what is usual. */
+const DRY_FLOOD_COMMANDS = 10_000;
 
-const missedError = (): Error =>
+export const missedError = (): Error =>
   new ScenarioError(
     "sim.everyFault: a rerun did not send the command that the first run sent. Look for state that outlives the body, such as a module's cache, and import 'faultline/test' before libraries that keep Math.random or Date",
   );
+
+/** Whether a task on the machine was killed, and neither the machine nor the task's code has had a task since. */
+const isCutShort = (tasks: readonly Task[], machine: string): boolean => {
+  const index = tasks.findLastIndex((task) => task.machine === machine);
+  return tasks[index]?.isKilled === true && tasks.slice(index + 1).every(({ code }) => code !== tasks[index]?.code);
+};
+
+/** Returns a proxy of a result that calls `onRead` when one of the named members is read. */
+const observed = <Result extends object>(result: Result, names: readonly string[], onRead: () => void): Result =>
+  new Proxy(result, {
+    get: (_, name) => {
+      if (names.includes(name as string)) onRead();
+      return Reflect.get(result, name);
+    },
+  });
 
 export class EveryFault {
   /** The finished calls of a run without a fault. */
@@ -54,31 +91,51 @@ export class EveryFault {
   outcome: PromiseSettledResult<unknown> | null = null;
   /** Whether the run was given up, because no replica replaced the lost primary. */
   isUnreplaced = false;
+  /** The rejections that no failed call of a client explains, and that the body has not looked at. */
+  readonly unanswered: Set<PromiseSettledResult<unknown>> = new Set();
+  /** Whether a function was skipped, and whether the body has read the value that was reported in its place. */
+  isDry = false;
+  hasReadValue = false;
+  /** Whether the run was ended for a flood of commands. */
+  isFlooded = false;
   private readonly loop: EventLoop;
   private readonly tasks: Tasks;
   private readonly programs: ScriptPrograms;
+  private readonly runner: RunnerState;
   private readonly target: SweepTarget | null;
+  private readonly skip: Skip | null;
+  /** Whether the run prints the test's output. */
+  private readonly isShown: boolean;
   private count = 0;
   private isRunning = false;
 
-  constructor(loop: EventLoop, tasks: Tasks, programs: ScriptPrograms, target: SweepTarget | null) {
+  constructor(
+    { loop, tasks, programs, runner }: SweepParts,
+    run: { readonly target?: SweepTarget; readonly skip?: Skip },
+  ) {
     this.loop = loop;
     this.tasks = tasks;
     this.programs = programs;
-    this.target = target;
+    this.runner = runner;
+    this.target = run.target ?? null;
+    this.skip = run.skip ?? null;
+    this.isShown = !loop.isSilent;
+    // The previous dry run has printed what comes before the call that it skipped.
+    loop.isSilent ||= (this.skip?.from ?? 0) > 0;
   }
 
   get hasBegun(): boolean {
     return this.count > 0;
   }
 
-  /** Throws if the body has ended without completing its calls, or without reaching the one with the fault. */
+  /** Throws if the body has ended without completing its calls, reaching the one with the fault, or heeding its error. */
   checkFinished(): void {
     if (this.isRunning)
       throw new ScenarioError(
         'sim.everyFault: the body ended before the function; await the result of sim.everyFault()',
       );
     if (this.target !== null && this.round === null) throw missedError();
+    for (const outcome of this.unanswered) throw (outcome as PromiseRejectedResult).reason;
   }
 
   /** Runs the function on `machine`. Its errors fail the test, also if they are caught. */
@@ -96,6 +153,9 @@ export class EveryFault {
         'sim.everyFault: another call is still running; put the concurrent work into one function',
       );
     const index = this.count++;
+    if (this.skip !== null) loop.isSilent = !this.isShown || index !== this.skip.from - 1;
+    if (this.skip !== null && index >= this.skip.from)
+      return this.runDry(this.skip.values?.[index] as Awaited<Result>, sleep);
     const own = target?.call.index === index ? target : null;
     const round = runOutsideScript(() => new Round(loop.run, own?.fault ?? null));
     const [origins, firstTask] = [loop.origins, this.tasks.started.length];
@@ -103,27 +163,71 @@ export class EveryFault {
     if (own !== null) this.watch(round, own);
     else if (target === null) this.countCommands((count) => (peak.commands = Math.max(peak.commands, count)));
     const restarted = own?.fault.fault === 'killed' ? this.programs.restartAfterKill(own.fault.machine) : null;
+    const stopWatching = watchClientFailures(loop, round);
     this.isRunning = true;
     loop.unsettled = 'the function of sim.everyFault';
-    const [outcome] = await Promise.allSettled([(async (): Promise<Awaited<Result>> => await work())()]);
+    const [settled] = await Promise.allSettled([(async (): Promise<Awaited<Result>> => await work())()]);
     loop.unsettled = null;
-    if (own !== null) this.outcome = outcome;
-    if (outcome.status === 'rejected') this.judgeRejection(outcome.reason);
+    const clientFailures = stopWatching();
+    const outcome = this.judge(settled, own, this.tasks.started.slice(firstTask), clientFailures);
     await round.finish({ sleep, skip: sleep });
     await restarted?.();
     this.isRunning = false;
     if (round.isUnhit) throw missedError();
-    if (target === null)
-      this.plan({ index, round, origins, peak }, options, machine, this.tasks.started.slice(firstTask));
-    return outcome;
+    if (target === null && outcome.status === 'fulfilled') {
+      const spawned = this.tasks.started.slice(firstTask).map((task) => task.machine);
+      this.plan({ index, round, origins, peak, value: outcome.value, clientFailures }, options, machine, spawned);
+    }
+    return this.unanswered.has(outcome)
+      ? observed(outcome, ['status', 'reason'], () => this.unanswered.delete(outcome))
+      : outcome;
   }
 
-  /** A rejection is a result only if a fault can have caused it, and if it is not the test's own assertion. */
-  private judgeRejection(reason: unknown): void {
-    const assertion = assertionIn(reason);
-    if (assertion !== undefined) this.loop.fail(assertion);
-    else if (this.target === null)
+  /** Takes the place of a call in a dry run. As much time passes as after a function that ends at once. */
+  private async runDry<Value>(
+    value: Value,
+    sleep: (ms: number) => Promise<void>,
+  ): Promise<PromiseFulfilledResult<Value>> {
+    if (!this.isDry) {
+      this.isDry = true;
+      this.endFlood(DRY_FLOOD_COMMANDS);
+      this.runner.defer();
+    }
+    await runOutsideScript(() => new Round(this.loop.run, null)).finish({ sleep, skip: sleep });
+    return observed({ status: 'fulfilled', value }, ['value'], () => (this.hasReadValue = true));
+  }
+
+  /**
+   * Returns the result of a call whose function has settled, and fails the test for a rejection that cannot be an answer
+   * to a fault. `own` is the fault of this call, and `tasks` are those that have started since the call.
+   */
+  private judge<Value>(
+    settled: PromiseSettledResult<Value>,
+    own: SweepTarget | null,
+    tasks: readonly Task[],
+    clientFailures: ReadonlySet<string>,
+  ): PromiseSettledResult<Value> {
+    const isKilled = own?.fault.fault === 'killed' && isCutShort(tasks, own.fault.machine);
+    if (settled.status === 'fulfilled') {
+      const reason = isKilled ? new Error(`the task on '${own.fault.machine}' was killed`) : null;
+      const outcome = reason === null ? settled : ({ status: 'rejected', reason } as const);
+      if (own !== null) this.outcome = outcome;
+      return outcome;
+    }
+    const { reason } = settled;
+    const { target } = this;
+    if (own !== null) this.outcome = settled;
+    const inexcusable = inexcusableIn(reason);
+    if (inexcusable !== undefined) this.loop.fail(inexcusable);
+    else if (target === null)
       this.loop.fail(withText(reason, 'The function of sim.everyFault must succeed when there is no fault.'));
+    else if (
+      !isKilled &&
+      !isOfClient(reason) &&
+      [...clientFailures].every((one) => target.call.clientFailures.has(one))
+    )
+      this.unanswered.add(settled);
+    return settled;
   }
 
   private plan(
@@ -154,20 +258,25 @@ export class EveryFault {
   /** Gives the fault its time, and ends the run if the client floods the server or the deployment does not fail over. */
   private watch(round: Round, { fault, call }: SweepTarget): void {
     const { loop } = this;
-    const limit = FLOOD_COMMANDS + FLOOD_FACTOR * call.peak.commands;
     this.round = round;
     loop.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
+    this.endFlood(FLOOD_COMMANDS + FLOOD_FACTOR * call.peak.commands);
+    loop.watchers.push(() => {
+      this.isUnreplaced ||= loop.failure === null && round.isUnreplaced;
+      if (this.isUnreplaced) throw new ScenarioError('no replica replaced the primary');
+    });
+  }
+
+  /** From now on, fails the run if this many commands are sent within a second. */
+  private endFlood(limit: number): void {
     this.countCommands((count) => {
       if (count !== limit) return;
-      loop.fail(
+      this.isFlooded = true;
+      this.loop.fail(
         new ScenarioError(
           `after the fault, a client floods the server: ${counted(limit, 'command')} were sent within a second. Make it wait between attempts`,
         ),
       );
-    });
-    loop.watchers.push(() => {
-      this.isUnreplaced ||= loop.failure === null && round.isUnreplaced;
-      if (this.isUnreplaced) throw new ScenarioError('no replica replaced the primary');
     });
   }
 

@@ -4,7 +4,7 @@ import { withoutAnsi } from '../../../../sim/base/text/withoutAnsi.ts';
 import type { PlannedFault } from '../../live/sweep/sweepPlan.ts';
 import { reactionSentence } from '../../live/sweep/sweepText.ts';
 import { sourceLineOf } from '../commandOrigins.ts';
-import { isAssertion } from '../assertions.ts';
+import { inexcusableIn, isAssertion } from '../errorKinds.ts';
 import { messageOf } from '../errorText.ts';
 import { type FailureSetup, saveRecording } from '../failure.ts';
 import type { ScriptResult } from '../runScript.ts';
@@ -42,18 +42,19 @@ export const summaryOf = (error: unknown, { redact }: ScriptResult, lengthMax: n
 };
 
 const outcomeSentence = (result: ScriptResult): string => {
-  const { outcome, round } = result.sweep;
+  const { outcome } = result.sweep;
   const { error, escaped } = result.failure ?? {};
   if (escaped === 'uncaught' && !isAssertion(error))
     return 'An error was not handled, which would end a real process and fails the test.';
   if (escaped === 'task' && !isAssertion(error))
     return 'A task threw, which fails the test. If this error is acceptable, catch it inside the task.';
   if (outcome === null) return '';
-  if (outcome.status === 'fulfilled')
-    return round?.aimed?.fault === 'killed'
-      ? 'The function resolved, since sim.spawn resolves to undefined for a killed task.'
-      : 'The function resolved.';
-  return isAssertion(outcome.reason) ? '' : `The function rejected: ${summaryOf(outcome.reason, result)}`;
+  if (outcome.status === 'fulfilled') return 'The function resolved.';
+  if (result.sweep.unanswered.has(outcome) && error === outcome.reason)
+    return 'The function rejected, although no call of a client had failed. If this error is acceptable, let the body look at the result.';
+  return inexcusableIn(outcome.reason) === undefined
+    ? `The function rejected: ${summaryOf(outcome.reason, result)}`
+    : '';
 };
 
 /** Describes a failure, and saves its run. `earlier` is the number of kinds before it. */

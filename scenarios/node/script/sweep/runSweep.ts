@@ -6,6 +6,7 @@ import { counted, lengthText, repeatsSentence, sweptText, untriedSentence } from
 import { signatureOf } from '../diagnose.ts';
 import type { FailureSetup } from '../failure.ts';
 import { type ScriptResult, runScript } from '../runScript.ts';
+import { DryRuns } from './dryRuns.ts';
 import { type FailureKind, failureKindOf, summaryOf } from './failureKind.ts';
 import { printLine, progressPrinter } from './sweepOutput.ts';
 
@@ -23,11 +24,18 @@ export class Sweeps {
   /** The first reasons with which the function rejected. They may show a bug that the assertions overlook. */
   private readonly reasons: Set<string> = new Set();
   private plans: readonly SweepPlan[] = [];
+  private dryRuns: DryRuns | null = null;
   private readonly showProgress = progressPrinter(() => performance.now());
 
   constructor(setup: FailureSetup, only: number | undefined) {
     this.setup = setup;
     this.only = only;
+  }
+
+  /** Returns a seed's run without a fault. The first seed has dry runs, unless only one fault is to be repeated. */
+  begin(seed: number): Promise<ScriptResult> {
+    if (this.dryRuns !== null || this.only !== undefined) return runScript(this.setup, seed);
+    return (this.dryRuns = new DryRuns(this.setup)).begin(seed);
   }
 
   /** Tries the faults that `clean` has planned, calls `passed` for each run that passes, and returns the failures. */
@@ -43,6 +51,7 @@ export class Sweeps {
       throw new ScenarioError(
         `FAULTLINE_FAULT is ${only}, but seed ${seed} of this test has ${counted(targets.length, 'fault')}; run only the test whose report printed it`,
       );
+    await this.dryRuns?.compare(clean);
     const [kinds, tried] = [new Map<string, FailureKind>(), [] as PlannedFault[]];
     for (const [index, target] of targets.entries()) {
       if (only !== undefined && only !== index + 1) continue;
@@ -61,6 +70,7 @@ export class Sweeps {
       kind.faults.push(fault);
     }
     if (tried.length === 0) throw new ScenarioError(`sim.everyFault: no fault was tried. ${this.unreplacedSentence()}`);
+    if (kinds.size === 0 && this.dryRuns?.leak) throw this.dryRuns.leak;
     [this.tried, this.plans] = [tried, clean.sweep.calls.map(({ plan }) => plan)];
     totals.seeds++;
     totals.faults += tried.length;
@@ -81,12 +91,10 @@ export class Sweeps {
     if (seeds === 0) return;
     const last = sweptText(this.tried);
     const passed = seeds === 1 ? last : `${counted(faults, 'fault')} in ${seeds} seeds, ${last} in the last`;
-    printLine(
-      [
-        `passed ${passed}${rejected === 0 ? '' : `; the function rejected with ${rejected} of them (${[...this.reasons].join('; ')})`}.`,
-        ...this.leftOutLines(),
-      ].join(' '),
-    );
+    const verdict = this.setup.runner.seesVerdict ? `passed ${passed}` : `the body threw no error with ${passed}`;
+    const rejections = `; the function rejected with ${rejected} of them (${[...this.reasons].join('; ')})`;
+    const remarks = [...this.leftOutLines(), ...(this.dryRuns?.remarks ?? [])];
+    printLine([`${verdict}${rejected === 0 ? '' : rejections}.`, ...remarks].join(' '));
   }
 
   private countRejection(result: ScriptResult): void {

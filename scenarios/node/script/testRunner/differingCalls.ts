@@ -4,9 +4,9 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { callSites } from '../callSites.ts';
-import { globalExpectState } from './expectations.ts';
+import { globalExpectState } from './expectState.ts';
 import { type RunName, runText } from './runName.ts';
-import type { OuterMock } from './savedMocks.ts';
+import type { OuterMock } from './mockJournal.ts';
 
 const GUARDED = ['calls', 'results', 'callCount'];
 /** Matches the files that record the calls of mocks, and may therefore read them. */

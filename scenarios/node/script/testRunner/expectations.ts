@@ -1,109 +1,82 @@
 /**
- * What `expect` of Vitest or Jest keeps for a test: its counts of assertions and snapshots, and the failures that it
- * does not throw, such as those of `expect.soft` and of Jest's snapshots.
+ * What one run does with `expect` of Vitest or Jest: its assertions and snapshots, and the failures that are recorded
+ * without being thrown, such as those of `expect.soft` and of Jest's snapshots.
  *
- * Invariant: only what changed during a run is undone, so tests that run concurrently keep their counts.
+ * Invariant: a failure that the runner has recorded stays there.
  */
+import { currentProcess } from '../context.ts';
+import { deferAssertions } from './deferAssertions.ts';
+import { type ExpectState, globalExpectState } from './expectState.ts';
+import { Snapshots } from './snapshots.ts';
+import { type VitestTask, runningVitestTests } from './vitestTests.ts';
 
-export interface ExpectState {
-  assertionCalls: number;
-  readonly currentTestName?: string;
-  currentConcurrentTestName?(): string | undefined;
-  readonly expectedAssertionsNumber?: number | null;
-  readonly isExpectingAssertionsError?: Error | null;
-  readonly suppressedErrors?: unknown[];
-  readonly snapshotState?: { readonly _counters?: Map<string, number>; readonly _inlineSnapshots?: unknown[] };
-}
+/** Makes scripts see `substitute` as `owner[name]`. Returns a function that ends this. */
+const shadow = (owner: object, name: string, substitute: unknown): (() => void) => {
+  let value: unknown = Reflect.get(owner, name);
+  Object.defineProperty(owner, name, {
+    get: () => (currentProcess() === undefined ? value : substitute),
+    set: (other) => void (value = other),
+  });
+  return () => void Object.defineProperty(owner, name, { value, writable: true });
+};
 
-/** A file, suite or test of Vitest. */
-export interface VitestTask {
-  readonly file?: VitestTask;
-  readonly tasks?: readonly VitestTask[];
-  readonly concurrent?: boolean;
-  readonly result?: { state: string; errors?: unknown[] };
-  /** `_local` is set if the test has used the `expect` of its context. */
-  readonly context?: {
-    readonly _local?: boolean;
-    readonly expect: { getState(): ExpectState };
-    onTestFinished?(hook: () => void): void;
-  };
-}
+export class Expectations {
+  readonly snapshots: Snapshots = new Snapshots().watch(globalExpectState()?.snapshotState);
+  /** The number of assertions that the run has made with each `expect`. It is known once the run has ended. */
+  readonly assertions: Map<ExpectState, number> = new Map();
+  readonly #tests: readonly VitestTask[];
+  readonly #before: ReadonlyMap<ExpectState, number>;
+  readonly #earlier: ReadonlySet<unknown>;
+  /** The failures that were kept from the runner. */
+  readonly #withheld: unknown[] = [];
+  readonly #removers: (() => void)[] = [];
 
-/** What one run did with `expect`. */
-export interface Expectations {
-  /** The failures that were recorded without being thrown. */
-  readonly failures: readonly unknown[];
-  /** The number of assertions that the run made with each `expect`. */
-  readonly assertions: ReadonlyMap<ExpectState, number>;
+  /** Begins to watch. `tests` are those of Vitest that may have called `simulate`. */
+  constructor(tests: readonly VitestTask[]) {
+    this.#tests = tests;
+    this.#before = new Map(this.#states().map((state) => [state, state.assertionCalls]));
+    this.#earlier = new Set(this.#recorded());
+  }
+
+  /** From now on, no failure of the run reaches the runner, and no snapshot is written. */
+  shelter(): void {
+    const [state, errors] = [globalExpectState(), this.#withheld];
+    if (this.snapshots.isSheltered) return;
+    this.snapshots.isSheltered = true;
+    if (state?.suppressedErrors !== undefined) this.#removers.push(shadow(state, 'suppressedErrors', errors));
+    // The global `expect.soft` can choose any of the concurrent tests.
+    for (const test of runningVitestTests()) this.#removers.push(shadow(test, 'result', { state: 'run', errors }));
+  }
+
+  /** Shelters the run, and lets it go on after a failed assertion. */
+  defer(): void {
+    this.shelter();
+    this.#removers.push(deferAssertions(this.#withheld));
+  }
+
+  /** Call it after the run. Returns the failures that were not thrown. */
+  end(): readonly unknown[] {
+    for (const remove of this.#removers) remove();
+    for (const state of this.#states())
+      this.assertions.set(state, state.assertionCalls - (this.#before.get(state) ?? 0));
+    return [...this.#recorded().filter((error) => !this.#earlier.has(error)), ...this.#withheld];
+  }
+
   /** Takes the run's assertions and snapshots out of the counts. */
-  undo(): void;
+  undo(): void {
+    for (const [state, count] of this.assertions) state.assertionCalls -= count;
+    this.snapshots.undo();
+  }
+
+  #states(): readonly ExpectState[] {
+    const local = this.#tests.map(({ context }) => (context?._local === true ? context.expect.getState() : undefined));
+    return [globalExpectState(), ...local].filter((state) => state !== undefined) as ExpectState[];
+  }
+
+  #recorded(): readonly unknown[] {
+    return [
+      ...this.#tests.flatMap(({ result }) => result?.errors ?? []),
+      ...(globalExpectState()?.suppressedErrors ?? []),
+    ];
+  }
 }
-
-/** Returns the test or suite that Vitest has started last, or undefined outside Vitest. */
-export const currentTask = (): VitestTask | undefined =>
-  (Reflect.get(globalThis, '__vitest_worker__') as { current?: VitestTask } | undefined)?.current;
-
-const testsIn = (task: VitestTask): readonly VitestTask[] => task.tasks?.flatMap(testsIn) ?? [task];
-
-/** Returns the tests of Vitest that may have called `simulate`. Only concurrent tests make it more than one. */
-const runningTests = (): readonly VitestTask[] => {
-  const current = currentTask();
-  if (current === undefined) return [];
-  if (current.tasks === undefined && current.concurrent !== true) return [current];
-  return testsIn(current.file ?? current).filter(({ result }) => result?.state === 'run');
-};
-
-/** Returns the state of the global `expect`. Vitest keeps it under the same symbol as Jest. */
-export const globalExpectState = (): ExpectState | undefined =>
-  (Reflect.get(globalThis, Symbol.for('$$jest-matchers-object')) as { state?: ExpectState } | undefined)?.state;
-
-const statesOf = (tests: readonly VitestTask[]): readonly ExpectState[] => {
-  const global = globalExpectState();
-  const local = tests.flatMap(({ context }) => (context?._local === true ? [context.expect.getState()] : []));
-  return global === undefined ? local : [global, ...local];
-};
-
-const watchSnapshots = ({ snapshotState = {} }: Partial<ExpectState>): (() => () => void) => {
-  const [counts, inline] = [new Map(snapshotState._counters), new Set(snapshotState._inlineSnapshots)];
-  return () => {
-    const { _counters: counters = counts, _inlineSnapshots: all = [] } = snapshotState;
-    const added = [...counters].map(([name, count]) => [name, count - (counts.get(name) ?? 0)] as const);
-    const written = new Set(all.filter((snapshot) => !inline.has(snapshot)));
-    return () => {
-      for (const [name, count] of added) counters.set(name, (counters.get(name) ?? count) - count);
-      Object.assign(snapshotState, {
-        _inlineSnapshots: snapshotState._inlineSnapshots?.filter((one) => !written.has(one)),
-      });
-    };
-  };
-};
-
-/** Returns the new failures of a test of Vitest. They stay with it, since one may be its timeout. */
-const watchSoftFailures = ({ result }: VitestTask): (() => readonly unknown[]) => {
-  const count = result?.errors?.length ?? 0;
-  return () => result?.errors?.slice(count) ?? [];
-};
-
-/** Call this before a run, and the function that it returns after the run. */
-export const watchExpectations = (): (() => Expectations) => {
-  const tests = runningTests();
-  const before = new Map(statesOf(tests).map((state) => [state, state.assertionCalls]));
-  const [global] = before.keys();
-  const suppressed = global?.suppressedErrors?.length ?? 0;
-  const softFailures = tests.map(watchSoftFailures);
-  const snapshots = watchSnapshots(global ?? {});
-  return () => {
-    const assertions = new Map(
-      statesOf(tests).map((state) => [state, state.assertionCalls - (before.get(state) ?? 0)]),
-    );
-    const undoSnapshots = snapshots();
-    return {
-      failures: [...softFailures.flatMap((take) => take()), ...(global?.suppressedErrors?.slice(suppressed) ?? [])],
-      assertions,
-      undo: () => {
-        for (const [state, count] of assertions) state.assertionCalls -= count;
-        undoSnapshots();
-      },
-    };
-  };
-};

@@ -1,30 +1,32 @@
 /**
- * Keeps the runs of one `simulate()` call independent of each other, as far as the test runner's state goes.
+ * Keeps the runs of one `simulate()` call independent of each other, as far as the test runner's state goes, and ends
+ * them with their test.
  *
- * Invariant: each run begins with the mocks, and the counts of assertions and snapshots, that `simulate` was called
- * with. So that this holds for concurrent tests too, runs take turns.
+ * Invariants: before each run, what the previous run did to mocks and to the counts of assertions and snapshots is
+ * undone. So that this holds for concurrent tests too, runs take turns. Nothing is undone once a test has ended, and a
+ * runner's errors and verdicts are never changed.
  */
 import timers from 'node:timers/promises';
+import { isScriptCode, wakingProcess } from '../context.ts';
 import { withText } from '../errorText.ts';
 import { hasFakeTimers } from '../intercept/timers.ts';
 import { DifferingCalls, liftGuards } from './differingCalls.ts';
-import { type ExpectState, type Expectations, watchExpectations } from './expectations.ts';
-import { jestOf, saveJestMocks } from './jestMocks.ts';
-import { saveNodeMocks, watchNodeMocks } from './nodeMocks.ts';
+import type { ExpectState } from './expectState.ts';
+import { Expectations } from './expectations.ts';
+import { isJest } from './jestTests.ts';
+import { MockJournal } from './mockJournal.ts';
 import { type RunName, runText, runVariables } from './runName.ts';
-import type { SavedMocks } from './savedMocks.ts';
-import { saveVitestMocks, watchVitestMocks } from './vitestMocks.ts';
+import { type Runner, currentRunner, mayRecordFailures } from './runners.ts';
+import type { CallingTest } from './testContext.ts';
+import { isVitest, runningVitestTests } from './vitestTests.ts';
 
 /** Kept from the start, since a test may enable fake timers. */
 const { setImmediate: nextIteration } = timers;
 
 /** Settles when the run that is last in line has ended. */
 let lastRun: Promise<unknown> = Promise.resolve();
-
-export const watchMocks = (): void => {
-  if ('__vitest_index__' in globalThis) watchVitestMocks();
-  else if (jestOf() === undefined) watchNodeMocks();
-};
+/** Undoes the latest run of any test, if its `simulate` is still running. */
+let undoLastRun = (): void => {};
 
 /** The run that made this many assertions. */
 interface Count {
@@ -32,32 +34,90 @@ interface Count {
   readonly count: number;
 }
 
+/** What the runner has seen of a run. */
+export interface RunnerView {
+  /** The failures that were not thrown. */
+  readonly softErrors: readonly unknown[];
+  /** Whether the runner has recorded a failure, which a rerun would record again. */
+  readonly hasRecorded: boolean;
+  /** Whether a snapshot was not compared, because the run was sheltered. */
+  readonly hasSkippedSnapshot: boolean;
+}
+
+/** Create it before the first `await` of `simulate`, while the test is on the stack. */
 export class RunnerState {
-  readonly #mocks: SavedMocks;
+  readonly #runner: Runner = currentRunner();
+  readonly #test: object | undefined = this.#runner.tests.current();
+  /** Whether all failures of the test's assertions are seen, also those that are not thrown. */
+  readonly seesVerdict: boolean = this.#test !== undefined || isVitest() || isJest();
+  /** Whether a run can fail without failing the test. */
+  readonly canShelter: boolean = this.seesVerdict || !mayRecordFailures();
+  readonly #unfinished: Error = new Error(
+    'the test ended before simulate() did; await or return its promise, and allow it enough time',
+  );
+  #calling: CallingTest | undefined;
+  #isOver = false;
   readonly #calls = new DifferingCalls();
-  #last: Expectations | null = null;
+  #last: { readonly mocks: MockJournal; readonly expectations: Expectations } | null = null;
   readonly #fewest = new Map<ExpectState, Count>();
 
-  constructor() {
-    liftGuards();
-    this.#mocks = saveVitestMocks() ?? saveJestMocks() ?? saveNodeMocks();
+  /** Whether the test has timed out, or has finished without waiting for `simulate`. */
+  readonly hasTestEnded = (): boolean => (this.#calling?.end() ?? null) !== null;
+
+  /** Calls `runs`, and fails the test if it finishes before them. */
+  async during(runs: () => Promise<void>): Promise<void> {
+    if (this.#test !== undefined) this.#calling = this.#runner.tests.hold(this.#test, this.#unfinished);
+    const [outcome] = await Promise.allSettled([runs()]);
+    this.#isOver = true;
+    this.#last?.mocks.close();
+    // The test has failed already, and nothing listens: a rejection would be unhandled, and could fail another test.
+    if (this.#calling?.end() === 'finished') return new Promise(() => {});
+    this.checkTest();
+    this.#calling?.release();
+    if (outcome.status === 'rejected') throw outcome.reason;
   }
 
-  /** Calls `run` with the runner's state restored. Also returns the failures that the runner recorded meanwhile. */
-  isolate<Result>(run: () => Promise<Result>): Promise<readonly [Result, readonly unknown[]]> {
+  /** Calls `run` with the runner's state restored. Rejects if the test has ended. */
+  isolate<Result>(run: () => Promise<Result>): Promise<readonly [Result, RunnerView]> {
     const result = lastRun.then(async () => {
+      this.checkTest();
       liftGuards();
-      this.#mocks.restore(this.#last === null);
-      this.#last?.undo();
-      const finish = watchExpectations();
-      const value = await run().finally(() => (this.#last = finish()));
+      undoLastRun();
+      const mocks = new MockJournal(this.#isOwnCode);
+      this.#runner.followMocks?.(mocks, this.#last === null);
+      const tests = isVitest() && this.#test !== undefined ? [this.#test] : runningVitestTests();
+      const expectations = new Expectations(tests);
+      this.#last = { mocks: mocks.open(), expectations };
+      undoLastRun = () => {
+        mocks.close();
+        if (this.#isOver || this.hasTestEnded()) return;
+        mocks.undo();
+        expectations.undo();
+      };
+      let softErrors: readonly unknown[] = [];
+      const value = await run().finally(() => (softErrors = expectations.end()));
+      this.checkTest();
       // A body that is ended for its mock of the clock cannot remove it, and it would fail all later tests.
-      if (hasFakeTimers()) this.#mocks.restore(false);
-      return [value, this.#last?.failures ?? []] as const;
+      if (hasFakeTimers()) mocks.undo();
+      const { hasFailed, hasSkipped } = expectations.snapshots;
+      return [
+        value,
+        { softErrors, hasRecorded: hasFailed || softErrors.length > 0, hasSkippedSnapshot: hasSkipped },
+      ] as const;
     });
     // Let a test whose last run this is make its own assertions first.
     lastRun = result.catch(() => {}).then(() => nextIteration());
     return result;
+  }
+
+  /** Keeps the failures and snapshots of the rest of the current run from the runner, as far as `canShelter` says. */
+  shelter(): void {
+    this.#last?.expectations.shelter();
+  }
+
+  /** Shelters the rest of the current run, and turns its failed assertions into soft errors. */
+  defer(): void {
+    this.#last?.expectations.defer();
   }
 
   /**
@@ -65,9 +125,8 @@ export class RunnerState {
    * once, after all seeds, so this throws if two seeds cannot both meet it.
    */
   pass(run: RunName): void {
-    liftGuards();
-    this.#calls.add(run, this.#mocks.outer());
-    for (const [state, count] of this.#last?.assertions ?? []) {
+    this.#calls.add(run, this.#last?.mocks.outer() ?? new Map());
+    for (const [state, count] of this.#last?.expectations.assertions ?? []) {
       const [fewest = { run, count }, expected] = [this.#fewest.get(state), state.expectedAssertionsNumber];
       this.#fewest.set(state, count < fewest.count ? { run, count } : fewest);
       if (count === fewest.count || typeof expected !== 'number') continue;
@@ -83,12 +142,22 @@ export class RunnerState {
    * judges `expect.hasAssertions`.
    */
   finish(): void {
+    this.#last?.mocks.close();
     this.#calls.guard();
-    for (const [state, count] of this.#last?.assertions ?? []) {
+    for (const [state, count] of this.#last?.expectations.assertions ?? []) {
       const { run, count: fewest } = this.#fewest.get(state) as Count;
       state.assertionCalls += fewest - count;
       if (state.assertionCalls === 0 && state.isExpectingAssertionsError)
         withText(state.isExpectingAssertionsError, `The body made no assertion with ${runText(run)}.`);
     }
   }
+
+  /** Throws if the test has ended. */
+  checkTest(): void {
+    if (this.hasTestEnded()) throw this.#unfinished;
+  }
+
+  /** Code that the body has woken counts as its own, unless it belongs to another test. */
+  readonly #isOwnCode = (): boolean =>
+    isScriptCode() || (wakingProcess() !== undefined && (this.#runner.tests.current() ?? this.#test) === this.#test);
 }

@@ -1,17 +1,23 @@
-/** Saves and restores the calls and implementations of Vitest's mocks. Source: `@vitest/spy`, versions 3 to 5. */
-import { intercept } from '../intercept/replace.ts';
-import { closureOf } from './closures.ts';
-import type { SavedMocks } from './savedMocks.ts';
+/** Reports the uses of Vitest's mocks to the journal. Source: `@vitest/spy`, versions 3 to 5. */
+import { type InterceptedCall, intercept } from '../intercept/replace.ts';
+import { closureOf, keysOf } from './closures.ts';
+import { type MockAccess, type MockJournal, listAccess, openJournal } from './mockJournal.ts';
 
 const LISTS = ['calls', 'contexts', 'instances', 'invocationCallOrder', 'results', 'settledResults'] as const;
+/** Version 3 hands out only copies of its results, and keeps them in the state of its library tinyspy. */
+const TINYSPY = Symbol.for('tinyspy:spy');
 /** Matches the names of the sets in which Vitest keeps all mocks, or those that have been used. */
 const REGISTRY = /^(?:mocks|REGISTERED_MOCKS|DIRTY_MOCK_\w+)$/;
+/** All other methods that change a mock call these. */
+const CHANGERS = ['mockClear', 'mockReset', 'mockImplementation', 'mockImplementationOnce'] as const;
 
 interface Mock {
   /** `_state` reads or sets the implementations. Only version 3 has it. */
   readonly mock: Readonly<Record<(typeof LISTS)[number], unknown[]>> & { _state?(state?: object): object };
+  readonly [TINYSPY]?: { readonly results: unknown[]; readonly resolves: unknown[] };
   getMockImplementation(): unknown;
   mockImplementation(implementation: unknown): void;
+  mockImplementationOnce(implementation: unknown): void;
   mockClear(): void;
   mockReset(): void;
   mockRestore(): void;
@@ -29,22 +35,18 @@ interface Vi {
 
 const viOf = (): Vi | undefined => (Reflect.get(globalThis, '__vitest_index__') as { vi?: Vi } | undefined)?.vi;
 
-let registries: readonly Set<Mock | WeakRef<Mock>>[] | undefined;
+/** The variables of the module that implements mocks. */
+let variables: Readonly<Record<string, unknown>> | undefined;
 const configs = new WeakMap<Mock, Config | undefined>();
-/** The mocks that scripts have created. A module that one has loaded may still need their implementations. */
-const madeByScripts = new WeakSet<Mock>();
-/** The spies that scripts have installed since the last restoration. */
-const spies: Mock[] = [];
+const accesses = new WeakMap<Mock, MockAccess>();
 
-const mocksOf = (vi: Vi): readonly Mock[] | null => {
-  registries ??= Object.entries(closureOf(vi.fn().mockClear) ?? {}).flatMap(([name, value]) =>
-    REGISTRY.test(name) ? [value as Set<Mock>] : [],
-  );
-  const entries = new Set(registries.flatMap((registry) => [...registry]));
-  const mocks = [...entries].flatMap((entry) =>
-    typeof entry === 'function' ? entry : ((entry as WeakRef<Mock>).deref() ?? []),
-  );
-  return registries.length === 0 ? null : mocks;
+/** Returns the mocks that Vitest lists, or null if its lists cannot be reached. */
+const registered = (): readonly Mock[] | null => {
+  variables ??= closureOf(viOf()?.fn().mockClear) ?? {};
+  const sets = Object.entries(variables).flatMap(([name, set]) => (REGISTRY.test(name) ? [set as Set<Mock>] : []));
+  const entries = sets.flatMap((set): (Mock | WeakRef<Mock>)[] => [...set]);
+  const mocks = entries.flatMap((one) => (typeof one === 'function' ? one : ((one as WeakRef<Mock>).deref() ?? [])));
+  return sets.length === 0 ? null : mocks;
 };
 
 /** Returns the mock's implementations, which Vitest's API can add to but not read. */
@@ -67,75 +69,59 @@ const saveImplementations = (mock: Mock): (() => void) => {
   };
 };
 
-/** Clears or resets the mock, but keeps the objects of its lists, which a test may hold. */
-const empty = (mock: Mock, how: 'mockClear' | 'mockReset'): void => {
-  const lists = LISTS.map((name) => [name, mock.mock[name]] as const);
-  mock[how]();
-  for (const [name, list] of lists) Reflect.set(mock.mock, name, Object.assign(list, { length: 0 }));
-};
+const listsOf = ({ mock, [TINYSPY]: tiny }: Mock): readonly unknown[][] =>
+  tiny === undefined
+    ? LISTS.map((name) => mock[name])
+    : [mock.calls, mock.contexts, mock.instances, mock.invocationCallOrder, tiny.results, tiny.resolves];
 
-/** Version 3 hands out only copies of its results, and keeps them in the state of its library tinyspy. */
-const listsOf = (mock: Mock): readonly unknown[][] => {
-  const { results = [], resolves = [] } = (Reflect.get(mock, Symbol.for('tinyspy:spy')) ?? {}) as Record<
-    string,
-    unknown[]
-  >;
-  return [...LISTS.map((name) => mock.mock[name]), results, resolves];
-};
-
-const saveMock = (mock: Mock): (() => void) => {
-  const saved = listsOf(mock).map((list) => [...list]);
-  const restoreImplementations = saveImplementations(mock);
-  return () => {
-    for (const [index, list] of listsOf(mock).entries()) {
-      list.length = 0;
-      for (const item of saved[index] ?? []) list.push(item);
-    }
-    restoreImplementations();
+/** Makes the mock report its uses. A call begins by reading the list of calls. */
+const follow = (mock: Mock): MockAccess => {
+  const known = accesses.get(mock);
+  if (known !== undefined) return known;
+  const access = {
+    ...listAccess(() => listsOf(mock)),
+    state: mock.mock,
+    saveImplementations: () => saveImplementations(mock),
   };
+  const use = (): void => openJournal()?.use(mock, access);
+  const holder = mock[TINYSPY] ?? mock.mock;
+  let calls: unknown = Reflect.get(holder, 'calls');
+  Object.defineProperty(holder, 'calls', { get: () => (use(), calls), set: (list) => void (calls = list) });
+  for (const name of CHANGERS) {
+    const change = mock[name];
+    mock[name] = (implementation?: unknown) => (use(), change(implementation));
+  }
+  accesses.set(mock, access);
+  return access;
 };
 
-/** Returns null outside Vitest. */
-export const saveVitestMocks = (): SavedMocks | null => {
-  const vi = viOf();
-  if (vi === undefined) return null;
-  const saved = new Map(mocksOf(vi)?.map((mock) => [mock, { count: mock.mock.calls.length, restore: saveMock(mock) }]));
-  spies.length = 0;
-  return {
-    restore: (isFirstRun) => {
-      for (const spy of spies.splice(0).reverse()) spy.mockRestore();
-      const mocks = mocksOf(vi);
-      if (mocks === null && !isFirstRun) vi.clearAllMocks();
-      // The others were unused, or did not exist.
-      for (const mock of isFirstRun ? [] : (mocks ?? []))
-        if (!saved.has(mock)) empty(mock, madeByScripts.has(mock) ? 'mockClear' : 'mockReset');
-      for (const { restore } of saved.values()) restore();
-    },
-    outer: () => {
-      const mocks = (mocksOf(vi) ?? []).filter((mock) => !madeByScripts.has(mock));
-      return new Map(
-        mocks.map((mock) => [mock, { state: mock.mock, added: mock.mock.calls.slice(saved.get(mock)?.count) }]),
-      );
-    },
-  };
+/** Follows the mocks that exist, for a run. Version 5 lists only those that have been used, except in a `WeakMap`. */
+export const followVitestMocks = (journal: MockJournal, isFirstRun: boolean): void => {
+  const mocks = registered();
+  if (mocks === null) return journal.onUndo(() => viOf()?.clearAllMocks());
+  const unlisted = isFirstRun && 'MOCK_REFS' in (variables ?? {}) ? keysOf(variables?.['MOCK_CONFIGS']) : [];
+  for (const mock of [...mocks, ...(unlisted as readonly Mock[])]) follow(mock);
+  // The others are automatic mocks, of a module that was loaded during the run.
+  journal.onUndo(() => registered()?.forEach((mock) => accesses.has(mock) || mock.mockReset()));
 };
 
-/** Notes which mocks and spies scripts create. */
+/** Follows the mocks and spies that are created during a run. */
 export const watchVitestMocks = (): void => {
-  const vi = viOf() ?? {};
-  intercept(vi, 'fn', (_, { args, real }) => {
-    const mock = real(...args) as Mock;
-    madeByScripts.add(mock);
-    return mock;
-  });
-  intercept(vi, 'spyOn', (_, { args, real }) => {
+  const create = ({ args, real }: InterceptedCall, isSpy: boolean): unknown => {
+    const journal = openJournal();
+    if (journal === null) return real(...args);
     const [owner, name] = args as [object | null, string];
     const partsOf = (): readonly unknown[] => Object.values(Object.getOwnPropertyDescriptor(owner ?? {}, name) ?? {});
     const before = partsOf();
-    const spy = real(...args) as Mock;
-    if (partsOf().every((part, index) => part === before[index])) return spy;
-    madeByScripts.add(spy);
-    spies.push(spy);
-    return spy;
-  });
+    const mock = real(...args) as Mock;
+    const [isNew, access] = [!accesses.has(mock), follow(mock)];
+    if (!isNew || !journal.isOwn()) return mock;
+    journal.create(mock, access);
+    if (isSpy && partsOf().some((part, index) => part !== before[index])) journal.onUndo(() => mock.mockRestore());
+    return mock;
+  };
+  for (const name of ['fn', 'spyOn']) {
+    const created = (call: InterceptedCall): unknown => create(call, name === 'spyOn');
+    intercept(viOf() ?? {}, name, (_, call) => created(call), created);
+  }
 };

@@ -1,0 +1,73 @@
+/**
+ * Tells the failed checks of a test, the mistakes of its code and the errors of clients apart. They share no classes, so
+ * an error is judged by its traits, and by the package that has thrown it.
+ */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { withoutAnsi } from '../../../sim/base/text/withoutAnsi.ts';
+
+/** Matches names such as `AssertionError`, `Assertion` (uvu), and `AssertError` and `ExpectationError` (Sinon). */
+const ASSERTION_NAME = /assert|expectation/i;
+/** Matches the messages of the libraries that throw a plain `Error`: Jest, expect.js, supertest, unexpected, testdouble. */
+const ASSERTION_MESSAGE = /^\s*(?:expected\b|expect\(|unsatisfied verification\b)/i;
+const ASSERTION_PACKAGE = /assert|expect|chai|sinon|should|vitest|jest|supertest|testdouble|hamjest|^@hapi\/code$/;
+const CLIENT_PACKAGE = /^(?:ioredis|iovalkey|@redis\/.*|redis(?:-parser)?|bullmq)$/;
+/** The codes of the errors of sockets, of `fetch` and of aborted calls. */
+const CONNECTION_CODE = /^(?:ECONN[A-Z]+|E(?:HOST|NET)UNREACH|EPIPE|ETIMEDOUT|UND_ERR_\w+|ABORT_ERR)$/;
+const MISTAKE_NAME = /^(?:Type|Reference|Range|Syntax|URI|Eval)Error$/;
+/** The messages of the `TypeError` with which `fetch` reports a failed request, and a response that broke off. */
+const FETCH_MESSAGE = /^(?:fetch failed|terminated)$/;
+const CAUSES_MAX = 5;
+
+interface Traits {
+  readonly name?: unknown;
+  readonly message?: unknown;
+  readonly stack?: unknown;
+  readonly code?: unknown;
+  readonly cause?: unknown;
+  readonly errors?: unknown;
+}
+
+const traitsOf = (error: unknown): Traits => Object(error) as Traits;
+
+/** Returns the name of the package that has created the error, or '' if that was other code. */
+const packageOf = (error: unknown): string => {
+  const [origin = ''] = /^\s+at (?!.*[( ]node:).*[\\/].*/m.exec(String(traitsOf(error).stack)) ?? [];
+  return /.*node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(origin.replaceAll('\\', '/'))?.[1] ?? '';
+};
+
+/** Returns the error and those that it wraps, as `Promise.any` and the option `cause` do. */
+const withCauses = (error: unknown, depth: number = CAUSES_MAX): readonly unknown[] => {
+  const { cause, errors } = traitsOf(error);
+  const inner = depth === 0 ? [] : [cause, ...(Array.isArray(errors) ? errors : [])].filter(Boolean);
+  return [error, ...inner.flatMap((one) => withCauses(one, depth - 1))];
+};
+
+export const isAssertion = (error: unknown): boolean => {
+  if (typeof error !== 'object' || error === null) return false;
+  const { name, message } = traitsOf(error);
+  return (
+    'matcherResult' in error ||
+    ('actual' in error && 'expected' in error) ||
+    (typeof name === 'string' && ASSERTION_NAME.test(name)) ||
+    (typeof message === 'string' && ASSERTION_MESSAGE.test(withoutAnsi(message))) ||
+    ASSERTION_PACKAGE.test(packageOf(error))
+  );
+};
+
+const isOfFetch = (error: unknown): boolean =>
+  traitsOf(error).name === 'TypeError' && FETCH_MESSAGE.test(String(traitsOf(error).message));
+
+/** Whether the error is a `TypeError` or its like from the user's own code. */
+export const isMistake = (error: unknown): boolean =>
+  MISTAKE_NAME.test(String(traitsOf(error).name)) && !isOfFetch(error) && ['', 'faultline'].includes(packageOf(error));
+
+/** Returns the error that a rejection is or wraps and that no fault excuses: an assertion, a mistake, or one of `sim`. */
+export const inexcusableIn = (reason: unknown): unknown =>
+  withCauses(reason).find((error) => isAssertion(error) || isMistake(error) || error instanceof ScenarioError);
+
+/** Whether a Redis client, `fetch` or a connection has raised the error, or one that it wraps. */
+export const isOfClient = (reason: unknown): boolean =>
+  withCauses(reason).some(
+    (error) =>
+      isOfFetch(error) || CLIENT_PACKAGE.test(packageOf(error)) || CONNECTION_CODE.test(String(traitsOf(error).code)),
+  );

@@ -1,0 +1,43 @@
+/**
+ * Notes how the calls of clients fail while the function of `sim.everyFault` runs, on any machine. The function's own
+ * error is an answer to a fault only if there was such a failure.
+ */
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { isHandshake } from '../../../../sim/world/client/commands/appCommands.ts';
+import { refusalsIn } from '../../live/sweep/errorReplies.ts';
+import type { Round } from '../../live/sweep/round.ts';
+import { currentProcess } from '../context.ts';
+import type { EventLoop } from '../eventLoop.ts';
+import { promiseState } from '../promiseState.ts';
+
+const HTTP_CHANNELS = ['undici:request:error', 'http.client.request.error'];
+
+/** Whether a client library sends the command by itself, to open a connection or to find the primary. */
+const isLibrarys = (command: unknown): boolean => {
+  const { name, args } = Object(command) as { readonly name?: unknown; readonly args?: readonly unknown[] };
+  const [first, second] = (Array.isArray(command) ? command : [name, args?.[0]]).map((word) =>
+    String(word).toLowerCase(),
+  );
+  return isHandshake(first ?? '') || first === 'sentinel' || second === '+switch-master';
+};
+
+/** Begins to watch. Returns a function that ends this, and returns a short text for each kind of failure. */
+export const watchClientFailures = (loop: EventLoop, round: Round): (() => ReadonlySet<string>) => {
+  const [promises, requests] = [[] as unknown[], new Set<string>()];
+  const onRequestError = (message: unknown): void => {
+    if (currentProcess()?.loop === loop) requests.add(`HTTP ${(message as { error: Error }).error?.name}`);
+  };
+  const stop = (): void => {
+    loop.onCall = null;
+    for (const channel of HTTP_CHANNELS) unsubscribe(channel, onRequestError);
+  };
+  loop.onCall = (promise, command) => void (isLibrarys(command) || promises.push(promise));
+  for (const channel of HTTP_CHANNELS) subscribe(channel, onRequestError);
+  loop.cleanups.push(stop);
+  return () => {
+    stop();
+    const rejections = promises.map(promiseState).filter((state) => state.startsWith('<rejected>'));
+    const replies = round.passages.flatMap(({ reply }) => refusalsIn(reply).map(({ code }) => code));
+    return new Set([...rejections.map((text) => text.replace(/\d+/g, '')), ...replies, ...requests]);
+  };
+};

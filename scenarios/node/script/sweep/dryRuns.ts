@@ -1,0 +1,117 @@
+/**
+ * Finds out by experiment whether state outside the body can make a sweep pass. In a dry run, the function of
+ * `sim.everyFault` is skipped, and reported as fulfilled. The body has one before the run without a fault, and one after
+ * it. If an assertion fails only in the first, it sees what an earlier run has left behind.
+ */
+import { inspect } from 'node:util';
+import { ScenarioError } from '../../../../engine/core/errors.ts';
+import { callPath } from '../callPath.ts';
+import { framesOf, withFrames } from '../callSites.ts';
+import { sourceLineOf } from '../commandOrigins.ts';
+import { messageOf } from '../errorText.ts';
+import { type ScriptResult, type ScriptSetup, runScript } from '../runScript.ts';
+import { missedError } from './everyFault.ts';
+import { summaryOf } from './failureKind.ts';
+
+interface Failure {
+  /** The error on one line, with its source line. */
+  readonly text: string;
+  readonly frames: readonly string[];
+}
+
+/** How a dry run has ended. */
+interface Ending {
+  /** Its failures, by their signatures and their places among those with the same one. A hang is one too. */
+  readonly failures: ReadonlyMap<string, Failure>;
+  readonly hasReadValue: boolean;
+  /** Why the run has not shown all that the assertions depend on, or null. */
+  readonly doubt: string | null;
+}
+
+const UNCHECKED = 'Not checked: whether state outside the body hides a failure';
+const IDLE = 'The assertions after the call hold even when the function does nothing.';
+
+/** Matches numbers and IDs, which a library may draw from a counter or pool of its own. */
+const VARYING = /[\w-]*\d[\w-]*|[\w-]{16,}/g;
+
+/** Identifies a failure by the lines that led to it, its message, and the value that an assertion has found. */
+const signatureOf = (error: unknown): string => {
+  const thrown = Object(error) as Error & { readonly actual?: unknown };
+  return `${callPath(thrown).join()} ${`${messageOf(error)} ${inspect(thrown.actual)}`.replace(VARYING, '')}`;
+};
+
+const endingOf = (result: ScriptResult): Ending => {
+  const { failure, otherErrors, sweep, runner } = result;
+  const failures = new Map<string, Failure>();
+  const counts = new Map<string, number>();
+  for (const error of failure === null ? [] : [...otherErrors, failure.error]) {
+    const [signature, place] = [signatureOf(error), sourceLineOf(error)];
+    const text = `${summaryOf(error, result)}${place === undefined ? '' : ` (${place})`}`;
+    counts.set(signature, (counts.get(signature) ?? 0) + 1);
+    failures.set(`${signature} ${counts.get(signature)}`, { text, frames: framesOf(Object(error) as Error) });
+  }
+  const flood = sweep.isFlooded ? 'the body floods the server without the function' : null;
+  return {
+    failures,
+    hasReadValue: sweep.hasReadValue,
+    doubt: flood ?? (runner.hasSkippedSnapshot ? 'the body uses a snapshot' : null),
+  };
+};
+
+/** Returns the error for a failure that the later dry run lacks, or null if it has them all. */
+const leakError = (before: Ending, after: Ending): Error | null => {
+  const [, hidden] = [...before.failures].find(([signature]) => !after.failures.has(signature)) ?? [];
+  if (hidden === undefined) return null;
+  const lines = [
+    'sim.everyFault: state outside the body can hide a failure, so this sweep proves nothing.',
+    'With the function skipped, the body fails as follows, but no longer once an earlier run has called the function:',
+    `  ${hidden.text}`,
+    "Create inside the body whatever the function fills or changes, such as a list, a counter or another library's mock.",
+  ];
+  return withFrames(new ScenarioError(lines.join('\n')), hidden.frames);
+};
+
+export class DryRuns {
+  /** What the line of a pass must add. */
+  readonly remarks: Set<string> = new Set();
+  /** The error for a test whose sweep cannot be trusted. */
+  leak: Error | null = null;
+  private readonly setup: ScriptSetup;
+  /** For each call of the body, the dry run that skips it and the later ones. */
+  private readonly before: Ending[] = [];
+
+  constructor(setup: ScriptSetup) {
+    this.setup = setup;
+  }
+
+  /** Makes the earlier dry runs, and returns the run without a fault. That is the first one with no call left to skip. */
+  async begin(seed: number): Promise<ScriptResult> {
+    const { setup, before } = this;
+    if (!setup.runner.canShelter) {
+      this.remarks.add(`${UNCHECKED}, since this test runner may record the failures of that experiment.`);
+      return runScript(setup, seed);
+    }
+    for (;;) {
+      const result = await runScript(setup, seed, { faults: null, isShown: true, skip: { from: before.length } });
+      if (result.sweep.isDry) before.push(endingOf(result));
+      else if (result.failure === null && result.sweep.calls.length < before.length) throw missedError();
+      else return result;
+    }
+  }
+
+  /** Makes the later dry runs, after the run without a fault has passed. */
+  async compare({ seed, sweep }: ScriptResult): Promise<void> {
+    const run = async (from: number, values: readonly unknown[] = []): Promise<Ending> =>
+      endingOf(await runScript(this.setup, seed, { faults: null, skip: { from, values } }));
+    const values = sweep.calls.map(({ value }) => value);
+    for (const [from, before] of this.before.splice(0).entries()) {
+      const after = before.failures.size === 0 ? before : await run(from);
+      this.leak ??= leakError(before, after);
+      // The earlier run could not have the value, so it may have failed only for the lack of it.
+      const needsValue = after.failures.size > 0 && after.hasReadValue && values.some((value) => value !== undefined);
+      const { failures, doubt } = needsValue ? await run(from, values) : after;
+      if (doubt !== null) this.remarks.add(`${UNCHECKED}, since ${doubt}.`);
+      else if (failures.size === 0) this.remarks.add(IDLE);
+    }
+  }
+}

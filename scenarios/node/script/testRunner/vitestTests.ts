@@ -1,0 +1,55 @@
+/** The tests of Vitest. Source: its runner, versions 3 to 5. */
+import { type RunnerTests, testContext, trackAssignments } from './testContext.ts';
+
+/** A file, suite or test of Vitest. */
+export interface VitestTask {
+  readonly file?: VitestTask;
+  readonly tasks?: readonly VitestTask[];
+  /** `duration` is set when the test has finished. */
+  readonly result?: { readonly state: string; readonly errors?: readonly unknown[]; readonly duration?: number };
+  /** `_local` is set if the test has used the `expect` of its context. */
+  readonly context?: {
+    readonly _local?: boolean;
+    readonly expect: { getState(): object };
+    readonly signal?: AbortSignal;
+    onTestFinished?(hook: () => void): void;
+  };
+}
+
+/** `current` is the test or suite that Vitest has started or returned to last. */
+const workerState = (): { readonly current?: VitestTask } | undefined => Reflect.get(globalThis, '__vitest_worker__');
+
+export const isVitest = (): boolean => workerState() !== undefined;
+
+const testsIn = (task: VitestTask): readonly VitestTask[] => task.tasks?.flatMap(testsIn) ?? [task];
+
+const isRunning = ({ tasks, result }: VitestTask): boolean =>
+  tasks === undefined && result !== undefined && result.state !== 'skip' && result.duration === undefined;
+
+/** Returns the tests that are running. Only concurrent tests make it more than one. */
+export const runningVitestTests = (): readonly VitestTask[] => {
+  const current = workerState()?.current;
+  return current === undefined ? [] : testsIn(current.file ?? current).filter(isRunning);
+};
+
+export const VITEST_TESTS: RunnerTests<VitestTask> = {
+  track: () => trackAssignments(workerState() ?? {}, 'current'),
+  current: () => {
+    const own = testContext.getStore() as VitestTask | undefined;
+    if (own !== undefined && isRunning(own)) return own;
+    const running = runningVitestTests();
+    // The code of a test that has timed out goes on during the next test.
+    if (running.length > 0 && own?.tasks === undefined && own?.result?.state === 'fail') return own;
+    return running.length === 1 ? running[0] : undefined;
+  },
+  hold: (test, error) => {
+    let end: 'timeout' | 'finished' | null = isRunning(test) ? null : 'timeout';
+    let isReleased = false;
+    test.context?.signal?.addEventListener('abort', () => (end ??= 'timeout'));
+    test.context?.onTestFinished?.(() => {
+      end ??= 'finished';
+      if (!isReleased && test.result?.state === 'pass') throw error;
+    });
+    return { end: () => end, release: () => void (isReleased = true) };
+  },
+};

@@ -1,0 +1,161 @@
+/**
+ * The oracle of state outside the body. Each case keeps received messages in some store, and checks them in some way. A
+ * lost message must fail the test wherever the store is, and code that loses none must pass with the store inside.
+ */
+import assert, { ok } from 'node:assert/strict';
+import { Redis } from 'ioredis';
+import { type MockInstance, afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import type { Simulation } from '../../scenarios/api/test.ts';
+import { fewerInCi } from '../support/tiers.ts';
+import { ignore } from './clients.ts';
+import { type Body, failureOf, run } from './helpers.ts';
+
+const LOST = { kinds: ['replyLost'] } as const;
+const SHORT = { limitMs: 20_000 };
+const IDLE = 'The assertions after the call hold even when the function does nothing.';
+const io = (sim: Simulation) => new Redis(sim.url).on('error', ignore);
+
+let printed = '';
+let write: MockInstance;
+beforeEach(() => {
+  printed = '';
+  write = vi.spyOn(process.stderr, 'write').mockImplementation((text) => Boolean((printed += String(text))));
+});
+afterEach(() => {
+  write.mockRestore();
+  vi.unstubAllEnvs();
+});
+
+interface Store {
+  add(): unknown;
+  has(): boolean;
+}
+
+const STORES: Record<string, () => Store> = {
+  'a set': (set = new Set()) => ({ add: () => set.add('x'), has: () => set.has('x') }),
+  'a flag in a closure': (isSet = false) => ({ add: () => (isSet = true), has: () => isSet }),
+  'a private counter': () =>
+    new (class {
+      #count = 0;
+      add = () => this.#count++;
+      has = () => this.#count > 0;
+    })(),
+};
+
+const CHECKS: Record<string, (store: Store, sim: Simulation, result: PromiseSettledResult<unknown>) => unknown> = {
+  'an assertion': (store) => expect(store.has()).toBe(true),
+  'an assertion for a fulfilled call': (store, _, { status }) =>
+    status === 'rejected' || expect(store.has()).toBe(true),
+  'an assertion before one about Redis': async (store, sim) => {
+    expect(store.has()).toBe(true);
+    expect(await io(sim).get('sent')).toBe('1');
+  },
+  'an assertion after one about Redis': async (store, sim) => {
+    expect(await io(sim).get('sent')).toBe('1');
+    expect(store.has()).toBe(true);
+  },
+  'node:assert, after an assertion about Redis': async (store, sim) => {
+    assert.equal(await io(sim).get('sent'), '1');
+    ok(store.has());
+  },
+  'an assertion after one about the value': (store, _, result) => {
+    expect(result).toHaveProperty('value', 'done');
+    expect(store.has()).toBe(true);
+  },
+  'one assertion about both': async (store, sim) =>
+    expect({ sent: await io(sim).get('sent'), wasReceivedByTheSubscriber: store.has() }).toEqual({
+      sent: '1',
+      wasReceivedByTheSubscriber: true,
+    }),
+  'assertions in a loop': async (store, sim) => {
+    for (const holds of [(await io(sim).get('sent')) === '1', store.has()]) ok(holds);
+  },
+  'sim.until': (store, sim) => sim.until(store.has, { timeoutMs: 1000 }),
+  'a wait without an end': (store) => store.has() || new Promise(ignore),
+  'a plain throw': (store) => store.has() || Promise.reject(new Error('nothing has arrived')),
+};
+
+const cases = Object.entries(STORES).flatMap((store) =>
+  Object.entries(CHECKS).flatMap((check) =>
+    [1, 2].map((call) => [store[0], check[0], call, store[1], check[1]] as const),
+  ),
+);
+
+describe.for(fewerInCi(cases, { every: 5 }))('%s, checked by %s after call %i', ([, , call, makeStore, check]) => {
+  const bodyOf =
+    (storeOf: () => Store, isLossy: boolean): Body =>
+    async (sim) => {
+      const [store, redis, subscriber] = [storeOf(), io(sim), io(sim)];
+      if (call === 2) await sim.everyFault(() => redis.set('first', 1), LOST);
+      if (call === 2) expect(await redis.get('first')).toBe('1');
+      await subscriber.on('message', store.add).subscribe('news');
+      const send = () => redis.set('sent', 1).then(() => (isLossy ? redis.publish('news', 'x') : store.add()));
+      await check(store, sim, await sim.everyFault(() => send().then(() => 'done'), LOST));
+    };
+
+  test('inside the body, a lost message is found, and correct code passes without a remark', async () => {
+    expect((await failureOf(bodyOf(makeStore, true), SHORT)).message).toMatch(/1\. replyLost at a message on news/);
+    await run(bodyOf(makeStore, false), SHORT);
+    expect(printed).toMatch(/^sim.everyFault: passed \d faults? at \d commands?\.\n$/);
+  });
+
+  test('outside the body, the test is refused', async () => {
+    const store = makeStore();
+    const { message } = await failureOf(
+      bodyOf(() => store, true),
+      SHORT,
+    );
+    expect(message).toMatch(
+      /state outside the body can hide a failure.*no longer once an earlier run.*Create inside the body/s,
+    );
+    expect(printed).toBe('');
+  });
+});
+
+test.for<[string, string, (sim: Simulation, result: PromiseSettledResult<unknown>) => unknown]>([
+  ['no assertion', IDLE, ignore],
+  ['an assertion that always holds', IDLE, async (sim) => expect(await io(sim).get('other')).toBeNull()],
+  [
+    'only an assertion about the value',
+    IDLE,
+    (_, result) => expect(result).toEqual({ status: 'fulfilled', value: 'OK' }),
+  ],
+  [
+    'an assertion about the value, and one about Redis',
+    '',
+    async (sim, result) => {
+      expect(result).toMatchObject({ value: 'OK' });
+      expect(await io(sim).get('k')).toBe('v');
+    },
+  ],
+  ['a soft assertion', '', async (sim) => expect.soft(await io(sim).get('k')).toBe('v')],
+  [
+    'a snapshot',
+    'Not checked: whether state outside the body hides a failure, since the body uses a snapshot.',
+    async (sim) => expect(await io(sim).get('k')).toMatchInlineSnapshot(`"v"`),
+  ],
+  [
+    'a loop that polls without a pause',
+    'Not checked: whether state outside the body hides a failure, since the body floods the server without the function.',
+    async (sim) => {
+      const redis = io(sim);
+      while ((await redis.get('k')) === null);
+    },
+  ],
+])('the line of a pass says what a body with %s has shown', async ([, remark, check]) => {
+  await run(async (sim) => check(sim, await sim.everyFault(() => io(sim).set('k', 'v'), LOST)));
+  expect(printed).toBe(`${`sim.everyFault: passed 1 fault at 1 command. ${remark}`.trim()}\n`);
+});
+
+test('only the first seed has dry runs, and a repeated fault has none', async () => {
+  const seeds: number[] = [];
+  const body: Body = async (sim) => {
+    seeds.push(sim.seed);
+    await sim.everyFault(() => io(sim).set('k', 'v'), LOST);
+    expect(await io(sim).get('k')).toBe('v');
+  };
+  await run(body, { seeds: 2 });
+  vi.stubEnv('FAULTLINE_FAULT', '1');
+  await run(body, { seeds: [3] });
+  expect(seeds).toEqual([1, 1, 1, 1, 2, 2, 3, 3]);
+});
