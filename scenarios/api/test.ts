@@ -20,7 +20,7 @@ import { type FailureSetup, explainFailure } from '../node/script/failure.ts';
 import { interceptNode } from '../node/script/intercept/interceptNode.ts';
 import { awaitRealConnections } from '../node/script/intercept/realConnections.ts';
 import type { ScriptResult } from '../node/script/runScript.ts';
-import { withoutSecretsIn } from '../node/script/scriptSecrets.ts';
+import { withoutSecretsIn } from '../node/script/secrets/scriptSecrets.ts';
 import type { Simulation } from '../node/script/simulation.ts';
 import { Sweeps } from '../node/script/sweep/runSweep.ts';
 import { explainSweep } from '../node/script/sweep/sweepFailure.ts';

@@ -191,10 +191,12 @@ export class EventLoop {
         try {
           this.isAsleep = false;
           this.isInTurn = !this.isWaiting();
-          if (!this.isInTurn) setTimeout(proceed, 1);
-          else if ((this.isCancelled() ? turns.return() : turns.next()).done === true) resolve();
-          else proceed();
+          if (!this.isInTurn) return void setTimeout(proceed, 1);
+          if (!this.isCancelled() && turns.next().done !== true) return proceed();
+          this.close();
+          resolve();
         } catch (error) {
+          this.close();
           reject(error);
         }
       };
@@ -207,18 +209,18 @@ export class EventLoop {
    * after `watchers`, which can resolve promises.
    */
   private *turns(): Generator<void, void> {
-    try {
-      while (this.state === 'running') {
-        yield this.turn();
-        yield this.watch();
-      }
-      this.watch();
-      yield;
-      yield* this.drain();
-    } finally {
-      this.state = 'ended';
-      for (const cleanUp of this.cleanups) cleanUp();
+    while (this.state === 'running') {
+      yield this.turn();
+      yield this.watch();
     }
+    this.watch();
+    yield;
+    yield* this.drain();
+  }
+
+  private close(): void {
+    this.state = 'ended';
+    for (const cleanUp of this.cleanups.splice(0)) cleanUp();
   }
 
   private *drain(): Generator<void, void> {

@@ -24,7 +24,7 @@ import { addDeployment } from './intercept/simulatedAddresses.ts';
 import { rejectFakeTimers } from './intercept/timers.ts';
 import { ScriptPrograms } from './program/programs.ts';
 import { Script } from './script.ts';
-import { watchSecrets, withoutSecrets } from './scriptSecrets.ts';
+import { watchSecrets, withoutSecrets } from './secrets/scriptSecrets.ts';
 import type { Simulation } from './simulation.ts';
 import { EveryFault, type Skip, type SweepTarget } from './sweep/everyFault.ts';
 import { BODY_MACHINE, Tasks } from './tasks.ts';

@@ -8,7 +8,7 @@ import { ScriptProcess } from './scriptProcess.ts';
 /** The name of the machine that runs the test body. */
 export const BODY_MACHINE = 'test';
 
-export interface Task {
+export interface ScriptTask {
   readonly machine: string;
   readonly code: () => unknown;
   isKilled: boolean;
@@ -16,7 +16,7 @@ export interface Task {
 
 export class Tasks {
   /** The tasks so far, in order. */
-  readonly started: Task[] = [];
+  readonly started: ScriptTask[] = [];
   private readonly loop: EventLoop;
   private readonly processes: Map<SimProcess, ScriptProcess> = new Map();
 
@@ -38,7 +38,7 @@ export class Tasks {
         () => this.start(machine, task, ended),
       );
     if (simulated.state === 'dead') runOutsideScript(() => loop.run.inject({ do: 'start', target: machine }));
-    const started: Task = { machine, code: task, isKilled: false };
+    const started: ScriptTask = { machine, code: task, isKilled: false };
     this.started.push(started);
     let isOver = false;
     const end: typeof ended = (result) => {

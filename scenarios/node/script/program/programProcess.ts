@@ -5,8 +5,8 @@ import { Readable, Writable } from 'node:stream';
 import { plainName } from '../../runtime/appMocks.ts';
 import { processFacts } from '../../runtime/processFacts.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
-import { noteVariable } from '../scriptSecrets.ts';
-import { watched } from '../watchEnvironment.ts';
+import { noteVariable } from '../secrets/scriptSecrets.ts';
+import { watched } from '../secrets/watchEnvironment.ts';
 
 /** The members that describe Node.js itself, or that `simulate` intercepts. */
 const SHARED = 'version versions platform arch release features config execPath report hrtime uptime nextTick';

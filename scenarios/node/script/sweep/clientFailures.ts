@@ -12,13 +12,13 @@ import { promiseState } from '../promiseState.ts';
 
 const HTTP_CHANNELS = ['undici:request:error', 'http.client.request.error'];
 
-/** Whether a client library sends the command by itself, to open a connection or to find the primary. */
+/** Whether a client library sends the command by itself, to open a connection, or to follow the sentinels. */
 const isLibrarys = (command: unknown): boolean => {
   const { name, args } = Object(command) as { readonly name?: unknown; readonly args?: readonly unknown[] };
   const [first, second] = (Array.isArray(command) ? command : [name, args?.[0]]).map((word) =>
     String(word).toLowerCase(),
   );
-  return isHandshake(first ?? '') || first === 'sentinel' || second === '+switch-master';
+  return isHandshake(first ?? '') || first === 'sentinel' || (first === 'subscribe' && second?.[0] === '+');
 };
 
 /** Begins to watch. Returns a function that ends this, and returns a short text for each kind of failure. */

@@ -18,7 +18,7 @@ import { inexcusableIn, isOfClient } from '../errorKinds.ts';
 import { withText } from '../errorText.ts';
 import type { EventLoop } from '../eventLoop.ts';
 import type { ScriptPrograms } from '../program/programs.ts';
-import { BODY_MACHINE, type Task, type Tasks } from '../tasks.ts';
+import { BODY_MACHINE, type ScriptTask, type Tasks } from '../tasks.ts';
 import type { RunnerState } from '../testRunner/runnerState.ts';
 import { watchClientFailures } from './clientFailures.ts';
 
@@ -69,7 +69,7 @@ export const missedError = (): Error =>
   );
 
 /** Whether a task on the machine was killed, and neither the machine nor the task's code has had a task since. */
-const isCutShort = (tasks: readonly Task[], machine: string): boolean => {
+const isCutShort = (tasks: readonly ScriptTask[], machine: string): boolean => {
   const index = tasks.findLastIndex((task) => task.machine === machine);
   return tasks[index]?.isKilled === true && tasks.slice(index + 1).every(({ code }) => code !== tasks[index]?.code);
 };
@@ -204,7 +204,7 @@ export class EveryFault {
   private judge<Value>(
     settled: PromiseSettledResult<Value>,
     own: SweepTarget | null,
-    tasks: readonly Task[],
+    tasks: readonly ScriptTask[],
     clientFailures: ReadonlySet<string>,
   ): PromiseSettledResult<Value> {
     const isKilled = own?.fault.fault === 'killed' && isCutShort(tasks, own.fault.machine);

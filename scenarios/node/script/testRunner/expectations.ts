@@ -7,7 +7,7 @@
 import { currentProcess } from '../context.ts';
 import { deferAssertions } from './deferAssertions.ts';
 import { type ExpectState, globalExpectState } from './expectState.ts';
-import { Snapshots } from './snapshots.ts';
+import { type Snapshots, watchSnapshots } from './snapshots.ts';
 import { type VitestTask, runningVitestTests } from './vitestTests.ts';
 
 /** Makes scripts see `substitute` as `owner[name]`. Returns a function that ends this. */
@@ -15,13 +15,15 @@ const shadow = (owner: object, name: string, substitute: unknown): (() => void) 
   let value: unknown = Reflect.get(owner, name);
   Object.defineProperty(owner, name, {
     get: () => (currentProcess() === undefined ? value : substitute),
-    set: (other) => void (value = other),
+    set: (other) => {
+      value = other;
+    },
   });
   return () => void Object.defineProperty(owner, name, { value, writable: true });
 };
 
 export class Expectations {
-  readonly snapshots: Snapshots = new Snapshots().watch(globalExpectState()?.snapshotState);
+  readonly snapshots: Snapshots = watchSnapshots(globalExpectState()?.snapshotState);
   /** The number of assertions that the run has made with each `expect`. It is known once the run has ended. */
   readonly assertions: Map<ExpectState, number> = new Map();
   readonly #tests: readonly VitestTask[];

@@ -62,6 +62,9 @@ let open: MockJournal | null = null;
 /** Returns the journal to which the uses of mocks are reported, if there is one. */
 export const openJournal = (): MockJournal | null => open;
 
+/** Begins the journal of a run. `isOwn` says whether the running code belongs to it. */
+export const beginJournal = (isOwn: () => boolean): MockJournal => (open = new MockJournal(isOwn));
+
 export class MockJournal {
   /** Whether the running code belongs to the run. */
   readonly isOwn: () => boolean;
@@ -70,10 +73,6 @@ export class MockJournal {
 
   constructor(isOwn: () => boolean) {
     this.isOwn = isOwn;
-  }
-
-  open(): this {
-    return (open = this);
   }
 
   close(): void {

@@ -14,9 +14,9 @@ import { DifferingCalls, liftGuards } from './differingCalls.ts';
 import type { ExpectState } from './expectState.ts';
 import { Expectations } from './expectations.ts';
 import { isJest } from './jestTests.ts';
-import { MockJournal } from './mockJournal.ts';
+import { type MockJournal, beginJournal } from './mockJournal.ts';
 import { type RunName, runText, runVariables } from './runName.ts';
-import { type Runner, currentRunner, mayRecordFailures } from './runners.ts';
+import { type TestRunner, currentRunner, mayRecordFailures } from './runners.ts';
 import type { CallingTest } from './testContext.ts';
 import { isVitest, runningVitestTests } from './vitestTests.ts';
 
@@ -46,7 +46,7 @@ export interface RunnerView {
 
 /** Create it before the first `await` of `simulate`, while the test is on the stack. */
 export class RunnerState {
-  readonly #runner: Runner = currentRunner();
+  readonly #runner: TestRunner = currentRunner();
   readonly #test: object | undefined = this.#runner.tests.current();
   /** Whether all failures of the test's assertions are seen, also those that are not thrown. */
   readonly seesVerdict: boolean = this.#test !== undefined || isVitest() || isJest();
@@ -83,11 +83,11 @@ export class RunnerState {
       this.checkTest();
       liftGuards();
       undoLastRun();
-      const mocks = new MockJournal(this.#isOwnCode);
+      const mocks = beginJournal(this.#isOwnCode);
       this.#runner.followMocks?.(mocks, this.#last === null);
       const tests = isVitest() && this.#test !== undefined ? [this.#test] : runningVitestTests();
       const expectations = new Expectations(tests);
-      this.#last = { mocks: mocks.open(), expectations };
+      this.#last = { mocks, expectations };
       undoLastRun = () => {
         mocks.close();
         if (this.#isOver || this.hasTestEnded()) return;

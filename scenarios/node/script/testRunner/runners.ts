@@ -10,7 +10,7 @@ import type { RunnerTests } from './testContext.ts';
 import { followVitestMocks, watchVitestMocks } from './vitestMocks.ts';
 import { VITEST_TESTS, isVitest } from './vitestTests.ts';
 
-export interface Runner {
+export interface TestRunner {
   readonly tests: RunnerTests;
   /** Intercepts the creation of mocks. */
   watchMocks?(): void;
@@ -18,12 +18,12 @@ export interface Runner {
   followMocks?(journal: MockJournal, isFirstRun: boolean): void;
 }
 
-const VITEST: Runner = { tests: VITEST_TESTS, watchMocks: watchVitestMocks, followMocks: followVitestMocks };
-const JEST: Runner = { tests: JEST_TESTS, followMocks: followJestMocks };
-const NODE: Runner = { tests: NODE_TESTS, watchMocks: watchNodeMocks };
+const VITEST: TestRunner = { tests: VITEST_TESTS, watchMocks: watchVitestMocks, followMocks: followVitestMocks };
+const JEST: TestRunner = { tests: JEST_TESTS, followMocks: followJestMocks };
+const NODE: TestRunner = { tests: NODE_TESTS, watchMocks: watchNodeMocks };
 
 /** The mocks of `node:test` can be used without its tests, so it stands for any other runner, and for none. */
-export const currentRunner = (): Runner => (isVitest() ? VITEST : isJest() ? JEST : NODE);
+export const currentRunner = (): TestRunner => (isVitest() ? VITEST : isJest() ? JEST : NODE);
 
 export const watchRunner = (): void => {
   const runner = currentRunner();

@@ -25,20 +25,13 @@ export class Snapshots {
   hasFailed = false;
   readonly #undos: (() => void)[] = [];
 
-  /** Call it at the start of the run. */
-  watch(state: object = {}): this {
-    if (!watched.has(state))
-      for (const name of MATCHERS) intercept(state, name, (_, call) => (latest as Snapshots).#take(state, call));
-    watched.add(state);
-    return (latest = this);
-  }
-
   /** Takes the run's snapshots out of the counts, so that the next run compares with the same ones. */
   undo(): void {
     for (const undo of this.#undos.splice(0)) undo();
   }
 
-  #take(state: SnapshotState, { args, real }: InterceptedCall): unknown {
+  /** Handles a script's call of one of the `MATCHERS`. */
+  take(state: SnapshotState, { args, real }: InterceptedCall): unknown {
     this.hasSkipped ||= this.isSheltered;
     if (this.isSheltered) return UNCHECKED;
     const [counts, inline] = [new Map(state._counters), new Set(state._inlineSnapshots)];
@@ -55,3 +48,10 @@ export class Snapshots {
     return result;
   }
 }
+
+/** Call it at the start of a run, with the runner's snapshots of the test file, if it has any. */
+export const watchSnapshots = (state: object = {}): Snapshots => {
+  if (!watched.has(state)) for (const name of MATCHERS) intercept(state, name, (_, call) => latest?.take(state, call));
+  watched.add(state);
+  return (latest = new Snapshots());
+};

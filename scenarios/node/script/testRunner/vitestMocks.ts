@@ -86,7 +86,12 @@ const follow = (mock: Mock): MockAccess => {
   const use = (): void => openJournal()?.use(mock, access);
   const holder = mock[TINYSPY] ?? mock.mock;
   let calls: unknown = Reflect.get(holder, 'calls');
-  Object.defineProperty(holder, 'calls', { get: () => (use(), calls), set: (list) => void (calls = list) });
+  Object.defineProperty(holder, 'calls', {
+    get: () => (use(), calls),
+    set: (list) => {
+      calls = list;
+    },
+  });
   for (const name of CHANGERS) {
     const change = mock[name];
     mock[name] = (implementation?: unknown) => (use(), change(implementation));

@@ -7,15 +7,15 @@
  *
  * Invariant: a repeat replaces a run only if it ends in the same way.
  */
-import type { ExpandedScenario } from '../../../sim/index.ts';
-import { realPasswords } from '../../../sim/model/secrets/placeholders.ts';
-import { Redactor, namesIn } from '../../../sim/model/secrets/redactor.ts';
-import { certainSecretsOf, secretsOf } from '../runtime/appSecrets.ts';
-import { type CommandOrigins, sourceLineOf } from './commandOrigins.ts';
-import { withText } from './errorText.ts';
-import type { EventLoop } from './eventLoop.ts';
+import type { ExpandedScenario } from '../../../../sim/index.ts';
+import { realPasswords } from '../../../../sim/model/secrets/placeholders.ts';
+import { Redactor, namesIn } from '../../../../sim/model/secrets/redactor.ts';
+import { certainSecretsOf, secretsOf } from '../../runtime/appSecrets.ts';
+import { type CommandOrigins, sourceLineOf } from '../commandOrigins.ts';
+import { withText } from '../errorText.ts';
+import type { EventLoop } from '../eventLoop.ts';
 import { redactError } from './redactError.ts';
-import type { Rerun, ScriptResult, ScriptSetup } from './runScript.ts';
+import type { Rerun, ScriptResult, ScriptSetup } from '../runScript.ts';
 import { watchEnvironment } from './watchEnvironment.ts';
 
 const UNSAVED_LINE =

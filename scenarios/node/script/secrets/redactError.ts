@@ -1,6 +1,6 @@
 /** Removes secrets from all that a test runner prints of an error: its message, its stack and its other properties. */
 import { inspect, types } from 'node:util';
-import type { Redactor } from '../../../sim/model/secrets/redactor.ts';
+import type { Redactor } from '../../../../sim/model/secrets/redactor.ts';
 
 const WHOLE = { depth: 10, maxArrayLength: null, maxStringLength: null, customInspect: false } as const;
 /** Captures the frames of a stack. They are paths, which a test runner needs in order to show the source. */
