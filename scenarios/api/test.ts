@@ -176,7 +176,6 @@ const runSeeds = async (
     if (failures.length > 0) throw await explainSweep(setup, sweeps, failures, seed);
     passedSeed ??= seed;
   }
-  setup.runner.checkTest();
   setup.runner.finish();
   const never = [...sometimes].flatMap(([name, wasTrue]) => (wasTrue ? [] : [`'${name}'`]));
   if (never.length > 0 && judgesSometimes)

@@ -138,6 +138,24 @@ describe.for(RUNNERS)('$folder', ({ folder, family, node }) => {
   });
 
   if (family !== 'node')
+    test("a retry does not pass on what the failed attempt has left, and the runner's own errors have no secret", () => {
+      const soft =
+        family === 'vitest' ? 'expect.soft(token).toBe("none")' : 'expect(token).toMatchInlineSnapshot(`"none"`)';
+      const { results, output } = runFile(
+        `const { test, expect } = api;
+        const [{ sweep }, send, token] = [require('../sweeps.cjs'), (api.vi ?? api.jest).fn(), process.env.API_TOKEN];
+        const retried = () => sweep('decr', () => expect(send).toHaveBeenCalledWith(4), (count) => send(count)).finally(() => send(4));
+        api.jest?.retryTimes(1);
+        test('retried', ...(api.vi ? [{ retry: 1, timeout: 280_000 }, retried] : [retried, 280_000]));
+        test('soft', () => sweep('set', () => ${soft}), 280_000);`,
+        { API_TOKEN: 'madeUpZq81xKd02LmP' },
+      );
+      expect(results.map(({ status }) => status)).toEqual(['failed', 'failed']);
+      expect(results[0]?.failureMessages.join()).toContain('This is the failure of an earlier attempt');
+      expect(output + JSON.stringify(results)).not.toContain('madeUpZq81xKd02LmP');
+    });
+
+  if (family !== 'node')
     test('dry runs write no snapshot, and a failure that is not thrown is recorded once', () => {
       const soft = family === 'vitest' ? 'expect.soft(stock).toBe("4")' : 'expect(stock).toMatchInlineSnapshot(`"4"`)';
       const { results, output } = runFile(

@@ -13,6 +13,8 @@ import { type Body, failureOf, run } from './helpers.ts';
 const LOST = { kinds: ['replyLost'] } as const;
 const SHORT = { limitMs: 20_000 };
 const IDLE = 'The assertions after the call hold even when the function does nothing.';
+const VALUE_ALONE =
+  "Not checked: whether state outside the body hides a failure, since the assertions hold with the function's value alone.";
 const io = (sim: Simulation) => new Redis(sim.url).on('error', ignore);
 
 let printed = '';
@@ -75,49 +77,59 @@ const CHECKS: Record<string, (store: Store, sim: Simulation, result: PromiseSett
   'a plain throw': (store) => store.has() || Promise.reject(new Error('nothing has arrived')),
 };
 
+/** Matches the checks that end a dry run, which cannot show what would have followed. */
+const ENDING = /until|wait|throw/;
+
 const cases = Object.entries(STORES).flatMap((store) =>
   Object.entries(CHECKS).flatMap((check) =>
     [1, 2].map((call) => [store[0], check[0], call, store[1], check[1]] as const),
   ),
 );
 
-describe.for(fewerInCi(cases, { every: 5 }))('%s, checked by %s after call %i', ([, , call, makeStore, check]) => {
-  const bodyOf =
-    (storeOf: () => Store, isLossy: boolean): Body =>
-    async (sim) => {
-      const [store, redis, subscriber] = [storeOf(), io(sim), io(sim)];
-      if (call === 2) await sim.everyFault(() => redis.set('first', 1), LOST);
-      if (call === 2) expect(await redis.get('first')).toBe('1');
-      await subscriber.on('message', store.add).subscribe('news');
-      const send = () => redis.set('sent', 1).then(() => (isLossy ? redis.publish('news', 'x') : store.add()));
-      await check(store, sim, await sim.everyFault(() => send().then(() => 'done'), LOST));
-    };
+describe.for(fewerInCi(cases, { every: 5 }))(
+  '%s, checked by %s after call %i',
+  ([, checkName, call, makeStore, check]) => {
+    const bodyOf =
+      (storeOf: () => Store, isLossy: boolean): Body =>
+      async (sim) => {
+        const [store, redis, subscriber] = [storeOf(), io(sim), io(sim)];
+        if (call === 2) await sim.everyFault(() => redis.set('first', 1), LOST);
+        if (call === 2) expect(await redis.get('first')).toBe('1');
+        await subscriber.on('message', store.add).subscribe('news');
+        const send = () => redis.set('sent', 1).then(() => (isLossy ? redis.publish('news', 'x') : store.add()));
+        await check(store, sim, await sim.everyFault(() => send().then(() => 'done'), LOST));
+      };
 
-  test('inside the body, a lost message is found, and correct code passes without a remark', async () => {
-    expect((await failureOf(bodyOf(makeStore, true), SHORT)).message).toMatch(/1\. replyLost at a message on news/);
-    await run(bodyOf(makeStore, false), SHORT);
-    expect(printed).toMatch(/^sim.everyFault: passed \d faults? at \d commands?\.\n$/);
-  });
+    test('inside the body, a lost message is found, and correct code passes', async () => {
+      expect((await failureOf(bodyOf(makeStore, true), SHORT)).message).toMatch(/1\. replyLost at a message on news/);
+      await run(bodyOf(makeStore, false), SHORT);
+      expect(printed).toMatch(
+        ENDING.test(checkName)
+          ? /does not get (?:to its end|past \S+) without/
+          : /^sim.everyFault: passed \d faults? at \d commands?\.\n$/,
+      );
+    });
 
-  test('outside the body, the test is refused', async () => {
-    const store = makeStore();
-    const { message } = await failureOf(
-      bodyOf(() => store, true),
-      SHORT,
-    );
-    expect(message).toMatch(
-      /state outside the body can hide a failure.*no longer once an earlier run.*Create inside the body/s,
-    );
-    expect(printed).toBe('');
-  });
-});
+    test('outside the body, the test is refused', async () => {
+      const store = makeStore();
+      const { message } = await failureOf(
+        bodyOf(() => store, true),
+        SHORT,
+      );
+      expect(message).toMatch(
+        /state outside the body can hide a failure.*no longer once an earlier run.*Create inside the body/s,
+      );
+      expect(printed).toBe('');
+    });
+  },
+);
 
 test.for<[string, string, (sim: Simulation, result: PromiseSettledResult<unknown>) => unknown]>([
   ['no assertion', IDLE, ignore],
   ['an assertion that always holds', IDLE, async (sim) => expect(await io(sim).get('other')).toBeNull()],
   [
     'only an assertion about the value',
-    IDLE,
+    VALUE_ALONE,
     (_, result) => expect(result).toEqual({ status: 'fulfilled', value: 'OK' }),
   ],
   [
@@ -127,6 +139,11 @@ test.for<[string, string, (sim: Simulation, result: PromiseSettledResult<unknown
       expect(result).toMatchObject({ value: 'OK' });
       expect(await io(sim).get('k')).toBe('v');
     },
+  ],
+  [
+    'assertions only for some values',
+    VALUE_ALONE,
+    (_, result) => 'value' in result && result.value === 'OK' && expect(1).toBe(1),
   ],
   ['a soft assertion', '', async (sim) => expect.soft(await io(sim).get('k')).toBe('v')],
   [
@@ -146,6 +163,14 @@ test.for<[string, string, (sim: Simulation, result: PromiseSettledResult<unknown
   await run(async (sim) => check(sim, await sim.everyFault(() => io(sim).set('k', 'v'), LOST)));
   expect(printed).toBe(`${`sim.everyFault: passed 1 fault at 1 command. ${remark}`.trim()}\n`);
 });
+
+test('a hook that a dry run has added cannot fail the test', ({ onTestFinished }) =>
+  run(async (sim) => {
+    let value: string | null = null;
+    onTestFinished(() => expect(value).toBe('v'));
+    await sim.everyFault(() => io(sim).set('k', 'v'), LOST);
+    value = await io(sim).get('k');
+  }));
 
 test('only the first seed has dry runs, and a repeated fault has none', async () => {
   const seeds: number[] = [];

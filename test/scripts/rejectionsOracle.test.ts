@@ -75,6 +75,10 @@ const ERRORS: Record<string, readonly [isExcusable: boolean, (sim: Simulation) =
   'a SyntaxError': [false, () => JSON.parse('')],
   'a wrapped TypeError': [false, () => wrapped(() => JSON.parse('null').id)],
   'a wrapped assertion': [false, () => wrapped(() => assert.fail('wrong'))],
+  "an assertion's message behind a prefix": [
+    false,
+    () => (async () => expect(3).toBe(4))().catch(({ message }) => Promise.reject(new Error(`order: ${message}`))),
+  ],
   'a property of null': [false, () => expect(null).toHaveProperty('id')],
   'a timeout of sim.wait': [false, (sim) => sim.wait('failover', { timeoutMs: 100 })],
 };

@@ -7,8 +7,11 @@ import { withoutAnsi } from '../../../sim/base/text/withoutAnsi.ts';
 
 /** Matches names such as `AssertionError`, `Assertion` (uvu), and `AssertError` and `ExpectationError` (Sinon). */
 const ASSERTION_NAME = /assert|expectation/i;
-/** Matches the messages of the libraries that throw a plain `Error`: Jest, expect.js, supertest, unexpected, testdouble. */
-const ASSERTION_MESSAGE = /^\s*(?:expected\b|expect\(|unsatisfied verification\b)/i;
+/**
+ * Matches the messages of the libraries that throw a plain `Error`: Jest, expect.js, supertest, unexpected and testdouble.
+ * A helper may have put the name of its step in front.
+ */
+const ASSERTION_MESSAGE = /(?:^|: )\s*(?:expected\b|expect\(|AssertionError\b|unsatisfied verification\b)/i;
 const ASSERTION_PACKAGE = /assert|expect|chai|sinon|should|vitest|jest|supertest|testdouble|hamjest|^@hapi\/code$/;
 const CLIENT_PACKAGE = /^(?:ioredis|iovalkey|@redis\/.*|redis(?:-parser)?|bullmq)$/;
 /** The codes of the errors of sockets, of `fetch` and of aborted calls. */
@@ -58,7 +61,7 @@ const isOfFetch = (error: unknown): boolean =>
   traitsOf(error).name === 'TypeError' && FETCH_MESSAGE.test(String(traitsOf(error).message));
 
 /** Whether the error is a `TypeError` or its like from the user's own code. */
-export const isMistake = (error: unknown): boolean =>
+const isMistake = (error: unknown): boolean =>
   MISTAKE_NAME.test(String(traitsOf(error).name)) && !isOfFetch(error) && ['', 'faultline'].includes(packageOf(error));
 
 /** Returns the error that a rejection is or wraps and that no fault excuses: an assertion, a mistake, or one of `sim`. */

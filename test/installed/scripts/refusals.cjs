@@ -65,9 +65,9 @@ const connected = async () => {
   return socket;
 };
 
-/** Returns a socket that has its native handle, but waits for ever for its address. */
+/** Returns a socket that has its native handle, but no connection, which `simulate` would wait for. */
 function withRealHandle() {
-  return net.connect({ host: 'waiting', port: 1, lookup: ignore }).unref();
+  return Object.assign(net.connect({ host: 'waiting', port: 1, lookup: ignore }).unref(), { connecting: false });
 }
 
 async function ofAnotherRun() {

@@ -50,6 +50,10 @@ class ScriptSecrets {
     return new Redactor(secrets, namesIn(this.setup.scenario.topology));
   }
 
+  redact(error: unknown): void {
+    redactError(error, this.redactorOf([...this.known, ...realPasswords(this.setup.scenario.topology).values()]));
+  }
+
   /** Whether the run that has just ended has sent a secret without replacing it. */
   isRevealedBy({ recording }: ScriptResult): boolean {
     const redactor = this.redactorOf([...this.known].filter((secret) => !this.replaced.has(secret)));
@@ -99,6 +103,8 @@ export const withoutSecrets = async (
 ): Promise<ScriptResult> => {
   const first = await run(rerun);
   const secrets = byRun.get(first.origins) as ScriptSecrets;
+  // The test runner prints the failures that it has recorded itself.
+  for (const error of first.runner.softErrors) secrets.redact(error);
   // The commands of a sweep's first run name its faults.
   const isShown = !first.sweep.isDry && (first.failure !== null || first.sweep.calls.length > 0);
   if (!isShown || !secrets.isRevealedBy(first)) return first;
@@ -113,8 +119,6 @@ export const withoutSecrets = async (
 
 /** Removes the secrets of a script from the error with which its test fails, and returns the error. */
 export const withoutSecretsIn = (error: unknown, setup: ScriptSetup): unknown => {
-  const secrets = bySetup.get(setup);
-  const passwords = realPasswords(setup.scenario.topology).values();
-  if (secrets !== undefined) redactError(error, secrets.redactorOf([...secrets.known, ...passwords]));
+  bySetup.get(setup)?.redact(error);
   return error;
 };

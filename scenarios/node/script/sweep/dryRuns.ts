@@ -40,8 +40,17 @@ const signatureOf = (error: unknown): string => {
   return `${callPath(thrown).join()} ${`${messageOf(error)} ${inspect(thrown.actual)}`.replace(VARYING, '')}`;
 };
 
+const doubtOf = ({ failure, otherErrors, sweep, runner }: ScriptResult): string | null => {
+  if (sweep.isFlooded) return 'the body floods the server without the function';
+  // Without an error that has ended the run, the first soft error is its failure.
+  if (failure === null || otherErrors.length < runner.softErrors.length)
+    return runner.hasSkippedSnapshot ? 'the body uses a snapshot' : null;
+  const place = sourceLineOf(failure.error);
+  return `the body does not get ${place === undefined ? 'to its end' : `past ${place}`} without the function`;
+};
+
 const endingOf = (result: ScriptResult): Ending => {
-  const { failure, otherErrors, sweep, runner } = result;
+  const { failure, otherErrors, sweep } = result;
   const failures = new Map<string, Failure>();
   const counts = new Map<string, number>();
   for (const error of failure === null ? [] : [...otherErrors, failure.error]) {
@@ -50,12 +59,7 @@ const endingOf = (result: ScriptResult): Ending => {
     counts.set(signature, (counts.get(signature) ?? 0) + 1);
     failures.set(`${signature} ${counts.get(signature)}`, { text, frames: framesOf(Object(error) as Error) });
   }
-  const flood = sweep.isFlooded ? 'the body floods the server without the function' : null;
-  return {
-    failures,
-    hasReadValue: sweep.hasReadValue,
-    doubt: flood ?? (runner.hasSkippedSnapshot ? 'the body uses a snapshot' : null),
-  };
+  return { failures, hasReadValue: sweep.hasReadValue, doubt: doubtOf(result) };
 };
 
 /** Returns the error for a failure that the later dry run lacks, or null if it has them all. */
@@ -107,11 +111,13 @@ export class DryRuns {
     for (const [from, before] of this.before.splice(0).entries()) {
       const after = before.failures.size === 0 ? before : await run(from);
       this.leak ??= leakError(before, after);
-      // The earlier run could not have the value, so it may have failed only for the lack of it.
-      const needsValue = after.failures.size > 0 && after.hasReadValue && values.some((value) => value !== undefined);
-      const { failures, doubt } = needsValue ? await run(from, values) : after;
+      // The earlier run could not have the value, so it may have ended as it did only for the lack of it.
+      const needsValue = after.hasReadValue && values.some((value) => value !== undefined);
+      const isIdle = (needsValue ? await run(from, values) : after).failures.size === 0;
+      const doubt =
+        after.doubt ?? (isIdle && needsValue ? "the assertions hold with the function's value alone" : null);
       if (doubt !== null) this.remarks.add(`${UNCHECKED}, since ${doubt}.`);
-      else if (failures.size === 0) this.remarks.add(IDLE);
+      else if (isIdle) this.remarks.add(IDLE);
     }
   }
 }

@@ -10,6 +10,14 @@ import { isJest } from './jestTests.ts';
 /** Matches the functions of `node:assert` that compare values. */
 const COMPARISON = /^(?:ok|match|doesNotMatch|.*[eE]qual)$/;
 
+/** Matches the methods of Vitest's `expect` that throw, and the one with which Chai's own do. */
+const MATCHER = /^(?:to[A-Z]|assert$)/;
+
+const matchersOf = (prototype: object): readonly string[] =>
+  Object.entries(Object.getOwnPropertyDescriptors(prototype)).flatMap(([name, { value }]) =>
+    MATCHER.test(name) && typeof value === 'function' ? [name] : [],
+  );
+
 type Around = (real: () => unknown, self: unknown) => unknown;
 
 /** Puts `around` between scripts and the named functions. Returns the functions that remove it. */
@@ -44,7 +52,7 @@ export const deferAssertions = (errors: unknown[]): (() => void) => {
   const comparisons = Object.keys(assert).filter((name) => COMPARISON.test(name));
   const removers = [
     ...[assert, assert.strict].flatMap((owner) => wrap(owner, comparisons, catching)),
-    ...(chai === undefined ? [] : wrap(chai.Assertion.prototype, ['assert'], catching)),
+    ...(chai === undefined ? [] : wrap(chai.Assertion.prototype, matchersOf(chai.Assertion.prototype), catching)),
     ...(isJest() ? wrap(jestMatchers(), Object.keys(jestMatchers()), suppressing) : []),
   ];
   syncBuiltinESMExports();

@@ -29,6 +29,8 @@ export class Expectations {
   readonly #tests: readonly VitestTask[];
   readonly #before: ReadonlyMap<ExpectState, number>;
   readonly #earlier: ReadonlySet<unknown>;
+  /** The hooks that the tests had before the run. */
+  readonly #hooks: ReadonlySet<unknown>;
   /** The failures that were kept from the runner. */
   readonly #withheld: unknown[] = [];
   readonly #removers: (() => void)[] = [];
@@ -38,6 +40,7 @@ export class Expectations {
     this.#tests = tests;
     this.#before = new Map(this.#states().map((state) => [state, state.assertionCalls]));
     this.#earlier = new Set(this.#recorded());
+    this.#hooks = new Set(tests.flatMap(({ onFinished = [] }) => onFinished));
   }
 
   /** From now on, no failure of the run reaches the runner, and no snapshot is written. */
@@ -59,6 +62,7 @@ export class Expectations {
   /** Call it after the run. Returns the failures that were not thrown. */
   end(): readonly unknown[] {
     for (const remove of this.#removers) remove();
+    if (this.snapshots.isSheltered) this.#muteHooks();
     for (const state of this.#states())
       this.assertions.set(state, state.assertionCalls - (this.#before.get(state) ?? 0));
     return [...this.#recorded().filter((error) => !this.#earlier.has(error)), ...this.#withheld];
@@ -68,6 +72,14 @@ export class Expectations {
   undo(): void {
     for (const [state, count] of this.assertions) state.assertionCalls -= count;
     this.snapshots.undo();
+  }
+
+  /** Drops the errors of the hooks that the run has added. They still run, since they may release something. */
+  #muteHooks(): void {
+    for (const { onFinished = [] } of this.#tests)
+      for (const [index, hook] of onFinished.entries())
+        if (!this.#hooks.has(hook))
+          onFinished[index] = (...args) => Promise.allSettled([(async () => hook(...args))()]);
   }
 
   #states(): readonly ExpectState[] {

@@ -7,6 +7,7 @@ interface JestTest {
   readonly name: string;
   readonly children?: readonly JestTest[];
   readonly status?: string | null;
+  readonly invocations?: number;
   /** A retry replaces this list. */
   readonly errors?: unknown[];
 }
@@ -55,11 +56,13 @@ export const JEST_TESTS: RunnerTests<JestTest> = {
     const name = globalExpectState()?.currentConcurrentTestName?.();
     const named = name === undefined ? [] : testsNamed(name, rootDescribeBlock);
     const own = named.length === 1 ? named[0] : (testContext.getStore() as JestTest | undefined);
-    if (own !== undefined && own.status !== 'done') return own;
+    // A test keeps the status of its previous attempt during a retry.
+    if (name !== undefined || own?.status !== 'done')
+      return own ?? (name === undefined ? (running ?? undefined) : undefined);
     // The code of a test that has timed out goes on during the next test.
-    if (running !== null && (own?.errors?.length ?? 0) > 0) return own;
-    return name === undefined ? (running ?? undefined) : undefined;
+    return running !== null && (own.errors?.length ?? 0) > 0 ? own : (running ?? undefined);
   },
+  attempt: ({ invocations = 0 }) => invocations,
   hold: (test, error) => {
     const { errors = [] } = test;
     if (test.status === 'done' && errors.length > 0) return { end: () => 'timeout', release: () => {} };

@@ -15,6 +15,7 @@ export const NODE_TESTS: RunnerTests<TestContext> = {
       },
     }),
   current: () => testContext.getStore() as TestContext | undefined,
+  attempt: () => 0,
   hold: (test, error) => {
     let [isReleased, isFinished] = [false, false];
     test.after(() => {

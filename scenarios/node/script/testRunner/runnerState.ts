@@ -15,6 +15,7 @@ import type { ExpectState } from './expectState.ts';
 import { Expectations } from './expectations.ts';
 import { isJest } from './jestTests.ts';
 import { type MockJournal, beginJournal } from './mockJournal.ts';
+import { type AttemptedCall, attemptCall } from './retries.ts';
 import { type RunName, runText, runVariables } from './runName.ts';
 import { type TestRunner, currentRunner, mayRecordFailures } from './runners.ts';
 import type { CallingTest } from './testContext.ts';
@@ -55,6 +56,8 @@ export class RunnerState {
   readonly #unfinished: Error = new Error(
     'the test ended before simulate() did; await or return its promise, and allow it enough time',
   );
+  readonly #attempt: AttemptedCall | undefined =
+    this.#test && attemptCall(this.#test, this.#runner.tests.attempt(this.#test));
   #calling: CallingTest | undefined;
   #isOver = false;
   readonly #calls = new DifferingCalls();
@@ -74,7 +77,10 @@ export class RunnerState {
     if (this.#calling?.end() === 'finished') return new Promise(() => {});
     this.checkTest();
     this.#calling?.release();
-    if (outcome.status === 'rejected') throw outcome.reason;
+    if (outcome.status === 'fulfilled') return;
+    // What fails before the first run, such as a busy real connection, need not fail again.
+    if (this.#last !== null) this.#attempt?.noteFailure(outcome.reason);
+    throw outcome.reason;
   }
 
   /** Calls `run` with the runner's state restored. Rejects if the test has ended. */
@@ -139,9 +145,11 @@ export class RunnerState {
 
   /**
    * Prepares the runner for what follows `simulate`. It gets the lowest count of assertions of any seed, by which it
-   * judges `expect.hasAssertions`.
+   * judges `expect.hasAssertions`. Throws if the test has ended, or if only a retry has made it pass.
    */
   finish(): void {
+    this.checkTest();
+    this.#attempt?.checkEarlier();
     this.#last?.mocks.close();
     this.#calls.guard();
     for (const [state, count] of this.#last?.expectations.assertions ?? []) {

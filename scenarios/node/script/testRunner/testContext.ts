@@ -15,6 +15,8 @@ export interface RunnerTests<Test extends object = object> {
   track(): void;
   /** Returns the test that the running code belongs to, unless that is unknown. */
   current(): Test | undefined;
+  /** Returns a number that changes when the test is retried. */
+  attempt(test: Test): number;
   /** Watches the test, and fails it with `error` if it finishes without having been released. */
   hold(test: Test, error: Error): CallingTest;
 }

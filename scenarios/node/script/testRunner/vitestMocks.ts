@@ -42,7 +42,7 @@ const accesses = new WeakMap<Mock, MockAccess>();
 
 /** Returns the mocks that Vitest lists, or null if its lists cannot be reached. */
 const registered = (): readonly Mock[] | null => {
-  variables ??= closureOf(viOf()?.fn().mockClear) ?? {};
+  variables ??= closureOf(viOf()?.fn().getMockImplementation) ?? {};
   const sets = Object.entries(variables).flatMap(([name, set]) => (REGISTRY.test(name) ? [set as Set<Mock>] : []));
   const entries = sets.flatMap((set): (Mock | WeakRef<Mock>)[] => [...set]);
   const mocks = entries.flatMap((one) => (typeof one === 'function' ? one : ((one as WeakRef<Mock>).deref() ?? [])));

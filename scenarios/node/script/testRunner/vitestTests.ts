@@ -6,7 +6,14 @@ export interface VitestTask {
   readonly file?: VitestTask;
   readonly tasks?: readonly VitestTask[];
   /** `duration` is set when the test has finished. */
-  readonly result?: { readonly state: string; readonly errors?: readonly unknown[]; readonly duration?: number };
+  readonly result?: {
+    readonly state: string;
+    readonly errors?: readonly unknown[];
+    readonly duration?: number;
+    readonly retryCount?: number;
+  };
+  /** The hooks of `onTestFinished`. */
+  readonly onFinished?: ((...args: unknown[]) => unknown)[];
   /** `_local` is set if the test has used the `expect` of its context. */
   readonly context?: {
     readonly _local?: boolean;
@@ -42,6 +49,7 @@ export const VITEST_TESTS: RunnerTests<VitestTask> = {
     if (running.length > 0 && own?.tasks === undefined && own?.result?.state === 'fail') return own;
     return running.length === 1 ? running[0] : undefined;
   },
+  attempt: ({ result }) => result?.retryCount ?? 0,
   hold: (test, error) => {
     let end: 'timeout' | 'finished' | null = isRunning(test) ? null : 'timeout';
     let isReleased = false;
