@@ -10,13 +10,13 @@ import tls from 'node:tls';
 import { connectOptionsOf } from '../../runtime/nodeTcp.ts';
 import { LISTEN_METHOD, setHandle } from '../../internals/sockets.ts';
 import { callerFile } from '../callSites.ts';
-import { wakingProcess } from '../context.ts';
+import { runOutsideScript, wakingProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { ANY_ADDRESS } from '../peers.ts';
 import { interceptHttpClients } from './httpClients.ts';
 import { ServerHandle } from './serverHandle.ts';
 import { refuseRealConnection } from './realConnections.ts';
-import { addSimulatedClient } from './realLibraries.ts';
+import { addSimulatedClient, createdByScripts } from './realLibraries.ts';
 import { followNewSocket } from './realSockets.ts';
 import { type InterceptedCall, intercept } from './replace.ts';
 import { isSimulatedAddress, onlySimulated } from './simulatedAddresses.ts';
@@ -57,8 +57,11 @@ const checkLookup = ({ destinations, abort }: ScriptProcess, socket: net.Socket,
 const connectSimulated = (process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
   const socket = self as net.Socket;
   const { host, port, path } = connectOptionsOf(args.flat());
-  if (hasRealHandle(socket) && socket instanceof tls.TLSSocket)
+  if (hasRealHandle(socket) && socket instanceof tls.TLSSocket) {
+    // It would stay as a real socket that is connecting, for which later tests wait.
+    if (createdByScripts.has(socket)) runOutsideScript(() => socket.destroy());
     process.refuse('tls.connect', 'real TLS', "import 'faultline/test' before the library that calls it");
+  }
   if (hasRealHandle(socket)) refuseRealConnection(process);
   if (path)
     process.refuse(

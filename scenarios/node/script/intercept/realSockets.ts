@@ -15,7 +15,7 @@ import { isTimeoutPending } from '../../internals/timers.ts';
 import { packageOf } from '../../runtime/modules/loadProblems.ts';
 import { callSites, callerFile } from '../callSites.ts';
 import { runOutsideScript } from '../context.ts';
-import { addRealLibrary, createdByScripts, isGuarded } from './realLibraries.ts';
+import { addRealLibrary, isGuarded } from './realLibraries.ts';
 import { TcpHandle } from './tcpHandle.ts';
 
 const FRAMES_MAX = 20;
@@ -99,8 +99,6 @@ export const followNewSocket = (socket: net.Socket, place: string): void => {
 /** Follows a client's socket that was opened before Faultline was loaded. Its listeners show whose it is. */
 export const followOldSocket = (socket: unknown): void => {
   if (!(socket instanceof net.Socket) || connections.has(socket) || isAccepted(socket)) return;
-  // A body's socket whose connection was refused stays as if it were connecting.
-  if (createdByScripts.has(socket)) return;
   const { connecting, destroyed, remoteAddress, remotePort } = socket;
   if (destroyed || handleOf(socket) instanceof TcpHandle || (!connecting && remotePort === undefined)) return;
   const files = filesOfFunctions(['error', 'close', 'data'].flatMap((event) => socket.listeners(event)));
