@@ -143,8 +143,8 @@ describe.for(RUNNERS)('$folder', ({ folder, family, node }) => {
         family === 'vitest' ? 'expect.soft(token).toBe("none")' : 'expect(token).toMatchInlineSnapshot(`"none"`)';
       const { results, output } = runFile(
         `const { test, expect } = api;
-        const [{ sweep }, send, token] = [require('../sweeps.cjs'), (api.vi ?? api.jest).fn(), process.env.API_TOKEN];
-        const retried = () => sweep('decr', () => expect(send).toHaveBeenCalledWith(4), (count) => send(count)).finally(() => send(4));
+        const [{ sweep }, stocks, token] = [require('../sweeps.cjs'), new Set(), process.env.API_TOKEN];
+        const retried = () => sweep('decr', (stock) => expect(['4', ...stocks]).toContain(stock)).finally(() => stocks.add('3'));
         api.jest?.retryTimes(1);
         test('retried', ...(api.vi ? [{ retry: 1, timeout: 280_000 }, retried] : [retried, 280_000]));
         test('soft', () => sweep('set', () => ${soft}), 280_000);`,
