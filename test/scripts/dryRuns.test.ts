@@ -172,6 +172,16 @@ test('a hook that a dry run has added cannot fail the test', ({ onTestFinished }
     value = await io(sim).get('k');
   }));
 
+test('an assertion that a module has kept during a dry run still throws in later runs', async () => {
+  let equal: typeof assert.equal | undefined;
+  const { message } = await failureOf(async (sim) => {
+    await sim.everyFault(() => io(sim).incr('n'), LOST);
+    equal ??= assert.equal;
+    Reflect.apply(equal, assert, [await io(sim).get('n'), '1']);
+  });
+  expect(message).toMatch(/1\. replyLost at INCR n/);
+});
+
 test('only the first seed has dry runs, and a repeated fault has none', async () => {
   const seeds: number[] = [];
   const body: Body = async (sim) => {

@@ -24,9 +24,12 @@ type Around = (real: () => unknown, self: unknown) => unknown;
 const wrap = (owner: object, names: readonly string[], around: Around): readonly (() => void)[] =>
   names.map((name) => {
     const original = Reflect.get(owner, name) as AnyFunction;
+    // A module that is loaded meanwhile can keep the proxy.
+    const isActive = (): boolean => currentProcess() !== undefined && Reflect.get(owner, name) === proxy;
     const apply = (_: unknown, self: unknown, args: unknown[]): unknown =>
-      currentProcess() === undefined ? original.apply(self, args) : around(() => original.apply(self, args), self);
-    Reflect.set(owner, name, new Proxy(original, { apply }));
+      isActive() ? around(() => original.apply(self, args), self) : original.apply(self, args);
+    const proxy: AnyFunction = new Proxy(original, { apply });
+    Reflect.set(owner, name, proxy);
     return () => void Reflect.set(owner, name, original);
   });
 
