@@ -214,8 +214,8 @@ describe('the end of the call', () => {
       const result = await sim.everyFault(() => redis.incr('n'), LOST);
       results.push(result.status === 'fulfilled' ? `${result.value}` : result.reason.code);
     });
-    // The first run is a dry run.
-    expect(results).toEqual(['undefined', '1', 'ECONNRESET']);
+    // The first and third are dry runs.
+    expect(results).toEqual(['undefined', '1', '1', 'ECONNRESET']);
     expect(printed).toContain('the function rejected with 1 of them (read ECONNRESET)');
   });
 });

@@ -27,6 +27,16 @@ const PORT_MAX = 65_535;
 const CALLER_FRAMES = 12;
 const MOCK_IT = 'mock it, or call it before or after simulate()';
 
+/** Node.js leaves a socket as connecting if the call throws, as for a bad port. Every later body would wait for it. */
+const connectReally = ({ self, args, real }: InterceptedCall): net.Socket => {
+  try {
+    return real(...args) as net.Socket;
+  } catch (error) {
+    if (self instanceof net.Socket) Object.assign(self, { connecting: false });
+    throw error;
+  }
+};
+
 /**
  * Connects a real socket unless the address is simulated. The arguments are flattened because `net.connect` passes them
  * to `socket.connect` as one array.
@@ -36,7 +46,7 @@ const connectUnlessSimulated = ({ self, args, real }: InterceptedCall): unknown 
   const waker = wakingProcess();
   if (waker !== undefined) refuseRealConnection(waker);
   if (!isSimulatedAddress(String(host), Number(port))) {
-    const opened = real(...args) as net.Socket;
+    const opened = connectReally({ self, args, real });
     followNewSocket(opened, path || (port === undefined ? 'a server' : `${host ?? 'localhost'}:${port}`));
     return opened;
   }

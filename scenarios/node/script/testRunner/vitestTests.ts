@@ -53,11 +53,16 @@ export const VITEST_TESTS: RunnerTests<VitestTask> = {
   hold: (test, error) => {
     let end: 'timeout' | 'finished' | null = isRunning(test) ? null : 'timeout';
     let isReleased = false;
-    test.context?.signal?.addEventListener('abort', () => (end ??= 'timeout'));
+    const timeOut = (): void => void (end ??= 'timeout');
+    test.context?.signal?.addEventListener('abort', timeOut);
     test.context?.onTestFinished?.(() => {
       end ??= 'finished';
       if (!isReleased && test.result?.state === 'pass') throw error;
     });
-    return { end: () => end, release: () => void (isReleased = true) };
+    const release = (): void => {
+      isReleased = true;
+      test.context?.signal?.removeEventListener('abort', timeOut);
+    };
+    return { end: () => end, release };
   },
 };
