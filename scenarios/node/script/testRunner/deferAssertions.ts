@@ -28,7 +28,7 @@ const wrap = (owner: object, names: readonly string[], around: Around): readonly
     const isActive = (): boolean => currentProcess() !== undefined && Reflect.get(owner, name) === proxy;
     const apply = (_: unknown, self: unknown, args: unknown[]): unknown =>
       isActive() ? around(() => original.apply(self, args), self) : original.apply(self, args);
-    const proxy: AnyFunction = new Proxy(original, { apply });
+    const proxy: AnyFunction = new Proxy<AnyFunction>(original, { apply });
     Reflect.set(owner, name, proxy);
     return () => void Reflect.set(owner, name, original);
   });
