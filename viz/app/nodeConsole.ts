@@ -2,7 +2,7 @@
  * The console of the "Ask a node" panel. A read-only command runs on a copy of the run. Any other command forks the
  * run, and the console reports whether its write survives.
  */
-import { mapCommand } from '../../sim/model/secrets/mapPasswords.ts';
+import { maskCommand } from '../../sim/model/secrets/passwordArguments.ts';
 import type { ConsoleChange, ConsoleResult } from '../model/console/consoleFork.ts';
 import { NONE } from '../model/recording.ts';
 import { commandText } from '../../sim/world/trace/commandText.ts';
@@ -65,7 +65,7 @@ export class NodeConsole {
   private type(typed: readonly string[]): void {
     const { node, log } = this;
     // Redact passwords, because forks are saved in links and files.
-    const argv = mapCommand(typed, () => 'redacted');
+    const argv = maskCommand(typed);
     const reply = element('pre', {}, '…');
     const exchange = element('div', {}, element('p', { class: 'typed' }, `${node}> ${commandText(argv)}`), reply);
     log.replaceChildren(...[...log.children].slice(1 - EXCHANGES_MAX), exchange);

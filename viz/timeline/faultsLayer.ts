@@ -3,7 +3,7 @@ import type { FaultSpan } from '../model/faults.ts';
 import { type Drawing, LABEL_HEIGHT, type TimelineBox } from './drawing.ts';
 import { type Row, barOf, middleOf } from './layout.ts';
 import { type TimelineScene, extentOf } from './scene.ts';
-import { mapCommand } from '../../sim/model/secrets/mapPasswords.ts';
+import { maskCommand } from '../../sim/model/secrets/passwordArguments.ts';
 import { stepLabel } from '../ui/actionTexts.ts';
 
 const LINE = 3;
@@ -49,12 +49,7 @@ export const drawFaults = (drawing: Drawing, scene: TimelineScene): void => {
 /** The start of the command that an action sends, such as `CLUSTER FAILOVER`. */
 const commandOf = ({ run }: TimelineScene, { ordinal }: FaultSpan): string | null => {
   const argv = run.report.plan[ordinal]?.with?.['argv'];
-  return Array.isArray(argv)
-    ? mapCommand(argv.map(String), () => 'redacted')
-        .slice(0, 2)
-        .join(' ')
-        .slice(0, 30)
-    : null;
+  return Array.isArray(argv) ? maskCommand(argv.map(String)).slice(0, 2).join(' ').slice(0, 30) : null;
 };
 
 /** Frames the rows of each side of a partition, except the largest side. Adjacent rows share a frame. */

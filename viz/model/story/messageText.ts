@@ -1,5 +1,5 @@
 /** The short label that the diagram gives a message, from its first bytes. Passwords are redacted. */
-import { mapCommand } from '../../../sim/model/secrets/mapPasswords.ts';
+import { maskCommand } from '../../../sim/model/secrets/passwordArguments.ts';
 import { BUS_TEXTS, busType } from '../../../engine/cluster/busText.ts';
 import { commandText } from '../../../sim/world/trace/commandText.ts';
 import { FrameReader } from '../../../sim/world/trace/frameReader.ts';
@@ -24,7 +24,7 @@ export const requestText = (payload: string): string => {
   const text = [...reader.read(payload), reader.unfinished]
     .map((frame) => frame?.words ?? [])
     .filter(([name, channel]) => name !== undefined && !FRAMING.test(name) && channel !== '__sentinel__:hello')
-    .map((argv) => commandText(mapCommand(argv, () => 'redacted')))
+    .map((argv) => commandText(maskCommand(argv)))
     .join('; ');
   return text === '' || payload.endsWith('\r\n') ? text : `${text}…`;
 };

@@ -18,7 +18,8 @@ import {
   secretToken,
 } from '../../../model/topology/startScript.ts';
 import { secretsInFiles, secretsInVariable } from '../secrets/findSecrets.ts';
-import { isPasswordHash, mapDirective, passwordsOf } from '../../../model/secrets/mapPasswords.ts';
+import { mapDirective, passwordsOf } from '../../../model/secrets/mapPasswords.ts';
+import { isPasswordHash } from '../../../model/secrets/passwordArguments.ts';
 import { Redactor } from '../../../model/secrets/redactor.ts';
 import type { RecordedContainer } from './recordedContainer.ts';
 import { type Rehearsal, Stalled } from './rehearsal.ts';
