@@ -4,6 +4,7 @@
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { withoutAnsi } from '../../../sim/base/text/withoutAnsi.ts';
+import { packageOf } from '../runtime/modules/loadProblems.ts';
 
 /** Matches names such as `AssertionError`, `Assertion` (uvu), and `AssertError` and `ExpectationError` (Sinon). */
 const ASSERTION_NAME = /assert|expectation/i;
@@ -33,9 +34,9 @@ interface Traits {
 const traitsOf = (error: unknown): Traits => Object(error) as Traits;
 
 /** Returns the name of the package that has created the error, or '' if that was other code. */
-const packageOf = (error: unknown): string => {
+const creatorOf = (error: unknown): string => {
   const [origin = ''] = /^\s+at (?!.*[( ]node:).*[\\/].*/m.exec(String(traitsOf(error).stack)) ?? [];
-  return /.*node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(origin.replaceAll('\\', '/'))?.[1] ?? '';
+  return packageOf(origin) ?? '';
 };
 
 /** Returns the error and those that it wraps, as `Promise.any` and the option `cause` do. */
@@ -53,7 +54,7 @@ export const isAssertion = (error: unknown): boolean => {
     ('actual' in error && 'expected' in error) ||
     (typeof name === 'string' && ASSERTION_NAME.test(name)) ||
     (typeof message === 'string' && ASSERTION_MESSAGE.test(withoutAnsi(message))) ||
-    ASSERTION_PACKAGE.test(packageOf(error))
+    ASSERTION_PACKAGE.test(creatorOf(error))
   );
 };
 
@@ -62,7 +63,7 @@ const isOfFetch = (error: unknown): boolean =>
 
 /** Whether the error is a `TypeError` or its like from the user's own code. */
 const isMistake = (error: unknown): boolean =>
-  MISTAKE_NAME.test(String(traitsOf(error).name)) && !isOfFetch(error) && ['', 'faultline'].includes(packageOf(error));
+  MISTAKE_NAME.test(String(traitsOf(error).name)) && !isOfFetch(error) && ['', 'faultline'].includes(creatorOf(error));
 
 /** Returns the error that a rejection is or wraps and that no fault excuses: an assertion, a mistake, or one of `sim`. */
 export const inexcusableIn = (reason: unknown): unknown =>
@@ -72,5 +73,5 @@ export const inexcusableIn = (reason: unknown): unknown =>
 export const isOfClient = (reason: unknown): boolean =>
   withCauses(reason).some(
     (error) =>
-      isOfFetch(error) || CLIENT_PACKAGE.test(packageOf(error)) || CONNECTION_CODE.test(String(traitsOf(error).code)),
+      isOfFetch(error) || CLIENT_PACKAGE.test(creatorOf(error)) || CONNECTION_CODE.test(String(traitsOf(error).code)),
   );
