@@ -81,6 +81,7 @@ export const expectCounts = (project: string, argv: readonly string[], node: str
   for (const { title, status, failureMessages } of tests) {
     const seed = /^fails with seed (\d)/.exec(title)?.[1];
     const problem = seed === undefined ? 'await or return' : `(?:no assertion with seed |FAULTLINE_SEED=)${seed}`;
+    if (title.includes('two soft')) expect(failureMessages.join()).toContain('failed too: expected 4 to be 2');
     // The runner also has its own messages, about `expect.assertions` and for each failure that was not thrown.
     expect({ status, failureMessages }, title).toEqual(
       title.startsWith('passes')

@@ -9,6 +9,9 @@ const run = (body) => simulate({ deployment: 'standalone', seeds: 3, saveTo: nul
 
 test('fails with seed 2: a soft assertion', () => run((sim) => expect.soft(sim.seed).not.toBe(2)));
 
+test('fails with seed 2: two soft assertions', () =>
+  run((sim) => [1, 2].map((value) => expect.soft(value * sim.seed).toBe(value))));
+
 test("fails with seed 3: a soft assertion of the test's context", (context) =>
   run((sim) => context.expect.soft(sim.seed).not.toBe(3)));
 
