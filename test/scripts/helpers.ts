@@ -1,6 +1,6 @@
 /** Helpers that run a `simulate` test on a standalone server, with the client machines `a` and `b`. */
 import { expect } from 'vitest';
-import { type SimulateOptions, type Simulation, simulate } from '../../scenarios/api/test.ts';
+import { type AcceptedFailure, type SimulateOptions, type Simulation, simulate } from '../../scenarios/api/test.ts';
 
 export type Body = (sim: Simulation) => unknown;
 
@@ -12,3 +12,7 @@ export const failureOf = (body: Body, options?: SimulateOptions): Promise<Error>
     () => expect.fail('the test passed'),
     (error: Error) => error,
   );
+
+/** Evaluates the entries of `accept` that a report prints. */
+export const printedEntries = (message: string): AcceptedFailure[] =>
+  new Function(`return [${[...message.matchAll(/^ +To accept: +(\{.*)$/gm)].map(([, entry]) => entry).join('')}]`)();
