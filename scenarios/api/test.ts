@@ -17,9 +17,11 @@ import { withVersions } from '../authoring/topologies.ts';
 import { checkBinaryNames } from '../node/binary/binaries.ts';
 import { currentProcess } from '../node/script/context.ts';
 import { type FailureSetup, explainFailure } from '../node/script/failure.ts';
+import { TestFiles } from '../node/script/failures/testFiles.ts';
 import { interceptNode } from '../node/script/intercept/interceptNode.ts';
 import { awaitRealConnections } from '../node/script/intercept/realConnections.ts';
 import type { ScriptResult } from '../node/script/runScript.ts';
+import { type RunSelection, selectRuns } from '../node/script/testRunner/runSelection.ts';
 import { withoutSecretsIn } from '../node/script/secrets/scriptSecrets.ts';
 import type { Simulation } from '../node/script/simulation.ts';
 import { Sweeps } from '../node/script/sweep/runSweep.ts';
@@ -34,7 +36,8 @@ import { PATTERNS } from './app.ts';
 
 export type { Settings } from '../authoring/settings.ts';
 export type { CommandFault } from '../../sim/base/text/stepKindName.ts';
-export type { EveryFaultOptions } from '../node/live/sweep/sweepPlan.ts';
+export type { AcceptedFailure, EveryFaultOptions } from '../node/live/sweep/sweepPlan.ts';
+export type { SimulateError, TestFailure } from '../node/script/failures/failureData.ts';
 export type { AtCommandOptions, DnsFault, Fault, FaultOptions, FaultTarget, Faults } from '../node/live/faults.ts';
 export type {
   ChaosKind,
@@ -71,7 +74,7 @@ export interface SimulateOptions extends BinaryOptions {
    * order:*`, or a list of them.
    */
   readonly progress?: string | readonly string[];
-  /** The directory for the recording of a failure, or null for none. Default: `faultline-failures`. */
+  /** The directory for the recordings of failures, or null for none. Default: `faultline-failures`. */
   readonly saveTo?: FilePath | null;
   /** Names of bugs to inject into the engine, to see whether the test detects them. */
   readonly bugs?: readonly string[];
@@ -100,20 +103,6 @@ const OPTIONS: FieldDescriptions<SimulateOptions> = {
   saveTo: predicateField('a path or null', (value) => value === null || isPath(value)),
   bugs: CUSTOM_CODE.bugs,
 };
-
-const integerVariable = (name: string, min: number): number | undefined => {
-  const text = process.env[name]?.trim() ?? '';
-  if (text === '') return undefined;
-  checkArgument('simulate', name, /^\d+$/.test(text) ? Number(text) : text, integer(min));
-  return Number(text);
-};
-
-/** Yields the seeds to run. `FAULTLINE_SEED` alone selects one seed; with `FAULTLINE_SEEDS`, it sets the first seed. */
-function* seedsOf(option: number | readonly number[], first?: number, count?: number): Generator<number> {
-  const wanted = count ?? (first === undefined ? option : 1);
-  if (typeof wanted !== 'number') yield* wanted;
-  else for (let index = 0; index < wanted; index++) yield (first ?? 1) + index;
-}
 
 const setupOf = (options: SimulateOptions, body: FailureSetup['body']): FailureSetup => {
   const {
@@ -150,35 +139,33 @@ const setupOf = (options: SimulateOptions, body: FailureSetup['body']): FailureS
     servers,
     formsMs,
     modules,
-    saveTo: saveTo === null ? null : pathOf(saveTo),
+    files: saveTo === null ? null : new TestFiles(pathOf(saveTo), runner.name),
   };
 };
 
-/** `onlyFault` is the number of the one fault of `sim.everyFault` to try. */
-const runSeeds = async (
-  setup: FailureSetup,
-  seeds: Iterable<number>,
-  judgesSometimes: boolean,
-  onlyFault?: number,
-): Promise<void> => {
+const runSeeds = async (setup: FailureSetup, selection: RunSelection): Promise<void> => {
   await awaitRealConnections();
-  const [sometimes, sweeps] = [new Map<string, boolean>(), new Sweeps(setup, onlyFault)];
-  const passed = (result: ScriptResult, fault?: number): void => {
-    setup.runner.pass({ seed: result.seed, ...(fault !== undefined && { fault }) });
+  setup.files?.remove(selection.replaces);
+  const [sometimes, sweeps] = [new Map<string, boolean>(), new Sweeps(setup, selection.fault)];
+  const ended = (result: ScriptResult, fault?: number): void => {
+    const run = { seed: result.seed, ...(fault !== undefined && { fault }) };
+    if (result.failure === null) setup.runner.pass(run);
+    else setup.runner.excuse(run);
     for (const [name, wasTrue] of result.sometimes) sometimes.set(name, wasTrue || sometimes.get(name) === true);
   };
   let passedSeed: number | null = null;
-  for (const seed of seeds) {
+  for (const seed of selection.seeds) {
     const result = await sweeps.begin(seed);
     if (result.failure !== null) throw await explainFailure(setup, result, passedSeed);
-    passed(result);
-    const failures = await sweeps.run(result, passed);
-    if (failures.length > 0) throw await explainSweep(setup, sweeps, failures, seed);
+    ended(result);
+    const failures = await sweeps.run(result, ended);
+    if (failures.length > 0) throw await explainSweep(setup, sweeps, failures, result);
     passedSeed ??= seed;
   }
   setup.runner.finish();
   const never = [...sometimes].flatMap(([name, wasTrue]) => (wasTrue ? [] : [`'${name}'`]));
-  if (never.length > 0 && judgesSometimes)
+  if (selection.judgesAccept) sweeps.accepted.checkAllMatched();
+  if (never.length > 0 && selection.judgesSometimes)
     throw new Error(
       `sim.sometimes: never true in any seed: ${never.join(', ')}. Add seeds, or faults that bring it about`,
     );
@@ -202,13 +189,10 @@ export const simulate = async (options: SimulateOptions, body: (sim: Simulation)
   checkOptions('simulate', options, OPTIONS);
   checkArgument('simulate', 'body', body, FUNCTION);
   if (currentProcess() !== undefined) throw new ScenarioError('simulate: cannot be called inside the body of another');
-  const [first, count] = [integerVariable('FAULTLINE_SEED', 0), integerVariable('FAULTLINE_SEEDS', 1)];
-  const fault = integerVariable('FAULTLINE_FAULT', 1);
+  const selection = selectRuns(options.seeds ?? 1);
   const setup = setupOf(options, body);
-  // When a single seed or fault is replayed, it need not satisfy every `sometimes` assertion.
-  const judgesSometimes = (first === undefined || count !== undefined) && fault === undefined;
   await setup.runner
-    .during(() => runSeeds(setup, seedsOf(options.seeds ?? 1, first, count), judgesSometimes, fault))
+    .during(() => runSeeds(setup, selection))
     .catch((error: unknown) => Promise.reject(withoutSecretsIn(error, setup)));
 };
 

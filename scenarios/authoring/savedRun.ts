@@ -180,6 +180,7 @@ export const SHARED_EXTRAS: SchemaFields = {
   test: record(
     { steps: listOf(TEST_STEP, TEST_STEPS_MAX), omitted: count() },
     {
+      name: FREE_TEXT,
       failure: TEST_STEP,
       sources: listOf(record({ command: count(), place: FREE_TEXT }, { code: FREE_TEXT })),
       resent: listOf(record({ command: count(), again: count() }, {})),

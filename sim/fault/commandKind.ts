@@ -167,6 +167,9 @@ export const COMMAND_KIND: KindRow = {
     },
     may: {
       nth: whole('matches', 'which match is hit, counted from 1 (default: the next)', { min: 1, max: NTH_MAX }),
+      untilMicros: whole('µs', 'the time at which the wait ends; recordings of `everyFault` use it', {
+        max: MS_PER_DAY * MICROS_PER_MS,
+      }),
       withinMs: whole('ms', 'how long to wait for the command (default: until the plan ends)', { max: MS_PER_DAY }),
     },
     example: { with: { command: 'INCR stock', fault: 'delayed' } },

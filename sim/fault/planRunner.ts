@@ -103,6 +103,13 @@ export class PlanRunner {
     if (step !== undefined) step.entry = { ...step.entry, mayMiss: true };
   }
 
+  /** Ends the wait of a step `atCommand` now, and rewrites the step so that a replay does the same. */
+  withdraw(ordinal: number): void {
+    const step = this.steps[ordinal] as PlanStep;
+    step.entry = { ...step.entry, mayMiss: true, with: { ...step.entry.with, untilMicros: this.deps.kernel.now } };
+    this.disarm(step);
+  }
+
   get length(): number {
     return this.steps.length;
   }

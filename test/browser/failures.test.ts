@@ -103,10 +103,12 @@ describeInChromium('the first view of a failure', () => {
       env: { ...process.env, REDIS_PASSWORD: 'Xk29-long-1' },
     });
     rmSync(join(folder, 'failover.cjs'));
-    await faultlineAt({ cwd: folder }, 'replay', 'sentinel-seed-1.json', '--html', 'test.html');
+    const recording = readdirSync(folder).find((name) => /^failover-\w+-seed-1\.json$/.test(name)) ?? '';
+    await faultlineAt({ cwd: folder }, 'replay', recording, '--html', 'test.html');
     const served = page().url();
     await open(`${pathToFileURL(join(folder, 'test.html')).href}?lang=en`);
     await page().waitForSelector('#range [data-list]');
+    expect([await page().title(), await seen('#sentence')]).toEqual(['Faultline: failover.cjs', ['failover.cjs']]);
     expect(await seen('#verdict .loss:first-child, .labels .violation')).toEqual([
       'the test failed',
       'The test failed',

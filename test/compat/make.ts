@@ -5,8 +5,18 @@
  *     npm run build && npx tsc -b test && node build/test/compat/make.js v9
  */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
 import { COMMAND } from '../support/programs.ts';
 import { makeRoutes } from './controlApi.ts';
@@ -180,6 +190,12 @@ const make = async (generation: string): Promise<void> => {
   for (const line of MAKERS) faultline(line);
   execFileSync(process.execPath, ['programs/script.mjs', 'runs'], { cwd: directory });
   execFileSync(process.execPath, ['programs/recordings.mjs', 'recordings'], { cwd: directory });
+  // A recording is named after its test, with a hash that depends on where it is saved.
+  for (const file of readdirSync(directory, { recursive: true, encoding: 'utf8' })) {
+    if (!/-[\da-f]{8}-seed-\d+(?:-fault-\d+)?\.json$/.test(file)) continue;
+    const { scenario, seed } = JSON.parse(readFileSync(join(directory, file), 'utf8'));
+    renameSync(join(directory, file), join(directory, dirname(file), `${scenario.name}-seed-${seed}.json`));
+  }
   write('outcomes.json', outcomesIn(join(directory, 'recordings')));
   for (const [file, line] of Object.entries(PRINTED)) writeFileSync(join(directory, file), faultline(line));
   for (const name of readdirSync(join(directory, 'failures'), { recursive: true, encoding: 'utf8' }))

@@ -2,7 +2,7 @@
  * The oracle of verdicts: generated files mix tests that pass, fail and time out, with and without `simulate`, in turn
  * and concurrently. Each runner must give every test its known verdict, and exit with the status that follows.
  */
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import fc from 'fast-check';
@@ -153,6 +153,46 @@ describe.for(RUNNERS)('$folder', ({ folder, family, node }) => {
       expect(results.map(({ status }) => status)).toEqual(['failed', 'failed']);
       expect(results[0]?.failureMessages.join()).toContain('This is the failure of an earlier attempt');
       expect(output + JSON.stringify(results)).not.toContain('madeUpZq81xKd02LmP');
+    });
+
+  test("recordings are named after their tests, and a test's next run replaces only its own", () => {
+    const saved = join(PROJECT, folder, 'faultline-failures');
+    const filesAfter = (tests: string, env = {}) => {
+      runFile(
+        `const { simulate } = require('faultline/test');
+        const fail = (seed) => simulate({ deployment: 'standalone', seeds: [seed] }, () => { throw new Error('wrong'); });
+        const pass = () => simulate({ deployment: 'standalone' }, () => {});
+        const add = (suite, title, call) => api.describe(suite, () => void api.test(title, call, 280_000));
+        ${tests}`,
+        env,
+      );
+      const nameIn = (file: string) => JSON.parse(readFileSync(join(saved, file), 'utf8')).test.name;
+      return readdirSync(saved)
+        .map((file) => `${nameIn(file)}: ${file.replace(/[\da-f]{8}/, 'HASH')}`)
+        .sort();
+    };
+    const file = (suite: string, seed: number) => `${suite} > 주문 / pays: plan-주문-pays-HASH-seed-${seed}.json`;
+    const [a, b] = ['a', 'b'].map((suite) => (call: string) => `add('${suite}', '주문 / pays', ${call});`);
+    const first = [a?.('() => fail(1)'), b?.('() => fail(2)'), b?.('() => fail(3)')].join('');
+    expect(filesAfter(first)).toEqual([file('a', 1), file('b', 2), file('b', 3)]);
+    expect(filesAfter(`${a?.('() => fail(4)')}`)).toEqual([file('a', 4), file('b', 2), file('b', 3)]);
+    expect(filesAfter(`${a?.('pass')}`, { FAULTLINE_SEED: '1' })).toEqual([file('a', 4), file('b', 2), file('b', 3)]);
+    expect(filesAfter(`${a?.('pass')}${b?.('pass')}`)).toEqual([file('b', 3)]);
+    rmSync(saved, { recursive: true });
+  });
+
+  if (family !== 'node')
+    test('a failure that is thrown can be accepted, and one that the runner has recorded cannot', () => {
+      const soft = family === 'vitest' ? 'expect.soft(stock).toBe("4")' : 'expect(stock).toMatchInlineSnapshot(`"4"`)';
+      const { results } = runFile(
+        `const { test, expect } = api;
+        const { sweep } = require('../sweeps.cjs');
+        const accepting = (check) => sweep('decr', check, undefined, [{ fault: 'replyLost', reason: 'known' }]);
+        test('thrown', () => (expect.assertions(2), accepting((stock) => [1, 2].forEach(() => expect(stock).toBe('4')))), 280_000);
+        test('recorded', () => accepting((stock) => ${soft}), 280_000);`,
+      );
+      expect(results.map(({ status }) => status)).toEqual(['passed', 'failed']);
+      expect(results[1]?.failureMessages.join()).toContain('Its entry of accept is refused: the test runner has');
     });
 
   if (family !== 'node')

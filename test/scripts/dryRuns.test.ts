@@ -4,11 +4,11 @@
  */
 import assert, { ok } from 'node:assert/strict';
 import { Redis } from 'ioredis';
-import { type MockInstance, afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { Simulation } from '../../scenarios/api/test.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { ignore } from './clients.ts';
-import { type Body, failureOf, run } from './helpers.ts';
+import { type Body, capturePrinted, failureOf, run } from './helpers.ts';
 
 const LOST = { kinds: ['replyLost'] } as const;
 const SHORT = { limitMs: 20_000 };
@@ -17,16 +17,7 @@ const VALUE_ALONE =
   "Not checked: whether state outside the body hides a failure, since the assertions hold with the function's value alone.";
 const io = (sim: Simulation) => new Redis(sim.url).on('error', ignore);
 
-let printed = '';
-let write: MockInstance;
-beforeEach(() => {
-  printed = '';
-  write = vi.spyOn(process.stderr, 'write').mockImplementation((text) => Boolean((printed += String(text))));
-});
-afterEach(() => {
-  write.mockRestore();
-  vi.unstubAllEnvs();
-});
+const printed = capturePrinted();
 
 interface Store {
   add(): unknown;
@@ -103,7 +94,7 @@ describe.for(fewerInCi(cases, { every: 5 }))(
     test('inside the body, a lost message is found, and correct code passes', async () => {
       expect((await failureOf(bodyOf(makeStore, true), SHORT)).message).toMatch(/1\. replyLost at a message on news/);
       await run(bodyOf(makeStore, false), SHORT);
-      expect(printed).toMatch(
+      expect(printed()).toMatch(
         ENDING.test(checkName)
           ? /does not get (?:to its end|past \S+) without/
           : /^sim.everyFault: passed \d faults? at \d commands?\.\n$/,
@@ -119,7 +110,7 @@ describe.for(fewerInCi(cases, { every: 5 }))(
       expect(message).toMatch(
         /state outside the body can hide a failure.*no longer once an earlier run.*Create inside the body/s,
       );
-      expect(printed).toBe('');
+      expect(printed()).toBe('');
     });
   },
 );
@@ -161,7 +152,7 @@ test.for<[string, string, (sim: Simulation, result: PromiseSettledResult<unknown
   ],
 ])('the line of a pass says what a body with %s has shown', async ([, remark, check]) => {
   await run(async (sim) => check(sim, await sim.everyFault(() => io(sim).set('k', 'v'), LOST)));
-  expect(printed).toBe(`${`sim.everyFault: passed 1 fault at 1 command. ${remark}`.trim()}\n`);
+  expect(printed()).toBe(`${`sim.everyFault: passed 1 fault at 1 command. ${remark}`.trim()}\n`);
 });
 
 test('a hook that a dry run has added cannot fail the test', ({ onTestFinished }) =>

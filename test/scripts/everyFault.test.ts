@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { createClient } from 'redis';
-import { type MockInstance, afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
 import type { EveryFaultOptions, SimulateOptions, Simulation } from '../../scenarios/api/test.ts';
 import { shapeTopology } from '../../scenarios/authoring/shapes.ts';
 import { progressPrinter } from '../../scenarios/node/script/sweep/sweepOutput.ts';
@@ -14,23 +14,14 @@ import { faultlineAt } from '../support/inProcess.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';
 import { ignore } from './clients.ts';
-import { type Body, failureOf, run } from './helpers.ts';
+import { type Body, capturePrinted, failureOf, run } from './helpers.ts';
 
 const SENTINEL = { deployment: 'sentinel' } as const;
 const LOST: EveryFaultOptions = { kinds: ['replyLost'] };
 const io = (sim: Simulation, options = {}) => new Redis(sim.url, options).on('error', ignore);
 const nodeRedis = (sim: Simulation) => createClient({ url: sim.url }).on('error', ignore).connect();
 
-let printed = '';
-let write: MockInstance;
-beforeEach(() => {
-  printed = '';
-  write = vi.spyOn(process.stderr, 'write').mockImplementation((text) => Boolean((printed += String(text))));
-});
-afterEach(() => {
-  write.mockRestore();
-  vi.unstubAllEnvs();
-});
+const printed = capturePrinted();
 
 /** Returns the faults that a sweep tries, in order, as `FAULT COMMAND`. */
 const faultsOf = async (body: Body, options?: SimulateOptions): Promise<readonly string[]> => {
@@ -58,7 +49,7 @@ describe('the faults of a sweep', () => {
       ...network.map((name) => `${name} GET a`),
       ...[...network, 'primaryLost'].map((name) => `${name} SET b`),
     ]);
-    expect(printed).toBe(
+    expect(printed()).toBe(
       'sim.everyFault: passed 7 faults at 2 commands. Not tried: paused (needs a task of sim.spawn), killed (needs a task that the function spawns). The assertions after the call hold even when the function does nothing.\n',
     );
   });
@@ -104,7 +95,7 @@ describe('the faults of a sweep', () => {
       (await faultsOf(body(options))).map((text) => text.at(-1)).join('');
     // The fourth has another kind of reply, and each script is a command of its own.
     expect(await keysOf({})).toBe('1247kkkk');
-    expect(printed).toContain('Left out: 3 repeats of GET k:*; { repeats: Infinity } tries all.');
+    expect(printed()).toContain('Left out: 3 repeats of GET k:*; { repeats: Infinity } tries all.');
     expect([await keysOf({ repeats: Infinity }), await keysOf({ repeats: 1 })]).toEqual(['1234567kkkk', '14kkkk']);
   });
 
@@ -114,7 +105,7 @@ describe('the faults of a sweep', () => {
       for (const key of ['a', 'b']) await sim.everyFault(() => redis.get(key), LOST);
     };
     expect(await faultsOf(body, { seeds: 2 })).toEqual(['a', 'b', 'a', 'b'].map((key) => `replyLost GET ${key}`));
-    expect(printed).toContain('passed 4 faults in 2 seeds');
+    expect(printed()).toContain('passed 4 faults in 2 seeds');
   });
 
   test.for(['a b', 'ключ:1', 'x*[y]', "it's", 'x'.repeat(300), '', '\u0000\r\n'])(
@@ -162,7 +153,7 @@ describe('the faults of a sweep', () => {
     };
     const options = { ...SENTINEL, settings: { 'replica-priority': 0 } };
     await run(body({ kinds: ['replyLost', 'primaryLost'] }), options);
-    expect(printed).toMatch(
+    expect(printed()).toMatch(
       /passed 2 faults at 2 commands\. Left out: primaryLost at 1 command, since the deployment did not/,
     );
     await expect(run(body({ kinds: ['primaryLost'] }), options)).rejects.toThrow('no fault was tried');
@@ -216,7 +207,7 @@ describe('the end of the call', () => {
     });
     // The first and third are dry runs.
     expect(results).toEqual(['undefined', '1', '1', 'ECONNRESET']);
-    expect(printed).toContain('the function rejected with 1 of them (read ECONNRESET)');
+    expect(printed()).toContain('the function rejected with 1 of them (read ECONNRESET)');
   });
 });
 
@@ -338,7 +329,7 @@ describe('what fails a sweep', () => {
     ],
   ])('%s', async ([, expected, body]) => {
     expect((await failureOf(body, { limitMs: 20_000 })).message).toMatch(expected);
-    expect(printed).toBe('');
+    expect(printed()).toBe('');
   });
 
   test('expect.assertions names the fault with which it does not hold', async () => {
@@ -385,6 +376,7 @@ describe('the report', () => {
          Failure:    expected '-2' to be '-1' // Object.is equality (test/scripts/everyFault.test.ts:N)
          Repeat:     run the test with FAULTLINE_SEED=1 FAULTLINE_FAULT=5
          As a test:  await sim.atCommand('MULTI', 'replyLost');
+         To accept:  { fault: 'replyLost', at: 'DECR stock', error: /^expected '-2' to be '-1' \\/\\/ Object\\.is equality$/, reason: 'TODO' },
          Recording:  npx --no -- faultline view FILE
 
       2. delayed at MULTI (DECR stock, GET x), test/scripts/everyFault.test.ts:N
@@ -393,6 +385,7 @@ describe('the report', () => {
          Failure:    expected +0 to be 1 // Object.is equality (test/scripts/everyFault.test.ts:N)
          Repeat:     run the test with FAULTLINE_SEED=1 FAULTLINE_FAULT=7
          As a test:  await sim.atCommand('MULTI', 'delayed', { forMs: 3000 });
+         To accept:  { fault: 'delayed', at: 'DECR stock', error: /^expected \\+0 to be 1 \\/\\/ Object\\.is equality$/, reason: 'TODO' },
          Recording:  npx --no -- faultline view FILE
 
       3. delayed at EXEC (DECR stock, GET x), test/scripts/everyFault.test.ts:N
@@ -401,6 +394,7 @@ describe('the report', () => {
          Failure:    expected +0 to be 1 // Object.is equality (test/scripts/everyFault.test.ts:N)
          Repeat:     run the test with FAULTLINE_SEED=1 FAULTLINE_FAULT=11
          As a test:  await sim.atCommand('EXEC', 'delayed', { forMs: 3000 });
+         To accept:  { fault: 'delayed', at: 'DECR stock', error: /^expected \\+0 to be 1 \\/\\/ Object\\.is equality$/, reason: 'TODO' },
          Recording:  npx --no -- faultline view FILE
 
       4. delayed at EVAL lease, test/scripts/everyFault.test.ts:N
@@ -409,6 +403,7 @@ describe('the report', () => {
          Failure:    expected +0 to be 1 // Object.is equality (test/scripts/everyFault.test.ts:N)
          Repeat:     run the test with FAULTLINE_SEED=1 FAULTLINE_FAULT=15
          As a test:  await sim.atCommand('EVAL lease', 'delayed', { forMs: 3000 });
+         To accept:  { fault: 'delayed', at: 'EVAL lease', error: /^expected \\+0 to be 1 \\/\\/ Object\\.is equality$/, reason: 'TODO' },
          Recording:  npx --no -- faultline view FILE
 
       What the test did in the first of these:
@@ -423,6 +418,7 @@ describe('the report', () => {
         0.878 s  test → n1  GET stock → "-2"  (test/scripts/everyFault.test.ts:N)
         0.878 s  failure    expected '-2' to be '-1' // Object.is equality  (test/scripts/everyFault.test.ts:N)
 
+      To keep a known failure, paste its entry into sim.everyFault(fn, { accept: [ … ] }), and give the reason.
       In a regression test, arm the fault, and run your function with Promise.allSettled. Before the assertions,
       sleep for the fault's forMs, if it has one, and await sim.wait('healthy').
       "
@@ -466,21 +462,6 @@ describe('the report', () => {
       expect(await Promise.all(Array.from({ length: 3000 }, () => redis.get('k')))).not.toContain(null);
     }));
 
-  test('all of many kinds of failure are listed, and the first ten are saved', async () => {
-    const saveTo = mkdtempSync(join(tmpdir(), 'faultline-sweep-'));
-    const keys = [...'abcdefghijkl'];
-    const body: Body = async (sim) => {
-      const redis = io(sim);
-      await sim.everyFault(async () => {
-        for (const key of keys) await redis.incr(key);
-      }, LOST);
-      expect(await redis.mget(keys)).not.toContain('2');
-    };
-    const { message } = await failureOf(body, { saveTo });
-    expect([message.match(/it ran twice/g)?.length, readdirSync(saveTo).length]).toEqual([12, 10]);
-    rmSync(saveTo, { recursive: true });
-  });
-
   test('FAULTLINE_FAULT runs one fault, after the run without one', async () => {
     const number = /FAULTLINE_FAULT=(\d+)/.exec((await failureOf(order)).message)?.[1];
     vi.stubEnv('FAULTLINE_FAULT', number);
@@ -506,8 +487,8 @@ describe('the report', () => {
       const result = await sim.everyFault(work, { kinds: ['delayed'], lengthsMs: [200] });
       expect(result.status === 'fulfilled' && result.value[1]).toBeLessThan(100);
     });
-    expect(message).toContain(
-      `1. delayed at INCR n of 'b', test/scripts/everyFault.test.ts:${first}, and at 1 more like it`,
+    expect(message.match(/^\d\. .*/gm)).toEqual(
+      [0, 1].map((index) => `${index + 1}. delayed at INCR n of 'b', test/scripts/everyFault.test.ts:${first + index}`),
     );
     expect(message).toContain("sim.atCommand('INCR n', 'delayed', { machine: 'b', forMs: 200 })");
   });
@@ -521,6 +502,6 @@ describe('the report', () => {
     let seconds = 0;
     const show = progressPrinter(() => seconds * 1000);
     while ((seconds += 3) < 15) show(`${seconds} s`);
-    expect(printed).toBe(expected);
+    expect(printed()).toBe(expected);
   });
 });

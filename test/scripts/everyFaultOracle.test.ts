@@ -1,9 +1,12 @@
 /** Tests `sim.everyFault` with generated programs whose vulnerable commands are known. */
-import { expect, test } from 'vitest';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 import type { Simulation } from '../../scenarios/api/test.ts';
 import { SEED } from '../support/seed.ts';
 import { fewerInCi } from '../support/tiers.ts';
-import { failureOf, run } from './helpers.ts';
+import { failureOf, run, wholeReportOf } from './helpers.ts';
 import { bodyOf, generatePrograms, optionsOf, vulnerablePairs } from './vulnerablePrograms.ts';
 
 const programs = generatePrograms(SEED, fewerInCi(120, 8));
@@ -21,7 +24,9 @@ test.for(programs)(
     const expected = vulnerablePairs(program);
     const body = bodyOf(program, false, sweep);
     if (expected.length === 0) return expect(run(body, optionsOf(program))).resolves.toBeUndefined();
-    const calls = printedCalls((await failureOf(body, optionsOf(program))).message);
+    const saveTo = mkdtempSync(join(tmpdir(), 'faultline-oracle-'));
+    onTestFinished(() => rmSync(saveTo, { recursive: true }));
+    const calls = printedCalls(wholeReportOf(await failureOf(body, { ...optionsOf(program), saveTo })));
     const pairs = calls.map(([pattern, fault, options]) => [pattern, fault, options?.forMs].join(' ').trim());
     expect(pairs.sort()).toEqual(expected);
 

@@ -1,5 +1,5 @@
 /** Tests which conditions make `simulate` fail, and the contents of its error. */
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Simulation } from '../../scenarios/api/test.ts';
 import { faultlineAt } from '../support/inProcess.ts';
 import { LIBRARIES, connect, ignore } from './clients.ts';
-import { type Body, failureOf, run } from './helpers.ts';
+import { type Body, failureOf, recordingOf, run } from './helpers.ts';
 
 let saveTo = '';
 beforeEach(() => void (saveTo = mkdtempSync(join(tmpdir(), 'faultline-scripts-'))));
@@ -33,17 +33,17 @@ test("simulate adds the seed, the actions and a replayable recording to the test
   );
   expect(error).toMatchObject({ name: 'AssertionError', actual: null, expected: 'v' });
   expect(error.stack).toMatch(
-    /^AssertionError: expected null to be 'v'.*with seed 1,.*SET k v.*then lost.*FAULTLINE_SEED=1.*faultline view .*sentinel-seed-1.json.*failures.test.ts/s,
+    /^AssertionError: expected null to be 'v'.*with seed 1,.*SET k v.*then lost.*FAULTLINE_SEED=1.*faultline view .*failures-simulate-adds-the-seed-.*-seed-1.json.*failures.test.ts/s,
   );
   expect(error.message).not.toContain('not deterministic');
-  const { out, status } = await faultlineAt({ cwd: saveTo }, 'replay', 'sentinel-seed-1.json', '--json');
+  const { out, status } = await faultlineAt({ cwd: saveTo }, 'replay', recordingOf(error), '--json');
   expect(JSON.parse(out)).toMatchObject({ ledger: { lost: 1 }, replayed: { hashAsSaved: true, failsAsSaved: null } });
   expect(out).toContain("a replay does not run the test's assertions; run the test with FAULTLINE_SEED=1");
   expect(status).toBe(1);
-  const replayed = await faultlineAt({ cwd: saveTo }, 'replay', 'sentinel-seed-1.json');
+  const replayed = await faultlineAt({ cwd: saveTo }, 'replay', recordingOf(error));
   expect(replayed.out).toContain(/What the test did:.*?\n\n/s.exec(error.message)?.[0]);
   expect(replayed.out).not.toMatch(/--progress|[Ww]rites fail/);
-  expect(JSON.parse(readFileSync(join(saveTo, 'sentinel-seed-1.json'), 'utf8')).test).toMatchObject({
+  expect(JSON.parse(readFileSync(recordingOf(error), 'utf8')).test).toMatchObject({
     steps: ["partition('primary')", "wait('failover')", 'heal()', "wait('healthy')"].map((call) => ({
       code: `await sim.${call};`,
     })),
@@ -315,14 +315,9 @@ test('a saved recording contains neither passwords nor secret environment variab
   );
   const [own, ...added] = message.split('\n');
   expect(own).toBe('[redacted] [redacted]');
-  const saved = readFileSync(join(saveTo, 'standalone-seed-1.json'), 'utf8');
+  const saved = readFileSync(join(saveTo, readdirSync(saveTo).join()), 'utf8');
   expect(saved).toContain('redacted-1');
   expect(saved + added.join()).not.toMatch(/hunter|tok-/);
-});
-
-test('different failures save separate recordings, and a repeated failure saves no duplicate', async () => {
-  for (const key of ['x', 'y', 'x', 'y']) await failureOf((sim) => sim.node('n1').call('NO', key), { saveTo });
-  expect(readdirSync(saveTo)).toHaveLength(2);
 });
 
 test('a sleep of 30 days does not return early', async () => {
@@ -352,8 +347,8 @@ test.for<[string, RegExp, Body]>([
   expect(runs).toBe(1);
 });
 
-test("a file that cannot be read in the folder of failures does not replace the test's error", async () => {
-  mkdirSync(join(saveTo, 'standalone-seed-1.json'));
-  const { message } = await failureOf(() => expect.fail('the stock is wrong'), { saveTo });
-  expect(message).toMatch(/^the stock is wrong.*standalone-seed-1-\w+\.json/s);
+test("a folder of failures that cannot be written does not replace the test's error", async () => {
+  writeFileSync(join(saveTo, 'file'), '');
+  const { message } = await failureOf(() => expect.fail('the stock is wrong'), { saveTo: join(saveTo, 'file') });
+  expect(message).toMatch(/^the stock is wrong.*The recording was not saved: .*not a writable directory/s);
 });

@@ -1,5 +1,5 @@
 /** Faults of one kind that overlap in a `simulate` test each last for their own duration. */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -34,7 +34,7 @@ test('the recording of a test with overlapping pauses replays with its failover'
     },
     { deployment: 'sentinel', seeds: [1], saveTo },
   );
-  const saved = readSavedRun(JSON.parse(readFileSync(join(saveTo, 'sentinel-seed-1.json'), 'utf8')), 'recording');
+  const saved = readSavedRun(JSON.parse(readFileSync(join(saveTo, readdirSync(saveTo).join()), 'utf8')), 'recording');
   const { traceHash, failovers } = runScenario(saved.scenario, saved.seed);
   expect([traceHash, failovers?.length]).toEqual([saved.traceHash, 1]);
 });

@@ -1,6 +1,6 @@
 /** Tests servers in a script: names, TLS, faults and recordings. `test/support/twin` compares them with Node.js. */
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
 import net from 'node:net';
@@ -158,7 +158,7 @@ describe('recordings', () => {
     ['more data than a replay can hold', Array.from({ length: 513 }, () => [1, 'send', 0, 2 ** 20, ''])],
   ] as const)('are rejected with %s', async ([, arrivals]) => {
     await failureOf(() => expect.fail('stop'), { saveTo });
-    const file = join(saveTo, 'standalone-seed-1.json');
+    const file = join(saveTo, readdirSync(saveTo).join());
     const saved = JSON.parse(readFileSync(file, 'utf8'));
     saved.scenario.workload.outside[0].arrivals = arrivals;
     writeFileSync(file, JSON.stringify(saved));

@@ -1,7 +1,16 @@
 /** Tests `sim.start`. For how a program ends, the oracle is the same program in a real process. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -262,9 +271,9 @@ describe('a test fails', () => {
       expect(await get(`http://a:3000/${secret}`)).toBe('planted');
     };
     expect((await failureOf(body, { saveTo })).message).toMatch(/^expected 'counted'/);
-    const { out } = await faultlineAt({ cwd: saveTo }, 'replay', 'standalone-seed-1.json', '--json');
+    const { out } = await faultlineAt({ cwd: saveTo }, 'replay', readdirSync(saveTo).join(), '--json');
     expect(JSON.parse(out)).toMatchObject({ replayed: { hashAsSaved: true }, apps: [{ starts: 3 }] });
-    expect(readFileSync(join(saveTo, 'standalone-seed-1.json'), 'utf8')).not.toContain(secret);
+    expect(readFileSync(join(saveTo, readdirSync(saveTo).join()), 'utf8')).not.toContain(secret);
   });
 });
 

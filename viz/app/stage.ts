@@ -158,6 +158,7 @@ export class Stage {
     this.top.show({
       report: run.report,
       file: source?.kind === 'text' ? source.name : null,
+      test: run.test?.name,
       changes,
       planted: run.planted,
       forkTitle: forkTitle(run.board.story, changes),

@@ -13,6 +13,8 @@ export interface ShownRun {
   readonly report: RunReport;
   /** The name of the opened file, or null for a built-in scenario. */
   readonly file: string | null;
+  /** The name of the test that has saved the run. */
+  readonly test?: string | undefined;
   /** A description of the changes made by forks, or an empty string if there are none. */
   readonly changes: string;
   readonly planted: readonly string[];
@@ -26,11 +28,13 @@ export class TopBar {
   private readonly sentence = find('sentence', HTMLHeadingElement);
   private readonly source = find('source', HTMLButtonElement);
   private readonly verdict = find('verdict', HTMLElement);
+  private readonly pageTitle = document.title;
   /** The lesson's title. It replaces the scenario's description, which would give away the answer. */
   title: string | null = null;
 
-  show({ report, file, changes, planted, forkTitle = changes, open }: ShownRun): void {
-    this.say(this.title ?? (changes === '' ? sentenceOf(report, file) : forkTitle));
+  show({ report, file, test, changes, planted, forkTitle = changes, open }: ShownRun): void {
+    this.say(this.title ?? (changes === '' ? (test ?? sentenceOf(report, file)) : forkTitle));
+    document.title = test === undefined ? this.pageTitle : `Faultline: ${test}`;
     const named = text('top.source', {
       name: file === null || file === '' ? report.scenario : file,
       seed: report.seed,

@@ -7,15 +7,17 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { failureClasses } from '../../../sim/search/explore/failureClass.ts';
 import { thrownText, withProperty } from '../../../sim/run/property.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/base/text/command.ts';
-import { saveRun } from '../../index.ts';
+import { saveRun, savedRunText } from '../../authoring/savedRun.ts';
 import { quotedAccount } from '../io/accountText.ts';
 import { actionLines, deploymentLines } from '../io/actionText.ts';
-import { shownPath } from '../io/files.ts';
-import { saveUnderFreeName } from '../runner/failureFiles.ts';
 import type { CustomModules } from '../runner/customModules.ts';
 import { customModuleFlags, savedModuleNames } from '../runner/savedModules.ts';
+import { sourceLineOf } from './commandOrigins.ts';
 import { diagnose, timeText } from './diagnose.ts';
 import { messageOf, withText } from './errorText.ts';
+import { withFailures } from './failures/failureData.ts';
+import { failureText } from './failures/failureText.ts';
+import type { TestFiles } from './failures/testFiles.ts';
 import type { ScriptResult, ScriptSetup } from './runScript.ts';
 import { toldTest } from './toldTest.ts';
 import type { SavedTest } from '../../../sim/model/results/testActions.ts';
@@ -23,8 +25,8 @@ import { failuresOf } from '../../../sim/run/failures.ts';
 import { quotedEvidence } from '../io/evidenceText.ts';
 
 export interface FailureSetup extends ScriptSetup {
-  /** The directory for the recording, or null. */
-  readonly saveTo: string | null;
+  /** Where recordings are saved, or null. */
+  readonly files: TestFiles | null;
   /** The real server binaries of the run, if any. A replay of the recording needs them too. */
   readonly modules: CustomModules;
 }
@@ -46,41 +48,57 @@ const seedLine = ({ failure, report, endedMicros }: ScriptResult): string => {
     : `${start}: its body finished, but the run violates a built-in invariant.`;
 };
 
-/** Saves a failed run. Returns the command that opens it, or why it was not saved, or null if there is nothing to save. */
-export const saveRecording = (
-  { saveTo, modules, servers }: FailureSetup,
-  result: ScriptResult,
-  test: SavedTest,
-): { readonly command: string } | { readonly problem: string } | null => {
-  const { recording, report, failure } = result;
-  if (saveTo === null || recording === null) return null;
-  // `faultline replay` cannot rerun the test's assertions. A failed assertion is therefore saved as a property without
-  // code, which a replay reports as not evaluated.
-  const isOwn = failure?.isInvariant !== true;
-  const message = thrownText(test.failure?.text.split('\n\n')[0]);
-  const [kind] = failureClasses(isOwn ? withProperty(() => message, report) : report);
-  const saved = saveRun(recording, report.seed, report.traceHash, {
-    own: { ...savedModuleNames(saveTo, modules), ...(isOwn && { property: null }) },
-    planted: servers.bugs ?? [],
-    test,
-    ...(kind !== undefined && { failure: kind }),
-  });
+/** A saved file, or why it could not be saved. */
+export type Saved =
+  | { readonly file: string; readonly problem?: never }
+  | { readonly file?: never; readonly problem: string };
+
+export const trySaving = (write: () => string): Saved => {
   try {
-    const file = shownPath(saveUnderFreeName(saveTo, saved));
-    return { command: [`${FAULTLINE} view`, quoteArgument(file), ...customModuleFlags(modules)].join(' ') };
+    return { file: write() };
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     return { problem: error.message };
   }
 };
 
-const saveLines = (setup: FailureSetup, result: ScriptResult, test: SavedTest): readonly string[] => {
-  const saved = saveRecording(setup, result, test);
+export const viewCommand = ({ modules }: FailureSetup, file: string): string =>
+  [`${FAULTLINE} view`, quoteArgument(file), ...customModuleFlags(modules)].join(' ');
+
+/** Saves a failed run, unless there is nothing to save. `fault` is the number of its fault of `sim.everyFault`. */
+export const saveRecording = (
+  { files, modules, servers }: FailureSetup,
+  result: ScriptResult,
+  test: SavedTest,
+  fault?: number,
+): Saved | null => {
+  const { recording, report, failure, seed, redact } = result;
+  if (files === null || recording === null) return null;
+  // `faultline replay` cannot rerun the test's assertions. A failed assertion is therefore saved as a property without
+  // code, which a replay reports as not evaluated.
+  const isOwn = failure?.isInvariant !== true;
+  const message = thrownText(test.failure?.text.split('\n\n')[0]);
+  const [kind] = failureClasses(isOwn ? withProperty(() => message, report) : report);
+  const saved = saveRun(recording, report.seed, report.traceHash, {
+    own: { ...savedModuleNames(files.directory, modules), ...(isOwn && { property: null }) },
+    planted: servers.bugs ?? [],
+    test: { ...test, name: redact(files.title) },
+    ...(kind !== undefined && { failure: kind }),
+  });
+  const run = { seed, ...(fault !== undefined && { fault }) };
+  return trySaving(() => files.write(run, 'json', savedRunText(saved), redact));
+};
+
+const saveLines = (setup: FailureSetup, saved: Saved | null): readonly string[] => {
   if (saved === null) return [];
+  const { file, problem } = saved;
   return [
-    'command' in saved ? `Open the recording:  ${saved.command}` : `The recording was not saved: ${saved.problem}`,
+    file === undefined ? `The recording was not saved: ${problem}` : `Open the recording:  ${viewCommand(setup, file)}`,
   ];
 };
+
+export const paragraphsText = (paragraphs: readonly (readonly string[])[]): string =>
+  paragraphs.flatMap((lines) => (lines.length === 0 ? [] : [lines.join('\n')])).join('\n\n');
 
 const otherFailureLines = ({ otherErrors }: ScriptResult): readonly string[] =>
   otherErrors.map((error) => `This assertion failed too: ${messageOf(error).split('\n', 1).join()}`);
@@ -101,6 +119,7 @@ export const explainFailure = async (
   const { test, actions } = toldTest(shown, keptSteps);
   // The account includes the cleanup after the body, which only a built-in invariant judges.
   const account = shown.failure?.isInvariant === true ? quotedAccount(explanation?.account) : '';
+  const saved = saveRecording(setup, shown, test);
   const paragraphs = [
     [...(test.isUncaught === true ? [UNCAUGHT_LINE] : []), ...otherFailureLines(shown)],
     [seedLine(shown), ...(shown.sweep.hasBegun ? ['sim.everyFault has not injected a fault yet.'] : []), ...faultLines],
@@ -114,8 +133,11 @@ export const explainFailure = async (
       isSeedEnough
         ? `Repeat this seed:    run the test with FAULTLINE_SEED=${seed}`
         : `Try this seed alone: run the test with FAULTLINE_SEED=${seed}`,
-      ...saveLines(setup, shown, test),
+      ...saveLines(setup, saved),
     ],
   ];
-  return withText(error, paragraphs.flatMap((lines) => (lines.length === 0 ? [] : [lines.join('\n')])).join('\n\n'));
+  const found = { message: failureText(error, shown), errorLine: sourceLineOf(error) ?? null };
+  return withFailures(withText(error, paragraphsText(paragraphs)), [
+    { seed, fault: null, faultNumber: null, command: null, sourceLine: null, ...found, recording: saved?.file ?? null },
+  ]);
 };

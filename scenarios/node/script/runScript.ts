@@ -120,6 +120,11 @@ const runOnce = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise
   return Object.assign(result, { failure: { error }, otherErrors: others });
 };
 
+export const invariantFailure = ({ failures }: RunReport): NonNullable<ScriptResult['failure']> => ({
+  error: new Error(failures.join('\n')),
+  isInvariant: true,
+});
+
 type EndedScript = Omit<ScriptResult, 'runner'>;
 
 /** The scripts that have had a run. */
@@ -215,6 +220,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   loop.schedule(0, () => tasks.start(BODY_MACHINE, () => setup.body(sim), ended));
   await watchRealWork(() => loop.complete());
   setup.runner.checkTest();
+  sweep.withdrawArmed();
   const [endedMicros, unfired] = [run.nowMicros, loop.failure === null && !sweep.isDry ? unfiredError(run) : null];
   // A run that ends right after a fault gets the long recovery phase, which costs more than the wait.
   if (sweep.round !== null) run.advance(run.world.plan.changedAt + SETTLED_MICROS);
@@ -222,7 +228,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   const isShort = own === null && recording !== null && isTrusted(setup);
   const { isOk, end } = sweep.isDry ? unjudged(run) : isShort ? judged(run, recording) : finished(run);
   return {
-    failure: own ?? (isOk ? null : { error: new Error(end().report.failures.join('\n')), isInvariant: true }),
+    failure: own ?? (isOk ? null : invariantFailure(end().report)),
     otherErrors: [],
     seed: run.world.kernel.seed,
     endedMicros,

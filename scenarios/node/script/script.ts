@@ -128,7 +128,7 @@ export class Script extends Faults implements Simulation {
     const origin = new Error();
     return this.#await('everyFault', ({ simulated, loop }) =>
       this.#parts.sweep
-        .run(simulated.name, work, options, (ms) => this.#sleep(ms))
+        .run({ machine: simulated.name, origin }, work, options, (ms) => this.#sleep(ms))
         .catch((error: Error) => Promise.reject(loop.fail(withFrames(error, framesOf(origin))))),
     );
   };

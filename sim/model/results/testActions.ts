@@ -32,6 +32,8 @@ export interface RejectedCommand {
 
 /** The recorded calls of a `simulate` test, for the timeline. */
 export interface SavedTest {
+  /** The titles of the test's suites and its own, or the name of its script. */
+  readonly name?: string;
   /** The test's calls, sorted by start time. */
   readonly steps: readonly TestStep[];
   /** The number of earlier steps that were omitted. */

@@ -2,11 +2,11 @@
 const { simulate } = require('faultline/test');
 const { Redis } = require('ioredis');
 
-exports.sweep = (command, check, onReply = () => {}) =>
+exports.sweep = (command, check, onReply = () => {}, accept = []) =>
   simulate({ deployment: 'standalone', saveTo: null }, async (sim) => {
     const redis = new Redis(sim.url).on('error', () => {});
     await redis.set('stock', 5);
     const lower = () => (command === 'set' ? redis.set('stock', 4) : redis.decr('stock'));
-    await sim.everyFault(() => lower().then(onReply), { kinds: ['replyLost'] });
+    await sim.everyFault(() => lower().then(onReply), { kinds: ['replyLost'], accept });
     check(await redis.get('stock'));
   });

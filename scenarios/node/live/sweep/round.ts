@@ -115,6 +115,11 @@ export class Round {
     return this.toPrimaries.has(request) && this.run.world.applications.traps.mayHaveWritten(request);
   }
 
+  /** Whether a fault has begun at the passage. */
+  isHit(passage: Passage): boolean {
+    return this.run.world.applications.traps.hits.has(passage);
+  }
+
   /** Call it when the tested code has finished. It resolves when assertions can begin. */
   async finish({ sleep, skip }: RoundClock): Promise<void> {
     const { run, aimed } = this;

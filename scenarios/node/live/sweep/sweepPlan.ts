@@ -1,5 +1,7 @@
 /** Lists the faults that a sweep tries, from the commands of its round without a fault. */
+import { types } from 'node:util';
 import { ErrorReply, type Reply, Status } from '../../../../engine/index.ts';
+import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { MS_PER_DAY } from '../../../../engine/core/units.ts';
 import { said } from '../../../../engine/core/said.ts';
 import type { SentCommand } from '../../../../sim/analysis/app/appTraffic.ts';
@@ -7,12 +9,26 @@ import { itemsOf } from '../../../../sim/analysis/app/observedCommand.ts';
 import { type Passage, passageLabel, patternFor } from '../../../../sim/analysis/app/traps/passage.ts';
 import { COMMAND_FAULTS, COMMAND_FAULT_NAMES } from '../../../../sim/fault/commandKind.ts';
 import { groupBy } from '../../../../sim/base/groupBy.ts';
-import type { SchemaFields } from '../../../../sim/base/schema/field.ts';
-import { listOf } from '../../../../sim/base/schema/stored.ts';
+import { type SchemaFields, generated } from '../../../../sim/base/schema/field.ts';
+import { readAs } from '../../../../sim/base/schema/readField.ts';
+import { FREE_TEXT, listOf, record } from '../../../../sim/base/schema/stored.ts';
 import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
+import { patternFormProblem } from '../../../../sim/world/client/commands/commandPattern.ts';
 import { oneOfNames, predicateField } from '../../../authoring/checkOptions.ts';
 import { commandContent } from './commandContent.ts';
 import { type AimedFault, type Round, countedFor } from './round.ts';
+
+/** An entry of the option `accept` of `sim.everyFault`. */
+export interface AcceptedFailure {
+  /** The kind of fault with which the test fails. */
+  readonly fault: CommandFault;
+  /** The commands at which it may, as a pattern of `sim.atCommand`. Default: all. */
+  readonly at?: string;
+  /** A pattern for the error's message, or a part of it. Default: any error. */
+  readonly error?: RegExp | string;
+  /** Why the failure is accepted. The line of a pass prints it. */
+  readonly reason: string;
+}
 
 /** Options for the `everyFault` method of `Simulation`. */
 export interface EveryFaultOptions {
@@ -22,10 +38,35 @@ export interface EveryFaultOptions {
   readonly lengthsMs?: readonly number[];
   /** At how many of the commands that are alike the faults are tried, or `Infinity` for all. Default: 3. */
   readonly repeats?: number;
+  /** The known failures, which do not fail the test. An entry that matches no failure does. */
+  readonly accept?: readonly AcceptedFailure[];
 }
 
+const KIND = oneOfNames(said`fault at a command`, COMMAND_FAULT_NAMES);
+
+const PATTERN = generated('', (value, path) => {
+  const problem = patternFormProblem(readAs<string>(FREE_TEXT, value, path));
+  if (problem !== null) throw new ScenarioError(said`${path}: ${problem}`);
+  return value;
+});
+
+const ACCEPTED_FAILURE = record(
+  {
+    fault: KIND,
+    reason: predicateField('a text that is not blank', (value) => typeof value === 'string' && value.trim() !== ''),
+  },
+  {
+    at: PATTERN,
+    error: predicateField(
+      'a regular expression or a text',
+      (value) => types.isRegExp(value) || (typeof value === 'string' && value !== ''),
+    ),
+  },
+);
+
 export const EVERY_FAULT_OPTIONS: SchemaFields = {
-  kinds: listOf(oneOfNames(said`fault at a command`, COMMAND_FAULT_NAMES), Infinity, 1),
+  kinds: listOf(KIND, Infinity, 1),
+  accept: listOf(ACCEPTED_FAILURE),
   lengthsMs: listOf(
     predicateField(
       'a number of milliseconds from 1 to one day',
@@ -72,6 +113,8 @@ export interface SweepPlan {
   readonly untried: readonly CommandFault[];
   /** The commands that were left out as repeats, by pattern. */
   readonly repeats: ReadonlyMap<string, number>;
+  /** The faults that were left out, because the test's own `atCommand` begins at the same point. */
+  readonly taken: readonly PlannedFault[];
 }
 
 /** Which machines a sweep may pause and kill, and what is known about their code. */
@@ -153,7 +196,7 @@ export const planSweep = (round: Round, options: EveryFaultOptions, targets: Swe
   const groups = groupBy(commands, (command) => likenessOf(command, targets));
   const chosen = new Set(groups.flatMap((alike) => chosenOf(alike, repeats)));
   const leftOut = new Map<string, number>();
-  const faults = commands.flatMap((command) => {
+  const all = commands.flatMap((command) => {
     const { machine, request, reply } = command;
     const pattern = patternFor(((request ?? reply) as Passage).subjects[0]);
     if (!chosen.has(command)) leftOut.set(pattern, (leftOut.get(pattern) ?? 0) + 1);
@@ -169,6 +212,9 @@ export const planSweep = (round: Round, options: EveryFaultOptions, targets: Swe
       return COMMAND_FAULTS[fault].lasts ? lengths.map((forMs) => ({ ...planned, forMs })) : [planned];
     });
   });
-  const untried = kinds.filter((kind) => faults.every(({ fault }) => fault !== kind));
-  return { faults, untried, seen: commands.length, repeats: leftOut };
+  const isTaken = ({ command, fault }: PlannedFault): boolean =>
+    round.isHit(command[COMMAND_FAULTS[fault].side] as Passage);
+  const untried = kinds.filter((kind) => all.every(({ fault }) => fault !== kind));
+  const [faults, taken] = [all.filter((one) => !isTaken(one)), all.filter(isTaken)];
+  return { faults, untried, seen: commands.length, repeats: leftOut, taken };
 };

@@ -132,6 +132,15 @@ export const repeatsSentence = (plans: readonly SweepPlan[], option: string): st
   return total === 0 ? '' : `Left out: ${counted(total, 'repeat')} of ${listText(shown, 'and')}; ${option} tries all.`;
 };
 
+/** Says which faults were left out for those that the test has armed itself, or returns ''. */
+export const takenSentence = (plans: readonly SweepPlan[]): string => {
+  const taken = plans.flatMap((plan) => plan.taken);
+  const commands = listText([...new Set(taken.map(commandText))].slice(0, PATTERNS_SHOWN), 'and');
+  return taken.length === 0
+    ? ''
+    : `Left out: ${counted(taken.length, 'fault')} at ${commands}, where the test's own fault begins.`;
+};
+
 const NEEDS: readonly (readonly [CommandFault, string])[] = [
   ['paused', 'a task of sim.spawn'],
   ['killed', 'a task that the function spawns'],

@@ -9,9 +9,9 @@ import { callPath } from '../callPath.ts';
 import { framesOf, withFrames } from '../callSites.ts';
 import { sourceLineOf } from '../commandOrigins.ts';
 import { messageOf } from '../errorText.ts';
+import { summaryOf } from '../failures/failureText.ts';
 import { type ScriptResult, type ScriptSetup, runScript } from '../runScript.ts';
 import { missedError } from './everyFault.ts';
-import { summaryOf } from './failureKind.ts';
 
 interface Failure {
   /** The error on one line, with its source line. */

@@ -1,16 +1,18 @@
 /** `sim.everyFault` within one run of a body: it runs the function as a round, with the run's one fault or with none. */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { MICROS_PER_SECOND } from '../../../../engine/core/units.ts';
+import { armedSteps } from '../../../../sim/run/live/steps.ts';
 import { FUNCTION, checkArgument, checkOptions } from '../../../authoring/checkOptions.ts';
 import { Round, recoveryMsMax } from '../../live/sweep/round.ts';
 import {
+  type AcceptedFailure,
   EVERY_FAULT_OPTIONS,
   type EveryFaultOptions,
   type PlannedFault,
   type SweepPlan,
   planSweep,
 } from '../../live/sweep/sweepPlan.ts';
-import { counted } from '../../live/sweep/sweepText.ts';
+import { counted, takenSentence } from '../../live/sweep/sweepText.ts';
 import { callPath } from '../callPath.ts';
 import type { CommandOrigins } from '../commandOrigins.ts';
 import { runOutsideScript } from '../context.ts';
@@ -47,12 +49,17 @@ interface SweepParts {
 export interface SweptCall {
   /** The call's position among those of its body. */
   readonly index: number;
+  /** An error whose stack leads to the call. */
+  readonly origin: Error;
+  readonly accept: readonly AcceptedFailure[];
   readonly round: Round;
   readonly plan: SweepPlan;
   readonly origins: CommandOrigins;
   readonly value: unknown;
   /** The ways in which the calls of clients fail even without a fault. */
   readonly clientFailures: ReadonlySet<string>;
+  /** The faults of `sim.atCommand` that are still armed after the call, and so are meant for later commands. */
+  readonly armedLater: ReadonlySet<string>;
   /** The most commands in one second, from the call to the end of the body. */
   readonly peak: { commands: number };
 }
@@ -72,6 +79,16 @@ export const missedError = (): Error =>
 const isCutShort = (tasks: readonly ScriptTask[], machine: string): boolean => {
   const index = tasks.findLastIndex((task) => task.machine === machine);
   return tasks[index]?.isKilled === true && tasks.slice(index + 1).every(({ code }) => code !== tasks[index]?.code);
+};
+
+/** Returns the steps of `sim.atCommand` that wait for their commands, each with its index and a description. */
+const armedFaults = ({ run: { world } }: EventLoop): readonly (readonly [number, string])[] => {
+  const armed = new Set(armedSteps(world).map(({ entry }) => entry));
+  return world.plan
+    .reports()
+    .flatMap(({ entry }, index) =>
+      armed.has(entry) ? [[index, JSON.stringify([entry.target, entry.with])] as const] : [],
+    );
 };
 
 /** Returns a proxy of a result that calls `onRead` when one of the named members is read. */
@@ -128,6 +145,20 @@ export class EveryFault {
     return this.count > 0;
   }
 
+  /** Whether the run's fault has begun. */
+  get hasInjected(): boolean {
+    return this.round !== null && !this.round.isUnhit;
+  }
+
+  /**
+   * Withdraws the test's own armed faults, except those to keep. The run's fault may have kept the function from their
+   * commands, and they must then neither fail the test nor hit its assertions.
+   */
+  withdrawArmed(kept: ReadonlySet<string> = new Set()): void {
+    if (!this.hasInjected) return;
+    for (const [index, text] of armedFaults(this.loop)) if (!kept.has(text)) this.loop.run.world.plan.withdraw(index);
+  }
+
   /** Throws if the body has ended without completing its calls, reaching the one with the fault, or heeding its error. */
   checkFinished(): void {
     if (this.isRunning)
@@ -138,9 +169,9 @@ export class EveryFault {
     for (const outcome of this.unanswered) throw (outcome as PromiseRejectedResult).reason;
   }
 
-  /** Runs the function on `machine`. Its errors fail the test, also if they are caught. */
+  /** Runs the function on the caller's machine. Its errors fail the test, also if they are caught. */
   async run<Result>(
-    machine: string,
+    { machine, origin }: { readonly machine: string; readonly origin: Error },
     work: () => Result,
     options: EveryFaultOptions,
     sleep: (ms: number) => Promise<void>,
@@ -168,15 +199,21 @@ export class EveryFault {
     loop.unsettled = 'the function of sim.everyFault';
     const [settled] = await Promise.allSettled([(async (): Promise<Awaited<Result>> => await work())()]);
     loop.unsettled = null;
-    const clientFailures = stopWatching();
-    const outcome = this.judge(settled, own, this.tasks.started.slice(firstTask), clientFailures);
+    const failures = stopWatching();
+    const isArmedHit = target === null && round.passages.some((passage) => round.isHit(passage));
+    const usual = isArmedHit ? new Set<string>() : (target?.call.clientFailures ?? null);
+    const outcome = this.judge(settled, own, this.tasks.started.slice(firstTask), { failures, usual });
     await round.finish({ sleep, skip: sleep });
     await restarted?.();
     this.isRunning = false;
     if (round.isUnhit) throw missedError();
-    if (target === null && outcome.status === 'fulfilled') {
+    if (own !== null) this.withdrawArmed(own.call.armedLater);
+    if (target === null && loop.failure === null) {
       const spawned = this.tasks.started.slice(firstTask).map((task) => task.machine);
-      this.plan({ index, round, origins, peak, value: outcome.value, clientFailures }, options, machine, spawned);
+      const value = outcome.status === 'fulfilled' ? outcome.value : undefined;
+      const armedLater = new Set(armedFaults(loop).map(([, text]) => text));
+      const call = { index, origin, accept: options.accept ?? [], round, origins, peak, value, armedLater };
+      this.plan({ ...call, clientFailures: usual ?? failures }, options, machine, spawned);
     }
     return this.unanswered.has(outcome)
       ? observed(outcome, ['status', 'reason'], () => this.unanswered.delete(outcome))
@@ -199,13 +236,14 @@ export class EveryFault {
 
   /**
    * Returns the result of a call whose function has settled, and fails the test for a rejection that cannot be an answer
-   * to a fault. `own` is the fault of this call, and `tasks` are those that have started since the call.
+   * to a fault. `own` is the fault of this call, and `tasks` are those that have started since the call. `usual` has the
+   * failures of clients that no fault has caused, and is null if there has been no fault.
    */
   private judge<Value>(
     settled: PromiseSettledResult<Value>,
     own: SweepTarget | null,
     tasks: readonly ScriptTask[],
-    clientFailures: ReadonlySet<string>,
+    { failures, usual }: { readonly failures: ReadonlySet<string>; readonly usual: ReadonlySet<string> | null },
   ): PromiseSettledResult<Value> {
     const isKilled = own?.fault.fault === 'killed' && isCutShort(tasks, own.fault.machine);
     if (settled.status === 'fulfilled') {
@@ -215,17 +253,12 @@ export class EveryFault {
       return outcome;
     }
     const { reason } = settled;
-    const { target } = this;
     if (own !== null) this.outcome = settled;
     const inexcusable = inexcusableIn(reason);
     if (inexcusable !== undefined) this.loop.fail(inexcusable);
-    else if (target === null)
+    else if (usual === null)
       this.loop.fail(withText(reason, 'The function of sim.everyFault must succeed when there is no fault.'));
-    else if (
-      !isKilled &&
-      !isOfClient(reason) &&
-      [...clientFailures].every((one) => target.call.clientFailures.has(one))
-    )
+    else if (!isKilled && !isOfClient(reason) && [...failures].every((one) => usual.has(one)))
       this.unanswered.add(settled);
     return settled;
   }
@@ -248,6 +281,8 @@ export class EveryFault {
       throw new ScenarioError(
         'sim.everyFault: the function sent no command, so no fault was tried. It must return a promise for its work; handshakes, PING and commands to sentinels do not count',
       );
+    if (plan.faults.length === 0 && plan.taken.length > 0)
+      throw new ScenarioError(`sim.everyFault: no fault was tried. ${takenSentence([plan])}`);
     if (plan.faults.length === 0)
       throw new ScenarioError(
         `sim.everyFault: none of the kinds applies to the function's ${counted(plan.seen, 'command')}. paused needs a program or a task of sim.spawn, killed a program or a task that the function spawns, and primaryLost a write on a deployment that fails over`,

@@ -1,45 +1,46 @@
 /** Takes from a failed run of a sweep what its report needs, so that the run itself need not be kept. */
+import { BYTES_PER_MIB } from '../../../../engine/core/units.ts';
 import type { TestAction } from '../../../../sim/model/results/testActions.ts';
-import { withoutAnsi } from '../../../../sim/base/text/withoutAnsi.ts';
+import { messageShape } from '../../live/sweep/acceptance.ts';
 import type { PlannedFault } from '../../live/sweep/sweepPlan.ts';
 import { reactionSentence } from '../../live/sweep/sweepText.ts';
+import { callPath } from '../callPath.ts';
 import { sourceLineOf } from '../commandOrigins.ts';
+import { signatureOf } from '../diagnose.ts';
 import { inexcusableIn, isAssertion } from '../errorKinds.ts';
-import { messageOf } from '../errorText.ts';
-import { type FailureSetup, saveRecording } from '../failure.ts';
+import { type FailureSetup, type Saved, saveRecording } from '../failure.ts';
+import { failureText, summaryOf } from '../failures/failureText.ts';
 import type { ScriptResult } from '../runScript.ts';
 import { toldTest } from '../toldTest.ts';
+import type { Acceptance } from './acceptedFailures.ts';
 import type { SweepTarget } from './everyFault.ts';
 
-/** The failures at the same line of the test, with the same fault, and commands that are alike. All but `faults` is of the first. */
+/**
+ * The failures with the same fault and message, at the same line of the test, whose commands have the same shape and
+ * source lines. All but `faults` is of the first.
+ */
 export interface FailureKind {
   readonly faults: PlannedFault[];
   /** The value of `FAULTLINE_FAULT` that repeats it. */
   readonly number: number;
+  readonly acceptance: Acceptance;
+  /** Whether the test runner has recorded the failure, so that it cannot be accepted. */
+  readonly isRecorded: boolean;
   readonly error: unknown;
   /** The source line of the command. */
   readonly line: string | undefined;
   /** What the client and the function did after the fault, or null if the fault never began. */
   readonly sequel: readonly string[] | null;
-  /** The error on one line, with its source line. */
-  readonly failure: string;
+  /** The error's message on one line. */
+  readonly message: string;
   /** What the test did. Only the first kind of failure has this. */
   readonly actions: readonly TestAction[];
-  /** The command that opens the recording, or why there is none. Null if none is wanted. */
-  readonly recording: string | null;
+  /** The recording, or null if none is wanted. */
+  readonly saved: Saved | null;
 }
 
-const MESSAGE_LENGTH_MAX = 300;
-/** The number of kinds of failure whose runs are saved. `FAULTLINE_FAULT` saves any other. */
-const RECORDINGS_MAX = 10;
-
-/** Returns the start of an error's message on one line. Runners put the compared values on its next lines. */
-export const summaryOf = (error: unknown, { redact }: ScriptResult, lengthMax: number = MESSAGE_LENGTH_MAX): string => {
-  const text = redact(withoutAnsi(messageOf(error)))
-    .replace(/\s+/g, ' ')
-    .trim();
-  return text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text;
-};
+/** No more runs are saved once a sweep has written this much. `FAULTLINE_FAULT` saves any other. */
+const SAVED_LENGTH_MAX = 64 * BYTES_PER_MIB;
 
 const outcomeSentence = (result: ScriptResult): string => {
   const { outcome } = result.sweep;
@@ -57,25 +58,35 @@ const outcomeSentence = (result: ScriptResult): string => {
     : '';
 };
 
-/** Describes a failure, and saves its run. `earlier` is the number of kinds before it. */
+/** Returns a text that is equal for the failures that are listed as one. */
+export const failureKeyOf = (result: ScriptResult, { call, fault }: SweepTarget): string => {
+  const { shape, whole } = fault.command;
+  const lines = whole.command && callPath(call.origins.originOf(whole.command));
+  const message = result.failure?.isInvariant ? '' : messageShape(failureText(result.failure?.error, result));
+  return JSON.stringify([call.index, shape, lines, fault.fault, signatureOf(result), message]);
+};
+
+/** Describes a failure, and saves its run. `isFirst` is set for the first failure of a sweep. */
 export const failureKindOf = (
   setup: FailureSetup,
   result: ScriptResult,
-  { call, fault, number }: SweepTarget & { readonly number: number },
-  earlier: number,
+  { call, fault, number, acceptance }: SweepTarget & Pick<FailureKind, 'number' | 'acceptance'>,
+  isFirst: boolean,
 ): FailureKind => {
-  const [{ round }, { error } = {}] = [result.sweep, result.failure ?? undefined];
+  const [{ round, hasInjected }, { error } = {}] = [result.sweep, result.failure ?? undefined];
   const { sent } = fault.command;
-  const told = earlier < RECORDINGS_MAX ? toldTest(result, round === null ? [] : [round.stepIndex]) : null;
-  const [place, saved] = [sourceLineOf(error), told && saveRecording(setup, result, told.test)];
+  const isSaved = setup.files !== null && setup.files.written < SAVED_LENGTH_MAX;
+  const told = isFirst || isSaved ? toldTest(result, round === null ? [] : [round.stepIndex]) : null;
   return {
     faults: [],
     number,
+    acceptance,
+    isRecorded: result.runner.hasRecorded,
     error,
     line: sent === null ? undefined : sourceLineOf(call.origins.originOf(sent)),
-    sequel: round === null || round.isUnhit ? null : [reactionSentence(round, call.round), outcomeSentence(result)],
-    failure: `${summaryOf(error, result)}${place === undefined ? '' : ` (${place})`}`,
-    actions: earlier === 0 ? (told?.actions ?? []) : [],
-    recording: saved && ('command' in saved ? saved.command : `not saved: ${saved.problem}`),
+    sequel: round !== null && hasInjected ? [reactionSentence(round, call.round), outcomeSentence(result)] : null,
+    message: failureText(error, result),
+    actions: isFirst ? (told?.actions ?? []) : [],
+    saved: told && saveRecording(setup, result, told.test, number),
   };
 };

@@ -1,13 +1,23 @@
 /** Runs a body again for each fault that its run without a fault has planned, and keeps each kind of failure. */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
+import { failuresOf } from '../../../../sim/run/failures.ts';
 import { FAILOVER_MS_MAX } from '../../live/sweep/round.ts';
 import type { PlannedFault, SweepPlan } from '../../live/sweep/sweepPlan.ts';
-import { counted, lengthText, repeatsSentence, sweptText, untriedSentence } from '../../live/sweep/sweepText.ts';
-import { signatureOf } from '../diagnose.ts';
+import {
+  counted,
+  lengthText,
+  repeatsSentence,
+  sweptText,
+  takenSentence,
+  untriedSentence,
+} from '../../live/sweep/sweepText.ts';
 import type { FailureSetup } from '../failure.ts';
-import { type ScriptResult, runScript } from '../runScript.ts';
+import { shortened, summaryOf } from '../failures/failureText.ts';
+import { type ScriptResult, invariantFailure, runScript } from '../runScript.ts';
+import { type Acceptance, AcceptedFailures } from './acceptedFailures.ts';
 import { DryRuns } from './dryRuns.ts';
-import { type FailureKind, failureKindOf, summaryOf } from './failureKind.ts';
+import type { SweepTarget } from './everyFault.ts';
+import { type FailureKind, failureKeyOf, failureKindOf } from './failureKind.ts';
 import { printLine, progressPrinter } from './sweepOutput.ts';
 
 const REASONS_MAX = 3;
@@ -17,10 +27,13 @@ const REASON_LENGTH_MAX = 60;
 export class Sweeps {
   /** The faults that were tried with the latest seed. */
   tried: readonly PlannedFault[] = [];
+  /** Those of them whose failures were accepted. */
+  excused: ReadonlySet<PlannedFault> = new Set();
+  readonly accepted: AcceptedFailures = new AcceptedFailures();
   private readonly setup: FailureSetup;
   /** The number of the one fault to try, if `FAULTLINE_FAULT` is set. */
   private readonly only: number | undefined;
-  private readonly totals = { seeds: 0, faults: 0, rejected: 0, unreplaced: 0 };
+  private readonly totals = { seeds: 0, passed: 0, accepted: 0, rejected: 0, unreplaced: 0 };
   /** The first reasons with which the function rejected. They may show a bug that the assertions overlook. */
   private readonly reasons: Set<string> = new Set();
   private plans: readonly SweepPlan[] = [];
@@ -38,10 +51,10 @@ export class Sweeps {
     return (this.dryRuns = new DryRuns(this.setup)).begin(seed);
   }
 
-  /** Tries the faults that `clean` has planned, calls `passed` for each run that passes, and returns the failures. */
+  /** Tries the faults that `clean` has planned, and returns the failures. `ended` is called for each other run. */
   async run(
     clean: ScriptResult,
-    passed: (result: ScriptResult, fault: number) => void,
+    ended: (result: ScriptResult, fault: number) => void,
   ): Promise<readonly FailureKind[]> {
     const { only, totals } = this;
     const { seed } = clean;
@@ -52,49 +65,72 @@ export class Sweeps {
         `FAULTLINE_FAULT is ${only}, but seed ${seed} of this test has ${counted(targets.length, 'fault')}; run only the test whose report printed it`,
       );
     await this.dryRuns?.compare(clean);
-    const [kinds, tried] = [new Map<string, FailureKind>(), [] as PlannedFault[]];
+    for (const call of clean.sweep.calls) this.accepted.add(call);
+    const [kinds, tried, excused] = [new Map<string, FailureKind>(), [] as PlannedFault[], new Set<PlannedFault>()];
     for (const [index, target] of targets.entries()) {
       if (only !== undefined && only !== index + 1) continue;
       const failures = kinds.size === 0 ? '' : `, ${counted(kinds.size, 'kind')} of failure so far`;
       this.showProgress(`seed ${seed}, ${index} of ${counted(targets.length, 'fault')} tried${failures}`);
       const result = await runScript(this.setup, seed, { faults: null, target, isShown: only !== undefined });
-      const { fault, call } = target;
-      if (result.sweep.isUnreplaced) totals.unreplaced++;
-      else tried.push(fault);
-      this.countRejection(result);
-      if (result.failure === null) passed(result, index + 1);
-      if (result.failure === null || result.sweep.isUnreplaced) continue;
-      const key = JSON.stringify([call.index, fault.command.shape, fault.fault, signatureOf(result)]);
-      const kind = kinds.get(key) ?? failureKindOf(this.setup, result, { ...target, number: index + 1 }, kinds.size);
+      const { isUnreplaced } = result.sweep;
+      const acceptance = isUnreplaced ? 'unlisted' : this.judge(target, result);
+      if (isUnreplaced) totals.unreplaced++;
+      else tried.push(target.fault);
+      if (acceptance === 'accepted') excused.add(target.fault);
+      if (result.failure === null || isUnreplaced || acceptance === 'accepted') {
+        if (result.failure === null) this.countRejection(result);
+        ended(result, index + 1);
+        continue;
+      }
+      const key = failureKeyOf(result, target);
+      const kind =
+        kinds.get(key) ??
+        failureKindOf(this.setup, result, { ...target, number: index + 1, acceptance }, kinds.size === 0);
       kinds.set(key, kind);
-      kind.faults.push(fault);
+      kind.faults.push(target.fault);
     }
     if (tried.length === 0) throw new ScenarioError(`sim.everyFault: no fault was tried. ${this.unreplacedSentence()}`);
     if (kinds.size === 0 && this.dryRuns?.leak) throw this.dryRuns.leak;
-    [this.tried, this.plans] = [tried, clean.sweep.calls.map(({ plan }) => plan)];
+    [this.tried, this.excused, this.plans] = [tried, excused, clean.sweep.calls.map(({ plan }) => plan)];
     totals.seeds++;
-    totals.faults += tried.length;
+    totals.passed += tried.length - excused.size;
+    totals.accepted += excused.size;
     return [...kinds.values()];
   }
 
   /** Says what the latest seed has left out. */
   leftOutLines(): readonly string[] {
     const plans = this.only === undefined ? this.plans : [];
-    return [untriedSentence(plans), repeatsSentence(plans, '{ repeats: Infinity }'), this.unreplacedSentence()].filter(
-      (line) => line !== '',
-    );
+    return [
+      untriedSentence(plans),
+      repeatsSentence(plans, '{ repeats: Infinity }'),
+      takenSentence(plans),
+      this.unreplacedSentence(),
+    ].filter((line) => line !== '');
   }
 
   /** Prints the line of a test that has passed, if it called `sim.everyFault`. */
   printPass(): void {
-    const { seeds, faults, rejected } = this.totals;
+    const { seeds, passed, accepted, rejected } = this.totals;
     if (seeds === 0) return;
-    const last = sweptText(this.tried);
-    const passed = seeds === 1 ? last : `${counted(faults, 'fault')} in ${seeds} seeds, ${last} in the last`;
-    const verdict = this.setup.runner.seesVerdict ? `passed ${passed}` : `the body threw no error with ${passed}`;
-    const rejections = `; the function rejected with ${rejected} of them (${[...this.reasons].join('; ')})`;
-    const remarks = [...this.leftOutLines(), ...(this.dryRuns?.remarks ?? [])];
-    printLine([`${verdict}${rejected === 0 ? '' : rejections}.`, ...remarks].join(' '));
+    const last = sweptText(this.tried.filter((fault) => !this.excused.has(fault)));
+    const all = seeds === 1 ? last : `${counted(passed, 'fault')} in ${seeds} seeds, ${last} in the last`;
+    const reasons = this.accepted.reasons.map((reason) => shortened(reason.replace(/\s+/g, ' ')));
+    const clauses = [
+      this.setup.runner.seesVerdict ? `passed ${all}` : `the body threw no error with ${all}`,
+      ...(rejected === 0 ? [] : [`the function rejected with ${rejected} of them (${[...this.reasons].join('; ')})`]),
+      ...(accepted === 0 ? [] : [`accepted ${counted(accepted, 'failure')} (${reasons.join('; ')})`]),
+    ];
+    printLine([`${clauses.join('; ')}.`, ...this.leftOutLines(), ...(this.dryRuns?.remarks ?? [])].join(' '));
+  }
+
+  /** Judges a run by `accept`. A violated invariant that an accepted error would hide becomes the run's failure. */
+  private judge(target: SweepTarget, result: ScriptResult): Acceptance {
+    const acceptance = this.accepted.judge(target, result);
+    if (acceptance !== 'accepted' || result.failure?.isInvariant === true) return acceptance;
+    // A body that has thrown may have ended before the steps of its scenario's plan.
+    if (failuresOf(result.report).every(({ kind }) => kind === 'entry')) return acceptance;
+    return this.accepted.judge(target, Object.assign(result, { failure: invariantFailure(result.report) }));
   }
 
   private countRejection(result: ScriptResult): void {

@@ -1,6 +1,7 @@
 /** What `expect` of Vitest or Jest keeps for a test. */
 export interface ExpectState {
   assertionCalls: number;
+  readonly testPath?: string;
   readonly currentTestName?: string;
   currentConcurrentTestName?(): string | undefined;
   readonly expectedAssertionsNumber?: number | null;

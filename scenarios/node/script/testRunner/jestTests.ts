@@ -5,6 +5,7 @@ import { type RunnerTests, testContext, trackAssignments } from './testContext.t
 /** A test, or a block of `describe`. */
 interface JestTest {
   readonly name: string;
+  readonly parent?: JestTest;
   readonly children?: readonly JestTest[];
   readonly status?: string | null;
   readonly invocations?: number;
@@ -48,6 +49,9 @@ const testsNamed = (name: string, { children = [] }: JestTest): readonly JestTes
     return name.startsWith(`${child.name} `) ? testsNamed(name.slice(child.name.length + 1), child) : [];
   });
 
+/** The outermost block has no title. */
+const titlesOf = ({ name, parent }: JestTest): readonly string[] => (parent ? [...titlesOf(parent), name] : []);
+
 export const JEST_TESTS: RunnerTests<JestTest> = {
   track: () => trackAssignments(jestState() ?? {}, 'currentlyRunningTest'),
   current: () => {
@@ -62,6 +66,7 @@ export const JEST_TESTS: RunnerTests<JestTest> = {
     // The code of a test that has timed out goes on during the next test.
     return running !== null && (own.errors?.length ?? 0) > 0 ? own : (running ?? undefined);
   },
+  describe: (test) => ({ file: globalExpectState()?.testPath, titles: titlesOf(test) }),
   attempt: ({ invocations = 0 }) => invocations,
   hold: (test, error) => {
     const { errors = [] } = test;

@@ -15,6 +15,7 @@ export const NODE_TESTS: RunnerTests<TestContext> = {
       },
     }),
   current: () => testContext.getStore() as TestContext | undefined,
+  describe: (test) => ({ file: Reflect.get(test, 'filePath'), titles: test.fullName.split(' > ') }),
   attempt: () => 0,
   hold: (test, error) => {
     let [isReleased, isFinished] = [false, false];

@@ -19,6 +19,7 @@ import { type AttemptedCall, attemptCall } from './retries.ts';
 import { type RunName, runText, runVariables } from './runName.ts';
 import { type TestRunner, currentRunner, mayRecordFailures } from './runners.ts';
 import type { CallingTest } from './testContext.ts';
+import { type TestName, nameCall } from './testName.ts';
 import { isVitest, runningVitestTests } from './vitestTests.ts';
 
 /** Kept from the start, since a test may enable fake timers. */
@@ -49,6 +50,7 @@ export interface RunnerView {
 export class RunnerState {
   readonly #runner: TestRunner = currentRunner();
   readonly #test: object | undefined = this.#runner.tests.current();
+  readonly name: TestName = nameCall(this.#runner.tests, this.#test);
   /** Whether all failures of the test's assertions are seen, also those that are not thrown. */
   readonly seesVerdict: boolean = this.#test !== undefined || isVitest() || isJest();
   /** Whether a run can fail without failing the test. */
@@ -126,12 +128,17 @@ export class RunnerState {
     this.#last?.expectations.defer();
   }
 
+  /** Notes the calls of the last run, whose failure is accepted or which does not count. */
+  excuse(run: RunName): void {
+    this.#calls.add(run, this.#last?.mocks.outer() ?? new Map());
+  }
+
   /**
    * Notes the calls and assertions of the last run, which has passed. The runner checks `expect.assertions` only
    * once, after all seeds, so this throws if two seeds cannot both meet it.
    */
   pass(run: RunName): void {
-    this.#calls.add(run, this.#last?.mocks.outer() ?? new Map());
+    this.excuse(run);
     for (const [state, count] of this.#last?.expectations.assertions ?? []) {
       const [fewest = { run, count }, expected] = [this.#fewest.get(state), state.expectedAssertionsNumber];
       this.#fewest.set(state, count < fewest.count ? { run, count } : fewest);

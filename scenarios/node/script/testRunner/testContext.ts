@@ -15,6 +15,12 @@ export interface RunnerTests<Test extends object = object> {
   track(): void;
   /** Returns the test that the running code belongs to, unless that is unknown. */
   current(): Test | undefined;
+  /** Returns the test's file, the titles of its suites and its own, and its project. */
+  describe(test: Test): {
+    readonly file: string | undefined;
+    readonly titles: readonly string[];
+    readonly project?: string | undefined;
+  };
   /** Returns a number that changes when the test is retried. */
   attempt(test: Test): number;
   /** Watches the test, and fails it with `error` if it finishes without having been released. */

@@ -3,7 +3,12 @@ import { type RunnerTests, testContext, trackAssignments } from './testContext.t
 
 /** A file, suite or test of Vitest. */
 export interface VitestTask {
+  readonly name?: string;
+  readonly suite?: VitestTask;
   readonly file?: VitestTask;
+  /** Only a file has these two. */
+  readonly filepath?: string;
+  readonly projectName?: string;
   readonly tasks?: readonly VitestTask[];
   /** `duration` is set when the test has finished. */
   readonly result?: {
@@ -33,6 +38,9 @@ const testsIn = (task: VitestTask): readonly VitestTask[] => task.tasks?.flatMap
 const isRunning = ({ tasks, result }: VitestTask): boolean =>
   tasks === undefined && result !== undefined && result.state !== 'skip' && result.duration === undefined;
 
+const titlesOf = (task: VitestTask | undefined): readonly string[] =>
+  task === undefined || task.filepath !== undefined ? [] : [...titlesOf(task.suite), task.name ?? ''];
+
 /** Returns the tests that are running. Only concurrent tests make it more than one. */
 export const runningVitestTests = (): readonly VitestTask[] => {
   const current = workerState()?.current;
@@ -49,6 +57,7 @@ export const VITEST_TESTS: RunnerTests<VitestTask> = {
     if (running.length > 0 && own?.tasks === undefined && own?.result?.state === 'fail') return own;
     return running.length === 1 ? running[0] : undefined;
   },
+  describe: (test) => ({ file: test.file?.filepath, titles: titlesOf(test), project: test.file?.projectName }),
   attempt: ({ result }) => result?.retryCount ?? 0,
   hold: (test, error) => {
     let end: 'timeout' | 'finished' | null = isRunning(test) ? null : 'timeout';

@@ -27,6 +27,7 @@ export interface Trap {
   readonly pattern: CommandPattern;
   readonly machine: string | undefined;
   readonly caught: (command: CaughtCommand) => void;
+  readonly untilMicros: number;
   /** The number of matches up to and including the one to hit. */
   left: number;
 }
@@ -50,6 +51,8 @@ export class CommandTraps implements UserCommands {
   readonly observers: Set<(passage: Passage) => void> = new Set();
   /** For each machine, how many more of its connections to data nodes have broken than it has opened since. */
   readonly missingConnections: Map<string, number> = new Map();
+  /** The passages that have sprung a trap. */
+  readonly hits: WeakSet<Passage> = new WeakSet();
   readonly world: TrapWorld;
   private readonly traps: Set<Trap> = new Set();
   private readonly keys = new KeyFinder();
@@ -69,6 +72,7 @@ export class CommandTraps implements UserCommands {
       pattern: patternOf(textOf(entry, 'command')),
       machine: entry.target,
       left: numberOf(entry, 'nth', 1),
+      untilMicros: numberOf(entry, 'untilMicros', Infinity),
       caught: (command) => (isArmed ? caught(command) : command.release()),
     };
     this.traps.add(trap);
@@ -102,9 +106,12 @@ export class CommandTraps implements UserCommands {
     for (const observe of this.observers) observe(passage);
     let sprung: Trap | undefined;
     for (const trap of this.traps) {
-      if (isCounted(trap, passage) && --trap.left <= 0 && this.applies(trap.fault, passage)) sprung ??= trap;
+      if ((this.world.process(passage.machine)?.kernel.now ?? 0) > trap.untilMicros) this.traps.delete(trap);
+      else if (isCounted(trap, passage) && --trap.left <= 0 && this.applies(trap.fault, passage)) sprung ??= trap;
     }
-    if (sprung !== undefined) this.traps.delete(sprung);
+    if (sprung === undefined) return undefined;
+    this.traps.delete(sprung);
+    this.hits.add(passage);
     return sprung;
   }
 

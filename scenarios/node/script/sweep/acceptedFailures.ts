@@ -1,0 +1,86 @@
+/** Judges failures by the option `accept` of the sweeps of one `simulate` call, and finds the entries that match none. */
+import { ScenarioError } from '../../../../engine/core/errors.ts';
+import { withoutAnsi } from '../../../../sim/base/text/withoutAnsi.ts';
+import { covers, entryText } from '../../live/sweep/acceptance.ts';
+import type { AcceptedFailure } from '../../live/sweep/sweepPlan.ts';
+import { callPath } from '../callPath.ts';
+import { framesOf, withFrames } from '../callSites.ts';
+import { messageOf } from '../errorText.ts';
+import { failureText } from '../failures/failureText.ts';
+import type { ScriptResult } from '../runScript.ts';
+import type { SweepTarget, SweptCall } from './everyFault.ts';
+
+/**
+ * What `accept` says about a failure:
+ *
+ * - `accepted`: an entry matches it.
+ * - `refused`: an entry matches it, but the test runner has recorded it.
+ * - `otherError`: an entry covers its fault, but not its error.
+ * - `unlisted`: no entry covers its fault, or the fault never began.
+ */
+export type Acceptance = 'accepted' | 'refused' | 'otherError' | 'unlisted';
+
+interface Use {
+  readonly entry: AcceptedFailure;
+  readonly origin: Error;
+  /** How far the entry has come in any seed. */
+  state: 'untried' | 'tried' | 'matched';
+}
+
+const STALE_REASONS = {
+  untried: 'The sweep tries no such fault. Check its kind and the pattern of at.',
+  tried: 'Its fault was tried, and the test no longer fails in this way. If the bug is fixed, remove the entry.',
+} as const;
+
+const matchesError = ({ error: wanted }: AcceptedFailure, result: ScriptResult): boolean => {
+  const { error } = result.failure ?? {};
+  return [failureText(error, result), withoutAnsi(messageOf(error))].some((text) =>
+    wanted === undefined || typeof wanted === 'string' ? text.includes(wanted ?? '') : text.search(wanted) >= 0,
+  );
+};
+
+export class AcceptedFailures {
+  /** The entries by their text and the lines that call `sim.everyFault`, since each run creates them again. */
+  private readonly uses: Map<string, Use> = new Map();
+  private readonly usesByCall: WeakMap<SweptCall, readonly Use[]> = new WeakMap();
+
+  /** The reasons of the entries that have matched. */
+  get reasons(): readonly string[] {
+    return [
+      ...new Set([...this.uses.values()].flatMap(({ entry, state }) => (state === 'matched' ? entry.reason : []))),
+    ];
+  }
+
+  /** Notes the entries of a call in a run without a fault. */
+  add(call: SweptCall): void {
+    const uses = call.accept.map((entry) => {
+      const key = `${callPath(call.origin).join()} ${entryText(entry)}`;
+      const use = this.uses.get(key) ?? { entry, origin: call.origin, state: 'untried' };
+      this.uses.set(key, use);
+      return use;
+    });
+    this.usesByCall.set(call, uses);
+  }
+
+  /** Notes a run with a fault, and judges its failure. */
+  judge({ call, fault }: SweepTarget, result: ScriptResult): Acceptance {
+    const covering = (this.usesByCall.get(call) ?? []).filter(({ entry }) => covers(entry, fault));
+    if (covering.length === 0 || !result.sweep.hasInjected) return 'unlisted';
+    const matching = result.failure === null ? [] : covering.filter(({ entry }) => matchesError(entry, result));
+    for (const use of covering) use.state = matching.includes(use) || use.state === 'matched' ? 'matched' : 'tried';
+    return matching.length === 0 ? 'otherError' : result.runner.hasRecorded ? 'refused' : 'accepted';
+  }
+
+  /** Throws if an entry has matched no failure. Otherwise the bug that it names could return unseen. */
+  checkAllMatched(): void {
+    const stale = [...this.uses.values()].flatMap(({ state, ...use }) =>
+      state === 'matched' ? [] : [{ ...use, why: STALE_REASONS[state] }],
+    );
+    if (stale[0] === undefined) return;
+    const lines = [
+      `sim.everyFault: ${stale.length === 1 ? 'an entry of accept matches' : `${stale.length} entries of accept match`} no failure.`,
+      ...stale.flatMap(({ entry, why }) => [`  ${entryText(entry)}`, `    ${why}`]),
+    ];
+    throw withFrames(new ScenarioError(lines.join('\n')), framesOf(stale[0].origin));
+  }
+}
