@@ -191,6 +191,7 @@ export const SHARED_EXTRAS: SchemaFields = {
         ),
       ),
       kept: listOf(count()),
+      chores: listOf(count()),
       isUncaught: FLAG,
     },
   ),

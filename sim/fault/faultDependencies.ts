@@ -6,6 +6,7 @@ import type { SentinelView } from '../verify/views/sentinelView.ts';
 import type { AdminTask } from '../world/client/cluster/clusterAdmin.ts';
 import type { Operator } from '../world/client/operator.ts';
 import type { Network } from '../world/net/network.ts';
+import type { NetStack } from '../world/net/netStack.ts';
 import type { SimSocket } from '../world/net/simSocket.ts';
 import type { PlanEntry } from '../model/scenario.ts';
 import type { Machine } from '../world/machine/machine.ts';
@@ -39,6 +40,8 @@ export interface UserCommands {
   readonly failsOver: boolean;
   /** Calls `caught` at the command that the step waits for. Returns a function that ends the wait. */
   arm(entry: PlanEntry, caught: (command: CaughtCommand) => void): () => void;
+  /** Makes the connections that replace the open ones between two groups of machines break at their first command. */
+  resetSuccessors(left: readonly NetStack[], right: readonly NetStack[], withinMs: number): void;
 }
 
 export interface FaultDependencies {

@@ -41,6 +41,14 @@ const PPM_MAX = 500_000;
 const strongestDrift = (ppms: readonly number[]): number =>
   ppms.reduce((strongest, ppm) => (Math.abs(ppm) >= Math.abs(strongest) ? ppm : strongest), 0);
 
+const silenceClients = ({ commands, proxies = [] }: FaultDependencies, { machine, node }: SimProcess): void => {
+  for (const socket of machine.stack.sockets) {
+    const peer = socket.node === node ? socket.out?.receiver : undefined;
+    if (peer === undefined) continue;
+    if (commands.senders.includes(peer.nodeName) || proxies.some((proxy) => proxy.node === peer.node)) peer.silence();
+  }
+};
+
 const startAll = (machine: SimProcess['machine']): number => {
   let started = 0;
   for (const process of machine.processes) {
@@ -125,8 +133,9 @@ export const KINDS: readonly KindRow[] = [
   ),
   fault(
     'kill',
-    onProcess((process, { forMs, mayMiss }, deps) => {
+    onProcess((process, { forMs, mayMiss, with: options }, deps) => {
       const { starts, state } = process;
+      if (options?.['silently'] === true) silenceClients(deps, process);
       // Ignore `forMs` on generated kills: old saved runs contain durations that had no effect.
       const outage =
         forMs !== undefined && mayMiss !== true
@@ -138,6 +147,7 @@ export const KINDS: readonly KindRow[] = [
     {
       says: 'Kills the process, like kill -9. A restart policy may restart it immediately. With forMs, it stays down for that long and then restarts.',
       label: 'Kill the process',
+      may: { silently: flag('leave the connections of applications and proxies open and silent for good') },
     },
   ),
   fault(

@@ -27,6 +27,9 @@ import { MS_PER_SECOND, MICROS_PER_MS } from '../../engine/core/units.ts';
 /** The group of all machines that are in no other group. */
 export const THE_OTHERS = 'the others';
 
+/** How long a reset with `twice` waits for the new connections. */
+export const HANDSHAKES_MS = 6000;
+
 const PER_MILLION_PER_PERCENT = 10_000;
 
 const isGroups = (value: PlanValue | undefined): value is readonly (readonly string[])[] =>
@@ -141,6 +144,7 @@ const linkChange =
 const reset: KindRow['strike'] = (deps, entry) => {
   const sides = sidesOf(deps, entry);
   if (sides === null) return null;
+  if (entry.with?.['twice'] === true) deps.commands.resetSuccessors(sides.source, sides.targets, HANDSHAKES_MS);
   const count = deps.network.resetConnections(sides.source, sides.targets);
   return {
     ...endsOf(entry, sides),
@@ -243,6 +247,7 @@ export const LINK_KINDS: readonly KindRow[] = [
     onLinks({
       says: 'Resets open connections. Data in flight is lost.',
       label: 'Reset connections',
+      may: { ...SIDES, twice: flag("also reset the successor of each application's connection, at its first command") },
       isOver: 'connections are reset once and then reopened',
     }),
   ),

@@ -11,6 +11,9 @@ import type { ScriptProcess } from './scriptProcess.ts';
 export const OF_ANOTHER_RUN =
   'this client works only in the run of simulate() that it belongs to; create it inside the body that uses it';
 
+/** Matches the error for a client whose task was killed. */
+export const KILLED_OWNER: RegExp = /^this client belongs to a task of '.*' that was killed/;
+
 /** When each process last used a client of another machine, in simulated ms. */
 const borrowedAtMs = new WeakMap<ScriptProcess, number>();
 

@@ -13,7 +13,7 @@ import { MICROS_PER_MS, MS_PER_SECOND, micros } from '../../../engine/core/units
 import type { InteractiveRun } from '../../../sim/index.ts';
 import { EventQueue } from '../../../sim/base/time/eventQueue.ts';
 import { KIND } from '../../../sim/base/time/kinds.ts';
-import { ClosureEvent } from '../../../sim/base/time/simEvent.ts';
+import { ClosureEvent, type SimEvent } from '../../../sim/base/time/simEvent.ts';
 import type { ActionLog } from '../../../sim/analysis/app/outside/actionLog.ts';
 import { CommandOrigins } from './commandOrigins.ts';
 import { isClientCode } from './context.ts';
@@ -75,6 +75,8 @@ export class EventLoop {
   unsettled: string | null = null;
   /** Runs the callback of a turn. An error that it throws ends `complete`, and is no failure of the script. */
   supervise: (turn: () => void) => void = (turn) => turn();
+  /** Called when the body and the checks that it has left behind are over. It may call `resume`. */
+  afterBody: () => void = () => {};
   /** Callbacks that run when the script has ended. */
   readonly cleanups: (() => void)[] = [];
   /**
@@ -90,6 +92,10 @@ export class EventLoop {
   requireDepth = 0;
   /** Whether the test's output is dropped, because an earlier run with the same seed has already printed it. */
   isSilent: boolean;
+  /** Receives the failures once the loop has been resumed after the body. They no longer end it. */
+  private onLaterFailure: ((failure: ScriptFailure) => void) | null = null;
+  /** The timers that became due after the body. They fire only if the loop is resumed. */
+  private readonly overdue: SimEvent[] = [];
   private readonly queue = new EventQueue();
   private readonly waiters: Waiter[] = [];
   private readonly limitMs: number;
@@ -142,8 +148,24 @@ export class EventLoop {
     if (this.state === 'running') this.state = 'ending';
   }
 
+  get hasResumed(): boolean {
+    return this.onLaterFailure !== null;
+  }
+
+  /** Lets the script continue after its body, with a new time limit, until `end` is called. */
+  resume(onFailure: (failure: ScriptFailure) => void): void {
+    this.onLaterFailure = onFailure;
+    this.state = 'running';
+    this.limitMicros = this.run.nowMicros + this.limitMs * MICROS_PER_MS;
+    for (const event of this.overdue.splice(0)) this.schedule(0, () => event.fire(), PHASE.timers);
+  }
+
   /** Fails the script, whether or not it catches the error. Returns the error, for `throw`. */
   fail<Failure>(error: Failure, escaped?: ScriptFailure['escaped']): Failure {
+    if (this.onLaterFailure !== null) {
+      this.onLaterFailure({ error, escaped });
+      return error;
+    }
     if (this.state === 'draining' ? isFailedCheck(error) : this.state !== 'ended') this.failure ??= { error, escaped };
     this.end();
     return error;
@@ -209,13 +231,19 @@ export class EventLoop {
    * after `watchers`, which can resolve promises.
    */
   private *turns(): Generator<void, void> {
+    yield* this.untilEnd();
+    this.watch();
+    yield;
+    yield* this.drain();
+    yield this.afterBody();
+    yield* this.untilEnd();
+  }
+
+  private *untilEnd(): Generator<void, void> {
     while (this.state === 'running') {
       yield this.turn();
       yield this.watch();
     }
-    this.watch();
-    yield;
-    yield* this.drain();
   }
 
   private close(): void {
@@ -230,7 +258,8 @@ export class EventLoop {
     for (let end = drain.endMicros(); this.failure === null && run.nowMicros < end;) {
       const event = queue.pop(run.nowMicros);
       if (event === null) this.advance(end);
-      else if (event.a === DRAINS) {
+      else if (event.a !== DRAINS) this.overdue.push(event);
+      else {
         this.current = event;
         drain.countTurn(run.nowMicros);
         yield this.supervise(() => event.fire());
@@ -257,7 +286,7 @@ export class EventLoop {
 
   private isWaiting(): boolean {
     // Real work is awaited also after a failure, so that its callbacks still run as the script's.
-    const isWaiting = this.realWork.size > 0 || (this.failure === null && this.imports.size > 0);
+    const isWaiting = this.realWork.size > 0 || ((this.failure === null || this.hasResumed) && this.imports.size > 0);
     this.stalledMs = isWaiting && this.steps === 0 ? this.stalledMs + 1 : 0;
     this.steps = 0;
     if (this.stalledMs > STALL_MS_MAX) {

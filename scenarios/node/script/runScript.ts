@@ -27,6 +27,7 @@ import { Script } from './script.ts';
 import { watchSecrets, withoutSecrets } from './secrets/scriptSecrets.ts';
 import type { Simulation } from './simulation.ts';
 import { EveryFault, type Skip, type SweepTarget } from './sweep/everyFault.ts';
+import { SpareNeeded, withSpareNode } from './sweep/spareNode.ts';
 import { BODY_MACHINE, Tasks } from './tasks.ts';
 import type { RunnerState, RunnerView } from './testRunner/runnerState.ts';
 import { TestSteps } from './testSteps.ts';
@@ -79,9 +80,9 @@ export interface Rerun {
 export interface ScriptResult {
   /**
    * The failure, or null if the seed passed. `isInvariant` means that the script finished but a built-in invariant was
-   * violated.
+   * violated, and `isRecovery` that the recovery check of `sim.everyFault` has failed.
    */
-  readonly failure: (ScriptFailure & { readonly isInvariant?: true }) | null;
+  readonly failure: (ScriptFailure & { readonly isInvariant?: true; readonly isRecovery?: true }) | null;
   /** The soft assertions that failed in addition. */
   readonly otherErrors: readonly unknown[];
   readonly runner: RunnerView;
@@ -108,11 +109,18 @@ export interface ScriptResult {
 export const runScript = (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<ScriptResult> =>
   withoutSecrets((options) => runOnce(setup, seed, options), rerun);
 
+/** The scripts whose bodies add the spare node to their cluster. */
+const withSpare = new WeakSet<ScriptSetup>();
+
 const runOnce = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<ScriptResult> => {
   const [ended, runner] = await setup.runner.isolate(() => runWorld(setup, seed, rerun));
+  if (ended.failure?.error instanceof SpareNeeded) {
+    withSpare.add(setup);
+    return runOnce(setup, seed, rerun);
+  }
   const [result, [first, ...others]] = [Object.assign(ended, { runner }), runner.softErrors];
   if (runner.softErrors.length === 0) return result;
-  if (result.failure !== null && result.failure.isInvariant !== true)
+  if (result.failure !== null && result.failure.isInvariant !== true && result.failure.isRecovery !== true)
     return Object.assign(result, { otherErrors: runner.softErrors });
   // The runner's own error must stay as it is. Vitest keeps it as a plain object.
   const { name, message, stack } = first as Error;
@@ -134,7 +142,7 @@ const runWorld = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promis
   rejectFakeTimers();
   interceptNode(started.has(setup));
   started.add(setup);
-  const run = new InteractiveRun(scenarioFor(setup, seed), seed, {
+  const run = new InteractiveRun(scenarioFor(setup, seed, rerun), seed, {
     ...setup.servers,
     healthySettlingMs: HEALTHY_SETTLING_MS,
     isTest: true,
@@ -153,7 +161,9 @@ const runWorld = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promis
  * Gives the clients' requests a random latency, so that seeds vary the races between them. Seed 1 keeps the shortest,
  * with which a request also outruns replication.
  */
-const scenarioFor = ({ scenario }: ScriptSetup, seed: number): ResolvedScenario => {
+const scenarioFor = (setup: ScriptSetup, seed: number, rerun?: Rerun): ResolvedScenario => {
+  const hasSpare = withSpare.has(setup) || rerun?.target?.fault.fault === 'resharded';
+  const scenario = (hasSpare && withSpareNode(setup.scenario)) || setup.scenario;
   const { outside = [] } = scenario.workload;
   if (seed === 1) return scenario;
   return {
@@ -206,6 +216,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   const steps = new TestSteps(() => run.nowMicros, redactor);
   const sim = new Script({ loop, tasks, programs, chaos, sweep, steps, sometimes, replay });
   const ended = (result: object | null): void => {
+    if (loop.hasResumed) return;
     if (result === null)
       loop.fail(
         new ScenarioError(`the body was killed with its machine '${BODY_MACHINE}'; kill a task of sim.spawn() instead`),
@@ -214,6 +225,14 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
     loop.guard(() => sweep.checkFinished());
     loop.end();
   };
+  let body: { readonly endedMicros: number; readonly sometimes: ScriptResult['sometimes'] } | undefined;
+  loop.afterBody = () => {
+    sweep.withdrawArmed();
+    const unfired = loop.failure === null && !sweep.isDry ? unfiredError(run) : null;
+    body = { endedMicros: run.nowMicros, sometimes: new Map(sometimes) };
+    if (unfired === null) sweep.checkRecovery();
+    else loop.failure = { error: unfired };
+  };
   loop.isCancelled = setup.runner.hasTestEnded;
   if (rerun?.isSheltered === true) setup.runner.shelter();
   loop.watchers.push(rejectFakeTimers, () => checkTracked(run));
@@ -221,10 +240,11 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   await watchRealWork(() => loop.complete());
   setup.runner.checkTest();
   sweep.withdrawArmed();
-  const [endedMicros, unfired] = [run.nowMicros, loop.failure === null && !sweep.isDry ? unfiredError(run) : null];
+  const unrecovered = loop.failure === null ? sweep.afterBody.failure : null;
+  const endedMicros = unrecovered?.atMicros ?? body?.endedMicros ?? run.nowMicros;
   // A run that ends right after a fault gets the long recovery phase, which costs more than the wait.
-  if (sweep.round !== null) run.advance(run.world.plan.changedAt + SETTLED_MICROS);
-  const [recording, own] = [run.recording(), loop.failure ?? (unfired && { error: unfired })];
+  if (sweep.round !== null || loop.hasResumed) run.advance(run.world.plan.changedAt + SETTLED_MICROS);
+  const [recording, own] = [run.recording(), loop.failure ?? unrecovered];
   const isShort = own === null && recording !== null && isTrusted(setup);
   const { isOk, end } = sweep.isDry ? unjudged(run) : isShort ? judged(run, recording) : finished(run);
   return {
@@ -241,7 +261,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
     recording,
     randomFaults: chaos.injected,
     sweep,
-    sometimes,
+    sometimes: body?.sometimes ?? sometimes,
     steps,
     origins: loop.origins,
     redact: (text) => redactor.text(text),

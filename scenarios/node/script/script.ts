@@ -3,7 +3,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { CLUSTER_KINDS } from '../../../sim/fault/clusterKinds.ts';
 import type { InteractiveRun, RunReport, Step, StrikeReport } from '../../../sim/index.ts';
-import { SETTLED_MICROS, isHealthy } from '../../../sim/run/live/liveState.ts';
+import { SETTLED_MICROS, type ServerState, isHealthy } from '../../../sim/run/live/liveState.ts';
 import { DURATION_MS_MAX } from '../../../sim/model/scenario.ts';
 import { isMissed } from '../../../sim/run/live/steps.ts';
 import { FREE_TEXT } from '../../../sim/base/schema/stored.ts';
@@ -21,6 +21,7 @@ import type { ScriptPrograms } from './program/programs.ts';
 import type { ScriptProcess } from './scriptProcess.ts';
 import type { NodeAddress, SentinelAccess, Simulation } from './simulation.ts';
 import type { EveryFault } from './sweep/everyFault.ts';
+import { SpareNeeded, isUnusedSpare, needsSpare } from './sweep/spareNode.ts';
 import type { Tasks } from './tasks.ts';
 import type { TestSteps } from './testSteps.ts';
 
@@ -77,7 +78,9 @@ export class Script extends Faults implements Simulation {
 
   get nodes(): NodeAddress[] {
     const { topology } = this.#run.world.scenario;
-    return this.state().servers.flatMap(({ name, kind }) => (kind === 'redis' ? [addressOf(topology, name)] : []));
+    const isListed = ({ name, kind }: ServerState): boolean =>
+      kind === 'redis' && !isUnusedSpare(this.#run.world, name);
+    return this.state().servers.flatMap((server) => (isListed(server) ? [addressOf(topology, server.name)] : []));
   }
 
   readonly state: Simulation['state'] = () => this.#run.state();
@@ -103,6 +106,7 @@ export class Script extends Faults implements Simulation {
   readonly inject = (step: Step): Promise<StrikeReport> =>
     this.#await(stepText(step), async () => {
       const run = this.#run;
+      if (needsSpare(run.world, step)) throw this.#parts.loop.fail(new SpareNeeded());
       this.#waits.mark();
       const injected = runOutsideScript(() => run.inject(withCurrentPrimary(run, step)));
       const { resolved, entry } = injected;
@@ -126,10 +130,10 @@ export class Script extends Faults implements Simulation {
 
   readonly everyFault: Simulation['everyFault'] = (work, options = {}) => {
     const origin = new Error();
-    return this.#await('everyFault', ({ simulated, loop }) =>
+    return this.#await('everyFault', (caller) =>
       this.#parts.sweep
-        .run({ machine: simulated.name, origin }, work, options, (ms) => this.#sleep(ms))
-        .catch((error: Error) => Promise.reject(loop.fail(withFrames(error, framesOf(origin))))),
+        .run({ caller, origin }, work, options, (ms) => this.#sleep(ms))
+        .catch((error: Error) => Promise.reject(caller.loop.fail(withFrames(error, framesOf(origin))))),
     );
   };
 

@@ -38,7 +38,7 @@ const rejectedIn = ({ origins, steps, redact, endedMicros }: ScriptResult): read
 export const toldTest = (result: ScriptResult, kept: readonly number[]): ToldTest => {
   const { failure, steps, origins, world, report, endedMicros } = result;
   const own = failure?.isInvariant === true ? null : { text: messageOf(failure?.error), origin: failure?.error };
-  const resent = origins.resent();
+  const [resent, { chores }] = [origins.resent(), result.sweep];
   const rejected = rejectedIn(result);
   const { escaped, error } = failure ?? {};
   const isUncaught = escaped === 'uncaught' && !isAssertion(error) && !(error instanceof ScenarioError);
@@ -47,6 +47,7 @@ export const toldTest = (result: ScriptResult, kept: readonly number[]): ToldTes
     ...(resent.length > 0 && { resent }),
     ...(rejected.length > 0 && { rejected }),
     ...(kept.length > 0 && { kept }),
+    ...(chores.length > 0 && { chores }),
   };
   const originOf = ({ kind, index }: TestAction): Error | null => {
     const entry = origins.log.entries[index];

@@ -88,7 +88,7 @@ const ofStrike = (
   index: number,
 ): readonly DraftAction[] => {
   const { atMs, endedMs, entry, resolved, targets = [], outcome } = strike;
-  if (atMs === null || resolved === null || microsOf(atMs) > endAt) return [];
+  if (atMs === null || resolved === null || microsOf(atMs) > endAt || test.chores?.includes(index)) return [];
   const step = report.explanation?.steps.find(({ planIndexes }) => planIndexes.includes(index));
   const [at, endedAt] = [microsOf(atMs), endedMs === undefined ? Infinity : microsOf(endedMs)];
   const armedAt = 'atMicros' in entry.when ? entry.when.atMicros : at;

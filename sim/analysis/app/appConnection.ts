@@ -100,6 +100,10 @@ export class AppConnectionTraffic {
     return this.isData && this.connectingSince === null && !this.isLeft;
   }
 
+  get isOpen(): boolean {
+    return this.isInUse && this.isPaired && this.isAwaited;
+  }
+
   /** Whether the commands ahead of `sent` have their replies. */
   isNext(sent: SentCommand): boolean {
     return (this.unanswered.get(this.answered + 1) ?? sent) === sent;

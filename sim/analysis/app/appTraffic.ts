@@ -135,6 +135,11 @@ export class AppTraffic implements AppRequestIndex {
     connection.server = this.context.serverAt(bytes(`${remoteAddress}:${remotePort}`));
   }
 
+  /** Returns the connections to data nodes that have not ended. */
+  openConnections(): readonly AppConnectionTraffic[] {
+    return [...this.connections.values()].filter(({ isOpen }) => isOpen);
+  }
+
   connectionAt(localPort: number): AppConnectionTraffic | undefined {
     return this.connections.get(localPort);
   }

@@ -50,6 +50,8 @@ export interface SavedTest {
   readonly rejected?: readonly RejectedCommand[];
   /** The indexes of the plan's steps that `everyFault` injected, or that shrinking could not remove. */
   readonly kept?: readonly number[];
+  /** The indexes of the steps with which `everyFault` has only prepared an outage, or cleaned up. They are not listed. */
+  readonly chores?: readonly number[];
 }
 
 /**

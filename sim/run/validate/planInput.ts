@@ -30,7 +30,7 @@ export type Target =
 /** A step of the plan: a fault or an action. */
 export type Strike =
   | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'power'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'kill'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'kill'; readonly target: Target; readonly forMs?: number; readonly with?: { readonly silently?: boolean }; readonly mayMiss?: boolean }
   | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'pause'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
   | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'slow'; readonly target: Target; readonly forMs?: number; readonly with: { readonly times: number }; readonly mayMiss?: boolean }
   | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'clockJump'; readonly target: Target; readonly with: { readonly byMs: number }; readonly mayMiss?: boolean }
@@ -40,7 +40,7 @@ export type Strike =
   | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'jitter'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly upToMs: number; readonly from?: Target; readonly to?: Target }; readonly mayMiss?: boolean }
   | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'lossy'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly percent: number; readonly from?: Target; readonly to?: Target }; readonly mayMiss?: boolean }
   | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'bandwidth'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly bytesPerSecond: number; readonly from?: Target; readonly to?: Target }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'reset'; readonly target?: Target; readonly with?: { readonly from?: Target; readonly to?: Target }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'reset'; readonly target?: Target; readonly with?: { readonly from?: Target; readonly to?: Target; readonly twice?: boolean }; readonly mayMiss?: boolean }
   | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'atCommand'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly command: string; readonly fault: 'requestLost' | 'replyLost' | 'delayed' | 'paused' | 'killed' | 'primaryLost'; readonly nth?: number; readonly untilMicros?: number; readonly withinMs?: number }; readonly mayMiss?: boolean }
   | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'silentNames'; readonly target?: Target; readonly forMs?: number; readonly mayMiss?: boolean }
   | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'slowNames'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly delayMs: number }; readonly mayMiss?: boolean }

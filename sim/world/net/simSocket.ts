@@ -74,6 +74,7 @@ export class SimSocket implements Connection, TurnWork {
   private isLeftToChild = false;
   private isSubmitted = false;
   private isWritableDue = false;
+  private isSilenced = false;
   private error: NetError | null = null;
 
   constructor(
@@ -170,7 +171,9 @@ export class SimSocket implements Connection, TurnWork {
     const intervalMicros = intervalMs === undefined ? undefined : Math.max(1, intervalMs) * MICROS_PER_MS;
     this.probes?.stop();
     this.probes =
-      this.state === CLOSED || idleMs <= 0 ? null : new KeepAlive(this, idleMs * MICROS_PER_MS, intervalMicros, probes);
+      this.state === CLOSED || this.isSilenced || idleMs <= 0
+        ? null
+        : new KeepAlive(this, idleMs * MICROS_PER_MS, intervalMicros, probes);
     this.probes?.arm();
   }
 
@@ -238,6 +241,17 @@ export class SimSocket implements Connection, TurnWork {
   sever(): void {
     this.fail('reset');
     this.out?.receiver.fail('reset');
+  }
+
+  /**
+   * Lets nothing more pass in either direction, not even a FIN or RST, as if a proxy in between kept the connection open.
+   * Keepalive does not detect that.
+   */
+  silence(): void {
+    this.isSilenced = true;
+    this.probes?.stop();
+    this.out?.hold();
+    this.in?.hold();
   }
 
   becomeWritable(): void {

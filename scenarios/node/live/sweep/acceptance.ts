@@ -7,13 +7,13 @@ import { inspect } from 'node:util';
 import type { Bytes } from '../../../../engine/index.ts';
 import { type Subject, patternFor } from '../../../../sim/analysis/app/traps/passage.ts';
 import { decodeUtf8Lossy } from '../../../../sim/base/text/decodeUtf8Lossy.ts';
-import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
 import { matchedKey, patternOf } from '../../../../sim/world/client/commands/commandPattern.ts';
-import type { AcceptedFailure, PlannedFault, SweptCommand } from './sweepPlan.ts';
+import { isOutage } from './round.ts';
+import type { AcceptedFailure, PlannedFault, SweepFault, SweptCommand, Trial } from './sweepPlan.ts';
 
 /** The part of an entry that is known before the fault is tried. */
 export interface AcceptedFault {
-  readonly fault: CommandFault;
+  readonly fault: SweepFault;
   readonly at?: string | undefined;
 }
 
@@ -35,8 +35,9 @@ const subjectsOf = ({ request, reply, whole }: SweptCommand): readonly Subject[]
 
 const matches = (at: string, { name, keys }: Subject): boolean => matchedKey(patternOf(at), name, keys) !== undefined;
 
-export const covers = ({ fault, at }: AcceptedFault, planned: PlannedFault): boolean =>
-  fault === planned.fault && (at === undefined || subjectsOf(planned.command).some((one) => matches(at, one)));
+export const covers = ({ fault, at }: AcceptedFault, planned: Trial): boolean =>
+  fault === planned.fault &&
+  (at === undefined || isOutage(planned) || subjectsOf(planned.command).some((one) => matches(at, one)));
 
 /**
  * Returns the `at` for the faults of one failure. It has `*` for the IDs in their keys, unless that would also cover

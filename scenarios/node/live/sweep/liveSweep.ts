@@ -117,7 +117,7 @@ export class LiveSweep {
       check();
     };
     // Skipping no time brings the run up to the real clock, and rejects if the deployment has stopped.
-    await round.finish({ sleep: (ms) => delay(ms).then(() => skip(0)), skip });
+    await round.finish({ sleep: (ms) => delay(ms).then(() => skip(0)), skip, act: (change) => live.act(change) });
     if (round.isUnhit)
       throw new LiveError(
         said`this round did not send the command ${round.aimed?.pattern ?? ''}, which the first round sent`,

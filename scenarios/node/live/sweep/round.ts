@@ -10,7 +10,11 @@ import { COMMAND_FAULTS } from '../../../../sim/fault/commandKind.ts';
 import type { InteractiveRun, StrikeReport } from '../../../../sim/index.ts';
 import { isHealthy } from '../../../../sim/run/live/liveState.ts';
 import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
+import type { World } from '../../../../sim/run/world.ts';
 import { atCommandStep } from '../faults.ts';
+import { HEALTHY_MS_MAX, OutageError, OutageSteps, type RoundClock, SERVER_POLL_MS } from './outageSteps.ts';
+import { FAILOVER_MS_MAX, type PlannedOutage, UNREPLACED, beginOutage } from './outages.ts';
+import { ListenerCounts } from './wire.ts';
 
 /** One fault at one command, as `atCommand` takes it. */
 export interface AimedFault {
@@ -21,25 +25,25 @@ export interface AimedFault {
   readonly forMs?: number;
 }
 
-/** How a round lets simulated time pass. */
-export interface RoundClock {
-  /** Waits while the clients are at work. */
-  sleep(ms: number): Promise<void>;
-  /** Waits for the servers, which needs no real time. */
-  skip(ms: number): Promise<void>;
-}
-
 /** The commands that are sent within this time after the code has finished still count as its own. */
 const TRAILING_MS = 10;
 const POLL_MS = 10;
-const SERVER_POLL_MS = 100;
+/** Stands for the tested code among the calls that repeat an outage. */
+const CALL_LINE = 'await Promise.allSettled([fn()]);';
 const RECONNECT_MS_MAX = 5000;
-/** How long a lost primary may stay unreplaced before the deployment is found not to fail over. */
-export const FAILOVER_MS_MAX = 180_000;
-const HEALTHY_MS_MAX = 60_000;
-/** The longest time that `finish` takes beyond the length of a delay or a pause. */
-export const recoveryMsMax = ({ fault }: AimedFault): number =>
-  2 * RECONNECT_MS_MAX + (fault === 'primaryLost' ? FAILOVER_MS_MAX + HEALTHY_MS_MAX : 0);
+/** A client that has backed off during an outage takes longer. */
+const OUTAGE_RECONNECT_MS_MAX = 10_000;
+
+export const isOutage = (fault: AimedFault | PlannedOutage): fault is PlannedOutage => 'isBefore' in fault;
+
+/** The longest time that a round takes beyond its code, and beyond the length of its fault. */
+export const recoveryMsMax = (fault: AimedFault | PlannedOutage): number =>
+  2 * RECONNECT_MS_MAX +
+  (isOutage(fault)
+    ? FAILOVER_MS_MAX + 3 * HEALTHY_MS_MAX
+    : fault.fault === 'primaryLost'
+      ? FAILOVER_MS_MAX + HEALTHY_MS_MAX
+      : 0);
 
 /** Returns the passages that `atCommand` counts for this fault, in order. */
 export const countedFor = (
@@ -57,23 +61,37 @@ export const countedFor = (
 
 export class Round {
   readonly aimed: AimedFault | null;
+  readonly outage: PlannedOutage | null;
+  /** The steps of the outage, once it has begun. */
+  outageSteps: OutageSteps | null = null;
+  /** The most listeners that each machine has had during the round. */
+  readonly listeners: ListenerCounts;
   /** All passages from the start of the round to the end of its recovery. */
   readonly passages: Passage[] = [];
   /** The requests that went to a primary which can be lost. */
   private readonly toPrimaries: Set<Passage> = new Set();
   private readonly run: InteractiveRun;
-  /** The index of the fault's step in the plan. */
-  readonly stepIndex: number;
+  private readonly stepIndex: number;
   /** The commands that may still await a reply. */
   private pending: SentCommand[] = [];
   /** When the tested code's time ended, and how many passages it had by then. */
   private end: { readonly atMicros: number; readonly count: number } | null = null;
 
-  /** Begins to record, and arms the fault. */
-  constructor(run: InteractiveRun, aimed: AimedFault | null) {
+  /** Resolves to a function that waits for the end of the outage. */
+  private begun: Promise<(() => Promise<void>) | undefined> | null = null;
+  private finished: Promise<void> | null = null;
+  private outageProblem: string | null = null;
+  /** Whether the latest passage may have added a listener. */
+  private isListening = false;
+
+  /** Begins to record, and arms a fault at a command. */
+  constructor(run: InteractiveRun, fault: AimedFault | PlannedOutage | null) {
     const { applications, plan } = run.world;
+    const aimed = fault === null || isOutage(fault) ? null : fault;
     this.run = run;
     this.aimed = aimed;
+    this.outage = fault !== null && isOutage(fault) ? fault : null;
+    this.listeners = new ListenerCounts(run.world);
     this.stepIndex = plan.length;
     applications.traps.missingConnections.clear();
     applications.traps.observers.add(this.observe);
@@ -83,6 +101,20 @@ export class Round {
       const { pattern, fault, machine, nth, forMs } = aimed;
       run.inject(atCommandStep(pattern, fault, { machine, nth, ...(forMs !== undefined && { forMs }) }));
     }
+  }
+
+  get world(): World {
+    return this.run.world;
+  }
+
+  /** Why the round shows nothing, or null: the deployment has not done what the fault needs. */
+  get whyVoid(): string | null {
+    return this.isUnreplaced ? UNREPLACED : this.outageProblem;
+  }
+
+  /** The indexes of the fault's steps in the plan. */
+  get stepIndexes(): readonly number[] {
+    return this.outageSteps?.main ?? (this.aimed === null ? [] : [this.stepIndex]);
   }
 
   /** The step of the fault, or undefined in the round without one. */
@@ -120,8 +152,33 @@ export class Round {
     return this.run.world.applications.traps.hits.has(passage);
   }
 
+  /** Takes the outage to the point at which the tested code begins. Check `whyVoid` afterwards. */
+  async begin(clock: RoundClock): Promise<void> {
+    if (this.outage === null) return;
+    this.outageSteps = new OutageSteps(this.run, clock);
+    const awaitClients = (): Promise<void> => this.awaitClients(clock.sleep);
+    await (this.begun = this.noteProblem(beginOutage(this.outageSteps, this.outage, awaitClients)));
+    this.outageSteps.lines.push(CALL_LINE);
+  }
+
   /** Call it when the tested code has finished. It resolves when assertions can begin. */
-  async finish({ sleep, skip }: RoundClock): Promise<void> {
+  finish(clock: RoundClock): Promise<void> {
+    return (this.finished ??= this.awaitRecovery(clock));
+  }
+
+  stop(): void {
+    this.run.world.applications.traps.observers.delete(this.observe);
+  }
+
+  private noteProblem<Result>(step: Promise<Result>): Promise<Result | undefined> {
+    return step.catch((error: unknown) => {
+      if (!(error instanceof OutageError)) throw error;
+      this.outageProblem = error.message;
+      return undefined;
+    });
+  }
+
+  private async awaitRecovery({ sleep, skip }: RoundClock): Promise<void> {
     const { run, aimed } = this;
     await sleep(TRAILING_MS);
     this.end = { atMicros: run.nowMicros, count: this.passages.length };
@@ -133,17 +190,18 @@ export class Round {
       while (isActive()) await skip(SERVER_POLL_MS);
       for (let ms = 0; ms < HEALTHY_MS_MAX && !isHealthy(run.world); ms += SERVER_POLL_MS) await skip(SERVER_POLL_MS);
     }
+    if (this.begun !== null) await this.noteProblem(this.begun.then((end) => end?.()));
     await this.awaitClients(sleep);
+    this.listeners.look();
     this.stop();
-  }
-
-  stop(): void {
-    this.run.world.applications.traps.observers.delete(this.observe);
   }
 
   private readonly observe = (passage: Passage): void => {
     const { traps } = this.run.world.applications;
     this.passages.push(passage);
+    const { command } = passage;
+    if (this.isListening || command?.isBlocking === true) this.listeners.look();
+    this.isListening = command?.name.endsWith('subscribe') === true;
     if (passage.side !== 'request' || passage.command === null) return;
     if (!passage.command.isBlocking) this.pending.push(passage.command);
     if (traps.failsOver && traps.applies('primaryLost', passage)) this.toPrimaries.add(passage);
@@ -154,9 +212,11 @@ export class Round {
     const { run } = this;
     const isAlive = (machine: string): boolean => run.world.process(machine)?.state !== 'dead';
     const { missingConnections } = run.world.applications.traps;
-    for (let [ms, calm] = [0, 0]; ms < RECONNECT_MS_MAX && calm < 2; ms += POLL_MS) {
+    const [limitMs, pollMs] =
+      this.outage === null ? [RECONNECT_MS_MAX, POLL_MS] : [OUTAGE_RECONNECT_MS_MAX, 5 * POLL_MS];
+    for (let [ms, calm] = [0, 0]; ms < limitMs && calm < 2; ms += pollMs) {
       const polledAt = run.nowMicros;
-      await sleep(POLL_MS);
+      await sleep(pollMs);
       this.pending = this.pending.filter(({ isOver, by, turnAt }) => !isOver && isAlive(by) && turnAt < Infinity);
       const isBusy =
         this.pending.some(({ sentAt }) => sentAt <= polledAt) ||

@@ -11,20 +11,27 @@ import { COMMAND_FAULTS, COMMAND_FAULT_NAMES } from '../../../../sim/fault/comma
 import { groupBy } from '../../../../sim/base/groupBy.ts';
 import { type SchemaFields, generated } from '../../../../sim/base/schema/field.ts';
 import { readAs } from '../../../../sim/base/schema/readField.ts';
-import { FREE_TEXT, listOf, record } from '../../../../sim/base/schema/stored.ts';
+import { FLAG, FREE_TEXT, listOf, record } from '../../../../sim/base/schema/stored.ts';
 import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
 import { patternFormProblem } from '../../../../sim/world/client/commands/commandPattern.ts';
 import { oneOfNames, predicateField } from '../../../authoring/checkOptions.ts';
 import { commandContent } from './commandContent.ts';
+import { OUTAGE_NAMES, type Outage, type PlannedOutage } from './outages.ts';
+import { planOutages } from './planOutages.ts';
 import { type AimedFault, type Round, countedFor } from './round.ts';
+
+/** A kind of fault that `sim.everyFault` tries. */
+export type SweepFault = CommandFault | Outage;
+
+const KINDS: readonly SweepFault[] = [...COMMAND_FAULT_NAMES, ...OUTAGE_NAMES];
 
 /** An entry of the option `accept` of `sim.everyFault`. */
 export interface AcceptedFailure {
   /** The kind of fault with which the test fails. */
-  readonly fault: CommandFault;
-  /** The commands at which it may, as a pattern of `sim.atCommand`. Default: all. */
+  readonly fault: SweepFault;
+  /** The commands at which it may, as a pattern of `sim.atCommand`. Default: all. An outage takes none. */
   readonly at?: string;
-  /** A pattern for the error's message, or a part of it. Default: any error. */
+  /** A pattern for the error's message, or a part of it. Default: any error but a failed recovery. */
   readonly error?: RegExp | string;
   /** Why the failure is accepted. The line of a pass prints it. */
   readonly reason: string;
@@ -32,17 +39,19 @@ export interface AcceptedFailure {
 
 /** Options for the `everyFault` method of `Simulation`. */
 export interface EveryFaultOptions {
-  /** The faults to try at each command. Default: all that apply. */
-  readonly kinds?: readonly CommandFault[];
+  /** The faults at commands and the outages to try. Default: all that apply. */
+  readonly kinds?: readonly SweepFault[];
   /** The lengths with which each delay and each pause is tried. Default: 200 ms, 3 s and 40 s. */
   readonly lengthsMs?: readonly number[];
   /** At how many of the commands that are alike the faults are tried, or `Infinity` for all. Default: 3. */
   readonly repeats?: number;
   /** The known failures, which do not fail the test. An entry that matches no failure does. */
   readonly accept?: readonly AcceptedFailure[];
+  /** Whether the function is called again after the body, to check that it has recovered. Default: true. */
+  readonly recovery?: boolean;
 }
 
-const KIND = oneOfNames(said`fault at a command`, COMMAND_FAULT_NAMES);
+const KIND = oneOfNames(said`fault`, KINDS);
 
 const PATTERN = generated('', (value, path) => {
   const problem = patternFormProblem(readAs<string>(FREE_TEXT, value, path));
@@ -50,7 +59,7 @@ const PATTERN = generated('', (value, path) => {
   return value;
 });
 
-const ACCEPTED_FAILURE = record(
+const ENTRY = record(
   {
     fault: KIND,
     reason: predicateField('a text that is not blank', (value) => typeof value === 'string' && value.trim() !== ''),
@@ -64,9 +73,17 @@ const ACCEPTED_FAILURE = record(
   },
 );
 
+const ACCEPTED_FAILURE = generated('', (value, path) => {
+  const { fault, at } = readAs<AcceptedFailure>(ENTRY, value, path);
+  if (at !== undefined && OUTAGE_NAMES.some((name) => name === fault))
+    throw new ScenarioError(said`${path}.at: ${fault} is an outage, which begins at no command; remove at`);
+  return value;
+});
+
 export const EVERY_FAULT_OPTIONS: SchemaFields = {
   kinds: listOf(KIND, Infinity, 1),
   accept: listOf(ACCEPTED_FAILURE),
+  recovery: FLAG,
   lengthsMs: listOf(
     predicateField(
       'a number of milliseconds from 1 to one day',
@@ -105,12 +122,16 @@ export interface PlannedFault extends AimedFault {
   readonly needsMachine: boolean;
 }
 
+/** What one run of a sweep injects. */
+export type Trial = PlannedFault | PlannedOutage;
+
 export interface SweepPlan {
   readonly faults: readonly PlannedFault[];
+  readonly outages: readonly PlannedOutage[];
   /** The number of commands that were sent or answered. */
   readonly seen: number;
-  /** The wanted kinds of fault that apply to no command. */
-  readonly untried: readonly CommandFault[];
+  /** The wanted kinds of fault that apply nowhere. `resharded` counts only if it was asked for. */
+  readonly untried: readonly SweepFault[];
   /** The commands that were left out as repeats, by pattern. */
   readonly repeats: ReadonlyMap<string, number>;
   /** The faults that were left out, because the test's own `atCommand` begins at the same point. */
@@ -190,7 +211,7 @@ const applies = (fault: CommandFault, command: SweptCommand, round: Round, targe
 };
 
 export const planSweep = (round: Round, options: EveryFaultOptions, targets: SweepTargets): SweepPlan => {
-  const { kinds = COMMAND_FAULT_NAMES, lengthsMs = LENGTHS_MS, repeats = REPEATS } = options;
+  const { kinds = KINDS, lengthsMs = LENGTHS_MS, repeats = REPEATS } = options;
   const lengths = [...new Set(lengthsMs.map(Math.round))].sort((left, right) => left - right);
   const commands = commandsOf(round.own);
   const groups = groupBy(commands, (command) => likenessOf(command, targets));
@@ -214,7 +235,10 @@ export const planSweep = (round: Round, options: EveryFaultOptions, targets: Swe
   });
   const isTaken = ({ command, fault }: PlannedFault): boolean =>
     round.isHit(command[COMMAND_FAULTS[fault].side] as Passage);
-  const untried = kinds.filter((kind) => all.every(({ fault }) => fault !== kind));
+  const outages = planOutages(round).filter(({ fault }) => kinds.includes(fault));
+  const untried = kinds.filter(
+    (kind) => [...all, ...outages].every(({ fault }) => fault !== kind) && (kind !== 'resharded' || kinds !== KINDS),
+  );
   const [faults, taken] = [all.filter((one) => !isTaken(one)), all.filter(isTaken)];
-  return { faults, untried, seen: commands.length, repeats: leftOut, taken };
+  return { faults, outages, untried, seen: commands.length, repeats: leftOut, taken };
 };

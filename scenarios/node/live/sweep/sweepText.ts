@@ -3,10 +3,11 @@ import { ErrorReply, NULL_ARRAY, type Reply, Status } from '../../../../engine/i
 import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 import type { SentCommand } from '../../../../sim/analysis/app/appTraffic.ts';
 import type { Passage } from '../../../../sim/analysis/app/traps/passage.ts';
-import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
+import { groupBy } from '../../../../sim/base/groupBy.ts';
 import { isDetour } from './errorReplies.ts';
-import { type Round, countedFor } from './round.ts';
-import type { PlannedFault, SweepPlan } from './sweepPlan.ts';
+import type { PlannedOutage } from './outages.ts';
+import { type Round, countedFor, isOutage } from './round.ts';
+import type { PlannedFault, SweepFault, SweepPlan, Trial } from './sweepPlan.ts';
 
 const PATTERNS_SHOWN = 3;
 
@@ -47,6 +48,25 @@ export const faultSentence = (planned: PlannedFault, length: string = lengthText
         : `${executed}, and the process on '${machine}' was killed before it read the reply.`;
     case 'primaryLost':
       return 'The primary replied and crashed before it replicated the write, and a replica took its place.';
+  }
+};
+
+/** Names an outage, as in `restarted for 8 s` or `demoted, in the group of cache`. */
+export const outageText = ({ fault, forMs, group }: PlannedOutage): string =>
+  `${fault}${forMs === undefined ? '' : ` for ${lengthText(forMs)}`}${group === null ? '' : `, in the group of ${group}`}`;
+
+export const outageSentence = ({ fault, primary, isBefore }: PlannedOutage): string => {
+  switch (fault) {
+    case 'restarted':
+      return `The servers stopped cleanly, and returned with their data, but without scripts or connections. The call began ${isBefore ? 'afterwards' : 'while they were down'}.`;
+    case 'resetTwice':
+      return 'As the call began, the connections were reset, and then their successors during the handshake.';
+    case 'demoted':
+      return `Before the call, a planned failover made the primary ${primary} a replica.`;
+    case 'silent':
+      return `Before the call, the primary ${primary} stopped replying, and was replaced. Its connections stayed open and silent.`;
+    case 'resharded':
+      return `The call began while the slot of its first key was moving from ${primary} to another node.`;
   }
 };
 
@@ -141,20 +161,36 @@ export const takenSentence = (plans: readonly SweepPlan[]): string => {
     : `Left out: ${counted(taken.length, 'fault')} at ${commands}, where the test's own fault begins.`;
 };
 
-const NEEDS: readonly (readonly [CommandFault, string])[] = [
+const NEEDS: readonly (readonly [SweepFault, string])[] = [
   ['paused', 'a task of sim.spawn'],
   ['killed', 'a task that the function spawns'],
   ['primaryLost', 'a write on a deployment that fails over'],
+  ['demoted', 'a deployment that fails over'],
+  ['silent', 'a deployment that fails over'],
+  ['resharded', 'a key in a cluster'],
 ];
 
 /** Says which of the wanted kinds applied to no command, and what they need, or returns ''. */
 export const untriedSentence = (plans: readonly SweepPlan[]): string => {
   const untried = NEEDS.filter(([fault]) => plans.some((plan) => plan.untried.includes(fault)));
-  return untried.length === 0
-    ? ''
-    : `Not tried: ${untried.map(([fault, needs]) => `${fault} (needs ${needs})`).join(', ')}.`;
+  const parts = groupBy(untried, ([, needs]) => needs).map(
+    (same) =>
+      `${listText(
+        same.map(([fault]) => fault),
+        'and',
+      )} (${same.length === 1 ? 'needs' : 'need'} ${same[0][1]})`,
+  );
+  return untried.length === 0 ? '' : `Not tried: ${parts.join(', ')}.`;
 };
 
-/** Counts faults and their commands, as in `12 faults at 2 commands`. */
-export const sweptText = (faults: readonly PlannedFault[]): string =>
-  `${counted(faults.length, 'fault')} at ${counted(new Set(faults.map(({ command }) => command)).size, 'command')}`;
+export const atCommands = (trials: readonly Trial[]): readonly PlannedFault[] =>
+  trials.filter((trial): trial is PlannedFault => !isOutage(trial));
+
+/** Counts faults and their commands, as in `12 faults at 2 commands` or `15 faults (12 at 2 commands, 3 outages)`. */
+export const sweptText = (trials: readonly Trial[]): string => {
+  const faults = atCommands(trials);
+  const commands = counted(new Set(faults.map(({ command }) => command)).size, 'command');
+  const [all, outages] = [counted(trials.length, 'fault'), counted(trials.length - faults.length, 'outage')];
+  if (faults.length === trials.length) return `${all} at ${commands}`;
+  return `${all} (${faults.length === 0 ? '' : `${faults.length.toLocaleString('en-US')} at ${commands}, `}${outages})`;
+};

@@ -1,11 +1,11 @@
 /** The failures of a `simulate()` test as data, for reporters and scripts. */
-import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
+import type { SweepFault } from '../../live/sweep/sweepPlan.ts';
 
 /** One way in which a test has failed. Its texts are redacted. */
 export interface TestFailure {
   readonly seed: number;
   /** The fault of `sim.everyFault`, or null if the test fails without one. */
-  readonly fault: CommandFault | null;
+  readonly fault: SweepFault | null;
   /** The value of `FAULTLINE_FAULT` that repeats it, or null. */
   readonly faultNumber: number | null;
   /** The name and first key of the command that the fault has hit, such as `DECR stock`, or null. */

@@ -20,6 +20,8 @@ import type { SweepTarget, SweptCall } from './everyFault.ts';
  */
 export type Acceptance = 'accepted' | 'refused' | 'otherError' | 'unlisted';
 
+type Failure = NonNullable<ScriptResult['failure']>;
+
 interface Use {
   readonly entry: AcceptedFailure;
   readonly origin: Error;
@@ -32,12 +34,17 @@ const STALE_REASONS = {
   tried: 'Its fault was tried, and the test no longer fails in this way. If the bug is fixed, remove the entry.',
 } as const;
 
-const matchesError = ({ error: wanted }: AcceptedFailure, result: ScriptResult): boolean => {
-  const { error } = result.failure ?? {};
-  return [failureText(error, result), withoutAnsi(messageOf(error))].some((text) =>
-    wanted === undefined || typeof wanted === 'string' ? text.includes(wanted ?? '') : text.search(wanted) >= 0,
-  );
-};
+/** A failed recovery is a second way to fail, which an entry must name. */
+const matchesError = (
+  { error: wanted }: AcceptedFailure,
+  { error, isRecovery }: Failure,
+  result: ScriptResult,
+): boolean =>
+  wanted === undefined
+    ? isRecovery !== true
+    : [failureText(error, result), withoutAnsi(messageOf(error))].some((text) =>
+        typeof wanted === 'string' ? text.includes(wanted) : text.search(wanted) >= 0,
+      );
 
 export class AcceptedFailures {
   /** The entries by their text and the lines that call `sim.everyFault`, since each run creates them again. */
@@ -62,11 +69,11 @@ export class AcceptedFailures {
     this.usesByCall.set(call, uses);
   }
 
-  /** Notes a run with a fault, and judges its failure. */
-  judge({ call, fault }: SweepTarget, result: ScriptResult): Acceptance {
+  /** Notes a run with a fault, and judges one of its failures. */
+  judge({ call, fault }: SweepTarget, result: ScriptResult, failure: Failure | null = result.failure): Acceptance {
     const covering = (this.usesByCall.get(call) ?? []).filter(({ entry }) => covers(entry, fault));
     if (covering.length === 0 || !result.sweep.hasInjected) return 'unlisted';
-    const matching = result.failure === null ? [] : covering.filter(({ entry }) => matchesError(entry, result));
+    const matching = failure === null ? [] : covering.filter(({ entry }) => matchesError(entry, failure, result));
     for (const use of covering) use.state = matching.includes(use) || use.state === 'matched' ? 'matched' : 'tried';
     return matching.length === 0 ? 'otherError' : result.runner.hasRecorded ? 'refused' : 'accepted';
   }

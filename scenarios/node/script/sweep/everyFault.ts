@@ -1,33 +1,42 @@
 /** `sim.everyFault` within one run of a body: it runs the function as a round, with the run's one fault or with none. */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
-import { MICROS_PER_SECOND } from '../../../../engine/core/units.ts';
+import { MICROS_PER_MS, MICROS_PER_SECOND } from '../../../../engine/core/units.ts';
+import { isHealthy } from '../../../../sim/run/live/liveState.ts';
 import { armedSteps } from '../../../../sim/run/live/steps.ts';
 import { FUNCTION, checkArgument, checkOptions } from '../../../authoring/checkOptions.ts';
+import type { RoundClock } from '../../live/sweep/outageSteps.ts';
 import { Round, recoveryMsMax } from '../../live/sweep/round.ts';
 import {
   type AcceptedFailure,
   EVERY_FAULT_OPTIONS,
   type EveryFaultOptions,
-  type PlannedFault,
   type SweepPlan,
+  type Trial,
   planSweep,
 } from '../../live/sweep/sweepPlan.ts';
 import { counted, takenSentence } from '../../live/sweep/sweepText.ts';
 import { callPath } from '../callPath.ts';
+import { framesOf, withFrames } from '../callSites.ts';
 import type { CommandOrigins } from '../commandOrigins.ts';
 import { runOutsideScript } from '../context.ts';
-import { inexcusableIn, isOfClient } from '../errorKinds.ts';
+import { inexcusableIn, isAssertion, isOfClient } from '../errorKinds.ts';
 import { withText } from '../errorText.ts';
-import type { EventLoop } from '../eventLoop.ts';
+import { type EventLoop, PHASE } from '../eventLoop.ts';
 import type { ScriptPrograms } from '../program/programs.ts';
+import type { ScriptProcess } from '../scriptProcess.ts';
 import { BODY_MACHINE, type ScriptTask, type Tasks } from '../tasks.ts';
 import type { RunnerState } from '../testRunner/runnerState.ts';
+import { AfterBody, type FaultedRun } from './afterBody.ts';
 import { watchClientFailures } from './clientFailures.ts';
+import type { Baseline, RepeatedFunction } from './recoveryCheck.ts';
+import { periodText, uncheckedSentence } from './recoveryText.ts';
 
 /** The fault of a run, and the call of `sim.everyFault` that it belongs to. */
 export interface SweepTarget {
   readonly call: SweptCall;
-  readonly fault: PlannedFault;
+  readonly fault: Trial;
+  /** What later calls do without a fault, or null if the recovery is not checked. */
+  readonly baseline: Baseline | null;
 }
 
 /** The calls of `sim.everyFault` that a dry run skips. */
@@ -56,6 +65,7 @@ export interface SweptCall {
   readonly plan: SweepPlan;
   readonly origins: CommandOrigins;
   readonly value: unknown;
+  readonly tookMs: number;
   /** The ways in which the calls of clients fail even without a fault. */
   readonly clientFailures: ReadonlySet<string>;
   /** The faults of `sim.atCommand` that are still armed after the call, and so are meant for later commands. */
@@ -69,6 +79,12 @@ const FLOOD_COMMANDS = 2000;
 const FLOOD_FACTOR = 10;
 /** The commands in one second that end a dry run, which may come before the run that shows what is usual. */
 const DRY_FLOOD_COMMANDS = 10_000;
+
+/** How long a function may take after an outage, beyond twice its usual time. */
+const SETTLING_MS = 120_000;
+
+/** The body of a run that has failed is not resumed for the recovery check. */
+const never = (): Promise<never> => new Promise(() => {});
 
 export const missedError = (): Error =>
   new ScenarioError(
@@ -106,8 +122,9 @@ export class EveryFault {
   /** The round that had the run's fault, and how its function ended. */
   round: Round | null = null;
   outcome: PromiseSettledResult<unknown> | null = null;
-  /** Whether the run was given up, because no replica replaced the lost primary. */
-  isUnreplaced = false;
+  /** Why the run was given up, if the deployment has not done what its fault needs. */
+  whyVoid: string | null = null;
+  readonly afterBody: AfterBody;
   /** The rejections that no failed call of a client explains, and that the body has not looked at. */
   readonly unanswered: Set<PromiseSettledResult<unknown>> = new Set();
   /** Whether a function was skipped, and whether the body has read the value that was reported in its place. */
@@ -123,6 +140,9 @@ export class EveryFault {
   private readonly skip: Skip | null;
   /** Whether the run prints the test's output. */
   private readonly isShown: boolean;
+  private readonly functions: RepeatedFunction[] = [];
+  /** Waits until the run's fault is over. */
+  private finishFault: FaultedRun['finish'] | null = null;
   private count = 0;
   private isRunning = false;
 
@@ -137,12 +157,18 @@ export class EveryFault {
     this.target = run.target ?? null;
     this.skip = run.skip ?? null;
     this.isShown = !loop.isSilent;
+    this.afterBody = new AfterBody(loop, runner);
     // The previous dry run has printed what comes before the call that it skipped.
     loop.isSilent ||= (this.skip?.from ?? 0) > 0;
   }
 
   get hasBegun(): boolean {
     return this.count > 0;
+  }
+
+  /** The indexes of the plan's steps that only prepare an outage, clean up or read. */
+  get chores(): readonly number[] {
+    return [...(this.round?.outageSteps?.chores ?? []), ...this.afterBody.steps.chores];
   }
 
   /** Whether the run's fault has begun. */
@@ -155,7 +181,7 @@ export class EveryFault {
    * commands, and they must then neither fail the test nor hit its assertions.
    */
   withdrawArmed(kept: ReadonlySet<string> = new Set()): void {
-    if (!this.hasInjected) return;
+    if (!this.hasInjected && !this.loop.hasResumed) return;
     for (const [index, text] of armedFaults(this.loop)) if (!kept.has(text)) this.loop.run.world.plan.withdraw(index);
   }
 
@@ -169,9 +195,38 @@ export class EveryFault {
     for (const outcome of this.unanswered) throw (outcome as PromiseRejectedResult).reason;
   }
 
+  /** Call it after the body. It resumes the event loop if the recovery can be learned or checked. */
+  checkRecovery(): void {
+    const { loop, target, round, finishFault, afterBody, functions } = this;
+    const { error, escaped } = loop.failure ?? {};
+    if (this.isDry || !this.hasBegun) return;
+    if (target === null) {
+      if (functions.length === 0) afterBody.remark = uncheckedSentence('the option recovery is false');
+      else if (loop.failure === null) afterBody.begin(functions, null);
+      return;
+    }
+    const { baseline, call, fault } = target;
+    if (baseline === null || round === null || finishFault === null || !this.hasInjected || this.whyVoid !== null)
+      return;
+    const hasCrashed = escaped === 'uncaught' && !isAssertion(error);
+    const isStuck = this.isFlooded || loop.isAbandoned || (this.isRunning && error instanceof ScenarioError);
+    if (hasCrashed || isStuck || loop.run.checkLimits() !== null) {
+      afterBody.remark = 'Not checked: the recovery after a hang, a flood or an unhandled error that is accepted.';
+      return;
+    }
+    const killed = fault.fault === 'killed' ? fault.machine : null;
+    afterBody.begin(functions, {
+      baseline,
+      origin: call.origin,
+      listeners: round.listeners,
+      killed,
+      finish: finishFault,
+    });
+  }
+
   /** Runs the function on the caller's machine. Its errors fail the test, also if they are caught. */
   async run<Result>(
-    { machine, origin }: { readonly machine: string; readonly origin: Error },
+    { caller, origin }: { readonly caller: ScriptProcess; readonly origin: Error },
     work: () => Result,
     options: EveryFaultOptions,
     sleep: (ms: number) => Promise<void>,
@@ -179,32 +234,38 @@ export class EveryFault {
     const { loop, target } = this;
     checkArgument('sim.everyFault', 'the first argument', work, FUNCTION);
     checkOptions('sim.everyFault', options, EVERY_FAULT_OPTIONS);
+    if (loop.hasResumed) return never();
     if (this.isRunning)
       throw new ScenarioError(
         'sim.everyFault: another call is still running; put the concurrent work into one function',
       );
     const index = this.count++;
     if (this.skip !== null) loop.isSilent = !this.isShown || index !== this.skip.from - 1;
+    const clock = { sleep, skip: sleep, act: runOutsideScript };
     if (this.skip !== null && index >= this.skip.from)
-      return this.runDry(this.skip.values?.[index] as Awaited<Result>, sleep);
+      return this.runDry(this.skip.values?.[index] as Awaited<Result>, clock);
     const own = target?.call.index === index ? target : null;
     const round = runOutsideScript(() => new Round(loop.run, own?.fault ?? null));
     const [origins, firstTask] = [loop.origins, this.tasks.started.length];
     const peak = { commands: 0 };
     if (own !== null) this.watch(round, own);
     else if (target === null) this.countCommands((count) => (peak.commands = Math.max(peak.commands, count)));
-    const restarted = own?.fault.fault === 'killed' ? this.programs.restartAfterKill(own.fault.machine) : null;
-    const stopWatching = watchClientFailures(loop, round);
+    const repeated = { index, caller, work, tookMs: 0 };
+    if (options.recovery !== false) this.functions.push(repeated);
     this.isRunning = true;
+    if (round.outage !== null) await this.beginOutage(round, own as SweepTarget, clock);
+    const [stopWatching, fromMicros] = [watchClientFailures(loop, round), loop.run.nowMicros];
     loop.unsettled = 'the function of sim.everyFault';
     const [settled] = await Promise.allSettled([(async (): Promise<Awaited<Result>> => await work())()]);
+    if (loop.hasResumed) return never();
     loop.unsettled = null;
+    repeated.tookMs = (loop.run.nowMicros - fromMicros) / MICROS_PER_MS;
     const failures = stopWatching();
     const isArmedHit = target === null && round.passages.some((passage) => round.isHit(passage));
     const usual = isArmedHit ? new Set<string>() : (target?.call.clientFailures ?? null);
     const outcome = this.judge(settled, own, this.tasks.started.slice(firstTask), { failures, usual });
-    await round.finish({ sleep, skip: sleep });
-    await restarted?.();
+    await (own === null ? round.finish(clock) : this.finishFault?.(clock));
+    if (loop.hasResumed || round.whyVoid !== null) return never();
     this.isRunning = false;
     if (round.isUnhit) throw missedError();
     if (own !== null) this.withdrawArmed(own.call.armedLater);
@@ -213,24 +274,40 @@ export class EveryFault {
       const value = outcome.status === 'fulfilled' ? outcome.value : undefined;
       const armedLater = new Set(armedFaults(loop).map(([, text]) => text));
       const call = { index, origin, accept: options.accept ?? [], round, origins, peak, value, armedLater };
-      this.plan({ ...call, clientFailures: usual ?? failures }, options, machine, spawned);
+      const { tookMs } = repeated;
+      this.plan({ ...call, tookMs, clientFailures: usual ?? failures }, options, caller.simulated.name, spawned);
     }
     return this.unanswered.has(outcome)
       ? observed(outcome, ['status', 'reason'], () => this.unanswered.delete(outcome))
       : outcome;
   }
 
+  /** Resolves when the function is to begin. It then has until two minutes after the outage. */
+  private async beginOutage(round: Round, { call, fault }: SweepTarget, clock: RoundClock): Promise<void> {
+    const { loop } = this;
+    await round.begin(clock);
+    if (loop.hasResumed || round.whyVoid !== null) return never();
+    const limitMs = SETTLING_MS + 2 * call.tookMs + (round.outage?.isBefore ? 0 : (fault.forMs ?? 0));
+    loop.extendLimit(limitMs);
+    loop.schedule(
+      Math.ceil(limitMs * MICROS_PER_MS),
+      () => {
+        if (this.outcome !== null || loop.hasResumed) return;
+        const message = `${periodText(isHealthy(round.world))}, and the function did not settle`;
+        loop.fail(withFrames(new ScenarioError(message), framesOf(call.origin)));
+      },
+      PHASE.timers,
+    );
+  }
+
   /** Takes the place of a call in a dry run. As much time passes as after a function that ends at once. */
-  private async runDry<Value>(
-    value: Value,
-    sleep: (ms: number) => Promise<void>,
-  ): Promise<PromiseFulfilledResult<Value>> {
+  private async runDry<Value>(value: Value, clock: RoundClock): Promise<PromiseFulfilledResult<Value>> {
     if (!this.isDry) {
       this.isDry = true;
       this.endFlood(DRY_FLOOD_COMMANDS);
       this.runner.defer();
     }
-    await runOutsideScript(() => new Round(this.loop.run, null)).finish({ sleep, skip: sleep });
+    await runOutsideScript(() => new Round(this.loop.run, null)).finish(clock);
     return observed({ status: 'fulfilled', value }, ['value'], () => (this.hasReadValue = true));
   }
 
@@ -245,9 +322,10 @@ export class EveryFault {
     tasks: readonly ScriptTask[],
     { failures, usual }: { readonly failures: ReadonlySet<string>; readonly usual: ReadonlySet<string> | null },
   ): PromiseSettledResult<Value> {
-    const isKilled = own?.fault.fault === 'killed' && isCutShort(tasks, own.fault.machine);
+    const killed = own?.fault.fault === 'killed' ? own.fault.machine : null;
+    const isKilled = killed !== null && isCutShort(tasks, killed);
     if (settled.status === 'fulfilled') {
-      const reason = isKilled ? new Error(`the task on '${own.fault.machine}' was killed`) : null;
+      const reason = isKilled ? new Error(`the task on '${killed}' was killed`) : null;
       const outcome = reason === null ? settled : ({ status: 'rejected', reason } as const);
       if (own !== null) this.outcome = outcome;
       return outcome;
@@ -281,11 +359,12 @@ export class EveryFault {
       throw new ScenarioError(
         'sim.everyFault: the function sent no command, so no fault was tried. It must return a promise for its work; handshakes, PING and commands to sentinels do not count',
       );
-    if (plan.faults.length === 0 && plan.taken.length > 0)
+    const count = plan.faults.length + plan.outages.length;
+    if (count === 0 && plan.taken.length > 0)
       throw new ScenarioError(`sim.everyFault: no fault was tried. ${takenSentence([plan])}`);
-    if (plan.faults.length === 0)
+    if (count === 0)
       throw new ScenarioError(
-        `sim.everyFault: none of the kinds applies to the function's ${counted(plan.seen, 'command')}. paused needs a program or a task of sim.spawn, killed a program or a task that the function spawns, and primaryLost a write on a deployment that fails over`,
+        `sim.everyFault: none of the kinds applies to the function's ${counted(plan.seen, 'command')}. paused needs a program or a task of sim.spawn, killed a program or a task that the function spawns, primaryLost a write on a deployment that fails over, demoted and silent such a deployment, and resharded a key in a cluster`,
       );
     this.calls.push({ ...call, plan });
   }
@@ -297,9 +376,16 @@ export class EveryFault {
     loop.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
     this.endFlood(FLOOD_COMMANDS + FLOOD_FACTOR * call.peak.commands);
     loop.watchers.push(() => {
-      this.isUnreplaced ||= loop.failure === null && round.isUnreplaced;
-      if (this.isUnreplaced) throw new ScenarioError('no replica replaced the primary');
+      if (loop.failure === null && !loop.hasResumed) this.whyVoid = round.whyVoid;
+      if (this.whyVoid !== null) throw new ScenarioError(this.whyVoid);
     });
+    const restarted = fault.fault === 'killed' ? this.programs.restartAfterKill(fault.machine) : null;
+    this.finishFault = async (clock) => {
+      if (loop.hasResumed) loop.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
+      await round.finish(clock);
+      await restarted?.();
+      return round.whyVoid === null;
+    };
   }
 
   /** From now on, fails the run if this many commands are sent within a second. */

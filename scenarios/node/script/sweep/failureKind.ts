@@ -2,7 +2,8 @@
 import { BYTES_PER_MIB } from '../../../../engine/core/units.ts';
 import type { TestAction } from '../../../../sim/model/results/testActions.ts';
 import { messageShape } from '../../live/sweep/acceptance.ts';
-import type { PlannedFault } from '../../live/sweep/sweepPlan.ts';
+import { isOutage } from '../../live/sweep/round.ts';
+import type { Trial } from '../../live/sweep/sweepPlan.ts';
 import { reactionSentence } from '../../live/sweep/sweepText.ts';
 import { callPath } from '../callPath.ts';
 import { sourceLineOf } from '../commandOrigins.ts';
@@ -20,7 +21,7 @@ import type { SweepTarget } from './everyFault.ts';
  * source lines. All but `faults` is of the first.
  */
 export interface FailureKind {
-  readonly faults: PlannedFault[];
+  readonly faults: Trial[];
   /** The value of `FAULTLINE_FAULT` that repeats it. */
   readonly number: number;
   readonly acceptance: Acceptance;
@@ -33,6 +34,11 @@ export interface FailureKind {
   readonly sequel: readonly string[] | null;
   /** The error's message on one line. */
   readonly message: string;
+  /** The message of a failed recovery, if the run has failed in another way too. */
+  readonly unrecovered: string | null;
+  /** The calls of `sim` that repeat an outage. */
+  readonly calls: readonly string[];
+  readonly isRecovery: boolean;
   /** What the test did. Only the first kind of failure has this. */
   readonly actions: readonly TestAction[];
   /** The recording, or null if none is wanted. */
@@ -59,28 +65,49 @@ const outcomeSentence = (result: ScriptResult): string => {
 };
 
 /** Returns a text that is equal for the failures that are listed as one. */
-export const failureKeyOf = (result: ScriptResult, { call, fault }: SweepTarget): string => {
-  const { shape, whole } = fault.command;
-  const lines = whole.command && callPath(call.origins.originOf(whole.command));
+export const failureKeyOf = (
+  result: ScriptResult,
+  { call, fault }: SweepTarget,
+  unrecovered: string | null,
+): string => {
+  const sent = isOutage(fault) ? null : fault.command.whole.command;
+  const [shape, lines] = [isOutage(fault) ? fault : fault.command.shape, sent && callPath(call.origins.originOf(sent))];
   const message = result.failure?.isInvariant ? '' : messageShape(failureText(result.failure?.error, result));
-  return JSON.stringify([call.index, shape, lines, fault.fault, signatureOf(result), message]);
+  return JSON.stringify([
+    call.index,
+    shape,
+    lines,
+    fault.fault,
+    signatureOf(result),
+    message,
+    messageShape(unrecovered ?? ''),
+  ]);
 };
 
 /** Describes a failure, and saves its run. `isFirst` is set for the first failure of a sweep. */
 export const failureKindOf = (
   setup: FailureSetup,
   result: ScriptResult,
-  { call, fault, number, acceptance }: SweepTarget & Pick<FailureKind, 'number' | 'acceptance'>,
+  {
+    call,
+    fault,
+    number,
+    acceptance,
+    unrecovered,
+  }: SweepTarget & Pick<FailureKind, 'number' | 'acceptance' | 'unrecovered'>,
   isFirst: boolean,
 ): FailureKind => {
   const [{ round, hasInjected }, { error } = {}] = [result.sweep, result.failure ?? undefined];
-  const { sent } = fault.command;
+  const sent = isOutage(fault) ? null : fault.command.sent;
   const isSaved = setup.files !== null && setup.files.written < SAVED_LENGTH_MAX;
-  const told = isFirst || isSaved ? toldTest(result, round === null ? [] : [round.stepIndex]) : null;
+  const told = isFirst || isSaved ? toldTest(result, round?.stepIndexes ?? []) : null;
   return {
     faults: [],
     number,
     acceptance,
+    unrecovered,
+    calls: round?.outageSteps?.lines ?? [],
+    isRecovery: result.failure?.isRecovery === true,
     isRecorded: result.runner.hasRecorded,
     error,
     line: sent === null ? undefined : sourceLineOf(call.origins.originOf(sent)),

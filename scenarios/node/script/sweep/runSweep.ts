@@ -1,20 +1,20 @@
 /** Runs a body again for each fault that its run without a fault has planned, and keeps each kind of failure. */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { failuresOf } from '../../../../sim/run/failures.ts';
-import { FAILOVER_MS_MAX } from '../../live/sweep/round.ts';
-import type { PlannedFault, SweepPlan } from '../../live/sweep/sweepPlan.ts';
+import { isOutage } from '../../live/sweep/round.ts';
+import type { SweepPlan, Trial } from '../../live/sweep/sweepPlan.ts';
 import {
   counted,
-  lengthText,
+  outageText,
   repeatsSentence,
   sweptText,
   takenSentence,
   untriedSentence,
 } from '../../live/sweep/sweepText.ts';
 import type { FailureSetup } from '../failure.ts';
-import { shortened, summaryOf } from '../failures/failureText.ts';
+import { failureText, shortened, summaryOf } from '../failures/failureText.ts';
 import { type ScriptResult, invariantFailure, runScript } from '../runScript.ts';
-import { type Acceptance, AcceptedFailures } from './acceptedFailures.ts';
+import { AcceptedFailures } from './acceptedFailures.ts';
 import { DryRuns } from './dryRuns.ts';
 import type { SweepTarget } from './everyFault.ts';
 import { type FailureKind, failureKeyOf, failureKindOf } from './failureKind.ts';
@@ -26,14 +26,18 @@ const REASON_LENGTH_MAX = 60;
 /** The sweeps of one `simulate` call, over all its seeds. */
 export class Sweeps {
   /** The faults that were tried with the latest seed. */
-  tried: readonly PlannedFault[] = [];
+  tried: readonly Trial[] = [];
   /** Those of them whose failures were accepted. */
-  excused: ReadonlySet<PlannedFault> = new Set();
+  excused: ReadonlySet<Trial> = new Set();
   readonly accepted: AcceptedFailures = new AcceptedFailures();
   private readonly setup: FailureSetup;
   /** The number of the one fault to try, if `FAULTLINE_FAULT` is set. */
   private readonly only: number | undefined;
-  private readonly totals = { seeds: 0, passed: 0, accepted: 0, rejected: 0, unreplaced: 0 };
+  private readonly totals = { seeds: 0, passed: 0, accepted: 0, rejected: 0 };
+  /** The number of runs that showed nothing, by their fault and the reason. */
+  private readonly voids: Map<string, { readonly what: string; readonly why: string; count: number }> = new Map();
+  /** What the recovery check could not judge. */
+  private readonly remarks: Set<string> = new Set();
   /** The first reasons with which the function rejected. They may show a bug that the assertions overlook. */
   private readonly reasons: Set<string> = new Set();
   private plans: readonly SweepPlan[] = [];
@@ -58,38 +62,48 @@ export class Sweeps {
   ): Promise<readonly FailureKind[]> {
     const { only, totals } = this;
     const { seed } = clean;
-    const targets = clean.sweep.calls.flatMap((call) => call.plan.faults.map((fault) => ({ call, fault })));
+    const { baseline, remark } = clean.sweep.afterBody;
+    const targets = (['faults', 'outages'] as const).flatMap((part) =>
+      clean.sweep.calls.flatMap((call) => call.plan[part].map((fault): SweepTarget => ({ call, fault, baseline }))),
+    );
     if (targets.length === 0) return [];
     if (only !== undefined && only > targets.length)
       throw new ScenarioError(
         `FAULTLINE_FAULT is ${only}, but seed ${seed} of this test has ${counted(targets.length, 'fault')}; run only the test whose report printed it`,
       );
     await this.dryRuns?.compare(clean);
+    this.remarks.add(remark);
     for (const call of clean.sweep.calls) this.accepted.add(call);
-    const [kinds, tried, excused] = [new Map<string, FailureKind>(), [] as PlannedFault[], new Set<PlannedFault>()];
+    const [kinds, tried, excused] = [new Map<string, FailureKind>(), [] as Trial[], new Set<Trial>()];
     for (const [index, target] of targets.entries()) {
       if (only !== undefined && only !== index + 1) continue;
       const failures = kinds.size === 0 ? '' : `, ${counted(kinds.size, 'kind')} of failure so far`;
       this.showProgress(`seed ${seed}, ${index} of ${counted(targets.length, 'fault')} tried${failures}`);
       const result = await runScript(this.setup, seed, { faults: null, target, isShown: only !== undefined });
-      const { isUnreplaced } = result.sweep;
-      const acceptance = isUnreplaced ? 'unlisted' : this.judge(target, result);
-      if (isUnreplaced) totals.unreplaced++;
-      else tried.push(target.fault);
+      const { whyVoid, afterBody } = result.sweep;
+      if (whyVoid !== null) {
+        this.countVoid(target.fault, whyVoid);
+        ended(result, index + 1);
+        continue;
+      }
+      const { acceptance, unrecovered } = this.judge(target, result);
+      tried.push(target.fault);
       if (acceptance === 'accepted') excused.add(target.fault);
-      if (result.failure === null || isUnreplaced || acceptance === 'accepted') {
+      if (result.failure === null || acceptance === 'accepted') {
+        this.remarks.add(afterBody.remark);
         if (result.failure === null) this.countRejection(result);
         ended(result, index + 1);
         continue;
       }
-      const key = failureKeyOf(result, target);
+      const key = failureKeyOf(result, target, unrecovered);
       const kind =
         kinds.get(key) ??
-        failureKindOf(this.setup, result, { ...target, number: index + 1, acceptance }, kinds.size === 0);
+        failureKindOf(this.setup, result, { ...target, number: index + 1, acceptance, unrecovered }, kinds.size === 0);
       kinds.set(key, kind);
       kind.faults.push(target.fault);
     }
-    if (tried.length === 0) throw new ScenarioError(`sim.everyFault: no fault was tried. ${this.unreplacedSentence()}`);
+    if (tried.length === 0)
+      throw new ScenarioError(`sim.everyFault: no fault was tried. ${this.voidSentences().join(' ')}`);
     if (kinds.size === 0 && this.dryRuns?.leak) throw this.dryRuns.leak;
     [this.tried, this.excused, this.plans] = [tried, excused, clean.sweep.calls.map(({ plan }) => plan)];
     totals.seeds++;
@@ -105,7 +119,7 @@ export class Sweeps {
       untriedSentence(plans),
       repeatsSentence(plans, '{ repeats: Infinity }'),
       takenSentence(plans),
-      this.unreplacedSentence(),
+      ...this.voidSentences(),
     ].filter((line) => line !== '');
   }
 
@@ -121,16 +135,32 @@ export class Sweeps {
       ...(rejected === 0 ? [] : [`the function rejected with ${rejected} of them (${[...this.reasons].join('; ')})`]),
       ...(accepted === 0 ? [] : [`accepted ${counted(accepted, 'failure')} (${reasons.join('; ')})`]),
     ];
-    printLine([`${clauses.join('; ')}.`, ...this.leftOutLines(), ...(this.dryRuns?.remarks ?? [])].join(' '));
+    printLine(
+      [`${clauses.join('; ')}.`, ...this.leftOutLines(), ...this.remarks, ...(this.dryRuns?.remarks ?? [])]
+        .filter(Boolean)
+        .join(' '),
+    );
   }
 
-  /** Judges a run by `accept`. A violated invariant that an accepted error would hide becomes the run's failure. */
-  private judge(target: SweepTarget, result: ScriptResult): Acceptance {
-    const acceptance = this.accepted.judge(target, result);
-    if (acceptance !== 'accepted' || result.failure?.isInvariant === true) return acceptance;
+  /**
+   * Judges a run by `accept`. What an accepted error would hide becomes the run's failure: a failed recovery, or a
+   * violated invariant. `unrecovered` describes a failed recovery that is neither that failure nor accepted.
+   */
+  private judge(target: SweepTarget, result: ScriptResult): Pick<FailureKind, 'acceptance' | 'unrecovered'> {
+    const { failure: recovery } = result.sweep.afterBody;
+    let acceptance = this.accepted.judge(target, result);
+    if (recovery !== null && recovery !== result.failure) {
+      const second = this.accepted.judge(target, result, recovery);
+      if (acceptance !== 'accepted')
+        return { acceptance, unrecovered: second === 'accepted' ? null : failureText(recovery.error, result) };
+      Object.assign(result, { failure: recovery, endedMicros: recovery.atMicros });
+      acceptance = second;
+    }
     // A body that has thrown may have ended before the steps of its scenario's plan.
-    if (failuresOf(result.report).every(({ kind }) => kind === 'entry')) return acceptance;
-    return this.accepted.judge(target, Object.assign(result, { failure: invariantFailure(result.report) }));
+    const isViolated = (): boolean => failuresOf(result.report).some(({ kind }) => kind !== 'entry');
+    if (acceptance === 'accepted' && result.failure?.isInvariant !== true && isViolated())
+      acceptance = this.accepted.judge(target, Object.assign(result, { failure: invariantFailure(result.report) }));
+    return { acceptance, unrecovered: null };
   }
 
   private countRejection(result: ScriptResult): void {
@@ -140,10 +170,15 @@ export class Sweeps {
     if (this.reasons.size < REASONS_MAX) this.reasons.add(summaryOf(outcome.reason, result, REASON_LENGTH_MAX));
   }
 
-  private unreplacedSentence(): string {
-    const { unreplaced } = this.totals;
-    return unreplaced === 0
-      ? ''
-      : `Left out: primaryLost at ${counted(unreplaced, 'command')}, since the deployment did not fail over within ${lengthText(FAILOVER_MS_MAX)}.`;
+  private countVoid(fault: Trial, why: string): void {
+    const what = isOutage(fault) ? outageText(fault) : '';
+    const known = this.voids.get(`${what} ${why}`) ?? { what, why, count: 0 };
+    this.voids.set(`${what} ${why}`, { ...known, count: known.count + 1 });
+  }
+
+  private voidSentences(): readonly string[] {
+    return [...this.voids.values()].map(
+      ({ what, why, count }) => `Left out: ${what || `primaryLost at ${counted(count, 'command')}`}, since ${why}.`,
+    );
   }
 }

@@ -2,8 +2,19 @@
 import { groupBy } from '../../../../sim/base/groupBy.ts';
 import { actionLines } from '../../io/actionText.ts';
 import { entryText, messageShape, narrowestAt, narrowestError } from '../../live/sweep/acceptance.ts';
-import type { PlannedFault } from '../../live/sweep/sweepPlan.ts';
-import { commandText, counted, faultSentence, lengthText, listText, sweptText } from '../../live/sweep/sweepText.ts';
+import { isOutage } from '../../live/sweep/round.ts';
+import type { PlannedFault, Trial } from '../../live/sweep/sweepPlan.ts';
+import {
+  atCommands,
+  commandText,
+  counted,
+  faultSentence,
+  lengthText,
+  listText,
+  outageSentence,
+  outageText,
+  sweptText,
+} from '../../live/sweep/sweepText.ts';
 import { sourceLineOf } from '../commandOrigins.ts';
 import { outlivingLines } from '../diagnose.ts';
 import { withText } from '../errorText.ts';
@@ -19,8 +30,11 @@ import type { Sweeps } from './runSweep.ts';
 const LABEL_WIDTH = 11;
 /** The number of failures that the error describes. */
 const SHOWN_MAX = 5;
-const ADVICE_LINES: readonly string[] = [
-  'To keep a known failure, paste its entry into sim.everyFault(fn, { accept: [ … ] }), and give the reason.',
+const ACCEPT_LINE =
+  'To keep a known failure, paste its entry into sim.everyFault(fn, { accept: [ … ] }), and give the reason.';
+const RECOVERY_LINE =
+  'The recovery check calls the function again after the body. In a regression test, do that yourself.';
+const REGRESSION_LINES: readonly string[] = [
   'In a regression test, arm the fault, and run your function with Promise.allSettled. Before the assertions,',
   "sleep for the fault's forMs, if it has one, and await sim.wait('healthy').",
 ];
@@ -43,8 +57,9 @@ const scriptText = ({ command: { label, sent } }: PlannedFault, all: readonly Pl
     : '';
 
 const headingOf = ({ faults, line }: FailureKind, all: readonly PlannedFault[]): string => {
-  const [first] = faults as [PlannedFault];
-  const others = new Set(faults.map(({ command }) => command)).size - 1;
+  const [first] = faults as [Trial];
+  if (isOutage(first)) return outageText(first);
+  const others = new Set(atCommands(faults).map(({ command }) => command)).size - 1;
   return [
     `${first.fault} at ${commandText(first)}${scriptText(first, all)}`,
     first.machine === BODY_MACHINE ? '' : ` of '${first.machine}'`,
@@ -58,19 +73,37 @@ const row = (label: string, text: string): string => `${`${label}:`.padEnd(LABEL
 const RECORDED_SENTENCE =
   'the test runner has already recorded this failure, as it does for expect.soft and snapshots.';
 
+/** Returns a labelled row, and the rows that continue it. */
+const rows = (label: string, texts: readonly string[]): readonly string[] =>
+  texts.map((text, index) => (index === 0 ? row(label, text) : `${' '.repeat(LABEL_WIDTH)} ${text}`));
+
 const acceptLines = (kind: FailureKind, all: readonly PlannedFault[]): readonly string[] => {
-  const { faults, message, acceptance, isRecorded } = kind;
-  const [{ fault }] = faults as [PlannedFault];
+  const { faults, message, unrecovered, acceptance, isRecorded } = kind;
+  const [first] = faults as [Trial];
   if (isRecorded)
     return [
       `${acceptance === 'refused' ? 'Its entry of accept is refused' : 'It cannot be accepted'}: ${RECORDED_SENTENCE}`,
       'To accept it, use an assertion that throws.',
     ];
-  const entry = entryText({ fault, at: narrowestAt(faults, all), error: narrowestError(message), reason: 'TODO' });
+  const place = { fault: first.fault, ...(!isOutage(first) && { at: narrowestAt(atCommands(faults), all) }) };
+  const otherError = kind.isRecovery
+    ? 'An entry of accept has this fault, but only an entry whose error matches accepts a failed recovery.'
+    : 'An entry of accept has this fault, but another error.';
   return [
-    ...(acceptance === 'otherError' ? ['An entry of accept has this fault, but another error.'] : []),
-    row('To accept', `${entry},`),
+    ...(acceptance === 'otherError' ? [otherError] : []),
+    ...[message, unrecovered ?? []]
+      .flat()
+      .map((text) => row('To accept', `${entryText({ ...place, error: narrowestError(text), reason: 'TODO' })},`)),
   ];
+};
+
+const storyOf = (faults: readonly Trial[]): string => {
+  const [first] = faults as [Trial];
+  if (isOutage(first)) return outageSentence(first);
+  const lengths = atCommands(faults).flatMap(({ command, forMs }) =>
+    command === first.command && forMs ? lengthText(forMs) : [],
+  );
+  return faultSentence(first, listText(lengths, 'or'));
 };
 
 const kindLines = (
@@ -79,15 +112,14 @@ const kindLines = (
   all: readonly PlannedFault[],
   seed: number,
 ): readonly string[] => {
-  const { faults, number, sequel, message, error, saved } = kind;
-  const [first] = faults as [PlannedFault];
-  const lengths = faults.flatMap(({ command, forMs }) => (command === first.command && forMs ? lengthText(forMs) : []));
-  const place = sourceLineOf(error);
+  const { faults, number, sequel, message, unrecovered, error, saved } = kind;
+  const [[first], place] = [faults as [Trial], sourceLineOf(error)];
   return [
-    ...(sequel === null ? ['The fault never began.'] : [faultSentence(first, listText(lengths, 'or')), ...sequel]),
+    ...(sequel === null ? ['The fault never began.'] : [storyOf(faults), ...sequel]),
     row('Failure', `${shortened(message)}${place === undefined ? '' : ` (${place})`}`),
+    unrecovered === null ? '' : row('Afterwards', shortened(unrecovered)),
     row('Repeat', `run the test with ${runVariables({ seed, fault: number })}`),
-    row('As a test', callText(first)),
+    ...rows('As a test', isOutage(first) ? kind.calls : [callText(first)]),
     ...(sequel === null ? [] : acceptLines(kind, all)),
     saved === null
       ? ''
@@ -105,16 +137,15 @@ const inShownOrder = (kinds: readonly FailureKind[]): readonly FailureKind[] => 
   );
 };
 
-const dataOf = ({ faults, number, line, message, error, saved }: FailureKind, seed: number): TestFailure => ({
-  seed,
-  fault: (faults[0] as PlannedFault).fault,
-  faultNumber: number,
-  command: commandText(faults[0] as PlannedFault),
-  sourceLine: line ?? null,
-  message,
-  errorLine: sourceLineOf(error) ?? null,
-  recording: saved?.file ?? null,
-});
+const dataOf = (kind: FailureKind, seed: number): readonly TestFailure[] => {
+  const { faults, number, line, message, unrecovered, error, saved } = kind;
+  const [first] = faults as [Trial];
+  const failure = {
+    ...{ seed, fault: first.fault, faultNumber: number, command: isOutage(first) ? null : commandText(first) },
+    ...{ sourceLine: line ?? null, message, errorLine: sourceLineOf(error) ?? null, recording: saved?.file ?? null },
+  };
+  return unrecovered === null ? [failure] : [failure, { ...failure, message: unrecovered, errorLine: null }];
+};
 
 const restLines = (count: number, saved: Saved | null): readonly string[] => [
   `${counted(count, 'more failure')} ${count === 1 ? 'is' : 'are'} not shown. The error's property failures has all of them.`,
@@ -137,8 +168,8 @@ export const explainSweep = async (
   const sections = kinds.map((kind, index) => {
     const mark = `${index + 1}. `;
     return [
-      mark + headingOf(kind, tried),
-      ...kindLines(setup, kind, tried, seed).map((line) => ' '.repeat(mark.length) + line),
+      mark + headingOf(kind, atCommands(tried)),
+      ...kindLines(setup, kind, atCommands(tried), seed).map((line) => ' '.repeat(mark.length) + line),
     ];
   });
   const ways = kinds.length === failed ? '' : `, in ${counted(kinds.length, 'way')}`;
@@ -150,14 +181,18 @@ export const explainSweep = async (
   ];
   const ending = [
     actionLines(kinds[0]?.actions ?? [], 'What the test did in the first of these:'),
-    ADVICE_LINES,
+    [
+      ACCEPT_LINE,
+      ...(kinds.some(({ faults }) => atCommands(faults).length > 0) ? REGRESSION_LINES : []),
+      ...(kinds.some(({ isRecovery, unrecovered }) => isRecovery || unrecovered !== null) ? [RECOVERY_LINE] : []),
+    ],
     sweeps.leftOutLines(),
   ];
   const save = (): Saved | null =>
     files &&
     trySaving(() => files.write({ seed }, 'txt', redact(paragraphsText([...opening, ...sections, ...ending])), redact));
   const rest = kinds.length > SHOWN_MAX ? restLines(kinds.length - SHOWN_MAX, save()) : [];
-  const failures = kinds.map((kind) => dataOf(kind, seed));
+  const failures = kinds.flatMap((kind) => dataOf(kind, seed));
   const text = paragraphsText([...opening, ...sections.slice(0, SHOWN_MAX), rest, ...ending]);
   return withFailures(withText(kinds[0]?.error, text), failures);
 };

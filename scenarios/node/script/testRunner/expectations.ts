@@ -40,7 +40,7 @@ export class Expectations {
     this.#tests = tests;
     this.#before = new Map(this.#states().map((state) => [state, state.assertionCalls]));
     this.#earlier = new Set(this.#recorded());
-    this.#hooks = new Set(tests.flatMap(({ onFinished = [] }) => onFinished));
+    this.#hooks = this.#currentHooks();
   }
 
   /** From now on, no failure of the run reaches the runner, and no snapshot is written. */
@@ -59,10 +59,25 @@ export class Expectations {
     this.#removers.push(deferAssertions(this.#withheld));
   }
 
+  /** Shelters the run. Returns a function that takes what it does from now on out of the counts and the failures. */
+  conceal(): () => void {
+    const { snapshots } = this;
+    const [{ isSheltered, hasSkipped }, withheld] = [snapshots, this.#withheld.length];
+    const counts = new Map(this.#states().map((state) => [state, state.assertionCalls]));
+    const hooks = this.#currentHooks();
+    this.shelter();
+    return () => {
+      for (const state of this.#states()) state.assertionCalls = counts.get(state) ?? this.#before.get(state) ?? 0;
+      this.#withheld.length = withheld;
+      this.#muteHooks(hooks);
+      Object.assign(snapshots, { isSheltered, hasSkipped });
+    };
+  }
+
   /** Call it after the run. Returns the failures that were not thrown. */
   end(): readonly unknown[] {
     for (const remove of this.#removers) remove();
-    if (this.snapshots.isSheltered) this.#muteHooks();
+    if (this.snapshots.isSheltered) this.#muteHooks(this.#hooks);
     for (const state of this.#states())
       this.assertions.set(state, state.assertionCalls - (this.#before.get(state) ?? 0));
     return [...this.#recorded().filter((error) => !this.#earlier.has(error)), ...this.#withheld];
@@ -74,12 +89,15 @@ export class Expectations {
     this.snapshots.undo();
   }
 
+  #currentHooks(): ReadonlySet<unknown> {
+    return new Set(this.#tests.flatMap(({ onFinished = [] }) => onFinished));
+  }
+
   /** Drops the errors of the hooks that the run has added. They still run, since they may release something. */
-  #muteHooks(): void {
+  #muteHooks(earlier: ReadonlySet<unknown>): void {
     for (const { onFinished = [] } of this.#tests)
       for (const [index, hook] of onFinished.entries())
-        if (!this.#hooks.has(hook))
-          onFinished[index] = (...args) => Promise.allSettled([(async () => hook(...args))()]);
+        if (!earlier.has(hook)) onFinished[index] = (...args) => Promise.allSettled([(async () => hook(...args))()]);
   }
 
   #states(): readonly ExpectState[] {

@@ -112,6 +112,30 @@ export class MockJournal {
     return outer;
   }
 
+  /** Returns a function that undoes only what the run does from now on. */
+  mark(): () => void {
+    const [known, undone] = [new Set(this.#entries.keys()), this.#undos.length];
+    const restores: (() => void)[] = [];
+    this.#quietly(() => {
+      for (const entry of this.#entries.values()) {
+        const { access } = entry;
+        const before = new Set(access.read(0).map(([args]) => args));
+        const calls = access.read(0);
+        restores.push(access.saveImplementations(), () => {
+          this.#settle(entry, true);
+          access.write([...calls, ...entry.others.filter(([args]) => !before.has(args))]);
+          entry.count = access.count();
+        });
+      }
+    });
+    return () =>
+      this.#quietly(() => {
+        for (const [mock, entry] of this.#entries) if (!known.has(mock)) this.#settle(entry, false);
+        for (const step of [...this.#undos.splice(undone).reverse(), ...restores]) step();
+        for (const mock of this.#entries.keys()) if (!known.has(mock)) this.#entries.delete(mock);
+      });
+  }
+
   undo(): void {
     this.close();
     for (const entry of this.#entries.values()) this.#settle(entry, false);

@@ -128,6 +128,12 @@ export class RunnerState {
     this.#last?.expectations.defer();
   }
 
+  /** Shelters the rest of the current run. Returns a function that removes its traces from the mocks and the counts. */
+  conceal(): () => void {
+    const steps = this.#last === null ? [] : [this.#last.mocks.mark(), this.#last.expectations.conceal()];
+    return () => void (this.hasTestEnded() || steps.forEach((step) => step()));
+  }
+
   /** Notes the calls of the last run, whose failure is accepted or which does not count. */
   excuse(run: RunName): void {
     this.#calls.add(run, this.#last?.mocks.outer() ?? new Map());

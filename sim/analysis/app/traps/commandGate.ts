@@ -38,6 +38,7 @@ export class CommandGate {
   private readonly owner: GateOwner;
   private readonly log: AppConnectionTraffic;
   private localPort = 0;
+  private hasWritten = false;
   /** Whether a reply has been lost, and with it all later ones. */
   private isDeaf = false;
   /** What is waiting for a reply. The end of the connection also ends the wait. */
@@ -63,6 +64,8 @@ export class CommandGate {
 
   write(connection: Connection, chunk: Bytes): boolean {
     const { traps } = this.owner;
+    if (!this.hasWritten && traps.dooms && this.log.isData) this.resetIfDoomed();
+    this.hasWritten = true;
     let from = 0;
     this.log.wrote(chunk, (command, start) => {
       const passage = traps.passageOf(command);
@@ -98,13 +101,22 @@ export class CommandGate {
     return this.owner.traps.world.process(this.owner.name) as SimProcess;
   }
 
+  private get socket(): SimSocket | undefined {
+    return [...this.sender.machine.stack.sockets].find(({ localPort }) => localPort === this.localPort);
+  }
+
+  private resetIfDoomed(): void {
+    const { socket } = this;
+    if (socket !== undefined && !socket.isLost() && this.owner.traps.takeHandshake(socket)) socket.sever();
+  }
+
   private caught(passage: Passage): CaughtCommand {
-    const { sender, localPort } = this;
+    const { sender } = this;
     return {
       label: passageLabel(passage),
       isMessage: passage.command === null,
       sender,
-      socket: [...sender.machine.stack.sockets].find((socket) => socket.localPort === localPort) as SimSocket,
+      socket: this.socket as SimSocket,
       server: this.owner.traps.world.process(this.log.server ?? '') ?? null,
       replicas: [],
       release: nothingHeld,

@@ -5,6 +5,7 @@
  * Invariant: an observer sees exactly the passages that a trap counts, so counting a recorded list gives a trap's `nth`.
  */
 import { type Bytes, type Reply, factOf } from '../../../../engine/index.ts';
+import { MICROS_PER_MS } from '../../../../engine/core/units.ts';
 import { isHandshake } from '../../../world/client/commands/appCommands.ts';
 import {
   type CommandPattern,
@@ -16,6 +17,8 @@ import { COMMAND_FAULTS, commandFaultOf } from '../../../fault/commandKind.ts';
 import type { CaughtCommand, UserCommands } from '../../../fault/faultDependencies.ts';
 import { numberOf, textOf } from '../../../fault/injection.ts';
 import type { SimProcess } from '../../../world/machine/simProcess.ts';
+import type { NetStack } from '../../../world/net/netStack.ts';
+import type { SimSocket } from '../../../world/net/simSocket.ts';
 import type { PlanEntry } from '../../../model/scenario.ts';
 import type { CommandFault } from '../../../base/text/stepKindName.ts';
 import type { NodeView } from '../../../verify/views/nodeView.ts';
@@ -29,6 +32,14 @@ export interface Trap {
   readonly caught: (command: CaughtCommand) => void;
   readonly untilMicros: number;
   /** The number of matches up to and including the one to hit. */
+  left: number;
+}
+
+/** The new connections from one machine to another that are still to be reset. */
+interface DoomedHandshakes {
+  readonly from: NetStack;
+  readonly to: NetStack;
+  readonly untilMicros: number;
   left: number;
 }
 
@@ -55,6 +66,7 @@ export class CommandTraps implements UserCommands {
   readonly hits: WeakSet<Passage> = new WeakSet();
   readonly world: TrapWorld;
   private readonly traps: Set<Trap> = new Set();
+  private readonly doomed: DoomedHandshakes[] = [];
   private readonly keys = new KeyFinder();
 
   constructor(world: TrapWorld) {
@@ -80,6 +92,37 @@ export class CommandTraps implements UserCommands {
       isArmed = false;
       this.traps.delete(trap);
     };
+  }
+
+  /** A machine that has no connection yet loses its first. */
+  resetSuccessors(left: readonly NetStack[], right: readonly NetStack[], withinMs: number): void {
+    for (const { machine, kernel } of this.senders.flatMap((name) => this.world.process(name) ?? [])) {
+      const from = machine.stack;
+      for (const to of left.includes(from) ? right : right.includes(from) ? left : []) {
+        const open = [...from.sockets].filter((socket) => socket.out?.receiver.stack === to && !socket.isLost());
+        this.doomed.push({
+          from,
+          to,
+          untilMicros: kernel.now + withinMs * MICROS_PER_MS,
+          left: Math.max(1, open.length),
+        });
+      }
+    }
+  }
+
+  /** Whether any handshake may still be reset. */
+  get dooms(): boolean {
+    return this.doomed.length > 0;
+  }
+
+  /** Counts the first command of a new connection, and returns whether the connection is to be reset at it. */
+  takeHandshake({ stack, out }: SimSocket): boolean {
+    const doomed = this.doomed.find(
+      ({ from, to, left, untilMicros }) =>
+        from === stack && to === out?.receiver.stack && left > 0 && stack.kernel.now <= untilMicros,
+    );
+    if (doomed !== undefined) doomed.left--;
+    return doomed !== undefined;
   }
 
   /** Returns the passage of a command or its reply, or null if no fault can begin at it or nothing is interested. */

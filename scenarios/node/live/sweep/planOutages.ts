@@ -1,0 +1,37 @@
+/** Lists the outages that apply to each group of servers that a round without a fault has used. */
+import { groupBy } from '../../../../sim/base/groupBy.ts';
+import type { PlannedOutage } from './outages.ts';
+import type { Round } from './round.ts';
+
+/** A call that begins during a short restart meets code that waits for its connection. */
+const SHORT_RESTART_MS = 8000;
+/**
+ * A client may stop reconnecting after a minute. This restart is over before the call, since correct clients give up on
+ * the commands that wait so long.
+ */
+const LONG_RESTART_MS = 120_000;
+
+export const planOutages = ({ world, own }: Round): readonly PlannedOutage[] => {
+  const uses = own.flatMap(({ command, subjects }) => {
+    const view = world.views.find(({ name }) => name === command?.connection.server);
+    const keys = subjects.flatMap((subject) =>
+      /^(?:publish|subscribe|script)$/.test(subject.name) ? [] : subject.keys,
+    );
+    return view === undefined ? [] : [{ view, key: keys[0] ?? null, group: world.groups.of(view.name) }];
+  });
+  const groups = groupBy(uses, ({ group }) => group);
+  return groups.flatMap((same): readonly PlannedOutage[] => {
+    const { view, key, group } = same.find((use) => use.key !== null) ?? same[0];
+    const { name: primary } = (view.primary && world.observers.places.node(view.primary)) || view;
+    const shared = { primary, key, group: groups.length > 1 ? group.name : null };
+    const failsOver = world.applications.traps.world.replicasOf(primary).length > 0;
+    const isSharded = group.topology.cluster !== undefined && key !== null;
+    return [
+      { ...shared, fault: 'restarted', forMs: SHORT_RESTART_MS, isBefore: false },
+      { ...shared, fault: 'restarted', forMs: LONG_RESTART_MS, isBefore: true },
+      { ...shared, fault: 'resetTwice', isBefore: false },
+      ...(failsOver ? (['demoted', 'silent'] as const) : []).map((fault) => ({ ...shared, fault, isBefore: true })),
+      ...(isSharded ? [{ ...shared, fault: 'resharded', isBefore: false } as const] : []),
+    ];
+  });
+};

@@ -1,0 +1,122 @@
+/**
+ * Continues a run after its body, for the recovery check.
+ *
+ * Invariant: nothing that happens then reaches the test runner, the test's output or its `sometimes` assertions.
+ */
+import { ScenarioError } from '../../../../engine/core/errors.ts';
+import { MICROS_PER_MS } from '../../../../engine/core/units.ts';
+import { isHealthy } from '../../../../sim/run/live/liveState.ts';
+import { OutageSteps, type RoundClock } from '../../live/sweep/outageSteps.ts';
+import type { ListenerCounts } from '../../live/sweep/wire.ts';
+import { KILLED_OWNER } from '../borrowing.ts';
+import { framesOf, withFrames } from '../callSites.ts';
+import { runOutsideScript } from '../context.ts';
+import { messageOf } from '../errorText.ts';
+import { type EventLoop, PHASE, type ScriptFailure } from '../eventLoop.ts';
+import { summaryOf } from '../failures/failureText.ts';
+import type { RunnerState } from '../testRunner/runnerState.ts';
+import { type Baseline, RecoveryCheck, type RecoveryProblem, type RepeatedFunction } from './recoveryCheck.ts';
+import { baselineSentence, brokenSentence, isUsable, uncheckedSentence } from './recoveryText.ts';
+
+/** The run with a fault whose recovery is to be checked. */
+export interface FaultedRun {
+  readonly baseline: Baseline;
+  /** An error whose stack leads to the call of `sim.everyFault`. */
+  readonly origin: Error;
+  readonly listeners: ListenerCounts;
+  readonly killed: string | null;
+  /** Waits until the fault is over, since the body may have ended early. Resolves to false if the run shows nothing. */
+  readonly finish: (clock: RoundClock) => Promise<boolean>;
+}
+
+/** A failed recovery. `problem` is null if an error has ended the check. */
+export interface RecoveryFailure extends ScriptFailure {
+  readonly isRecovery: true;
+  readonly problem: RecoveryProblem | null;
+  readonly atMicros: number;
+}
+
+const ERROR_LENGTH_MAX = 100;
+
+/** A clock that belongs to no machine, so that no fault of a client stops it. */
+const loopClock = (loop: EventLoop): RoundClock => {
+  const sleep = (ms: number): Promise<void> =>
+    new Promise((resolve) => void loop.schedule(Math.ceil(ms * MICROS_PER_MS), resolve, PHASE.timers));
+  return { sleep, skip: sleep, act: runOutsideScript };
+};
+
+export class AfterBody {
+  /** What the run without a fault has learned, unless there is nothing to compare. */
+  baseline: Baseline | null = null;
+  failure: RecoveryFailure | null = null;
+  /** What the line of a pass must add, or ''. */
+  remark = '';
+  readonly steps: OutageSteps;
+  private readonly loop: EventLoop;
+  private readonly runner: RunnerState;
+
+  constructor(loop: EventLoop, runner: RunnerState) {
+    this.loop = loop;
+    this.runner = runner;
+    this.steps = new OutageSteps(loop.run, loopClock(loop));
+  }
+
+  /** Resumes the event loop. It learns the baseline if `faulted` is null, and otherwise checks the recovery. */
+  begin(functions: readonly RepeatedFunction[], faulted: FaultedRun | null): void {
+    const { loop, runner, steps } = this;
+    if (!runner.canShelter) {
+      this.remark = uncheckedSentence('this test runner may record the assertions of further calls');
+      return;
+    }
+    const check = new RecoveryCheck(steps, functions);
+    loop.cleanups.push(runner.conceal());
+    loop.isSilent = true;
+    loop.resume((failure) => void (check.absorbs(failure) || this.abort(failure, faulted)));
+    const work = async (): Promise<void> => {
+      if ((await faulted?.finish(steps.clock)) === false) return;
+      loop.extendLimit(check.limitMs(faulted?.baseline ?? null));
+      await (faulted === null ? this.learn(check) : this.check(check, faulted));
+    };
+    runOutsideScript(work).then(
+      () => loop.end(),
+      (error: unknown) => this.abort({ error }, faulted),
+    );
+  }
+
+  private get run(): { redact: (text: string) => string } {
+    return { redact: (text) => this.loop.run.world.applications.secrets.redactor.text(text) };
+  }
+
+  private async learn(check: RecoveryCheck): Promise<void> {
+    const baseline = await check.learn();
+    this.baseline = isUsable(baseline) ? baseline : null;
+    this.remark = baselineSentence(baseline, this.run);
+  }
+
+  private async check(check: RecoveryCheck, { baseline, listeners, killed, origin }: FaultedRun): Promise<void> {
+    const recovery = await check.check(baseline, listeners, killed);
+    if (recovery.problem !== null) {
+      const message = brokenSentence(recovery, isHealthy(this.steps.world), this.run);
+      this.fail({ error: withFrames(new Error(message), framesOf(origin)) }, recovery.problem);
+    } else if (recovery.expiring !== undefined) {
+      const key = summaryOf({ message: recovery.expiring }, this.run, ERROR_LENGTH_MAX);
+      this.remark = `Not judged: later calls that fail after a fault, since the expiry of ${key} can explain them.`;
+    }
+  }
+
+  /** Ends the check for an error that no call has caught. */
+  private abort(failure: ScriptFailure, faulted: FaultedRun | null): void {
+    const { error } = failure;
+    if (this.loop.state !== 'running') return;
+    if (faulted === null)
+      this.remark = uncheckedSentence(`a later call ends the run (${summaryOf(error, this.run, ERROR_LENGTH_MAX)})`);
+    else if (error instanceof ScenarioError && KILLED_OWNER.test(messageOf(error)))
+      this.remark = 'Not judged: the recovery after killed, since the function uses a client of the killed task.';
+    else this.fail(failure, null);
+    this.loop.end();
+  }
+
+  private fail(failure: ScriptFailure, problem: RecoveryProblem | null): void {
+    this.failure ??= { ...failure, isRecovery: true, problem, atMicros: this.loop.run.nowMicros };
+  }
+}

@@ -1,0 +1,67 @@
+/** Says what has stayed broken after a fault, and why the recovery of a test is checked only in part or not at all. */
+import { messageShape } from '../../live/sweep/acceptance.ts';
+import { counted } from '../../live/sweep/sweepText.ts';
+import { summaryOf } from '../failures/failureText.ts';
+import { BODY_MACHINE } from '../tasks.ts';
+import type { Baseline, CallProblem, RecoveryProblem, Unrecovered } from './recoveryCheck.ts';
+
+type Redacting = Parameters<typeof summaryOf>[1];
+
+const REASON_LENGTH_MAX = 60;
+const ERROR_LENGTH_MAX = 200;
+
+const ofMachine = (machine: string): string => (machine === BODY_MACHINE ? '' : ` of '${machine}'`);
+
+const problemText = (problem: RecoveryProblem, run: Redacting): string => {
+  switch (problem.kind) {
+    case 'rejects':
+      return `failed with ${summaryOf(problem.reason, run, ERROR_LENGTH_MAX)}`;
+    case 'hangs':
+      return 'did not settle';
+    case 'refused':
+      return `got ${problem.code} for ${problem.command}`;
+    case 'unserved':
+      return `ended without a successful command${ofMachine(problem.machine)}`;
+    case 'listeners': {
+      const { wanted, found } = problem;
+      const which =
+        wanted.count === 1 ? `the ${wanted.kind}` : `${wanted.count - found} of ${counted(wanted.count, wanted.kind)}`;
+      return `${which}${ofMachine(wanted.machine)} did not return`;
+    }
+  }
+};
+
+const callsText = ({ problem, attempts }: Unrecovered, run: Redacting): string => {
+  const last = problemText(problem, run);
+  if (attempts.length === 0) return last;
+  return attempts.every((one) => messageShape(problemText(one, run)) === messageShape(last))
+    ? `all ${attempts.length} calls ${last}`
+    : `none of ${attempts.length} calls worked; the last ${last}`;
+};
+
+/** Says how long the deployment has been well. */
+export const periodText = (isHealthy: boolean): string =>
+  isHealthy ? 'Redis was healthy for 2 minutes' : 'The fault was over for 2 minutes';
+
+export const brokenSentence = (unrecovered: Unrecovered, isHealthy: boolean, run: Redacting): string =>
+  `${periodText(isHealthy)}, and ${callsText(unrecovered, run)}`;
+
+export const uncheckedSentence = (why: string): string => `Not checked: the recovery, since ${why}.`;
+
+export const laterCallText = (problem: CallProblem, run: Redacting): string =>
+  problem.kind === 'hangs'
+    ? 'a later call does not settle even without a fault'
+    : `a later call fails even without a fault (${summaryOf(problem.reason, run, REASON_LENGTH_MAX)})`;
+
+/** Whether the run without a fault has shown anything that a run with a fault can be compared with. */
+export const isUsable = ({ calls, listeners }: Baseline): boolean =>
+  listeners.length > 0 || [...calls.values()].some(({ problem, served }) => problem === null || served.size > 0);
+
+/** Says what the check cannot judge, or returns ''. */
+export const baselineSentence = (baseline: Baseline, run: Redacting): string => {
+  const problem = [...baseline.calls.values()].find((usual) => usual.problem !== null)?.problem;
+  if (!problem) return '';
+  return isUsable(baseline)
+    ? `The recovery is judged by replies and listeners alone, since ${laterCallText(problem, run)}.`
+    : uncheckedSentence(laterCallText(problem, run));
+};
