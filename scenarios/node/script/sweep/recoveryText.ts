@@ -48,7 +48,7 @@ export const brokenSentence = (unrecovered: Unrecovered, isHealthy: boolean, run
 
 export const uncheckedSentence = (why: string): string => `Not checked: the recovery, since ${why}.`;
 
-export const laterCallText = (problem: CallProblem, run: Redacting): string =>
+const laterCallText = (problem: CallProblem, run: Redacting): string =>
   problem.kind === 'hangs'
     ? 'a later call does not settle even without a fault'
     : `a later call fails even without a fault (${summaryOf(problem.reason, run, REASON_LENGTH_MAX)})`;
