@@ -1,0 +1,226 @@
+/** Tests what the outages of `sim.everyFault` do to the servers, and that their reports and recordings repeat them. */
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Redis } from 'ioredis';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import type { Outage, SimulateError, SimulateOptions, Simulation } from '../../scenarios/api/test.ts';
+import { shapeTopology } from '../../scenarios/authoring/shapes.ts';
+import { faultlineAt } from '../support/inProcess.ts';
+import { requireTool } from '../support/requireTool.ts';
+import { fewerInCi } from '../support/tiers.ts';
+import { requireVersions, serverOf } from '../support/versionPrograms.ts';
+import { ignore } from './clients.ts';
+import { type Body, capturePrinted, failureOf, recordingOf, run } from './helpers.ts';
+
+type Deployment = 'standalone' | 'managed' | 'sentinel' | 'cluster';
+
+const printed = capturePrinted();
+const OUTAGES: readonly Outage[] = ['restarted', 'resetTwice', 'demoted', 'silent', 'resharded'];
+const STURDY = {
+  socketTimeout: 5000,
+  maxRetriesPerRequest: null,
+  reconnectOnError: ({ message }: Error) => message.startsWith('READONLY') && (2 as const),
+};
+
+const connect = (sim: Simulation, deployment: Deployment = 'standalone', options: object = STURDY) =>
+  (deployment === 'cluster'
+    ? (new Redis.Cluster(sim.nodes, { redisOptions: options }) as unknown as Redis)
+    : deployment === 'sentinel'
+      ? new Redis({ ...sim.sentinel, ...options })
+      : new Redis(sim.url, options)
+  ).on('error', ignore);
+
+describe('the state after an outage', () => {
+  test.for(['standalone', 'managed', 'sentinel', 'cluster'] as const)(
+    'on %s, the data is there and has not aged, and every replica is in sync',
+    async (deployment) => {
+      const body: Body = async (sim) => {
+        const redis = connect(sim, deployment);
+        await redis.set('{k}lasting', 1);
+        await redis.set('{k}session', 1, 'PX', 15_000);
+        const { status } = await sim.everyFault(
+          async () => expect(await redis.pttl('{k}session')).toSatisfy((ms: number) => ms > 5000 && ms <= 15_000),
+          { kinds: OUTAGES, recovery: false },
+        );
+        const { isHealthy, servers } = sim.state();
+        expect([isHealthy, await redis.pttl('{k}lasting')]).toEqual([true, -1]);
+        expect(servers.filter(({ isInSync }) => isInSync)).toHaveLength(
+          { standalone: 0, managed: 1, sentinel: 2, cluster: 3 }[deployment],
+        );
+        if (deployment !== 'cluster') expect(status).toBe('fulfilled');
+      };
+      await run(body, { deployment, seeds: fewerInCi(8, 1) });
+      expect(printed()).toContain(`(${{ standalone: 3, managed: 5, sentinel: 5, cluster: 6 }[deployment]} outages)`);
+      expect(printed()).not.toContain('Left out');
+    },
+  );
+
+  const inDatabase: Body = async (sim) => {
+    const redis = connect(sim, 'standalone', { ...STURDY, db: 3 });
+    await redis.set('session', 1, 'EX', 15);
+    const read = async () => expect(await redis.get('session')).toBe('1');
+    await sim.everyFault(read, { kinds: ['restarted'], recovery: false });
+  };
+
+  test('keys in other databases do not age either', () => run(inDatabase));
+
+  requireTool('gcc', () =>
+    requireVersions(() => {
+      test('a real binary keeps its keys too', async () => {
+        await run(inDatabase, { binary: serverOf('redis-7.4') });
+        expect(printed()).toContain('passed 2 faults (2 outages).');
+      });
+    }),
+  );
+
+  test('the call meets ASK, and sim.nodes has the new node only once it has joined', async () => {
+    const seen: string[] = [];
+    await run(
+      async (sim) => {
+        const [before, owner] = [sim.nodes.length, sim.node('the primary of key k')];
+        await owner.call('SET', 'k', 1);
+        const get = () => owner.call('GET', 'k').catch(({ message }) => message.split(' ')[0]);
+        await sim.everyFault(async () => seen.push(`${before} ${sim.nodes.length} ${await get()}`), {
+          kinds: ['resharded'],
+          recovery: false,
+        });
+      },
+      { deployment: 'cluster' },
+    );
+    expect(seen).toEqual(['6 6 1', '6 7 ASK']);
+  });
+
+  test('each connection is reset once more during its handshake, and no third time', async () => {
+    const counts: number[][] = [];
+    await run(async (sim) => {
+      const clients = [0, 1].map(() => connect(sim, 'standalone', {}));
+      await Promise.all(clients.map((redis) => redis.ping()));
+      const closed = [0, 0];
+      clients.forEach((redis, index) => redis.on('close', () => (closed[index] = (closed[index] ?? 0) + 1)));
+      const work = () => clients[0]?.get('k').then(() => counts.push(closed));
+      await sim.everyFault(work, { kinds: ['resetTwice'], recovery: false });
+    });
+    expect(counts).toEqual([
+      [0, 0],
+      [2, 2],
+    ]);
+  });
+
+  test('a silent connection is not detected by keepalive', async () => {
+    const { message } = await failureOf(
+      async (sim) => {
+        const redis = connect(sim, 'managed', { keepAlive: 1000 });
+        await redis.ping();
+        await sim.everyFault(() => redis.get('k'), { kinds: ['silent'] });
+      },
+      { deployment: 'managed' },
+    );
+    expect(message).toMatch(/^Redis was healthy for 2 minutes, and the function did not settle/);
+  });
+});
+
+describe('which outages are tried', () => {
+  test('each group that the function uses gets its own, and no other group gets any', async () => {
+    const deployment = { processes: [{ name: 'cache' }, { name: 'queue' }, { name: 'unused' }] };
+    const error = await failureOf(
+      async (sim) => {
+        const clients = ['cache', 'queue'].map((name) =>
+          new Redis(sim.node(name).url, name === 'queue' ? { retryStrategy: () => null } : {}).on('error', ignore),
+        );
+        await Promise.all(clients.map((redis) => redis.ping()));
+        await sim.everyFault(() => Promise.all(clients.map((redis) => redis.get('k'))), { kinds: ['restarted'] });
+      },
+      { deployment: deployment as never },
+    );
+    expect(error.message).toContain('fails with 2 of 4 faults (4 outages)');
+    expect(error.message.match(/^\d\. .*/gm)).toEqual([
+      '1. restarted for 8 s, in the group of queue',
+      '2. restarted for 120 s, in the group of queue',
+    ]);
+  });
+
+  test.for<[string, SimulateOptions, (sim: Simulation) => unknown, RegExp]>([
+    [
+      'a refused command',
+      { settings: { 'rename-command': 'CONFIG ""' } },
+      ignore,
+      /Left out: restarted for 8 s, since CONFIG SET failed on n1/,
+    ],
+    [
+      'a fault of the test',
+      { deployment: 'replication' },
+      (sim) => sim.kill('n2'),
+      /no fault was tried\. Left out: restarted for 8 s, since the deployment was not healthy before the call/,
+    ],
+    [
+      'a deployment that does not fail over',
+      { deployment: shapeTopology('sentinel', { sentinels: 1, quorum: 2 }) },
+      ignore,
+      /Left out: silent, since the deployment did not fail over within 180 s/,
+    ],
+  ])('an outage is left out, with the reason, for %s', async ([, options, prepare, remark]) => {
+    const message = await run(async (sim) => {
+      await prepare(sim);
+      await sim.everyFault(() => sim.node('primary').call('GET', 'k'), {
+        kinds: ['restarted', 'resetTwice', 'silent'],
+        recovery: false,
+      });
+    }, options).then(printed, (error: Error) => error.message);
+    expect(message).toMatch(remark);
+  });
+
+  test('an outage takes no pattern, and a sweep without an outage that applies fails', async () => {
+    const sweeping = (options: object) => failureOf((sim) => sim.everyFault(() => connect(sim).get('k'), options));
+    expect((await sweeping({ accept: [{ fault: 'silent', at: 'GET k', reason: 'x' }] })).message).toMatch(
+      /accept\[0\]\.at: silent is an outage/,
+    );
+    expect((await sweeping({ kinds: ['demoted', 'resharded'] })).message).toMatch(/none of the kinds applies/);
+  });
+});
+
+const AsyncFunction = (async () => {}).constructor as new (...parts: string[]) => (...args: unknown[]) => Promise<void>;
+
+test.for<[Outage, Deployment]>([
+  ['restarted', 'standalone'],
+  ['restarted', 'cluster'],
+  ['resetTwice', 'sentinel'],
+  ['demoted', 'managed'],
+  ['demoted', 'sentinel'],
+  ['demoted', 'cluster'],
+  ['silent', 'managed'],
+  ['silent', 'sentinel'],
+  ['silent', 'cluster'],
+  ['resharded', 'cluster'],
+])('the printed calls and the recording repeat %s on %s', async ([kind, deployment]) => {
+  const saveTo = mkdtempSync(join(tmpdir(), 'faultline-outages-'));
+  onTestFinished(() => rmSync(saveTo, { recursive: true }));
+  /** A client of one node that never reconnects notices every outage. */
+  const bodyWith =
+    (underFault: (sim: Simulation, fn: () => unknown) => unknown): Body =>
+    async (sim) => {
+      const { url } = sim.node(deployment === 'cluster' ? 'the primary of key k' : 'primary');
+      const redis = new Redis(url, { retryStrategy: () => null, commandTimeout: 1000 }).on('error', ignore);
+      await redis.set('k', 0, 'EX', 600);
+      let outcome = 'skipped';
+      await underFault(sim, () =>
+        redis.set('k', 1).then(
+          (reply) => (outcome = reply),
+          ({ message }) => (outcome = message.replace(/ [\d.:]+/g, '')),
+        ),
+      );
+      assert.ok(outcome === 'OK', outcome);
+    };
+  const sweep = bodyWith((sim, fn) => sim.everyFault(fn, { kinds: [kind], recovery: false }));
+  const error = (await failureOf(sweep, { deployment, saveTo })) as SimulateError;
+  const scripts = [...error.message.matchAll(/As a test:(.*?)To accept:/gs)].map(([, code = '']) => code);
+  expect(scripts).toHaveLength(kind === 'restarted' ? 2 : 1);
+  for (const [index, code] of scripts.entries()) {
+    const again = (await failureOf(bodyWith(new AsyncFunction('sim', 'fn', code)), { deployment })) as SimulateError;
+    expect(again.failures[0]?.message).toBe(error.failures[index]?.message);
+  }
+  expect(error.message).not.toContain('EVAL');
+  const { out } = await faultlineAt({}, 'replay', recordingOf(error), '--json');
+  expect(JSON.parse(out)).toMatchObject({ replayed: { hashAsSaved: true }, ledger: { lost: 0 } });
+});
