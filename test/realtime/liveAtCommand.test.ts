@@ -199,6 +199,18 @@ describe('the routes of a sweep', () => {
     expect(await post(live, 'begin', { number: 4 })).toMatchObject({ fault: { kind: 'delayed', forMs: 3000 } });
   });
 
+  test('a fault names the entries that cover it, also after a warm-up round', async () => {
+    const live = await started();
+    expect(await post(live, 'begin', { warmUp: true })).toMatchObject(refusal(409, 'no sweep to keep'));
+    const redis = connect(live);
+    const accept = ['GET a:2', 'GET a:*', undefined].map((at) => ({ fault: 'replyLost', at }));
+    await round(live, { kinds: ['replyLost'], accept }, () => redis.get('a:1').then(() => redis.get('a:2')));
+    expect(await round(live, { warmUp: true }, () => redis.ping())).toMatchObject({ fault: null, faults: 2 });
+    expect(await post(live, 'begin', { number: 1 })).toMatchObject({
+      fault: { coveredBy: [1, 2], at: 'GET a:1', atAnyId: 'GET a:*' },
+    });
+  });
+
   test('a round ends only when the command of a client that has left is delivered', async () => {
     const live = await started();
     await round(live, { kinds: ['delayed'], lengthsMs: [600_000] }, () => connect(live).incr('a'));
@@ -211,7 +223,7 @@ describe('the routes of a sweep', () => {
     expect(await connect(live).get('a')).toBe('2');
   });
 
-  test('the faults primaryLost come last, and do not apply without a quorum', async () => {
+  test('the fault primaryLost does not apply without a quorum', async () => {
     const live = await started('sentinel');
     const redis = connect(live);
     const kinds = ['primaryLost', 'replyLost'];
@@ -219,7 +231,7 @@ describe('the routes of a sweep', () => {
       faults: 3,
     });
     await Promise.all([live.kill('s2'), live.kill('s3')]);
-    expect(await round(live, { number: 3 }, () => redis.set('a', 1).then(() => redis.disconnect()))).toMatchObject({
+    expect(await round(live, { number: 2 }, () => redis.set('a', 1).then(() => redis.disconnect()))).toMatchObject({
       fault: { kind: 'primaryLost' },
       applies: false,
     });
@@ -233,6 +245,9 @@ describe('the routes of a sweep', () => {
     [{ lengthsMs: [HOUR_MS + 1] }, 'lengthsMs'],
     [{ repeats: 0 }, 'repeats'],
     [{ kind: 'delayed' }, 'kind'],
+    [{ accept: [{ at: 'GET a' }] }, 'fault'],
+    [{ accept: [{ fault: 'delayed', at: 'GET a b' }] }, 'at most one key pattern'],
+    [{ warmUp: true, number: 1 }, 'has no number'],
     [{ number: 1, repeats: 2 }, 'belong to the first round'],
   ])('a round with %j is invalid', async (body, text) => {
     expect(await post(await started(), 'begin', body)).toMatchObject(refusal(400, text));

@@ -11,8 +11,9 @@ const FAILURES: Readonly<Record<string, readonly string[]>> = {
   retried: [
     "assert b'3' == b'4'",
     '- Faultline -',
-    'The test failed in the round of fault 2 of 4.',
+    'The test passes without a fault, but fails with 1 fault.',
     'replyLost at DECRBY stock. Redis executed the command, and the connection was reset before its reply.',
+    "test_sweeps.py:64: AssertionError: assert b'3' == b'4'",
     'The client sent it again; it ran twice, with the replies 4 and then 3.',
     "faultline.at_command('DECRBY stock', 'replyLost')",
     'The run is saved.',
@@ -48,7 +49,7 @@ const SUMMARY = [
   'idempotent passed: 3 faults at 1 command.',
   'repeats[2] passed: 2 faults at 2 commands. Left out: 2 repeats of SET item:*; raising `repeats` tries all.',
   'repeats[None] passed: 4 faults at 4 commands.',
-  `unreplaced[False] skipped: ${UNREPLACED}`,
+  `unreplaced[False] passed: ${UNREPLACED}`,
   `unreplaced[True] passed: ${UNREPLACED}`,
 ];
 
@@ -66,7 +67,7 @@ if (hasToolchain(PYTEST)) {
   afterAll(() => rmSync(parent, { recursive: true }));
 
   test('only the expected Python tests of faults at commands fail', () => {
-    expect(output).toContain(`${Object.keys(FAILURES).length} failed, 6 passed, 1 skipped`);
+    expect(output).toContain(`${Object.keys(FAILURES).length} failed, 7 passed`);
   });
 
   test('the summary of pytest has one line for each sweep that has not failed', () => {

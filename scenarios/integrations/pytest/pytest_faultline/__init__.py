@@ -1,8 +1,9 @@
 """The types of the fixture `faultline`."""
 
+from .accept import Accept
 from .command import FaultlineError
 from .deployment import Address, Faultline, Outcome
+from .fault import Fault
 from .load import Load
-from .sweep import Fault
 
-__all__ = ["Address", "Fault", "Faultline", "FaultlineError", "Load", "Outcome"]
+__all__ = ["Accept", "Address", "Fault", "Faultline", "FaultlineError", "Load", "Outcome"]

@@ -1,6 +1,7 @@
 """What a test can do with its deployment, through the control API."""
 
 import json
+import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
@@ -9,9 +10,12 @@ from urllib.request import ProxyHandler, Request, build_opener
 
 import pytest
 
+from .accept import Accept, entries_of
 from .command import FaultlineError
+from .fault import Fault, Json
 from .load import Load
-from .sweep import Fault, Json, Sweep
+from .loops import Loops
+from .sweep import Sweep
 
 Address = tuple[str, int]
 
@@ -76,7 +80,9 @@ class Faultline:
         """Resets the deployment, so that it is empty and healthy, unless `reset` is false."""
         self._control_url = control_url
         self._loads: list[Load] = []
-        self._sweeps: list[Sweep] = []
+        self._own_loops = Loops()
+        # The plugin replaces this with the loops of the current test.
+        self._loops: Callable[[], Loops] = lambda: self._own_loops
         self._has_armed = False
         client = (self._request("/reset", {}) if reset else self.state())["clients"][0]
         self.env: Mapping[str, str] = {**client["env"], "FAULTLINE_URL": control_url}
@@ -128,23 +134,35 @@ class Faultline:
         self._has_armed = True
 
     def every_fault(
-        self, *, kinds: Iterable[str] | None = None, lengths: Iterable[float] | None = None, repeats: int | None = 3
+        self, *, kinds: Iterable[str] | None = None, lengths: Iterable[float] | None = None, repeats: int | None = 3, accept: Iterable[Accept] = (),
     ) -> Iterator[Fault]:
         """Yields a round without a fault, and then one for each fault at each command of that round's `with` block.
 
         The deployment is reset before each round. `lengths` are those of delays, in seconds. Of commands that are
-        alike, `repeats` are tried, or all with `None`.
+        alike, `repeats` are tried, or all with `None`. After a round that fails, the test is called again with fresh
+        fixtures, and the loop resumes. `accept` lists the failures that do not fail the test.
         """
         __tracebackhide__ = True
-        if any(not sweep.is_finished for sweep in self._sweeps):
-            pytest.fail("every_fault: an earlier loop has not ended; loops cannot be nested or left early")
+        entries = entries_of(accept)
+        if entries and self._loops() is self._own_loops:
+            raise FaultlineError("every_fault: accept needs the fixture `faultline` or `faultline_session`")
         options = {
             "kinds": None if kinds is None else [kinds] if isinstance(kinds, str) else list(kinds),
             "lengthsMs": None if lengths is None else [_ms(seconds) for seconds in lengths],
             "repeats": _REPEATS_MAX if repeats is None else repeats,
+            "accept": [{"fault": one.fault, **({} if one.at is None else {"at": one.at})} for one in entries] or None,
         }
-        self._sweeps.append(Sweep(self._request, self._reset, options, len(self.state()["clients"])))
-        return self._sweeps[-1].rounds()
+
+        def create() -> Sweep:
+            __tracebackhide__ = True
+            if entries:
+                # The simulator rejects a malformed entry now. Otherwise, the first round's reset discards this one.
+                self._request("/sweep/begin", options)
+            return Sweep(options, entries, len(self.state()["clients"]), self.saved_run)
+
+        caller = sys._getframe(1)
+        sweep = self._loops().open((caller.f_code.co_filename, caller.f_lineno), create)
+        return sweep.rounds(self._request, self._reset)
 
     def kill(self, target: str = "primary", *, seconds: float | None = None) -> None:
         """Kills a server with SIGKILL. It starts again after `seconds`, or with `heal`."""

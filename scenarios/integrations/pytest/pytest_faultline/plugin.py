@@ -1,32 +1,25 @@
-"""The fixtures, their marker and options, and the report of a failing test."""
+"""The fixtures, their marker and options, and the hooks that judge a test."""
 
-import hashlib
 import os
-import re
-import shlex
-import subprocess
 from collections.abc import Generator, Iterator, Sequence
-from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pytest
 
-from .command import FaultlineError, command
+from .command import FaultlineError
 from .deployment import Faultline
+from .recall import Call
 from .server import Server
-from .sweep import Sweep
+from .trial import PROPERTY, Trial
 
 if TYPE_CHECKING:
     # pytest exports this name only since 8.4.
     from pytest import TerminalReporter
 
-_DEPLOYMENT = pytest.StashKey[Faultline]()
 _SESSION = pytest.StashKey[Faultline]()
-_SWEEPS = pytest.StashKey[list[Sweep]]()
+# That of the current test.
+_TRIAL = pytest.StashKey[Trial]()
 _SERVERS = pytest.StashKey[dict[tuple[str, ...], Server]]()
-_NAME_LENGTH_MAX = 180
-# The summary of a sweep is a user property, which reaches the terminal from parallel workers too.
-_PROPERTY = "faultline"
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -55,9 +48,12 @@ def _deployment(config: pytest.Config, words: Sequence[object], *, reset: bool) 
 
 def _for_test(config: pytest.Config, words: Sequence[object], *, reset: bool) -> Faultline:
     try:
-        return _deployment(config, words, reset=reset)
+        deployment = _deployment(config, words, reset=reset)
     except FaultlineError as error:
         problem = str(error)
+    else:
+        deployment._loops = lambda: config.stash[_TRIAL].loops
+        return deployment
     pytest.fail(problem, pytrace=False)
 
 
@@ -94,95 +90,77 @@ def faultline(request: pytest.FixtureRequest) -> Iterator[Faultline]:
     """An empty, healthy deployment: that of the marker `faultline`, of the ini option, or at FAULTLINE_URL."""
     marker = request.node.get_closest_marker("faultline")
     words = _arguments(marker) if marker else request.config.getini("faultline")
-    deployment = request.node.stash[_DEPLOYMENT] = _for_test(request.config, words, reset=True)
+    deployment = request.config.stash[_TRIAL].deployment = _for_test(request.config, words, reset=True)
     yield deployment
     for load in deployment.loads:
         load.stop()
 
 
-def _deployments(item: pytest.Item) -> list[Faultline]:
-    return [one for one in (item.stash.get(_DEPLOYMENT, None), item.config.stash.get(_SESSION, None)) if one]
-
-
-def _take_sweeps(item: pytest.Item) -> list[Sweep]:
-    """Moves the sweeps to their test, because the deployment of `faultline_session` outlives it."""
-    item.stash[_SWEEPS] = [sweep for deployment in _deployments(item) for sweep in deployment._sweeps]
-    for deployment in _deployments(item):
-        deployment._sweeps = []
-    return item.stash[_SWEEPS]
+@pytest.hookimpl(wrapper=True, tryfirst=True)
+def pytest_runtest_setup(item: pytest.Item) -> Generator[None, None, None]:
+    if _TRIAL not in item.config.stash or not item.config.stash[_TRIAL].is_judging:
+        item.config.stash[_TRIAL] = Trial(item)
+    return (yield)
 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_call(item: pytest.Item) -> Generator[None, None, None]:
     """Fails a test that has not had its faults, or whose assertion has failed on the thread of `keep_calling`."""
     __tracebackhide__ = True
+    trial, usual = item.config.stash[_TRIAL], item.config.get_verbosity
+    deployments = [one for one in (trial.deployment, item.config.stash.get(_SESSION, None)) if one]
+
+    def verbosity(verbosity_type: str | None = None) -> int:
+        """pytest shortens the values in an assertion's message below -vv, which must not decide what is accepted."""
+        is_fixed = verbosity_type == pytest.Config.VERBOSITY_ASSERTIONS and trial.loops.is_running
+        return 2 if is_fixed else usual(verbosity_type)
+
+    trial.begin_call(bool(deployments))
     try:
-        yield
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(item.config, "get_verbosity", verbosity)
+            yield
     except BaseException as error:
-        sweeps = _take_sweeps(item)
-        for deployment in _deployments(item):
-            deployment._has_armed = False
-        # A loop cannot be resumed after an exception. Only rounds of primaryLost remain, because they come last.
-        if isinstance(error, (Exception, pytest.fail.Exception)) and sweeps and sweeps[-1].is_void:
-            item.user_properties += [(_PROPERTY, sweep.summary()) for sweep in sweeps]
-            pytest.skip(f"every_fault stopped in a round that does not apply. {sweeps[-1].summary()}")
+        trial.end_call(error)
         raise
-    sweeps = _take_sweeps(item)
-    for deployment in _deployments(item):
-        deployment._check_fired()
-    for sweep in sweeps:
-        sweep.check()
-    for load in item.stash[_DEPLOYMENT].loads if _DEPLOYMENT in item.stash else ():
-        load.check()
-    item.user_properties += [(_PROPERTY, sweep.summary()) for sweep in sweeps]
+    else:
+        if trial.end_call(None):
+            for deployment in deployments:
+                deployment._check_fired()
+            trial.loops.check()
+            trial.check_loads()
+    finally:
+        for deployment in deployments:
+            deployment._has_armed = False
 
 
 @pytest.hookimpl(wrapper=True, tryfirst=True)
-def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, pytest.TestReport, pytest.TestReport]:
+def pytest_runtest_makereport(item: pytest.Item, call: Call) -> Generator[None, pytest.TestReport, pytest.TestReport]:
     report = yield
-    if report.when == "call" and report.failed:
-        stories = [sweep.story() for sweep in item.stash.get(_SWEEPS, [])[-1:]]
-        if stories or _DEPLOYMENT in item.stash:
-            report.sections.append(("Faultline", "\n\n".join([*stories, _saved_report(item, _deployments(item)[0])])))
+    trial = item.config.stash.get(_TRIAL, None)
+    if trial is None or trial.item is not item or report.when != "call":
+        return report
+    if trial.is_calling:
+        # Only a subtest is reported during the call. The marker `xfail` turns its failure into a skip.
+        trial.has_recorded_failure |= report.failed or hasattr(report, "wasxfail")
+    elif not trial.is_judging:
+        trial.is_judging = True
+        try:
+            return trial.judge(call, report)
+        finally:
+            trial.is_judging = False
     return report
 
 
 def pytest_terminal_summary(terminalreporter: "TerminalReporter") -> None:
-    """Prints one line for each loop of `every_fault` in a test that has not failed."""
+    """Prints one line for each loop of `every_fault` in a test that has passed."""
     lines = [
-        f"{report.nodeid} {outcome}: {text}"
-        for outcome in ("passed", "skipped")
-        for report in terminalreporter.getreports(outcome)
+        f"{report.nodeid} passed: {text}"
+        for report in terminalreporter.getreports("passed")
         for name, text in getattr(report, "user_properties", ())
-        if name == _PROPERTY
+        if name == PROPERTY
     ]
     if lines:
         terminalreporter.section("Faultline")
     for line in sorted(lines):
         terminalreporter.line(line)
-
-
-def _saved_report(item: pytest.Item, deployment: Faultline) -> str:
-    """Saves the test's run, and returns the report of its replay."""
-    name = re.sub(r"[^\w.-]+", "-", item.nodeid).strip("-")[-_NAME_LENGTH_MAX:]
-    # Node IDs that differ only in punctuation have the same name.
-    digest = hashlib.sha256(item.nodeid.encode()).hexdigest()[:8]
-    path: Path = item.config.rootpath / item.config.getini("faultline_failures") / f"{name}-{digest}.json"
-    try:
-        saved = deployment.saved_run()
-        path.parent.mkdir(parents=True, exist_ok=True)
-        partial = path.with_suffix(".part")
-        partial.write_text(saved, encoding="utf-8")
-        partial.replace(path)
-        shown = os.path.relpath(path, item.config.invocation_params.dir)
-        replay = subprocess.run(
-            [*command(), "replay", shown],
-            cwd=item.config.invocation_params.dir,
-            capture_output=True,
-            encoding="utf-8",
-            check=False,
-        )
-    except (FaultlineError, OSError) as error:
-        return f"The run was not saved: {error}"
-    text = (replay.stdout or replay.stderr).strip()
-    return f"{text}\n\nThe run is saved. To see it in a browser: faultline view {shlex.quote(shown)}"

@@ -1,191 +1,128 @@
-"""The loop of `Faultline.every_fault`: one round without a fault, then one for each fault at each of its commands."""
+"""The loop of `Faultline.every_fault`: one round without a fault, then one for each fault at each of its commands.
 
-import contextlib
+A sweep outlives a call of its test. In each later call, the loop begins with a warm-up round without a fault. That round
+gives the fresh clients the state that the first round gave the old ones, and shows that the test can be called again.
+"""
+
+import sys
 from collections.abc import Callable, Iterator
-from typing import Any, NoReturn
 
-import pytest
-
-from .client_errors import ClientErrors
-from .command import FaultlineError
-from .verdicts import is_failure, is_interruption
-
-Json = dict[str, Any]
-Request = Callable[[str, Json], Json]
-
-_UNREPLACED = "no replica replaced the lost primary"
+from .accept import Entry
+from .failure import Failure
+from .fault import UNREPLACED, Fault, Json, Misuse, Request, Unanswerable, misuse
+from .loop_site import Stack, place_in_loop, stack_of
+from .messages import is_match, message_of
+from .origins import contexts, packages_of, reachable
+from .verdicts import is_stop
 
 
-def _fail(problem: str, cause: Exception | None = None) -> NoReturn:
-    """Fails the test with an outcome, which neither `with fault` nor `except Exception` catches."""
-    __tracebackhide__ = True
-    raise pytest.fail.Exception(f"every_fault: {problem}") from cause
-
-
-def _counted(count: int) -> str:
-    return f"{count} fault{'' if count == 1 else 's'}"
-
-
-class Fault:
-    """One round of `Faultline.every_fault`. Only the commands of its `with` block are hit."""
-
-    def __init__(self, request: Request, begin: Json) -> None:
-        self._error: Exception | None = None
-        self._needs_reading = False
-        self._client_errors: ClientErrors | None = None
-        self._request = request
-        self._begin = begin
-        self._entries = 0
-        self._planned: Json | None = None
-        self._result: Json | None = None
-        self._problem = ""
-
-    @property
-    def error(self) -> Exception | None:
-        """The exception that the block has raised, and that was suppressed. Reading it after the block accepts it."""
-        self._needs_reading = False
-        return self._error
-
-    @property
-    def kind(self) -> str | None:
-        """The fault, such as `replyLost`, once the block has begun. `None` in the round without a fault."""
-        return None if self._planned is None else str(self._planned["kind"])
-
-    def __repr__(self) -> str:
-        if self._planned is not None:
-            return f"<Fault {self._planned['kind']} at {self._planned['pattern']}>"
-        return f"<Fault {self._begin.get('number', 'none')}>"
-
-    def __enter__(self) -> "Fault":
-        __tracebackhide__ = True
-        self._entries += 1
-        if self._entries > 1:
-            _fail("a round entered `with fault` twice; put all that is to be hit in one block")
-        self._planned = self._request("/sweep/begin", self._begin)["fault"]
-        if self._planned is not None:
-            self._client_errors = ClientErrors()
-        return self
-
-    def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> bool:
-        """Returns when held commands are delivered, the deployment is healthy, and clients had time to reconnect."""
-        __tracebackhide__ = True
-        has_client_error = self._client_errors is not None and self._client_errors.stop(error)
-        if error is not None and self._planned is not None and is_failure(error):
-            # The report needs the client's reaction.
-            with contextlib.suppress(FaultlineError):
-                self._result = self._request("/sweep/end", {})
-            return False
-        if error is not None and (self._planned is None or is_interruption(error)):
-            return False
-        self._error = error if isinstance(error, Exception) else None
-        try:
-            self._result = self._request("/sweep/end", {})
-        except FaultlineError as problem:
-            self._problem = str(problem)
-        if self._problem:
-            _fail(self._problem)
-        if self._is_void:
-            self._error = FaultlineError(_UNREPLACED) if self._error is None else self._error
-        elif self._error is not None and self._result is not None:
-            self._needs_reading = not has_client_error and not self._result["hasErrorReply"]
-        return True
-
-    def _check_answer(self) -> None:
-        """Fails the test if the block has raised an exception with nothing to answer, and the test has ignored it."""
-        __tracebackhide__ = True
-        if self._needs_reading:
-            _fail(
-                f"the block raised {type(self._error).__name__}, but no client raised an error and no command got an "
-                "error reply. If that is an acceptable answer to the fault, read `fault.error` after the block",
-                self._error,
-            )
-
-    @property
-    def _is_void(self) -> bool:
-        """Whether the fault has turned out not to apply, so that the round shows nothing."""
-        return self._result is not None and not self._result["applies"]
-
-    def _story(self, clients: int) -> list[str]:
-        """The lines that describe this round for a failing test."""
-        planned = self._planned
-        if planned is None:
-            return []
-        options = [
-            *([f"nth={planned['nth']}"] if planned["nth"] > 1 else []),
-            *([f"seconds={planned['forMs'] / 1000:g}"] if planned["forMs"] else []),
-            *([f"client={planned['client']!r}"] if clients > 1 else []),
-        ]
-        arguments = ", ".join([repr(planned["pattern"]), repr(planned["kind"]), *options])
-        if self._result is None:
-            lines = [f"The round of {planned['kind']} at {planned['pattern']} was not completed."]
-        else:
-            lines = [planned["text"], self._result["reaction"]]
-        if self._error is not None:
-            lines.append(f"The block raised {type(self._error).__name__}: {self._error}")
-        repeat = f"To repeat it, call this in place of `with fault`: faultline.at_command({arguments})"
-        lines.append(repeat)
-        if planned["forMs"]:
-            lines.append(f"Before the assertions, end the delay with faultline.skip({planned['forMs'] / 1000:g}).")
-        elif planned["kind"] == "primaryLost":
-            lines.append("Before the assertions, let the deployment recover with faultline.wait().")
-        return [*filter(None, lines)]
+def counted(count: int, noun: str) -> str:
+    return f"{count} {noun}{'' if count == 1 else 's'}"
 
 
 class Sweep:
     """The state of one loop, from which the plugin judges and describes the test."""
 
-    def __init__(self, request: Request, reset: Callable[[], None], options: Json, clients: int) -> None:
-        self._request = request
-        self._reset = reset
+    def __init__(self, options: Json, entries: list[Entry], clients: int, saved_run: Callable[[], str]) -> None:
+        self.saved_run = saved_run
+        self.entries = entries
+        self.failures: list[Failure] = []
+        self.accepted = 0
+        self.is_running = False
+        """Whether the current call of the test has begun the loop, and not reached its end."""
         self._options = options
         self._clients = clients
-        self._rounds: list[Fault] = []
         self._plan: Json = {}
-        self.is_finished = False
-
-    def rounds(self) -> Iterator[Fault]:
-        __tracebackhide__ = True
-        while len(self._rounds) <= self._plan.get("faults", 0):
-            self._reset()
-            fault = Fault(self._request, {"number": len(self._rounds)} if self._rounds else self._options)
-            self._rounds.append(fault)
-            yield fault
-            if fault._entries == 0:
-                _fail("a round never entered `with fault`, so its fault was not tried")
-            if fault._result is None:
-                _fail(fault._problem or "an exception left `with fault` and was caught, so the round shows nothing")
-            fault._check_answer()
-            self._plan = fault._result
-        self.is_finished = True
-
-    def check(self) -> None:
-        """Fails the test unless every round has run."""
-        __tracebackhide__ = True
-        if not self.is_finished:
-            _fail("the loop was left before its end, so not every fault was tried; remove `break` or `return`")
+        self._has_ended = False
+        self._tried = 0
+        self._void = 0
+        self._round: Fault | None = None
+        self._stack: Stack = {}
 
     @property
-    def is_void(self) -> bool:
-        """Whether the loop has stopped in a round whose fault does not apply."""
-        return not self.is_finished and any(fault._is_void for fault in self._rounds[-1:])
+    def untried(self) -> int:
+        return int(self._plan.get("faults", 0)) - self._tried
+
+    @property
+    def is_complete(self) -> bool:
+        return bool(self._plan) and self.untried == 0
+
+    @property
+    def stale(self) -> list[Entry]:
+        """The entries that have matched no failure, once every fault is tried."""
+        return [entry for entry in self.entries if self.is_complete and not entry.is_used]
+
+    def rounds(self, request: Request, reset: Callable[[], None]) -> Iterator[Fault]:
+        __tracebackhide__ = True
+        begin = {"warmUp": True} if self._plan else self._options
+        self._has_ended = False
+        while True:
+            reset()
+            fault = self._round = Fault(request, begin)
+            self._stack = stack_of(sys._getframe(1))
+            yield fault
+            if fault._entries == 0:
+                misuse("a round never entered `with fault`, so its fault was not tried")
+            if fault._result is None:
+                misuse(fault._problem or "an exception left `with fault` and was caught, so the round shows nothing")
+            fault._check_answer()
+            self._plan = self._plan or fault._result
+            for entry in self._end_round(fault):
+                entry.has_passed = True
+            if self.untried == 0:
+                break
+            begin = {"number": self._tried + 1}
+        self.is_running, self._has_ended = False, True
+
+    def _end_round(self, fault: Fault) -> list[Entry]:
+        """Returns the entries that cover its fault."""
+        self._round, self._stack = None, {}
+        self._tried += fault._planned is not None
+        self._void += fault._is_void
+        return [] if fault._planned is None or fault._is_void else [self.entries[i] for i in fault._planned["coveredBy"]]
+
+    def take(self, error: BaseException) -> bool:
+        """Ends the round with the exception that has ended the test. Returns false if it is not the fault's failure."""
+        fault = self._round
+        if fault is None or fault._planned is None or fault._result is None or is_stop(error):
+            return False
+        if any(isinstance(one, Misuse) or "pytest_timeout" in packages_of(one) for one in reachable(error, contexts)):
+            return False
+        if (place := place_in_loop(error, self._stack)) is None:
+            return False
+        if isinstance(error, Unanswerable) and error.__cause__ is not None:
+            error = error.__cause__
+            place = place_in_loop(error, self._stack) or place
+        story, covering = fault._story(self._clients), self._end_round(fault)
+        matching = [entry for entry in covering if entry.error is None or is_match(entry.error, error)]
+        for entry in covering:
+            entry.is_used |= entry in matching
+            entry.other_errors.append(message_of(error))
+        if matching:
+            self.accepted += 1
+        elif not fault._is_void:
+            self.failures.append(Failure(fault._planned, place, message_of(error), story))
+        self.is_running = False
+        return True
 
     def summary(self) -> str:
-        """One line about a loop that has ended, or that has stopped in a round whose fault does not apply."""
-        void = sum(fault._is_void for fault in self._rounds)
-        untried = self._plan["faults"] + 1 - len(self._rounds)
-        sentences = [
-            self._plan["summary"],
-            *([f"Not applicable: {_counted(void)}, because {_UNREPLACED}."] if void else []),
-            *([f"Not tried: {_counted(untried)} of the kind primaryLost."] if untried else []),
-        ]
-        return " ".join(sentences)
+        """One line about a loop that has passed."""
+        swept, _, rest = str(self._plan["summary"]).partition(".")
+        if self.accepted:
+            reasons = "; ".join(dict.fromkeys(' '.join(entry.reason.split()) for entry in self.entries))
+            passed = counted(self._tried - self.accepted, "fault")
+            swept = f"{passed} at {swept.partition(' at ')[2]}; accepted {counted(self.accepted, 'failure')} ({reasons})"
+        void = f" Not applicable: {counted(self._void, 'fault')}, because {UNREPLACED}." if self._void else ""
+        return f"{swept}.{rest}{void}"
 
     def story(self) -> str:
-        """Says how far the loop came, for a failing test."""
-        number = len(self._rounds) - 1
-        if self.is_finished:
-            return f"The test failed after the loop of every_fault, which had passed: {self.summary()}"
-        if number < 1:
+        """Says how far the loop came, for a test that has ended with an error other than a fault's failure."""
+        fault = self._round
+        if not self._plan:
             return "The test failed before every_fault injected any fault."
-        lines = self._rounds[-1]._story(self._clients) or ["The round had not entered `with fault`."]
-        return "\n".join([f"The test failed in the round of fault {number} of {self._plan['faults']}.", *lines])
+        if self.is_complete and self._has_ended:
+            return f"The test failed after the loop of every_fault, which had tried {self._plan['summary']}"
+        if fault is None or "number" not in fault._begin:
+            return f"The test failed without a fault, with {counted(self.untried, 'fault')} left to try."
+        lines = fault._story(self._clients) or ["The round had not entered `with fault`."]
+        return "\n".join([f"The test failed in the round of fault {self._tried + 1} of {self._plan['faults']}.", *lines])

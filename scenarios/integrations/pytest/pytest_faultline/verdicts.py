@@ -29,6 +29,12 @@ def is_failure(error: BaseException) -> bool:
     )
 
 
+def is_stop(error: BaseException) -> bool:
+    """Like `is_interruption`, but `pytest.fail` is a failure, unless it is `pytest.xfail`."""
+    failed = isinstance(error, pytest.fail.Exception) and not isinstance(error, pytest.xfail.Exception)
+    return not failed and is_interruption(error)
+
+
 def is_interruption(error: BaseException) -> bool:
     """Whether the exception ends the test or the process, as a skip or Ctrl-C does. A group counts as its members."""
     stops = (pytest.exit.Exception, unittest.SkipTest)

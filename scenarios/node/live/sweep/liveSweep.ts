@@ -7,10 +7,12 @@ import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
 import { MS_PER_MINUTE } from '../../../../engine/core/units.ts';
 import type { InteractiveRun } from '../../../../sim/index.ts';
-import { type SchemaFields, list } from '../../../../sim/base/schema/field.ts';
-import { text, whole } from '../../../../sim/base/schema/parameters.ts';
+import { type SchemaFields, list, needed, object } from '../../../../sim/base/schema/field.ts';
+import { flag, text, whole } from '../../../../sim/base/schema/parameters.ts';
 import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
+import { patternFormProblem } from '../../../../sim/world/client/commands/commandPattern.ts';
 import { LiveError } from '../waits.ts';
+import { type AcceptedFault, covers, narrowestAt } from './acceptance.ts';
 import { refusalsIn } from './errorReplies.ts';
 import { Round } from './round.ts';
 import { type EveryFaultOptions, type PlannedFault, type SweepPlan, planSweep } from './sweepPlan.ts';
@@ -21,6 +23,20 @@ export const LIVE_FAULTS: readonly CommandFault[] = ['requestLost', 'replyLost',
 /** A delay takes real time here, so the default has no long one. */
 const LENGTHS_MS: readonly number[] = [200, 3000];
 const COUNT_MAX = 1_000_000;
+
+const ACCEPTED_FAULT = object<AcceptedFault>(
+  'AcceptedFault',
+  'the faults at which the caller accepts a failure',
+  {
+    fault: needed(text('the fault', LIVE_FAULTS)),
+    at: text('a pattern of its command, such as `SET order:*` (default: any command)'),
+  },
+  (entry, context) => {
+    const problem = entry.at === undefined ? null : patternFormProblem(entry.at);
+    if (problem !== null) context.reject('at', problem);
+    return entry;
+  },
+);
 
 export const ROUND_FIELDS: SchemaFields = {
   number: whole('', 'the fault to arm, counted from 1 (default: none, which begins a new sweep)', {
@@ -43,10 +59,14 @@ export const ROUND_FIELDS: SchemaFields = {
     min: 1,
     max: COUNT_MAX,
   }),
+  accept: list('the entries to which `coveredBy` of its faults refers', COUNT_MAX, ACCEPTED_FAULT),
+  warmUp: flag('begin a round without a fault that keeps the current sweep, for a caller that has restarted'),
 };
 
 export interface RoundRequest extends EveryFaultOptions {
   readonly number?: number;
+  readonly accept?: readonly AcceptedFault[];
+  readonly warmUp?: boolean;
 }
 
 /** The fault of a round, with the arguments of the step `atCommand` that has the same effect. */
@@ -57,6 +77,11 @@ export interface RoundFault {
   readonly nth: number;
   readonly forMs: number | null;
   readonly text: string;
+  /** The indexes of the entries of `accept` that cover the fault. */
+  readonly coveredBy: readonly number[];
+  /** The narrowest `at` that covers it, and the one that has `*` for the IDs in its key. */
+  readonly at: string;
+  readonly atAnyId: string;
 }
 
 export interface RoundResult {
@@ -80,7 +105,7 @@ export interface SweptDeployment {
 
 export class LiveSweep {
   private readonly live: SweptDeployment;
-  private options: EveryFaultOptions = {};
+  private options: RoundRequest = {};
   private clean: { readonly round: Round; readonly plan: SweepPlan } | null = null;
   private current: { readonly round: Round; readonly run: InteractiveRun } | null = null;
 
@@ -89,17 +114,23 @@ export class LiveSweep {
   }
 
   /** Begins a round, and returns its fault. */
-  begin({ number, ...options }: RoundRequest): RoundFault | null {
+  begin({ number, warmUp = false, ...options }: RoundRequest): RoundFault | null {
     const { live } = this;
-    if (number !== undefined && Object.keys(options).length > 0)
-      throw new ScenarioError(said`kinds, lengthsMs and repeats belong to the first round, which has no number`);
+    const isFirst = number === undefined && !warmUp;
+    if (!isFirst && Object.keys(options).length > 0)
+      throw new ScenarioError(
+        said`kinds, lengthsMs, repeats and accept belong to the first round, which has neither number nor warmUp`,
+      );
+    if (warmUp && number !== undefined) throw new ScenarioError(said`a round with warmUp has no number`);
+    if (warmUp && this.clean === null)
+      throw new LiveError(said`there is no sweep to keep; begin with a round without warmUp`);
     const fault = number === undefined ? null : this.clean?.plan.faults[number - 1];
     if (fault === undefined)
       throw new LiveError(said`the sweep has no fault ${number ?? 0}; begin with a round without a number`);
-    if (fault === null) [this.options, this.clean] = [{ kinds: LIVE_FAULTS, lengthsMs: LENGTHS_MS, ...options }, null];
+    if (isFirst) [this.options, this.clean] = [{ kinds: LIVE_FAULTS, lengthsMs: LENGTHS_MS, ...options }, null];
     this.current?.round.stop();
     live.act(() => (this.current = { round: new Round(live.run, fault), run: live.run }));
-    return fault === null ? null : describe(fault);
+    return fault === null ? null : describe(fault, this.clean?.plan.faults ?? [], this.options.accept ?? []);
   }
 
   /** Ends the round, and resolves when the deployment and the clients have recovered. */
@@ -140,13 +171,25 @@ export class LiveSweep {
       );
     if (plan.faults.length === 0)
       throw new LiveError(said`none of the kinds applies; primaryLost needs a write on a deployment that fails over`);
-    // A caller may have to give up at a primary that is not replaced. It has then tried all other kinds.
-    const rank = ({ fault }: PlannedFault): number => Number(fault === 'primaryLost');
-    return { ...plan, faults: [0, 1].flatMap((place) => plan.faults.filter((one) => rank(one) === place)) };
+    return plan;
   }
 }
 
-const describe = (planned: PlannedFault): RoundFault => {
+const describe = (
+  planned: PlannedFault,
+  all: readonly PlannedFault[],
+  accept: readonly AcceptedFault[],
+): RoundFault => {
   const { fault: kind, pattern, machine: client, nth, forMs = null } = planned;
-  return { kind, pattern, client, nth, forMs, text: `${kind} at ${commandText(planned)}. ${faultSentence(planned)}` };
+  return {
+    kind,
+    pattern,
+    client,
+    nth,
+    forMs,
+    text: `${kind} at ${commandText(planned)}. ${faultSentence(planned)}`,
+    coveredBy: accept.flatMap((entry, index) => (covers(entry, planned) ? [index] : [])),
+    at: narrowestAt([planned], all),
+    atAnyId: narrowestAt([planned], []),
+  };
 };

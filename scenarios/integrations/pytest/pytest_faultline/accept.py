@@ -1,0 +1,76 @@
+"""The entries of the option `accept`: their type, their validation, and what each has met in a sweep."""
+
+import json
+import re
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from typing import TypedDict
+
+from .command import FaultlineError
+
+
+class _Required(TypedDict):
+    fault: str
+    reason: str
+
+
+class Accept(_Required, total=False):
+    """A failure that `every_fault` accepts. `at` is a pattern of `at_command`; `error` is searched in the message."""
+
+    at: str
+    error: str | re.Pattern[str]
+
+
+def quoted(text: str) -> str:
+    """Returns a Python literal, which is raw if that is easier to read."""
+    if "\\" in text and text.isprintable() and '"' not in text and not text.endswith("\\"):
+        return f'r"{text}"'
+    return json.dumps(text, ensure_ascii=False) if text.isprintable() else repr(text)
+
+
+@dataclass
+class Entry:
+    name: str
+    fault: str
+    at: str | None
+    error: re.Pattern[str] | None
+    reason: str
+    is_used: bool = False
+    has_passed: bool = False
+    other_errors: list[str] = field(default_factory=list)
+
+    def staleness(self) -> str:
+        """Says why the entry has matched no failure."""
+        if self.other_errors:
+            why = f"Its fault failed with another error: {self.other_errors[0]}"
+        elif self.has_passed:
+            why = "Its fault was tried and passed. If the bug is fixed, remove the entry."
+        else:
+            why = "Its fault was never tried, or did not apply. Correct `fault` and `at`, or remove the entry."
+        return f"{self.name} ({self.fault} at {self.at or 'any command'}) matches no failure.\n{why}"
+
+
+def _entry(name: str, given: object) -> Entry:
+    if not isinstance(given, Mapping):
+        raise FaultlineError(f"every_fault: {name} must be a dict with `fault` and `reason`")
+    for key, value in given.items():
+        if key not in ("fault", "at", "error", "reason"):
+            raise FaultlineError(f"every_fault: {name} has the unknown key {key!r}; use fault, at, error and reason")
+        if not isinstance(value.pattern if key == "error" and isinstance(value, re.Pattern) else value, str):
+            raise FaultlineError(f"every_fault: {name}.{key} must be a string, not {value!r}")
+    if "fault" not in given:
+        raise FaultlineError(f"every_fault: {name} needs a `fault`, such as 'replyLost'")
+    if not given.get("reason", "").strip():
+        raise FaultlineError(f"every_fault: {name} needs a `reason` that says why the failure is acceptable")
+    try:
+        error = re.compile(given["error"]) if "error" in given else None
+    except re.error as problem:
+        raise FaultlineError(f"every_fault: {name}.error is not a regular expression: {problem}") from None
+    return Entry(name, given["fault"], given.get("at"), error, given["reason"].strip())
+
+
+def entries_of(accept: Iterable[Accept]) -> list[Entry]:
+    """Raises `FaultlineError` for a malformed entry. The simulator checks the values of `fault` and `at`."""
+    if isinstance(accept, (str, Mapping)) or not isinstance(accept, Iterable):
+        raise FaultlineError("every_fault: accept must be a list of dicts")
+    return [_entry(f"accept[{index}]", given) for index, given in enumerate(accept)]

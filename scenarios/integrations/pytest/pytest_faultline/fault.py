@@ -1,0 +1,134 @@
+"""One round of `Faultline.every_fault`, and the `with` block in which its fault is injected."""
+
+import contextlib
+from collections.abc import Callable
+from typing import Any, NoReturn
+
+import pytest
+
+from .client_errors import ClientErrors
+from .command import FaultlineError
+from .verdicts import is_failure, is_interruption
+
+Json = dict[str, Any]
+Request = Callable[[str, Json], Json]
+
+UNREPLACED = "no replica replaced the lost primary"
+
+
+class Misuse(pytest.fail.Exception):
+    """A loop that shows nothing. It is an outcome, which neither `with fault` nor `except Exception` catches."""
+
+
+class Unanswerable(pytest.fail.Exception):
+    """A block has raised the cause of this exception, with nothing to answer."""
+
+
+def misuse(problem: str) -> NoReturn:
+    __tracebackhide__ = True
+    raise Misuse(f"every_fault: {problem}")
+
+
+class Fault:
+    """One round of `Faultline.every_fault`. Only the commands of its `with` block are hit."""
+
+    def __init__(self, request: Request, begin: Json) -> None:
+        self._error: Exception | None = None
+        self._needs_reading = False
+        self._client_errors: ClientErrors | None = None
+        self._request = request
+        self._begin = begin
+        self._entries = 0
+        self._planned: Json | None = None
+        self._result: Json | None = None
+        self._problem = ""
+
+    @property
+    def error(self) -> Exception | None:
+        """The exception that the block has raised, and that was suppressed. Reading it after the block allows it."""
+        self._needs_reading = False
+        return self._error
+
+    @property
+    def kind(self) -> str | None:
+        """The fault, such as `replyLost`, once the block has begun. `None` in the round without a fault."""
+        return None if self._planned is None else str(self._planned["kind"])
+
+    def __repr__(self) -> str:
+        if self._planned is not None:
+            return f"<Fault {self._planned['kind']} at {self._planned['pattern']}>"
+        return f"<Fault {self._begin.get('number', 'none')}>"
+
+    def __enter__(self) -> "Fault":
+        __tracebackhide__ = True
+        self._entries += 1
+        if self._entries > 1:
+            misuse("a round entered `with fault` twice; put all that is to be hit in one block")
+        self._planned = self._request("/sweep/begin", self._begin)["fault"]
+        if self._planned is not None:
+            self._client_errors = ClientErrors()
+        return self
+
+    def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> bool:
+        """Returns when held commands are delivered, the deployment is healthy, and clients had time to reconnect."""
+        __tracebackhide__ = True
+        has_client_error = self._client_errors is not None and self._client_errors.stop(error)
+        if error is not None and self._planned is not None and is_failure(error):
+            # The report needs the client's reaction.
+            with contextlib.suppress(FaultlineError):
+                self._result = self._request("/sweep/end", {})
+            return False
+        if error is not None and (self._planned is None or is_interruption(error)):
+            return False
+        self._error = error if isinstance(error, Exception) else None
+        try:
+            self._result = self._request("/sweep/end", {})
+        except FaultlineError as problem:
+            self._problem = str(problem)
+        if self._problem:
+            misuse(self._problem)
+        if self._is_void:
+            self._error = FaultlineError(UNREPLACED) if self._error is None else self._error
+        elif self._error is not None and self._result is not None:
+            self._needs_reading = not has_client_error and not self._result["hasErrorReply"]
+        return True
+
+    def _check_answer(self) -> None:
+        """Fails the test if the block has raised an exception with nothing to answer, and the test has ignored it."""
+        __tracebackhide__ = True
+        if self._needs_reading:
+            raise Unanswerable(
+                f"every_fault: the block raised {type(self._error).__name__}, but no client raised an error and no "
+                "command got an error reply. If that is an acceptable answer to the fault, read `fault.error` after "
+                "the block"
+            ) from self._error
+
+    @property
+    def _is_void(self) -> bool:
+        """Whether the fault has turned out not to apply, so that the round shows nothing."""
+        return self._result is not None and not self._result["applies"]
+
+    def _story(self, clients: int) -> list[str]:
+        """The lines that describe this round for a failing test."""
+        planned = self._planned
+        if planned is None:
+            return []
+        options = [
+            *([f"nth={planned['nth']}"] if planned["nth"] > 1 else []),
+            *([f"seconds={planned['forMs'] / 1000:g}"] if planned["forMs"] else []),
+            *([f"client={planned['client']!r}"] if clients > 1 else []),
+        ]
+        arguments = ", ".join([repr(planned["pattern"]), repr(planned["kind"]), *options])
+        if self._result is None:
+            lines = [f"The round of {planned['kind']} at {planned['pattern']} was not completed."]
+        else:
+            lines = [planned["text"], self._result["reaction"]]
+        if self._error is not None:
+            lines.append(f"The block raised {type(self._error).__name__}: {self._error}")
+        repeat = f"To repeat it, call this in place of `with fault`: faultline.at_command({arguments})"
+        lines.append(repeat)
+        if planned["forMs"]:
+            lines.append(f"Before the assertions, end the delay with faultline.skip({planned['forMs'] / 1000:g}).")
+        elif planned["kind"] == "primaryLost":
+            lines.append("Before the assertions, let the deployment recover with faultline.wait().")
+        return [*filter(None, lines)]

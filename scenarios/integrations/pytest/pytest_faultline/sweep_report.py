@@ -1,0 +1,66 @@
+"""Lists the failures of a test's sweeps, each with the entry of `accept` for it, and the entries that are stale."""
+
+import os
+import textwrap
+from pathlib import Path
+
+from .accept import quoted
+from .failure import Failure
+from .recordings import Recordings
+from .sweep import Sweep, counted
+
+_SHOWN_MAX = 5
+_LINE_LENGTH_MAX = 600
+
+
+def _block(number: int, alike: list[Failure], start: Path) -> str:
+    first = alike[0]
+    at = first.planned["at" if len({one.planned["at"] for one in alike}) == 1 else "atAnyId"]
+    values = {"fault": first.planned["kind"], "at": at, "error": first.pattern, "reason": ""}
+    entry = ", ".join(f'"{key}": {quoted(value)}' for key, value in values.items())
+    lines = [
+        *first.story[:1],
+        f"{os.path.relpath(first.place[0], start)}:{first.place[1]}: {first.message}",
+        *([f"It fails in the same way in {counted(len(alike) - 1, 'other round')}."] if alike[1:] else []),
+        *first.story[1:],
+        first.recording,
+        "To accept it, add this to `accept`, with a reason:",
+        f"  {{{entry}}},",
+    ]
+    return f"{number}. " + textwrap.indent("\n".join(lines), "   ").lstrip()
+
+
+def groups_of(sweeps: list[Sweep]) -> list[list[Failure]]:
+    """The failures that are alike, in the order in which they were found."""
+    groups: dict[object, list[Failure]] = {}
+    for sweep in sweeps:
+        for failure in sweep.failures:
+            groups.setdefault((sweep, failure.likeness), []).append(failure)
+    return list(groups.values())
+
+
+def _cut(line: str) -> str:
+    if len(line) <= _LINE_LENGTH_MAX:
+        return line
+    # A part of an entry could not be pasted.
+    return "     (too long; see the full report)" if line.lstrip().startswith('{"fault"') else f"{line[:200]}..."
+
+
+def sweep_report(sweeps: list[Sweep], recordings: Recordings, start: Path, with_stale: bool) -> list[str]:
+    """Returns paragraphs of a bounded length, and saves the rest. Paths are relative to `start`."""
+    blocks = [_block(number, alike, start) for number, alike in enumerate(groups_of(sweeps), 1)]
+    stale = [one.staleness() for sweep in sweeps if with_stale for one in sweep.stale]
+    failed, accepted = sum(len(sweep.failures) for sweep in sweeps), sum(sweep.accepted for sweep in sweeps)
+    ways = f", in {counted(len(blocks), 'way')}" if len(blocks) < failed else ""
+    others = f" It accepts {counted(accepted, 'other failure')}." if accepted else ""
+    head = [f"The test passes without a fault, but fails with {counted(failed, 'fault')}{ways}.{others}"][:failed]
+    whole = [*head, *blocks, *stale]
+    shown = ["\n".join(map(_cut, one.split("\n"))) for one in [*head, *blocks[:_SHOWN_MAX], *stale[:_SHOWN_MAX]]]
+    if shown == whole:
+        return shown
+    rest = f"Not shown: {len(whole) - len(shown)} more. " if len(shown) < len(whole) else ""
+    try:
+        path = recordings.write(".txt", "\n\n".join(whole) + "\n")
+    except OSError:
+        return whole
+    return [*shown, f"{rest}The full report is in {path}"]
