@@ -62,6 +62,8 @@ def _entry(name: str, given: object) -> Entry:
         raise FaultlineError(f"every_fault: {name} needs a `fault`, such as 'replyLost'")
     if not given.get("reason", "").strip():
         raise FaultlineError(f"every_fault: {name} needs a `reason` that says why the failure is acceptable")
+    if given.get("error") == "":
+        raise FaultlineError(f"every_fault: {name}.error is empty; leave it out to accept any error")
     try:
         error = re.compile(given["error"]) if "error" in given else None
     except re.error as problem:

@@ -134,7 +134,12 @@ class Faultline:
         self._has_armed = True
 
     def every_fault(
-        self, *, kinds: Iterable[str] | None = None, lengths: Iterable[float] | None = None, repeats: int | None = 3, accept: Iterable[Accept] = (),
+        self,
+        *,
+        kinds: Iterable[str] | None = None,
+        lengths: Iterable[float] | None = None,
+        repeats: int | None = 3,
+        accept: Iterable[Accept] = (),
     ) -> Iterator[Fault]:
         """Yields a round without a fault, and then one for each fault at each command of that round's `with` block.
 

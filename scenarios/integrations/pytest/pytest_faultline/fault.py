@@ -2,7 +2,7 @@
 
 import contextlib
 from collections.abc import Callable
-from typing import Any, NoReturn
+from typing import TYPE_CHECKING, Any, NoReturn
 
 import pytest
 
@@ -10,17 +10,22 @@ from .client_errors import ClientErrors
 from .command import FaultlineError
 from .verdicts import is_failure, is_interruption
 
+if TYPE_CHECKING:
+    from _pytest.outcomes import Failed
+else:
+    Failed = pytest.fail.Exception
+
 Json = dict[str, Any]
 Request = Callable[[str, Json], Json]
 
 UNREPLACED = "no replica replaced the lost primary"
 
 
-class Misuse(pytest.fail.Exception):
+class Misuse(Failed):
     """A loop that shows nothing. It is an outcome, which neither `with fault` nor `except Exception` catches."""
 
 
-class Unanswerable(pytest.fail.Exception):
+class Unanswerable(Failed):
     """A block has raised the cause of this exception, with nothing to answer."""
 
 

@@ -29,12 +29,13 @@ _PARTS = re.compile("|".join(f"({one})" for one in [*(varying for varying, _ in 
 
 
 def _headline(error: BaseException) -> str:
-    """The first line, without the explanation that pytest adds to an assertion."""
+    """The first line, and the values of an assertion that has its own message, without what pytest explains."""
     try:
         lines = str(error).strip().splitlines()
     except Exception:
         lines = []
-    return ": ".join([type(error).__name__, *(line.rstrip() for line in lines[:1])])
+    values = [line for line in lines[1:] if isinstance(error, AssertionError) and line.startswith("assert ")]
+    return ": ".join([type(error).__name__, *(line.rstrip() for line in [*lines[:1], *values[:1]])])
 
 
 def message_of(error: BaseException) -> str:

@@ -2,6 +2,7 @@
 
 import copy
 from collections.abc import Callable
+from functools import partial
 from typing import Any, Literal
 
 import pytest
@@ -21,7 +22,8 @@ def guarded(function: Callable[[], None], when: Phase = "call") -> Call:
 
 
 def run_phase(item: pytest.Item, when: Phase, **arguments: object) -> Call:
-    return guarded(lambda: getattr(item.ihook, f"pytest_runtest_{when}")(item=item, **arguments), when)
+    hook = getattr(item.ihook, f"pytest_runtest_{when}")
+    return guarded(partial(hook, item=item, **arguments), when)
 
 
 def refresh(item: pytest.Item) -> list[BaseException | None]:

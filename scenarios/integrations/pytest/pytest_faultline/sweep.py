@@ -1,6 +1,6 @@
 """The loop of `Faultline.every_fault`: one round without a fault, then one for each fault at each of its commands.
 
-A sweep outlives a call of its test. In each later call, the loop begins with a warm-up round without a fault. That round
+A sweep outlives a call of its test. In each later call, the loop begins with a warm-up round without a fault. It
 gives the fresh clients the state that the first round gave the old ones, and shows that the test can be called again.
 """
 
@@ -34,6 +34,7 @@ class Sweep:
         self._clients = clients
         self._plan: Json = {}
         self._has_ended = False
+        self._is_outside = False
         self._tried = 0
         self._void = 0
         self._round: Fault | None = None
@@ -79,7 +80,9 @@ class Sweep:
         self._round, self._stack = None, {}
         self._tried += fault._planned is not None
         self._void += fault._is_void
-        return [] if fault._planned is None or fault._is_void else [self.entries[i] for i in fault._planned["coveredBy"]]
+        return (
+            [] if fault._planned is None or fault._is_void else [self.entries[i] for i in fault._planned["coveredBy"]]
+        )
 
     def take(self, error: BaseException) -> bool:
         """Ends the round with the exception that has ended the test. Returns false if it is not the fault's failure."""
@@ -89,6 +92,7 @@ class Sweep:
         if any(isinstance(one, Misuse) or "pytest_timeout" in packages_of(one) for one in reachable(error, contexts)):
             return False
         if (place := place_in_loop(error, self._stack)) is None:
+            self._is_outside = True
             return False
         if isinstance(error, Unanswerable) and error.__cause__ is not None:
             error = error.__cause__
@@ -109,9 +113,11 @@ class Sweep:
         """One line about a loop that has passed."""
         swept, _, rest = str(self._plan["summary"]).partition(".")
         if self.accepted:
-            reasons = "; ".join(dict.fromkeys(' '.join(entry.reason.split()) for entry in self.entries))
+            reasons = "; ".join(dict.fromkeys(" ".join(entry.reason.split()) for entry in self.entries))
             passed = counted(self._tried - self.accepted, "fault")
-            swept = f"{passed} at {swept.partition(' at ')[2]}; accepted {counted(self.accepted, 'failure')} ({reasons})"
+            swept = (
+                f"{passed} at {swept.partition(' at ')[2]}; accepted {counted(self.accepted, 'failure')} ({reasons})"
+            )
         void = f" Not applicable: {counted(self._void, 'fault')}, because {UNREPLACED}." if self._void else ""
         return f"{swept}.{rest}{void}"
 
@@ -123,6 +129,12 @@ class Sweep:
         if self.is_complete and self._has_ended:
             return f"The test failed after the loop of every_fault, which had tried {self._plan['summary']}"
         if fault is None or "number" not in fault._begin:
-            return f"The test failed without a fault, with {counted(self.untried, 'fault')} left to try."
+            return "This is not the failure of a round with a fault, so `accept` cannot cover it."
         lines = fault._story(self._clients) or ["The round had not entered `with fault`."]
-        return "\n".join([f"The test failed in the round of fault {self._tried + 1} of {self._plan['faults']}.", *lines])
+        if self._is_outside:
+            lines.append("The error came from outside the body of a `for` loop, so it cannot be accepted or resumed.")
+        if later := self.untried - 1:
+            lines.append(f"Not tried: {counted(later, 'later fault')}.")
+        return "\n".join(
+            [f"The test failed in the round of fault {self._tried + 1} of {self._plan['faults']}.", *lines]
+        )

@@ -110,7 +110,13 @@ class Trial:
     def _take(self, call: Call) -> bool:
         """Returns whether the call has ended with the failure of a round, and with nothing else."""
         raised, self._raised = self._raised, None
-        return raised is not None and call.excinfo is not None and call.excinfo.value is raised and not self.has_recorded_failure and self.loops.take(raised)
+        return (
+            raised is not None
+            and call.excinfo is not None
+            and call.excinfo.value is raised
+            and not self.has_recorded_failure
+            and self.loops.take(raised)
+        )
 
     def _resume(self, call: Call, report: pytest.TestReport) -> Call:
         """Returns the next call, or what has prevented it."""
@@ -139,7 +145,9 @@ class Trial:
         self.has_recorded_failure |= teardown is not None
         if (error := teardown or setup) is not None:
             phase = "setup" if teardown is None else "teardown"
-            raise Misuse(f"every_fault: the test cannot be called again, because its {phase} raised {error!r}") from error
+            raise Misuse(
+                f"every_fault: the test cannot be called again, because its {phase} raised {error!r}"
+            ) from error
 
     def _verdict(self, last: Call) -> Call | None:
         """The failure of a test whose last call has passed or was skipped."""

@@ -16,7 +16,14 @@ import { type AcceptedFault, covers, narrowestAt } from './acceptance.ts';
 import { refusalsIn } from './errorReplies.ts';
 import { Round } from './round.ts';
 import { type EveryFaultOptions, type PlannedFault, type SweepPlan, planSweep } from './sweepPlan.ts';
-import { commandText, faultSentence, reactionSentence, repeatsSentence, sweptText } from './sweepText.ts';
+import {
+  commandText,
+  faultSentence,
+  reactionSentence,
+  repeatsSentence,
+  sweptText,
+  takenSentence,
+} from './sweepText.ts';
 
 /** The faults at a command that leave the sender's process alone, which is all that can be done to a real one. */
 export const LIVE_FAULTS: readonly CommandFault[] = ['requestLost', 'replyLost', 'delayed', 'primaryLost'];
@@ -63,7 +70,7 @@ export const ROUND_FIELDS: SchemaFields = {
   warmUp: flag('begin a round without a fault that keeps the current sweep, for a caller that has restarted'),
 };
 
-export interface RoundRequest extends EveryFaultOptions {
+export interface RoundRequest extends Omit<EveryFaultOptions, 'accept'> {
   readonly number?: number;
   readonly accept?: readonly AcceptedFault[];
   readonly warmUp?: boolean;
@@ -156,7 +163,9 @@ export class LiveSweep {
     const { plan, round: first } = (this.clean ??= { round, plan: this.plan(round) });
     return {
       faults: plan.faults.length,
-      summary: `${sweptText(plan.faults)}. ${repeatsSentence([plan], 'raising `repeats`')}`.trim(),
+      summary: [`${sweptText(plan.faults)}.`, repeatsSentence([plan], 'raising `repeats`'), takenSentence([plan])]
+        .filter(Boolean)
+        .join(' '),
       reaction: reactionSentence(round, first),
       applies: !round.isUnreplaced,
       hasErrorReply: round.own.some(({ reply }) => refusalsIn(reply).length > 0),
@@ -164,7 +173,7 @@ export class LiveSweep {
   }
 
   private plan(round: Round): SweepPlan {
-    const plan = planSweep(round, this.options, { mayPause: () => false, mayKill: () => false });
+    const plan = planSweep(round, { ...this.options, accept: [] }, { mayPause: () => false, mayKill: () => false });
     if (plan.seen === 0)
       throw new LiveError(
         said`no command was sent, so no fault was tried; handshakes, PING and commands to sentinels do not count`,
