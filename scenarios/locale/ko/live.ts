@@ -16,8 +16,11 @@ export const liveKorean: Readonly<Record<string, string>> = {
     '{0:은} 실제 프로세스에 적용할 수 없습니다. simulate()에서 사용하세요',
   'the sweep has no fault {0}; begin with a round without a number':
     '{0}번 장애가 없습니다. 번호 없는 라운드로 시작하세요',
-  'kinds, lengthsMs and repeats belong to the first round, which has no number':
-    'kinds, lengthsMs, repeats는 번호가 없는 첫 라운드에만 지정할 수 있습니다',
+  'kinds, lengthsMs, repeats and accept belong to the first round, which has neither number nor warmUp':
+    'kinds, lengthsMs, repeats, accept는 number와 warmUp이 없는 첫 라운드에만 쓸 수 있습니다',
+  'a round with warmUp has no number': 'warmUp이 있는 라운드에는 number를 쓸 수 없습니다',
+  'there is no sweep to keep; begin with a round without warmUp':
+    '유지할 스윕이 없습니다. warmUp이 없는 라운드로 시작하세요',
   "the fault {0} at '{1}' never began, because its command did not come":
     "'{1}' 명령이 오지 않아 {0} 장애가 시작되지 않았습니다",
   'no round of a sweep is running': '실행 중인 라운드가 없습니다',
