@@ -44,6 +44,8 @@ export const faultsKorean: Readonly<Record<string, string>> = {
   'which match is hit, counted from 1 (default: the next)':
     '일치하는 명령 중 몇 번째인지(1부터). 없으면 바로 다음 명령',
   'how long to wait for the command (default: until the plan ends)': '명령을 기다리는 시간. 없으면 계획이 끝날 때까지',
+  'the time at which the wait ends; recordings of `everyFault` use it':
+    '기다림이 끝나는 시각. `everyFault`의 기록이 사용함',
   'Makes the DNS server stop responding.': '네임 서버가 아무에게도 응답하지 않습니다.',
   'Delays DNS responses.': '네임 서버가 늦게 응답합니다.',
   'extra delay': '평소보다 늦는 시간',
@@ -149,6 +151,7 @@ export const faultsKorean: Readonly<Record<string, string>> = {
   // Units of fault parameters.
   times: '배',
   ms: 'ms',
+  µs: 'µs',
   ppm: 'ppm',
   '%': '%',
   'bytes per second': '바이트/초',

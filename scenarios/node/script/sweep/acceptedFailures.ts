@@ -18,7 +18,7 @@ import type { SweepTarget, SweptCall } from './everyFault.ts';
  * - `otherError`: an entry covers its fault, but not its error.
  * - `unlisted`: no entry covers its fault, or the fault never began.
  */
-export type Acceptance = 'accepted' | 'refused' | 'otherError' | 'unlisted';
+export type AcceptMatch = 'accepted' | 'refused' | 'otherError' | 'unlisted';
 
 interface Use {
   readonly entry: AcceptedFailure;
@@ -63,7 +63,7 @@ export class AcceptedFailures {
   }
 
   /** Notes a run with a fault, and judges its failure. */
-  judge({ call, fault }: SweepTarget, result: ScriptResult): Acceptance {
+  judge({ call, fault }: SweepTarget, result: ScriptResult): AcceptMatch {
     const covering = (this.usesByCall.get(call) ?? []).filter(({ entry }) => covers(entry, fault));
     if (covering.length === 0 || !result.sweep.hasInjected) return 'unlisted';
     const matching = result.failure === null ? [] : covering.filter(({ entry }) => matchesError(entry, result));

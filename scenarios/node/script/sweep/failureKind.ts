@@ -12,7 +12,7 @@ import { type FailureSetup, type Saved, saveRecording } from '../failure.ts';
 import { failureText, summaryOf } from '../failures/failureText.ts';
 import type { ScriptResult } from '../runScript.ts';
 import { toldTest } from '../toldTest.ts';
-import type { Acceptance } from './acceptedFailures.ts';
+import type { AcceptMatch } from './acceptedFailures.ts';
 import type { SweepTarget } from './everyFault.ts';
 
 /**
@@ -23,7 +23,7 @@ export interface FailureKind {
   readonly faults: PlannedFault[];
   /** The value of `FAULTLINE_FAULT` that repeats it. */
   readonly number: number;
-  readonly acceptance: Acceptance;
+  readonly acceptance: AcceptMatch;
   /** Whether the test runner has recorded the failure, so that it cannot be accepted. */
   readonly isRecorded: boolean;
   readonly error: unknown;

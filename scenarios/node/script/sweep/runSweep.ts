@@ -14,7 +14,7 @@ import {
 import type { FailureSetup } from '../failure.ts';
 import { shortened, summaryOf } from '../failures/failureText.ts';
 import { type ScriptResult, invariantFailure, runScript } from '../runScript.ts';
-import { type Acceptance, AcceptedFailures } from './acceptedFailures.ts';
+import { type AcceptMatch, AcceptedFailures } from './acceptedFailures.ts';
 import { DryRuns } from './dryRuns.ts';
 import type { SweepTarget } from './everyFault.ts';
 import { type FailureKind, failureKeyOf, failureKindOf } from './failureKind.ts';
@@ -125,7 +125,7 @@ export class Sweeps {
   }
 
   /** Judges a run by `accept`. A violated invariant that an accepted error would hide becomes the run's failure. */
-  private judge(target: SweepTarget, result: ScriptResult): Acceptance {
+  private judge(target: SweepTarget, result: ScriptResult): AcceptMatch {
     const acceptance = this.accepted.judge(target, result);
     if (acceptance !== 'accepted' || result.failure?.isInvariant === true) return acceptance;
     // A body that has thrown may have ended before the steps of its scenario's plan.
