@@ -13,7 +13,7 @@ import { type FailureSetup, type Saved, saveRecording } from '../failure.ts';
 import { failureText, summaryOf } from '../failures/failureText.ts';
 import type { ScriptResult } from '../runScript.ts';
 import { toldTest } from '../toldTest.ts';
-import type { Acceptance } from './acceptedFailures.ts';
+import type { AcceptMatch } from './acceptedFailures.ts';
 import type { SweepTarget } from './everyFault.ts';
 
 /**
@@ -24,7 +24,7 @@ export interface FailureKind {
   readonly faults: Trial[];
   /** The value of `FAULTLINE_FAULT` that repeats it. */
   readonly number: number;
-  readonly acceptance: Acceptance;
+  readonly acceptance: AcceptMatch;
   /** Whether the test runner has recorded the failure, so that it cannot be accepted. */
   readonly isRecorded: boolean;
   readonly error: unknown;
