@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { AcceptedFailure, CommandFault, SimulateError } from '../../scenarios/api/test.ts';
 import { SEED } from '../support/seed.ts';
 import { fewerInCi } from '../support/tiers.ts';
-import { failureOf, printedEntries, run } from './helpers.ts';
+import { AT_COMMANDS, failureOf, printedEntries, run } from './helpers.ts';
 import { type Program, bodyOf, generatePrograms, optionsOf, vulnerablePairs } from './vulnerablePrograms.ts';
 
 const programs = generatePrograms(SEED + 1, 300)
@@ -17,7 +17,10 @@ const entriesOf = (program: Program): AcceptedFailure[] =>
   });
 
 const accepting = (program: Program, isFixed: boolean, accept: readonly AcceptedFailure[]) =>
-  [bodyOf(program, isFixed, (sim, work) => sim.everyFault(work, { accept })), optionsOf(program)] as const;
+  [
+    bodyOf(program, isFixed, (sim, work) => sim.everyFault(work, { ...AT_COMMANDS, accept })),
+    optionsOf(program),
+  ] as const;
 
 const pairsIn = (error: Error) => (error as SimulateError).failures.map(({ fault, command }) => `${fault} ${command}`);
 

@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { CommandFault, SimulateError, Simulation } from '../../scenarios/api/test.ts';
 import { faultlineAt } from '../support/inProcess.ts';
 import { ignore } from './clients.ts';
-import { type Body, capturePrinted, failureOf, recordingOf, run } from './helpers.ts';
+import { AT_COMMANDS, type Body, capturePrinted, failureOf, recordingOf, run } from './helpers.ts';
 
 const printed = capturePrinted();
 const io = (sim: Simulation) =>
@@ -46,7 +46,7 @@ test.for(FAULTS.flatMap((fault) => KEYS.flatMap((key) => [false, true].map((rese
         const redis = resends ? new Redis(sim.url).on('error', ignore) : io(sim);
         for (const one of ['first', ...KEYS]) await redis.get(one);
       };
-      await sim.everyFault(() => sim.spawn('a', () => read().catch(ignore)), { lengthsMs: [2000] });
+      await sim.everyFault(() => sim.spawn('a', () => read().catch(ignore)), { ...AT_COMMANDS, lengthsMs: [2000] });
       // If the function has not come as far as the armed fault, that must not hit these reads instead.
       const redis = io(sim);
       for (const one of KEYS) assert.equal(await redis.get(one), null);

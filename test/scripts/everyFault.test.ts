@@ -14,7 +14,7 @@ import { faultlineAt } from '../support/inProcess.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';
 import { ignore } from './clients.ts';
-import { type Body, capturePrinted, failureOf, run } from './helpers.ts';
+import { AT_COMMANDS, type Body, capturePrinted, failureOf, run } from './helpers.ts';
 
 const SENTINEL = { deployment: 'sentinel' } as const;
 const LOST: EveryFaultOptions = { kinds: ['replyLost'] };
@@ -41,7 +41,7 @@ describe('the faults of a sweep', () => {
       await outer.set('before', 1);
       const work = () =>
         new Redis({ ...sim.sentinel, db: 1 }).on('error', ignore).pipeline().get('a').set('b', 1).exec();
-      await sim.everyFault(work, { lengthsMs: [10] });
+      await sim.everyFault(work, { ...AT_COMMANDS, lengthsMs: [10] });
       expect(await outer.get('before')).toBe('1');
     }, SENTINEL);
     const network = ['requestLost', 'replyLost', 'delayed'];
@@ -122,7 +122,10 @@ describe('the faults of a sweep', () => {
 
   const countsTwice = (connect: (sim: Simulation) => Redis) => async (sim: Simulation) => {
     const redis = connect(sim);
-    await sim.everyFault(() => redis.eval("return redis.call('incr', KEYS[1])", 1, 'n'), { lengthsMs: [10] });
+    await sim.everyFault(() => redis.eval("return redis.call('incr', KEYS[1])", 1, 'n'), {
+      ...AT_COMMANDS,
+      lengthsMs: [10],
+    });
     expect(await redis.get('n')).toBe('1');
   };
   const kindsIn = ({ message }: Error) => [...message.matchAll(/^\d+\. (\w+) at EVAL n/gm)].map(([, kind]) => kind);
@@ -149,7 +152,7 @@ describe('the faults of a sweep', () => {
   test('primaryLost is left out, with a remark, if the deployment does not fail over', async () => {
     const body = (options: EveryFaultOptions) => async (sim: Simulation) => {
       const redis = new Redis({ ...sim.sentinel, maxRetriesPerRequest: null }).on('error', ignore);
-      await sim.everyFault(() => redis.set('k', 1).then(() => redis.get('k')), options);
+      await sim.everyFault(() => redis.set('k', 1).then(() => redis.get('k')), { ...AT_COMMANDS, ...options });
     };
     const options = { ...SENTINEL, settings: { 'replica-priority': 0 } };
     await run(body({ kinds: ['replyLost', 'primaryLost'] }), options);

@@ -6,11 +6,11 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { Simulation } from '../../scenarios/api/test.ts';
 import { SEED } from '../support/seed.ts';
 import { fewerInCi } from '../support/tiers.ts';
-import { failureOf, run, wholeReportOf } from './helpers.ts';
+import { AT_COMMANDS, failureOf, run, wholeReportOf } from './helpers.ts';
 import { bodyOf, generatePrograms, optionsOf, vulnerablePairs } from './vulnerablePrograms.ts';
 
 const programs = generatePrograms(SEED, fewerInCi(120, 8));
-const sweep = (sim: Simulation, work: () => unknown) => sim.everyFault(work);
+const sweep = (sim: Simulation, work: () => unknown) => sim.everyFault(work, AT_COMMANDS);
 
 /** Returns the arguments of the `sim.atCommand` lines in a report. */
 const printedCalls = (message: string) =>

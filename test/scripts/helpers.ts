@@ -9,6 +9,10 @@ import {
   type Simulation,
   simulate,
 } from '../../scenarios/api/test.ts';
+import { COMMAND_FAULT_NAMES } from '../../sim/fault/commandKind.ts';
+
+/** The kinds of fault for a test that is not about outages. */
+export const AT_COMMANDS = { kinds: COMMAND_FAULT_NAMES } as const;
 
 export type Body = (sim: Simulation) => unknown;
 

@@ -107,8 +107,9 @@ export interface Simulation extends Faults {
   chaos(count: number, options?: ChaosOptions): Promise<void>;
   /**
    * Runs `work`, and resolves to its `PromiseSettledResult` once the deployment and the clients have recovered.
-   * `simulate` runs the body once without a fault, and then once for each fault at each command of `work`. A rejection
-   * fails the test unless a client's call has failed, or the body looks at the result.
+   * `simulate` runs the body once without a fault, and then once for each fault at each command of `work`, and for each
+   * outage. A rejection fails the test unless a client's call has failed, or the body looks at the result. After the
+   * body, `work` is called again, and must have recovered.
    *
    *     const { status } = await sim.everyFault(() => placeOrder(redis));
    *     if (status === 'fulfilled') expect(await redis.get('stock')).toBe('4');
