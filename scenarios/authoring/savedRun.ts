@@ -191,6 +191,13 @@ export const SHARED_EXTRAS: SchemaFields = {
         ),
       ),
       kept: listOf(count()),
+      log: listOf(
+        record(
+          { at: count(), machine: TEXT, source: text('', ['stdout', 'stderr', 'refusal']), text: FREE_TEXT },
+          { place: FREE_TEXT, repeats: record({ count: count(), until: count() }, {}) },
+        ),
+        TEST_STEPS_MAX,
+      ),
       isUncaught: FLAG,
     },
   ),

@@ -20,11 +20,17 @@ const START_RECIPE = `require('faultline/test').simulate({ deployment: 'standalo
 describe('published packages', () => {
   beforeAll(() => installLocked('services', PROJECT), INSTALL_MS);
 
-  test.each(['published.mjs', 'frameworks.mjs', 'memory.mjs'])('%s passes', (file) => {
+  test.each(['published.mjs', 'frameworks.mjs', 'memory.mjs', 'redis4.mjs'])('%s passes', (file) => {
     for (const node of [process.execPath, NEWEST_NODE]) {
       const { status, output } = runNode(PROJECT, ['--expose-gc', file], node);
       expect(status, output).toBe(0);
     }
+  });
+
+  // The package `esm` does not work on newer versions of Node.js, so they have nothing to compare with.
+  test.runIf(process.version.startsWith('v20.'))('a program that uses the package esm runs as in Node.js', () => {
+    const { status, output } = runNode(PROJECT, ['esm.mjs'], process.execPath);
+    expect(status, output).toBe(0);
   });
 
   test.each([0, 1])('the SQL recipe %i runs as a program', (index) => {

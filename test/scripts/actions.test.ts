@@ -3,7 +3,7 @@
  * and knows the command concerned.
  */
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
-import { createServer } from 'node:http';
+import { createServer, get, request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
@@ -144,7 +144,99 @@ test('a read in another database is not stale', async () => {
     await new Redis(sim.url, { db: 1 }).get('k');
     fail();
   });
-  expect(marksIn(actions)).toEqual(['lost SET k v (database 0)']);
+  expect(marksIn(actions)).toEqual([]);
+});
+
+test('the lost writes of a client that is dead after a failover are stated, but not marked', async () => {
+  const { actions, message } = await failed(
+    async (sim) => {
+      const redis = new Redis(sim.node('n1').url, { retryStrategy: () => null }).on('error', ignore);
+      await redis.ping();
+      await sim.partition('n1', { from: ['n2', 'n3'] });
+      for (const key of ['x', 'y', 'z']) await redis.set(key, 'v');
+      await sim.kill('n1');
+      await sim.wait('failover');
+      await redis.get('other');
+    },
+    { deployment: 'sentinel' },
+  );
+  expect(marksIn(actions)).toEqual(['rejected GET other']);
+  expect(message).toMatch(/\n {2}.*SET x v → OK \(this write was lost\)/);
+});
+
+/** What a test does after it has lost a write to the list `k`, and whether that depends on the write. */
+const SEQUELS: readonly (readonly [string, boolean])[] = [
+  ['LLEN k', true],
+  ['RPUSH k w', true],
+  ['EXISTS other k', true],
+  ['BLPOP k 0', true],
+  ['LSET k 0 w', true],
+  ['SET k w NX', true],
+  ['MULTI; LLEN k; EXEC', true],
+  ['DBSIZE', true],
+  ['KEYS k*', true],
+  ['SCAN 0', true],
+  ['SCAN 0 MATCH other*', false],
+  ['KEYS other*', false],
+  ['LLEN other', false],
+  ['PUBLISH k w', false],
+  ['SET k w; GET k', false],
+  ['MULTI; SET k w; GET k; EXEC', false],
+];
+
+test.each(SEQUELS)('after "%s", the mark of a lost write is %s', async (sequel, isMarked) => {
+  const { actions } = await failed(async (sim) => {
+    for (const words of ['RPUSH k v', 'LLEN k', 'DBSIZE']) await sim.node('n1').call(...(words.split(' ') as ['']));
+    await sim.kill('n1', { forMs: 100 });
+    await sim.sleep(500);
+    const redis = connect(sim);
+    for (const words of sequel.split('; ')) redis.call(...(words.split(' ') as [''])).catch(ignore);
+    await sim.sleep(500);
+    fail();
+  });
+  expect(marksIn(actions).filter((mark) => mark.startsWith('lost'))).toEqual(isMarked ? ['lost RPUSH k v'] : []);
+});
+
+test('a lost write is marked if the test has read the report', async () => {
+  const { actions } = await failed(async (sim) => {
+    await sim.node('n1').call('SET', 'k', 'v');
+    await sim.kill('n1', { forMs: 100 });
+    await sim.sleep(500);
+    expect(sim.report().ledger.lostWrites).toEqual([]);
+  });
+  expect(marksIn(actions)).toEqual(['lost SET k v']);
+});
+
+test.each(SEEDS)('each HTTP request has the line of its call in script %i', async (seed) => {
+  const url = 'http://a/same';
+  const WAYS: Record<string, () => unknown> = {
+    fetch: () => fetch(url).catch(ignore),
+    query: () => fetch(new Request(`${url}?x`)).catch(ignore),
+    post: () => fetch(url, { method: 'POST', body: 'x' }).catch(ignore),
+    get: () => get(url, (response) => response.resume()).on('error', ignore),
+    late: () => setTimeout((sent) => sent.end(), 3, request(url).on('error', ignore)),
+  };
+  const names = Object.keys(WAYS);
+  const { actions } = await failed(
+    async (sim) => {
+      // A request that is refused has no row, and must not lend its line to another.
+      for (const name of names) WAYS[name]?.();
+      await sim.sleep(100);
+      await sim.spawn('a', () => createServer((_, response) => response.end()).listen(80));
+      for (const [index, name] of names.entries()) {
+        WAYS[name]?.();
+        await sim.sleep(50);
+        // A fault keeps the rows from being folded.
+        await sim.pause('b', { forMs: 1 + index });
+      }
+      for (const name of ['late', 'get']) WAYS[name]?.();
+      await sim.sleep(50);
+      fail();
+    },
+    { seeds: [seed] },
+  );
+  const lines = actions.filter(({ kind }) => kind === 'request').map(({ code }) => code?.split(':')[0]);
+  expect(lines).toEqual([...names, 'get', 'late']);
 });
 
 test('a write that is lost only in the cleanup is not marked', async () => {
@@ -166,6 +258,7 @@ test('the failure of a test is told in its own words', async () => {
     await connect(sim).set('k', 'v');
     await sim.terminate('primary', { forMs: 5000 });
     await sim.sleep(1000);
+    sim.report();
     fail();
   });
   expect(terminated.message).toContain('it has neither an AOF nor snapshots');

@@ -51,11 +51,13 @@ const ANOMALIES = {
     },
   },
   'a lost write': {
-    marks: ['lost SET planted v'],
+    marks: ['lost SET planted v', 'stale GET planted'],
     plant: async (sim: Simulation) => {
       await sim.partition('main', { from: ['copy'] });
       await connect().set('planted', 'v');
       await sim.kill('main', { forMs: 200 });
+      await sim.sleep(500);
+      await connect().get('planted');
     },
   },
   'a stale read': {

@@ -1,5 +1,5 @@
 /** The explanation of a failed test: the list of its actions, as in the terminal, and what the deployment did meanwhile. */
-import { actionWords, countOf, hiddenBefore, markWords } from '../../sim/analysis/actions/actionWords.ts';
+import { actionWords, hiddenBefore, hiddenWords, markWords } from '../../sim/analysis/actions/actionWords.ts';
 import { deploymentEventsOf } from '../../sim/analysis/actions/testAccount.ts';
 import type { TestAction } from '../../sim/model/results/testActions.ts';
 import { phrase } from '../../sim/base/text/phrase.ts';
@@ -57,8 +57,7 @@ const rowOf = (action: TestAction, number: string, { actions, select }: ActionLi
 
 /** Returns a row that stands for hidden actions. A click replaces it with the latest of them. */
 const gapOf = (hidden: readonly TestAction[], list: ActionList): HTMLElement => {
-  const count = countOf(hidden);
-  const button = element('button', { type: 'button' }, `… ${messageText(phrase('action.hidden', { count }))}`);
+  const button = element('button', { type: 'button' }, `… ${messageText(hiddenWords(hidden))}`);
   const row = element('li', { class: hidden.some(({ marks }) => marks.length > 0) ? 'gap marked' : 'gap' }, button);
   button.addEventListener('click', () => {
     const earlier = hidden.slice(0, -REVEALED_MAX);

@@ -38,7 +38,10 @@ export const drawActions = (drawing: Drawing, scene: TimelineScene): void => {
   const { actions } = run.report;
   if (actions === undefined) return;
   const drawn = evidence === null ? actions : evidence.items.flatMap(({ action }) => action ?? []);
-  const bars = drawn.flatMap(barsOf).sort((left, right) => Number(right.isMarked) - Number(left.isMarked));
+  const bars = drawn
+    .filter(({ kind }) => kind !== 'log')
+    .flatMap(barsOf)
+    .sort((left, right) => Number(right.isMarked) - Number(left.isMarked));
   for (const { machine, from, to, labels, isMarked } of bars) {
     const [row, extent] = [layout.nodeRows.get(machine ?? ''), extentOf(scene, from, to, 1)];
     if (row === undefined || extent === null) continue;

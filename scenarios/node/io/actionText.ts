@@ -1,6 +1,6 @@
 /** Formats the actions of a failed test for the terminal. */
 import { MICROS_PER_MS, msAsSeconds } from '../../../engine/core/units.ts';
-import { actionWords, countOf, hiddenBefore, markWords } from '../../../sim/analysis/actions/actionWords.ts';
+import { actionWords, hiddenBefore, hiddenWords, markWords } from '../../../sim/analysis/actions/actionWords.ts';
 import { deploymentEventsOf } from '../../../sim/analysis/actions/testAccount.ts';
 import type { RunReport } from '../../../sim/model/report.ts';
 import type { TestAction } from '../../../sim/model/results/testActions.ts';
@@ -27,7 +27,7 @@ export const actionLines = (
     const { route, text, result, time, repeats } = actionWords(action);
     const { marks, place } = action;
     const notes = [time, place].flatMap((note) => (note === null || note === undefined ? [] : [localize(note)]));
-    const hidden = countOf(hiddenBefore(actions, action));
+    const hidden = hiddenBefore(actions, action);
     const first = [
       `${marks.length > 0 ? MARK : ' '} ${timeOf(action).padStart(timeWidth)}`,
       localize(route).padEnd(routeWidth),
@@ -38,7 +38,7 @@ export const actionLines = (
       ...(notes.length === 0 ? [] : [`(${notes.join(', ')})`]),
     ];
     return [
-      ...(hidden === 0 ? [] : [`${indent}… ${localize(phrase('action.hidden', { count: hidden }))}`]),
+      ...(hidden.length === 0 ? [] : [`${indent}… ${localize(hiddenWords(hidden))}`]),
       first.join('  '),
       ...(repeats === null ? [] : [indent + localize(repeats)]),
       ...markWords(actions, action).map((mark) => indent + localize(mark)),

@@ -59,6 +59,12 @@ const THREAD_MODULE_USERS: ReadonlyMap<string, readonly string[]> = new Map([
 /** Matches the name of a native add-on, or of a platform-specific package that contains one. */
 const ADD_ON = /\.node$|-linux-x64/;
 
+/**
+ * Matches the entry files of the package `esm`. It is a module loader built on Node's internals, and would bypass the
+ * mocks and the simulated disk. So this loader takes its place, with that package's default rules.
+ */
+const ESM_PACKAGE = /[\\/]node_modules[\\/]esm[\\/](?:esm|index)\.js$/;
+
 export class AppModules {
   private readonly realm: LoaderRealm;
   private readonly compiled: CompiledModules;
@@ -66,6 +72,8 @@ export class AppModules {
   private readonly builtin: (name: string) => unknown;
   private readonly modules: Map<string, Module> = new Map();
   private readonly importables: Map<string, Importable> = new Map();
+  /** The files that follow the rules of the package `esm`: those that call it, and what they load, except `.mjs`. */
+  private readonly underEsm: Set<string> = new Set();
   private transports: ReturnType<Transports> | null = null;
   /** The last native add-on that a module has asked for. */
   private addOn: { readonly path: string; readonly asker: ImportSite } | null = null;
@@ -75,6 +83,10 @@ export class AppModules {
   loaded: (path: string, exports: unknown) => void = () => {};
   /** Loads a native add-on. Without it, add-ons are refused. */
   loadAddOn: ((path: string) => unknown) | null = null;
+  /** Called in a tick with the error of an entry module whose top-level `await` has failed. */
+  failed: (error: unknown) => void = (error) => {
+    throw error;
+  };
   /** The file that is `require.main`, if any. */
   main: string | null = null;
   /** `require.cache`, in which a package can look up or forget a module. */
@@ -121,10 +133,7 @@ export class AppModules {
     else
       void pending.then(
         () => this.realm.tick(finish),
-        (error: unknown) =>
-          this.realm.tick(() => {
-            throw error;
-          }),
+        (error: unknown) => this.realm.tick(() => this.failed(error)),
       );
   }
 
@@ -146,6 +155,8 @@ export class AppModules {
   load(path: string, asker: ImportSite = { path }): unknown {
     const known = this.modules.get(path);
     if (known !== undefined) return known.exports;
+    if (ESM_PACKAGE.test(path))
+      return ({ filename }: Module) => (this.underEsm.add(filename), this.requireFor(filename));
     if (extname(path) === '.json') {
       const exports: unknown = (this.realm.global['JSON'] as JSON).parse(readFileSync(path, 'utf8'));
       this.modules.set(path, { exports, id: path, filename: path, loaded: true, children: [] });
@@ -202,7 +213,10 @@ export class AppModules {
 
   private resolve(name: string, asker: ImportSite, by: 'require' | 'import'): string {
     try {
-      return this.compiled.resolve(dirname(asker.path), name, by);
+      const isUnderEsm = this.underEsm.has(asker.path);
+      const path = this.compiled.resolve(dirname(asker.path), name, isUnderEsm ? 'require' : by);
+      if (isUnderEsm && extname(path) !== '.mjs') this.underEsm.add(path);
+      return path;
     } catch (error) {
       throw this.problems.unresolved(name, asker, by, error);
     }
@@ -262,6 +276,7 @@ export class AppModules {
     const module = new EsModule(script, text, {
       realm: this.realm,
       importer: Object.assign(this.importFor(path), { meta }),
+      variables: this.underEsm.has(path) ? this.commonJsVariables(path) : {},
       find: (name, line) => this.find(name, { path, line }),
       missing: (imported) => this.problems.missingExport(path, imported),
     });
@@ -275,11 +290,21 @@ export class AppModules {
     return module;
   }
 
+  /** Returns the variables of CommonJS, which the package `esm` gives to an ES module too. */
+  private commonJsVariables(path: string): object {
+    const require = this.requireFor(path);
+    const module = { exports: {}, id: path, filename: path, require };
+    return { require, module, exports: module.exports, __filename: path, __dirname: dirname(path) };
+  }
+
   private find(name: string, asker: ImportSite): Importable {
     const provided = this.provided(name, asker.path);
-    return provided === null
-      ? this.importable(this.resolve(name, asker, 'import'), asker)
-      : new ForeignModule(provided);
+    if (provided !== null) return new ForeignModule(provided);
+    const path = this.resolve(name, asker, 'import');
+    const module = this.importable(path, asker);
+    return module instanceof ForeignModule && this.underEsm.has(asker.path)
+      ? new ForeignModule(() => this.load(path, asker), true)
+      : module;
   }
 
   /** Returns the dynamic `import()` function for the module at `path`. */

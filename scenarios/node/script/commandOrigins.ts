@@ -1,10 +1,15 @@
 /**
  * Pairs the calls of client libraries with the commands on the wire, by their machine and first arguments. That gives
  * the source line of a command, which a client may write long after its call, and shows what a library sent again or
- * rejected by itself.
+ * rejected by itself. An HTTP request is paired by its machine and the instant at which it is sent.
  */
 import type { SentCommand } from '../../../sim/analysis/app/appTraffic.ts';
-import { type ActionLog, type CommandEntry, isListed } from '../../../sim/analysis/app/outside/actionLog.ts';
+import {
+  type ActionLog,
+  type CommandEntry,
+  type RequestEntry,
+  isListed,
+} from '../../../sim/analysis/app/outside/actionLog.ts';
 import { groupBy } from '../../../sim/base/groupBy.ts';
 import type { SavedTest } from '../../../sim/model/results/testActions.ts';
 import { patternName } from '../../../sim/world/client/commands/commandPattern.ts';
@@ -46,7 +51,7 @@ const commandsIn = (given: object, isTransaction: boolean): readonly (readonly u
 export const sourceLineOf = (error: unknown): string | undefined =>
   /^(?:.+? \()?(.+:\d+):\d+\)?$/.exec(userFrames(error)[0] ?? '')?.[1];
 
-interface Call {
+export interface ClientCall {
   /** An error whose stack leads to the call. */
   origin: Error | null;
 }
@@ -65,14 +70,14 @@ export interface ClientRejection {
 
 /** The commands with the same machine and first arguments. */
 interface Pairing {
-  readonly calls: readonly Call[];
+  readonly calls: readonly ClientCall[];
   /** The previous attempt of each command that its library has sent again. */
   readonly previous: ReadonlyMap<CommandEntry, CommandEntry>;
   readonly firstAttempts: readonly CommandEntry[];
 }
 
 /** A library sends a command again if the wire has one more for each that failed than the library was given. */
-const pair = (entries: readonly CommandEntry[], calls: readonly Call[]): Pairing => {
+const pair = (entries: readonly CommandEntry[], calls: readonly ClientCall[]): Pairing => {
   const failed = entries.filter(
     ({ end }) => end !== null && (end.how === 'broken' || end.how === 'closed' || end.isError),
   );
@@ -89,15 +94,17 @@ const pair = (entries: readonly CommandEntry[], calls: readonly Call[]): Pairing
 
 export class CommandOrigins {
   readonly log: ActionLog;
-  private readonly calls: Map<string, Call[]> = new Map();
-  private readonly latest: Call[] = [];
+  private readonly calls: Map<string, ClientCall[]> = new Map();
+  /** The calls of HTTP requests, by their machine and time. */
+  private readonly requests: Map<string, ClientCall> = new Map();
+  private readonly latest: ClientCall[] = [];
   /** A command passes through several methods, such as those of a pipeline and of its client. */
   private readonly seen: WeakSet<object> = new WeakSet();
   private readonly rejections: (Omit<ClientRejection, 'entry'> & { readonly calledAt: number })[] = [];
   /** The machines that are between MULTI and EXEC. The log has only the EXEC of a transaction. */
   private readonly queueing: Set<string> = new Set();
   /** For each machine with a program: the `Error` class of its latest start, and that start's calls by their slots. */
-  private readonly starts: Map<string, { readonly Own: ErrorConstructor; readonly calls: Call[] }> = new Map();
+  private readonly starts: Map<string, { readonly Own: ErrorConstructor; readonly calls: ClientCall[] }> = new Map();
   private count = 0;
   private pairings: ReadonlyMap<string, Pairing> | null = null;
   /** The simulated time for which `pairings` holds. */
@@ -109,21 +116,36 @@ export class CommandOrigins {
 
   /** Notes a call of a client's method that queues commands. The stack is that of an error of the class `Own`. */
   add(machine: string, method: string, args: readonly unknown[], Own: ErrorConstructor = Error): void {
-    const own = Own === Error ? null : this.callsOf(machine, Own);
     for (const given of args) {
       if (typeof given !== 'object' || given === null || this.seen.has(given)) continue;
       this.seen.add(given);
       for (const words of commandsIn(given, /multi/i.test(method))) {
         if (!isListed(String(words[0]).toLowerCase(), bytesOf(words[1]))) continue;
         const compared = words.map((word, index) => (index > WORDS_COMPARED ? '' : bytesOf(word)));
-        const [call, slot] = [{ origin: withLongStacks(Own, () => new Own()) }, this.count++ % STACKS_MAX];
+        const call = this.capture(machine, Own);
         append(this.calls, keyOf(machine, compared), call);
-        Object.assign(this.latest[slot] ?? {}, { origin: null });
-        this.latest[slot] = call;
-        if (own !== null) own[slot] = call;
         this.watch(machine, given, words, call);
       }
     }
+  }
+
+  /** Returns the current call. It keeps its stack while it is among the latest. */
+  capture(machine: string, Own: ErrorConstructor = Error): ClientCall {
+    const [call, slot] = [{ origin: withLongStacks(Own, () => new Own()) }, this.count++ % STACKS_MAX];
+    Object.assign(this.latest[slot] ?? {}, { origin: null });
+    this.latest[slot] = call;
+    if (Own !== Error) this.callsOf(machine, Own)[slot] = call;
+    return call;
+  }
+
+  /** Notes the call of the HTTP request that a machine sends at the time `at`. */
+  addRequest(machine: string, at: number, call: ClientCall): void {
+    this.requests.set(`${machine} ${at}`, call);
+  }
+
+  /** Returns an error whose stack leads to the request's call, or null if that is unknown. */
+  originOfRequest({ machine, dueAt }: RequestEntry): Error | null {
+    return this.requests.get(`${machine} ${dueAt}`)?.origin ?? null;
   }
 
   /** Returns an error whose stack leads to the command's call, or null if that is unknown. */
@@ -138,14 +160,14 @@ export class CommandOrigins {
     return lines.size === 1 ? (own[0]?.origin ?? null) : null;
   }
 
-  /** Returns the commands that their libraries have sent again. Call it after the run. */
+  /** Returns the commands that their libraries have sent again. ClientCall it after the run. */
   resent(): NonNullable<SavedTest['resent']> {
     return [...this.paired().values()].flatMap(({ previous }) =>
       [...previous].map(([again, first]) => ({ command: first.index, again: again.index })),
     );
   }
 
-  /** Returns the commands that ioredis rejected before it sent them, or before their replies. Call it after the run. */
+  /** Returns the commands that ioredis rejected before it sent them, or before their replies. ClientCall it after the run. */
   rejected(): readonly ClientRejection[] {
     const taken = new Set<CommandEntry>();
     return this.rejections.flatMap(({ calledAt, ...rejection }): readonly ClientRejection[] => {
@@ -164,18 +186,18 @@ export class CommandOrigins {
   }
 
   /** Returns the calls of a program's start. An error keeps its program in memory, so earlier starts keep only text. */
-  private callsOf(machine: string, Own: ErrorConstructor): Call[] {
+  private callsOf(machine: string, Own: ErrorConstructor): ClientCall[] {
     const known = this.starts.get(machine);
     if (known?.Own === Own) return known.calls;
     for (const call of Object.values(known?.calls ?? []))
       call.origin &&= Object.assign(Object.create(Error.prototype) as Error, { stack: call.origin.stack });
-    const calls: Call[] = [];
+    const calls: ClientCall[] = [];
     this.starts.set(machine, { Own, calls });
     return calls;
   }
 
   /** Wraps the `reject` of an ioredis command. A handler on its promise would hide an unhandled rejection. */
-  private watch(machine: string, command: object, words: readonly unknown[], call: Call): void {
+  private watch(machine: string, command: object, words: readonly unknown[], call: ClientCall): void {
     if (!('reject' in command) || typeof command.reject !== 'function') return;
     const name = String(words[0]).toLowerCase();
     if (name === 'multi') this.queueing.add(machine);

@@ -16,6 +16,7 @@ import { instant } from '../../../sim/base/text/formatValues.ts';
 import { renderMessage } from '../../../sim/base/text/phrase.ts';
 import { userFrames } from '../runtime/userFrames.ts';
 import { firstDifference } from './difference.ts';
+import { messageOf } from './errorText.ts';
 import { hasFakeTimers } from './intercept/timers.ts';
 import { type Rerun, type ScriptResult, type ScriptSetup, runScript } from './runScript.ts';
 
@@ -48,7 +49,7 @@ export const signatureOf = (result: ScriptResult): string | null => {
 };
 
 const endingOf = ({ failure, endedMicros, redact }: ScriptResult): string =>
-  `at ${timeText(endedMicros / MICROS_PER_MS)}, the test ${failure === null ? 'passes' : `fails: ${redact(thrownText(failure.error))}`}`;
+  `at ${timeText(endedMicros / MICROS_PER_MS)}, the test ${failure === null ? 'passes' : `fails: ${redact(thrownText(messageOf(failure.error)))}`}`;
 
 const determinismLines = (first: ScriptResult, second: ScriptResult): readonly string[] => {
   const isSame = endingOf(first) === endingOf(second) && first.report.traceHash === second.report.traceHash;

@@ -2,8 +2,38 @@
 import { inspect } from 'node:util';
 import { framesOf } from './callSites.ts';
 
-export const messageOf = (thrown: unknown): string =>
-  String((thrown as Partial<Error> | null)?.message ?? inspect(thrown));
+/** The most wrapped errors that stand in for a missing message. */
+const WRAPPED_MAX = 3;
+
+const ownMessageOf = (thrown: unknown): string => String((thrown as Partial<Error> | null)?.message ?? '').trim();
+
+/** Describes an error without a message. Node.js has such an `AggregateError` for a refused connection. */
+const withoutMessage = (error: Partial<AggregateError> & { readonly code?: unknown }): string => {
+  const { name = 'Error', constructor, code, cause, errors } = error;
+  const kind = name === 'Error' && constructor?.name ? constructor.name : name;
+  const wrapped = [cause, ...(Array.isArray(errors) ? errors : [])].map(ownMessageOf).filter(Boolean);
+  return [
+    `${kind}${typeof code === 'string' ? ` ${code}` : ''} was thrown without a message`,
+    wrapped.length === 0 ? '' : `, and wraps: ${wrapped.slice(0, WRAPPED_MAX).join('; ')}`,
+  ].join('');
+};
+
+/** Returns the message of an error, a description of any other value, or a sentence if there is nothing to show. */
+export const messageOf = (thrown: unknown): string => {
+  if (thrown === undefined) return 'no reason was given for the rejection or throw';
+  if (thrown === null) return 'the reason for the rejection or throw was null';
+  if (typeof thrown === 'string' && thrown.trim() === '')
+    return 'the reason for the rejection or throw was an empty string';
+  const { message, stack } = thrown as Partial<Error>;
+  if (ownMessageOf(thrown) !== '') return String(message);
+  return typeof stack === 'string' ? withoutMessage(thrown) : inspect(thrown);
+};
+
+/** Like `messageOf`, but begins with the name of an error that has a message. */
+export const namedMessageOf = (thrown: unknown): string => {
+  const name = (thrown as Partial<Error> | null)?.name;
+  return typeof name === 'string' && ownMessageOf(thrown) !== '' ? `${name}: ${messageOf(thrown)}` : messageOf(thrown);
+};
 
 /** Appends text to an error's message and to its stack, since test runners may print either. */
 export const withText = (thrown: unknown, text: string): Error => {

@@ -20,8 +20,10 @@ import { finished, judged, unjudged } from './conclude.ts';
 import { EventLoop, type ScriptFailure } from './eventLoop.ts';
 import { interceptNode } from './intercept/interceptNode.ts';
 import { watchRealWork } from './intercept/realWork.ts';
+import { followFetches } from './intercept/requestOrigins.ts';
 import { addDeployment } from './intercept/simulatedAddresses.ts';
 import { rejectFakeTimers } from './intercept/timers.ts';
+import type { ProgramLog } from './program/programLog.ts';
 import { ScriptPrograms } from './program/programs.ts';
 import { Script } from './script.ts';
 import { watchSecrets, withoutSecrets } from './secrets/scriptSecrets.ts';
@@ -96,6 +98,7 @@ export interface ScriptResult {
   readonly sometimes: ReadonlyMap<string, boolean>;
   readonly steps: TestSteps;
   readonly origins: CommandOrigins;
+  readonly log: ProgramLog;
   readonly world: World;
   /** Removes the secrets of the run from a text. */
   readonly redact: (text: string) => string;
@@ -193,6 +196,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   const { redactor } = run.world.applications.secrets;
   const loop = new EventLoop(run, setup.limitMs, rerun !== undefined && rerun.isShown !== true);
   watchSecrets(setup, loop);
+  followFetches(loop);
   const [tasks, chaos] = [new Tasks(loop), new Chaos(loop, rerun?.faults ?? null)];
   const programs = new ScriptPrograms(loop, tasks);
   const sweep = new EveryFault({ loop, tasks, programs, runner: setup.runner }, rerun ?? {});
@@ -244,6 +248,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
     sometimes,
     steps,
     origins: loop.origins,
+    log: programs.log,
     redact: (text) => redactor.text(text),
   };
 };

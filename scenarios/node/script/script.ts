@@ -203,7 +203,7 @@ export class Script extends Faults implements Simulation {
   };
 
   readonly report: Simulation['report'] = () => {
-    this.#caller();
+    this.#begin('report', new Error())();
     return runOutsideScript(this.#parts.replay);
   };
 

@@ -31,6 +31,8 @@ export interface ProcessOwner {
   readonly directory: string;
   /** The class of its errors, whose stacks have its source lines. */
   readonly Error: ErrorConstructor;
+  /** Receives the error of an unsupported call, before it is thrown. */
+  refused(error: Error): void;
   uncaught(error: unknown, origin: 'uncaughtException' | 'unhandledRejection', promise?: unknown): void;
 }
 
@@ -105,6 +107,7 @@ export class ScriptProcess {
    */
   readonly refuse = (call: string, what: string, wayOut: string): never => {
     const error = unsupportedError(call, what, wayOut);
+    this.program?.refused(error);
     throw this.program === null ? this.loop.fail(error) : error;
   };
 

@@ -93,18 +93,19 @@ export class TestSteps {
     return lines;
   }
 
-  /**
-   * Removes secrets from text, including the start of a secret that an assertion library truncated with an ellipsis.
-   */
-  private redact(text: string): string {
-    return this.redactor.shortened(
-      withoutAnsi(text).replace(
-        LITERAL_SECRET,
-        (found, quote: string, secret: string) => `${found.slice(0, -secret.length - 1)}redacted${quote}`,
-      ),
-    );
+  redact(text: string): string {
+    return redactText(this.redactor, text);
   }
 }
+
+/** Removes secrets from text, including the start of a secret that an assertion library truncated with an ellipsis. */
+export const redactText = (redactor: Redactor, text: string): string =>
+  redactor.shortened(
+    withoutAnsi(text).replace(
+      LITERAL_SECRET,
+      (found, quote: string, secret: string) => `${found.slice(0, -secret.length - 1)}redacted${quote}`,
+    ),
+  );
 
 /** Reads a source file, or returns '' if it cannot be read. A source map may name a file that does not exist. */
 const readSource = (file: string): string => {

@@ -1,6 +1,5 @@
 /** Collects what a failed run of a test did, for its error and for its recording. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import { withSources } from '../../../sim/analysis/actions/testActions.ts';
 import { wordsText } from '../../../sim/analysis/actions/entryText.ts';
 import type { RejectedCommand, SavedTest, TestAction } from '../../../sim/model/results/testActions.ts';
 import { actionsOf } from '../../../sim/run/actionsOf.ts';
@@ -50,10 +49,10 @@ export const toldTest = (result: ScriptResult, kept: readonly number[]): ToldTes
   };
   const originOf = ({ kind, index }: TestAction): Error | null => {
     const entry = origins.log.entries[index];
-    return kind === 'command' && entry !== undefined && 'command' in entry ? origins.originOf(entry.command) : null;
+    if (entry === undefined || (kind !== 'command' && kind !== 'request')) return null;
+    return 'command' in entry ? origins.originOf(entry.command) : origins.originOfRequest(entry);
   };
-  const listed = (): readonly TestAction[] => actionsOf(world, report, { ...steps.save(endedMicros, own), ...facts });
-  const located = listed()
+  const located = actionsOf(world, report, { ...steps.save(endedMicros, own), ...facts })
     .filter(({ isShown }, index, all) => isShown || index >= all.length - SOURCES_MAX)
     .map((action) => ({ command: action.index, origin: originOf(action) }));
   // Read all source files first, since one file may reveal that a string in another is a password.
@@ -62,6 +61,12 @@ export const toldTest = (result: ScriptResult, kept: readonly number[]): ToldTes
     const { place, code } = steps.sourceOf(origin);
     return place === undefined ? [] : [{ command, place, ...(code !== undefined && { code }) }];
   });
-  const test = { ...steps.save(endedMicros, own), ...facts, ...(sources.length > 0 && { sources }) };
-  return { test, actions: withSources(listed(), test) };
+  const log = result.log.save(steps);
+  const test = {
+    ...steps.save(endedMicros, own),
+    ...facts,
+    ...(sources.length > 0 && { sources }),
+    ...(log.length > 0 && { log }),
+  };
+  return { test, actions: actionsOf(world, report, test) };
 };

@@ -19,13 +19,21 @@ export const actionWords = ({ kind, at, until, machine, server, text, result, re
   const isSent = kind === 'command' || kind === 'request';
   const last = repeats && phrase('action.result', { text: repeats.text, result: repeats.result ?? '' });
   return {
-    route: isSent ? [machine, ...(server === null ? [] : [server])].join(' → ') : phrase(`action.${kind}Label`),
+    route: isSent
+      ? [machine, ...(server === null ? [] : [server])].join(' → ')
+      : kind === 'log'
+        ? phrase('action.logLabel', { machine: machine ?? '' })
+        : phrase(`action.${kind}Label`),
     text,
     result: !isSent && result !== null ? phrase('action.aside', { text: result }) : result,
     time: isSent && repeats === undefined && ms >= 1 ? duration(ms) : null,
     repeats:
       repeats && last
-        ? phrase('action.repeats', { count: repeats.count, time: duration(Math.max(1, ms)), last })
+        ? phrase(kind === 'log' ? 'action.logRepeats' : 'action.repeats', {
+            count: repeats.count,
+            time: duration(Math.max(1, ms)),
+            last,
+          })
         : null,
   };
 };
@@ -39,6 +47,13 @@ export const hiddenBefore = (actions: readonly TestAction[], action: TestAction)
 /** Counts actions with their repetitions. */
 export const countOf = (actions: readonly TestAction[]): number =>
   actions.reduce((sum, { repeats }) => sum + (repeats?.count ?? 1), 0);
+
+/** Returns the words that stand for hidden actions. Log lines are not counted, since only some are kept. */
+export const hiddenWords = (hidden: readonly TestAction[]): Wording => {
+  const count = countOf(hidden.filter(({ kind }) => kind !== 'log'));
+  if (count === 0) return phrase('action.hiddenLines');
+  return phrase(hidden.some(({ kind }) => kind === 'log') ? 'action.hiddenBoth' : 'action.hidden', { count });
+};
 
 /** Returns the sentences of an action's marks. The cause of a loss is long, so only its first shown action tells it. */
 export const markWords = (actions: readonly TestAction[], action: TestAction): readonly Wording[] =>

@@ -16,6 +16,8 @@ export interface DraftAction {
   /** Equal for commands that ended alike. */
   readonly ending: string;
   readonly isError: boolean;
+  /** Set for the start of a machine's process. A program that keeps crashing has many. */
+  readonly isRestart?: boolean;
   /** The numbers of the commands that its marks refer to. */
   readonly earlier: readonly number[];
 }
@@ -69,7 +71,10 @@ export const withShown = (drafts: readonly DraftAction[]): readonly TestAction[]
     latest.filter(({ action }) => action.marks.some((mark) => mark.name === name)),
   );
   const firsts = marked.flatMap((same) => same.slice(0, 1));
-  const faults = drafts.filter(({ action }) => action.kind === 'fault').toReversed();
+  const faults = drafts
+    .filter(({ action }) => action.kind === 'fault')
+    .toReversed()
+    .sort((left, right) => Number(left.isRestart) - Number(right.isRestart));
   const cited = firsts.flatMap(({ earlier }) => earlier);
   const ranked = new Set([
     ...drafts.filter(({ action }) => action.kind === 'failure'),

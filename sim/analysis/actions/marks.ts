@@ -2,11 +2,15 @@
  * Finds what was abnormal about the commands and requests of a test.
  *
  * Invariant: a mark is a fact that was true when the test ended. What happens in the cleanup afterwards marks nothing.
+ * A lost write is marked only if the run shows that the test has missed it, since most failovers lose some write.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import type { Bytes } from '../../../engine/index.ts';
 import type { Route } from '../app/appWaits.ts';
 import { append } from '../app/observedCommand.ts';
 import type { ActionLog, CommandEntry, LogEntry } from '../app/outside/actionLog.ts';
+import { isFoundBy, searchedBy } from '../app/outside/neededWrites.ts';
+import { KeyFinder } from '../../world/client/commands/commandPattern.ts';
 import type { Messages, Subscription } from '../app/uses/messages.ts';
 import { LATE_MICROS, blockMicrosOf } from '../../world/client/commands/appCommands.ts';
 import { type Operation, describeOperation } from '../../world/client/history.ts';
@@ -43,6 +47,12 @@ export interface Finding extends ActionMark {
   readonly earlier?: CommandEntry;
 }
 
+interface Loss {
+  readonly finding: Finding;
+  /** Whether the test has missed the write. */
+  readonly isNoticed: boolean;
+}
+
 const found = (name: MarkName, what: Phrase, others: readonly string[] = [], earlier?: CommandEntry): Finding => ({
   name,
   ...statement(what),
@@ -65,6 +75,8 @@ export class Marks {
   private readonly missed: Map<object, Subscription[]> = new Map();
   /** The previous attempt of each retry. */
   private readonly previous: Map<LogEntry, CommandEntry> = new Map();
+  /** When the test last searched the keys with each glob. Its report has every lost write, so it counts as `*`. */
+  private readonly searches: Map<Bytes, number> = new Map();
 
   constructor(run: TestRun) {
     const { report, log, test, messages, endAt } = run;
@@ -77,8 +89,14 @@ export class Marks {
     this.lost = new Map(report.ledger.lostWrites.map((write) => [`${write.client} ${write.operation}`, write]));
     for (const { intent, subscription } of messages.missed(endAt)) append(this.missed, intent, subscription);
     const attempts = new Map<object, CommandEntry>();
+    const keys = new KeyFinder();
+    const searched = (glob: Bytes | null, at: number): unknown =>
+      glob !== null && this.searches.set(glob, Math.max(at, this.searches.get(glob) ?? 0));
+    for (const { text, from } of test.steps) if (text === 'report') searched('*' as Bytes, from);
     for (const entry of log.entries) {
       if (!('command' in entry)) continue;
+      const end = endIn(run, entry);
+      if (end?.how === 'answered' && !end.isError) searched(searchedBy(entry.command, keys), end.at);
       const before = attempts.get(entry.command.intent);
       if (before !== undefined) this.previous.set(entry, before);
       attempts.set(entry.command.intent, entry);
@@ -91,11 +109,30 @@ export class Marks {
   }
 
   of(entry: LogEntry): readonly Finding[] {
+    const loss = this.loss(entry);
     const ofCommand =
       'command' in entry
-        ? [this.twice(entry), this.loss(entry), this.stale(entry), ...this.misses(entry), this.rejection(entry)]
+        ? [
+            this.twice(entry),
+            loss?.isNoticed === true ? loss.finding : null,
+            this.stale(entry),
+            ...this.misses(entry),
+            this.rejection(entry),
+          ]
         : [];
     return [...ofCommand, this.silence(entry)].filter((finding) => finding !== null);
+  }
+
+  /** Whether this is a lost write without a mark. */
+  isLostUnnoticed(entry: LogEntry): boolean {
+    return this.loss(entry)?.isNoticed === false;
+  }
+
+  /** Without a failure of the test's own, an invariant has failed, and that reads all data back. */
+  private isNoticed(entry: CommandEntry, lostAt: number): boolean {
+    const { test, endAt } = this.run;
+    if (test.failure === undefined || entry.neededAt <= endAt) return true;
+    return [...this.searches].some(([glob, at]) => at >= Math.max(lostAt, entry.at) && isFoundBy(entry, glob));
   }
 
   private isExecuted({ command: { operation } }: CommandEntry): boolean {
@@ -123,7 +160,8 @@ export class Marks {
     );
   }
 
-  private loss(entry: CommandEntry): Finding | null {
+  private loss(entry: LogEntry): Loss | null {
+    if (!('command' in entry)) return null;
     const { operation } = entry.command;
     const write = operation && this.lost.get(`${operation.client} ${describeOperation(operation)}`);
     const step = write && endIn(this.run, entry)?.how === 'answered' ? decisiveStep(write) : undefined;
@@ -141,11 +179,12 @@ export class Marks {
     const cause = (write.permitted ? rule : undefined) ?? write.phrase ?? write.cause;
     const at = instant(step.atMs);
     const isAfterwards = fate === 'promoted' && step.atMs < (write.execution?.atMs ?? 0);
-    return found(
+    const finding = found(
       'lost',
       isAfterwards ? phrase('mark.lost.before', { node, at, cause }) : phrase('mark.lost', { at, when, cause }),
       [node],
     );
+    return { finding, isNoticed: this.isNoticed(entry, step.atMs * MICROS_PER_MS) };
   }
 
   private stale(entry: CommandEntry): Finding | null {

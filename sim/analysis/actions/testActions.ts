@@ -1,6 +1,6 @@
 /**
- * Lists the actions of a test up to its end: commands, HTTP requests, faults and the failure. The terminal and the web UI
- * both show this list.
+ * Lists the actions of a test up to its end: commands, HTTP requests, faults, log lines and the failure. The terminal
+ * and the web UI both show this list.
  *
  * Invariant: the list does not depend on `SavedTest.sources`, so those can be looked up for its actions alone.
  */
@@ -14,6 +14,7 @@ import { stepPhrases } from '../story/stepWords.ts';
 import { type Wording, phrase } from '../../base/text/phrase.ts';
 import { entryText } from './entryText.ts';
 import { type DraftAction, folded, withShown } from './foldActions.ts';
+import { withLog } from './logActions.ts';
 import { Marks, type TestRun, endIn, timeFor } from './marks.ts';
 
 const FAILURE_LENGTH_MAX = 200;
@@ -45,18 +46,19 @@ const ofEntries = (run: TestRun, marks: Marks): readonly DraftAction[] => {
       const { index, at, machine } = entry;
       const [end, findings] = [endIn(run, entry), marks.of(entry)];
       const server = 'command' in entry ? entry.command.connection.server : (run.machineAt(entry.address) ?? machine);
+      const [result, isLost] = [resultOf(run, entry, server), marks.isLostUnnoticed(entry)];
       return {
         action: {
           ...({ kind: 'command' in entry ? 'command' : 'request', index, at, machine, server } as const),
           until: end?.at ?? run.endAt,
           others: [...new Set(findings.flatMap(({ others }) => others))],
           text: textOf(entry),
-          result: resultOf(run, entry, server),
+          result: isLost ? phrase('action.lost', { reply: result }) : result,
           marks: findings.map(({ others: _others, earlier: _earlier, ...mark }) => mark),
           isShown: false,
         },
         shape: shapeOf(entry),
-        ending: end?.isError === true ? end.reply.split(' ', 2).join() : (end?.how ?? 'waits'),
+        ending: end?.isError === true ? end.reply.split(' ', 2).join() : isLost ? 'lost' : (end?.how ?? 'waits'),
         isError: end?.isError === true,
         earlier: findings.flatMap(({ earlier }) => earlier?.index ?? []),
       };
@@ -94,25 +96,25 @@ const ofStrike = (
   const armedAt = 'atMicros' in entry.when ? entry.when.atMicros : at;
   const { place, code } = test.steps.find(({ from, text }) => from + 1 === armedAt && text.startsWith(entry.do)) ?? {};
   const isOwnStart = entry.do === 'start' && !topology.processes.some(({ name }) => targets.includes(name));
+  const isRestart = isOwnStart && targets.length === 1;
   const title = step === undefined ? `${entry.do} ${resolved}: ${outcome}` : stepPhrases(step).title;
   const hasLasted = endedAt > at && endedAt <= endAt;
   const isLasting = endedAt > endAt && (endedAt < Infinity || entry.forMs !== undefined);
-  return [
-    draftOf({
-      ...({ kind: 'fault', index, at, machine: null, server: null, isShown: false } as const),
-      until: hasLasted ? endedAt : isLasting ? endAt : at,
-      others: step?.about ?? targets,
-      text: isOwnStart && targets.length === 1 ? phrase('action.started', { machine: targets.join() }) : title,
-      result: hasLasted
-        ? phrase('action.lasted', { time: timeFor(endedAt - at) })
-        : isLasting
-          ? phrase('action.lasts')
-          : null,
-      marks: test.kept?.includes(index) === true ? [{ name: 'kept', ...statement(phrase('mark.kept')) }] : [],
-      ...(place !== undefined && { place }),
-      ...(code !== undefined && { code }),
-    }),
-  ];
+  const draft = draftOf({
+    ...({ kind: 'fault', index, at, machine: null, server: null, isShown: false } as const),
+    until: hasLasted ? endedAt : isLasting ? endAt : at,
+    others: step?.about ?? targets,
+    text: isRestart ? phrase('action.started', { machine: targets.join() }) : title,
+    result: hasLasted
+      ? phrase('action.lasted', { time: timeFor(endedAt - at) })
+      : isLasting
+        ? phrase('action.lasts')
+        : null,
+    marks: test.kept?.includes(index) === true ? [{ name: 'kept', ...statement(phrase('mark.kept')) }] : [],
+    ...(place !== undefined && { place }),
+    ...(code !== undefined && { code }),
+  });
+  return [{ ...draft, isRestart }];
 };
 
 const ofFailure = ({ test: { failure, isUncaught } }: TestRun): readonly DraftAction[] => {
@@ -131,13 +133,12 @@ const ofFailure = ({ test: { failure, isUncaught } }: TestRun): readonly DraftAc
   ];
 };
 
-/** Adds the source lines of `test.sources` to the commands of a list. */
-export const withSources = (
-  actions: readonly TestAction[],
-  { sources = [] }: TestRun['test'],
-): readonly TestAction[] => {
+/** Adds the source lines of `test.sources` to the commands and requests of a list. */
+const withSources = (actions: readonly TestAction[], { sources = [] }: TestRun['test']): readonly TestAction[] => {
   const byCommand = new Map(sources.map(({ command, ...source }) => [command, source]));
-  return actions.map((action) => (action.kind === 'command' ? { ...action, ...byCommand.get(action.index) } : action));
+  return actions.map((action) =>
+    action.kind === 'command' || action.kind === 'request' ? { ...action, ...byCommand.get(action.index) } : action,
+  );
 };
 
 export const testActionsOf = (run: TestRun): readonly TestAction[] => {
@@ -147,5 +148,6 @@ export const testActionsOf = (run: TestRun): readonly TestAction[] => {
   const drafts = [...ofEntries(run, marks), ...faults, ...ofUnsent(run, marks)].sort(
     (left, right) => left.action.at - right.action.at,
   );
-  return withSources(withShown(folded([...drafts, ...ofFailure(run)])), run.test);
+  const actions = withSources(withShown(folded([...drafts, ...ofFailure(run)])), run.test);
+  return withLog(actions, run.test.log ?? [], run.endAt);
 };

@@ -30,6 +30,20 @@ export interface RejectedCommand {
   readonly place?: string;
 }
 
+/** A line that a program of `sim.start` printed. It is redacted and shortened. */
+export interface LoggedLine {
+  /** When it began, in simulated microseconds. */
+  readonly at: number;
+  readonly machine: string;
+  /** `refusal` is the error of a call that the simulation does not support, which the program need not have printed. */
+  readonly source: 'stdout' | 'stderr' | 'refusal';
+  readonly text: string;
+  /** If it has a stack, the innermost source location of the user's code. */
+  readonly place?: string;
+  /** Set if it was printed several times in a row, apart from its timestamp: how often, and until when. */
+  readonly repeats?: { readonly count: number; readonly until: number };
+}
+
 /** The recorded calls of a `simulate` test, for the timeline. */
 export interface SavedTest {
   /** The titles of the test's suites and its own, or the name of its script. */
@@ -42,7 +56,7 @@ export interface SavedTest {
   readonly failure?: TestStep;
   /** Set if the failure is an unhandled rejection or an uncaught exception, other than an assertion. */
   readonly isUncaught?: boolean;
-  /** The source lines of some commands. The commands and HTTP requests of a run are numbered from 0, as they are sent. */
+  /** The source lines of some commands and HTTP requests. The commands and HTTP requests of a run are numbered from 0, as they are sent. */
   readonly sources?: readonly { readonly command: number; readonly place: string; readonly code?: string }[];
   /** The commands that a client library sent again by itself, each with the number of its next attempt. */
   readonly resent?: readonly { readonly command: number; readonly again: number }[];
@@ -50,6 +64,8 @@ export interface SavedTest {
   readonly rejected?: readonly RejectedCommand[];
   /** The indexes of the plan's steps that `everyFault` injected, or that shrinking could not remove. */
   readonly kept?: readonly number[];
+  /** The last lines of each program of `sim.start`, in order. */
+  readonly log?: readonly LoggedLine[];
 }
 
 /**
@@ -57,7 +73,7 @@ export interface SavedTest {
  *
  * - `kept`: the fault of `everyFault`, or one that shrinking could not remove.
  * - `twice`: a retry that was executed although the first attempt had been.
- * - `lost`: a write that was acknowledged, and then lost.
+ * - `lost`: a write that was acknowledged, and then lost, and that the test has missed since.
  * - `stale`: a read on a server that lacked an acknowledged write to its key.
  * - `missed`: a message that a subscriber did not receive.
  * - `rejected`: a command that its client library rejected after a fault, without sending it or before its reply.
@@ -86,12 +102,12 @@ export interface ActionMark extends Statement {
   readonly gap?: { readonly machine: string; readonly from: number; readonly to: number };
 }
 
-/** A command, HTTP request, fault or failure of a test. Alike ones that repeat are one action. */
+/** A command, HTTP request, fault or failure of a test, or a log line of its programs. Alike ones that repeat are one action. */
 export interface TestAction {
-  readonly kind: 'command' | 'request' | 'fault' | 'failure';
+  readonly kind: 'command' | 'request' | 'fault' | 'failure' | 'log';
   /**
-   * The number of the first command or request among those of the run, or the index of a fault's step. It is -1 for a
-   * command that was not sent.
+   * The number of the first command or request among those of the run, or the index of a fault's step or of a log
+   * line. It is -1 for a command that was not sent.
    */
   readonly index: number;
   /** When it began, in simulated microseconds. */
@@ -110,7 +126,7 @@ export interface TestAction {
   readonly marks: readonly ActionMark[];
   /** Set if it is repeated: how often it happened, and the text and result of the last time. */
   readonly repeats?: { readonly count: number; readonly text: Wording; readonly result: Wording | null };
-  /** Whether it is among the at most ten actions that are shown first. */
+  /** Whether it is among the at most ten actions and eight log lines that are shown first. */
   readonly isShown: boolean;
   /** The source location, such as `failover.test.ts:12`, and the code there. */
   readonly place?: string;

@@ -20,6 +20,7 @@ import { type InterceptedCall, intercept, sourceOf } from './replace.ts';
 /** Match the files that export a class of clients, pipelines or pools. */
 const IOREDIS_FILE = /\/io(?:redis|valkey)[^/]*\/built\/(?:Redis|[Pp]ipeline|(?:redis|cluster)\/index)\.js$/;
 const NODE_REDIS_FILE = /\/@redis\/client\/dist\/lib\/(?:(?:client|cluster|sentinel)\/index|client\/pool)\.js$/;
+const QUEUE_FILE = /\/@redis\/client\/dist\/lib\/client\/commands-queue\.js$/;
 /** Matches the names of the methods that queue commands. In node-redis 4, each command has a method that does. */
 const SENDER = /^(?:sendCommand|_?execute|_execute(?:Multi|Pipeline)|multiExecutor|[PS]?SUBSCRIBE)$/;
 const COMMAND_METHOD = 'executor.call(';
@@ -33,6 +34,8 @@ interface Client {
   readonly isOpen?: boolean;
   /** The pipelines in which ioredis is collecting commands. */
   readonly _autoPipelines?: Map<unknown, unknown>;
+  /** Only node-redis 4 has this. */
+  readonly commandsExecutor?: unknown;
   disconnect(): void;
 }
 
@@ -41,6 +44,8 @@ const owners = new WeakMap<Client, ScriptProcess>();
 /** The command objects of ioredis that scripts have created. */
 const scriptCommands = new WeakSet<object>();
 const guarded = new WeakSet<object>();
+/** The machine of the client whose method is running. */
+let sender: string | null = null;
 
 const clientOf = (self: Client): Client => self.redis ?? self._self ?? self;
 
@@ -73,15 +78,30 @@ const send = (method: string, process: ScriptProcess, { self, args, real }: Inte
   if (client.status !== 'wait') checkUse(owners.get(client) ?? refuse(process, client), process);
   const [command] = args;
   if (command instanceof Object && 'promise' in command) scriptCommands.add(command);
-  process.loop.origins.add(
-    owners.get(client)?.simulated.name ?? process.simulated.name,
-    method,
-    args,
-    process.program?.Error,
-  );
-  const result = real(...args);
-  if (types.isPromise(result) && process.loop.state !== 'ended') process.loop.addCall(result, command);
-  return result;
+  const [outer, machine] = [sender, (owners.get(client) ?? process).simulated.name];
+  const given = method.endsWith('SUBSCRIBE') ? [[method, command].flat()] : client.commandsExecutor ? [] : args;
+  process.loop.origins.add(machine, method, given, process.program?.Error);
+  sender = machine;
+  try {
+    const result = real(...args);
+    if (types.isPromise(result) && process.loop.state !== 'ended') process.loop.addCall(result, command);
+    return result;
+  } finally {
+    sender = outer;
+  }
+};
+
+/** The methods of node-redis 4 do not get the words of their commands, so those are taken from its queue. */
+const watchQueue = (prototype: object): void => {
+  guarded.add(prototype);
+  if (!('getCommandToSend' in prototype)) return;
+  intercept(prototype, 'addCommand', ({ loop, simulated, program }, { args, real }) => {
+    const [words, options] = args as [readonly unknown[], { readonly chainId?: symbol } | undefined];
+    // Of a transaction, only its EXEC has a row.
+    if (options?.chainId === undefined || words[0] === 'EXEC')
+      loop.origins.add(sender ?? simulated.name, 'addCommand', [[...words]], program?.Error);
+    return real(...args);
+  });
 };
 
 const sendOutside = ({ self, args, real }: InterceptedCall): unknown => {
@@ -102,10 +122,10 @@ const guardClass = (prototype: object): void => {
 /** Guards the class that a loaded module exports, if it is one of a Redis client. */
 export const guardModule = (file: string, exportsOf: () => unknown): void => {
   const path = file.replaceAll('\\', '/');
-  if (!IOREDIS_FILE.test(path) && !NODE_REDIS_FILE.test(path)) return;
+  if (!IOREDIS_FILE.test(path) && !NODE_REDIS_FILE.test(path) && !QUEUE_FILE.test(path)) return;
   const exported = exportsOf() as Readonly<Record<string, { prototype?: object } | undefined>> | undefined;
   const prototype = (exported?.['default'] ?? exported?.['RedisClientPool'])?.prototype;
-  if (prototype !== undefined && !guarded.has(prototype)) guardClass(prototype);
+  if (prototype !== undefined && !guarded.has(prototype)) (QUEUE_FILE.test(path) ? watchQueue : guardClass)(prototype);
 };
 
 export const guardClients = (): void => {

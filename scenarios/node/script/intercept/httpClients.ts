@@ -6,6 +6,7 @@ import http from 'node:http';
 import { compileFunction, runInThisContext } from 'node:vm';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { type AnyFunction, type InterceptedCall, intercept, invoke } from './replace.ts';
+import { followRequest } from './requestOrigins.ts';
 import { type AgentInternals, DISPATCHERS, UNDICI } from '../../internals/http.ts';
 import { builtinSource, realProcess } from '../../internals/process.ts';
 
@@ -37,6 +38,7 @@ const interceptAgents = (): void => {
   intercept(http.Agent.prototype, 'addRequest', (process, { self, args: [request, options, ...rest], real }) => {
     const { name, agents } = poolOf(process);
     agents.add(self as AgentInternals);
+    followRequest(process, request as http.ClientRequest);
     return real(request, typeof options === 'object' ? { ...options, [POOL]: name } : options, ...rest);
   });
   const nameOf = ({ args, real }: InterceptedCall): string =>

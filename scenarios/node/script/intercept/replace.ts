@@ -140,7 +140,7 @@ export const redirect = (
  */
 export const refuse = (owner: object, name: string, ...refusal: Parameters<ScriptProcess['refuse']>): void =>
   intercept(owner, name, (script, { args, real }) =>
-    script.loop.imports.size + script.loop.requireDepth > 0
+    script.program === null && script.loop.imports.size + script.loop.requireDepth > 0
       ? runOutsideScript(() => real(...args))
       : script.refuse(...refusal),
   );

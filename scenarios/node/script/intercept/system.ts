@@ -1,5 +1,6 @@
 /** Intercepts the randomness, side effects, output and uncaught errors of a script (a `simulate()` test body). */
 import childProcess from 'node:child_process';
+import cluster from 'node:cluster';
 import crypto from 'node:crypto';
 import { randomFraction } from '../../runtime/appCrypto.ts';
 import { runOutsideScript } from '../context.ts';
@@ -43,8 +44,11 @@ const interceptRandomness = (): void => {
 const refuseSideEffects = (): void => {
   const children = ['child processes', 'mock the call, or use up(), which has real ports'] as const;
   refuse(childProcess.ChildProcess.prototype, 'spawn', 'child_process.spawn', ...children);
-  for (const name of ['exec', 'execFile', 'fork', 'spawnSync', 'execSync', 'execFileSync'])
+  for (const name of ['exec', 'execFile', 'spawnSync', 'execSync', 'execFileSync'])
     refuse(childProcess, name, `child_process.${name}`, ...children);
+  const forks = ['child processes', 'run each process with sim.start, on a machine of its own'] as const;
+  refuse(childProcess, 'fork', 'child_process.fork', ...forks);
+  refuse(cluster, 'fork', 'cluster.fork', ...forks);
   intercept(process, 'exit', (script) =>
     script.refuse('process.exit', 'ending the process', 'return or throw instead'),
   );

@@ -20,6 +20,7 @@ import { currentProcess, runOutsideScript } from '../context.ts';
 import { PHASE, type Phase } from '../eventLoop.ts';
 import type { PeerEnd } from '../peers.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
+import { noteRequest } from './requestOrigins.ts';
 import { onReadOf, restartTimeout } from '../../internals/sockets.ts';
 
 export type WriteCallback = (error?: Error | null) => void;
@@ -213,6 +214,7 @@ export class TcpHandle {
     this.#isBroken = this.#ending === null ? data.length > 0 && !this.#isHalfClosed : this.#ending !== undefined;
     if (this.#ending) return done(systemError('write', SOCKET_ERROR_CODES[this.#ending]));
     this.bytesWritten += data.length;
+    if (data.length > 0) noteRequest(this.#process, this.#socket);
     if (data.length === 0 || this.#connection?.write(data.toString('latin1') as Bytes) !== false) return done();
     this.#blockedWrite = done;
   }

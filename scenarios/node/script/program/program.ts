@@ -39,7 +39,12 @@ export interface ProgramSetup {
   readonly env: Readonly<Record<string, string>>;
   readonly args: readonly string[];
   readonly disk: AppDisk;
-  readonly say: (text: string) => void;
+  readonly say: (text: string, stream: 'stdout' | 'stderr') => void;
+  readonly refused: (error: Error) => void;
+  /** Receives an uncaught error before a handler of the program does. */
+  readonly handling: (error: unknown) => void;
+  /** Receives the error that has ended the loading of its modules, before a handler of the program does. */
+  readonly failedToLoad: (error: unknown) => void;
   readonly exited: (exit: ProgramExit) => void;
 }
 
@@ -59,7 +64,8 @@ export class Program implements ProcessOwner {
   constructor(script: ScriptProcess, setup: ProgramSetup) {
     const { code, env, args, disk } = setup;
     const realm = createRealm(script);
-    const say = (text: string): void => void (script.isKilled || setup.say(text));
+    const say = (text: string, stream: 'stdout' | 'stderr' = 'stdout'): void =>
+      void (script.isKilled || setup.say(text, stream));
     const builtin = builtinsOf(() => ({ script, realm, modules: this.modules, disk, say }));
     this.script = script;
     this.setup = setup;
@@ -68,6 +74,7 @@ export class Program implements ProcessOwner {
     this.modules = Object.assign(new AppModules(realm, code.compiled, this.problems, builtin), {
       main: code.entry.file,
       loaded: (path: string, exports: unknown) => guardModule(path, () => exports),
+      failed: (error: unknown) => this.failToLoad(error),
       loadAddOn: (path: string) => loadAddOn(script, path),
     });
     this.process = createProcess(script, {
@@ -96,7 +103,19 @@ export class Program implements ProcessOwner {
     runOutsideScript(() =>
       script.loop.run.trap(script.simulated.name, () => script.post(() => this.signal('SIGTERM'))),
     );
-    modules.installMocks(setup.code.mocks, () => modules.start(setup.code.entry, () => (this.isLoaded = true)));
+    const load = (work: () => void): void => {
+      try {
+        work();
+      } catch (error) {
+        this.failToLoad(error);
+      }
+    };
+    const { mocks, entry } = setup.code;
+    load(() => modules.installMocks(mocks, () => load(() => modules.start(entry, () => (this.isLoaded = true)))));
+  }
+
+  refused(error: Error): void {
+    if (!this.script.isKilled) this.setup.refused(error);
   }
 
   /** After a signal, the program exits as soon as nothing keeps it alive. Call it after each turn. */
@@ -117,11 +136,19 @@ export class Program implements ProcessOwner {
     const notify = uncaughtListeners(this.process, error, origin, promise);
     let last = fatal ?? error;
     try {
-      if (fatal === null && notify !== null) return notify();
+      if (fatal === null && notify !== null) {
+        this.setup.handling(error);
+        return notify();
+      }
     } catch (other) {
       last = other;
     }
     if (!(last instanceof Exited)) this.exit({ status: 1, crash: { error: last, isFatal: fatal !== null } });
+  }
+
+  private failToLoad(error: unknown): void {
+    if (!(error instanceof Exited) && !this.script.isKilled) this.setup.failedToLoad(error);
+    this.uncaught(error, 'uncaughtException');
   }
 
   private signal(name: string): void {

@@ -4,6 +4,7 @@
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { Console } from 'node:console';
+import { EventEmitter } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { type Context, createContext, runInContext } from 'node:vm';
 import type { UnixMs } from '../../../../engine/core/units.ts';
@@ -118,6 +119,7 @@ const MAKERS: Readonly<Record<string, (parts: ProgramParts, builtin: (name: stri
     guardBuiltInSqlite(real('sqlite'));
     return copyOf('sqlite');
   },
+  cluster: () => copyOf('cluster', new EventEmitter()),
   tty: () => copyOf('tty', { isatty: () => false }),
   async_hooks: (parts) => copyOf('async_hooks', { AsyncLocalStorage: storageOf(parts) }),
   worker_threads: () =>

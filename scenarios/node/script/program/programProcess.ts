@@ -15,7 +15,7 @@ export interface ProcessActions {
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   builtin(name: string): unknown;
-  say(text: string): void;
+  say(text: string, stream: 'stdout' | 'stderr'): void;
   cwd(): string;
   chdir(path: string): void;
   exit(status?: number | string): never;
@@ -25,11 +25,13 @@ export interface ProcessActions {
 export const createProcess = (script: ScriptProcess, actions: ProcessActions): NodeJS.Process => {
   const { argv, env, builtin, say, cwd, chdir, exit, signal } = actions;
   const { pid } = script.simulated;
-  const write = (chunk: Buffer, _: unknown, done: () => void): void => {
-    say(String(chunk));
-    done();
+  const output = (fd: number): Writable => {
+    const write = (chunk: Buffer, _: unknown, done: () => void): void => {
+      say(String(chunk), fd === 1 ? 'stdout' : 'stderr');
+      done();
+    };
+    return Object.assign(new Writable({ write }), { fd, isTTY: false, _isStdio: true });
   };
-  const output = (fd: number): Writable => Object.assign(new Writable({ write }), { fd, isTTY: false, _isStdio: true });
   const variablesOf = (given: object): NodeJS.ProcessEnv =>
     Object.assign(
       watched({}, (name, value) => noteVariable(script.loop, name, value)),
@@ -55,7 +57,7 @@ export const createProcess = (script: ScriptProcess, actions: ProcessActions): N
     stdout: output(1),
     stderr: output(2),
     getBuiltinModule: (name: string) => (isBuiltin(name) ? builtin(plainName(name)) : undefined),
-    emitWarning: (warning: unknown) => say(`Warning: ${String(warning)}\n`),
+    emitWarning: (warning: unknown) => say(`Warning: ${String(warning)}\n`, 'stderr'),
     kill: (target: number, name: string | number = 'SIGTERM') => {
       if (target !== pid) script.refuse('process.kill', 'signalling other processes', 'use sim.kill or sim.terminate');
       if (name !== 0) script.post(() => signal(String(name)));

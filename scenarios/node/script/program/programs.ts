@@ -14,6 +14,7 @@ import type { ScriptProcess } from '../scriptProcess.ts';
 import type { StartOptions, StartedProgram } from '../simulation.ts';
 import type { Tasks } from '../tasks.ts';
 import { codeOf } from './programCode.ts';
+import { ProgramLog } from './programLog.ts';
 import { watchTurns } from './programWatchdog.ts';
 import { Supervisor } from './supervisor.ts';
 
@@ -28,6 +29,7 @@ const OPTIONS: FieldDescriptions<StartOptions> = {
 };
 
 export class ScriptPrograms {
+  readonly log: ProgramLog;
   private readonly loop: EventLoop;
   private readonly tasks: Tasks;
   private readonly supervisors: Map<string, Supervisor> = new Map();
@@ -36,6 +38,7 @@ export class ScriptPrograms {
   constructor(loop: EventLoop, tasks: Tasks) {
     this.loop = loop;
     this.tasks = tasks;
+    this.log = new ProgramLog(() => loop.run.nowMicros);
   }
 
   runsOn(machine: string): boolean {
@@ -64,7 +67,7 @@ export class ScriptPrograms {
     if (tasks.started.some((task) => task.machine === machine))
       throw new ScenarioError(`sim.start: '${machine}' runs the body or a task; add another machine for the program`);
     (this.watchdog ??= watchTurns(loop)).add({ ...options, name: machine });
-    const supervisor = new Supervisor(loop, tasks, simulated, options);
+    const supervisor = new Supervisor(loop, tasks, simulated, options, this.log.open(machine));
     this.supervisors.set(machine, supervisor);
     const env = {
       NODE_ENV: 'production',

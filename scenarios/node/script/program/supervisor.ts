@@ -4,22 +4,35 @@ import { MICROS_PER_SECOND } from '../../../../engine/core/units.ts';
 import type { SimProcess } from '../../../../sim/world/machine/simProcess.ts';
 import { withoutAnsi } from '../../../../sim/base/text/withoutAnsi.ts';
 import { isLoopback } from '../../../../sim/model/topology/addresses.ts';
+import { escapeControls } from '../../io/language.ts';
 import { AppDisk } from '../../runtime/disk/appDisk.ts';
 import { framesOf, withFrames } from '../callSites.ts';
 import { runOutsideScript } from '../context.ts';
-import { messageOf } from '../errorText.ts';
+import { messageOf, namedMessageOf } from '../errorText.ts';
 import type { EventLoop } from '../eventLoop.ts';
 import type { StartOptions, StartedProgram } from '../simulation.ts';
 import type { Tasks } from '../tasks.ts';
+import { redactText } from '../testSteps.ts';
 import { Program, type ProgramExit, type ProgramSetup } from './program.ts';
+import type { MachineLog } from './programLog.ts';
 
 const RESTART_MICROS = MICROS_PER_SECOND;
 const READY_SECONDS = 60;
 const LINES_KEPT = 1000;
 const LINES_SHOWN = 20;
 const LINE_LENGTH_MAX = 10_000;
+const SHOWN_LENGTH_MAX = 500;
 /** The module loader and the disk name the options of `--app` in their advice. */
 const MOCK_OPTIONS = '--mocks FILE, or the standIns option of app()';
+const MOCK_OPTION = 'the mocks option of sim.start';
+
+/** An error is wrapped, because a program can throw `undefined`. */
+interface Thrown {
+  readonly error: unknown;
+}
+
+const stackOf = (error: unknown): readonly string[] =>
+  typeof (error as Error | null)?.stack === 'string' ? framesOf(error as Error) : [];
 
 export class Supervisor {
   readonly view: StartedProgram;
@@ -31,15 +44,23 @@ export class Supervisor {
   private readonly options: StartOptions;
   private readonly output: string[] = [];
   private readonly exits: number[] = [];
+  private readonly log: MachineLog;
   private program: Program | null = null;
+  /** The stream that has printed the last line of `output`, if that line has no end yet. */
+  private unfinished: string | null = null;
+  /** The error of the latest start that failed to load. A later start that loads clears it. */
+  private loadFailure: Thrown | null = null;
+  /** The last uncaught error that a handler of the program has received. */
+  private handled: Thrown | null = null;
 
-  constructor(loop: EventLoop, tasks: Tasks, simulated: SimProcess, options: StartOptions) {
+  constructor(loop: EventLoop, tasks: Tasks, simulated: SimProcess, options: StartOptions, log: MachineLog) {
+    this.log = log;
     this.loop = loop;
     this.tasks = tasks;
     this.simulated = simulated;
     this.options = options;
     this.view = { output: this.output, exits: this.exits };
-    loop.watchers.push(() => this.program?.exitIfIdle());
+    loop.watchers.push(() => this.watch());
   }
 
   /** Starts the program as soon as its machine has power. */
@@ -49,7 +70,10 @@ export class Supervisor {
       ...parts,
       args: options.args ?? [],
       disk: new AppDisk(),
-      say: (text) => this.say(text),
+      say: (text, stream) => this.say(text, stream),
+      refused: (error) => this.log.refused(error.message.replace(MOCK_OPTIONS, MOCK_OPTION), framesOf(error)),
+      handling: (error) => (this.handled = { error }),
+      failedToLoad: (error) => (this.loadFailure = { error }),
       exited: (exit) => this.exited(exit),
     };
     loop.when(
@@ -64,20 +88,28 @@ export class Supervisor {
     const { loop, options } = this;
     const isReady = (): boolean => {
       const { program } = this;
-      if (options.port === undefined && this.exits.at(-1) === 0) return true;
+      if (options.port === undefined && this.exits.at(-1) === 0 && this.loadFailure === null) return true;
       if (program?.isLoaded !== true || program.script.isKilled) return false;
       const { places } = program.script.peers;
       return (
         options.port === undefined || places.some(({ address, port }) => port === options.port && !isLoopback(address))
       );
     };
-    const cancel = loop.schedule(READY_SECONDS * MICROS_PER_SECOND, () => this.fail(this.whyNotReady()));
+    const cancel = loop.schedule(READY_SECONDS * MICROS_PER_SECOND, () => this.failNotReady());
     return new Promise((resolve) =>
       loop.when(isReady, () => {
         cancel();
         resolve();
       }),
     );
+  }
+
+  /** A program whose handler has swallowed an error of its loading would never become ready. */
+  private watch(): void {
+    const { program, options, loop } = this;
+    program?.exitIfIdle();
+    if (program?.isLoaded === true) this.loadFailure = null;
+    if (this.loadFailure !== null && options.restart !== true && loop.failure === null) this.failNotReady();
   }
 
   private beginWhenRunning(setup: ProgramSetup): void {
@@ -88,6 +120,7 @@ export class Supervisor {
         const script = this.tasks.processOf(simulated);
         simulated.whenEnded(() => {
           this.program = null;
+          this.endLines();
           if (this.restartsAfterKill) this.restartLater();
           this.beginWhenRunning(setup);
         });
@@ -108,13 +141,32 @@ export class Supervisor {
 
   private exited({ status, crash }: ProgramExit): void {
     this.exits.push(status);
+    this.endLines();
     const mayFail = this.options.restart === true && crash?.isFatal !== true;
     if (crash !== undefined && !mayFail)
-      return this.fail(`crashed: ${crash.isFatal ? messageOf(crash.error) : String(crash.error)}`, crash.error);
-    if (crash !== undefined) this.say(`Uncaught ${String((crash.error as Error | null)?.stack ?? crash.error)}`);
+      return this.fail(`crashed: ${(crash.isFatal ? messageOf : namedMessageOf)(crash.error)}`, crash, 'uncaught');
+    if (crash !== undefined)
+      this.say(`${[`Uncaught ${namedMessageOf(crash.error)}`, ...stackOf(crash.error)].join('\n')}\n`, 'stderr');
     if (this.simulated.isStopping) return;
     if (mayFail) this.restartLater();
-    else if (status !== 0) this.fail(`exited with status ${status}; set restart: true if that is expected`);
+    else if (this.loadFailure !== null) this.failNotReady();
+    else if (status !== 0) this.failAfterHandler(`exited with status ${status}; set restart: true if that is expected`);
+  }
+
+  private failNotReady(): void {
+    const { loadFailure } = this;
+    if (loadFailure === null) this.failAfterHandler(this.whyNotReady());
+    else this.fail(`threw an error while loading: ${namedMessageOf(loadFailure.error)}`, loadFailure);
+  }
+
+  private failAfterHandler(problem: string): void {
+    const { handled } = this;
+    if (handled === null) this.fail(problem);
+    else
+      this.fail(
+        `${problem}\nIts handler of uncaught errors last received this: ${namedMessageOf(handled.error)}`,
+        handled,
+      );
   }
 
   private whyNotReady(): string {
@@ -126,18 +178,29 @@ export class Supervisor {
     return `did not listen on 0.0.0.0:${this.options.port} within ${READY_SECONDS} s${instead}`;
   }
 
-  private fail(problem: string, cause?: unknown): void {
+  private fail(problem: string, cause?: Thrown, escaped?: 'uncaught'): void {
     const { loop, output, simulated } = this;
     const { redactor } = loop.run.world.applications.secrets;
-    const lines = output.slice(-LINES_SHOWN).map((line) => `\n  ${line}`);
-    const text = `the program on ${simulated.name} ${problem.replace(MOCK_OPTIONS, 'the mocks option of sim.start')}${lines.length === 0 ? '' : `\n\nIts last output:${lines.join('')}`}`;
-    const frames = typeof (cause as Error | null)?.stack === 'string' ? framesOf(cause as Error) : [];
-    loop.fail(withFrames(new ScenarioError(redactor.text(text)), frames), cause === undefined ? undefined : 'uncaught');
+    const lines = output
+      .slice(-LINES_SHOWN)
+      .map((line) => redactText(redactor, line))
+      .map((line) => `\n  ${line.length > SHOWN_LENGTH_MAX ? `${line.slice(0, SHOWN_LENGTH_MAX)}…` : line}`);
+    const text = `the program on ${simulated.name} ${problem.replace(MOCK_OPTIONS, MOCK_OPTION)}${lines.length === 0 ? '' : `\n\nIts last output:${lines.join('')}`}`;
+    loop.fail(withFrames(new ScenarioError(escapeControls(redactor.text(text))), stackOf(cause?.error)), escaped);
   }
 
-  private say(text: string): void {
+  private endLines(): void {
+    this.unfinished = null;
+    this.log.close();
+  }
+
+  private say(text: string, stream: 'stdout' | 'stderr'): void {
     const { output } = this;
-    for (const line of text.replace(/\n$/, '').split('\n').slice(-LINES_KEPT))
+    this.log.write(stream, text);
+    if (text === '') return;
+    const start = this.unfinished === stream ? output.pop() : '';
+    this.unfinished = text.endsWith('\n') ? null : stream;
+    for (const line of `${start}${text}`.replace(/\n$/, '').split('\n').slice(-LINES_KEPT))
       output.push(withoutAnsi(line.slice(0, LINE_LENGTH_MAX)));
     output.splice(0, output.length - LINES_KEPT);
   }

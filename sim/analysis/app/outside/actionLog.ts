@@ -12,6 +12,7 @@ import { briefReply } from '../../../world/trace/briefReply.ts';
 import type { AppConnectionTraffic } from '../appConnection.ts';
 import type { SentCommand } from '../appTraffic.ts';
 import type { Subscription } from '../uses/messages.ts';
+import { NeededWrites, type TrackedWrite } from './neededWrites.ts';
 
 /** How the wait for a reply ended: with one, by a fault, by the client's own closing, or with the client's process. */
 export type Ending = 'answered' | 'broken' | 'closed' | 'exited';
@@ -23,8 +24,7 @@ interface Entry {
   end: { readonly at: number; readonly how: Ending; readonly reply: string; readonly isError: boolean } | null;
 }
 
-export interface CommandEntry extends Entry {
-  readonly command: SentCommand;
+export interface CommandEntry extends Entry, TrackedWrite {
   /** The number of the database that its connection had selected. */
   readonly database: string;
   /** The latest acknowledged write to one of its keys, if the server lacked it both before and after this command. */
@@ -36,6 +36,8 @@ export interface RequestEntry extends Entry {
   readonly address: string;
   /** The method and the path. */
   readonly label: string;
+  /** The time of its socket operation, which no other of its machine has. The machine may perform it later. */
+  readonly dueAt: number;
 }
 
 export type LogEntry = CommandEntry | RequestEntry;
@@ -53,6 +55,9 @@ const ORDER = /^(?:client (?:kill|(?:un)?pause)|(?:cluster|sentinel) (?:failover
 /** The replicated commands in which every key is written. In others, such as SUNIONSTORE, only the first may be. */
 const WRITES_ALL_KEYS = /^(?:mset(?:nx)?|del|unlink|rename(?:nx)?|[ls]move|rpoplpush)$/i;
 
+/** The error replies that depend on the data, unlike those of a server that cannot serve the command. */
+const DATA_ERROR = /^(?:\(error\) )?(?:ERR|WRONGTYPE|(?:NO|BUSY)GROUP|BUSYKEY)\b/;
+
 /** Whether the log lists a command with this lower-case name, if it goes to a data node or else to a sentinel. */
 export const isListed = (name: string, subcommand: string | undefined, isData: boolean = true): boolean =>
   (isData && !isHandshake(name)) || ORDER.test(`${name} ${subcommand?.toLowerCase()}`);
@@ -65,12 +70,17 @@ export class ActionLog {
   /** The periods in which each subscription had lost its connection. */
   readonly gaps: Map<Subscription, { readonly from: number; to: number | null }[]> = new Map();
   private readonly run: LoggedRun;
-  private readonly open: Map<SentCommand, { readonly entry: CommandEntry; readonly written: string[] }> = new Map();
+  private readonly open: Map<SentCommand, { readonly entry: CommandEntry; readonly written: Bytes[] }> = new Map();
   /** For each connection between machines, its address and the requests that await a response. */
   private readonly peers: Map<string, { readonly address: string; readonly waiting: RequestEntry[] }> = new Map();
   private readonly databases: WeakMap<AppConnectionTraffic, string> = new WeakMap();
   private readonly lastWrites: Map<string, CommandEntry> = new Map();
   private readonly keys = new KeyFinder();
+  private readonly needed = new NeededWrites({
+    now: () => this.run.now(),
+    placeOf: ({ connection }, key) => this.placeOf(connection, key),
+    lacks: (reader, write) => this.lacks(reader, write),
+  });
 
   constructor(run: LoggedRun) {
     this.run = run;
@@ -90,16 +100,18 @@ export class ActionLog {
       .flatMap((one) => this.keys.keysOf(one.argv))
       .map((key) => this.lastWrites.get(this.placeOf(connection, key)))
       .find((write) => this.lacks(command, write ?? null));
-    const entry: CommandEntry = { ...this.begin(command.by), command, database, lacked: lacked ?? null };
+    const written: Bytes[] = [];
+    const entry = { ...this.begin(command.by), command, database, lacked: lacked ?? null, written, neededAt: Infinity };
     this.entries.push(entry);
-    this.open.set(command, { entry, written: [] });
+    this.open.set(command, { entry, written });
+    this.needed.sent(command);
   }
 
   /** Notes the keys that a command has written. `effect` is what the server replicated. */
   executed(command: SentCommand, effect: readonly Bytes[]): void {
     const keys = this.keys.keysOf(effect);
     for (const key of WRITES_ALL_KEYS.test(effect[0] ?? '') ? keys : keys.slice(0, 1))
-      this.open.get(command)?.written.push(this.placeOf(command.connection, key));
+      this.open.get(command)?.written.push(key);
   }
 
   ended(command: SentCommand, how: Ending, reply?: Reply): void {
@@ -110,7 +122,8 @@ export class ActionLog {
     entry.end = { at: this.run.now(), how, reply: reply === undefined ? '' : briefReply(reply), isError };
     const isServed = how === 'answered' && !isError;
     if (!isServed || command.operation !== null || !this.lacks(command, entry.lacked)) entry.lacked = null;
-    if (isServed) for (const place of written) this.lastWrites.set(place, entry);
+    if (isServed) for (const key of written) this.lastWrites.set(this.placeOf(command.connection, key), entry);
+    this.needed.ended(entry, isServed || DATA_ERROR.test(entry.end.reply));
   }
 
   /** Ends the commands of a process that has exited. */
@@ -133,10 +146,10 @@ export class ActionLog {
     this.peers.set(`${machine} ${connection}`, { address, waiting: [] });
   }
 
-  requested(machine: string, connection: number, label: string): void {
+  requested(machine: string, connection: number, label: string, dueAt: number): void {
     const peer = this.peers.get(`${machine} ${connection}`);
     if (peer === undefined || !label.includes('/')) return;
-    const entry = { ...this.begin(machine), address: peer.address, label };
+    const entry = { ...this.begin(machine), address: peer.address, label, dueAt };
     this.entries.push(entry);
     peer.waiting.push(entry);
   }
@@ -162,7 +175,7 @@ export class ActionLog {
     return { index: this.entries.length, machine, at: this.run.now(), end: null };
   }
 
-  private lacks({ connection }: SentCommand, write: CommandEntry | null): boolean {
+  private lacks({ connection }: SentCommand, write: TrackedWrite | null): boolean {
     const { operation = null } = write?.command ?? {};
     return operation !== null && this.run.lacks(connection.server, operation);
   }

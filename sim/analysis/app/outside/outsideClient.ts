@@ -250,7 +250,7 @@ export class OutsideClient {
       case 'write':
       case 'send': {
         const chunk = arrival[1] === 'write' ? arrival[3] : opaqueData(arrival[3], arrival[4]);
-        if (arrival[1] === 'send') this.log?.requested(this.name, number, arrival[4]);
+        if (arrival[1] === 'send') this.log?.requested(this.name, number, arrival[4], arrival[0]);
         const hasRoom = connection?.write(chunk) ?? true;
         return this.listeners.get(number)?.onWritten(chunk.length, hasRoom);
       }
