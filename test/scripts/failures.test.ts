@@ -53,7 +53,7 @@ test("simulate adds the seed, the actions and a replayable recording to the test
 
 test.each<[string, RegExp, Body]>([
   ['a promise that never settles', /did not finish within 5 s/, () => new Promise(ignore)],
-  ['a rejection with undefined', /^undefined/, () => Promise.reject(undefined)],
+  ['a rejection with undefined', /^no reason was given/, () => Promise.reject(undefined)],
   ['a rejection with an object', /code: 7/, () => Promise.reject({ code: 7 })],
   ['a frozen error', /^cold.*seed 1/s, () => Promise.reject(Object.freeze(new Error('cold')))],
   [
