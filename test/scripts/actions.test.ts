@@ -250,7 +250,7 @@ test('a write that is lost only in the cleanup is not marked', async () => {
     { deployment: 'sentinel' },
   );
   expect(marksIn(actions)).toEqual([]);
-  expect(message).not.toMatch(/promoted|is back|lost/);
+  expect(message.replace(/Open the recording.*/, '')).not.toMatch(/promoted|is back|lost/);
 });
 
 test('the failure of a test is told in its own words', async () => {

@@ -130,7 +130,7 @@ describe('recordings', () => {
 
   /** Checks that the saved run of a seed replays exactly, and returns its text. */
   const replayed = async (seed: number): Promise<string> => {
-    const file = `standalone-seed-${seed}.json`;
+    const file = readdirSync(saveTo).find((name) => name.endsWith(`-seed-${seed}.json`)) ?? '';
     const { out } = await faultlineAt({ cwd: saveTo }, 'replay', file, '--json');
     expect(JSON.parse(out).replayed).toMatchObject({ hashAsSaved: true });
     expect(out).not.toContain('diverge');
