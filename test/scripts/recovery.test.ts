@@ -169,6 +169,16 @@ describe('correct code', () => {
       /Not checked: the recovery, since a later call ends the run \(twice\)\./,
     ],
     [
+      'a later call that spins on a lock',
+      (sim, redis) => {
+        const acquire = async () => {
+          while ((await redis.set('lock', 1, 'NX')) === null);
+        };
+        return sim.everyFault(acquire, { kinds: ['requestLost'] });
+      },
+      /Not checked: the recovery, since a later call ends the run \(a client floods the server/,
+    ],
+    [
       'a client of a killed task',
       (sim) => {
         let own: Redis | undefined;

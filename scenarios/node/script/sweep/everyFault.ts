@@ -77,6 +77,7 @@ export interface SweptCall {
 /** The commands in one second that count as a flood: this many, and ten times the most without the fault. */
 const FLOOD_COMMANDS = 2000;
 const FLOOD_FACTOR = 10;
+const floodLimit = (peak: number): number => FLOOD_COMMANDS + FLOOD_FACTOR * peak;
 /** The commands in one second that end a dry run, which may come before the run that shows what is usual. */
 const DRY_FLOOD_COMMANDS = 10_000;
 
@@ -202,8 +203,10 @@ export class EveryFault {
     if (this.isDry || !this.hasBegun) return;
     if (target === null) {
       if (functions.length === 0) afterBody.remark = uncheckedSentence('the option recovery is false');
-      else if (loop.failure === null) afterBody.begin(functions, null);
-      return;
+      if (functions.length === 0 || loop.failure !== null) return;
+      // A later call may spin on what the first has left, such as a lock.
+      this.endFlood(floodLimit(Math.max(...this.calls.map(({ peak }) => peak.commands))), 'a client');
+      return afterBody.begin(functions, null);
     }
     const { baseline, call, fault } = target;
     if (baseline === null || round === null || finishFault === null || !this.hasInjected || this.whyVoid !== null)
@@ -249,7 +252,8 @@ export class EveryFault {
     const [origins, firstTask] = [loop.origins, this.tasks.started.length];
     const peak = { commands: 0 };
     if (own !== null) this.watch(round, own);
-    else if (target === null) this.countCommands((count) => (peak.commands = Math.max(peak.commands, count)));
+    else if (target === null)
+      this.countCommands((count) => loop.hasResumed || (peak.commands = Math.max(peak.commands, count)));
     const repeated = { index, caller, work, tookMs: 0 };
     if (options.recovery !== false) this.functions.push(repeated);
     this.isRunning = true;
@@ -374,7 +378,7 @@ export class EveryFault {
     const { loop } = this;
     this.round = round;
     loop.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
-    this.endFlood(FLOOD_COMMANDS + FLOOD_FACTOR * call.peak.commands);
+    this.endFlood(floodLimit(call.peak.commands));
     loop.watchers.push(() => {
       if (loop.failure === null && !loop.hasResumed) this.whyVoid = round.whyVoid;
       if (this.whyVoid !== null) throw new ScenarioError(this.whyVoid);
@@ -389,13 +393,13 @@ export class EveryFault {
   }
 
   /** From now on, fails the run if this many commands are sent within a second. */
-  private endFlood(limit: number): void {
+  private endFlood(limit: number, who: string = 'after the fault, a client'): void {
     this.countCommands((count) => {
       if (count !== limit) return;
       this.isFlooded = true;
       this.loop.fail(
         new ScenarioError(
-          `after the fault, a client floods the server: ${counted(limit, 'command')} were sent within a second. Make it wait between attempts`,
+          `${who} floods the server: ${counted(limit, 'command')} were sent within a second. Make it wait between attempts`,
         ),
       );
     });
