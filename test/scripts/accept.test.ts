@@ -54,7 +54,8 @@ describe('an entry', () => {
   });
 
   test.for<[unknown, RegExp]>([
-    [{ fault: 'replyLost' }, /accept\[0\].*reason/],
+    [{ fault: 'replyLost' }, /accept\[0\]\.reason: is required and must be text/],
+    [{ ...TWICE, script: 'incr' }, /accept\[0\]\.script: must be the start of a SHA-1/],
     [{ ...TWICE, reason: ' ' }, /accept\[0\]\.reason: must be a text that is not blank/],
     [{ ...TWICE, fault: 'replylost' }, /accept\[0\]\.fault: .*replyLost/],
     [{ ...TWICE, at: 'INCR n 1' }, /accept\[0\]\.at: expected a command and at most one key pattern/],
@@ -110,7 +111,7 @@ describe('an entry that matches no failure', () => {
       "  { fault: 'requestLost', reason: 'fixed' }",
       '    Its fault was tried, and the test no longer fails in this way. If the bug is fixed, remove the entry.',
       "  { fault: 'replyLost', at: 'GET n', error: /counted 2/, reason: 'ioredis resends' }",
-      '    The sweep tries no such fault. Check its kind and the pattern of at.',
+      '    The sweep tries no such fault. Check the entry, and the options kinds and lengthsMs.',
     ]);
     expect(error.stack).toContain('accept.test.ts');
     expect(printed()).toBe('');
@@ -228,7 +229,14 @@ describe('the list of failures', () => {
       assert.ok(outcome === 'charged true, recorded done', outcome);
     });
     const line = expect.stringMatching(/^test\/scripts\/accept\.test\.ts:\d+$/);
-    const shared = { seed: 1, fault: 'requestLost', command: 'SET payment', sourceLine: line, errorLine: line };
+    const shared = {
+      seed: 1,
+      fault: 'requestLost',
+      command: 'SET payment',
+      sourceLine: line,
+      errorLine: line,
+      accept: expect.stringMatching(/^\{ fault: 'requestLost', at: 'SET payment'/),
+    };
     expect(failuresOf(error)).toEqual([
       { ...shared, faultNumber: 1, message: 'charged false, recorded null', recording: null },
       { ...shared, faultNumber: 2, message: 'charged true, recorded pending', recording: null },

@@ -154,7 +154,7 @@ test('a failure names the server that lost a write', async () => {
     expect.fail('planted');
   };
   expect((await failureOf(body, { deployment: THREE })).message).toMatch(
-    /test → r2 +SET key value.*when r2 went down/s,
+    /test → r2 +SET key value → OK.*this write was lost/s,
   );
 });
 
@@ -252,7 +252,7 @@ test('chaos hits the primaries of all groups about equally', async () => {
 
 test('everyFault loses a primary only in the group that fails over', async () => {
   const body = (name: string) => async (sim: Simulation) => {
-    await sim.everyFault(() => sim.node(name).call('SET', 'key', 'value'), { kinds: ['primaryLost'] });
+    await sim.everyFault(() => sim.node(name).call('SET', 'key', 'value'), { kinds: ['primaryLost'], recovery: false });
   };
   const options = { deployment: composeFile({ cache: 'replicated', queue: 'watched' }), seeds: 1 };
   await run(body('queue'), options);

@@ -136,7 +136,7 @@ export const explainFailure = async (
       ...saveLines(setup, saved),
     ],
   ];
-  const found = { message: failureText(error, shown), errorLine: sourceLineOf(error) ?? null };
+  const found = { message: failureText(error, shown), errorLine: sourceLineOf(error) ?? null, accept: null };
   return withFailures(withText(error, paragraphsText(paragraphs)), [
     { seed, fault: null, faultNumber: null, command: null, sourceLine: null, ...found, recording: saved?.file ?? null },
   ]);

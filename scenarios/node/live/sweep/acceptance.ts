@@ -3,25 +3,25 @@
  *
  * Invariant: the entry that is printed for a failure accepts that failure.
  */
+import { createHash } from 'node:crypto';
 import { inspect } from 'node:util';
 import type { Bytes } from '../../../../engine/index.ts';
 import { type Subject, patternFor } from '../../../../sim/analysis/app/traps/passage.ts';
 import { decodeUtf8Lossy } from '../../../../sim/base/text/decodeUtf8Lossy.ts';
 import { matchedKey, patternOf } from '../../../../sim/world/client/commands/commandPattern.ts';
 import { isOutage } from './round.ts';
-import type { AcceptedFailure, PlannedFault, SweepFault, SweptCommand, Trial } from './sweepPlan.ts';
+import type { AcceptedFailure, PlannedFault, SweptCommand, Trial } from './sweepPlan.ts';
+import { atCommands } from './sweepText.ts';
 
 /** The part of an entry that is known before the fault is tried. */
-export interface AcceptedFault {
-  readonly fault: SweepFault;
-  readonly at?: string | undefined;
-}
+export type AcceptedFault = Omit<AcceptedFailure, 'error' | 'reason'>;
 
 /** Matches the IDs, timestamps and measurements that another seed may change, among the words of `WORDS`. */
 const GENERATED = /^(?:(?=.*\d[a-zA-Z]).{6,}|(?=(?:[^A-Z]*[A-Z]){5})(?=.*[a-z]).{16,}|.*\d{9}.*|-?\d+\.\d{4,})$/;
 const WORDS = /((?:[\w-]|(?<=\d)\.(?=\d))+)/;
-/** A pattern has this much of the start of a long message, and as much of its end. */
-const ENDS_LENGTH = 120;
+/** A longer pattern is cut, and ends with a digest of the whole message instead. */
+const PATTERN_LENGTH_MAX = 240;
+export const HASH_LENGTH = 6;
 const WHOLE = { breakLength: Infinity, maxStringLength: null } as const;
 const LITERAL_KEY = /^[^\s\p{C}\uFFFD*?[\]\\'"]{1,60}$/u;
 
@@ -35,9 +35,13 @@ const subjectsOf = ({ request, reply, whole }: SweptCommand): readonly Subject[]
 
 const matches = (at: string, { name, keys }: Subject): boolean => matchedKey(patternOf(at), name, keys) !== undefined;
 
-export const covers = ({ fault, at }: AcceptedFault, planned: Trial): boolean =>
-  fault === planned.fault &&
-  (at === undefined || isOutage(planned) || subjectsOf(planned.command).some((one) => matches(at, one)));
+const scriptOf = (trial: Trial): string | null => (isOutage(trial) ? null : (trial.command.sent?.hash ?? null));
+
+export const covers = ({ fault, at, script, fromMs }: AcceptedFault, trial: Trial): boolean =>
+  fault === trial.fault &&
+  (at === undefined || isOutage(trial) || subjectsOf(trial.command).some((one) => matches(at, one))) &&
+  (script === undefined || scriptOf(trial)?.startsWith(script) === true) &&
+  (fromMs === undefined || (trial.forMs ?? 0) >= fromMs);
 
 /**
  * Returns the `at` for the faults of one failure. It has `*` for the IDs in their keys, unless that would also cover
@@ -54,6 +58,22 @@ export const narrowestAt = (faults: readonly PlannedFault[], all: readonly Plann
     : pattern;
 };
 
+/** Returns what covers the faults of one failure. It has a script or a length only if that leaves out one of `all`. */
+export const narrowestFault = (faults: readonly Trial[], all: readonly Trial[]): AcceptedFault => {
+  const [first] = faults as [Trial];
+  const wide = {
+    fault: first.fault,
+    ...(!isOutage(first) && { at: narrowestAt(atCommands(faults), atCommands(all)) }),
+  };
+  const [covered, script] = [all.filter((one) => covers(wide, one)), scriptOf(first)];
+  const fromMs = Math.min(...faults.map(({ forMs = 0 }) => forMs));
+  return {
+    ...wide,
+    ...(script !== null && covered.some((one) => scriptOf(one) !== script) && { script: script.slice(0, HASH_LENGTH) }),
+    ...(covered.some(({ forMs = 0 }) => forMs < fromMs) && { fromMs }),
+  };
+};
+
 /** Returns the parts of a regular expression that matches the text with any generated IDs. */
 const patternParts = (text: string): readonly string[] =>
   text.split(WORDS).flatMap((part, index) => {
@@ -64,21 +84,24 @@ const patternParts = (text: string): readonly string[] =>
 /** Returns a text that is equal for messages that differ only in generated IDs. */
 export const messageShape = (message: string): string => patternParts(message).join('');
 
+/** Returns the message followed by a digest of all of it but its generated IDs. */
+export const withDigest = (message: string): string =>
+  `${message} #${createHash('sha256').update(messageShape(message)).digest('hex').slice(0, HASH_LENGTH)}`;
+
+export const hasDigest = (error: RegExp | string): boolean => / #[\da-f]{6}\$\/$/.test(String(error));
+
 /** Returns the `error` for a message of one line. */
 export const narrowestError = (message: string): RegExp => {
   const parts = patternParts(message);
-  const countWithin = (from: readonly string[]): number => {
-    let length = 0;
-    return from.findIndex((part) => (length += part.length) > ENDS_LENGTH);
-  };
-  const [head, tail] = [countWithin(parts), parts.length - countWithin(parts.toReversed())];
-  const kept = head < 0 || head >= tail ? parts : [...parts.slice(0, head), '.*', ...parts.slice(tail)];
+  let length = 0;
+  const end = parts.findIndex((part) => (length += part.length) > PATTERN_LENGTH_MAX);
+  const kept = end < 0 ? parts : [...parts.slice(0, end), '.*', withDigest(message).slice(message.length)];
   return new RegExp(`^${kept.join('')}$`);
 };
 
 /** Returns an entry as JavaScript. */
-export const entryText = ({ fault, at, error, reason }: AcceptedFailure): string => {
-  const given = Object.entries({ fault, at, error, reason }).filter(([, value]) => value !== undefined);
+export const entryText = ({ fault, at, script, fromMs, error, reason }: AcceptedFailure): string => {
+  const given = Object.entries({ fault, at, script, fromMs, error, reason }).filter(([, value]) => value !== undefined);
   const textOf = (value: unknown): string => (typeof value === 'string' ? inspect(value, WHOLE) : String(value));
   return `{ ${given.map(([name, value]) => `${name}: ${textOf(value)}`).join(', ')} }`;
 };

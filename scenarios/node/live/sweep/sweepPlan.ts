@@ -14,7 +14,7 @@ import { readAs } from '../../../../sim/base/schema/readField.ts';
 import { FLAG, FREE_TEXT, listOf, record } from '../../../../sim/base/schema/stored.ts';
 import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
 import { patternFormProblem } from '../../../../sim/world/client/commands/commandPattern.ts';
-import { oneOfNames, predicateField } from '../../../authoring/checkOptions.ts';
+import { integer, oneOfNames, predicateField } from '../../../authoring/checkOptions.ts';
 import { commandContent } from './commandContent.ts';
 import { OUTAGE_NAMES, type Outage, type PlannedOutage } from './outages.ts';
 import { planOutages } from './planOutages.ts';
@@ -31,6 +31,10 @@ export interface AcceptedFailure {
   readonly fault: SweepFault;
   /** The commands at which it may, as a pattern of `sim.atCommand`. Default: all. An outage takes none. */
   readonly at?: string;
+  /** The start of the SHA-1 of the command's Lua script. Default: any. */
+  readonly script?: string;
+  /** The shortest delay, pause or restart with which it may. Default: any. */
+  readonly fromMs?: number;
   /** A pattern for the error's message, or a part of it. Default: any error but a failed recovery. */
   readonly error?: RegExp | string;
   /** Why the failure is accepted. The line of a pass prints it. */
@@ -59,13 +63,17 @@ const PATTERN = generated('', (value, path) => {
   return value;
 });
 
+const REASON = predicateField('a text that is not blank', (value) => String(value).trim() !== '');
+
 const ENTRY = record(
-  {
-    fault: KIND,
-    reason: predicateField('a text that is not blank', (value) => typeof value === 'string' && value.trim() !== ''),
-  },
+  { fault: FREE_TEXT, reason: FREE_TEXT },
   {
     at: PATTERN,
+    script: predicateField(
+      'the start of a SHA-1',
+      (value) => typeof value === 'string' && /^[\da-f]{1,40}$/.test(value),
+    ),
+    fromMs: integer(1),
     error: predicateField(
       'a regular expression or a text',
       (value) => types.isRegExp(value) || (typeof value === 'string' && value !== ''),
@@ -74,7 +82,9 @@ const ENTRY = record(
 );
 
 const ACCEPTED_FAILURE = generated('', (value, path) => {
-  const { fault, at } = readAs<AcceptedFailure>(ENTRY, value, path);
+  const { fault, at, reason } = readAs<AcceptedFailure>(ENTRY, value, path);
+  readAs(KIND, fault, `${path}.fault`);
+  readAs(REASON, reason, `${path}.reason`);
   if (at !== undefined && OUTAGE_NAMES.some((name) => name === fault))
     throw new ScenarioError(said`${path}.at: ${fault} is an outage, which begins at no command; remove at`);
   return value;

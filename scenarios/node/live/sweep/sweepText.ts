@@ -116,7 +116,9 @@ const retrySentence = (round: Round, clean: Round, hit: SentCommand): string => 
   ).length;
   const texts = replies.map((one) => replyText(one?.reply));
   const differ = !texts.includes(null) && texts[0] !== texts[1];
-  return `The client sent it again${RUN_COUNTS[runs] ?? ''}${differ ? `, with the replies ${texts[0]} and then ${texts[1]}` : ''}.`;
+  // No client library resends a command that is only late.
+  const sentAgain = round.aimed?.fault === 'delayed' ? 'The same command was sent again' : 'The client sent it again';
+  return `${sentAgain}${RUN_COUNTS[runs] ?? ''}${differ ? `, with the replies ${texts[0]} and then ${texts[1]}` : ''}.`;
 };
 
 /** Says what the client did after the fault of `round`, as far as its commands show. `clean` had no fault. */
@@ -191,6 +193,7 @@ export const sweptText = (trials: readonly Trial[]): string => {
   const faults = atCommands(trials);
   const commands = counted(new Set(faults.map(({ command }) => command)).size, 'command');
   const [all, outages] = [counted(trials.length, 'fault'), counted(trials.length - faults.length, 'outage')];
+  if (trials.length === 0) return 'no fault';
   if (faults.length === trials.length) return `${all} at ${commands}`;
   return `${all} (${faults.length === 0 ? '' : `${faults.length.toLocaleString('en-US')} at ${commands}, `}${outages})`;
 };

@@ -16,6 +16,8 @@ export interface TestFailure {
   readonly message: string;
   /** The line that has thrown the error, or null if that is unknown. */
   readonly errorLine: string | null;
+  /** The narrowest entry of the option `accept` for it, as JavaScript, or null if it cannot be accepted. */
+  readonly accept: string | null;
   /** The path of the recording, or null if none is saved. */
   readonly recording: string | null;
 }

@@ -1,7 +1,7 @@
 /** Judges failures by the option `accept` of the sweeps of one `simulate` call, and finds the entries that match none. */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { withoutAnsi } from '../../../../sim/base/text/withoutAnsi.ts';
-import { covers, entryText } from '../../live/sweep/acceptance.ts';
+import { covers, entryText, hasDigest, withDigest } from '../../live/sweep/acceptance.ts';
 import type { AcceptedFailure } from '../../live/sweep/sweepPlan.ts';
 import { callPath } from '../callPath.ts';
 import { framesOf, withFrames } from '../callSites.ts';
@@ -30,7 +30,7 @@ interface Use {
 }
 
 const STALE_REASONS = {
-  untried: 'The sweep tries no such fault. Check its kind and the pattern of at.',
+  untried: 'The sweep tries no such fault. Check the entry, and the options kinds and lengthsMs.',
   tried: 'Its fault was tried, and the test no longer fails in this way. If the bug is fixed, remove the entry.',
 } as const;
 
@@ -42,9 +42,12 @@ const matchesError = (
 ): boolean =>
   wanted === undefined
     ? isRecovery !== true
-    : [failureText(error, result), withoutAnsi(messageOf(error))].some((text) =>
-        typeof wanted === 'string' ? text.includes(wanted) : text.search(wanted) >= 0,
-      );
+    : [
+        failureText(error, result),
+        withoutAnsi(messageOf(error)),
+        // A pattern such as /3/ must not match the digest by chance.
+        ...(hasDigest(wanted) ? [withDigest(failureText(error, result))] : []),
+      ].some((text) => (typeof wanted === 'string' ? text.includes(wanted) : text.search(wanted) >= 0));
 
 export class AcceptedFailures {
   /** The entries by their text and the lines that call `sim.everyFault`, since each run creates them again. */

@@ -1,7 +1,7 @@
 /** Builds the error of a test that passes without a fault, but fails with some faults of `sim.everyFault`. */
 import { groupBy } from '../../../../sim/base/groupBy.ts';
 import { actionLines } from '../../io/actionText.ts';
-import { entryText, messageShape, narrowestAt, narrowestError } from '../../live/sweep/acceptance.ts';
+import { HASH_LENGTH, entryText, messageShape, narrowestError, narrowestFault } from '../../live/sweep/acceptance.ts';
 import { isOutage } from '../../live/sweep/round.ts';
 import type { PlannedFault, Trial } from '../../live/sweep/sweepPlan.ts';
 import {
@@ -48,8 +48,6 @@ const callText = ({ pattern, fault, machine, needsMachine, nth, forMs }: Planned
   return `await sim.atCommand('${pattern}', '${fault}'${options.length === 0 ? '' : `, { ${options.join(', ')} }`});`;
 };
 
-const HASH_LENGTH = 6;
-
 /** Names a script by its hash if the sweep has another one with the same first key. */
 const scriptText = ({ command: { label, sent } }: PlannedFault, all: readonly PlannedFault[]): string =>
   sent?.hash && all.some(({ command }) => command.label === label && command.sent?.hash !== sent.hash)
@@ -77,23 +75,28 @@ const RECORDED_SENTENCE =
 const rows = (label: string, texts: readonly string[]): readonly string[] =>
   texts.map((text, index) => (index === 0 ? row(label, text) : `${' '.repeat(LABEL_WIDTH)} ${text}`));
 
-const acceptLines = (kind: FailureKind, all: readonly PlannedFault[]): readonly string[] => {
-  const { faults, message, unrecovered, acceptance, isRecorded } = kind;
-  const [first] = faults as [Trial];
+/** Returns the entries of `accept` for a failure and its failed recovery, or none if they would not be accepted. */
+const entriesOf = (
+  { faults, message, unrecovered, isRecorded, sequel }: FailureKind,
+  all: readonly Trial[],
+): readonly string[] =>
+  (isRecorded || sequel === null ? [] : [message, unrecovered ?? []].flat()).map((text) =>
+    entryText({ ...narrowestFault(faults, all), error: narrowestError(text), reason: 'TODO' }),
+  );
+
+const acceptLines = (kind: FailureKind, all: readonly Trial[]): readonly string[] => {
+  const { acceptance, isRecorded } = kind;
   if (isRecorded)
     return [
       `${acceptance === 'refused' ? 'Its entry of accept is refused' : 'It cannot be accepted'}: ${RECORDED_SENTENCE}`,
       'To accept it, use an assertion that throws.',
     ];
-  const place = { fault: first.fault, ...(!isOutage(first) && { at: narrowestAt(atCommands(faults), all) }) };
   const otherError = kind.isRecovery
     ? 'An entry of accept has this fault, but only an entry whose error matches accepts a failed recovery.'
     : 'An entry of accept has this fault, but another error.';
   return [
     ...(acceptance === 'otherError' ? [otherError] : []),
-    ...[message, unrecovered ?? []]
-      .flat()
-      .map((text) => row('To accept', `${entryText({ ...place, error: narrowestError(text), reason: 'TODO' })},`)),
+    ...entriesOf(kind, all).map((entry) => row('To accept', `${entry},`)),
   ];
 };
 
@@ -106,12 +109,7 @@ const storyOf = (faults: readonly Trial[]): string => {
   return faultSentence(first, listText(lengths, 'or'));
 };
 
-const kindLines = (
-  setup: FailureSetup,
-  kind: FailureKind,
-  all: readonly PlannedFault[],
-  seed: number,
-): readonly string[] => {
+const kindLines = (setup: FailureSetup, kind: FailureKind, all: readonly Trial[], seed: number): readonly string[] => {
   const { faults, number, sequel, message, unrecovered, error, saved } = kind;
   const [[first], place] = [faults as [Trial], sourceLineOf(error)];
   return [
@@ -137,14 +135,18 @@ const inShownOrder = (kinds: readonly FailureKind[]): readonly FailureKind[] => 
   );
 };
 
-const dataOf = (kind: FailureKind, seed: number): readonly TestFailure[] => {
+const dataOf = (kind: FailureKind, all: readonly Trial[], seed: number): readonly TestFailure[] => {
   const { faults, number, line, message, unrecovered, error, saved } = kind;
   const [first] = faults as [Trial];
   const failure = {
     ...{ seed, fault: first.fault, faultNumber: number, command: isOutage(first) ? null : commandText(first) },
     ...{ sourceLine: line ?? null, message, errorLine: sourceLineOf(error) ?? null, recording: saved?.file ?? null },
   };
-  return unrecovered === null ? [failure] : [failure, { ...failure, message: unrecovered, errorLine: null }];
+  const [accept = null, second = null] = entriesOf(kind, all);
+  return [
+    { ...failure, accept },
+    ...(unrecovered === null ? [] : [{ ...failure, message: unrecovered, errorLine: null, accept: second }]),
+  ];
 };
 
 const restLines = (count: number, saved: Saved | null): readonly string[] => [
@@ -169,7 +171,7 @@ export const explainSweep = async (
     const mark = `${index + 1}. `;
     return [
       mark + headingOf(kind, atCommands(tried)),
-      ...kindLines(setup, kind, atCommands(tried), seed).map((line) => ' '.repeat(mark.length) + line),
+      ...kindLines(setup, kind, tried, seed).map((line) => ' '.repeat(mark.length) + line),
     ];
   });
   const ways = kinds.length === failed ? '' : `, in ${counted(kinds.length, 'way')}`;
@@ -182,7 +184,7 @@ export const explainSweep = async (
   const ending = [
     actionLines(kinds[0]?.actions ?? [], 'What the test did in the first of these:'),
     [
-      ACCEPT_LINE,
+      ...(kinds.some((kind) => entriesOf(kind, tried).length > 0) ? [ACCEPT_LINE] : []),
       ...(kinds.some(({ faults }) => atCommands(faults).length > 0) ? REGRESSION_LINES : []),
       ...(kinds.some(({ isRecovery, unrecovered }) => isRecovery || unrecovered !== null) ? [RECOVERY_LINE] : []),
     ],
@@ -192,7 +194,7 @@ export const explainSweep = async (
     files &&
     trySaving(() => files.write({ seed }, 'txt', redact(paragraphsText([...opening, ...sections, ...ending])), redact));
   const rest = kinds.length > SHOWN_MAX ? restLines(kinds.length - SHOWN_MAX, save()) : [];
-  const failures = kinds.flatMap((kind) => dataOf(kind, seed));
+  const failures = kinds.flatMap((kind) => dataOf(kind, tried, seed));
   const text = paragraphsText([...opening, ...sections.slice(0, SHOWN_MAX), rest, ...ending]);
   return withFailures(withText(kinds[0]?.error, text), failures);
 };
