@@ -36,9 +36,12 @@ export const resumeInScript = (process: ScriptProcess): void => storage.enterWit
 /** Runs `call` with the real clock and network. */
 export const runOutsideScript = <Result>(call: () => Result): Result => storage.run(null, call);
 
-const clientCode = new AsyncLocalStorage<true>();
+const clientCode = new AsyncLocalStorage<object>();
 
 /** Runs a Redis client's `connect`, so that the timers with which it reconnects can be told from the test's own. */
-export const runAsClient = <Result>(call: () => Result): Result => clientCode.run(true, call);
+export const runAsClient = <Result>(client: object, call: () => Result): Result => clientCode.run(client, call);
 
-export const isClientCode = (): boolean => clientCode.getStore() === true;
+/** Returns the Redis client whose `connect` has led to the running code. */
+export const currentClient = (): object | undefined => clientCode.getStore();
+
+export const isClientCode = (): boolean => currentClient() !== undefined;

@@ -18,6 +18,7 @@ import type { ActionLog } from '../../../sim/analysis/app/outside/actionLog.ts';
 import { CommandOrigins } from './commandOrigins.ts';
 import { isClientCode } from './context.ts';
 import { Drain, isFailedCheck } from './drain.ts';
+import type { ClientWatch } from './sweep/clientWatch.ts';
 
 /** How long, in real time, the script may wait for a module or other real work before it is assumed to hang. */
 const STALL_MS_MAX = 30_000;
@@ -71,6 +72,8 @@ export class EventLoop {
   isCancelled: () => boolean = () => false;
   /** Receives the calls of Redis clients. */
   readonly origins: CommandOrigins;
+  /** Follows the Redis clients, in a run with a fault of a sweep. */
+  clients: ClientWatch | null = null;
   /** What the body is waiting for, if that is known. The error for running out of time names it. */
   unsettled: string | null = null;
   /** Runs the callback of a turn. An error that it throws ends `complete`, and is no failure of the script. */

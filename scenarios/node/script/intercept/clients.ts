@@ -13,6 +13,7 @@ import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { OF_ANOTHER_RUN, checkUse } from '../borrowing.ts';
 import { currentProcess, runAsClient, wakingProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
+import type { ClientClass } from '../sweep/clientWatch.ts';
 import { refuseRealConnection } from './realConnections.ts';
 import { createdByScripts, guardRealLibraries } from './realLibraries.ts';
 import { type InterceptedCall, intercept, sourceOf } from './replace.ts';
@@ -23,6 +24,7 @@ const NODE_REDIS_FILE = /\/@redis\/client\/dist\/lib\/(?:(?:client|cluster|senti
 const QUEUE_FILE = /\/@redis\/client\/dist\/lib\/client\/commands-queue\.js$/;
 /** Matches the names of the methods that queue commands. In node-redis 4, each command has a method that does. */
 const SENDER = /^(?:sendCommand|_?execute|_execute(?:Multi|Pipeline)|multiExecutor|[PS]?SUBSCRIBE)$/;
+const CLOSERS = ['disconnect', 'destroy', 'close', 'QUIT', 'quit'];
 const COMMAND_METHOD = 'executor.call(';
 
 interface Client {
@@ -57,7 +59,7 @@ const refuse = (process: ScriptProcess, client: Client): never => {
   return refuseRealConnection(process);
 };
 
-const connect = ({ self, args, real }: InterceptedCall): unknown => {
+const connect = (library: ClientClass, { self, args, real }: InterceptedCall): unknown => {
   const [client, process] = [clientOf(self as Client), currentProcess()];
   // Its address was meant for the simulation, and may be `localhost`.
   if (process === undefined && createdByScripts.has(client)) {
@@ -69,7 +71,15 @@ const connect = ({ self, args, real }: InterceptedCall): unknown => {
     if (process === undefined) owners.delete(client);
     else owners.set(client, process);
   }
-  return process === undefined ? real(...args) : runAsClient(() => real(...args));
+  process?.loop.clients?.connecting(client, process, library);
+  return process === undefined ? real(...args) : runAsClient(client, () => real(...args));
+};
+
+const close = (process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
+  const client = clientOf(self as Client);
+  // With this argument, ioredis reconnects.
+  if (args[0] !== true && isOpen(client)) process.loop.clients?.closing(client);
+  return real(...args);
 };
 
 const send = (method: string, process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
@@ -81,6 +91,8 @@ const send = (method: string, process: ScriptProcess, { self, args, real }: Inte
   const [outer, machine] = [sender, (owners.get(client) ?? process).simulated.name];
   const given = method.endsWith('SUBSCRIBE') ? [[method, command].flat()] : client.commandsExecutor ? [] : args;
   process.loop.origins.add(machine, method, given, process.program?.Error);
+  if ((command as { name?: unknown } | undefined)?.name === 'quit') process.loop.clients?.closing(client);
+  else if (!isOpen(client)) process.loop.clients?.usedClosed(client);
   sender = machine;
   try {
     const result = real(...args);
@@ -111,9 +123,11 @@ const sendOutside = ({ self, args, real }: InterceptedCall): unknown => {
   return isReal && scriptCommands.has(args[0] as object) ? undefined : real(...args);
 };
 
-const guardClass = (prototype: object): void => {
+const guardClass = (prototype: object, library: ClientClass): void => {
   guarded.add(prototype);
-  intercept(prototype, 'connect', (_, call) => connect(call), connect);
+  const onConnect = (call: InterceptedCall): unknown => connect(library, call);
+  intercept(prototype, 'connect', (_, call) => onConnect(call), onConnect);
+  for (const name of CLOSERS) if (Object.hasOwn(prototype, name)) intercept(prototype, name, close);
   for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(prototype)))
     if (SENDER.test(name) || (name !== 'constructor' && sourceOf(value).includes(COMMAND_METHOD)))
       intercept(prototype, name, (process, call) => send(name, process, call), sendOutside);
@@ -123,9 +137,12 @@ const guardClass = (prototype: object): void => {
 export const guardModule = (file: string, exportsOf: () => unknown): void => {
   const path = file.replaceAll('\\', '/');
   if (!IOREDIS_FILE.test(path) && !NODE_REDIS_FILE.test(path) && !QUEUE_FILE.test(path)) return;
-  const exported = exportsOf() as Readonly<Record<string, { prototype?: object } | undefined>> | undefined;
-  const prototype = (exported?.['default'] ?? exported?.['RedisClientPool'])?.prototype;
-  if (prototype !== undefined && !guarded.has(prototype)) (QUEUE_FILE.test(path) ? watchQueue : guardClass)(prototype);
+  type Exported = { readonly prototype?: object; readonly defaultOptions?: object } | undefined;
+  const exported = exportsOf() as Readonly<Record<string, Exported>> | undefined;
+  const { prototype, defaultOptions: defaults = {} } = exported?.['default'] ?? exported?.['RedisClientPool'] ?? {};
+  if (prototype === undefined || guarded.has(prototype)) return;
+  if (QUEUE_FILE.test(path)) watchQueue(prototype);
+  else guardClass(prototype, { file: path, defaults });
 };
 
 export const guardClients = (): void => {

@@ -16,7 +16,7 @@ import { isLoopback } from '../../../../sim/model/topology/addresses.ts';
 import { Handle } from '../../runtime/handle.ts';
 import { SOCKET_ERROR_CODES, keepAliveOf } from '../../runtime/nodeTcp.ts';
 import { checkUse } from '../borrowing.ts';
-import { currentProcess, runOutsideScript } from '../context.ts';
+import { currentClient, currentProcess, runOutsideScript } from '../context.ts';
 import { PHASE, type Phase } from '../eventLoop.ts';
 import type { PeerEnd } from '../peers.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
@@ -102,9 +102,11 @@ export class TcpHandle {
     const route = isLocal ? destinations.route(address, port) : { name: address, port };
     if ('problem' in route) abort(route.problem);
     if ('problem' in route || loop.state === 'ended') return 0;
-    const end = this.endFor({ address, port }, (status) =>
-      request.oncomplete?.(status, this, request, status === 0, status === 0),
-    );
+    const client = currentClient();
+    const end = this.endFor({ address, port }, (status) => {
+      if (client !== undefined && this.#connection !== null) loop.clients?.opened(client, this.#connection.localPort);
+      request.oncomplete?.(status, this, request, status === 0, status === 0);
+    });
     this.#local ??= { address: this.#process.simulated.machine.address, port: 0 };
     if (peer !== undefined) {
       this.#attempt = peers.dial({ address: peer, port, isTls: isSecure }, end);

@@ -28,6 +28,7 @@ import { BODY_MACHINE, type ScriptTask, type Tasks } from '../tasks.ts';
 import type { RunnerState } from '../testRunner/runnerState.ts';
 import { AfterBody, type FaultedRun } from './afterBody.ts';
 import { watchClientFailures } from './clientFailures.ts';
+import { ClientWatch } from './clientWatch.ts';
 import type { Baseline, RepeatedFunction } from './recoveryCheck.ts';
 import { periodText, uncheckedSentence } from './recoveryText.ts';
 
@@ -126,6 +127,7 @@ export class EveryFault {
   /** Why the run was given up, if the deployment has not done what its fault needs. */
   whyVoid: string | null = null;
   readonly afterBody: AfterBody;
+  readonly clients: ClientWatch | null;
   /** The rejections that no failed call of a client explains, and that the body has not looked at. */
   readonly unanswered: Set<PromiseSettledResult<unknown>> = new Set();
   /** Whether a function was skipped, and whether the body has read the value that was reported in its place. */
@@ -159,6 +161,7 @@ export class EveryFault {
     this.skip = run.skip ?? null;
     this.isShown = !loop.isSilent;
     this.afterBody = new AfterBody(loop, runner);
+    this.clients = loop.clients = this.target && new ClientWatch(loop);
     // The previous dry run has printed what comes before the call that it skipped.
     loop.isSilent ||= (this.skip?.from ?? 0) > 0;
   }

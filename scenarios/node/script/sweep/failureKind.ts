@@ -14,6 +14,7 @@ import { failureText, summaryOf } from '../failures/failureText.ts';
 import type { ScriptResult } from '../runScript.ts';
 import { toldTest } from '../toldTest.ts';
 import type { AcceptMatch } from './acceptedFailures.ts';
+import { adviceLines } from './clientAdvice.ts';
 import type { SweepTarget } from './everyFault.ts';
 
 /**
@@ -36,6 +37,8 @@ export interface FailureKind {
   readonly message: string;
   /** The message of a failed recovery, if the run has failed in another way too. */
   readonly unrecovered: string | null;
+  /** The client options that cure it. */
+  readonly advice: readonly string[];
   /** The calls of `sim` that repeat an outage. */
   readonly calls: readonly string[];
   readonly isRecovery: boolean;
@@ -106,6 +109,7 @@ export const failureKindOf = (
     number,
     acceptance,
     unrecovered,
+    advice: hasInjected ? adviceLines(result.sweep.clients?.stuck ?? []) : [],
     calls: round?.outageSteps?.lines ?? [],
     isRecovery: result.failure?.isRecovery === true,
     isRecorded: result.runner.hasRecorded,

@@ -116,6 +116,7 @@ const kindLines = (setup: FailureSetup, kind: FailureKind, all: readonly Trial[]
     ...(sequel === null ? ['The fault never began.'] : [storyOf(faults), ...sequel]),
     row('Failure', `${shortened(message)}${place === undefined ? '' : ` (${place})`}`),
     unrecovered === null ? '' : row('Afterwards', shortened(unrecovered)),
+    ...rows('Advice', kind.advice),
     row('Repeat', `run the test with ${runVariables({ seed, fault: number })}`),
     ...rows('As a test', isOutage(first) ? kind.calls : [callText(first)]),
     ...(sequel === null ? [] : acceptLines(kind, all)),
