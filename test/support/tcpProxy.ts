@@ -3,14 +3,18 @@ import { type Wire, machine } from './machine/testMachine.ts';
 
 export class TcpProxy {
   port = 0;
+  /** The port to which new connections lead. */
+  targetPort = 0;
+  /** The number of further connections to reset at their first data. */
+  doomed = 0;
   private stopListening = (): void => {};
   private readonly sockets: Set<Wire> = new Set();
   private readonly callers: Set<Wire> = new Set();
 
   static async open(targetPort: number): Promise<TcpProxy> {
     const proxy = new TcpProxy();
-    const { port, close } = await machine().listen((near) => proxy.join(near, machine().connect(targetPort)));
-    return Object.assign(proxy, { port, stopListening: close });
+    const { port, close } = await machine().listen((near) => proxy.accept(near));
+    return Object.assign(proxy, { port, targetPort, stopListening: close });
   }
 
   /** Resets all current connections, even mid-message, and returns their number. New connections are still accepted. */
@@ -28,6 +32,12 @@ export class TcpProxy {
   close(): void {
     this.cut();
     this.stopListening();
+  }
+
+  private accept(near: Wire): void {
+    if (this.doomed === 0) return this.join(near, machine().connect(this.targetPort));
+    this.doomed--;
+    near.on('error', () => {}).once('data', () => near.resetAndDestroy());
   }
 
   private join(near: Wire, far: Wire): void {
