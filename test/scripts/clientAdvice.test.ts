@@ -66,6 +66,12 @@ const consumer =
     return () => io(sim, {}, shape).set('b', '1');
   };
 
+const waiter: App = async (sim, options, shape) => {
+  const client = io(sim, options, shape);
+  await client.ping();
+  return () => client.pipeline().set('b', '1').wait(1, 1000).exec();
+};
+
 const bullMq: App = async (sim, options) => {
   const connection = { url: sim.url, ...options };
   const queue = new Queue('mail', { connection }).on('error', ignore);
@@ -152,6 +158,7 @@ describe('the printed option cures', () => {
     ['a subscriber that has given up', subscriber(io), 'standalone', 'restarted', IO_GIVES_UP, /^retryStrategy/],
     ['an endless BLPOP under sentinels', consumer(0), 'sentinel', 'silent', '', /^failoverDetector/],
     ['a BLPOP of 5 s', consumer(5), 'managed', 'silent', '', /^socketTimeout: 15000,$/],
+    ['ioredis with a short WAIT', waiter, 'sentinel', 'silent', '', /^socketTimeout: 5000,$/],
     ['iovalkey on READONLY', writer(valkey), 'managed', 'demoted', '', /^reconnectOnError/],
     ['iovalkey on a silent endpoint', writer(valkey), 'managed', 'silent', '', /^socketTimeout/],
     ['a subscriber of node-redis', subscriber(nodeRedis), 'managed', 'silent', '', /^pingInterval/],

@@ -15,7 +15,7 @@ interface Cure {
 }
 
 const TIMEOUT_MS = 5000;
-/** The timeout on a machine with blocking commands. It outlasts BullMQ's, which wait for up to 10 s. */
+/** The timeout on a machine with long blocking commands. It outlasts BullMQ's, which wait for up to 10 s. */
 const BLOCKING_TIMEOUT_MS = 15_000;
 const BLOCK_MICROS_MAX = 10_000 * MICROS_PER_MS;
 const BACKOFF = '(times) => Math.min(times * 100, 2000)';
@@ -41,7 +41,11 @@ const isAtLeast = ({ file }: StuckClient, major: number, minor: number): boolean
 
 /** Returns a socket timeout that outlasts the machine's blocking commands, or null if they may block for too long. */
 const timeoutMsOf = ({ blockMicros }: StuckClient): number | null =>
-  blockMicros === 0 ? TIMEOUT_MS : blockMicros <= BLOCK_MICROS_MAX ? BLOCKING_TIMEOUT_MS : null;
+  2 * blockMicros <= TIMEOUT_MS * MICROS_PER_MS
+    ? TIMEOUT_MS
+    : blockMicros <= BLOCK_MICROS_MAX
+      ? BLOCKING_TIMEOUT_MS
+      : null;
 
 const blockingPrice = (timeoutMs: number): string =>
   `A command that blocks for ${timeoutMs / MS_PER_SECOND} s then breaks its connection too.`;
@@ -49,7 +53,8 @@ const blockingPrice = (timeoutMs: number): string =>
 const ioredisSilenceCure = (client: StuckClient, hasTimeout: boolean): Cure | null => {
   const { symptom, finds, options } = client;
   const timeoutMs = timeoutMsOf(client);
-  if (finds === 'address') return null;
+  // In version 5, the subscriber of a cluster does not get its options.
+  if (finds === 'address' || options.connectionName?.includes('-cluster(') === true) return null;
   if (symptom === 'waiting' && hasTimeout && timeoutMs !== null && options.socketTimeout === undefined) {
     const code = `socketTimeout: ${timeoutMs}`;
     return { code: finds === 'cluster' ? `redisOptions: { ${code} }` : code, price: blockingPrice(timeoutMs) };
@@ -85,6 +90,7 @@ const nodeRedisCure = (client: StuckClient): Cure | null => {
   if (symptom === 'gaveUp') return { code: `socket: { reconnectStrategy: ${BACKOFF} }` };
   const timeoutMs = timeoutMsOf(client);
   if ((symptom !== 'waiting' && symptom !== 'listening') || timeoutMs === null) return null;
+  if (symptom === 'listening' && finds === 'cluster') return null;
   // Each write restarts this timeout.
   if (options.socket?.socketTimeout !== undefined || quietMicros < timeoutMs * MICROS_PER_MS) return null;
   // In version 5, a cluster's client keeps reconnecting to the lost node.

@@ -3,6 +3,7 @@
  *
  * Invariant: it only reads. It calls no function of a client's options.
  */
+import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 import { ErrorReply } from '../../../../engine/index.ts';
 import type { AppConnectionTraffic } from '../../../../sim/analysis/app/appConnection.ts';
 import type { Passage } from '../../../../sim/analysis/app/traps/passage.ts';
@@ -56,7 +57,7 @@ export interface StuckClient extends ClientClass {
   /** The source line that has connected it. */
   readonly line: string | undefined;
   readonly options: ClientOptions;
-  /** How it finds its server. With `address`, a new connection may lead to the same one. */
+  /** How it finds its server. `address` is any other way, by which a new connection may lead to the same one. */
   readonly finds: 'cluster' | 'sentinel' | 'endpoint' | 'address';
   /** The longest timeout of a blocking command on its machine, where several clients may share their options. */
   readonly blockMicros: number;
@@ -134,8 +135,11 @@ export class ClientWatch {
     const { connection, name, argv, isBlocking } = command;
     if (reply instanceof ErrorReply && reply.code === 'READONLY') this.readOnly.add(connection);
     if (side !== 'request') return;
-    if (isBlocking)
-      this.blockMicros.set(machine, Math.max(blockMicrosOf(name, argv), this.blockMicros.get(machine) ?? 0));
+    if (isBlocking) {
+      // The timeout of WAIT is in milliseconds.
+      const micros = blockMicrosOf(name, argv) / (name.startsWith('wait') ? MS_PER_SECOND : 1);
+      this.blockMicros.set(machine, Math.max(micros, this.blockMicros.get(machine) ?? 0));
+    }
     const watched = name.endsWith('subscribe') ? this.byConnection.get(connection) : undefined;
     if (watched !== undefined) watched.subscribedOn = name.endsWith('unsubscribe') ? null : connection;
   }
@@ -183,10 +187,10 @@ export class ClientWatch {
   }
 
   private findsOf(options: ClientOptions, { parent, connection }: Watched): StuckClient['finds'] {
-    if (parent !== undefined) return parent.file.endsWith('/cluster/index.js') ? 'cluster' : 'sentinel';
-    if (options.sentinels) return 'sentinel';
     const server = connection?.server ?? null;
-    const managed = server === null ? undefined : this.loop.run.world.groups.of(server).topology.managed;
+    const { cluster, managed } = server === null ? {} : this.loop.run.world.groups.of(server).topology;
+    if (cluster !== undefined && parent?.file.endsWith('/cluster/index.js') === true) return 'cluster';
+    if (options.sentinels) return 'sentinel';
     return managed !== undefined && hostOf(options) === managed.endpoint ? 'endpoint' : 'address';
   }
 
