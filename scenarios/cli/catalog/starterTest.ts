@@ -35,17 +35,30 @@ const SWEEP_BODY: readonly string[] = [
 /** Returns the statement that creates a client for the deployment. */
 const clientFor = (topology: Topology): string => {
   const env = serviceEnv(topology);
-  const isCluster = 'REDIS_NODES' in env;
-  const options = [
+  const login = [
     ...('REDIS_PASSWORD' in env ? ["password: sim.node('primary').password"] : []),
     ...(topology.processes.some((spec) => speaksTls(spec)) ? ['tls: {}'] : []),
   ];
-  const login = options.length === 0 ? '' : `, { redisOptions: { ${options.join(', ')} } }`;
-  const client = isCluster
-    ? `Redis.Cluster(sim.nodes${login})`
-    : `Redis(sim.${'REDIS_URL' in env ? 'url' : 'sentinel'})`;
+  const client =
+    'REDIS_NODES' in env
+      ? `Redis.Cluster(sim.nodes, { redisOptions: { ${[...login, '...OPTIONS'].join(', ')} } })`
+      : `Redis(${'REDIS_URL' in env ? 'sim.url, OPTIONS' : '{ ...sim.sentinel, ...OPTIONS }'})`;
   return `const redis = new ${client}.on('error', () => {});`;
 };
+
+/** Returns the declaration of the client options that the deployment's outages need. */
+const optionsFor = (topology: Topology, isTyped: boolean): readonly string[] => [
+  'const OPTIONS = {',
+  '  // Without this, ioredis waits for ever for a primary that has gone silent.',
+  '  socketTimeout: 5000,',
+  ...('REDIS_URL' in serviceEnv(topology)
+    ? [
+        '  // Without this, it stays on a primary that has become a replica.',
+        `  reconnectOnError: (error${isTyped ? ': Error' : ''}) => error.message.startsWith('READONLY'),`,
+      ]
+    : []),
+  '};',
+];
 
 /** Returns the body that waits for a failover if the deployment supports one, and otherwise for a fixed time. */
 const partitionBodyFor = (topology: Topology): readonly string[] => {
@@ -89,6 +102,8 @@ export const starterTest = (path: string, deployment: string, topology: Topology
       load('simulate', 'faultline/test'),
       load('Redis', 'ioredis'),
       load('expect, test', isJest ? '@jest/globals' : 'vitest'),
+      '',
+      ...optionsFor(topology, /ts$/i.test(path)),
       '',
       `const TAKE_ONCE = "${TAKE_ONCE}";`,
       ...testOf('no fault makes an order take two items', '', SWEEP_BODY),
