@@ -1,5 +1,6 @@
 /** Tests which faults `sim.everyFault` tries, when it resolves, why it cannot pass by accident, and what it reports. */
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
@@ -303,6 +304,17 @@ describe('what fails a sweep', () => {
         return sim.everyFault(async () => {
           while ((await redis.set('lock', 1, 'NX')) === null);
         }, LOST);
+      },
+    ],
+    [
+      'a client that reconnects without a pause',
+      /floods the server: 1,050 connection attempts failed within a second.*1\. restarted for 8 s/s,
+      async (sim) => {
+        const redis = io(sim, { maxRetriesPerRequest: null });
+        await redis.ping();
+        const knock = (): void => void connect(sim.node('n1').port, sim.node('n1').host).on('error', knock);
+        redis.once('close', knock);
+        await sim.everyFault(() => redis.get('k'), { kinds: ['restarted'] });
       },
     ],
     [

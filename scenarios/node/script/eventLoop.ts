@@ -60,6 +60,8 @@ export class EventLoop {
   state: 'running' | 'ending' | 'draining' | 'ended' = 'running';
   /** Callbacks that run after each event loop iteration. They fail the test by throwing. */
   readonly watchers: (() => void)[] = [];
+  /** How many connection attempts of the test's machines have succeeded, and how many have failed. */
+  readonly connections: { opened: number; failed: number } = { opened: 0, failed: 0 };
   /** The unsettled promises of `import()`. */
   readonly imports: Set<object> = new Set();
   /** The unfinished real work, such as a request to the file system. Each has the error for its never finishing. */

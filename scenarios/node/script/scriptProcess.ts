@@ -205,11 +205,13 @@ export class ScriptProcess {
             onWritable: () => void this.post(() => handlers.onWritable()),
             onClose: (problem) => {
               reads.end();
+              if (!isOpen) this.loop.connections.failed++;
               this.post(() => (isOpen ? handlers.onClose(problem) : opened(problem ?? 'reset')));
             },
           },
           (connection) => {
             isOpen = true;
+            this.loop.connections.opened++;
             this.post(() => opened(outlivingConnection(this, connection, handlers)));
           },
         );

@@ -73,11 +73,16 @@ export interface SweptCall {
   readonly armedLater: ReadonlySet<string>;
   /** The most commands in one second, from the call to the end of the body. */
   readonly peak: { commands: number };
+  /** How many connections were opened until the end of the call. */
+  readonly connections: number;
 }
 
 /** The commands in one second that count as a flood: this many, and ten times the most without the fault. */
 const FLOOD_COMMANDS = 2000;
 const FLOOD_FACTOR = 10;
+/** The failed connection attempts in one second that do: this many, and 50 for each connection without the fault. */
+const FLOOD_ATTEMPTS = 1000;
+const ATTEMPTS_PER_CONNECTION = 50;
 const floodLimit = (peak: number): number => FLOOD_COMMANDS + FLOOD_FACTOR * peak;
 /** The commands in one second that end a dry run, which may come before the run that shows what is usual. */
 const DRY_FLOOD_COMMANDS = 10_000;
@@ -282,7 +287,12 @@ export class EveryFault {
       const armedLater = new Set(armedFaults(loop).map(([, text]) => text));
       const call = { index, origin, accept: options.accept ?? [], round, origins, peak, value, armedLater };
       const { tookMs } = repeated;
-      this.plan({ ...call, tookMs, clientFailures: usual ?? failures }, options, caller.simulated.name, spawned);
+      this.plan(
+        { ...call, tookMs, connections: loop.connections.opened, clientFailures: usual ?? failures },
+        options,
+        caller.simulated.name,
+        spawned,
+      );
     }
     return this.unanswered.has(outcome)
       ? observed(outcome, ['status', 'reason'], () => this.unanswered.delete(outcome))
@@ -382,6 +392,7 @@ export class EveryFault {
     this.round = round;
     loop.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
     this.endFlood(floodLimit(call.peak.commands));
+    this.endReconnectionFlood(FLOOD_ATTEMPTS + ATTEMPTS_PER_CONNECTION * call.connections);
     loop.watchers.push(() => {
       if (loop.failure === null && !loop.hasResumed) this.whyVoid = round.whyVoid;
       if (this.whyVoid !== null) throw new ScenarioError(this.whyVoid);
@@ -396,16 +407,29 @@ export class EveryFault {
   }
 
   /** From now on, fails the run if this many commands are sent within a second. */
-  private endFlood(limit: number, who: string = 'after the fault, a client'): void {
+  private endFlood(limit: number, who?: string): void {
     this.countCommands((count) => {
-      if (count !== limit) return;
-      this.isFlooded = true;
-      this.loop.fail(
-        new ScenarioError(
-          `${who} floods the server: ${counted(limit, 'command')} were sent within a second. Make it wait between attempts`,
-        ),
-      );
+      if (count === limit) this.failForFlood(`${counted(limit, 'command')} were sent`, who);
     });
+  }
+
+  /** From now on, fails the run if this many connection attempts fail within a second. */
+  private endReconnectionFlood(limit: number): void {
+    const { run, connections, watchers } = this.loop;
+    let second = { fromMicros: run.nowMicros, failed: connections.failed };
+    watchers.push(() => {
+      if (run.nowMicros - second.fromMicros > MICROS_PER_SECOND)
+        second = { fromMicros: run.nowMicros, failed: connections.failed };
+      if (!this.isFlooded && connections.failed - second.failed >= limit)
+        this.failForFlood(`${counted(limit, 'connection attempt')} failed`);
+    });
+  }
+
+  private failForFlood(what: string, who: string = 'after the fault, a client'): void {
+    this.isFlooded = true;
+    this.loop.fail(
+      new ScenarioError(`${who} floods the server: ${what} within a second. Make it wait between attempts`),
+    );
   }
 
   /** From now on, calls `onCommand` for each command, with the number of those in the current second. */
