@@ -44,12 +44,13 @@ describe('published libraries', () => {
     const { dependencies } = JSON.parse(readFileSync(join(SOURCES, 'package.json'), 'utf8')) as {
       readonly dependencies: Readonly<Record<string, string>>;
     };
-    expect([...ROWS.map(([name]) => `${name}.mjs`), 'surprises.mjs'].sort()).toEqual(TESTS.toSorted());
+    expect([...ROWS.map(([name]) => `${name}.mjs`), 'outages.mjs', 'surprises.mjs'].sort()).toEqual(TESTS.toSorted());
     for (const [name = '', version] of ROWS) expect(version, name).toBe(dependencies[name]);
-    expect(BUGS).toHaveLength(ROWS.filter((row) => row.at(-1)?.startsWith('[broken]')).length);
+    const linked = new Set([...ROWS.join().matchAll(/\]\(#(.*?)\)/g)].map(([, anchor]) => anchor));
+    expect(new Set(BUGS.map(({ title }) => title.toLowerCase().replaceAll(' ', '-')))).toEqual(linked);
   });
 
-  test.each(TESTS)('%s finds the known results', (file) => {
+  test.each(TESTS)('%s finds the known results', { timeout: INSTALL_MS }, (file) => {
     const { status, output } = runNode(PROJECT, [file]);
     expect(status, output).toBe(0);
   });

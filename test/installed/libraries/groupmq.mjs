@@ -1,15 +1,13 @@
-import { connect, guarantee, supervise, sweep } from './sweep.mjs';
+import { broken, connect, guarantee, supervise, sweep } from './sweep.mjs';
 import { Queue, Worker } from 'groupmq';
 
-const brokenBy = [
-  "'EVAL groupmq:orders', 'replyLost'",
-  "'EVAL groupmq:orders', 'killed'",
-  "'SCRIPT LOAD', 'killed', { nth: 2 }",
-  "'EVAL groupmq:orders', 'replyLost', { nth: 2 }",
-  "'EVAL groupmq:orders', 'killed', { nth: 2 }",
+const accept = [
+  broken('replyLost', 'EVAL groupmq:orders', 'a stalled job stays active'),
+  broken('killed', 'EVAL groupmq:orders', 'a stalled job stays active'),
+  broken('killed', 'SCRIPT', 'a stalled job stays active'),
 ];
 
-sweep('a stalled job blocks its group in GroupMQ', { brokenBy, machines: ['worker'] }, async (sim) => {
+sweep('a stalled job blocks its group in GroupMQ', { machines: ['worker'] }, async (sim) => {
   const open = () => new Queue({ redis: connect(sim), namespace: 'orders' });
   const [producer, started] = [open(), []];
   for (const data of [1, 2]) await producer.add({ groupId: 'user', data });
@@ -19,7 +17,7 @@ sweep('a stalled job blocks its group in GroupMQ', { brokenBy, machines: ['worke
       void supervise(sim, 'worker', () => new Worker({ queue: open(), handler }));
       await sim.sleep(1000);
     },
-    { kinds: ['requestLost', 'replyLost', 'killed'] },
+    { kinds: ['requestLost', 'replyLost', 'killed'], accept },
   );
   // The worker of a blocked group polls without pausing. Latency keeps the number of its commands small.
   await sim.clog('worker', { to: 'n1', delayMs: 200 });

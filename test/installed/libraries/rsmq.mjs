@@ -1,9 +1,9 @@
-import { guarantee, sweep } from './sweep.mjs';
+import { broken, guarantee, sweep } from './sweep.mjs';
 import RedisSMQ from 'rsmq';
 
-const brokenBy = ["'EVAL rsmq:mail', 'delayed', { forMs: 40000 }"];
+const accept = [broken('delayed', 'EVAL rsmq:mail', 'the time is read in an earlier command')];
 
-sweep('RSMQ gives a message to two recipients after a long delay', { brokenBy }, async (sim) => {
+sweep('RSMQ gives a message to two recipients after a long delay', {}, async (sim) => {
   const [first, second] = [1, 2].map(() => new RedisSMQ({ ...sim.nodes[0] }));
   const qname = 'mail';
   await first.createQueueAsync({ qname, vt: 30 });
@@ -12,7 +12,7 @@ sweep('RSMQ gives a message to two recipients after a long delay', { brokenBy },
   const receive = async (client) => {
     if ((await client.receiveMessageAsync({ qname })).id !== undefined) receivedAt.push(Date.now());
   };
-  await sim.everyFault(() => receive(first));
+  await sim.everyFault(() => receive(first), { accept });
   await receive(second);
   guarantee(receivedAt.length < 2 || receivedAt[1] - receivedAt[0] >= 30_000, 'two recipients');
 });

@@ -18,17 +18,8 @@ export const supervise = async (sim, machine, start) => {
   for (;;) await sim.spawn(machine, async () => (await start(), new Promise(() => {})));
 };
 
-/**
- * Tests that exactly the faults in `brokenBy` break the body's `guarantee`, and that nothing else goes wrong. Each is
- * written as the arguments of `sim.atCommand`, and is the first of its kind of failure.
- */
-export const sweep = (title, { brokenBy = [], ...options }, body) =>
-  test(title, async () => {
-    const report = await simulate({ deployment: 'standalone', saveTo: null, ...options }, body).then(
-      () => '',
-      (error) => (/passes without a fault/.test(error.message) ? error.message : Promise.reject(error)),
-    );
-    const all = (pattern) => [...report.matchAll(pattern)].map(([, text]) => text);
-    assert.deepEqual(all(/As a test: +await sim\.atCommand\((.*)\);/g), brokenBy, report);
-    assert.equal(all(/Failure: +(.*)/g).filter((text) => text.startsWith(BROKEN)).length, brokenBy.length, report);
-  });
+/** Returns an entry of `accept` for a fault that breaks the guarantee, and does nothing else. */
+export const broken = (fault, at, reason) => ({ fault, at, error: new RegExp(`^${BROKEN}`), reason });
+
+export const sweep = (title, options, body) =>
+  test(title, () => simulate({ deployment: 'standalone', saveTo: null, ...options }, body));
