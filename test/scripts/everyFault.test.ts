@@ -180,7 +180,7 @@ describe('the end of the call', () => {
         await sim.sleep(10);
         const start = Date.now();
         let isCalled = false;
-        await sim.everyFault(() => ((isCalled = true), redis.set('k', 1)), LOST);
+        await sim.everyFault(() => ((isCalled = true), redis.set('k', 1)), { ...LOST, recovery: false });
         if (!isCalled) return;
         waits.push(Math.round((Date.now() - start) / 1000));
         expect(redis.status).toBe(retryMs === null && waits.length === 4 ? 'end' : 'ready');
@@ -236,11 +236,7 @@ describe('what fails a sweep', () => {
       /first argument: must be a function/,
       (sim) => sim.everyFault(io(sim).get('k') as never),
     ],
-    [
-      'an unknown kind',
-      /no fault at a command named 'reset'/,
-      (sim) => sim.everyFault(ignore, { kinds: ['reset' as never] }),
-    ],
+    ['an unknown kind', /no fault named 'reset'/, (sim) => sim.everyFault(ignore, { kinds: ['reset' as never] })],
     ['no length', /lengthsMs/, (sim) => sim.everyFault(ignore, { lengthsMs: [] })],
     ['a missing await', /await the result of sim.everyFault/, (sim) => void sim.everyFault(() => io(sim).get('k'))],
     ['a call inside another', /another call is still running/, (sim) => sim.everyFault(() => sim.everyFault(ignore))],
@@ -400,7 +396,7 @@ describe('the report', () => {
          Failure:    expected +0 to be 1 // Object.is equality (test/scripts/everyFault.test.ts:N)
          Repeat:     run the test with FAULTLINE_SEED=1 FAULTLINE_FAULT=7
          As a test:  await sim.atCommand('MULTI', 'delayed', { forMs: 3000 });
-         To accept:  { fault: 'delayed', at: 'DECR stock', error: /^expected \\+0 to be 1 \\/\\/ Object\\.is equality$/, reason: 'TODO' },
+         To accept:  { fault: 'delayed', at: 'DECR stock', fromMs: 3000, error: /^expected \\+0 to be 1 \\/\\/ Object\\.is equality$/, reason: 'TODO' },
          Recording:  npx --no -- faultline view FILE
 
       3. delayed at EXEC (DECR stock, GET x), test/scripts/everyFault.test.ts:N
@@ -409,7 +405,7 @@ describe('the report', () => {
          Failure:    expected +0 to be 1 // Object.is equality (test/scripts/everyFault.test.ts:N)
          Repeat:     run the test with FAULTLINE_SEED=1 FAULTLINE_FAULT=11
          As a test:  await sim.atCommand('EXEC', 'delayed', { forMs: 3000 });
-         To accept:  { fault: 'delayed', at: 'DECR stock', error: /^expected \\+0 to be 1 \\/\\/ Object\\.is equality$/, reason: 'TODO' },
+         To accept:  { fault: 'delayed', at: 'DECR stock', fromMs: 3000, error: /^expected \\+0 to be 1 \\/\\/ Object\\.is equality$/, reason: 'TODO' },
          Recording:  npx --no -- faultline view FILE
 
       4. delayed at EVAL lease, test/scripts/everyFault.test.ts:N
@@ -418,7 +414,7 @@ describe('the report', () => {
          Failure:    expected +0 to be 1 // Object.is equality (test/scripts/everyFault.test.ts:N)
          Repeat:     run the test with FAULTLINE_SEED=1 FAULTLINE_FAULT=15
          As a test:  await sim.atCommand('EVAL lease', 'delayed', { forMs: 3000 });
-         To accept:  { fault: 'delayed', at: 'EVAL lease', error: /^expected \\+0 to be 1 \\/\\/ Object\\.is equality$/, reason: 'TODO' },
+         To accept:  { fault: 'delayed', at: 'EVAL lease', fromMs: 3000, error: /^expected \\+0 to be 1 \\/\\/ Object\\.is equality$/, reason: 'TODO' },
          Recording:  npx --no -- faultline view FILE
 
       What the test did in the first of these:

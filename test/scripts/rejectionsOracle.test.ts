@@ -141,7 +141,8 @@ describe('a killed task', () => {
   test('makes the function rejected, although spawn resolves to undefined', async () => {
     const values: unknown[] = [];
     const statuses = await statusesOf(async (sim, task) => values.push(await sim.spawn('a', task)));
-    expect([statuses, values]).toEqual([["the task on 'a' was killed"], ['OK', undefined]]);
+    // The recovery check calls the function twice without a fault, and once after it.
+    expect([statuses, values]).toEqual([["the task on 'a' was killed"], ['OK', 'OK', 'OK', undefined, 'OK']]);
   });
 
   test.for(['a', 'b'])('leaves it fulfilled if it is spawned again on %s', async (machine) =>

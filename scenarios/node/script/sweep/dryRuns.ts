@@ -41,7 +41,7 @@ const signatureOf = (error: unknown): string => {
 };
 
 const doubtOf = ({ failure, otherErrors, sweep, runner }: ScriptResult): string | null => {
-  if (sweep.isFlooded) return 'the body floods the server without the function';
+  if (sweep.floods.hasEnded) return 'the body floods the server without the function';
   // Without an error that has ended the run, the first soft error is its failure.
   if (failure === null || otherErrors.length < runner.softErrors.length)
     return runner.hasSkippedSnapshot ? 'the body uses a snapshot' : null;

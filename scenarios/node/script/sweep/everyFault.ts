@@ -1,6 +1,6 @@
 /** `sim.everyFault` within one run of a body: it runs the function as a round, with the run's one fault or with none. */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
-import { MICROS_PER_MS, MICROS_PER_SECOND } from '../../../../engine/core/units.ts';
+import { MICROS_PER_MS } from '../../../../engine/core/units.ts';
 import { isHealthy } from '../../../../sim/run/live/liveState.ts';
 import { armedSteps } from '../../../../sim/run/live/steps.ts';
 import { FUNCTION, checkArgument, checkOptions } from '../../../authoring/checkOptions.ts';
@@ -29,6 +29,7 @@ import type { RunnerState } from '../testRunner/runnerState.ts';
 import { AfterBody, type FaultedRun } from './afterBody.ts';
 import { watchClientFailures } from './clientFailures.ts';
 import { ClientWatch } from './clientWatch.ts';
+import { type UsualTraffic, Floods } from './floods.ts';
 import type { Baseline, RepeatedFunction } from './recoveryCheck.ts';
 import { periodText, uncheckedSentence } from './recoveryText.ts';
 
@@ -71,21 +72,9 @@ export interface SweptCall {
   readonly clientFailures: ReadonlySet<string>;
   /** The faults of `sim.atCommand` that are still armed after the call, and so are meant for later commands. */
   readonly armedLater: ReadonlySet<string>;
-  /** The most commands in one second, from the call to the end of the body. */
-  readonly peak: { commands: number };
-  /** How many connections were opened until the end of the call. */
-  readonly connections: number;
+  /** The traffic from the call to the end of the body. */
+  readonly peak: UsualTraffic;
 }
-
-/** The commands in one second that count as a flood: this many, and ten times the most without the fault. */
-const FLOOD_COMMANDS = 2000;
-const FLOOD_FACTOR = 10;
-/** The failed connection attempts in one second that do: this many, and 50 for each connection without the fault. */
-const FLOOD_ATTEMPTS = 1000;
-const ATTEMPTS_PER_CONNECTION = 50;
-const floodLimit = (peak: number): number => FLOOD_COMMANDS + FLOOD_FACTOR * peak;
-/** The commands in one second that end a dry run, which may come before the run that shows what is usual. */
-const DRY_FLOOD_COMMANDS = 10_000;
 
 /** How long a function may take after an outage, beyond twice its usual time. */
 const SETTLING_MS = 120_000;
@@ -138,8 +127,7 @@ export class EveryFault {
   /** Whether a function was skipped, and whether the body has read the value that was reported in its place. */
   isDry = false;
   hasReadValue = false;
-  /** Whether the run was ended for a flood of commands. */
-  isFlooded = false;
+  readonly floods: Floods;
   private readonly loop: EventLoop;
   private readonly tasks: Tasks;
   private readonly programs: ScriptPrograms;
@@ -165,6 +153,7 @@ export class EveryFault {
     this.target = run.target ?? null;
     this.skip = run.skip ?? null;
     this.isShown = !loop.isSilent;
+    this.floods = new Floods(loop);
     this.afterBody = new AfterBody(loop, runner);
     this.clients = loop.clients = this.target && new ClientWatch(loop);
     // The previous dry run has printed what comes before the call that it skipped.
@@ -213,14 +202,17 @@ export class EveryFault {
       if (functions.length === 0) afterBody.remark = uncheckedSentence('the option recovery is false');
       if (functions.length === 0 || loop.failure !== null) return;
       // A later call may spin on what the first has left, such as a lock.
-      this.endFlood(floodLimit(Math.max(...this.calls.map(({ peak }) => peak.commands))), 'a client');
+      this.floods.watch(
+        this.calls.map(({ peak }) => peak),
+        'a client',
+      );
       return afterBody.begin(functions, null);
     }
     const { baseline, call, fault } = target;
     if (baseline === null || round === null || finishFault === null || !this.hasInjected || this.whyVoid !== null)
       return;
     const hasCrashed = escaped === 'uncaught' && !isAssertion(error);
-    const isStuck = this.isFlooded || loop.isAbandoned || (this.isRunning && error instanceof ScenarioError);
+    const isStuck = this.floods.hasEnded || loop.isAbandoned || (this.isRunning && error instanceof ScenarioError);
     if (hasCrashed || isStuck || loop.run.checkLimits() !== null) {
       afterBody.remark = 'Not checked: the recovery after a hang, a flood or an unhandled error that is accepted.';
       return;
@@ -258,10 +250,8 @@ export class EveryFault {
     const own = target?.call.index === index ? target : null;
     const round = runOutsideScript(() => new Round(loop.run, own?.fault ?? null));
     const [origins, firstTask] = [loop.origins, this.tasks.started.length];
-    const peak = { commands: 0 };
+    const peak = target === null ? this.floods.measure() : target.call.peak;
     if (own !== null) this.watch(round, own);
-    else if (target === null)
-      this.countCommands((count) => loop.hasResumed || (peak.commands = Math.max(peak.commands, count)));
     const repeated = { index, caller, work, tookMs: 0 };
     if (options.recovery !== false) this.functions.push(repeated);
     this.isRunning = true;
@@ -287,12 +277,7 @@ export class EveryFault {
       const armedLater = new Set(armedFaults(loop).map(([, text]) => text));
       const call = { index, origin, accept: options.accept ?? [], round, origins, peak, value, armedLater };
       const { tookMs } = repeated;
-      this.plan(
-        { ...call, tookMs, connections: loop.connections.opened, clientFailures: usual ?? failures },
-        options,
-        caller.simulated.name,
-        spawned,
-      );
+      this.plan({ ...call, tookMs, clientFailures: usual ?? failures }, options, caller.simulated.name, spawned);
     }
     return this.unanswered.has(outcome)
       ? observed(outcome, ['status', 'reason'], () => this.unanswered.delete(outcome))
@@ -321,7 +306,7 @@ export class EveryFault {
   private async runDry<Value>(value: Value, clock: RoundClock): Promise<PromiseFulfilledResult<Value>> {
     if (!this.isDry) {
       this.isDry = true;
-      this.endFlood(DRY_FLOOD_COMMANDS);
+      this.floods.watch(null, 'a client');
       this.runner.defer();
     }
     await runOutsideScript(() => new Round(this.loop.run, null)).finish(clock);
@@ -391,8 +376,7 @@ export class EveryFault {
     const { loop } = this;
     this.round = round;
     loop.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
-    this.endFlood(floodLimit(call.peak.commands));
-    this.endReconnectionFlood(FLOOD_ATTEMPTS + ATTEMPTS_PER_CONNECTION * call.connections);
+    this.floods.watch([call.peak], 'after the fault, a client');
     loop.watchers.push(() => {
       if (loop.failure === null && !loop.hasResumed) this.whyVoid = round.whyVoid;
       if (this.whyVoid !== null) throw new ScenarioError(this.whyVoid);
@@ -404,41 +388,5 @@ export class EveryFault {
       await restarted?.();
       return round.whyVoid === null;
     };
-  }
-
-  /** From now on, fails the run if this many commands are sent within a second. */
-  private endFlood(limit: number, who?: string): void {
-    this.countCommands((count) => {
-      if (count === limit) this.failForFlood(`${counted(limit, 'command')} were sent`, who);
-    });
-  }
-
-  /** From now on, fails the run if this many connection attempts fail within a second. */
-  private endReconnectionFlood(limit: number): void {
-    const { run, connections, watchers } = this.loop;
-    let second = { fromMicros: run.nowMicros, failed: connections.failed };
-    watchers.push(() => {
-      if (run.nowMicros - second.fromMicros > MICROS_PER_SECOND)
-        second = { fromMicros: run.nowMicros, failed: connections.failed };
-      if (!this.isFlooded && connections.failed - second.failed >= limit)
-        this.failForFlood(`${counted(limit, 'connection attempt')} failed`);
-    });
-  }
-
-  private failForFlood(what: string, who: string = 'after the fault, a client'): void {
-    this.isFlooded = true;
-    this.loop.fail(
-      new ScenarioError(`${who} floods the server: ${what} within a second. Make it wait between attempts`),
-    );
-  }
-
-  /** From now on, calls `onCommand` for each command, with the number of those in the current second. */
-  private countCommands(onCommand: (count: number) => void): void {
-    const { run } = this.loop;
-    let second = { fromMicros: run.nowMicros, commands: 0 };
-    run.world.applications.traps.observers.add(({ side }) => {
-      if (run.nowMicros - second.fromMicros > MICROS_PER_SECOND) second = { fromMicros: run.nowMicros, commands: 0 };
-      if (side === 'request') onCommand(++second.commands);
-    });
   }
 }
