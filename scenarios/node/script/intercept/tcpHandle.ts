@@ -22,7 +22,6 @@ import type { PeerEnd } from '../peers.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { noteRequest } from './requestOrigins.ts';
 import { onReadOf, restartTimeout } from '../../internals/sockets.ts';
-import { noteAttempt } from './reconnectLoops.ts';
 
 export type WriteCallback = (error?: Error | null) => void;
 
@@ -103,12 +102,10 @@ export class TcpHandle {
     const route = isLocal ? destinations.route(address, port) : { name: address, port };
     if ('problem' in route) abort(route.problem);
     if ('problem' in route || loop.state === 'ended') return 0;
-    const [client, fail] = [currentClient(), noteAttempt(this.#process)];
+    const client = currentClient();
     const end = this.endFor({ address, port }, (status) => {
       if (client !== undefined && this.#connection !== null) loop.clients?.opened(client, this.#connection.localPort);
-      const report = (): void => request.oncomplete?.(status, this, request, status === 0, status === 0);
-      if (status === 0) report();
-      else fail(() => this.#enter(report));
+      request.oncomplete?.(status, this, request, status === 0, status === 0);
     });
     this.#local ??= { address: this.#process.simulated.machine.address, port: 0 };
     if (peer !== undefined) {
