@@ -74,7 +74,12 @@ requireRedis(() => {
     together([
       compare('standalone', outage, probesWith(['default', 'tuned', 'impatient'])),
       compare('sentinel', outage, USUAL),
-      compare('cluster', outage, USUAL),
+      // The cluster subscriber of ioredis floods the servers, which ends a sweep's run.
+      compare(
+        'cluster',
+        outage,
+        USUAL.filter((name) => !/^ioredis .* subscriber$/.test(name)),
+      ),
     ]),
   );
 
