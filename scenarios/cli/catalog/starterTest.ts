@@ -32,6 +32,11 @@ const SWEEP_BODY: readonly string[] = [
   "expect(['4', '5']).toContain(await redis.get('{shop}stock'));",
 ];
 
+const CLUSTER_SETUP: readonly string[] = [
+  '// While a slot moves, a script with a missing key gets TRYAGAIN, and ioredis can then crash.',
+  "await redis.sadd('{shop}orders', 'order-0');",
+];
+
 /** Returns the statement that creates a client for the deployment. */
 const clientFor = (topology: Topology): string => {
   const env = serviceEnv(topology);
@@ -106,7 +111,10 @@ export const starterTest = (path: string, deployment: string, topology: Topology
       ...optionsFor(topology, /ts$/i.test(path)),
       '',
       `const TAKE_ONCE = "${TAKE_ONCE}";`,
-      ...testOf('no fault makes an order take two items', '', SWEEP_BODY),
+      ...testOf('no fault makes an order take two items', '', [
+        ...(topology.cluster ? CLUSTER_SETUP : []),
+        ...SWEEP_BODY,
+      ]),
       ...testOf('a key survives a partition of the primary', ', seeds: 5', partitionBodyFor(topology)),
     ].join('\n'),
     commands: [
