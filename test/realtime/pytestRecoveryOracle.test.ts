@@ -1,0 +1,246 @@
+/** Generates redis-py applications that each have one way of not recovering, and sweeps them and their remedies. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { PYTEST, hasToolchain, runInCopy } from '../support/examples.ts';
+import { reportMissing } from '../support/requireTool.ts';
+
+const HEADER = `import contextlib, threading, time, uuid
+import pytest
+from redis import ReadOnlyError, Redis, RedisCluster, RedisError, Sentinel
+from redis.backoff import NoBackoff
+from redis.retry import Retry
+
+SCRIPT = "return redis.call('SET', KEYS[1], 1)"
+
+def connect(faultline, retries=0, **options):
+    options = {"socket_timeout": 1, "socket_connect_timeout": 1, "retry": Retry(NoBackoff(), retries), **options}
+    if "REDIS_NODES" in faultline.env:
+        return RedisCluster(*faultline.nodes[0], **options)
+    if "REDIS_SENTINELS" in faultline.env:
+        return Sentinel(faultline.sentinels).master_for(faultline.sentinel_name, **options)
+    return Redis.from_url(faultline.url, **options)
+
+def quietly(call):
+    with contextlib.suppress(RedisError):
+        call()
+
+def dropping(client, call):
+    try:
+        call()
+    except ReadOnlyError:
+        client.connection_pool.disconnect()
+        raise
+
+def subscriber(client, ping=False):
+    def work(ready, stop):
+        with client.pubsub() as pubsub:
+            pubsub.subscribe("news")
+            while not stop.is_set():
+                if pubsub.get_message(timeout=1 if ping else 0.05):
+                    ready.set()
+                elif ping:
+                    raise RedisError("no reply to PING")
+                if ping:
+                    time.sleep(0.05)
+                    pubsub.ping()
+    return work
+
+def repeating(call):
+    def work(ready, stop):
+        while not stop.is_set():
+            call()
+            ready.set()
+    return work
+
+@contextlib.contextmanager
+def running(work, lives=10**6):
+    """Runs work on a thread, which ends after as many errors as it has lives."""
+    ready, stop = threading.Event(), threading.Event()
+    def main():
+        for _ in range(lives):
+            quietly(lambda: work(ready, stop))
+            if stop.wait(0.02):
+                return
+    threading.Thread(target=main, daemon=True).start()
+    assert ready.wait(30)
+    try:
+        yield
+    finally:
+        stop.set()
+        time.sleep(0.3)
+`;
+
+interface Program {
+  readonly client?: string;
+  readonly setUp?: string;
+  /** A context manager around the block. */
+  readonly around?: string;
+  readonly block?: string;
+  readonly check?: string;
+}
+
+interface Defect {
+  readonly name: string;
+  readonly on: string;
+  readonly fault: string;
+  readonly bug: Program;
+  readonly remedy: Program;
+  readonly message: string;
+}
+
+const lives = (work: string, count: number): Pick<Defect, 'bug' | 'remedy'> => ({
+  bug: { around: `running(${work}, ${count})` },
+  remedy: { around: `running(${work})` },
+});
+
+const IN_CI: readonly Defect[] = [
+  {
+    ...{ name: 'script', on: 'standalone', fault: 'restarted' },
+    bug: { setUp: 'sha = client.script_load(SCRIPT)', block: 'quietly(lambda: client.evalsha(sha, 1, key))' },
+    remedy: { setUp: 'client.script_load(SCRIPT)', block: 'quietly(lambda: client.register_script(SCRIPT)([key]))' },
+    message: 'got NOSCRIPT',
+  },
+  {
+    ...{ name: 'read_only', on: 'managed', fault: 'demoted' },
+    bug: {},
+    remedy: { block: 'dropping(client, lambda: client.set(key, 1))' },
+    message: 'got READONLY',
+  },
+  {
+    ...{ name: 'subscriber', on: 'standalone', fault: 'resetTwice' },
+    ...lives('subscriber(connect(faultline))', 1),
+    message: 'the subscription did not return',
+  },
+  {
+    ...{ name: 'no_timeout', on: 'managed', fault: 'silent' },
+    bug: { client: 'connect(faultline, socket_timeout=None)' },
+    remedy: {},
+    message: 'waited 3 s for a reply to SET order:*',
+  },
+];
+
+const NIGHTLY: readonly Defect[] = [
+  ...['sentinel', 'cluster'].map((on) => ({ ...(IN_CI[3] as Defect), name: `no_timeout_${on}`, on })),
+  {
+    ...{ name: 'transaction', on: 'managed', fault: 'demoted' },
+    bug: { block: 'quietly(lambda: client.pipeline().set(key, 1).execute())' },
+    remedy: { block: 'dropping(client, lambda: client.pipeline().set(key, 1).execute())' },
+    message: 'got EXECABORT',
+  },
+  {
+    ...{ name: 'consumer', on: 'standalone', fault: 'restarted' },
+    ...lives('repeating(lambda c=connect(faultline): c.blpop("jobs", 0.2))', 1),
+    message: 'the blocking consumer did not return',
+  },
+  {
+    ...{ name: 'heartbeat', on: 'standalone', fault: 'restarted' },
+    ...lives('repeating(lambda c=connect(faultline): (c.set("alive", 1), time.sleep(0.02)))', 1),
+    message: 'SET alive did not succeed again',
+  },
+  {
+    ...{ name: 'deaf_subscriber', on: 'sentinel', fault: 'silent' },
+    bug: { around: 'running(subscriber(connect(faultline)))' },
+    remedy: { around: 'running(subscriber(connect(faultline), ping=True))' },
+    message: 'the subscription did not return',
+  },
+  {
+    ...{ name: 'own_routing', on: 'cluster', fault: 'resharded' },
+    bug: {
+      setUp: 'node = client.get_node_from_key(key).redis_connection',
+      block: 'quietly(lambda: node.set(key, 1))',
+      check: 'assert client.get(key) == b"1"',
+    },
+    remedy: { check: 'assert client.get(key) == b"1"' },
+    message: "assert None == b'1'",
+  },
+];
+
+/** Correct programs in which a listener or a command stays away after a fault. */
+const PROVOCATIONS: Readonly<Record<string, Program>> = {
+  unread_subscription: { setUp: 'pubsub = client.pubsub(); pubsub.subscribe("news"); pubsub.get_message(timeout=9)' },
+  failed_start: {
+    around: 'contextlib.ExitStack() as stack',
+    block: 'client.set(key, 1); stack.enter_context(running(repeating(lambda: (client.get("a"), time.sleep(0.02)))))',
+  },
+  lost_load: { block: 'client.register_script(SCRIPT)([key])' },
+};
+
+const bodyOf = (program: Program, block: readonly string[]): string =>
+  [
+    `client, key = ${program.client ?? 'connect(faultline)'}, f"order:{uuid.uuid4()}"`,
+    'client.get(key)',
+    program.setUp ?? '',
+    `with ${program.around ?? 'contextlib.nullcontext()'}:`,
+    ...block.map((line) => `    ${line}`),
+    program.check ?? '',
+  ].join('\n        ');
+
+const callOf = ({ block = 'client.set(key, 1)' }: Program): string => block;
+
+const testOf = (name: string, on: string, program: Program, options: string): string => `
+@pytest.mark.faultline("${on}")
+def test_${name}(faultline):
+    for fault in faultline.every_fault(timeout=3, ${options}):
+        ${bodyOf(program, ['with fault:', `    ${callOf(program)}`])}
+`;
+
+if (hasToolchain(PYTEST)) {
+  const parent = mkdtempSync(join(tmpdir(), 'faultline-pytest-'));
+  afterAll(() => rmSync(parent, { recursive: true }));
+
+  const run = async (tests: readonly string[]) => {
+    const folder = mkdtempSync(join(parent, 'program-'));
+    writeFileSync(join(folder, 'test_program.py'), [HEADER, ...tests].join(''));
+    const { output } = await runInCopy(folder, ['pytest', '--tb=short'], {}, parent);
+    const reportOf = (name: string): string =>
+      output.split(/^[_=]{3,} /m).find((section) => section.startsWith(`test_${name} _`)) ?? '';
+    return { output, reportOf };
+  };
+
+  const kindsOf = ({ fault }: Defect): string => `kinds=["${fault}"]`;
+  const findsOnlyTheBug = async (defect: Defect): Promise<string> => {
+    const { on, fault, bug, remedy, message } = defect;
+    const { output, reportOf } = await run([
+      testOf('bug', on, bug, kindsOf(defect)),
+      testOf('remedy', on, remedy, kindsOf(defect)),
+    ]);
+    expect(reportOf('bug'), output).toContain(message);
+    expect(reportOf('bug')).toContain(`{"fault": "${fault}", "error": `);
+    expect(output).toContain('1 failed, 1 passed');
+    expect(output).not.toContain('Not applicable');
+    return reportOf('bug');
+  };
+
+  const options = { timeout: 340_000 };
+  const nightly = { ...options, tags: 'nightly' };
+
+  test.each(IN_CI)('a sweep finds the defect $name, and passes its remedy', options, async (defect) => {
+    await findsOnlyTheBug(defect);
+  });
+
+  test.each([...IN_CI, ...NIGHTLY])('the entry for $name accepts it, and its calls run', nightly, async (defect) => {
+    const { on, fault, bug, remedy, message } = defect;
+    const report = await findsOnlyTheBug(defect);
+    const entries = report.match(/\{"fault": .*"reason".*/g)?.map((one) => one.replace('""}', '"known"}')) ?? [];
+    const [, calls = ''] = /in place of `with fault`:\n((?: {5}.*\n)+)/.exec(report) ?? [];
+    const lines = calls
+      .split('\n')
+      .map((line) => line.slice(5).replace(/^\.\.\..*/, `quietly(lambda: ${callOf(remedy)})`));
+    const { output, reportOf } = await run([
+      testOf('pasted', on, bug, `${kindsOf(defect)}, accept=[${entries.join(' ')}]`),
+      testOf('broad', on, bug, `${kindsOf(defect)}, accept=[{"fault": "${fault}", "reason": "any"}]`),
+      testOf('unchecked', on, bug, `${kindsOf(defect)}, recovery=False`),
+      `\n@pytest.mark.faultline("${on}")\ndef test_calls(faultline):\n        ${bodyOf(remedy, lines)}\n`,
+    ]);
+    expect(calls).toContain('faultline.inject(');
+    const isRecovery = !/^(?:waited|assert)/.test(message);
+    expect(reportOf(isRecovery ? 'broad' : 'unchecked'), output).toContain(message);
+    expect(output).toContain('1 failed, 3 passed');
+  });
+
+  test.each(Object.entries(PROVOCATIONS))('the correct program %s passes every fault', nightly, async (name, one) => {
+    expect((await run([testOf(name, 'standalone', one, 'lengths=[0.05]')])).output).toMatch(/= 1 passed/);
+  });
+} else reportMissing('the plugin: see install_python in .ci/install');
