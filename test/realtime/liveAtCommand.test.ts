@@ -161,10 +161,10 @@ requireRedis(() =>
 const ajv = new Ajv2020({ strict: false }).addSchema(openApi(), 'api');
 
 /** Sends a request to a route of the sweep, and checks the reply against its schema. */
-const post = async (live: LiveDeployment, route: 'begin' | 'end', body: object = {}): Promise<object> => {
+const post = async (live: LiveDeployment, route: 'begin' | 'end' | 'check', body: object = {}): Promise<object> => {
   const response = await fetch(`${live.url}/sweep/${route}`, { method: 'POST', body: JSON.stringify(body) });
   const reply = (await response.json()) as object;
-  const schema = response.ok ? { begin: 'RoundBegun', end: 'RoundEnded' }[route] : 'Error';
+  const schema = response.ok ? { begin: 'RoundBegun', end: 'RoundEnded', check: 'RoundChecked' }[route] : 'Error';
   expect(ajv.validate(`api#/components/schemas/${schema}`, reply), ajv.errorsText()).toBe(true);
   return { status: response.status, ...reply };
 };
@@ -244,6 +244,8 @@ describe('the routes of a sweep', () => {
     [{ lengthsMs: [0] }, 'lengthsMs'],
     [{ lengthsMs: [HOUR_MS + 1] }, 'lengthsMs'],
     [{ repeats: 0 }, 'repeats'],
+    [{ timeoutMs: 0 }, 'timeoutMs'],
+    [{ accept: [{ fault: 'silent', at: 'GET a' }] }, 'is an outage'],
     [{ kind: 'delayed' }, 'kind'],
     [{ accept: [{ at: 'GET a' }] }, 'fault'],
     [{ accept: [{ fault: 'delayed', at: 'GET a b' }] }, 'at most one key pattern'],
@@ -251,6 +253,27 @@ describe('the routes of a sweep', () => {
     [{ number: 1, repeats: 2 }, 'belong to the first round'],
   ])('a round with %j is invalid', async (body, text) => {
     expect(await post(await started(), 'begin', body)).toMatchObject(refusal(400, text));
+  });
+
+  test('silent leaves old connections silent, the ports follow the new address, and a reset undoes it', async () => {
+    const live = await started('managed');
+    const before = live.state();
+    const options = { kinds: ['silent'], timeoutMs: 300 };
+    await round(live, options, () => connect(live).set('a', 1));
+    expect(await post(live, 'check')).toMatchObject({ hang: null, unrecovered: null });
+    expect(await post(live, 'check')).toMatchObject(refusal(409, 'no round of a sweep has ended'));
+    const old = connect(live);
+    await old.ping();
+    expect(await round(live, { number: 1 }, () => old.get('a'))).toMatchObject({
+      fault: { kind: 'silent' },
+      applies: true,
+      python: expect.arrayContaining(["faultline.inject('kill', 'n1', silently=True)"]),
+    });
+    expect(await post(live, 'check')).toMatchObject({ hang: expect.stringContaining('300 ms for a reply to GET a') });
+    expect(await connect(live).info('replication')).toContain('master_link_status:up');
+    await live.reset();
+    expect(live.state()).toMatchObject({ isHealthy: true, faults: [], clients: before.clients });
+    expect(await connect(live).set('a', 2)).toBe('OK');
   });
 
   test('a round needs a fault of the current sweep', async () => {

@@ -35,7 +35,7 @@ if (hasToolchain(PYTEST)) {
       const line = 'pytest -n 2; echo REPLAY; faultline replay faultline-failures/*partition*';
       const { output } = await runInCopy(guideFolder(), ['/bin/sh', '-c', line], {}, parent);
       const [report, replay] = output.split('REPLAY');
-      expect(report).toContain('2 failed, 2 passed');
+      expect(report).toContain('2 failed, 3 passed');
       expect(report).toContain("faultline.at_command('DECRBY stock', 'replyLost')");
       expect(report).toMatch(
         /-+ Faultline -+\n.*Redis lost 1 acknowledged write .*was lost because .*faultline view faultline-failures/s,

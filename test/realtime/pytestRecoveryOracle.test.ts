@@ -22,6 +22,9 @@ def connect(faultline, retries=0, **options):
         return Sentinel(faultline.sentinels).master_for(faultline.sentinel_name, **options)
     return Redis.from_url(faultline.url, **options)
 
+def key_for(faultline):
+    return "order:1" if "REDIS_NODES" in faultline.env else f"order:{uuid.uuid4()}"
+
 def quietly(call):
     with contextlib.suppress(RedisError):
         call()
@@ -169,7 +172,7 @@ const PROVOCATIONS: Readonly<Record<string, Program>> = {
 
 const bodyOf = (program: Program, block: readonly string[]): string =>
   [
-    `client, key = ${program.client ?? 'connect(faultline)'}, f"order:{uuid.uuid4()}"`,
+    `client, key = ${program.client ?? 'connect(faultline)'}, key_for(faultline)`,
     'client.get(key)',
     program.setUp ?? '',
     `with ${program.around ?? 'contextlib.nullcontext()'}:`,
@@ -242,5 +245,11 @@ if (hasToolchain(PYTEST)) {
 
   test.each(Object.entries(PROVOCATIONS))('the correct program %s passes every fault', nightly, async (name, one) => {
     expect((await run([testOf(name, 'standalone', one, 'lengths=[0.05]')])).output).toMatch(/= 1 passed/);
+  });
+
+  test('a sweep of a cluster says that its outages can miss keys that change', nightly, async () => {
+    const program = { setUp: 'key = repr(fault)' };
+    const { output } = await run([testOf('keys', 'cluster', program, 'kinds=["resharded"]')]);
+    expect(output).toContain('An outage may have missed its shard');
   });
 } else reportMissing('the plugin: see install_python in .ci/install');

@@ -38,19 +38,26 @@ const FAILURES: Readonly<Record<string, readonly string[]>> = {
   nested: ['loops cannot be nested'],
   no_command: ['no command was sent'],
   missed_command: ['this round did not send the command INCRBY a, which the first round sent'],
+  hidden_by_accepted: ['fails with 1 fault.', 'Unrecovered: EVAL got NOSCRIPT', 'Only an entry whose `error` matches'],
+  outage_at: ['FaultlineError', 'silent is an outage, which begins at no command'],
   unknown_kind: ['FaultlineError', 'kinds', 'primaryLost'],
   unfired: ["the fault delayed never began, because fewer than 2 commands of 'outside' matched 'GET a'"],
   unfired_before_reset: ["the fault replyLost never began, because no command matched 'GET a'"],
 };
 
-const UNREPLACED = '3 faults at 2 commands. Not applicable: 1 fault, because no replica replaced the lost primary.';
+const IDLE = 'since nothing uses Redis in the background.';
+const UNCHECKED = `Not checked: the recovery, ${IDLE}`;
+const BY_ERRORS = `The recovery is judged by error replies alone, ${IDLE}`;
+const UNREPLACED = `3 faults at 2 commands. ${BY_ERRORS} Not applicable: 1 fault, because no replica replaced the lost primary.`;
 const SUMMARY = [
-  'errors_are_kept passed: 2 faults at 1 command.',
-  'idempotent passed: 3 faults at 1 command.',
-  'repeats[2] passed: 2 faults at 2 commands. Left out: 2 repeats of SET item:*; raising `repeats` tries all.',
-  'repeats[None] passed: 4 faults at 4 commands.',
+  'blocked_loop passed: 1 fault (1 outage). The recovery is judged by error replies alone, since the event loop cannot run while the round ends.',
+  `errors_are_kept passed: 2 faults at 1 command. ${UNCHECKED}`,
+  `idempotent passed: 6 faults (3 at 1 command, 3 outages). ${BY_ERRORS}`,
+  `repeats[2] passed: 2 faults at 2 commands. Left out: 2 repeats of SET item:*; raising \`repeats\` tries all. ${UNCHECKED}`,
+  `repeats[None] passed: 4 faults at 4 commands. ${UNCHECKED}`,
   `unreplaced[False] passed: ${UNREPLACED}`,
   `unreplaced[True] passed: ${UNREPLACED}`,
+  `unreplaced_silence passed: 1 fault (1 outage). ${BY_ERRORS} Not applicable: 1 fault, because the deployment did not fail over within 180 s.`,
 ];
 
 if (hasToolchain(PYTEST)) {
@@ -67,7 +74,7 @@ if (hasToolchain(PYTEST)) {
   afterAll(() => rmSync(parent, { recursive: true }));
 
   test('only the expected Python tests of faults at commands fail', () => {
-    expect(output).toContain(`${Object.keys(FAILURES).length} failed, 7 passed`);
+    expect(output).toContain(`${Object.keys(FAILURES).length} failed, 9 passed`);
   });
 
   test('the summary of pytest has one line for each sweep that has not failed', () => {

@@ -16,8 +16,11 @@ export const liveKorean: Readonly<Record<string, string>> = {
     '{0:은} 실제 프로세스에 적용할 수 없습니다. simulate()에서 사용하세요',
   'the sweep has no fault {0}; begin with a round without a number':
     '{0}번 장애가 없습니다. 번호 없는 라운드로 시작하세요',
-  'kinds, lengthsMs, repeats and accept belong to the first round, which has neither number nor warmUp':
-    'kinds, lengthsMs, repeats, accept는 number와 warmUp이 없는 첫 라운드에만 쓸 수 있습니다',
+  'the options of a sweep belong to the first round, which has neither number nor warmUp':
+    '스윕의 옵션은 number와 warmUp이 없는 첫 라운드에만 쓸 수 있습니다',
+  '{0} is an outage, which begins at no command; remove at':
+    '{0:은} 특정 명령에서 시작하지 않는 중단입니다. at을 지우세요',
+  'no round of a sweep has ended since the last check': '마지막 검사 이후에 끝난 라운드가 없습니다',
   'a round with warmUp has no number': 'warmUp이 있는 라운드에는 number를 쓸 수 없습니다',
   'there is no sweep to keep; begin with a round without warmUp':
     '유지할 스윕이 없습니다. warmUp이 없는 라운드로 시작하세요',
@@ -28,8 +31,8 @@ export const liveKorean: Readonly<Record<string, string>> = {
     '첫 라운드가 보낸 {0} 명령을 이번 라운드는 보내지 않았습니다',
   'no command was sent, so no fault was tried; handshakes, PING and commands to sentinels do not count':
     '보낸 명령이 없어 장애를 시도하지 않았습니다. 핸드셰이크, PING, 센티널에 보낸 명령은 세지 않습니다',
-  'none of the kinds applies; primaryLost needs a write on a deployment that fails over':
-    '적용할 수 있는 장애가 없습니다. primaryLost에는 페일오버하는 배포에서의 쓰기가 필요합니다',
+  'none of the kinds applies; primaryLost needs a write on a deployment that fails over, demoted and silent need such a deployment, and resharded needs a key in a cluster':
+    '적용할 수 있는 장애가 없습니다. primaryLost에는 페일오버하는 배포에서의 쓰기가, demoted와 silent에는 그런 배포가, resharded에는 클러스터의 키가 필요합니다',
   'Lose the reply to the next such command': '다음에 오는 그 명령의 응답을 유실',
   sent: '전송됨',
   '--require: rto must be at least 1s, because a reply that takes up to a second is not counted as downtime':

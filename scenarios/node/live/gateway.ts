@@ -4,6 +4,7 @@
  */
 import type { Socket } from 'node:net';
 import { bytes } from '../../../engine/index.ts';
+import type { AppConnectionTraffic } from '../../../sim/analysis/app/appConnection.ts';
 import { parseServerName } from '../../../sim/world/client/redisClient.ts';
 import type { InteractiveRun } from '../../../sim/index.ts';
 import { type Endpoint, endpointAt, simulatedAddressOf } from './endpoints.ts';
@@ -32,6 +33,7 @@ export class Gateway {
   private readonly tls: ServerTls | null;
   private readonly silence: PortSilencer = new PortSilencer();
   private readonly relays: Set<Relay> = new Set();
+  private readonly clients: WeakMap<Relay, string> = new WeakMap();
   private isOpen = false;
 
   /** Creates a port for each client and endpoint. `tls` is required if any endpoint uses TLS. */
@@ -83,6 +85,14 @@ export class Gateway {
     this.relays.clear();
   }
 
+  /** Closes one connection on both sides. */
+  hangUp(connection: AppConnectionTraffic): void {
+    for (const relay of this.relays) {
+      const client = this.host.run.world.applications.runs.find(({ name }) => name === this.clients.get(relay));
+      relay.hangUpIf((port) => client?.traffic.connectionAt(port) === connection);
+    }
+  }
+
   async close(): Promise<void> {
     this.isOpen = false;
     this.disconnect();
@@ -119,5 +129,6 @@ export class Gateway {
       translator,
     );
     relays.add(relay);
+    this.clients.set(relay, client);
   }
 }

@@ -35,7 +35,8 @@ import { type LiveResult, LiveResults, completed } from './liveResults.ts';
 import type { UpOptions } from './upOptions.ts';
 import { Pacer } from './pacer.ts';
 import { LOOPBACK } from './realPort.ts';
-import { LIVE_FAULTS, LiveSweep } from './sweep/liveSweep.ts';
+import { LiveSweep } from './sweep/liveSweep.ts';
+import { LIVE_FAULTS } from './sweep/roundRequests.ts';
 import { ServerTls } from './serverTls.ts';
 import { LiveError, type WaitOptions, type WaitedFor, Waits } from './waits.ts';
 import { warmRun } from './warmRun.ts';
@@ -93,8 +94,8 @@ export class LiveDeployment extends Faults {
   readonly ended: Promise<Error | null>;
   /** Checks requirements against the reports that the control API has returned. */
   readonly judgements: Judgements;
-  /** The sweep of faults at commands that the control API runs. */
-  readonly sweep: LiveSweep = new LiveSweep(this);
+  /** The sweep that the control API runs. */
+  readonly sweep: LiveSweep = new LiveSweep(this, (connection) => this.gateway.hangUp(connection));
   private readonly scenario: ResolvedScenario;
   private readonly options: UpOptions;
   private readonly gateway: Gateway;
@@ -358,6 +359,7 @@ export class LiveDeployment extends Faults {
   private retire({ run, pacer, waits }: CurrentRun): void {
     pacer.stop();
     waits.cancel();
+    this.sweep.abandon();
     run.events.onEvent = null;
     this.gateway.disconnect();
   }

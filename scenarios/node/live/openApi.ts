@@ -5,6 +5,7 @@ import { record } from '../../../sim/base/schema/stored.ts';
 import { type Schema, schemaOf } from '../../../sim/run/validate/jsonSchema.ts';
 import { ENTRY } from '../../../sim/run/validate/planFields.ts';
 import { type ControlRoute, ROUTES } from './routes.ts';
+import { OUTAGE_NAMES } from './sweep/outages.ts';
 
 const ref = (name: string): Schema => ({ $ref: `#/components/schemas/${name}` });
 const typed = (type: string | readonly string[], description: string): Schema => ({ type, description });
@@ -96,6 +97,15 @@ const REPLIES: Readonly<Record<ControlRoute['returns'] | 'Event' | 'Server' | 'E
           at: typed('string', 'the narrowest `at` that covers it'),
           atAnyId: typed('string', 'the same with `*` for the IDs in its key'),
         }),
+        {
+          ...having({
+            kind: { enum: OUTAGE_NAMES },
+            forMs: typed(['integer', 'null'], 'the length of a restart'),
+            text: typed('string', 'the outage, for people'),
+            coveredBy: listOf(typed('integer', 'the index of an entry of `accept` that covers the outage')),
+          }),
+          description: 'an outage, only if `kinds` names it',
+        },
         typed('null', 'in a round without a fault'),
       ],
     },
@@ -104,8 +114,18 @@ const REPLIES: Readonly<Record<ControlRoute['returns'] | 'Event' | 'Server' | 'E
     faults: typed('integer', 'the number of faults in the sweep'),
     summary: typed('string', 'what the sweep tries and leaves out, for people'),
     reaction: typed('string', 'what the client did after the fault, for people; empty if nothing is known'),
-    applies: typed('boolean', 'false if no replica replaced the lost primary, so that the round shows nothing'),
+    applies: typed(
+      'boolean',
+      'false if the deployment did not do what the fault needs, so that the round shows nothing',
+    ),
+    whyNot: typed(['string', 'null'], 'why the round does not apply, for people'),
+    remark: typed('string', 'says that an outage may have missed the shard of the keys, for people; otherwise empty'),
+    python: listOf(typed('string', "a line that repeats the round's outage with the pytest fixture")),
     hasErrorReply: typed('boolean', 'whether a command of the round got an error other than NOSCRIPT or a redirection'),
+  }),
+  RoundChecked: having({
+    hang: typed(['string', 'null'], 'the command whose connection had to be closed, for people'),
+    unrecovered: typed(['string', 'null'], 'what has stayed broken, for people; null without `recovery`'),
   }),
   Nothing: { type: 'object' },
   Saved: {

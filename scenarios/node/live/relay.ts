@@ -66,6 +66,13 @@ export class Relay {
     else if (!socket.destroyed) socket.resetAndDestroy();
   }
 
+  /** Closes the real connection, and then the simulated one, if `isChosen` accepts the latter's local port. */
+  hangUpIf(isChosen: (localPort: number) => boolean): void {
+    if (this.connection === null || !isChosen(this.connection.localPort)) return;
+    this.stream?.destroy();
+    this.socket.destroy();
+  }
+
   /** Closes the real connection immediately. */
   destroy(): void {
     [this.attempt, this.connection] = [null, null];

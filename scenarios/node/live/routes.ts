@@ -7,7 +7,7 @@ import { type SchemaFields, needed } from '../../../sim/base/schema/field.ts';
 import { name, target, text, whole } from '../../../sim/base/schema/parameters.ts';
 import { quotedAccount } from '../io/accountText.ts';
 import type { LiveDeployment } from './liveDeployment.ts';
-import { ROUND_FIELDS, type RoundRequest } from './sweep/liveSweep.ts';
+import { ROUND_END_FIELDS, ROUND_FIELDS, type RoundEndRequest, type RoundRequest } from './sweep/roundRequests.ts';
 import { AWAITED, type WaitOptions, type WaitedFor } from './waits.ts';
 
 export interface ControlRoute {
@@ -28,6 +28,7 @@ export interface ControlRoute {
     | 'Judgement'
     | 'RoundBegun'
     | 'RoundEnded'
+    | 'RoundChecked'
     | 'Nothing';
   /** Handles the request. `given` holds its parameters, as described by `takes`. */
   handle(live: LiveDeployment, given: never): unknown;
@@ -110,19 +111,26 @@ export const ROUTES: readonly ControlRoute[] = [
   {
     method: 'POST',
     path: '/sweep/begin',
-    summary:
-      'Begin a round of a sweep: the first records the commands, and each later one has one fault at one of them',
+    summary: 'Begin a round of a sweep: the first records the commands, and each later one has one fault',
     takes: ROUND_FIELDS,
     returns: 'RoundBegun',
-    handle: (live, request: RoundRequest) => ({ fault: live.sweep.begin(request) }),
+    handle: async (live, request: RoundRequest) => ({ fault: await live.sweep.begin(request) }),
   },
   {
     method: 'POST',
     path: '/sweep/end',
     summary: 'End the round, and wait until the deployment and the clients have recovered',
-    takes: {},
+    takes: ROUND_END_FIELDS,
     returns: 'RoundEnded',
-    handle: (live) => live.sweep.end(),
+    handle: (live, request: RoundEndRequest) => live.sweep.end(request),
+  },
+  {
+    method: 'POST',
+    path: '/sweep/check',
+    summary: "After the round's assertions, find out whether a client has hung or has not recovered",
+    takes: {},
+    returns: 'RoundChecked',
+    handle: (live) => live.sweep.check(),
   },
   {
     method: 'GET',

@@ -30,9 +30,9 @@ def test_idempotent(faultline, client):
         assert client.dbsize() == 0
         with fault:
             client.sadd("orders", 1)
-        assert (fault.error, client.scard("orders")) == (None, 1)
+        assert client.scard("orders") == (fault.error is None)
         kinds.append(fault.kind)
-    assert kinds == [None, *LOST, "delayed"]
+    assert kinds == [None, *LOST, "delayed", "restarted", "restarted", "resetTwice"]
 
 
 def test_errors_are_kept(faultline):
@@ -186,6 +186,38 @@ def test_missed_command(faultline, client):
     for fault in faultline.every_fault():
         with fault:
             client.incr("b" if fault.kind else "a")
+
+
+def test_hidden_by_accepted(faultline, client):
+    for fault in faultline.every_fault(kinds=["restarted"], accept=[{"fault": "restarted", "reason": "known"}]):
+        sha = client.script_load("return 1")
+        with fault:
+            client.evalsha(sha, 0)
+        assert fault.error is None
+
+
+def test_outage_at(faultline):
+    faultline.every_fault(accept=[{"fault": "silent", "at": "GET a", "reason": "known"}])
+
+
+@pytest.mark.faultline("sentinel")
+def test_unreplaced_silence(faultline):
+    for fault in faultline.every_fault(kinds=["silent"]):
+        client = primary(faultline)
+        client.ping()
+        faultline.inject("command", "n2", argv=["CONFIG", "SET", "replica-priority", "0"])
+        faultline.inject("command", "n3", argv=["CONFIG", "SET", "replica-priority", "0"])
+        with fault:
+            client.set("a", 1)
+
+
+@pytest.mark.asyncio
+async def test_blocked_loop(faultline, client):
+    for fault in faultline.every_fault(kinds=["resetTwice"]):
+        pubsub = client.pubsub()
+        pubsub.subscribe("news")
+        with fault:
+            client.set("a", 1)
 
 
 def test_unknown_kind(faultline, client):

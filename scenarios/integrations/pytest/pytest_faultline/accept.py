@@ -8,6 +8,8 @@ from typing import TypedDict
 
 from .command import FaultlineError
 
+OUTAGES = ("restarted", "resetTwice", "demoted", "silent", "resharded")
+
 
 class _Required(TypedDict):
     fault: str
@@ -47,7 +49,8 @@ class Entry:
             why = "Its fault was tried and passed. If the bug is fixed, remove the entry."
         else:
             why = "Its fault was never tried, or did not apply. Correct `fault` and `at`, or remove the entry."
-        return f"{self.name} ({self.fault} at {self.at or 'any command'}) matches no failure.\n{why}"
+        place = "" if self.fault in OUTAGES else f" at {self.at or 'any command'}"
+        return f"{self.name} ({self.fault}{place}) matches no failure.\n{why}"
 
 
 def _entry(name: str, given: object) -> Entry:

@@ -10,7 +10,8 @@ from urllib.request import ProxyHandler, Request, build_opener
 
 import pytest
 
-from .accept import Accept, entries_of
+from .accept import OUTAGES, Accept, entries_of
+from .background import is_in_event_loop
 from .command import FaultlineError
 from .fault import Fault, Json
 from .load import Load
@@ -22,6 +23,7 @@ Address = tuple[str, int]
 # A proxy from the environment cannot reach this machine's loopback interface.
 _OPENER = build_opener(ProxyHandler({}))
 _AT_COMMAND = "atCommand"
+_KINDS = ("requestLost", "replyLost", "delayed", "primaryLost", *OUTAGES)
 # The largest `repeats` that the control API accepts.
 _REPEATS_MAX = 1_000_000
 
@@ -140,22 +142,28 @@ class Faultline:
         lengths: Iterable[float] | None = None,
         repeats: int | None = 3,
         accept: Iterable[Accept] = (),
+        recovery: bool = True,
+        timeout: float = 10,
     ) -> Iterator[Fault]:
-        """Yields a round without a fault, and then one for each fault at each command of that round's `with` block.
+        """Yields a round without a fault, one for each fault at each command of its `with` block, and the outages.
 
         The deployment is reset before each round. `lengths` are those of delays, in seconds. Of commands that are
         alike, `repeats` are tried, or all with `None`. After a round that fails, the test is called again with fresh
-        fixtures, and the loop resumes. `accept` lists the failures that do not fail the test.
+        fixtures, and the loop resumes. `accept` lists the failures that do not fail the test. `recovery` checks on the
+        wire that the clients recover. `timeout` is how long one may hang or stay away, in seconds.
         """
         __tracebackhide__ = True
         entries = entries_of(accept)
         if entries and self._loops() is self._own_loops:
             raise FaultlineError("every_fault: accept needs the fixture `faultline` or `faultline_session`")
         options = {
-            "kinds": None if kinds is None else [kinds] if isinstance(kinds, str) else list(kinds),
+            "kinds": _KINDS if kinds is None else [kinds] if isinstance(kinds, str) else list(kinds),
             "lengthsMs": None if lengths is None else [_ms(seconds) for seconds in lengths],
             "repeats": _REPEATS_MAX if repeats is None else repeats,
             "accept": [{"fault": one.fault, **({} if one.at is None else {"at": one.at})} for one in entries] or None,
+            "recovery": recovery,
+            "timeoutMs": _ms(timeout),
+            "suspended": is_in_event_loop(),
         }
 
         def create() -> Sweep:

@@ -6,6 +6,8 @@ from typing import TYPE_CHECKING, Any, NoReturn
 
 import pytest
 
+from .accept import OUTAGES
+from .background import count_readers
 from .client_errors import ClientErrors
 from .command import FaultlineError
 from .verdicts import is_failure, is_interruption
@@ -18,7 +20,7 @@ else:
 Json = dict[str, Any]
 Request = Callable[[str, Json], Json]
 
-UNREPLACED = "no replica replaced the lost primary"
+_HANG_ADVICE = "Faultline then closed that connection. Give the client a `socket_timeout` below the sweep's `timeout`."
 
 
 class Misuse(Failed):
@@ -27,6 +29,14 @@ class Misuse(Failed):
 
 class Unanswerable(Failed):
     """A block has raised the cause of this exception, with nothing to answer."""
+
+
+class Hung(Failed):
+    """A client has waited for a reply that would never have come."""
+
+
+class Unrecovered(Failed):
+    """The wire shows that a client has stayed broken after the fault."""
 
 
 def misuse(problem: str) -> NoReturn:
@@ -47,6 +57,7 @@ class Fault:
         self._planned: Json | None = None
         self._result: Json | None = None
         self._problem = ""
+        self._findings: list[Failed] | None = None
 
     @property
     def error(self) -> Exception | None:
@@ -61,7 +72,7 @@ class Fault:
 
     def __repr__(self) -> str:
         if self._planned is not None:
-            return f"<Fault {self._planned['kind']} at {self._planned['pattern']}>"
+            return f"<Fault {self._name}>"
         return f"<Fault {self._begin.get('number', 'none')}>"
 
     def __enter__(self) -> "Fault":
@@ -81,25 +92,39 @@ class Fault:
         if error is not None and self._planned is not None and is_failure(error):
             # The report needs the client's reaction.
             with contextlib.suppress(FaultlineError):
-                self._result = self._request("/sweep/end", {})
+                self._end(error)
             return False
         if error is not None and (self._planned is None or is_interruption(error)):
             return False
         self._error = error if isinstance(error, Exception) else None
         try:
-            self._result = self._request("/sweep/end", {})
+            self._end(error)
         except FaultlineError as problem:
             self._problem = str(problem)
         if self._problem:
             misuse(self._problem)
         if self._is_void:
-            self._error = FaultlineError(UNREPLACED) if self._error is None else self._error
+            self._error = FaultlineError(self._why_void) if self._error is None else self._error
         elif self._error is not None and self._result is not None:
             self._needs_reading = not has_client_error and not self._result["hasErrorReply"]
         return True
 
+    def _end(self, error: BaseException | None) -> None:
+        is_first = "kinds" in self._begin
+        body = {"hasRaised": error is not None, "readers": count_readers() if is_first else None}
+        self._result = self._request("/sweep/end", body)
+
+    def _wire_failures(self) -> list[Failed]:
+        """What the wire shows against the round. Call it after the loop's body, whose commands count too."""
+        if self._findings is None:
+            self._findings = []
+            verdict = self._request("/sweep/check", {})
+            for kind, text in (Hung, verdict["hang"]), (Unrecovered, verdict["unrecovered"]):
+                self._findings += [] if text is None else [kind(text)]
+        return self._findings
+
     def _check_answer(self) -> None:
-        """Fails the test if the block has raised an exception with nothing to answer, and the test has ignored it."""
+        """Fails the test if it has ignored an exception with nothing to answer, or if the wire shows a failure."""
         __tracebackhide__ = True
         if self._needs_reading:
             raise Unanswerable(
@@ -107,33 +132,54 @@ class Fault:
                 "command got an error reply. If that is an acceptable answer to the fault, read `fault.error` after "
                 "the block"
             ) from self._error
+        for failure in self._wire_failures():
+            raise failure
+
+    @property
+    def _name(self) -> str:
+        planned = self._planned or {}
+        return " at ".join(planned[key] for key in ("kind", "pattern") if key in planned)
+
+    @property
+    def _why_void(self) -> str | None:
+        """Why the fault has turned out not to apply, so that the round shows nothing."""
+        return None if self._result is None else self._result["whyNot"]
 
     @property
     def _is_void(self) -> bool:
-        """Whether the fault has turned out not to apply, so that the round shows nothing."""
-        return self._result is not None and not self._result["applies"]
+        return self._why_void is not None
 
     def _story(self, clients: int) -> list[str]:
         """The lines that describe this round for a failing test."""
         planned = self._planned
         if planned is None:
             return []
+        if self._result is None:
+            lines = [f"The round of {self._name} was not completed."]
+        else:
+            lines = [planned["text"], self._result["reaction"]]
+        if self._error is not None:
+            lines.append(f"The block raised {type(self._error).__name__}: {self._error}")
+        if any(isinstance(one, Hung) for one in self._findings or ()):
+            lines.append(_HANG_ADVICE)
+        if planned["kind"] not in OUTAGES:
+            lines += self._repetition(planned, clients)
+        elif self._result is not None:
+            lines.append("To repeat it, put this in place of `with fault`:")
+            lines += [f"  {line}" for line in self._result["python"]]
+        return [*filter(None, lines)]
+
+    @staticmethod
+    def _repetition(planned: Json, clients: int) -> list[str]:
         options = [
             *([f"nth={planned['nth']}"] if planned["nth"] > 1 else []),
             *([f"seconds={planned['forMs'] / 1000:g}"] if planned["forMs"] else []),
             *([f"client={planned['client']!r}"] if clients > 1 else []),
         ]
         arguments = ", ".join([repr(planned["pattern"]), repr(planned["kind"]), *options])
-        if self._result is None:
-            lines = [f"The round of {planned['kind']} at {planned['pattern']} was not completed."]
-        else:
-            lines = [planned["text"], self._result["reaction"]]
-        if self._error is not None:
-            lines.append(f"The block raised {type(self._error).__name__}: {self._error}")
-        repeat = f"To repeat it, call this in place of `with fault`: faultline.at_command({arguments})"
-        lines.append(repeat)
+        lines = [f"To repeat it, call this in place of `with fault`: faultline.at_command({arguments})"]
         if planned["forMs"]:
             lines.append(f"Before the assertions, end the delay with faultline.skip({planned['forMs'] / 1000:g}).")
         elif planned["kind"] == "primaryLost":
             lines.append("Before the assertions, let the deployment recover with faultline.wait().")
-        return [*filter(None, lines)]
+        return lines

@@ -31,7 +31,7 @@ class Server:
                 raise FaultlineError(errors.read().strip() or "faultline up ended without a message")
         self.url: str = ready["url"]
         # Events that nobody reads would fill the pipe.
-        self._reader = threading.Thread(target=deque, args=(self._process.stdout, 0), daemon=True)
+        self._reader = threading.Thread(target=deque, args=(self._process.stdout, 0), name="faultline", daemon=True)
         self._reader.start()
 
     def close(self) -> None:

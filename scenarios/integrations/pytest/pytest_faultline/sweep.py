@@ -4,12 +4,15 @@ A sweep outlives a call of its test. In each later call, the loop begins with a 
 gives the fresh clients the state that the first round gave the old ones, and shows that the test can be called again.
 """
 
+import contextlib
 import sys
+from collections import Counter
 from collections.abc import Callable, Iterator
 
 from .accept import Entry
+from .command import FaultlineError
 from .failure import Failure
-from .fault import UNREPLACED, Fault, Json, Misuse, Request, Unanswerable, misuse
+from .fault import Fault, Json, Misuse, Request, Unanswerable, Unrecovered, misuse
 from .loop_site import Stack, place_in_loop, stack_of
 from .messages import is_match, message_of
 from .origins import contexts, packages_of, reachable
@@ -20,6 +23,16 @@ def counted(count: int, noun: str) -> str:
     return f"{count} {noun}{'' if count == 1 else 's'}"
 
 
+def _accepts(covering: list[Entry], error: BaseException) -> bool:
+    """Notes the error in each entry. Only an entry with `error` matches a failed recovery."""
+    is_recovery = isinstance(error, Unrecovered)
+    matching = [one for one in covering if (not is_recovery if one.error is None else is_match(one.error, error))]
+    for entry in covering:
+        entry.is_used |= entry in matching
+        entry.other_errors.append(message_of(error))
+    return bool(matching)
+
+
 class Sweep:
     """The state of one loop, from which the plugin judges and describes the test."""
 
@@ -27,6 +40,7 @@ class Sweep:
         self.saved_run = saved_run
         self.entries = entries
         self.failures: list[Failure] = []
+        self.failed = 0
         self.accepted = 0
         self.is_running = False
         """Whether the current call of the test has begun the loop, and not reached its end."""
@@ -36,7 +50,8 @@ class Sweep:
         self._has_ended = False
         self._is_outside = False
         self._tried = 0
-        self._void = 0
+        self._void: Counter[str] = Counter()
+        self._remarks: set[str] = set()
         self._round: Fault | None = None
         self._stack: Stack = {}
 
@@ -79,7 +94,8 @@ class Sweep:
         """Returns the entries that cover its fault."""
         self._round, self._stack = None, {}
         self._tried += fault._planned is not None
-        self._void += fault._is_void
+        self._remarks.add((fault._result or {}).get("remark", ""))
+        self._void.update(filter(None, [fault._why_void]))
         return (
             [] if fault._planned is None or fault._is_void else [self.entries[i] for i in fault._planned["coveredBy"]]
         )
@@ -97,15 +113,17 @@ class Sweep:
         if isinstance(error, Unanswerable) and error.__cause__ is not None:
             error = error.__cause__
             place = place_in_loop(error, self._stack) or place
+        errors = [error]
+        # An accepted error must not hide what the wire shows.
+        with contextlib.suppress(FaultlineError):
+            errors += [one for one in fault._wire_failures() if one is not error]
         story, covering = fault._story(self._clients), self._end_round(fault)
-        matching = [entry for entry in covering if entry.error is None or is_match(entry.error, error)]
-        for entry in covering:
-            entry.is_used |= entry in matching
-            entry.other_errors.append(message_of(error))
-        if matching:
+        unmatched = [one for one in errors if not _accepts(covering, one)]
+        if not unmatched:
             self.accepted += 1
         elif not fault._is_void:
-            self.failures.append(Failure(fault._planned, place, message_of(error), story))
+            self.failed += 1
+            self.failures += [Failure(fault._planned, place, message_of(one), story) for one in unmatched]
         self.is_running = False
         return True
 
@@ -114,12 +132,14 @@ class Sweep:
         swept, _, rest = str(self._plan["summary"]).partition(".")
         if self.accepted:
             reasons = "; ".join(dict.fromkeys(" ".join(entry.reason.split()) for entry in self.entries))
-            passed = counted(self._tried - self.accepted, "fault")
-            swept = (
-                f"{passed} at {swept.partition(' at ')[2]}; accepted {counted(self.accepted, 'failure')} ({reasons})"
-            )
-        void = f" Not applicable: {counted(self._void, 'fault')}, because {UNREPLACED}." if self._void else ""
-        return f"{swept}.{rest}{void}"
+            passed = self._tried - self.accepted
+            if swept.endswith(")"):
+                swept = f"{passed} of {swept}"
+            else:
+                swept = f"{counted(passed, 'fault')} at {swept.partition(' at ')[2]}"
+            swept += f"; accepted {counted(self.accepted, 'failure')} ({reasons})"
+        void = [f"Not applicable: {counted(count, 'fault')}, because {why}." for why, count in self._void.items()]
+        return " ".join(filter(None, [f"{swept}.{rest}", *void, *sorted(self._remarks)]))
 
     def story(self) -> str:
         """Says how far the loop came, for a test that has ended with an error other than a fault's failure."""

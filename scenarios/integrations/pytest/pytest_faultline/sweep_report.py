@@ -6,24 +6,27 @@ from pathlib import Path
 
 from .accept import quoted
 from .failure import Failure
+from .fault import Unrecovered
 from .recordings import Recordings
 from .sweep import Sweep, counted
 
 _SHOWN_MAX = 5
 _LINE_LENGTH_MAX = 600
+_RECOVERY = "Only an entry whose `error` matches accepts a failed recovery. `recovery=False` turns the check off."
 
 
 def _block(number: int, alike: list[Failure], start: Path) -> str:
     first = alike[0]
-    at = first.planned["at" if len({one.planned["at"] for one in alike}) == 1 else "atAnyId"]
+    at = first.planned.get("at" if len({one.planned.get("at") for one in alike}) == 1 else "atAnyId")
     values = {"fault": first.planned["kind"], "at": at, "error": first.pattern, "reason": ""}
-    entry = ", ".join(f'"{key}": {quoted(value)}' for key, value in values.items())
+    entry = ", ".join(f'"{key}": {quoted(value)}' for key, value in values.items() if value is not None)
     lines = [
         *first.story[:1],
         f"{os.path.relpath(first.place[0], start)}:{first.place[1]}: {first.message}",
         *([f"It fails in the same way in {counted(len(alike) - 1, 'other round')}."] if alike[1:] else []),
         *first.story[1:],
         first.recording,
+        *([_RECOVERY] if first.message.startswith(f"{Unrecovered.__name__}:") else []),
         "To accept it, add this to `accept`, with a reason:",
         f"  {{{entry}}},",
     ]
@@ -50,7 +53,7 @@ def sweep_report(sweeps: list[Sweep], recordings: Recordings, start: Path, with_
     """Returns paragraphs of a bounded length, and saves the rest. Paths are relative to `start`."""
     blocks = [_block(number, alike, start) for number, alike in enumerate(groups_of(sweeps), 1)]
     stale = [one.staleness() for sweep in sweeps if with_stale for one in sweep.stale]
-    failed, accepted = sum(len(sweep.failures) for sweep in sweeps), sum(sweep.accepted for sweep in sweeps)
+    failed, accepted = sum(sweep.failed for sweep in sweeps), sum(sweep.accepted for sweep in sweeps)
     ways = f", in {counted(len(blocks), 'way')}" if len(blocks) < failed else ""
     others = f" It accepts {counted(accepted, 'other failure')}." if accepted else ""
     head = [f"The test passes without a fault, but fails with {counted(failed, 'fault')}{ways}.{others}"][:failed]

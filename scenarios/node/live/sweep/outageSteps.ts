@@ -1,11 +1,11 @@
 /**
- * Executes the steps of an outage, and notes each as the call of `sim` that does the same.
+ * Executes the steps of an outage, and notes each as the call of `sim`, and of pytest's fixture, that does the same.
  *
  * Invariant: an outage acts only through steps of the plan, so a recording replays it.
  */
 import { inspect } from 'node:util';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
-import { MICROS_PER_MS } from '../../../../engine/core/units.ts';
+import { MICROS_PER_MS, MS_PER_SECOND } from '../../../../engine/core/units.ts';
 import type { InteractiveRun, Step, StrikeReport } from '../../../../sim/index.ts';
 import { SETTLED_MICROS, isHealthy } from '../../../../sim/run/live/liveState.ts';
 import type { World } from '../../../../sim/run/world.ts';
@@ -18,7 +18,12 @@ export interface RoundClock {
   skip(ms: number): Promise<void>;
   /** Calls a function that injects a step. */
   act(change: () => void): void;
+  /** How long clients may take to reconnect after an outage, if that costs real time. */
+  readonly reconnectMsMax?: number;
 }
+
+/** A line of a regression test. */
+export type CodeLine = readonly [javaScript: string, python: string];
 
 /** The deployment has not done what an outage needs, so the run shows nothing. The message says what. */
 export class OutageError extends ScenarioError {}
@@ -48,11 +53,25 @@ const callOf = (step: Omit<Step, 'target'>, target: string): string => {
   return `sim.inject({ do: '${step.do}', target: ${target}${step.with === undefined ? '' : `, with: ${code(step.with)}`} })`;
 };
 
+const pythonCode = (value: unknown): string =>
+  Array.isArray(value) ? `[${value.map(pythonCode).join(', ')}]` : value === true ? 'True' : code(value);
+
+/** Returns the call of pytest's fixture for a step. */
+const pythonCallOf = (step: Omit<Step, 'target'>, target: string): string => {
+  const options = { ...(step.forMs !== undefined && { seconds: step.forMs / MS_PER_SECOND }), ...step.with };
+  const words = Object.entries<unknown>(options).map(([name, value]) => `, ${name}=${pythonCode(value)}`);
+  return `faultline.inject('${step.do}', ${target}${words.join('')})`;
+};
+
+export const sleepLine = (ms: number): CodeLine => [`await sim.sleep(${ms});`, `faultline.skip(${ms / MS_PER_SECOND})`];
+
+export const waitLine = (event: string): CodeLine => [`await sim.wait('${event}');`, `faultline.wait('${event}')`];
+
 export const commandStep = (...argv: readonly string[]): Omit<Step, 'target'> => ({ do: 'command', with: { argv } });
 
 export class OutageSteps {
   /** The code that repeats the steps so far. */
-  readonly lines: string[] = [];
+  readonly lines: CodeLine[] = [];
   /** The indexes of the plan's steps that are the outage itself, and of those that only prepare it or clean up. */
   readonly main: number[] = [];
   readonly chores: number[] = [];
@@ -90,11 +109,12 @@ export class OutageSteps {
 
   /** Begins an action, and returns a function that waits until it is done. */
   start(step: Omit<Step, 'target'>, target: string, variable: string): () => Promise<void> {
-    this.lines.push(`const ${variable} = ${callOf(step, code(target))};`);
+    this.lines.push([`const ${variable} = ${callOf(step, code(target))};`, pythonCallOf(step, code(target))]);
     const index = this.begin({ ...step, target }, 'main');
-    return () => {
-      this.lines.push(`await ${variable};`);
-      return this.complete(index);
+    return async () => {
+      const fromMs = this.nowMs;
+      await this.complete(index);
+      this.lines.push([`await ${variable};`, sleepLine(Math.ceil(this.nowMs - fromMs) + SERVER_POLL_MS)[1]]);
     };
   }
 
@@ -106,14 +126,14 @@ export class OutageSteps {
   }
 
   async sleep(ms: number): Promise<void> {
-    this.lines.push(`await sim.sleep(${ms});`);
+    this.lines.push(sleepLine(ms));
     await this.clock.skip(ms);
   }
 
   /** Waits for a state of the servers. `line` is the code that does so, and `problem` says what has not happened. */
   async until(
     isMet: () => boolean,
-    line: string | null,
+    line: CodeLine | null,
     problem: string,
     limitMs: number = HEALTHY_MS_MAX,
   ): Promise<void> {
@@ -125,7 +145,7 @@ export class OutageSteps {
     const isSettled = (): boolean => this.run.nowMicros - this.world.plan.changedAt >= SETTLED_MICROS;
     await this.until(
       () => isSettled() && isHealthy(this.world),
-      "await sim.wait('healthy');",
+      waitLine('healthy'),
       `the deployment did not become healthy again ${MINUTE_TEXT}`,
     );
   }
@@ -138,8 +158,11 @@ export class OutageSteps {
   private note(step: Omit<Step, 'target'>, targets: readonly string[]): void {
     this.lines.push(
       targets.length === 1
-        ? `await ${callOf(step, code(targets[0]))};`
-        : `for (const name of ${code(targets)}) await ${callOf(step, 'name')};`,
+        ? [`await ${callOf(step, code(targets[0]))};`, pythonCallOf(step, code(targets[0]))]
+        : [
+            `for (const name of ${code(targets)}) await ${callOf(step, 'name')};`,
+            `for name in ${pythonCode(targets)}: ${pythonCallOf(step, 'name')}`,
+          ],
     );
   }
 

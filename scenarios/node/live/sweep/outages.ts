@@ -7,7 +7,7 @@ import type { World } from '../../../../sim/run/world.ts';
 import type { GroupView } from '../../../../sim/verify/views/groupViews.ts';
 import type { NodeView } from '../../../../sim/verify/views/nodeView.ts';
 import { extendExpiries, freezeExpiries } from './expiries.ts';
-import { OutageError, type OutageSteps, commandStep } from './outageSteps.ts';
+import { type CodeLine, OutageError, type OutageSteps, commandStep, sleepLine, waitLine } from './outageSteps.ts';
 
 /** A fault of a whole group of servers, which `sim.everyFault` tries once or twice. */
 export type Outage = 'restarted' | 'resetTwice' | 'demoted' | 'silent' | 'resharded';
@@ -94,7 +94,10 @@ const demoted: OutageScript = async (steps, { primary }, { topology, sentinels: 
   else if (sentinel === undefined || service === undefined) await steps.perform(commandStep('FAILOVER'), [primary]);
   else await steps.perform(commandStep('SENTINEL', 'FAILOVER', service.name), [sentinel.name]);
   return async () => {
-    const line = `await sim.until(() => sim.state().servers.find(({ name }) => name === '${primary}').role === 'replica');`;
+    const line: CodeLine = [
+      `await sim.until(() => sim.state().servers.find(({ name }) => name === '${primary}').role === 'replica');`,
+      `while ('${primary}', 'replica') not in [(s['name'], s['role']) for s in faultline.state()['servers']]: faultline.skip(0.1)`,
+    ];
     await steps.until(() => former.role === 'replica', line, `${primary} did not become a replica within a minute`);
     await steps.healthy();
   };
@@ -127,7 +130,7 @@ const replace = async (
   }
   steps.inject({ do: 'repair' }, [name], 'chores');
   if ((topology.cluster ?? topology.managed) !== undefined) return;
-  await steps.until(() => former.role !== null, 'await sim.sleep(100);', `${name} did not start again within a minute`);
+  await steps.until(() => former.role !== null, sleepLine(100), `${name} did not start again within a minute`);
   if (former.role === 'primary')
     await steps.perform({ do: 'follow', with: { primary: promoted.name } }, [name], 'chores');
 };
@@ -137,7 +140,7 @@ const silent: OutageScript = async (steps, { primary }, group) => {
   const promoted = (): NodeView | undefined => replicas.find(({ role }) => role === 'primary');
   steps.inject({ do: 'pause' }, [primary]);
   return async () => {
-    await steps.until(() => promoted() !== undefined, "await sim.wait('failover');", UNREPLACED, FAILOVER_MS_MAX);
+    await steps.until(() => promoted() !== undefined, waitLine('failover'), UNREPLACED, FAILOVER_MS_MAX);
     const successor = promoted() as NodeView;
     await steps.sleep(SPREADING_MS);
     await replace(steps, viewOf(steps.world, primary), successor, group);

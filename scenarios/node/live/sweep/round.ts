@@ -12,7 +12,14 @@ import { isHealthy } from '../../../../sim/run/live/liveState.ts';
 import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
 import type { World } from '../../../../sim/run/world.ts';
 import { atCommandStep } from '../faults.ts';
-import { HEALTHY_MS_MAX, OutageError, OutageSteps, type RoundClock, SERVER_POLL_MS } from './outageSteps.ts';
+import {
+  type CodeLine,
+  HEALTHY_MS_MAX,
+  OutageError,
+  OutageSteps,
+  type RoundClock,
+  SERVER_POLL_MS,
+} from './outageSteps.ts';
 import { FAILOVER_MS_MAX, type PlannedOutage, UNREPLACED, beginOutage } from './outages.ts';
 import { ListenerCounts } from './wire.ts';
 
@@ -29,7 +36,7 @@ export interface AimedFault {
 const TRAILING_MS = 10;
 const POLL_MS = 10;
 /** Stands for the tested code among the calls that repeat an outage. */
-const CALL_LINE = 'await Promise.allSettled([fn()]);';
+const CALL_LINE: CodeLine = ['await Promise.allSettled([fn()]);', '...  # the block'];
 const RECONNECT_MS_MAX = 5000;
 /** A client that has backed off during an outage takes longer. */
 const OUTAGE_RECONNECT_MS_MAX = 10_000;
@@ -156,7 +163,7 @@ export class Round {
   async begin(clock: RoundClock): Promise<void> {
     if (this.outage === null) return;
     this.outageSteps = new OutageSteps(this.run, clock);
-    const awaitClients = (): Promise<void> => this.awaitClients(clock.sleep);
+    const awaitClients = (): Promise<void> => this.awaitClients(clock);
     await (this.begun = this.noteProblem(beginOutage(this.outageSteps, this.outage, awaitClients)));
     this.outageSteps.lines.push(CALL_LINE);
   }
@@ -178,11 +185,12 @@ export class Round {
     });
   }
 
-  private async awaitRecovery({ sleep, skip }: RoundClock): Promise<void> {
+  private async awaitRecovery(clock: RoundClock): Promise<void> {
+    const { sleep, skip } = clock;
     const { run, aimed } = this;
     await sleep(TRAILING_MS);
     this.end = { atMicros: run.nowMicros, count: this.passages.length };
-    if (this.isUnhit) await this.awaitClients(sleep);
+    if (this.isUnhit) await this.awaitClients(clock);
     const isActive = (): boolean => run.world.plan.active()[this.stepIndex] === true && !this.isUnreplaced;
     if (aimed?.forMs !== undefined)
       while (isActive()) await skip(Math.max(1, (this.step?.atMs ?? 0) + aimed.forMs - run.nowMicros / MICROS_PER_MS));
@@ -191,7 +199,7 @@ export class Round {
       for (let ms = 0; ms < HEALTHY_MS_MAX && !isHealthy(run.world); ms += SERVER_POLL_MS) await skip(SERVER_POLL_MS);
     }
     if (this.begun !== null) await this.noteProblem(this.begun.then((end) => end?.()));
-    await this.awaitClients(sleep);
+    await this.awaitClients(clock);
     this.listeners.look();
     this.stop();
   }
@@ -208,12 +216,11 @@ export class Round {
   };
 
   /** Waits until, at two polls in a row, no broken connection lacks a successor and no earlier command a reply. */
-  private async awaitClients(sleep: RoundClock['sleep']): Promise<void> {
+  private async awaitClients({ sleep, reconnectMsMax = OUTAGE_RECONNECT_MS_MAX }: RoundClock): Promise<void> {
     const { run } = this;
     const isAlive = (machine: string): boolean => run.world.process(machine)?.state !== 'dead';
     const { missingConnections } = run.world.applications.traps;
-    const [limitMs, pollMs] =
-      this.outage === null ? [RECONNECT_MS_MAX, POLL_MS] : [OUTAGE_RECONNECT_MS_MAX, 5 * POLL_MS];
+    const [limitMs, pollMs] = this.outage === null ? [RECONNECT_MS_MAX, POLL_MS] : [reconnectMsMax, 5 * POLL_MS];
     for (let [ms, calm] = [0, 0]; ms < limitMs && calm < 2; ms += pollMs) {
       const polledAt = run.nowMicros;
       await sleep(pollMs);

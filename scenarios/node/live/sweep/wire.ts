@@ -4,6 +4,7 @@
  */
 import { type Bytes, ErrorReply } from '../../../../engine/index.ts';
 import { type Passage, passageLabel, patternFor } from '../../../../sim/analysis/app/traps/passage.ts';
+import type { AppConnectionTraffic } from '../../../../sim/analysis/app/appConnection.ts';
 import type { World } from '../../../../sim/run/world.ts';
 
 /** The replies to the commands of one call. */
@@ -70,12 +71,22 @@ export const wireProblem = (
   return machine === undefined ? null : { kind: 'unserved', machine };
 };
 
+/** Whether the process that has accepted the connection still runs. */
+export const isLive = (world: World, { server, openedAt }: AppConnectionTraffic): boolean => {
+  const process = world.process(server ?? '');
+  return process?.state === 'running' && process.startedAt <= openedAt;
+};
+
 /** A machine's subscriptions, or its connections that wait in a blocking command. */
 export interface Listeners {
   readonly machine: string;
   readonly kind: 'subscription' | 'blocking consumer';
   readonly count: number;
 }
+
+/** Says how many of the listeners have stayed away. `whose` is empty, or names their machine. */
+export const lostListenersText = ({ kind, count }: Listeners, found: number, whose: string): string =>
+  `${count === 1 ? `the ${kind}` : `${count - found} of ${count} ${kind}s`}${whose} did not return`;
 
 /** The most listeners of each machine and kind that have been seen at one time. */
 export class ListenerCounts {
@@ -100,10 +111,7 @@ export class ListenerCounts {
   look(): void {
     const { world } = this;
     for (const { name: machine, traffic } of world.applications.runs) {
-      const live = traffic.openConnections().filter(({ server, openedAt }) => {
-        const process = world.process(server ?? '');
-        return process?.state === 'running' && process.startedAt <= openedAt;
-      });
+      const live = traffic.openConnections().filter((one) => isLive(world, one));
       const blocked = live.filter((one) =>
         one.pending().some(({ isBlocking, name }) => isBlocking && !name.startsWith('wait')),
       );

@@ -110,7 +110,7 @@ export const failureKindOf = (
     acceptance,
     unrecovered,
     advice: hasInjected ? adviceLines(result.sweep.clients?.stuck ?? []) : [],
-    calls: round?.outageSteps?.lines ?? [],
+    calls: round?.outageSteps?.lines.map(([javaScript]) => javaScript) ?? [],
     isRecovery: result.failure?.isRecovery === true,
     isRecorded: result.runner.hasRecorded,
     error,

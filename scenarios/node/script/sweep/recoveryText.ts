@@ -1,6 +1,6 @@
 /** Says what has stayed broken after a fault, and why the recovery of a test is checked only in part or not at all. */
 import { messageShape } from '../../live/sweep/acceptance.ts';
-import { counted } from '../../live/sweep/sweepText.ts';
+import { lostListenersText } from '../../live/sweep/wire.ts';
 import { summaryOf } from '../failures/failureText.ts';
 import { BODY_MACHINE } from '../tasks.ts';
 import type { Baseline, CallProblem, RecoveryProblem, Unrecovered } from './recoveryCheck.ts';
@@ -22,12 +22,8 @@ const problemText = (problem: RecoveryProblem, run: Redacting): string => {
       return `got ${problem.code} for ${problem.command}`;
     case 'unserved':
       return `ended without a successful command${ofMachine(problem.machine)}`;
-    case 'listeners': {
-      const { wanted, found } = problem;
-      const which =
-        wanted.count === 1 ? `the ${wanted.kind}` : `${wanted.count - found} of ${counted(wanted.count, wanted.kind)}`;
-      return `${which}${ofMachine(wanted.machine)} did not return`;
-    }
+    case 'listeners':
+      return lostListenersText(problem.wanted, problem.found, ofMachine(problem.wanted.machine));
   }
 };
 

@@ -195,7 +195,7 @@ export class CommandTraps implements UserCommands {
     return this.traps.size + this.observers.size === 0;
   }
 
-  private subjectOf({ name, argv }: SentCommand): Subject {
+  subjectOf({ name, argv }: SentCommand): Subject {
     // The subcommand takes the place of a key, as in `SCRIPT LOAD`.
     const keys =
       name === 'script' ? argv.slice(1, 2).map((word) => word.toUpperCase() as Bytes) : this.keys.keysOf(argv);
