@@ -167,6 +167,12 @@ const PROVOCATIONS: Readonly<Record<string, Program>> = {
     around: 'contextlib.ExitStack() as stack',
     block: 'client.set(key, 1); stack.enter_context(running(repeating(lambda: (client.get("a"), time.sleep(0.02)))))',
   },
+  long_job: {
+    setUp:
+      'job = threading.Thread(target=lambda c=connect(faultline): [time.sleep(0.1) or quietly(lambda: c.get("a")) for _ in range(40)])',
+    block: 'client.set(key, 1); job.start()',
+    check: 'job.is_alive() and job.join()',
+  },
   lost_load: { block: 'client.register_script(SCRIPT)([key])' },
 };
 
@@ -244,7 +250,7 @@ if (hasToolchain(PYTEST)) {
   });
 
   test.each(Object.entries(PROVOCATIONS))('the correct program %s passes every fault', nightly, async (name, one) => {
-    expect((await run([testOf(name, 'standalone', one, 'lengths=[0.05]')])).output).toMatch(/= 1 passed/);
+    expect((await run([testOf(name, 'standalone', one, 'lengths=[0.05], repeats=2')])).output).toMatch(/= 1 passed/);
   });
 
   test('a sweep of a cluster says that its outages can miss keys that change', nightly, async () => {

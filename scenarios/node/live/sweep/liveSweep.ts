@@ -146,6 +146,7 @@ export class LiveSweep {
     if (current === null || current.hasEnded) throw new LiveError(said`no round of a sweep is running`);
     current.hasEnded = true;
     const { round, clock, wire } = current;
+    if (this.hasBackgroundWork) await wire.awaitHit();
     await round.finish(clock);
     if (round.isUnhit)
       throw new LiveError(
@@ -192,6 +193,11 @@ export class LiveSweep {
     this.current = null;
   }
 
+  private get hasBackgroundWork(): boolean {
+    const { listeners = [], periodic = new Map() } = this.clean?.background ?? {};
+    return listeners.length + periodic.size > 0;
+  }
+
   private open(fault: Trial | null): CurrentRound {
     const { live } = this;
     const { run } = live;
@@ -207,8 +213,7 @@ export class LiveSweep {
     // Skipping no time brings the run up to the real clock, and rejects if the deployment has stopped.
     const sleep = (ms: number): Promise<void> => delay(ms).then(() => skip(0));
     // A client at work could sleep through a restart that is skipped.
-    const { listeners = [], periodic = new Map() } = this.clean?.background ?? {};
-    const isFelt = fault?.fault === 'restarted' && (!fault.isBefore || listeners.length + periodic.size > 0);
+    const isFelt = fault?.fault === 'restarted' && (!fault.isBefore || this.hasBackgroundWork);
     const clock: RoundClock = {
       sleep,
       skip: isFelt ? sleep : skip,
@@ -224,6 +229,7 @@ export class LiveSweep {
     const { fault, primary, isBefore } = outage;
     const background = this.clean?.background ?? null;
     await round.begin(clock);
+    wire.noteOutage();
     if (round.whyVoid !== null) {
       // The tested code still runs, and would wait for a paused primary without end.
       if (round.world.process(primary)?.state === 'paused')

@@ -65,6 +65,8 @@ export class WireCheck {
   private readonly atStart: ListenerCounts;
   /** The connections that were open when the round ended. A test may close them before the check. */
   private kept: ReadonlySet<AppConnectionTraffic> = new Set();
+  /** How many passages came before the outage. */
+  private beforeOutage = 0;
   /** What has not returned in time. */
   private missing: string | null = null;
 
@@ -84,7 +86,8 @@ export class WireCheck {
   async learn(trials: readonly Trial[], isSuspended: boolean, readers: number): Promise<Background> {
     const { round, clock, passages } = this;
     const windows: Replies[] = [];
-    while (!isSuspended && windows.length < WINDOWS && windows.at(-1)?.served.size !== 0) {
+    const count = isSuspended ? 0 : WINDOWS;
+    while (windows.length < count && windows.at(-1)?.served.size !== 0) {
       const from = passages.length;
       await clock.sleep(WINDOW_MS);
       windows.push(repliesIn(passages.slice(from)));
@@ -105,6 +108,16 @@ export class WireCheck {
       errors: new Set(),
       remark: remarkOf(trials, listeners.length + periodic.size > 0, unjudged),
     };
+  }
+
+  /** Call it when the outage has begun. */
+  noteOutage(): void {
+    this.beforeOutage = this.passages.length;
+  }
+
+  /** Waits for the command of the round's fault, which background work may send later than in the first round. */
+  awaitHit(): Promise<void> {
+    return this.until(() => !this.round.isUnhit);
   }
 
   /** Waits for the listeners that the round began with, and resolves to whether they have returned. */
@@ -166,7 +179,9 @@ export class WireCheck {
   ): Promise<boolean> {
     const { round, passages } = this;
     const wanted = usual.map((one) => ({ ...one, count: Math.min(one.count, had.countOf(one)) }));
-    const [back, from] = [new ListenerCounts(round.world), passages.length];
+    const back = new ListenerCounts(round.world);
+    // Any success since the fault counts, since a long job may have finished by now.
+    const from = Math.max(this.beforeOutage, passages.findLastIndex((one) => round.isHit(one)) + 1);
     const whose = (machine: string): string => (round.world.applications.outside.length > 1 ? ` of '${machine}'` : '');
     const missing = (): string | null => {
       back.look();
@@ -178,10 +193,14 @@ export class WireCheck {
           return `${[...patterns].toSorted()[0]}${whose(machine)} did not succeed again`;
       return null;
     };
-    for (const endMs = performance.now() + this.timeoutMs; missing() !== null && performance.now() < endMs;)
-      await this.clock.sleep(POLL_MS);
+    await this.until(() => missing() === null);
     const problem = missing();
     this.missing ??= problem;
     return problem === null;
+  }
+
+  private async until(isMet: () => boolean): Promise<void> {
+    const endMs = performance.now() + this.timeoutMs;
+    while (!isMet() && performance.now() < endMs) await this.clock.sleep(POLL_MS);
   }
 }
