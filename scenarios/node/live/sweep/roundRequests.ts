@@ -14,7 +14,7 @@ export const LIVE_FAULTS: readonly CommandFault[] = ['requestLost', 'replyLost',
 const KINDS: readonly SweepFault[] = [...LIVE_FAULTS, ...OUTAGE_NAMES];
 const COUNT_MAX = 1_000_000;
 
-const ACCEPTED_FAULT = object<AcceptedFault>(
+const ACCEPTED_FAULT = object<Pick<AcceptedFault, 'fault' | 'at'>>(
   'AcceptedFault',
   'the faults at which the caller accepts a failure',
   {
