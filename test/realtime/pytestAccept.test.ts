@@ -25,6 +25,11 @@ const FAILURES: Failures = {
   test_teardown: ['its teardown raised ZeroDivisionError', REFUSED],
   test_subtest: [REFUSED],
   test_thread: ['on the thread'],
+  test_script_and_length: [
+    'fails with 2 faults. It accepts 1 other failure.',
+    '"at": "EVAL k", "script": "06d3d9", "error"',
+    '"at": "EVAL k", "script": "e0e1f9", "from_seconds": 0.3, "error"',
+  ],
   test_many: ['fails with 9 faults, in 8 ways', '5. replyLost at INCRBY e', '.5.json', 'Not shown: 3 more.', '.txt'],
   'TestUnittest.test_cleanup': ['in the cleanup', REFUSED],
   'TestUnittest.test_reported': ['AssertionError: 2 != 1', '"at": "INCRBY b"'],

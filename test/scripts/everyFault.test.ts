@@ -294,7 +294,7 @@ describe('what fails a sweep', () => {
     ],
     [
       'a flood',
-      /floods the server: 2,010 commands were sent within a second.*1\. replyLost at SET lock/s,
+      /floods the server: at least 2,000 commands were sent within a second.*1\. replyLost at SET lock/s,
       (sim) => {
         const redis = io(sim);
         return sim.everyFault(async () => {
@@ -304,7 +304,7 @@ describe('what fails a sweep', () => {
     ],
     [
       'a client that reconnects without a pause',
-      /floods the server: 1,050 connection attempts failed within a second.*1\. restarted for 8 s/s,
+      /floods the server: at least 1,000 connection attempts failed within a second.*1\. restarted for 8 s/s,
       async (sim) => {
         const redis = io(sim, { maxRetriesPerRequest: null });
         await redis.ping();

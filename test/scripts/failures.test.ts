@@ -1,6 +1,7 @@
 /** Tests which conditions make `simulate` fail, and the contents of its error. */
 import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
+import { type Socket, connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
@@ -351,4 +352,15 @@ test("a folder of failures that cannot be written does not replace the test's er
   writeFileSync(join(saveTo, 'file'), '');
   const { message } = await failureOf(() => expect.fail('the stock is wrong'), { saveTo: join(saveTo, 'file') });
   expect(message).toMatch(/^the stock is wrong.*The recording was not saved: .*not a writable directory/s);
+});
+
+test('a client of an earlier run that retries each error at once fails the test, instead of hanging it', async () => {
+  let socket: Socket | undefined;
+  const body: Body = async (sim) => {
+    const ask = () => void socket?.write('*1\r\n$4\r\nPING\r\n');
+    socket ??= connect(sim.node('n1').port, 'n1').on('data', (reply) => String(reply).startsWith('-') && ask());
+    ask();
+    await sim.sleep(100);
+  };
+  expect((await failureOf(body, { seeds: 2 })).message).toMatch(/^this client works only in the run of simulate/);
 });

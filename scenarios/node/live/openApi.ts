@@ -96,6 +96,8 @@ const REPLIES: Readonly<Record<ControlRoute['returns'] | 'Event' | 'Server' | 'E
           coveredBy: listOf(typed('integer', 'the index of an entry of `accept` that covers the fault')),
           at: typed('string', 'the narrowest `at` that covers it'),
           atAnyId: typed('string', 'the same with `*` for the IDs in its key'),
+          script: typed(['string', 'null'], 'the `script` that tells it from the other scripts at `at`'),
+          shortestMs: typed(['integer', 'null'], 'the shortest length with which its kind is tried'),
         }),
         {
           ...having({

@@ -3,10 +3,14 @@
  * after the run get an error reply. Not replying would hang the test, and closing the connection would make the client
  * reconnect.
  */
-import { ProtocolError } from '../../../engine/core/errors.ts';
+import { ProtocolError, ScenarioError } from '../../../engine/core/errors.ts';
 import { type Bytes, type Connection, type ConnectionHandlers, ReplyDecoder, bytes } from '../../../engine/index.ts';
 import { OF_ANOTHER_RUN } from './borrowing.ts';
+import { currentProcess } from './context.ts';
 import type { ScriptProcess } from './scriptProcess.ts';
+
+/** A client that retries each error at once would never let the event loop continue, so it gets no further replies. */
+const REJECTIONS_MAX = 1000;
 
 export const outlivingConnection = (
   { loop, realm }: ScriptProcess,
@@ -16,7 +20,12 @@ export const outlivingConnection = (
   const commands = new ReplyDecoder();
   const reply = (line: string): void => realm.tick(() => handlers.onData(bytes(`${line}\r\n`)));
   const close = (): void => realm.tick(() => handlers.onClose(null));
+  let rejections = 0;
+  /** The process of a later run that has used the connection. */
+  let user: ScriptProcess | undefined;
   const reject = (chunk: Bytes): void => {
+    if (currentProcess()?.loop.state === 'running') user = currentProcess();
+    if (++rejections > REJECTIONS_MAX) return void user?.loop.fail(new ScenarioError(OF_ANOTHER_RUN));
     commands.push(chunk);
     try {
       // A test's cleanup hook may still send QUIT.

@@ -143,6 +143,18 @@ def test_long_values(faultline):
         assert list(range(100 * (count - 1))) == [], "mine"
 
 
+def test_script_and_length(faultline):
+    """The first script fails with both delays, and the second with the longer one."""
+    known = {"fault": "delayed", "at": "EVAL k", "script": "06d3d9", "from_seconds": 0.3, "reason": "known"}
+    client = connect(faultline)
+    for fault in faultline.every_fault(kinds=["delayed"], lengths=[0.1, 0.3], accept=[known]):
+        with fault:
+            client.eval("return 0", 1, "k")
+            client.eval("return 1", 1, "k")
+        if fault.kind and (fault._planned["script"] == "06d3d9" or fault._planned["forMs"] == 300):
+            raise ValueError("late")
+
+
 def test_many(faultline):
     for _, count in rounds(faultline, [], [*"abcdefg", "item:1", "item:2"]):
         assert count == 1

@@ -1,6 +1,7 @@
 """The entries of the option `accept`: their type, their validation, and what each has met in a sweep."""
 
 import json
+import math
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
@@ -9,6 +10,8 @@ from typing import TypedDict
 from .command import FaultlineError
 
 OUTAGES = ("restarted", "resetTwice", "demoted", "silent", "resharded")
+
+_KEYS = ("fault", "at", "script", "from_seconds", "error", "reason")
 
 
 class _Required(TypedDict):
@@ -20,6 +23,8 @@ class Accept(_Required, total=False):
     """A failure that `every_fault` accepts. `at` is a pattern of `at_command`; `error` is searched in the message."""
 
     at: str
+    script: str
+    from_seconds: float
     error: str | re.Pattern[str]
 
 
@@ -37,6 +42,8 @@ class Entry:
     at: str | None
     error: re.Pattern[str] | None
     reason: str
+    place: dict[str, object]
+    """The entry as `/sweep/begin` takes it."""
     is_used: bool = False
     has_passed: bool = False
     other_errors: list[str] = field(default_factory=list)
@@ -57,9 +64,12 @@ def _entry(name: str, given: object) -> Entry:
     if not isinstance(given, Mapping):
         raise FaultlineError(f"every_fault: {name} must be a dict with `fault` and `reason`")
     for key, value in given.items():
-        if key not in ("fault", "at", "error", "reason"):
-            raise FaultlineError(f"every_fault: {name} has the unknown key {key!r}; use fault, at, error and reason")
-        if not isinstance(value.pattern if key == "error" and isinstance(value, re.Pattern) else value, str):
+        if key not in _KEYS:
+            raise FaultlineError(f"every_fault: {name} has the unknown key {key!r}; use {', '.join(_KEYS)}")
+        if key == "from_seconds":
+            if not isinstance(value, (int, float)) or not 0 < value < math.inf:
+                raise FaultlineError(f"every_fault: {name}.{key} must be a positive number, not {value!r}")
+        elif not isinstance(value.pattern if key == "error" and isinstance(value, re.Pattern) else value, str):
             raise FaultlineError(f"every_fault: {name}.{key} must be a string, not {value!r}")
     if "fault" not in given:
         raise FaultlineError(f"every_fault: {name} needs a `fault`, such as 'replyLost'")
@@ -71,7 +81,10 @@ def _entry(name: str, given: object) -> Entry:
         error = re.compile(given["error"]) if "error" in given else None
     except re.error as problem:
         raise FaultlineError(f"every_fault: {name}.error is not a regular expression: {problem}") from None
-    return Entry(name, given["fault"], given.get("at"), error, given["reason"].strip())
+    place = {key: given[key] for key in ("fault", "at", "script") if key in given}
+    if "from_seconds" in given:
+        place["fromMs"] = round(given["from_seconds"] * 1000)
+    return Entry(name, given["fault"], given.get("at"), error, given["reason"].strip(), place)
 
 
 def entries_of(accept: Iterable[Accept]) -> list[Entry]:

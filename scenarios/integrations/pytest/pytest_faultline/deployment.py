@@ -160,7 +160,7 @@ class Faultline:
             "kinds": _KINDS if kinds is None else [kinds] if isinstance(kinds, str) else list(kinds),
             "lengthsMs": None if lengths is None else [_ms(seconds) for seconds in lengths],
             "repeats": _REPEATS_MAX if repeats is None else repeats,
-            "accept": [{"fault": one.fault, **({} if one.at is None else {"at": one.at})} for one in entries] or None,
+            "accept": [one.place for one in entries] or None,
             "recovery": recovery,
             "timeoutMs": _ms(timeout),
             "suspended": is_in_event_loop(),

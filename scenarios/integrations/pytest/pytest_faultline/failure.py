@@ -24,4 +24,4 @@ class Failure:
     @property
     def likeness(self) -> tuple[object, ...]:
         """Equal for failures that are listed once."""
-        return *(self.planned.get(name) for name in ("kind", "pattern", "atAnyId")), self.place, self.pattern
+        return *(self.planned.get(name) for name in ("kind", "pattern", "atAnyId", "script")), self.place, self.pattern

@@ -18,8 +18,16 @@ _RECOVERY = "Only an entry whose `error` matches accepts a failed recovery. `rec
 def _block(number: int, alike: list[Failure], start: Path) -> str:
     first = alike[0]
     at = first.planned.get("at" if len({one.planned.get("at") for one in alike}) == 1 else "atAnyId")
-    values = {"fault": first.planned["kind"], "at": at, "error": first.pattern, "reason": ""}
-    entry = ", ".join(f'"{key}": {quoted(value)}' for key, value in values.items() if value is not None)
+    from_ms = min(one.planned["forMs"] or 0 for one in alike)
+    values = {
+        "fault": quoted(first.planned["kind"]),
+        "at": at and quoted(at),
+        "script": first.planned.get("script") and quoted(first.planned["script"]),
+        "from_seconds": from_ms > (first.planned.get("shortestMs") or from_ms) and f"{from_ms / 1000:g}",
+        "error": quoted(first.pattern),
+        "reason": quoted(""),
+    }
+    entry = ", ".join(f'"{key}": {value}' for key, value in values.items() if value)
     lines = [
         *first.story[:1],
         f"{os.path.relpath(first.place[0], start)}:{first.place[1]}: {first.message}",

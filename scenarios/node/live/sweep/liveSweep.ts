@@ -9,7 +9,7 @@ import { said } from '../../../../engine/core/said.ts';
 import type { InteractiveRun } from '../../../../sim/index.ts';
 import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
 import { LiveError } from '../waits.ts';
-import { type AcceptedFault, covers, narrowestAt } from './acceptance.ts';
+import { type AcceptedFault, covers, narrowestAt, narrowestFault } from './acceptance.ts';
 import { refusalsIn } from './errorReplies.ts';
 import { type HangUp, HangWatch } from './hangWatch.ts';
 import type { RoundClock } from './outageSteps.ts';
@@ -48,6 +48,10 @@ export interface RoundFault extends Omit<RoundOutage, 'kind'> {
   /** The narrowest `at` that covers it, and the one that has `*` for the IDs in its key. */
   readonly at: string;
   readonly atAnyId: string;
+  /** The `script` that tells it from the other scripts at `at`, or null if it needs none. */
+  readonly script: string | null;
+  /** The shortest length with which its kind is tried, or null. */
+  readonly shortestMs: number | null;
 }
 
 export interface RoundOutage {
@@ -296,5 +300,7 @@ const describeFault = (
     coveredBy: coveringIndexes(accept, planned),
     at: narrowestAt([planned], all),
     atAnyId: narrowestAt([planned], []),
+    script: narrowestFault([planned], all).script ?? null,
+    shortestMs: forMs && Math.min(...all.flatMap((one) => one.forMs ?? [])),
   };
 };

@@ -1,5 +1,8 @@
 /** Lists the outages that apply to each group of servers that a round without a fault has used. */
 import { groupBy } from '../../../../sim/base/groupBy.ts';
+import { directiveOf } from '../../../../sim/model/topology/topology.ts';
+import type { World } from '../../../../sim/run/world.ts';
+import { isShape } from '../../../authoring/shapes.ts';
 import type { PlannedOutage } from './outages.ts';
 import type { Round } from './round.ts';
 
@@ -35,3 +38,10 @@ export const planOutages = ({ world, own }: Round): readonly PlannedOutage[] => 
     ];
   });
 };
+
+/** Returns the primaries of the user's own deployment that `restarted` makes save, although they are set not to. */
+export const unpersistedIn = ({ scenario: { topology } }: World, outages: readonly PlannedOutage[]): readonly string[] =>
+  topology.processes
+    .filter(({ name }) => !isShape(topology.name) && outages.some((one) => one.fault === 'restarted' && one.primary === name))
+    .filter((spec) => directiveOf(spec, 'save')?.join('') === '' && directiveOf(spec, 'appendonly')?.[0] !== 'yes')
+    .map(({ name }) => name);

@@ -14,12 +14,14 @@ export const LIVE_FAULTS: readonly CommandFault[] = ['requestLost', 'replyLost',
 const KINDS: readonly SweepFault[] = [...LIVE_FAULTS, ...OUTAGE_NAMES];
 const COUNT_MAX = 1_000_000;
 
-const ACCEPTED_FAULT = object<Pick<AcceptedFault, 'fault' | 'at'>>(
+const ACCEPTED_FAULT = object<AcceptedFault>(
   'AcceptedFault',
   'the faults at which the caller accepts a failure',
   {
     fault: needed(text('the fault', KINDS)),
     at: text('a pattern of its command, such as `SET order:*` (default: any command); an outage takes none'),
+    script: text("the start of the SHA-1 of its command's Lua script (default: any)"),
+    fromMs: whole('ms', 'the shortest delay or restart (default: any)', { min: 1, max: 60 * MS_PER_MINUTE }),
   },
   (entry, context) => {
     const problem = entry.at === undefined ? null : patternFormProblem(entry.at);

@@ -17,7 +17,7 @@ import { patternFormProblem } from '../../../../sim/world/client/commands/comman
 import { integer, oneOfNames, predicateField } from '../../../authoring/checkOptions.ts';
 import { commandContent } from './commandContent.ts';
 import { OUTAGE_NAMES, type Outage, type PlannedOutage } from './outages.ts';
-import { planOutages } from './planOutages.ts';
+import { planOutages, unpersistedIn } from './planOutages.ts';
 import { type AimedFault, type Round, countedFor } from './round.ts';
 
 /** A kind of fault that `sim.everyFault` tries. */
@@ -86,7 +86,7 @@ const ACCEPTED_FAILURE = generated('', (value, path) => {
   readAs(KIND, fault, `${path}.fault`);
   readAs(REASON, reason, `${path}.reason`);
   if (at !== undefined && OUTAGE_NAMES.some((name) => name === fault))
-    throw new ScenarioError(said`${path}.at: ${fault} is an outage, which begins at no command; remove at`);
+    throw new ScenarioError(said`${`${path}.at`}: ${said`${fault} is an outage, which begins at no command; remove at`}`);
   return value;
 });
 
@@ -138,6 +138,8 @@ export type Trial = PlannedFault | PlannedOutage;
 export interface SweepPlan {
   readonly faults: readonly PlannedFault[];
   readonly outages: readonly PlannedOutage[];
+  /** The primaries that keep their data in a restart only because the sweep makes them save. */
+  readonly unpersisted: readonly string[];
   /** The number of commands that were sent or answered. */
   readonly seen: number;
   /** The wanted kinds of fault that apply nowhere. `resharded` counts only if it was asked for. */
@@ -250,5 +252,5 @@ export const planSweep = (round: Round, options: EveryFaultOptions, targets: Swe
     (kind) => [...all, ...outages].every(({ fault }) => fault !== kind) && (kind !== 'resharded' || kinds !== KINDS),
   );
   const [faults, taken] = [all.filter((one) => !isTaken(one)), all.filter(isTaken)];
-  return { faults, outages, untried, seen: commands.length, repeats: leftOut, taken };
+  return { faults, outages, unpersisted: unpersistedIn(round.world, outages), untried, seen: commands.length, repeats: leftOut, taken };
 };

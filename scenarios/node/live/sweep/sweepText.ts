@@ -182,7 +182,10 @@ export const untriedSentence = (plans: readonly SweepPlan[]): string => {
         'and',
       )} (${same.length === 1 ? 'needs' : 'need'} ${same[0][1]})`,
   );
-  return untried.length === 0 ? '' : `Not tried: ${parts.join(', ')}.`;
+  const unpersisted = [...new Set(plans.flatMap((plan) => plan.unpersisted))];
+  if (unpersisted.length > 0)
+    parts.push(`a restart that loses the data (nothing is persisted on ${listText(unpersisted, 'and')})`);
+  return parts.length === 0 ? '' : `Not tried: ${parts.join(', ')}.`;
 };
 
 export const atCommands = (trials: readonly Trial[]): readonly PlannedFault[] =>

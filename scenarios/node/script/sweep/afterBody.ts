@@ -15,12 +15,12 @@ import { messageOf } from '../errorText.ts';
 import { type EventLoop, PHASE, type ScriptFailure } from '../eventLoop.ts';
 import { summaryOf } from '../failures/failureText.ts';
 import type { RunnerState } from '../testRunner/runnerState.ts';
-import { type Baseline, RecoveryCheck, type RecoveryProblem, type RepeatedFunction } from './recoveryCheck.ts';
+import { type UsualRecovery, RecoveryCheck, type RecoveryProblem, type RepeatedFunction } from './recoveryCheck.ts';
 import { baselineSentence, brokenSentence, isUsable, uncheckedSentence } from './recoveryText.ts';
 
 /** The run with a fault whose recovery is to be checked. */
 export interface FaultedRun {
-  readonly baseline: Baseline;
+  readonly baseline: UsualRecovery;
   /** An error whose stack leads to the call of `sim.everyFault`. */
   readonly origin: Error;
   readonly listeners: ListenerCounts;
@@ -47,7 +47,7 @@ const loopClock = (loop: EventLoop): RoundClock => {
 
 export class AfterBody {
   /** What the run without a fault has learned, unless there is nothing to compare. */
-  baseline: Baseline | null = null;
+  baseline: UsualRecovery | null = null;
   failure: RecoveryFailure | null = null;
   /** What the line of a pass must add, or ''. */
   remark = '';

@@ -30,7 +30,7 @@ import { AfterBody, type FaultedRun } from './afterBody.ts';
 import { watchClientFailures } from './clientFailures.ts';
 import { ClientWatch } from './clientWatch.ts';
 import { type UsualTraffic, Floods } from './floods.ts';
-import type { Baseline, RepeatedFunction } from './recoveryCheck.ts';
+import type { UsualRecovery, RepeatedFunction } from './recoveryCheck.ts';
 import { periodText, uncheckedSentence } from './recoveryText.ts';
 
 /** The fault of a run, and the call of `sim.everyFault` that it belongs to. */
@@ -38,7 +38,7 @@ export interface SweepTarget {
   readonly call: SweptCall;
   readonly fault: Trial;
   /** What later calls do without a fault, or null if the recovery is not checked. */
-  readonly baseline: Baseline | null;
+  readonly baseline: UsualRecovery | null;
 }
 
 /** The calls of `sim.everyFault` that a dry run skips. */

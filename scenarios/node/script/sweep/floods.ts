@@ -45,8 +45,9 @@ export class Floods {
     const most = (name: keyof UsualTraffic): number => Math.max(0, ...(usual ?? []).map((one) => one[name]));
     const commandsMax = usual === null ? DRY_FLOOD_COMMANDS : FLOOD_COMMANDS + FLOOD_FACTOR * most('commands');
     const attemptsMax = FLOOD_ATTEMPTS + ATTEMPTS_PER_CONNECTION * most('connections');
+    // The limits vary with the seed, so the messages leave them out: `accept` must match them in each.
     this.count((count) => {
-      if (count === commandsMax) this.end(who, `${counted(commandsMax, 'command')} were sent`);
+      if (count === commandsMax) this.end(who, `at least ${counted(FLOOD_COMMANDS, 'command')} were sent`);
     });
     const { run, connections, watchers } = this.loop;
     let second = { fromMicros: run.nowMicros, failed: connections.failed };
@@ -54,7 +55,7 @@ export class Floods {
       if (run.nowMicros - second.fromMicros > MICROS_PER_SECOND)
         second = { fromMicros: run.nowMicros, failed: connections.failed };
       if (!this.hasEnded && connections.failed - second.failed >= attemptsMax)
-        this.end(who, `${counted(attemptsMax, 'connection attempt')} failed`);
+        this.end(who, `at least ${counted(FLOOD_ATTEMPTS, 'connection attempt')} failed`);
     });
   }
 

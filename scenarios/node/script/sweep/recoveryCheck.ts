@@ -53,7 +53,7 @@ interface UsualCall extends UsualReplies {
   readonly expiring: string | undefined;
 }
 
-export interface Baseline {
+export interface UsualRecovery {
   /** By the position of the function's call. */
   readonly calls: ReadonlyMap<number, UsualCall>;
   readonly listeners: readonly Listeners[];
@@ -90,7 +90,7 @@ export class RecoveryCheck {
   }
 
   /** The longest time that `learn` or `check` takes. */
-  limitMs(baseline: Baseline | null): number {
+  limitMs(baseline: UsualRecovery | null): number {
     const usualMs = this.functions.map(({ index, tookMs }) => baseline?.calls.get(index)?.tookMs ?? tookMs);
     return GAPS_MS.length * usualMs.reduce((sum, ms) => sum + 2 * ms + Math.max(...GAPS_MS), LEARNED_CALL_MS);
   }
@@ -104,7 +104,7 @@ export class RecoveryCheck {
     return escaped === 'uncaught' ? isAssertion(error) : escaped === 'task' || !(error instanceof ScenarioError);
   }
 
-  async learn(): Promise<Baseline> {
+  async learn(): Promise<UsualRecovery> {
     const { steps, functions } = this;
     const later = new Map(functions.map(({ index }) => [index, [] as LaterCall[]]));
     for (let count = 0; count < LEARNED_CALLS; count++)
@@ -122,7 +122,7 @@ export class RecoveryCheck {
   }
 
   /** `had` counts the listeners that this run has had, and `killed` is the machine whose process the fault has killed. */
-  async check(baseline: Baseline, had: ListenerCounts, killed: string | null): Promise<Recovery> {
+  async check(baseline: UsualRecovery, had: ListenerCounts, killed: string | null): Promise<Recovery> {
     const { steps } = this;
     const wanted = baseline.listeners
       .filter(({ machine }) => machine !== killed)

@@ -3,7 +3,7 @@ import { messageShape } from '../../live/sweep/acceptance.ts';
 import { lostListenersText } from '../../live/sweep/wire.ts';
 import { summaryOf } from '../failures/failureText.ts';
 import { BODY_MACHINE } from '../tasks.ts';
-import type { Baseline, CallProblem, RecoveryProblem, Unrecovered } from './recoveryCheck.ts';
+import type { UsualRecovery, CallProblem, RecoveryProblem, Unrecovered } from './recoveryCheck.ts';
 
 type Redacting = Parameters<typeof summaryOf>[1];
 
@@ -50,11 +50,11 @@ const laterCallText = (problem: CallProblem, run: Redacting): string =>
     : `a later call fails even without a fault (${summaryOf(problem.reason, run, REASON_LENGTH_MAX)})`;
 
 /** Whether the run without a fault has shown anything that a run with a fault can be compared with. */
-export const isUsable = ({ calls, listeners }: Baseline): boolean =>
+export const isUsable = ({ calls, listeners }: UsualRecovery): boolean =>
   listeners.length > 0 || [...calls.values()].some(({ problem, served }) => problem === null || served.size > 0);
 
 /** Says what the check cannot judge, or returns ''. */
-export const baselineSentence = (baseline: Baseline, run: Redacting): string => {
+export const baselineSentence = (baseline: UsualRecovery, run: Redacting): string => {
   const problem = [...baseline.calls.values()].find((usual) => usual.problem !== null)?.problem;
   if (!problem) return '';
   return isUsable(baseline)
