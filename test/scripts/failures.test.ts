@@ -1,7 +1,6 @@
 /** Tests which conditions make `simulate` fail, and the contents of its error. */
 import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
-import { type Socket, connect } from 'node:net';
+import { type Socket, createConnection, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
@@ -358,7 +357,10 @@ test('a client of an earlier run that retries each error at once fails the test,
   let socket: Socket | undefined;
   const body: Body = async (sim) => {
     const ask = () => void socket?.write('*1\r\n$4\r\nPING\r\n');
-    socket ??= connect(sim.node('n1').port, 'n1').on('data', (reply) => String(reply).startsWith('-') && ask());
+    socket ??= createConnection(sim.node('n1').port, 'n1').on(
+      'data',
+      (reply) => String(reply).startsWith('-') && ask(),
+    );
     ask();
     await sim.sleep(100);
   };

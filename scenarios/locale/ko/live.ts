@@ -18,8 +18,6 @@ export const liveKorean: Readonly<Record<string, string>> = {
     '{0}번 장애가 없습니다. 번호 없는 라운드로 시작하세요',
   'the options of a sweep belong to the first round, which has neither number nor warmUp':
     '스윕의 옵션은 number와 warmUp이 없는 첫 라운드에만 쓸 수 있습니다',
-  "the start of the SHA-1 of its command's Lua script (default: any)": '명령의 Lua 스크립트 SHA-1 앞부분. 없으면 모든 스크립트',
-  'the shortest delay or restart (default: any)': '가장 짧은 지연 또는 재시작 시간. 없으면 모든 길이',
   '{0} is an outage, which begins at no command; remove at':
     '{0:은} 특정 명령에서 시작하지 않는 중단입니다. at을 지우세요',
   'no round of a sweep has ended since the last check': '마지막 검사 이후에 끝난 라운드가 없습니다',

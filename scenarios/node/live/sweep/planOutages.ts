@@ -40,8 +40,13 @@ export const planOutages = ({ world, own }: Round): readonly PlannedOutage[] => 
 };
 
 /** Returns the primaries of the user's own deployment that `restarted` makes save, although they are set not to. */
-export const unpersistedIn = ({ scenario: { topology } }: World, outages: readonly PlannedOutage[]): readonly string[] =>
+export const unpersistedIn = (
+  { scenario: { topology } }: World,
+  outages: readonly PlannedOutage[],
+): readonly string[] =>
   topology.processes
-    .filter(({ name }) => !isShape(topology.name) && outages.some((one) => one.fault === 'restarted' && one.primary === name))
+    .filter(
+      ({ name }) => !isShape(topology.name) && outages.some((one) => one.fault === 'restarted' && one.primary === name),
+    )
     .filter((spec) => directiveOf(spec, 'save')?.join('') === '' && directiveOf(spec, 'appendonly')?.[0] !== 'yes')
     .map(({ name }) => name);

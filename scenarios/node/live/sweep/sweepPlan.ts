@@ -86,7 +86,9 @@ const ACCEPTED_FAILURE = generated('', (value, path) => {
   readAs(KIND, fault, `${path}.fault`);
   readAs(REASON, reason, `${path}.reason`);
   if (at !== undefined && OUTAGE_NAMES.some((name) => name === fault))
-    throw new ScenarioError(said`${`${path}.at`}: ${said`${fault} is an outage, which begins at no command; remove at`}`);
+    throw new ScenarioError(
+      said`${`${path}.at`}: ${said`${fault} is an outage, which begins at no command; remove at`}`,
+    );
   return value;
 });
 
@@ -252,5 +254,13 @@ export const planSweep = (round: Round, options: EveryFaultOptions, targets: Swe
     (kind) => [...all, ...outages].every(({ fault }) => fault !== kind) && (kind !== 'resharded' || kinds !== KINDS),
   );
   const [faults, taken] = [all.filter((one) => !isTaken(one)), all.filter(isTaken)];
-  return { faults, outages, unpersisted: unpersistedIn(round.world, outages), untried, seen: commands.length, repeats: leftOut, taken };
+  return {
+    faults,
+    outages,
+    unpersisted: unpersistedIn(round.world, outages),
+    untried,
+    seen: commands.length,
+    repeats: leftOut,
+    taken,
+  };
 };
