@@ -236,7 +236,7 @@ describe('invalid plans', () => {
     ],
     [
       { when: at, do: 'kill', target: 'redis-main', with: { signal: 9 } },
-      "plan[0].with: no parameter of 'kill' named 'signal'; none is available",
+      "plan[0].with: no parameter of 'kill' named 'signal'; did you mean silently? Available: silently",
     ],
     [{ when: at, do: 'slow', target: 'redis-main', with: { times: 'ten' } }, 'plan[0].with.times: must be a number'],
     [{ when: at, do: 'clog', with: { delayMs: 5 } }, "plan[0]: 'clog' requires a target or with.from"],
