@@ -108,6 +108,16 @@ describe('the state after an outage', () => {
     ]);
   });
 
+  test("a cluster's client hangs on a silent node to which it had not yet connected", async () => {
+    const body: Body = async (sim) => {
+      const redis = connect(sim, 'cluster', {});
+      await new Promise((ready) => redis.once('ready', ready));
+      await sim.everyFault(() => Promise.all(['a', 'b', 'c'].map((key) => redis.get(key))), { kinds: ['silent'] });
+    };
+    const { message } = await failureOf(body, { deployment: 'cluster' });
+    expect(message).toMatch(/^Redis was healthy for 2 minutes, and the function did not settle/);
+  });
+
   test('a silent connection is not detected by keepalive', async () => {
     const { message } = await failureOf(
       async (sim) => {

@@ -253,7 +253,12 @@ export class LiveSweep {
       throw new LiveError(
         said`no command was sent, so no fault was tried; handshakes, PING and commands to sentinels do not count`,
       );
-    const outages = plan.outages.map((one) => (one.forMs === undefined ? one : { ...one, forMs: RESTART_MS }));
+    // The servers' time cannot be skipped while the caller's code runs, so a silent primary is replaced before that.
+    const outages = plan.outages.map((one) => ({
+      ...one,
+      ...(one.forMs !== undefined && { forMs: RESTART_MS }),
+      ...(one.fault === 'silent' && { isBefore: true }),
+    }));
     const trials = [...plan.faults, ...outages];
     if (trials.length === 0)
       throw new LiveError(

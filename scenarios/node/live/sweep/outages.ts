@@ -43,6 +43,8 @@ const STOPPING_MS = 150;
 /** After a promotion, the other replicas and the sentinels learn of it within this time. */
 const SPREADING_MS = 3000;
 const GOSSIP_MS = 3000;
+/** How long a silent primary still accepts connections once the function has begun. */
+const FROZEN_AFTER_CALL_MS = 1000;
 /** The pause between the steps of a slot's migration. Its keys have moved after two, and ASK is replied for two more. */
 const MIGRATION_PAUSE_MS = 500;
 
@@ -135,17 +137,23 @@ const replace = async (
     await steps.perform({ do: 'follow', with: { primary: promoted.name } }, [name], 'chores');
 };
 
-const silent: OutageScript = async (steps, { primary }, group) => {
+const silent: OutageScript = async (steps, { primary, isBefore }, group) => {
   const replicas = replicasOf(steps.world, primary);
   const promoted = (): NodeView | undefined => replicas.find(({ role }) => role === 'primary');
+  const thaw = isBefore ? null : await freezeExpiries(steps);
   steps.inject({ do: 'pause' }, [primary]);
-  return async () => {
-    await steps.until(() => promoted() !== undefined, waitLine('failover'), UNREPLACED, FAILOVER_MS_MAX);
-    const successor = promoted() as NodeView;
-    await steps.sleep(SPREADING_MS);
+  await steps.until(() => promoted() !== undefined, waitLine('failover'), UNREPLACED, FAILOVER_MS_MAX);
+  const successor = promoted() as NodeView;
+  await steps.sleep(SPREADING_MS);
+  await thaw?.();
+  // The replica returns even if the function is still running, since that may wait for it.
+  const restored = (async (): Promise<void> => {
+    if (!isBefore) await steps.clock.skip(FROZEN_AFTER_CALL_MS);
     await replace(steps, viewOf(steps.world, primary), successor, group);
     await steps.healthy();
-  };
+  })();
+  restored.catch(() => {});
+  return () => restored;
 };
 
 const resharded: OutageScript = async (steps, { key }) => {

@@ -33,7 +33,9 @@ export const planOutages = ({ world, own }: Round): readonly PlannedOutage[] => 
       { ...shared, fault: 'restarted', forMs: SHORT_RESTART_MS, isBefore: false },
       { ...shared, fault: 'restarted', forMs: LONG_RESTART_MS, isBefore: true },
       { ...shared, fault: 'resetTwice', isBefore: false },
-      ...(failsOver ? (['demoted', 'silent'] as const) : []).map((fault) => ({ ...shared, fault, isBefore: true })),
+      ...(failsOver ? [{ ...shared, fault: 'demoted', isBefore: true } as const] : []),
+      // A cluster's client may connect to a node only at its first command there, so that must still find the old one.
+      ...(failsOver ? [{ ...shared, fault: 'silent', isBefore: group.topology.cluster === undefined } as const] : []),
       ...(isSharded ? [{ ...shared, fault: 'resharded', isBefore: false } as const] : []),
     ];
   });
