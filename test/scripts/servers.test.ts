@@ -5,6 +5,8 @@ import http from 'node:http';
 import https from 'node:https';
 import net from 'node:net';
 import { tmpdir } from 'node:os';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { Redis } from 'ioredis';
@@ -202,4 +204,15 @@ describe('recordings', () => {
       await replayed(seed);
     },
   );
+});
+
+test('a garbage collection does not disturb a body that leaves responses unread', async () => {
+  setFlagsFromString('--expose-gc');
+  const collecting = setInterval(runInNewContext('gc'), 5);
+  await expect(
+    run(async (sim) => {
+      await sim.spawn('a', () => void http.createServer((_, response) => response.end('unread')).listen(80));
+      for (let count = 0; count < 3; count++) await fetch('http://a/').then(() => sim.sleep(1000));
+    }).finally(() => clearInterval(collecting)),
+  ).resolves.toBeUndefined();
 });

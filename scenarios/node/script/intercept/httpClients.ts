@@ -111,7 +111,23 @@ const interceptDispatchers = (): void => {
       });
 };
 
+/**
+ * undici cancels the body of a response that is collected unread. The collector runs at no fixed time, so whatever a
+ * script registers for finalization stays alive until its run has ended.
+ */
+const postponeFinalizers = (): void =>
+  intercept(
+    (nodeGlobal['FinalizationRegistry'] as typeof FinalizationRegistry).prototype,
+    'register',
+    ({ loop }, { args, real }) => {
+      const kept = [args[0]];
+      if (loop.state !== 'ended') loop.cleanups.push(() => kept.pop());
+      return real(...args);
+    },
+  );
+
 export const interceptHttpClients = (): void => {
+  postponeFinalizers();
   interceptAgents();
   interceptDispatchers();
 };
