@@ -159,6 +159,16 @@ describe('which outages are tried', () => {
       /Left out: restarted for 8 s, since CONFIG SET failed on n1/,
     ],
     [
+      'a data directory that each restart empties',
+      {
+        deployment: {
+          processes: [{ name: 'n1', persistentData: false, dataDirectory: { path: '/data', isLostAtRestart: true } }],
+        } as never,
+      },
+      ignore,
+      /Left out: restarted for 8 s, since n1 cannot keep its data/,
+    ],
+    [
       'a fault of the test',
       { deployment: 'replication' },
       (sim) => sim.kill('n2'),
