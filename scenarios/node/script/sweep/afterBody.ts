@@ -15,7 +15,7 @@ import { messageOf } from '../errorText.ts';
 import { type EventLoop, PHASE, type ScriptFailure } from '../eventLoop.ts';
 import { summaryOf } from '../failures/failureText.ts';
 import type { RunnerState } from '../testRunner/runnerState.ts';
-import { type UsualRecovery, RecoveryCheck, type RecoveryProblem, type RepeatedFunction } from './recoveryCheck.ts';
+import { RecoveryCheck, type RepeatedFunction, type UsualRecovery } from './recoveryCheck.ts';
 import { baselineSentence, brokenSentence, isUsable, uncheckedSentence } from './recoveryText.ts';
 
 /** The run with a fault whose recovery is to be checked. */
@@ -29,10 +29,9 @@ export interface FaultedRun {
   readonly finish: (clock: RoundClock) => Promise<boolean>;
 }
 
-/** A failed recovery. `problem` is null if an error has ended the check. */
+/** A failed recovery, or an error that has ended the check. */
 export interface RecoveryFailure extends ScriptFailure {
   readonly isRecovery: true;
-  readonly problem: RecoveryProblem | null;
   readonly atMicros: number;
 }
 
@@ -97,7 +96,7 @@ export class AfterBody {
     const recovery = await check.check(baseline, listeners, killed);
     if (recovery.problem !== null) {
       const message = brokenSentence(recovery, isHealthy(this.steps.world), this.run);
-      this.fail({ error: withFrames(new Error(message), framesOf(origin)) }, recovery.problem);
+      this.fail({ error: withFrames(new Error(message), framesOf(origin)) });
     } else if (recovery.expiring !== undefined) {
       const key = summaryOf({ message: recovery.expiring }, this.run, ERROR_LENGTH_MAX);
       this.remark = `Not judged: later calls that fail after a fault, since the expiry of ${key} can explain them.`;
@@ -112,11 +111,11 @@ export class AfterBody {
       this.remark = uncheckedSentence(`a later call ends the run (${summaryOf(error, this.run, ERROR_LENGTH_MAX)})`);
     else if (error instanceof ScenarioError && KILLED_OWNER.test(messageOf(error)))
       this.remark = 'Not judged: the recovery after killed, since the function uses a client of the killed task.';
-    else this.fail(failure, null);
+    else this.fail(failure);
     this.loop.end();
   }
 
-  private fail(failure: ScriptFailure, problem: RecoveryProblem | null): void {
-    this.failure ??= { ...failure, isRecovery: true, problem, atMicros: this.loop.run.nowMicros };
+  private fail(failure: ScriptFailure): void {
+    this.failure ??= { ...failure, isRecovery: true, atMicros: this.loop.run.nowMicros };
   }
 }
