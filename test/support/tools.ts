@@ -1,5 +1,5 @@
 /** External programs that tests use or compare Faultline with. */
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
 export type Tool =
@@ -8,6 +8,7 @@ export type Tool =
   | 'firefox-esr'
   | 'openssl'
   | 'haproxy'
+  | 'postgres'
   | 'gcc'
   | 'busybox'
   | 'envsubst'
@@ -19,15 +20,23 @@ const TOOLS: readonly Tool[] = [
   'firefox-esr',
   'openssl',
   'haproxy',
+  'postgres',
   'gcc',
   'busybox',
   'envsubst',
   'unshare',
 ];
 
-/** Finds a tool on the PATH or in /usr/sbin, where Debian installs daemons. */
+const POSTGRES = '/usr/lib/postgresql';
+/** The folders in which Debian installs daemons. */
+const DAEMONS = [
+  '/usr/sbin',
+  ...(existsSync(POSTGRES) ? readdirSync(POSTGRES) : []).map((version) => join(POSTGRES, version, 'bin')),
+];
+
+/** Finds a tool on the PATH or among the daemons. */
 export const pathOf = (tool: Tool): string | undefined =>
-  [...(process.env['PATH'] ?? '').split(delimiter), '/usr/sbin']
+  [...(process.env['PATH'] ?? '').split(delimiter), ...DAEMONS]
     .map((directory) => join(directory, tool))
     .find(existsSync);
 
@@ -35,6 +44,6 @@ const isInstalled = (tool: Tool): boolean => pathOf(tool) !== undefined;
 
 export const missingTools: readonly Tool[] = TOOLS.filter((tool) => !isInstalled(tool));
 
-/** Returns the apt-get command that installs the tools. All but two packages are named after their program. */
+/** Returns the apt-get command that installs the tools. All but three packages are named after their program. */
 export const toInstall = (tools: readonly Tool[]): string =>
-  `sudo apt-get install ${tools.join(' ').replace('envsubst', 'gettext-base').replace('unshare', 'util-linux')}`;
+  `sudo apt-get install ${tools.join(' ').replace('envsubst', 'gettext-base').replace('postgres', 'postgresql').replace('unshare', 'util-linux')}`;
