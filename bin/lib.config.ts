@@ -26,6 +26,7 @@ const ENTRIES: Readonly<Record<string, string>> = {
   seedWorker: 'scenarios/node/runner/seedWorker',
   samplerWorker: 'scenarios/node/runtime/watchdog/samplerWorker',
   silenceWorker: 'scenarios/node/live/silenceWorker',
+  setUpWorker: 'scenarios/node/postgres/setUpWorker',
   claimsWorker: 'scenarios/cli/catalog/claimsWorker',
   compareWorker: 'scenarios/cli/compare/compareWorker',
   quorumWorker: 'scenarios/cli/catalog/quorumWorker',

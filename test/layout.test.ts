@@ -73,6 +73,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'scenarios/node/runner',
   'scenarios/node/real',
   'scenarios/node/live',
+  'scenarios/node/postgres',
   'scenarios/node/script',
   'scenarios/api',
   'scenarios/cli/documents',
@@ -117,6 +118,7 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   sim: ['diff', 'seedrandom', 'yaml'],
   'scenarios/node': ['acorn', 'yaml'],
   'scenarios/node/io': ['cli-table3', 'picocolors', 'string-width', 'wrap-ansi'],
+  'scenarios/node/postgres': ['@electric-sql/pglite', 'pg-protocol'],
   'scenarios/api': ['fast-check'],
   'scenarios/cli': [
     'commander',

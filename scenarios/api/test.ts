@@ -16,6 +16,7 @@ import { isShape } from '../authoring/shapes.ts';
 import { withVersions } from '../authoring/topologies.ts';
 import { checkBinaryNames } from '../node/binary/binaries.ts';
 import { currentProcess } from '../node/script/context.ts';
+import { waitsSentence } from '../node/script/database/sqlLog.ts';
 import { type FailureSetup, explainFailure } from '../node/script/failure.ts';
 import { TestFiles } from '../node/script/failures/testFiles.ts';
 import { interceptNode } from '../node/script/intercept/interceptNode.ts';
@@ -34,6 +35,7 @@ import { type FilePath, isPath, pathOf } from '../node/io/paths.ts';
 import { type UpTarget, scenarioAt } from './up.ts';
 import { PATTERNS } from './app.ts';
 
+export { type PostgresOptions, postgres } from '../node/script/database/postgres.ts';
 export type { Settings } from '../authoring/settings.ts';
 export type { CommandFault } from '../../sim/base/text/stepKindName.ts';
 export type { Outage } from '../node/live/sweep/outages.ts';
@@ -45,10 +47,12 @@ export type {
   ChaosOptions,
   NodeAddress,
   NodeReply,
+  PreparedDatabase,
   SentinelAccess,
   SimulatedNode,
   Simulation,
   StartOptions,
+  StartedDatabase,
   StartedProgram,
   TypedStep,
 } from '../node/script/simulation.ts';
@@ -66,7 +70,7 @@ export interface SimulateOptions extends BinaryOptions {
   readonly settings?: Settings;
   /** The number of seeds, from 1, or a list of them. `FAULTLINE_SEED` and `FAULTLINE_SEEDS` override it. Default: 1. */
   readonly seeds?: number | readonly number[];
-  /** Up to 15 machines for `sim.spawn` and `sim.start`, each as `NAME` or `NAME@ZONE`. The body runs on a machine named `test`. */
+  /** Up to 15 machines for `sim.spawn`, `sim.start` and `sim.startDatabase`, each as `NAME` or `NAME@ZONE`. The body runs on a machine named `test`. */
   readonly machines?: readonly string[];
   /** The simulated time in which the test body must finish, excluding the time of `sim.chaos`. Default: 5 minutes. */
   readonly limitMs?: number;
@@ -148,8 +152,10 @@ const runSeeds = async (setup: FailureSetup, selection: RunSelection): Promise<v
   await awaitRealConnections();
   setup.files?.remove(selection.replaces);
   const [sometimes, sweeps] = [new Map<string, boolean>(), new Sweeps(setup, selection.fault)];
+  let sqlWaits = 0;
   const ended = (result: ScriptResult, fault?: number): void => {
     const run = { seed: result.seed, ...(fault !== undefined && { fault }) };
+    sqlWaits += result.sqlWaits;
     if (result.failure === null) setup.runner.pass(run);
     else setup.runner.excuse(run);
     for (const [name, wasTrue] of result.sometimes) sometimes.set(name, wasTrue || sometimes.get(name) === true);
@@ -170,7 +176,7 @@ const runSeeds = async (setup: FailureSetup, selection: RunSelection): Promise<v
     throw new Error(
       `sim.sometimes: never true in any seed: ${never.join(', ')}. Add seeds, or faults that bring it about`,
     );
-  sweeps.printPass();
+  sweeps.printPass(waitsSentence(sqlWaits));
 };
 
 /**

@@ -199,6 +199,13 @@ export const SHARED_EXTRAS: SchemaFields = {
         ),
         TEST_STEPS_MAX,
       ),
+      sql: listOf(
+        record(
+          { at: count(), machine: TEXT, server: TEXT },
+          { text: FREE_TEXT, until: count(), result: FREE_TEXT, waitedFor: TEXT },
+        ),
+        TEST_STEPS_MAX,
+      ),
       isUncaught: FLAG,
     },
   ),

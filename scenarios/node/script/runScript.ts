@@ -17,6 +17,8 @@ import { withOrigin } from '../runner/resultOrigin.ts';
 import { Chaos } from './chaos.ts';
 import type { CommandOrigins } from './commandOrigins.ts';
 import { finished, judged, unjudged } from './conclude.ts';
+import { ScriptDatabases } from './database/databases.ts';
+import type { SqlLog } from './database/sqlLog.ts';
 import { EventLoop, type ScriptFailure } from './eventLoop.ts';
 import { interceptNode } from './intercept/interceptNode.ts';
 import { watchRealWork } from './intercept/realWork.ts';
@@ -100,6 +102,9 @@ export interface ScriptResult {
   readonly steps: TestSteps;
   readonly origins: CommandOrigins;
   readonly log: ProgramLog;
+  readonly sql: SqlLog;
+  /** The number of SQL statements that have waited for the transaction of another connection. */
+  readonly sqlWaits: number;
   readonly world: World;
   /** Removes the secrets of the run from a text. */
   readonly redact: (text: string) => string;
@@ -209,6 +214,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   followFetches(loop);
   const [tasks, chaos] = [new Tasks(loop), new Chaos(loop, rerun?.faults ?? null)];
   const programs = new ScriptPrograms(loop, tasks);
+  const databases = new ScriptDatabases(loop, tasks);
   const sweep = new EveryFault({ loop, tasks, programs, runner: setup.runner }, rerun ?? {});
   const sometimes = new Map<string, boolean>();
   const replay = (): RunReport => {
@@ -218,7 +224,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
     return withOrigin({ ...report, replay: `FAULTLINE_SEED=${report.seed}` }, { reproduce: () => [] });
   };
   const steps = new TestSteps(() => run.nowMicros, redactor);
-  const sim = new Script({ loop, tasks, programs, chaos, sweep, steps, sometimes, replay });
+  const sim = new Script({ loop, tasks, programs, databases, chaos, sweep, steps, sometimes, replay });
   const ended = (result: object | null): void => {
     if (loop.hasResumed) return;
     if (result === null)
@@ -229,11 +235,11 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
     loop.guard(() => sweep.checkFinished());
     loop.end();
   };
-  let body: { readonly endedMicros: number; readonly sometimes: ScriptResult['sometimes'] } | undefined;
+  let body: Pick<ScriptResult, 'endedMicros' | 'sometimes' | 'sqlWaits'> | undefined;
   loop.afterBody = () => {
     sweep.withdrawArmed();
     const unfired = loop.failure === null && !sweep.isDry ? unfiredError(run) : null;
-    body = { endedMicros: run.nowMicros, sometimes: new Map(sometimes) };
+    body = { endedMicros: run.nowMicros, sometimes: new Map(sometimes), sqlWaits: databases.waits };
     if (unfired === null) sweep.checkRecovery();
     else loop.failure = { error: unfired };
   };
@@ -269,6 +275,8 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
     steps,
     origins: loop.origins,
     log: programs.log,
+    sql: databases.log,
+    sqlWaits: body?.sqlWaits ?? databases.waits,
     redact: (text) => redactor.text(text),
   };
 };

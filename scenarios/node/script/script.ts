@@ -15,6 +15,7 @@ import { addressOf, sentinelOf, urlOf } from './access.ts';
 import { framesOf, withFrames } from './callSites.ts';
 import type { Chaos } from './chaos.ts';
 import { currentProcess, runInScript, runOutsideScript } from './context.ts';
+import type { ScriptDatabases } from './database/databases.ts';
 import type { EventLoop } from './eventLoop.ts';
 import { NodeCalls } from './nodeCalls.ts';
 import type { ScriptPrograms } from './program/programs.ts';
@@ -43,6 +44,7 @@ export interface ScriptDependencies {
   readonly loop: EventLoop;
   readonly tasks: Tasks;
   readonly programs: ScriptPrograms;
+  readonly databases: ScriptDatabases;
   readonly chaos: Chaos;
   readonly sweep: EveryFault;
   readonly steps: TestSteps;
@@ -140,15 +142,20 @@ export class Script extends Faults implements Simulation {
   readonly spawn: Simulation['spawn'] = (machine, task) =>
     this.#await(`spawn ${machine}`, () => {
       checkArgument('sim.spawn', 'task', task, FUNCTION);
-      if (this.#parts.programs.runsOn(machine))
-        throw new ScenarioError(
-          `sim.spawn: '${machine}' runs a program of sim.start; add another machine for the task`,
-        );
+      const occupant = this.#parts.tasks.reserved.get(machine);
+      if (occupant !== undefined)
+        throw new ScenarioError(`sim.spawn: '${machine}' runs a ${occupant}; add another machine for the task`);
       return new Promise((resolve) => this.#parts.tasks.start(machine, task, (result) => resolve(result?.value)));
     });
 
   readonly start: Simulation['start'] = (machine, file, options = {}) =>
     this.#await(`start ${machine}`, (caller) => this.#parts.programs.start(caller, machine, file, options));
+
+  readonly startDatabase: Simulation['startDatabase'] = (machine, database) =>
+    this.#await(`startDatabase ${machine}`, async () => {
+      const served = await this.#parts.databases.start(machine, database);
+      return { ...served, query: (sql, parameters) => this.#await('query', () => served.query(sql, parameters)) };
+    });
 
   readonly sleep: Simulation['sleep'] = (ms) =>
     new Promise((resolve) => {

@@ -84,6 +84,24 @@ export interface StartedProgram {
   readonly exits: readonly number[];
 }
 
+/** The result of `postgres`, for `sim.startDatabase`. */
+export interface PreparedDatabase {
+  readonly kind: 'postgres';
+}
+
+/** A database of `sim.startDatabase`. It accepts any user, password and name of a database. */
+export interface StartedDatabase {
+  /** The URL on the simulated network, such as `postgres://postgres@db:5432/postgres`. */
+  readonly url: string;
+  readonly host: string;
+  readonly port: number;
+  /**
+   * Runs SQL on a new connection that no fault affects, and resolves to the rows of its last statement. It waits for an
+   * open transaction, so it sees only what is committed.
+   */
+  query<Row = Record<string, unknown>>(sql: string, parameters?: readonly unknown[]): Promise<{ readonly rows: Row[] }>;
+}
+
 /** A simulated deployment, with the methods of `Faults`. All times are simulated. */
 export interface Simulation extends Faults {
   /** The seed of this run. */
@@ -127,6 +145,13 @@ export interface Simulation extends Faults {
    *     await sim.start('web', 'src/server.ts', { env: { PORT: '3000' }, port: 3000 });
    */
   start(machine: string, file: string | URL, options?: StartOptions): Promise<StartedProgram>;
+  /**
+   * Serves a database of `postgres` on one of the `machines`. Each run gets it in its prepared state.
+   *
+   *     const db = await sim.startDatabase('db', shop);
+   *     await sim.start('web', 'src/server.ts', { env: { DATABASE_URL: db.url } });
+   */
+  startDatabase(machine: string, database: PreparedDatabase): Promise<StartedDatabase>;
   /** Waits for `ms` milliseconds of simulated time. */
   sleep(ms: number): Promise<void>;
   /** Waits for `healthy`, or for an event since the last fault, such as `failover`. Rejects after the timeout. */

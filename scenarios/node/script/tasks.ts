@@ -14,10 +14,14 @@ export interface ScriptTask {
   isKilled: boolean;
 }
 
+type Occupant = 'program' | 'database';
+
 export class Tasks {
   /** The tasks so far, in order. */
   readonly started: ScriptTask[] = [];
   private readonly loop: EventLoop;
+  /** The machines that run something other than tasks. */
+  readonly reserved: Map<string, Occupant> = new Map();
   private readonly processes: Map<SimProcess, ScriptProcess> = new Map();
 
   constructor(loop: EventLoop) {
@@ -37,7 +41,7 @@ export class Tasks {
         () => simulated.machine.isUp,
         () => this.start(machine, task, ended),
       );
-    if (simulated.state === 'dead') runOutsideScript(() => loop.run.inject({ do: 'start', target: machine }));
+    this.revive(simulated);
     const started: ScriptTask = { machine, code: task, isKilled: false };
     this.started.push(started);
     let isOver = false;
@@ -57,14 +61,54 @@ export class Tasks {
     });
   }
 
+  /** Gives a whole machine to a program or a database. `call` names the caller in the errors. */
+  reserve(call: string, machine: string, occupant: Occupant): SimProcess {
+    if (this.loop.run.world.servers.some(({ name }) => name === machine))
+      throw new ScenarioError(
+        `${call}: '${machine}' is a server of the deployment, and ${call} runs your own ${occupant}s; to start it again, call sim.heal('${machine}')`,
+      );
+    const [simulated, earlier] = [this.machine(call, machine), this.reserved.get(machine)];
+    if (earlier !== undefined)
+      throw new ScenarioError(
+        `${call}: '${machine}' already has a ${earlier}; add another machine, or call sim.heal('${machine}') to start it again`,
+      );
+    if (this.started.some((task) => task.machine === machine))
+      throw new ScenarioError(`${call}: '${machine}' runs the body or a task; add another machine for the ${occupant}`);
+    this.reserved.set(machine, occupant);
+    return simulated;
+  }
+
+  /** Starts a process as soon as its machine has power, and calls `begin` as its code whenever it has started. */
+  atEachStart(simulated: SimProcess, begin: (process: ScriptProcess) => void): void {
+    const awaitStart = (): void =>
+      this.loop.when(
+        () => simulated.state === 'running',
+        () => {
+          const process = this.processOf(simulated);
+          simulated.whenEnded(awaitStart);
+          process.enter(() => begin(process));
+        },
+      );
+    this.loop.when(
+      () => simulated.machine.isUp,
+      () => this.revive(simulated),
+    );
+    awaitStart();
+  }
+
+  /** Starts a dead process, if its machine has power. */
+  revive({ state, machine, name }: SimProcess): void {
+    if (state === 'dead' && machine.isUp) runOutsideScript(() => this.loop.run.inject({ do: 'start', target: name }));
+  }
+
   /** Returns the simulated process of one of the script's machines. `call` names the caller in the error. */
-  machine(call: string, machine: string): SimProcess {
+  private machine(call: string, machine: string): SimProcess {
     const simulated = this.loop.run.world.applications.outside.find(({ name }) => name === machine)?.running;
     if (simulated !== undefined) return simulated;
     throw new ScenarioError(`${call}: unknown machine '${machine}'; add it to the options: machines: ['${machine}']`);
   }
 
-  processOf(simulated: SimProcess): ScriptProcess {
+  private processOf(simulated: SimProcess): ScriptProcess {
     const known = this.processes.get(simulated);
     const process = known?.isKilled === false ? known : new ScriptProcess(this.loop, simulated);
     this.processes.set(simulated, process);

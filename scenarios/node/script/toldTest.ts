@@ -1,5 +1,6 @@
 /** Collects what a failed run of a test did, for its error and for its recording. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { wordsText } from '../../../sim/analysis/actions/entryText.ts';
 import type { RejectedCommand, SavedTest, TestAction } from '../../../sim/model/results/testActions.ts';
 import { actionsOf } from '../../../sim/run/actionsOf.ts';
@@ -41,6 +42,11 @@ export const toldTest = (result: ScriptResult, kept: readonly number[]): ToldTes
   const rejected = rejectedIn(result);
   const { escaped, error } = failure ?? {};
   const isUncaught = escaped === 'uncaught' && !isAssertion(error) && !(error instanceof ScenarioError);
+  const faultsAt = kept.map((index) => (report.strikes[index]?.atMs ?? 0) * MICROS_PER_MS);
+  const sqlOf = (): Pick<SavedTest, 'sql'> => {
+    const sql = result.sql.save(endedMicros, faultsAt, (text) => steps.redact(text));
+    return sql.length > 0 ? { sql } : {};
+  };
   const facts = {
     ...(isUncaught && { isUncaught }),
     ...(resent.length > 0 && { resent }),
@@ -53,7 +59,7 @@ export const toldTest = (result: ScriptResult, kept: readonly number[]): ToldTes
     if (entry === undefined || (kind !== 'command' && kind !== 'request')) return null;
     return 'command' in entry ? origins.originOf(entry.command) : origins.originOfRequest(entry);
   };
-  const located = actionsOf(world, report, { ...steps.save(endedMicros, own), ...facts })
+  const located = actionsOf(world, report, { ...steps.save(endedMicros, own), ...facts, ...sqlOf() })
     .filter(({ isShown }, index, all) => isShown || index >= all.length - SOURCES_MAX)
     .map((action) => ({ command: action.index, origin: originOf(action) }));
   // Read all source files first, since one file may reveal that a string in another is a password.
@@ -68,6 +74,7 @@ export const toldTest = (result: ScriptResult, kept: readonly number[]): ToldTes
     ...facts,
     ...(sources.length > 0 && { sources }),
     ...(log.length > 0 && { log }),
+    ...sqlOf(),
   };
   return { test, actions: actionsOf(world, report, test) };
 };

@@ -9,14 +9,14 @@ export interface ActionWords {
   readonly route: Wording;
   readonly text: Wording;
   readonly result: Wording | null;
-  /** How long a command or request took. Null for other actions, and for less than a millisecond. */
+  /** How long a command, request or SQL statement took. Null for other actions, and for less than a millisecond. */
   readonly time: Wording | null;
   readonly repeats: Wording | null;
 }
 
 export const actionWords = ({ kind, at, until, machine, server, text, result, repeats }: TestAction): ActionWords => {
   const ms = (until - at) / MICROS_PER_MS;
-  const isSent = kind === 'command' || kind === 'request';
+  const isSent = kind === 'command' || kind === 'request' || kind === 'sql';
   const last = repeats && phrase('action.result', { text: repeats.text, result: repeats.result ?? '' });
   return {
     route: isSent

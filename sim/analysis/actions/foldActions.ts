@@ -8,6 +8,8 @@ const SHOWN_MAX = 10;
 const REPEATS_MIN = 3;
 /** The most faults without a mark that take precedence over ordinary commands. */
 const FAULTS_MAX = 4;
+/** The number of SQL statements before the fault of a failure that take precedence over later actions. */
+const SQL_BEFORE_MAX = 3;
 
 export interface DraftAction {
   readonly action: TestAction;
@@ -76,12 +78,15 @@ export const withShown = (drafts: readonly DraftAction[]): readonly TestAction[]
     .toReversed()
     .sort((left, right) => Number(left.isRestart) - Number(right.isRestart));
   const cited = firsts.flatMap(({ earlier }) => earlier);
+  const faultAt = marked[0]?.[0]?.action.at ?? -1;
+  const sqlBefore = latest.filter(({ action }) => action.kind === 'sql' && action.at <= faultAt);
   const ranked = new Set([
     ...drafts.filter(({ action }) => action.kind === 'failure'),
     ...firsts,
     ...(marked[0] ?? []).slice(0, FAULTS_MAX),
     ...drafts.filter(({ action, shape }) => shape !== null && cited.includes(action.index)),
     ...faults.slice(0, 1),
+    ...sqlBefore.slice(0, SQL_BEFORE_MAX),
     ...latest.filter(({ shape }) => shape !== null).slice(0, 1),
     ...faults.slice(0, FAULTS_MAX),
     ...latest.filter(({ action }) => action.marks.length > 0),

@@ -1,5 +1,5 @@
 /**
- * Lists the actions of a test up to its end: commands, HTTP requests, faults, log lines and the failure. The terminal
+ * Lists the actions of a test up to its end: commands, HTTP requests, SQL, faults, log lines and the failure. The terminal
  * and the web UI both show this list.
  *
  * Invariant: the list does not depend on `SavedTest.sources`, so those can be looked up for its actions alone.
@@ -82,6 +82,23 @@ const ofUnsent = ({ test: { rejected = [] }, endAt }: TestRun, { firstFaultAt }:
       earlier: [],
     }));
 
+const ofSql = ({ test: { sql = [] }, endAt }: TestRun): readonly DraftAction[] =>
+  sql.map(({ at, machine, server, text, until = endAt, result, waitedFor }) => {
+    const waited = { result: result ?? '', machine: waitedFor ?? '' };
+    const ending = result ?? phrase('action.waits', { server });
+    return {
+      action: {
+        ...({ kind: 'sql', index: -1, at, until, machine, server, others: [], marks: [], isShown: false } as const),
+        text: text ?? phrase('action.sqlEnd'),
+        result: waitedFor === undefined ? ending : phrase(result ? 'action.sqlWaited' : 'action.sqlWaits', waited),
+      },
+      shape: text?.replace(/\d+/g, '0') ?? '',
+      ending: `${result} ${waitedFor}`,
+      isError: result?.startsWith('ERROR') === true || (result === undefined && waitedFor !== undefined),
+      earlier: [],
+    };
+  });
+
 const draftOf = (action: TestAction): DraftAction => ({ action, shape: null, ending: '', isError: false, earlier: [] });
 
 const ofStrike = (
@@ -145,7 +162,7 @@ export const testActionsOf = (run: TestRun): readonly TestAction[] => {
   const faults = run.report.strikes.flatMap((strike, index) => ofStrike(run, strike, index));
   // The sort is stable, so a command comes before the fault that begins at it.
   const marks = new Marks(run);
-  const drafts = [...ofEntries(run, marks), ...faults, ...ofUnsent(run, marks)].sort(
+  const drafts = [...ofEntries(run, marks), ...ofSql(run), ...faults, ...ofUnsent(run, marks)].sort(
     (left, right) => left.action.at - right.action.at,
   );
   const actions = withSources(withShown(folded([...drafts, ...ofFailure(run)])), run.test);

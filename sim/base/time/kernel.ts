@@ -31,7 +31,7 @@ import type { SimEvent } from './simEvent.ts';
 const PLAN_SEQUENCE_BASE = -0x40000000;
 const PLAN_ENTRIES_MAX = 0x3fffffff;
 /** The default wall-clock time at the start: 2023-11-14 22:13:20 UTC. A random fraction of a second is added. */
-const START_UNIX_SECONDS = 1_700_000_000;
+export const START_UNIX_SECONDS = 1_700_000_000;
 
 /** A function that fires events and calls `pauses` after each. Returns `false` if it paused; the next call resumes. */
 export type GuardedWork = (pauses: (() => boolean) | null) => boolean;

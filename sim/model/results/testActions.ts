@@ -44,6 +44,21 @@ export interface LoggedLine {
   readonly repeats?: { readonly count: number; readonly until: number };
 }
 
+/** SQL that a client sent to a database of `sim.startDatabase`. */
+export interface SqlStatement {
+  /** When it reached the database, in simulated microseconds. */
+  readonly at: number;
+  readonly machine: string;
+  readonly server: string;
+  /** It is shortened, and has no parameters or strings. Absent for the end of a connection with an open transaction. */
+  readonly text?: string;
+  /** When it ended, and its tag such as `INSERT 0 1`, or the code of its error. Absent if it had not ended. */
+  readonly until?: number;
+  readonly result?: string;
+  /** The machine whose transaction it had to wait for. */
+  readonly waitedFor?: string;
+}
+
 /** The recorded calls of a `simulate` test, for the timeline. */
 export interface SavedTest {
   /** The titles of the test's suites and its own, or the name of its script. */
@@ -68,6 +83,8 @@ export interface SavedTest {
   readonly chores?: readonly number[];
   /** The last lines of each program of `sim.start`, in order. */
   readonly log?: readonly LoggedLine[];
+  /** The last SQL statements, and those around the faults of `kept`, in order. */
+  readonly sql?: readonly SqlStatement[];
 }
 
 /**
@@ -104,12 +121,12 @@ export interface ActionMark extends Statement {
   readonly gap?: { readonly machine: string; readonly from: number; readonly to: number };
 }
 
-/** A command, HTTP request, fault or failure of a test, or a log line of its programs. Alike ones that repeat are one action. */
+/** A command, HTTP request, SQL statement, fault or failure of a test, or a log line of its programs. Alike ones that repeat are one action. */
 export interface TestAction {
-  readonly kind: 'command' | 'request' | 'fault' | 'failure' | 'log';
+  readonly kind: 'command' | 'request' | 'sql' | 'fault' | 'failure' | 'log';
   /**
    * The number of the first command or request among those of the run, or the index of a fault's step or of a log
-   * line. It is -1 for a command that was not sent.
+   * line. It is -1 for SQL, and for a command that was not sent.
    */
   readonly index: number;
   /** When it began, in simulated microseconds. */

@@ -207,7 +207,7 @@ const INTERRUPTION = shape<Report.EndpointInterruption>(
 
 const TEST_ACTION = shape<TestAction>(
   {
-    kind: choice<TestAction['kind']>()('command', 'request', 'fault', 'failure', 'log'),
+    kind: choice<TestAction['kind']>()('command', 'request', 'sql', 'fault', 'failure', 'log'),
     ...numbers('index', 'at', 'until'),
     machine: MAYBE_TEXT,
     server: MAYBE_TEXT,

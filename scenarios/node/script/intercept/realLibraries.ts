@@ -24,7 +24,7 @@ const EMITTER_MODULES = ['events', 'stream', 'net', 'tls', 'http', 'https'];
 
 const REFUSAL = [
   'real connections',
-  'mock that client, or create it inside the body; for SQL, use SQLite or PGlite there',
+  'mock that client, or create it inside the body; for PostgreSQL, use sim.startDatabase()',
 ] as const;
 
 interface Library {

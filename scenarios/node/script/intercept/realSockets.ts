@@ -34,6 +34,11 @@ interface Connection {
 
 const connections = new Map<net.Socket, Connection>();
 
+/** The places whose servers are Faultline's own, where no request can do harm. */
+const ignored = new Set<string>();
+
+export const ignoreConnectionsTo = (place: string): void => void ignored.add(place);
+
 const isRead = (socket: net.Socket): boolean =>
   socket.listenerCount('data') + socket.listenerCount('readable') > 0 || Boolean(onReadOf(socket).callback);
 
@@ -80,6 +85,7 @@ const closeAllOf = (name: string, error: Error): void => {
 };
 
 const follow = (socket: net.Socket, place: string, file: string | undefined): void => {
+  if (ignored.has(place)) return;
   for (const [other, { retries }] of connections)
     if (other.closed && !retries.some(isTimeoutPending)) connections.delete(other);
   const connection: Connection = { place, file, readAtWrite: socket.bytesWritten > 0 ? 0 : null, retries: [] };
@@ -100,6 +106,7 @@ export const followNewSocket = (socket: net.Socket, place: string): void => {
 export const followOldSocket = (socket: unknown): void => {
   if (!(socket instanceof net.Socket) || connections.has(socket) || isAccepted(socket)) return;
   const { connecting, destroyed, remoteAddress, remotePort } = socket;
+  if (ignored.has(`${remoteAddress}:${remotePort}`)) return;
   if (destroyed || handleOf(socket) instanceof TcpHandle || (!connecting && remotePort === undefined)) return;
   const files = filesOfFunctions(['error', 'close', 'data'].flatMap((event) => socket.listeners(event)));
   const file = files.find((one) => packageOf(one) !== null) ?? files.find((one) => !one.startsWith('node:'));

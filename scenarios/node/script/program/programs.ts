@@ -1,5 +1,4 @@
 /** Implements `sim.start`: checks its arguments, and gives each machine's program a supervisor. */
-import { ScenarioError } from '../../../../engine/core/errors.ts';
 import type { FieldDescriptions } from '../../../../sim/base/schema/field.ts';
 import { FLAG, FREE_TEXT, entries, listOf } from '../../../../sim/base/schema/stored.ts';
 import { checkArgument, checkOptions, integer } from '../../../authoring/checkOptions.ts';
@@ -52,20 +51,10 @@ export class ScriptPrograms {
     options: StartOptions,
   ): Promise<StartedProgram> {
     const { loop, tasks } = this;
-    const { scenario, applications, servers } = loop.run.world;
-    if (servers.some(({ name }) => name === machine))
-      throw new ScenarioError(
-        `sim.start: '${machine}' is a server of the deployment, and sim.start runs your own programs; to start it again, call sim.heal('${machine}')`,
-      );
-    const simulated = tasks.machine('sim.start', machine);
+    const { scenario, applications } = loop.run.world;
     checkArgument('sim.start', 'file', file, PATH);
     checkOptions('sim.start', options, OPTIONS);
-    if (this.runsOn(machine))
-      throw new ScenarioError(
-        `sim.start: '${machine}' already has a program; add another machine, or call sim.heal('${machine}') to start it again`,
-      );
-    if (tasks.started.some((task) => task.machine === machine))
-      throw new ScenarioError(`sim.start: '${machine}' runs the body or a task; add another machine for the program`);
+    const simulated = tasks.reserve('sim.start', machine, 'program');
     (this.watchdog ??= watchTurns(loop)).add({ ...options, name: machine });
     const supervisor = new Supervisor(loop, tasks, simulated, options, this.log.open(machine));
     this.supervisors.set(machine, supervisor);

@@ -7,7 +7,6 @@ import { isLoopback } from '../../../../sim/model/topology/addresses.ts';
 import { escapeControls } from '../../io/language.ts';
 import { AppDisk } from '../../runtime/disk/appDisk.ts';
 import { framesOf, withFrames } from '../callSites.ts';
-import { runOutsideScript } from '../context.ts';
 import { messageOf, namedMessageOf } from '../errorText.ts';
 import type { EventLoop } from '../eventLoop.ts';
 import type { StartOptions, StartedProgram } from '../simulation.ts';
@@ -65,7 +64,7 @@ export class Supervisor {
 
   /** Starts the program as soon as its machine has power. */
   start(parts: Pick<ProgramSetup, 'code' | 'env'>): void {
-    const { loop, simulated, options } = this;
+    const { simulated, options } = this;
     const setup: ProgramSetup = {
       ...parts,
       args: options.args ?? [],
@@ -76,11 +75,14 @@ export class Supervisor {
       failedToLoad: (error) => (this.loadFailure = { error }),
       exited: (exit) => this.exited(exit),
     };
-    loop.when(
-      () => simulated.machine.isUp,
-      () => this.revive(),
-    );
-    this.beginWhenRunning(setup);
+    this.tasks.atEachStart(simulated, (script) => {
+      simulated.whenEnded(() => {
+        this.program = null;
+        this.endLines();
+        if (this.restartsAfterKill) this.restartLater();
+      });
+      (this.program = new Program(script, setup)).start();
+    });
   }
 
   /** Resolves once the program has loaded and listens on its port. Fails the test if that takes too long. */
@@ -112,31 +114,8 @@ export class Supervisor {
     if (this.loadFailure !== null && options.restart !== true && loop.failure === null) this.failNotReady();
   }
 
-  private beginWhenRunning(setup: ProgramSetup): void {
-    const { loop, simulated } = this;
-    loop.when(
-      () => simulated.state === 'running',
-      () => {
-        const script = this.tasks.processOf(simulated);
-        simulated.whenEnded(() => {
-          this.program = null;
-          this.endLines();
-          if (this.restartsAfterKill) this.restartLater();
-          this.beginWhenRunning(setup);
-        });
-        script.enter(() => (this.program = new Program(script, setup)).start());
-      },
-    );
-  }
-
-  private revive(): void {
-    const { loop, simulated } = this;
-    if (simulated.state === 'dead' && simulated.machine.isUp)
-      runOutsideScript(() => loop.run.inject({ do: 'start', target: simulated.name }));
-  }
-
   private restartLater(): void {
-    this.loop.schedule(RESTART_MICROS, () => this.revive());
+    this.loop.schedule(RESTART_MICROS, () => this.tasks.revive(this.simulated));
   }
 
   private exited({ status, crash }: ProgramExit): void {

@@ -123,10 +123,10 @@ export class Sweeps {
     ].filter((line) => line !== '');
   }
 
-  /** Prints the line of a test that has passed, if it called `sim.everyFault`. */
-  printPass(): void {
+  /** Prints the line of a test that has passed, if it called `sim.everyFault`, or else only a remark that is not empty. */
+  printPass(remark: string): void {
     const { seeds, passed, accepted, rejected } = this.totals;
-    if (seeds === 0) return;
+    if (seeds === 0) return remark === '' ? undefined : printLine(remark, 'simulate');
     const last = sweptText(this.tried.filter((fault) => !this.excused.has(fault)));
     const all = seeds === 1 ? last : `${counted(passed, 'fault')} in ${seeds} seeds, ${last} in the last`;
     const reasons = this.accepted.reasons.map((reason) => shortened(reason.replace(/\s+/g, ' ')));
@@ -136,7 +136,7 @@ export class Sweeps {
       ...(accepted === 0 ? [] : [`accepted ${counted(accepted, 'failure')} (${reasons.join('; ')})`]),
     ];
     printLine(
-      [`${clauses.join('; ')}.`, ...this.leftOutLines(), ...this.remarks, ...(this.dryRuns?.remarks ?? [])]
+      [`${clauses.join('; ')}.`, ...this.leftOutLines(), remark, ...this.remarks, ...(this.dryRuns?.remarks ?? [])]
         .filter(Boolean)
         .join(' '),
     );

@@ -2,7 +2,8 @@
 
 const PROGRESS_MS = 5000;
 
-export const printLine = (line: string): void => void process.stderr.write(`sim.everyFault: ${line}\n`);
+export const printLine = (line: string, source: string = 'sim.everyFault'): void =>
+  void process.stderr.write(`${source}: ${line}\n`);
 
 /** Test runners give their workers pipes, and tell them through these variables that the user has a terminal. */
 const hasTerminal = ({ env, stderr }: NodeJS.Process): boolean =>
