@@ -37,6 +37,8 @@ interface CommandFaultRow {
   readonly side: 'request' | 'reply';
   /** Whether the fault takes a duration. */
   readonly lasts: boolean;
+  /** What the fault does to the process that sends the command, if anything. */
+  readonly toSender?: 'pause' | 'kill';
   strike(deps: FaultDependencies, caught: CaughtCommand): Omit<ExecutedStep, 'outcome'>;
 }
 
@@ -56,6 +58,12 @@ const onConnection = ({ sender, socket }: CaughtCommand): Omit<ExecutedStep, 'ou
 const resetConnection: CommandFaultRow['strike'] = (_, caught) => {
   caught.socket.sever();
   return onConnection(caught);
+};
+
+const killSender: CommandFaultRow['strike'] = (_, { sender }) => {
+  const { starts } = sender;
+  sender.kill();
+  return { targets: [sender.name], reach: { processes: [sender], stands: () => sender.starts === starts } };
 };
 
 /** The primary stays down until it has been replaced. If it returned before, nothing would fail over. */
@@ -91,22 +99,17 @@ export const COMMAND_FAULTS: Readonly<Record<CommandFault, CommandFaultRow>> = {
     like: 'pause',
     side: 'reply',
     lasts: true,
+    toSender: 'pause',
     strike: (deps, { sender }) => ({ targets: [sender.name], ...keepPaused(deps, sender) }),
   },
-  killed: {
-    like: 'kill',
-    side: 'reply',
-    lasts: false,
-    strike: (_, { sender }) => {
-      const { starts } = sender;
-      sender.kill();
-      return { targets: [sender.name], reach: { processes: [sender], stands: () => sender.starts === starts } };
-    },
-  },
+  killed: { like: 'kill', side: 'reply', lasts: false, toSender: 'kill', strike: killSender },
+  killedBefore: { like: 'kill', side: 'request', lasts: false, toSender: 'kill', strike: killSender },
   primaryLost: { like: 'kill', side: 'request', lasts: false, strike: losePrimary },
 };
 
 export const COMMAND_FAULT_NAMES = Object.keys(COMMAND_FAULTS) as readonly CommandFault[];
+
+export const killsSender = (fault: CommandFault): boolean => COMMAND_FAULTS[fault].toSender === 'kill';
 
 /** Returns the fault of a step `atCommand`, or null for any other step. */
 export const commandFaultOf = (entry: Pick<PlanEntry, 'do' | 'with'>): CommandFault | null =>

@@ -131,7 +131,7 @@ describe('atCommand of up', () => {
     expect((await live.stop()).ok).toBe(true);
   });
 
-  test.each(['paused', 'killed'] as const)('%s is refused', async (fault) => {
+  test.each(['paused', 'killed', 'killedBefore'] as const)('%s is refused', async (fault) => {
     await expect((await started()).atCommand('GET a', fault)).rejects.toThrow('use it in simulate()');
   });
 });

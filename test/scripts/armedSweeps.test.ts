@@ -34,7 +34,7 @@ test.for([false, true])('only the compensation fails (it rethrows: %s)', async (
   expect(error.message).toContain("Left out: 1 fault at SET order, where the test's own fault begins.");
 });
 
-const FAULTS: readonly CommandFault[] = ['requestLost', 'replyLost', 'delayed', 'paused', 'killed'];
+const FAULTS: readonly CommandFault[] = ['requestLost', 'replyLost', 'delayed', 'paused', 'killed', 'killedBefore'];
 const KEYS = ['a', 'b', 'c'];
 
 test.for(FAULTS.flatMap((fault) => KEYS.flatMap((key) => [false, true].map((resends) => ({ fault, key, resends })))))(

@@ -266,6 +266,7 @@ test.for<[CommandFault, RegExp]>([
   ['delayed', /The network holds SET k of a on its way\./],
   ['paused', /a is paused as the reply to SET k arrives\./],
   ['killed', /a is killed before it reads the reply to SET k\./],
+  ['killedBefore', /a is killed just before it sends SET k\./],
   ['primaryLost', /n1 is killed right after the reply to SET k\./],
 ])('the story of a failed test names its %s', async ([fault, sentence]) => {
   const { message } = await failureOf(async (sim) => {

@@ -51,7 +51,7 @@ describe('the faults of a sweep', () => {
       ...[...network, 'primaryLost'].map((name) => `${name} SET b`),
     ]);
     expect(printed()).toBe(
-      'sim.everyFault: passed 7 faults at 2 commands. Not tried: paused (needs a task of sim.spawn), killed (needs a task that the function spawns). The assertions after the call hold even when the function does nothing.\n',
+      'sim.everyFault: passed 7 faults at 2 commands. Not tried: paused (needs a task of sim.spawn), killed and killedBefore (need a task that the function spawns). The assertions after the call hold even when the function does nothing.\n',
     );
   });
 

@@ -7,9 +7,18 @@ import type { Simulation } from '../../scenarios/api/test.ts';
 import { SEED } from '../support/seed.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { AT_COMMANDS, failureOf, run, wholeReportOf } from './helpers.ts';
-import { bodyOf, generatePrograms, optionsOf, vulnerablePairs } from './vulnerablePrograms.ts';
+import { type Program, bodyOf, generatePrograms, optionsOf, vulnerablePairs } from './vulnerablePrograms.ts';
 
-const programs = generatePrograms(SEED, fewerInCi(120, 8));
+/** Only `killedBefore` finds the bug of this program, which must not depend on the generator's choices. */
+const PAYMENT: Program = {
+  pieces: ['pay'],
+  library: 'ioredis',
+  deployment: 'sentinel',
+  isTask: true,
+  leaseMs: 1000,
+  seed: 1,
+};
+const programs = [...generatePrograms(SEED, fewerInCi(120, 8)), PAYMENT];
 const sweep = (sim: Simulation, work: () => unknown) => sim.everyFault(work, AT_COMMANDS);
 
 /** Returns the arguments of the `sim.atCommand` lines in a report. */

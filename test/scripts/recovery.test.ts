@@ -184,7 +184,7 @@ describe('correct code', () => {
         let own: Redis | undefined;
         return sim.everyFault(() => sim.spawn('a', () => (own ??= io(sim)).get('k')), { kinds: ['killed'] });
       },
-      /Not judged: the recovery after killed, since the function uses a client of the killed task\./,
+      /Not judged: the recovery after a kill, since the function uses a client of the killed task\./,
     ],
     [
       'the subscriber of a killed task',

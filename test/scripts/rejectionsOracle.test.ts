@@ -127,11 +127,11 @@ test('an error that nothing explains says how to accept it, even if the result o
   expect(message).toMatch(/^taken twice.*no call of a client had failed.*let the body look at the result/s);
 });
 
-describe('a killed task', () => {
+describe.for(['killed', 'killedBefore'] as const)('a task that gets %s', (kind) => {
   const statusesOf = async (work: (sim: Simulation, task: () => Promise<unknown>) => Promise<unknown>) => {
     const statuses: string[] = [];
     await run(async (sim) => {
-      const result = await sim.everyFault(() => work(sim, () => io(sim).set('k', 1)), { kinds: ['killed'] });
+      const result = await sim.everyFault(() => work(sim, () => io(sim).set('k', 1)), { kinds: [kind] });
       if (sim.report().strikes.length > 0)
         statuses.push(result.status === 'rejected' ? result.reason.message : 'fulfilled');
     });
@@ -155,7 +155,7 @@ describe('a killed task', () => {
     run((sim) =>
       sim.everyFault(
         async () => (await sim.spawn('a', () => io(sim).set('k', 1))) ?? Promise.reject(new Error('no result')),
-        { kinds: ['killed'] },
+        { kinds: [kind] },
       ),
     ));
 });

@@ -250,15 +250,23 @@ describe('a test fails', () => {
     expect((await failureOf((sim) => sim.start('a', file))).stack).toContain(`${file}:2:1`);
   });
 
-  test('when everyFault kills a program between two commands, and names the source line', async () => {
-    const { message } = await failureOf(async (sim) => {
-      await counter(sim);
-      await sim.everyFault(() => get('http://a:3000/'), { kinds: ['killed'] });
-      expect(await get('http://a:3000/id')).toMatch(/^1 /);
-      expect(await sim.node('n1').call('TTL', 'n')).toBeGreaterThan(0);
-    });
-    expect(message).toMatch(/^expected -1 to be greater than 0.*killed at INCR n.*program-1\.ts:14/s);
-  });
+  test.for([
+    ['killed', 'INCR', 14],
+    ['killedBefore', 'EXPIRE', 15],
+  ] as const)(
+    'when everyFault tries %s between two commands of a program, and names the source line',
+    async ([kind, name, line]) => {
+      const { message } = await failureOf(async (sim) => {
+        await counter(sim);
+        await sim.everyFault(() => get('http://a:3000/'), { kinds: [kind] });
+        expect(await get('http://a:3000/id')).toMatch(/^1 /);
+        expect(await sim.node('n1').call('TTL', 'n')).toBeGreaterThan(0);
+      });
+      expect(message).toMatch(
+        new RegExp(`^expected -1 to be greater than 0.*${kind} at ${name} n.*program-1\\.ts:${line}`, 's'),
+      );
+    },
+  );
 
   test('with a recording that replays without the program, and has none of its secrets', async () => {
     const [saveTo, secret] = [join(FOLDER, 'saved'), ['k3y', 'Of', 'TheProgram77'].join('')];

@@ -28,6 +28,8 @@ interface Context {
   readonly read: Send;
   readonly isFixed: boolean;
   readonly leaseMs: number;
+  /** The requests to a mocked payment provider, by their idempotency keys. */
+  readonly payments: Set<unknown>;
 }
 
 interface Piece {
@@ -43,6 +45,12 @@ const ONCE = "if redis.call('sadd', KEYS[2], 'x') == 1 then redis.call('incr', K
 const PUT = "if ARGV[1] == 'checks' and redis.call('exists', KEYS[2]) == 0 then return 0 end";
 const LATE = `${PUT} redis.call('set', KEYS[1], 1 - redis.call('exists', KEYS[2])) return 1`;
 
+const payOnce = async ({ send, isFixed, payments }: Context): Promise<void> => {
+  if ((await send('GET', '{k}paid')) !== null) return;
+  payments.add(isFixed ? 'order' : payments.size);
+  await send('SET', '{k}paid', 1);
+};
+
 const PIECES = {
   count: {
     breaks: ['INCR {k}count replyLost'],
@@ -50,7 +58,7 @@ const PIECES = {
     check: async ({ read }) => assert.ok(Number(await read('GET', '{k}count')) <= 1, 'counted twice'),
   },
   expire: {
-    breaks: ['SET {k}rate killed', 'EXPIRE {k}rate primaryLost'],
+    breaks: ['SET {k}rate killed', 'EXPIRE {k}rate killedBefore', 'EXPIRE {k}rate primaryLost'],
     run: ({ send, isFixed }) =>
       isFixed
         ? send('SET', '{k}rate', 1, 'EX', 3600)
@@ -80,6 +88,14 @@ const PIECES = {
       await send('EVAL', LATE, 2, '{k}late', '{k}lease', isFixed ? 'checks' : 'trusts');
     },
     check: async ({ read }) => assert.notEqual(await read('GET', '{k}late'), '1', 'wrote without the lease'),
+  },
+  pay: {
+    breaks: ['SET {k}paid killedBefore'],
+    run: payOnce,
+    check: async (context, result) => {
+      if (result === undefined) await payOnce(context);
+      assert.equal(context.payments.size, 1, 'paid twice');
+    },
   },
 } satisfies Record<string, Piece>;
 
@@ -139,7 +155,7 @@ export const bodyOf =
   async (sim: Simulation): Promise<void> => {
     const pieces: readonly Piece[] = program.pieces.map((name) => PIECES[name]);
     const read = await connect(sim, program);
-    const context = { send: read, read, isFixed, leaseMs: program.leaseMs };
+    const context = { send: read, read, isFixed, leaseMs: program.leaseMs, payments: new Set() };
     const results = new Map<Piece, { value: unknown }>();
     for (const piece of pieces) await piece.setUp?.(context);
     const work = async (): Promise<void> => {

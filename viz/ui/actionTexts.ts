@@ -83,6 +83,7 @@ const KOREAN_STEPS: Readonly<Record<ActionName | CommandFault | 'power' | 'kill'
   delayed: '지연',
   paused: '앱 일시 정지',
   killed: '앱 강제 종료',
+  killedBefore: '전송 전 앱 강제 종료',
   primaryLost: '프라이머리 다운',
 };
 

@@ -53,7 +53,8 @@ export class CommandKinds {
 
   /** Returns the kind to hit, or undefined if the fault applies to none. */
   choose({ fault, salt }: Aim, { apps, killableApps }: PlanContext): CommandKind | undefined {
-    const machines = fault === 'paused' ? apps : fault === 'killed' ? killableApps : null;
+    const { toSender } = COMMAND_FAULTS[fault];
+    const machines = toSender === undefined ? null : { pause: apps, kill: killableApps }[toSender];
     const fits = ({ machine, side, pattern }: CommandKind): boolean =>
       side === COMMAND_FAULTS[fault].side && (machines === null || (machines.includes(machine) && pattern !== 'MULTI'));
     const rank = (name: string): number => mix32(hashText(name, salt)) >>> 0;

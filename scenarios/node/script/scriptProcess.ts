@@ -2,12 +2,13 @@
  * The simulated process that runs test code on one machine, from its start until it is killed. Its tasks share its
  * clocks, timers, randomness and connections.
  *
- * Invariant: callbacks are delayed while the process is paused, and are never called once it has been killed.
+ * Invariant: callbacks are delayed while the process is paused or about to be killed, and are never called once it has been killed.
  */
 import { AsyncResource } from 'node:async_hooks';
 import type { Said } from '../../../engine/core/said.ts';
 import { type Bytes, ScenarioError } from '../../../engine/index.ts';
 import type { SimProcess } from '../../../sim/world/machine/simProcess.ts';
+import { isKillDue } from '../../../sim/run/live/dueKill.ts';
 import { Resolver } from '../../../sim/world/net/dnsServer.ts';
 import { Destinations } from '../runtime/destinations.ts';
 import { cryptoOf } from '../runtime/appCrypto.ts';
@@ -148,8 +149,14 @@ export class ScriptProcess {
   /** Calls `call` as code of this process: now, or after the callbacks that a pause has delayed. */
   enter(call: () => void): void {
     if (this.isKilled || this.loop.state === 'ended') return;
-    if (this.simulated.state === 'running' && this.held.length === 0) runInScript(this, () => this.guard(call));
+    if (this.simulated.state === 'running' && this.held.length === 0 && !this.isDying)
+      runInScript(this, () => this.guard(call));
     else if (this.held.push(call) === 1) this.awaitResumption();
+  }
+
+  /** Whether the process has written a command before which a fault will kill it. */
+  get isDying(): boolean {
+    return isKillDue(this.loop.run.world.applications, this.simulated.name);
   }
 
   /** Whether the running code belongs to a module that is being loaded, or to its loader. */
@@ -162,7 +169,7 @@ export class ScriptProcess {
 
   private awaitResumption(): void {
     this.loop.when(
-      () => this.simulated.state !== 'paused',
+      () => this.simulated.state !== 'paused' && !this.isDying,
       () => {
         const call = this.held.shift();
         if (this.isKilled || call === undefined) return;

@@ -104,13 +104,21 @@ export class AppConnectionTraffic {
     return this.isInUse && this.isPaired && this.isAwaited;
   }
 
+  /** The commands of the open transaction. */
+  get transaction(): readonly SentCommand[] {
+    return this.queued ?? [];
+  }
+
   /** Whether the commands ahead of `sent` have their replies. */
   isNext(sent: SentCommand): boolean {
     return (this.unanswered.get(this.answered + 1) ?? sent) === sent;
   }
 
-  /** Calls `onCommand` for each command that the chunk completes, with the offset at which its part begins. */
-  wrote(chunk: Bytes, onCommand?: (sent: SentCommand, start: number) => void): void {
+  /**
+   * Calls `onCommand` for each command that the chunk completes, with the offset at which its part begins. If that
+   * returns false, the rest of the chunk is not sent.
+   */
+  wrote(chunk: Bytes, onCommand?: (sent: SentCommand, start: number) => boolean): void {
     this.read(() => {
       this.requests.push(chunk);
       for (let argv = this.requests.next(); argv !== null; argv = this.requests.next()) {
@@ -129,7 +137,8 @@ export class AppConnectionTraffic {
         if (name === 'multi' || isEnd) this.queued = isEnd ? null : [];
         else queued?.push(sent);
         if (name === 'monitor' || (!this.isData && CONFIRMATION.test(name))) this.isPaired = false;
-        onCommand?.(sent, Math.max(0, chunk.length - this.requests.buffered - this.requests.frameLength));
+        const start = Math.max(0, chunk.length - this.requests.buffered - this.requests.frameLength);
+        if (onCommand?.(sent, start) === false) return;
       }
     });
   }

@@ -126,7 +126,7 @@ export class AppRun {
     this.exitedMs = null;
     this.host = host;
     const watched = watchedHost(host, {
-      owner: { name: this.name, traps: this.world.traps, isOutside: this.isOutside },
+      owner: { name: this.name, traps: this.world.traps, isOutside: this.isOutside, isDying: false },
       traffic: this.traffic,
       sentinels: this.sentinels,
       calls: this.calls,

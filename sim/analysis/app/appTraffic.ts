@@ -213,6 +213,11 @@ export class AppTraffic implements AppRequestIndex {
     return [...this.connections.values()].flatMap((connection) => connection.pending());
   }
 
+  /** Returns the commands of the application's open transactions. */
+  queued(): readonly SentCommand[] {
+    return this.openConnections().flatMap(({ transaction }) => transaction);
+  }
+
   sent(argv: readonly Bytes[], connection: AppConnectionTraffic, transaction: SentCommand['transaction']): SentCommand {
     const { name: by, calls, uses, now } = this.context;
     const name = nameOf(argv);

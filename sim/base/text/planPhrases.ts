@@ -45,6 +45,7 @@ export const STEP_OUTCOMES = {
   'strike.at.delayed': '{command} held on its way',
   'strike.at.paused': 'paused at {reply}',
   'strike.at.killed': 'killed before {reply}',
+  'strike.at.killedBefore': 'killed before sending {command}',
   'strike.at.primaryLost': 'killed after {reply}, before replicating it',
   'strike.namesSilent': 'silent',
   'strike.namesSlow': 'slow',

@@ -16,7 +16,14 @@ export type ActionName =
   | ('moveSlots' | 'fixSlots' | 'addNode' | 'moveReplica' | 'removeNode');
 
 /** What the step `atCommand` can do to a command. */
-export type CommandFault = 'requestLost' | 'replyLost' | 'delayed' | 'paused' | 'killed' | 'primaryLost';
+export type CommandFault =
+  | 'requestLost'
+  | 'replyLost'
+  | 'delayed'
+  | 'paused'
+  | 'killed'
+  | 'killedBefore'
+  | 'primaryLost';
 
 export type StepKindName = FaultName | ActionName;
 

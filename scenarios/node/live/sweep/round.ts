@@ -6,7 +6,7 @@ import { MICROS_PER_MS } from '../../../../engine/core/units.ts';
 import { patternOf } from '../../../../sim/world/client/commands/commandPattern.ts';
 import { type Passage, matchesPassage } from '../../../../sim/analysis/app/traps/passage.ts';
 import type { SentCommand } from '../../../../sim/analysis/app/appTraffic.ts';
-import { COMMAND_FAULTS } from '../../../../sim/fault/commandKind.ts';
+import { COMMAND_FAULTS, killsSender } from '../../../../sim/fault/commandKind.ts';
 import type { InteractiveRun, StrikeReport } from '../../../../sim/index.ts';
 import { isHealthy } from '../../../../sim/run/live/liveState.ts';
 import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
@@ -42,6 +42,10 @@ const RECONNECT_MS_MAX = 5000;
 const OUTAGE_RECONNECT_MS_MAX = 10_000;
 
 export const isOutage = (fault: AimedFault | PlannedOutage): fault is PlannedOutage => 'isBefore' in fault;
+
+/** Returns the machine whose process the fault kills, or null. */
+export const killedMachineOf = (fault: AimedFault | PlannedOutage): string | null =>
+  !isOutage(fault) && killsSender(fault.fault) ? fault.machine : null;
 
 /** The longest time that a round takes beyond its code, and beyond the length of its fault. */
 export const recoveryMsMax = (fault: AimedFault | PlannedOutage): number =>

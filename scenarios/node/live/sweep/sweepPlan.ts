@@ -219,6 +219,8 @@ const applies = (fault: CommandFault, command: SweptCommand, round: Round, targe
       return isResult && targets.mayPause(machine);
     case 'killed':
       return isResult && targets.mayKill(machine);
+    case 'killedBefore':
+      return request !== undefined && targets.mayKill(machine);
     case 'primaryLost':
       return isResult && request !== undefined && round.isLosable(request);
   }

@@ -4,6 +4,7 @@ import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 import type { SentCommand } from '../../../../sim/analysis/app/appTraffic.ts';
 import type { Passage } from '../../../../sim/analysis/app/traps/passage.ts';
 import { groupBy } from '../../../../sim/base/groupBy.ts';
+import { COMMAND_FAULTS, COMMAND_FAULT_NAMES, killsSender } from '../../../../sim/fault/commandKind.ts';
 import { isDetour } from './errorReplies.ts';
 import type { PlannedOutage } from './outages.ts';
 import { type Round, countedFor, isOutage } from './round.ts';
@@ -46,6 +47,8 @@ export const faultSentence = (planned: PlannedFault, length: string = lengthText
       return isMessage
         ? `The process on '${machine}' was killed before it read the message.`
         : `${executed}, and the process on '${machine}' was killed before it read the reply.`;
+    case 'killedBefore':
+      return `The process on '${machine}' was killed just before it sent the command.`;
     case 'primaryLost':
       return 'The primary replied and crashed before it replicated the write, and a replica took its place.';
   }
@@ -140,7 +143,7 @@ export const reactionSentence = (round: Round, clean: Round): string => {
       : '';
   const exec = later.find(({ command }) => command?.name === 'exec' && command.connection === connection);
   const hit = name === 'multi' ? exec?.command : passage.command;
-  return aimed.fault === 'paused' || aimed.fault === 'killed' || !hit ? '' : retrySentence(round, clean, hit);
+  return COMMAND_FAULTS[aimed.fault].toSender !== undefined || !hit ? '' : retrySentence(round, clean, hit);
 };
 
 /** Says which commands a sweep has left out as repeats, or returns ''. `option` says how to try them all. */
@@ -163,9 +166,11 @@ export const takenSentence = (plans: readonly SweepPlan[]): string => {
     : `Left out: ${counted(taken.length, 'fault')} at ${commands}, where the test's own fault begins.`;
 };
 
+export const KILLING_FAULTS: readonly SweepFault[] = COMMAND_FAULT_NAMES.filter(killsSender);
+
 const NEEDS: readonly (readonly [SweepFault, string])[] = [
   ['paused', 'a task of sim.spawn'],
-  ['killed', 'a task that the function spawns'],
+  ...KILLING_FAULTS.map((fault) => [fault, 'a task that the function spawns'] as const),
   ['primaryLost', 'a write on a deployment that fails over'],
   ['demoted', 'a deployment that fails over'],
   ['silent', 'a deployment that fails over'],

@@ -217,8 +217,11 @@ export class TcpHandle {
     if (this.#ending) return done(systemError('write', SOCKET_ERROR_CODES[this.#ending]));
     this.bytesWritten += data.length;
     if (data.length > 0) noteRequest(this.#process, this.#socket);
-    if (data.length === 0 || this.#connection?.write(data.toString('latin1') as Bytes) !== false) return done();
-    this.#blockedWrite = done;
+    if (data.length > 0 && this.#connection?.write(data.toString('latin1') as Bytes) === false)
+      this.#blockedWrite = done;
+    // A process that is killed before a command must not see its write succeed.
+    else if (this.#process.loop.state !== 'ended' && this.#process.isDying) this.#later(PHASE.poll, done);
+    else done();
   }
 
   shutdown(request: Request): number {

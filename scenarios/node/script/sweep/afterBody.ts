@@ -110,7 +110,7 @@ export class AfterBody {
     if (faulted === null)
       this.remark = uncheckedSentence(`a later call ends the run (${summaryOf(error, this.run, ERROR_LENGTH_MAX)})`);
     else if (error instanceof ScenarioError && KILLED_OWNER.test(messageOf(error)))
-      this.remark = 'Not judged: the recovery after killed, since the function uses a client of the killed task.';
+      this.remark = 'Not judged: the recovery after a kill, since the function uses a client of the killed task.';
     else this.fail(failure);
     this.loop.end();
   }

@@ -5,7 +5,7 @@ import { isHealthy } from '../../../../sim/run/live/liveState.ts';
 import { armedSteps } from '../../../../sim/run/live/steps.ts';
 import { FUNCTION, checkArgument, checkOptions } from '../../../authoring/checkOptions.ts';
 import type { RoundClock } from '../../live/sweep/outageSteps.ts';
-import { Round, recoveryMsMax } from '../../live/sweep/round.ts';
+import { Round, killedMachineOf, recoveryMsMax } from '../../live/sweep/round.ts';
 import {
   type AcceptedFailure,
   EVERY_FAULT_OPTIONS,
@@ -14,7 +14,7 @@ import {
   type Trial,
   planSweep,
 } from '../../live/sweep/sweepPlan.ts';
-import { counted, takenSentence } from '../../live/sweep/sweepText.ts';
+import { KILLING_FAULTS, counted, listText, takenSentence } from '../../live/sweep/sweepText.ts';
 import { callPath } from '../callPath.ts';
 import { framesOf, withFrames } from '../callSites.ts';
 import type { CommandOrigins } from '../commandOrigins.ts';
@@ -217,12 +217,11 @@ export class EveryFault {
       afterBody.remark = 'Not checked: the recovery after a hang, a flood or an unhandled error that is accepted.';
       return;
     }
-    const killed = fault.fault === 'killed' ? fault.machine : null;
     afterBody.begin(functions, {
       baseline,
       origin: call.origin,
       listeners: round.listeners,
-      killed,
+      killed: killedMachineOf(fault),
       finish: finishFault,
     });
   }
@@ -324,7 +323,7 @@ export class EveryFault {
     tasks: readonly ScriptTask[],
     { failures, usual }: { readonly failures: ReadonlySet<string>; readonly usual: ReadonlySet<string> | null },
   ): PromiseSettledResult<Value> {
-    const killed = own?.fault.fault === 'killed' ? own.fault.machine : null;
+    const killed = own && killedMachineOf(own.fault);
     const isKilled = killed !== null && isCutShort(tasks, killed);
     if (settled.status === 'fulfilled') {
       const reason = isKilled ? new Error(`the task on '${killed}' was killed`) : null;
@@ -366,7 +365,7 @@ export class EveryFault {
       throw new ScenarioError(`sim.everyFault: no fault was tried. ${takenSentence([plan])}`);
     if (count === 0)
       throw new ScenarioError(
-        `sim.everyFault: none of the kinds applies to the function's ${counted(plan.seen, 'command')}. paused needs a program or a task of sim.spawn, killed a program or a task that the function spawns, primaryLost a write on a deployment that fails over, demoted and silent such a deployment, and resharded a key in a cluster`,
+        `sim.everyFault: none of the kinds applies to the function's ${counted(plan.seen, 'command')}. paused needs a program or a task of sim.spawn, ${listText(KILLING_FAULTS, 'and')} a program or a task that the function spawns, primaryLost a write on a deployment that fails over, demoted and silent such a deployment, and resharded a key in a cluster`,
       );
     this.calls.push({ ...call, plan });
   }
@@ -381,7 +380,8 @@ export class EveryFault {
       if (loop.failure === null && !loop.hasResumed) this.whyVoid = round.whyVoid;
       if (this.whyVoid !== null) throw new ScenarioError(this.whyVoid);
     });
-    const restarted = fault.fault === 'killed' ? this.programs.restartAfterKill(fault.machine) : null;
+    const killed = killedMachineOf(fault);
+    const restarted = killed === null ? null : this.programs.restartAfterKill(killed);
     this.finishFault = async (clock) => {
       if (loop.hasResumed) loop.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
       await round.finish(clock);

@@ -85,6 +85,8 @@ export class OutsideClient {
   private hash = 0;
   private lastAt = 0;
   private unlinkedAt = 0;
+  /** The number of socket operations that have been performed, or have ended with their process. */
+  private performed = 0;
 
   /** `clientIndex` is this client's index among the external clients. */
   constructor(spec: OutsideSpec, clientIndex: number, log: ActionLog | null = null) {
@@ -194,6 +196,11 @@ export class OutsideClient {
     return arrivals.slice(first, first + count);
   }
 
+  /** Returns up to `count` socket operations that the process has yet to perform. */
+  waitingArrivals(count: number): readonly Arrival[] {
+    return this.recorded?.arrivals.slice(this.performed, this.performed + count) ?? [];
+  }
+
   /** Frees the recording, and records nothing more. */
   forget(): void {
     this.recorded = null;
@@ -219,11 +226,13 @@ export class OutsideClient {
     const listeners = [...this.listeners.values()];
     this.listeners.clear();
     this.ports.forget();
+    this.performed = this.arrived;
     this.onTerminate = null;
     for (const listener of listeners) listener.onClose('reset');
   }
 
   private perform(arrival: Arrival, index: number): void {
+    this.performed = Math.max(this.performed, index + 1);
     if (this.isSilent) return;
     if ((this.spec.heard?.[index] ?? this.hash) !== this.hash) {
       this.isSilent = true;

@@ -5,7 +5,7 @@
  * Invariant: without a sprung trap, chunks pass unchanged. With one, what precedes its command or reply still passes.
  */
 import type { Bytes, Connection, Reply } from '../../../../engine/index.ts';
-import { callAfter } from '../../../fault/commandKind.ts';
+import { callAfter, killsSender } from '../../../fault/commandKind.ts';
 import type { CaughtCommand } from '../../../fault/faultDependencies.ts';
 import type { SimProcess } from '../../../world/machine/simProcess.ts';
 import type { SimSocket } from '../../../world/net/simSocket.ts';
@@ -19,12 +19,14 @@ const TURN_MS_MAX = 1000;
 /** The same, behind a blocking command, which may well have no reply for long. */
 const BLOCKED_TURN_MS_MAX = 20;
 
-/** The application that a gate belongs to. */
+/** The application that a gate belongs to, from its start to its exit. */
 export interface GateOwner {
   readonly name: string;
   readonly traps: CommandTraps;
   /** Whether the application runs outside the simulation, where its own runtime makes it wait during a pause. */
   readonly isOutside: boolean;
+  /** Whether it is being killed before a command. It dies after its turn, and sends nothing more until then. */
+  isDying: boolean;
 }
 
 interface Waiter {
@@ -63,19 +65,23 @@ export class CommandGate {
   }
 
   write(connection: Connection, chunk: Bytes): boolean {
-    const { traps } = this.owner;
+    const { owner } = this;
+    const { traps } = owner;
+    if (owner.isDying) return true;
     if (!this.hasWritten && traps.dooms && this.log.isData) this.resetIfDoomed();
     this.hasWritten = true;
     let from = 0;
     this.log.wrote(chunk, (command, start) => {
       const passage = traps.passageOf(command);
       const trap = passage === null ? undefined : traps.pass(passage);
-      if (passage === null || trap === undefined) return;
+      if (passage === null || trap === undefined) return true;
       connection.write(chunk.slice(from, start) as Bytes);
       from = start;
-      this.holdRequest(trap, passage, command);
+      if (killsSender(trap.fault)) this.killBefore(trap, passage);
+      else this.holdRequest(trap, passage, command);
+      return !owner.isDying;
     });
-    return connection.write(from === 0 ? chunk : (chunk.slice(from) as Bytes));
+    return owner.isDying || connection.write(from === 0 ? chunk : (chunk.slice(from) as Bytes));
   }
 
   receive(chunk: Bytes, deliver: (chunk: Bytes) => void): void {
@@ -121,6 +127,14 @@ export class CommandGate {
       replicas: [],
       release: nothingHeld,
     };
+  }
+
+  /** A kill discards the output of the current turn, so what precedes the command leaves now, on all connections. */
+  private killBefore(trap: Trap, passage: Passage): void {
+    const { machine, node, kernel } = this.sender;
+    for (const socket of machine.stack.sockets) if (socket.node === node) socket.out?.flush(kernel.now);
+    this.owner.isDying = true;
+    trap.caught(this.caught(passage));
   }
 
   private holdRequest(trap: Trap, passage: Passage, command: SentCommand): void {

@@ -13,7 +13,7 @@ import {
   patternName,
   patternOf,
 } from '../../../world/client/commands/commandPattern.ts';
-import { COMMAND_FAULTS, commandFaultOf } from '../../../fault/commandKind.ts';
+import { COMMAND_FAULTS, commandFaultOf, killsSender } from '../../../fault/commandKind.ts';
 import type { CaughtCommand, UserCommands } from '../../../fault/faultDependencies.ts';
 import { numberOf, textOf } from '../../../fault/injection.ts';
 import type { SimProcess } from '../../../world/machine/simProcess.ts';
@@ -171,6 +171,14 @@ export class CommandTraps implements UserCommands {
     });
   }
 
+  /** Returns the traps that may kill the machine's process before it sends a command. */
+  killersOf(machine: string): readonly Trap[] {
+    return [...this.traps].filter(
+      ({ fault, machine: own = machine }) =>
+        own === machine && killsSender(fault) && COMMAND_FAULTS[fault].side === 'request',
+    );
+  }
+
   /** Whether a fault can begin at this passage. Only a primary with a replica can be lost. */
   applies(fault: CommandFault, { command }: Passage): boolean {
     return fault !== 'primaryLost' || this.world.replicasOf(command?.connection.server ?? '').length > 0;
@@ -195,7 +203,7 @@ export class CommandTraps implements UserCommands {
     return this.traps.size + this.observers.size === 0;
   }
 
-  subjectOf({ name, argv }: SentCommand): Subject {
+  subjectOf({ name, argv }: Pick<SentCommand, 'name' | 'argv'>): Subject {
     // The subcommand takes the place of a key, as in `SCRIPT LOAD`.
     const keys =
       name === 'script' ? argv.slice(1, 2).map((word) => word.toUpperCase() as Bytes) : this.keys.keysOf(argv);

@@ -31,8 +31,10 @@ export interface Passage {
 const KEY_LENGTH_MAX = 60;
 const QUEUED_SHOWN = 3;
 
-export const matchesPassage = (pattern: CommandPattern, { subjects }: Passage): boolean =>
-  subjects.some(({ name, keys }) => matchedKey(pattern, name, keys) !== undefined);
+export const matchesPassage = (
+  pattern: CommandPattern,
+  { subjects }: { readonly subjects: readonly Subject[] },
+): boolean => subjects.some(({ name, keys }) => matchedKey(pattern, name, keys) !== undefined);
 
 /** Returns a pattern that matches this command, and those that differ from it only in IDs or numbers. */
 export const patternFor = ({ name, keys }: Subject): string => {
