@@ -263,7 +263,7 @@ describe('a test fails', () => {
         expect(await sim.node('n1').call('TTL', 'n')).toBeGreaterThan(0);
       });
       expect(message).toMatch(
-        new RegExp(`^expected -1 to be greater than 0.*${kind} at ${name} n.*program-1\\.ts:${line}`, 's'),
+        new RegExp(`${kind} at ${name} n.*program-1\\.ts:${line}\n.*\n.*\n.*expected -1 to be greater than 0`),
       );
     },
   );
