@@ -8,7 +8,7 @@ import { AsyncResource } from 'node:async_hooks';
 import type { Said } from '../../../engine/core/said.ts';
 import { type Bytes, ScenarioError } from '../../../engine/index.ts';
 import type { SimProcess } from '../../../sim/world/machine/simProcess.ts';
-import { isKillDue } from '../../../sim/run/live/dueKill.ts';
+import { KillForecast } from '../../../sim/run/live/killForecast.ts';
 import { Resolver } from '../../../sim/world/net/dnsServer.ts';
 import { Destinations } from '../runtime/destinations.ts';
 import { cryptoOf } from '../runtime/appCrypto.ts';
@@ -51,12 +51,14 @@ export class ScriptProcess {
   readonly cleanups: Set<() => void> = new Set();
   /** The callbacks that became due while this process was paused. */
   private readonly held: (() => void)[] = [];
+  private readonly kills: KillForecast;
   private cryptoModule: Readonly<Record<string, unknown>> | null = null;
 
   /** Wraps the process `simulated`, which must not be dead. */
   constructor(loop: EventLoop, simulated: SimProcess) {
     this.loop = loop;
     this.simulated = simulated;
+    this.kills = new KillForecast(loop.run.world.applications);
     this.host = this.createHost();
     this.realm = {
       global: globalThis,
@@ -156,7 +158,7 @@ export class ScriptProcess {
 
   /** Whether the process has written a command before which a fault will kill it. */
   get isDying(): boolean {
-    return isKillDue(this.loop.run.world.applications, this.simulated.name);
+    return this.kills.isDue(this.simulated.name);
   }
 
   /** Whether the running code belongs to a module that is being loaded, or to its loader. */
