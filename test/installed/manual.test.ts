@@ -3,7 +3,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, inject, onTestFinished, test, vi } from 'vitest';
 import { blocksOf, guides, missingPiece } from '../support/manualPages.ts';
 import { ROOT } from '../support/sources.ts';
@@ -12,10 +12,10 @@ import { fewerInCi } from '../support/tiers.ts';
 
 const TUTORIAL = 'docs/guides/tutorial.md';
 /** The packages that the guides assume to be installed in the reader's project. */
-const OWN_PACKAGES = ['ioredis', 'vite', 'vitest', '.bin/vitest'];
+const OWN_PACKAGES = ['ioredis', 'pg', '@electric-sql/pglite', 'vite', 'vitest', '.bin/vitest'];
 
 const link = (folder: string, name: string, target: string): void => {
-  mkdirSync(join(folder, 'node_modules', '.bin'), { recursive: true });
+  mkdirSync(dirname(join(folder, 'node_modules', name)), { recursive: true });
   if (!existsSync(join(folder, 'node_modules', name))) symlinkSync(target, join(folder, 'node_modules', name));
 };
 

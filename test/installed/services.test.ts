@@ -1,5 +1,5 @@
 /**
- * Runs published services, web frameworks and the manual's SQL recipes in `simulate`. Packages come from the registry, as
+ * Runs published services, web frameworks and the manual's recipe for SQLite in `simulate`. Packages come from the registry, as
  * the lock file of the folder `services` has them.
  *
  * @module-tag nightly
@@ -12,7 +12,7 @@ import { NEWEST_NODE } from '../support/nodeVersions.ts';
 import { INSTALL_MS, installLocked, runNode } from './scriptRunners.ts';
 
 const PROJECT = join(inject('fromTarball'), '../services');
-const RECIPES = blocksOf('docs/reference/programs.md').map(({ text }) => text);
+const [RECIPE] = blocksOf('docs/reference/programs.md');
 
 const START_RECIPE = `require('faultline/test').simulate({ deployment: 'standalone', machines: ['a'], seeds: 2 },
   async (sim) => console.log(...(await sim.start('a', 'recipe.mjs')).output));`;
@@ -33,8 +33,8 @@ describe('published packages', () => {
     expect(status, output).toBe(0);
   });
 
-  test.each([0, 1])('the SQL recipe %i runs as a program', (index) => {
-    writeFileSync(join(PROJECT, 'recipe.mjs'), RECIPES[index] ?? '');
+  test('the recipe for SQLite runs as a program', () => {
+    writeFileSync(join(PROJECT, 'recipe.mjs'), RECIPE?.text ?? '');
     const argv = ['--no-warnings', '--input-type=commonjs', '-e', START_RECIPE];
     expect(runNode(PROJECT, argv, NEWEST_NODE)).toEqual({ status: 0, output: '5\n5\n' });
   });

@@ -4,7 +4,7 @@ export const AREAS = {
     /^test\/(?:interop|property|binary|unit\/engine|realtime\/(?:cluster|sentinel|server|swap|operators|valkey|library))/,
   scenarios: /^test\/(?:simulation|golden|smoke|unit\/sim|gate\/(?:story|causes)|command\/why)/,
   scripts:
-    /^test\/(?:scripts|interop\/(?:nodeTwin|commandFaults)|installed\/(?:assertions|runners|scripts|commonjs|databases|libraries|services|tooling))/,
+    /^test\/(?:scripts|interop\/(?:nodeTwin|commandFaults|postgres)|installed\/(?:assertions|runners|scripts|commonjs|databases|libraries|orms|services|tooling))/,
   check:
     /^test\/gate\/(?:[^/]+$|storage|shortcuts)|ordinary|processOne|serverArguments|cannotStart|brokenScripts|check|importers|Findings|rollout|shell|startScripts|publishedFiles|renderedFiles|haproxy/i,
   explain: /\blogs\b|explain/,
