@@ -22,6 +22,7 @@ import { SEED } from '../support/seed.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const MAIN = fileURLToPath(new URL('../support/postgres/main.mjs', import.meta.url));
+const SET_UPS = fileURLToPath(new URL('../support/postgres/setUps.mjs', import.meta.url));
 const STRIP_TYPES = new URL('../support/stripTypes.js', import.meta.url).href;
 const LENGTH = 80;
 const SEEDS = Array.from({ length: fewerInCi(1000, 64) }, (_, index) => SEED + index);
@@ -117,3 +118,11 @@ requireTool('postgres', () => {
     expect((await simulated(seeds.toReversed())).toReversed()).toEqual(results.slice(0, seeds.length));
   });
 });
+
+test.concurrent.for([
+  ['throws', /^relation "missing" does not exist\n$/],
+  ['leaves a pool open', /^setUp has ended; await its work there/],
+  ['waits for its own transaction', /^postgres: PGlite has one session, so this wait cannot end/],
+] as const)('a setUp that %s gets an error, and its process ends', async ([mistake, error]) =>
+  expect((await promisify(execFile)(process.execPath, [SET_UPS, mistake])).stdout).toMatch(error),
+);

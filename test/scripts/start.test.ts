@@ -148,15 +148,19 @@ describe('a start', () => {
       const { output } = await sim.start('b', file);
       await counter(sim);
       const ids = [await get('http://a:3000/id')];
-      for (const restart of [() => sim.kill('a', { forMs: 500 }), () => sim.power('a').then(() => sim.heal())]) {
+      for (const restart of [
+        () => sim.kill('a', { forMs: 500 }),
+        () => sim.power('a').then(() => sim.heal()),
+        () => sim.power('a', { forMs: 500 }),
+      ]) {
         await restart();
         await sim.kill('b', { forMs: 500 });
         await sim.sleep(60_000);
         ids.push(await get('http://a:3000/id'));
       }
-      expect(ids).toEqual(Array(3).fill(expect.stringMatching(/^1 0\./)));
-      expect(new Set(ids).size).toBe(3);
-      expect([output, existsSync(log)]).toEqual([['x', 'xx', 'xxx'], false]);
+      expect(ids).toEqual(Array(4).fill(expect.stringMatching(/^1 0\./)));
+      expect(new Set(ids).size).toBe(4);
+      expect([output, existsSync(log)]).toEqual([['x', 'xx', 'xxx', 'xxxx'], false]);
     }));
 
   test('follows a crash with restart', () =>

@@ -78,22 +78,25 @@ export class Tasks {
     return simulated;
   }
 
-  /** Starts a process as soon as its machine has power, and calls `begin` as its code whenever it has started. */
+  /** Starts a process as soon as its machine has power, also after a loss of it, and calls `begin` at each start. */
   atEachStart(simulated: SimProcess, begin: (process: ScriptProcess) => void): void {
-    const awaitStart = (): void =>
-      this.loop.when(
+    const { loop } = this;
+    const awaitStart = (isBooting: boolean): void => {
+      if (isBooting)
+        loop.when(
+          () => simulated.machine.isUp,
+          () => this.revive(simulated),
+        );
+      loop.when(
         () => simulated.state === 'running',
         () => {
           const process = this.processOf(simulated);
-          simulated.whenEnded(awaitStart);
+          simulated.whenEnded(() => awaitStart(!simulated.machine.isUp));
           process.enter(() => begin(process));
         },
       );
-    this.loop.when(
-      () => simulated.machine.isUp,
-      () => this.revive(simulated),
-    );
-    awaitStart();
+    };
+    awaitStart(true);
   }
 
   /** Starts a dead process, if its machine has power. */

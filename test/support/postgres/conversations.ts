@@ -93,7 +93,7 @@ const WITH_PARAMETER = [
 
 export type Step = { readonly client: number } & (
   | { readonly do: 'query' | 'extended' | 'described' | 'copy'; readonly sql: string }
-  | { readonly do: 'pipeline'; readonly sql: string; readonly then: string }
+  | { readonly do: 'pipeline'; readonly sql: string; readonly second: string }
   | { readonly do: 'parse'; readonly name: string; readonly sql: string }
   | { readonly do: 'bind' | 'close'; readonly name: string; readonly value: string }
   | {
@@ -118,7 +118,7 @@ export const conversationOf = (seed: number, length: number): { startups: number
     if (roll < 28) return { client, do: roll < 25 ? 'extended' : 'described', sql };
     // The settings of the startup return only after the round trip of a reset.
     if (roll < 30 && sql !== 'DISCARD ALL')
-      return { client, do: 'pipeline', sql, then: filled(random.pick(TOPICS['rows'] as string[])) };
+      return { client, do: 'pipeline', sql, second: filled(random.pick(TOPICS['rows'] as string[])) };
     if (roll < 33) return { client, do: 'parse', name, sql: filled(random.pick(WITH_PARAMETER)) };
     if (roll < 37) return { client, do: roll < 36 ? 'bind' : 'close', name, value: filled('#') };
     if (roll < 38) return { client, do: 'copy', sql: random.pick(['5\n6\n', 'text\n']) };
@@ -149,7 +149,7 @@ export const perform = async (client: WireClient, step: Step): Promise<string[]>
     case 'extended':
       return client.send([...run(step.sql), sync]);
     case 'pipeline':
-      return client.send([...run(step.sql), ...run(step.then), sync]);
+      return client.send([...run(step.sql), ...run(step.second), sync]);
     case 'described': {
       const asked = [serialize.parse({ text: step.sql }), serialize.describe({ type: 'S' }), flush];
       const description = await client.send(asked, /rowDescription|noData|error/);

@@ -2,15 +2,18 @@
 import { once } from 'node:events';
 import { type Socket, connect } from 'node:net';
 import { parse, serialize } from 'pg-protocol';
-import type { BackendMessage } from 'pg-protocol/dist/messages.js';
+
+type Message = Partial<Record<'code' | 'text' | 'status' | 'dataTypeIDs' | 'channel' | 'payload', unknown>> & {
+  readonly name: string;
+  /** The columns of a description, or the values of a row. */
+  readonly fields?: readonly ({ readonly name?: string; readonly dataTypeID?: number } | null)[];
+};
 
 /** The texts of errors, the reported settings and the process IDs depend on the version. */
-const describe = (message: BackendMessage & Record<string, any>): string[] => {
+const describe = (message: Message): string[] => {
   const { name, code, text, status, fields, dataTypeIDs } = message;
   if (name === 'parameterStatus') return [];
-  const columns = fields?.map((field: any) =>
-    field?.name === undefined ? field : `${field.name}:${field.dataTypeID}`,
-  );
+  const columns = fields?.map((field) => (field?.name === undefined ? field : `${field.name}:${field.dataTypeID}`));
   return [[name, code ?? text ?? status ?? JSON.stringify(columns ?? dataTypeIDs)].join(' ').trim()];
 };
 
@@ -24,9 +27,9 @@ export class WireClient {
 
   private constructor(socket: Socket) {
     this.socket = socket.on('error', () => {});
-    void parse(socket, (message: any) => {
+    void parse(socket, (message: Message) => {
       if (message.name === 'notification') return void this.notifications.push(`${message.channel} ${message.payload}`);
-      if (message.name === 'readyForQuery') this.status = message.status;
+      if (message.name === 'readyForQuery') this.status = String(message.status);
       this.received.push(...describe(message));
       if (this.waiting?.until.test(message.name) !== true) return;
       this.waiting.resolve(this.received);

@@ -6,6 +6,7 @@ import { tuneCompiler } from '../../../scenarios/cli/tuneCompiler.ts';
 import { styleFor, table } from '../../../scenarios/node/io/tables.ts';
 import { bareHeapRate } from './bareHeap.ts';
 import { busMessageBench, clusterBench, hundredNodesBench } from './cluster.ts';
+import { databaseBench } from './database.ts';
 import { eventQueueRate, kernelRate } from './eventQueue.ts';
 import { linearizabilityBench } from './linearizability.ts';
 import { liveBench } from './live.ts';
@@ -67,6 +68,7 @@ const main = async (): Promise<void> => {
     againstBareHeap('kernel with causes and hash', 0, kernelRate),
     ...scenarios,
     ...scriptsBench(progress),
+    await databaseBench(progress),
     ...(await shortRunsBench(progress)),
     ...sizeBench(progress),
     busMessageBench(progress),
