@@ -42,7 +42,7 @@ export interface SentSql {
   waitedFor?: string | null;
 }
 
-export interface Request {
+export interface ClientMessage {
   readonly type: string;
   readonly bytes: Buffer;
   readonly sql: SentSql | null;
@@ -77,7 +77,7 @@ export class ClientConnection {
   private readonly owner: ConnectionOwner;
   private readonly input = new ChunkList();
   private state: 'new' | 'open' | 'ended' = 'new';
-  private requests: Request[] = [];
+  private requests: ClientMessage[] = [];
   private position = 0;
   /** The texts of the prepared statements, by their names. */
   private readonly texts: Map<string, string> = new Map();
@@ -91,13 +91,13 @@ export class ClientConnection {
     this.owner = owner;
   }
 
-  get next(): Request | undefined {
+  get next(): ClientMessage | undefined {
     return this.requests[this.position];
   }
 
   /** Returns the requests up to the first that ends a round trip. They stay in the queue until `drop`. */
-  get batch(): readonly Request[] {
-    const batch: Request[] = [];
+  get batch(): readonly ClientMessage[] {
+    const batch: ClientMessage[] = [];
     for (let request = this.next; request && request.type !== REQUEST.terminate;) {
       batch.push(request);
       if (request.type === REQUEST.query || request.type === REQUEST.sync) break;

@@ -9,7 +9,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { MICROS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { Bytes } from '../../../engine/index.ts';
 import type { Backend } from './backend.ts';
-import { ClientConnection, type Peer, type Request, type SentSql, type Startup } from './clientConnection.ts';
+import { ClientConnection, type Peer, type ClientMessage, type SentSql, type Startup } from './clientConnection.ts';
 import { Session, SessionUser } from './session.ts';
 import { shortSql, withoutValues } from './sqlText.ts';
 import { ANSWER, type Answer, REQUEST, errorIn, greeting, readAnswer, tagsIn } from './wire.ts';
@@ -204,7 +204,7 @@ export class DatabaseServer {
     return [];
   }
 
-  private noteResults(batch: readonly Request[], answers: readonly (readonly Answer[])[]): void {
+  private noteResults(batch: readonly ClientMessage[], answers: readonly (readonly Answer[])[]): void {
     for (const [index, { type, sql }] of batch.entries()) {
       const result = resultOf(answers[index] ?? []);
       if (sql === null || (result === undefined && type !== REQUEST.query && type !== REQUEST.execute)) continue;

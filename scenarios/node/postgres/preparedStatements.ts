@@ -2,7 +2,7 @@
  * The statements that one connection has prepared with the extended protocol. The session forgets them whenever another
  * connection takes it, and each is parsed again when it is next needed.
  */
-import type { Request } from './clientConnection.ts';
+import type { ClientMessage } from './clientConnection.ts';
 import { ANSWER, type Answer, REQUEST, fieldsOf } from './wire.ts';
 
 const UNNAMED = '';
@@ -10,7 +10,7 @@ const UNNAMED = '';
 const REFERENCE = /^\s*(?:execute|deallocate|prepare)\b|\bpg_prepared_statements\b/im;
 
 /** Returns the name of the statement that a message creates, uses or closes. */
-const nameIn = ({ type, bytes }: Request): string | null => {
+const nameIn = ({ type, bytes }: ClientMessage): string | null => {
   const fields = fieldsOf(bytes);
   if (type === REQUEST.parse) return fields.cstring();
   if (type === REQUEST.bind) return [fields.cstring(), fields.cstring()][1] as string;
@@ -24,7 +24,7 @@ export class PreparedStatements {
   private readonly present: Set<string> = new Set();
 
   /** Parses the statements that a request needs. Returns the answers if that fails. */
-  provide(request: Request, send: (message: Buffer) => readonly Answer[]): readonly Answer[] | null {
+  provide(request: ClientMessage, send: (message: Buffer) => readonly Answer[]): readonly Answer[] | null {
     const { messages, present } = this;
     const [named, text] = [nameIn(request), request.sql?.text ?? ''];
     // A name that is taken makes `Parse` fail.
@@ -41,7 +41,7 @@ export class PreparedStatements {
   }
 
   /** Notes the answers to a request, and returns the name of the statement that it has created. */
-  note(request: Request, answers: readonly Answer[]): string | null {
+  note(request: ClientMessage, answers: readonly Answer[]): string | null {
     const { type } = request;
     // A request without an answer was skipped after an error.
     const name = answers.length === 0 ? null : type === REQUEST.query ? UNNAMED : nameIn(request);

@@ -8,7 +8,7 @@ import { serialize } from 'pg-protocol';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { Backend } from './backend.ts';
 import { Channels } from './channels.ts';
-import { ECHO, type Request, type Startup } from './clientConnection.ts';
+import { ECHO, type ClientMessage, type Startup } from './clientConnection.ts';
 import { PreparedStatements } from './preparedStatements.ts';
 import { LOCK_TAKEN } from './sessionSql.ts';
 import { nameOf, quoteName, quoteString, statementsIn } from './sqlText.ts';
@@ -110,7 +110,7 @@ export class Session {
    * Executes the owner's requests, and returns the answers to each. Returns null if they must wait for an advisory lock;
    * they have then had no effect.
    */
-  run(requests: readonly Request[]): readonly (readonly Answer[])[] | null {
+  run(requests: readonly ClientMessage[]): readonly (readonly Answer[])[] | null {
     const { prepared } = this.owner as SessionUser;
     const [created, all] = [[] as string[], [] as (readonly Answer[])[]];
     let isRepeatable = !this.hasProgress;
@@ -134,7 +134,7 @@ export class Session {
     return all;
   }
 
-  private answer(request: Request): readonly Answer[] {
+  private answer(request: ClientMessage): readonly Answer[] {
     const { backend } = this;
     const { type, bytes, sql } = request;
     if (type === ECHO) return [{ type, bytes }];
@@ -144,7 +144,7 @@ export class Session {
     return backend.send(Buffer.concat([bytes, NO_COPY])).filter((answer) => answer.type !== ANSWER.copyIn);
   }
 
-  private note({ type, bytes, sql }: Request, answers: readonly Answer[]): void {
+  private note({ type, bytes, sql }: ClientMessage, answers: readonly Answer[]): void {
     if (type === ECHO) return;
     const { prepared, channels } = this.owner as SessionUser;
     const [text, tags] = [sql?.text ?? '', tagsIn(answers)];
@@ -239,4 +239,4 @@ export class Session {
   }
 }
 
-const isStart = ({ type }: Request): boolean => type === REQUEST.query || type === REQUEST.bind;
+const isStart = ({ type }: ClientMessage): boolean => type === REQUEST.query || type === REQUEST.bind;

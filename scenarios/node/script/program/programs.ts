@@ -52,9 +52,9 @@ export class ScriptPrograms {
   ): Promise<StartedProgram> {
     const { loop, tasks } = this;
     const { scenario, applications } = loop.run.world;
+    const simulated = tasks.reserve('sim.start', machine, 'program');
     checkArgument('sim.start', 'file', file, PATH);
     checkOptions('sim.start', options, OPTIONS);
-    const simulated = tasks.reserve('sim.start', machine, 'program');
     (this.watchdog ??= watchTurns(loop)).add({ ...options, name: machine });
     const supervisor = new Supervisor(loop, tasks, simulated, options, this.log.open(machine));
     this.supervisors.set(machine, supervisor);
