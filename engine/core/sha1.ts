@@ -1,6 +1,7 @@
 /** SHA-1, for DEBUG DIGEST and for the names of scripts. Source: FIPS 180-4. */
-import type { Bytes } from './bytes.ts';
+import { type Bytes, toHex } from './bytes.ts';
 import { digestBytes, eachBlock } from './shaBlocks.ts';
+import { TextMemo } from './textMemo.ts';
 
 /** The 20 bytes of the digest. */
 export const sha1 = (text: Bytes): Bytes => {
@@ -45,3 +46,8 @@ const mix = (words: Int32Array, state: [number, number, number, number, number])
   state[3] = (state[3] + d) | 0;
   state[4] = (state[4] + e) | 0;
 };
+
+const SCRIPT_HASHES = new TextMemo<Bytes>();
+
+/** Returns the name of a script, as `EVALSHA` takes it. */
+export const scriptHashOf = (source: Bytes): Bytes => SCRIPT_HASHES.get(source, () => toHex(sha1(source)));

@@ -6,6 +6,7 @@
 import type { LuaState } from 'fengari/src/luaTypes.js';
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { InvariantError } from '../core/errors.ts';
+import { TextMemo } from '../core/textMemo.ts';
 import { Interpreter } from './interpreter.ts';
 import { LibraryLoader } from './libraryLoader.ts';
 import { loadText } from './luaBase.ts';
@@ -16,6 +17,44 @@ import { pushText, textAt } from './luaStack.ts';
 import { toLua } from './luaText.ts';
 import type { LoadedLibrary, RunStep, ScriptEngine, ScriptRun, ScriptServices } from './scriptEngine.ts';
 import { asFunctionBody } from './textErrors.ts';
+
+const CHUNK_NAME = '@user_script';
+
+/** A compiled function, with the functions that it defines. */
+interface Prototype {
+  readonly p: readonly Prototype[];
+}
+
+interface StateInternals {
+  readonly top: number;
+  readonly stack: readonly { readonly value: { p: Prototype } }[];
+  readonly l_G: { id_counter: number };
+}
+
+/** Scripts by their sources, compiled or with their syntax errors. Each run of a test sends the same ones. */
+const COMPILED = { chunks: new TextMemo<Prototype | string>(), bodies: new TextMemo<Prototype | string>() };
+
+const topClosure = (L: LuaState): { p: Prototype } => {
+  const { stack, top } = L as unknown as StateInternals;
+  return stack[top - 1]?.value as { p: Prototype };
+};
+
+/** A prototype keeps its latest closure, so interpreters share only its code and constants. */
+const copyOf = (prototype: Prototype): Prototype =>
+  Object.assign(Object.create(Object.getPrototypeOf(prototype) as object) as Prototype, prototype, {
+    p: prototype.p.map(copyOf),
+  });
+
+/** Leaves no trace in the interpreter, not even in the numbers of its objects, which `tostring` shows. */
+const compileIn = (L: LuaState, body: Bytes, isFunctionBody: boolean): Prototype | string => {
+  const { l_G: shared } = L as unknown as StateInternals;
+  const [top, nextId] = [lua.lua_gettop(L), shared.id_counter];
+  const isValid = (!isFunctionBody || loadText(L, asFunctionBody(body), CHUNK_NAME)) && loadText(L, body, CHUNK_NAME);
+  const result = isValid ? topClosure(L).p : (textAt(L, -1) ?? '');
+  lua.lua_settop(L, top);
+  shared.id_counter = nextId;
+  return result;
+};
 
 /** Creates the Lua engine, for the `scripting` option of `startServer`. */
 export const createLuaEngine = (services: ScriptServices): ScriptEngine => new LuaEngine(services);
@@ -34,15 +73,14 @@ class LuaEngine implements ScriptEngine {
 
   compile(sha: Bytes, body: Bytes): string | null {
     const L = this.scripts.state;
-    const top = lua.lua_gettop(L);
-    const isParsed = this.scripts.hasErrorTables || loadText(L, asFunctionBody(body), '@user_script');
-    if (!isParsed || !loadText(L, body, '@user_script')) {
-      const problem = textAt(L, -1) ?? bytes('');
-      lua.lua_settop(L, top);
-      return problem;
-    }
+    const { hasErrorTables } = this.scripts;
+    const compiled = COMPILED[hasErrorTables ? 'chunks' : 'bodies'].get(body, () =>
+      compileIn(L, body, !hasErrorTables),
+    );
+    if (typeof compiled === 'string') return compiled;
+    loadText(L, bytes(''), CHUNK_NAME);
+    topClosure(L).p = copyOf(compiled);
     lua.lua_setfield(L, lua.LUA_REGISTRYINDEX, registered(sha));
-    lua.lua_settop(L, top);
     return null;
   }
 

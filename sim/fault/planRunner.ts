@@ -180,7 +180,13 @@ export class PlanRunner {
   }
 
   reports(): StrikeReport[] {
-    return this.steps.map((step) => ({
+    return this.steps.map((_, index) => this.report(index));
+  }
+
+  /** The step must exist. */
+  report(index: number): StrikeReport {
+    const step = this.steps[index] as PlanStep;
+    return {
       entry: step.entry,
       atMs: step.atMicros === null ? null : step.atMicros / MICROS_PER_MS,
       resolved: step.resolved,
@@ -191,7 +197,7 @@ export class PlanRunner {
       ...(step.endedMicros === null ? {} : { endedMs: step.endedMicros / MICROS_PER_MS }),
       ...(step.reply === undefined ? {} : { reply: step.reply }),
       ...(step.isRefused ? { refused: true } : {}),
-    }));
+    };
   }
 
   private begin(step: PlanStep): void {

@@ -2,8 +2,8 @@
  * The EVAL family and SCRIPT: commands that run and manage scripts by source text or SHA-1.
  * Source: eval.c of Redis 7.0 (evalGenericCommand, scriptCommand), for behaviour and messages.
  */
-import { type Bytes, lower, toHex } from '../../core/bytes.ts';
-import { sha1 } from '../../core/sha1.ts';
+import { type Bytes, lower } from '../../core/bytes.ts';
+import { scriptHashOf } from '../../core/sha1.ts';
 import { isKeyword, readInt64 } from '../../commands/arguments.ts';
 import { type Call, type CommandFlag, type CommandRow, type Handler, NO_KEYS } from '../../commands/command.ts';
 import { ErrorReply, OK, type Reply, error } from '../../protocol/reply.ts';
@@ -41,7 +41,7 @@ export class ScriptCache {
 
   /** Compiles and caches a script. Returns its SHA-1, or an error reply if it does not compile. */
   add(body: Bytes): Bytes | ErrorReply {
-    const sha = toHex(sha1(body));
+    const sha = scriptHashOf(body);
     if (this.scripts.has(sha)) return sha;
     const head = readScriptHead(body);
     if (typeof head === 'string') return error(head);

@@ -217,7 +217,7 @@ export class LiveDeployment extends Faults {
     if (isMissed(injected)) throw new LiveError(said`${entry.do}: nothing matches '${entry.target ?? ''}' now`);
     run.advance(run.nowMicros + REPLY_MICROS);
     await this.gateway.syncPorts();
-    return run.world.plan.reports()[index] as StrikeReport;
+    return run.world.plan.report(index);
   }
 
   /**

@@ -78,8 +78,11 @@ export class EventLoop {
   clients: ClientWatch | null = null;
   /** What the body is waiting for, if that is known. The error for running out of time names it. */
   unsettled: string | null = null;
-  /** Runs the callback of a turn. An error that it throws ends `complete`, and is no failure of the script. */
-  supervise: (turn: () => void) => void = (turn) => turn();
+  /**
+   * Runs one step, and may run the queues of Node.js and further steps while `canGoOn`. An error that it throws ends
+   * `complete`, and is no failure of the script.
+   */
+  supervise: (step: () => void, canGoOn: () => boolean) => void = (step) => step();
   /** Called when the body and the checks that it has left behind are over. It may call `resume`. */
   afterBody: () => void = () => {};
   /** Callbacks that run when the script has ended. */
@@ -204,6 +207,9 @@ export class EventLoop {
     // Keep the real timer functions, since the test may replace them with fake timers.
     const { setImmediate, setTimeout } = timers;
     const turns = this.turns();
+    let isOver = false;
+    const step = (): void => void (isOver = this.isCancelled() || turns.next().done === true);
+    const canGoOn = (): boolean => !isOver && this.imports.size + this.realWork.size === 0 && !this.isWaiting();
     return new Promise((resolve, reject) => {
       // Use two immediates, so that `isInTurn` is cleared right after `next` and its microtasks, before any real I/O
       // callback.
@@ -219,7 +225,8 @@ export class EventLoop {
           this.isAsleep = false;
           this.isInTurn = !this.isWaiting();
           if (!this.isInTurn) return void setTimeout(proceed, 1);
-          if (!this.isCancelled() && turns.next().done !== true) return proceed();
+          this.supervise(step, canGoOn);
+          if (!isOver) return proceed();
           this.close();
           resolve();
         } catch (error) {
@@ -267,7 +274,7 @@ export class EventLoop {
       else {
         this.current = event;
         drain.countTurn(run.nowMicros);
-        yield this.supervise(() => event.fire());
+        yield event.fire();
         end = drain.endMicros();
       }
     }
@@ -320,11 +327,11 @@ export class EventLoop {
       return;
     }
     const index = waiters.findIndex(({ isMet }) => isMet());
-    if (index >= 0) return this.supervise(() => waiters.splice(index, 1)[0]?.call());
+    if (index >= 0) return waiters.splice(index, 1)[0]?.call();
     const event = this.queue.pop(run.nowMicros);
     if (event === null) return this.advance();
     this.current = event;
-    this.supervise(() => event.fire());
+    event.fire();
   }
 
   /**

@@ -115,7 +115,7 @@ export class Script extends Faults implements Simulation {
       if (isMissed(injected))
         throw new ScenarioError(`${entry.do}: nothing matches ${JSON.stringify(entry.target ?? entry.with)} now`);
       const index = run.world.plan.length - 1;
-      const report = (): StrikeReport => run.world.plan.reports()[index] as StrikeReport;
+      const report = (): StrikeReport => run.world.plan.report(index);
       if (AWAITED_ACTIONS.has(entry.do)) while (report().endedMs === undefined) await this.#sleep(1);
       if (report().refused === true) throw new ScenarioError(`${entry.do} ${resolved}: ${report().outcome}`);
       return report();
@@ -170,28 +170,40 @@ export class Script extends Faults implements Simulation {
       return this.#waits.wait(event, options);
     });
 
-  readonly until: Simulation['until'] = async <Value>(
+  /** It makes no promises while it polls, since each costs a stack trace. */
+  readonly until: Simulation['until'] = <Value>(
     condition: () => Value,
     options: { readonly timeoutMs?: number } = {},
-  ): Promise<NonNullable<Awaited<Value>>> => {
-    checkArgument('sim.until', 'condition', condition, FUNCTION);
-    checkOptions('sim.until', options, { timeoutMs: integer(1) });
-    const { timeoutMs = TIMEOUT_MS } = options;
-    const error = new ScenarioError(`sim.until: the condition did not become true in ${timeoutMs / MS_PER_SECOND} s`);
-    const timeout = this.#sleep(timeoutMs).then(() => Promise.reject(error));
-    // Prevent an unhandled rejection: the timeout still fires after the condition has held or thrown.
-    timeout.catch(() => {});
-    const end = this.#begin('until', error);
-    try {
-      for (;;) {
-        const value = await Promise.race([condition(), timeout]);
-        if (value) return value;
-        await Promise.race([this.#sleep(POLL_MS), timeout]);
-      }
-    } finally {
-      end();
-    }
-  };
+  ): Promise<NonNullable<Awaited<Value>>> =>
+    new Promise((resolve, reject) => {
+      checkArgument('sim.until', 'condition', condition, FUNCTION);
+      checkOptions('sim.until', options, { timeoutMs: integer(1) });
+      const { timeoutMs = TIMEOUT_MS } = options;
+      const error = new ScenarioError(`sim.until: the condition did not become true in ${timeoutMs / MS_PER_SECOND} s`);
+      const end = this.#begin('until', error);
+      let isOver = false;
+      const settle = (how: () => void): void => {
+        if (!isOver) end();
+        isOver = true;
+        how();
+      };
+      const fail = (reason: unknown): void => settle(() => reject(reason));
+      const judge = (value: unknown): void => {
+        if (value) settle(() => resolve(value as NonNullable<Awaited<Value>>));
+        else if (!isOver) this.#setTimer(POLL_MS, poll);
+      };
+      const poll = (): void => {
+        try {
+          const value = isOver ? null : (condition() as Partial<PromiseLike<unknown>> | null);
+          if (typeof value?.then === 'function') Promise.resolve(value).then(judge).catch(fail);
+          else judge(value);
+        } catch (thrown) {
+          fail(thrown);
+        }
+      };
+      this.#setTimer(timeoutMs, () => fail(error));
+      poll();
+    });
 
   readonly always: Simulation['always'] = (name, condition, detail) => {
     const caller = this.#caller();

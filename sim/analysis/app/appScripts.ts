@@ -2,8 +2,7 @@
  * Tracks one application's Lua scripts: their hashes, and the scripts whose source the application did not send after a
  * NOSCRIPT error.
  */
-import { toHex } from '../../../engine/core/bytes.ts';
-import { sha1 } from '../../../engine/core/sha1.ts';
+import { scriptHashOf } from '../../../engine/core/sha1.ts';
 import type { Bytes } from '../../../engine/index.ts';
 import { LATE_MICROS, isScriptLoad } from '../../world/client/commands/appCommands.ts';
 import type { ObservedCommand } from './observedCommand.ts';
@@ -19,7 +18,6 @@ export class AppScripts {
   /** The recently completed SCRIPT LOADs whose script has not been called yet. */
   private loads: { readonly hash: string | undefined; readonly askedAt: number; readonly answeredAt: number }[] = [];
   private readonly sources: Map<string, Bytes>;
-  private readonly hashes: Map<Bytes, string> = new Map();
   /** For each script hash, the NOSCRIPT replies since the application last sent the source. */
   private readonly missing: Map<string, { readonly sinceMicros: number; count: number }> = new Map();
 
@@ -37,8 +35,7 @@ export class AppScripts {
     const isLoad = isScriptLoad(name, argv);
     const source = isLoad ? argv[2] : name.startsWith('eval') ? argv[1] : undefined;
     if (source === undefined) return null;
-    const hash = this.hashes.get(source) ?? toHex(sha1(source));
-    this.hashes.set(source, hash);
+    const hash = scriptHashOf(source);
     this.sources.set(hash, source);
     this.missing.delete(hash);
     return isLoad ? null : hash;

@@ -26,8 +26,8 @@ const SEARCHED_MAX = 64;
 const STORED = /\\\[redacted-(\d+)\\\]|\[redacted-(\d+)\]/g;
 /** Matches the password of a URL in stored data. It ends at a quote, since the data may be JSON with a later `@`. */
 const STORED_PASSWORD = /(?<=\b[a-z][a-z0-9+.-]{0,30}:\/\/[^\s:/@"]{0,200}:)[^\0-\x20/"]{1,400}(?=@)/gi;
-/** Matches the name of a command that a script calls. */
-const CALLED = /(?<=\.p?call\s{0,20}\(\s{0,20}["'])[^"'\s]+/g;
+/** Matches a script's call of a command, up to its name. */
+const CALLED = /(\.p?call\s{0,20}\(\s{0,20}["'])([^"'\s]+)/g;
 
 /** Whether the word at `index` is a glob, in which the brackets of a placeholder must be escaped. */
 const isGlob = (argv: readonly string[], index: number): boolean =>
@@ -65,7 +65,7 @@ export class ClientSecrets {
     const words: readonly string[] = mapped.map((word, index) => {
       if (index === 0) return this.commandName(word);
       if (word !== argv[index]) return word;
-      const called = word.includes('call') ? word.replace(CALLED, this.commandName) : word;
+      const called = word.replace(CALLED, (_, start: string, name: string) => start + this.commandName(name));
       return inData ? this.inData(called, () => isGlob(argv, index)) : called;
     });
     return words as readonly Bytes[];

@@ -171,7 +171,7 @@ export class InteractiveRun {
     world.plan.add(entryOf(world, step, atMicros), 'inject');
     this.advance(atMicros);
     this.events.look();
-    const report = world.plan.reports().at(-1) as StrikeReport;
+    const report = world.plan.report(world.plan.length - 1);
     // A step that matched no target is reported to the caller, so it does not fail the run.
     if (isMissed(report)) world.plan.excuseLast();
     return report;

@@ -84,9 +84,11 @@ export class LiveEvents {
   private pollPlan(): void {
     const { plan } = this.world;
     if (this.reportedSteps.size === plan.length) return;
-    for (const [index, step] of plan.reports().entries()) {
+    for (let index = 0; index < plan.length; index++) {
+      if (this.reportedSteps.has(index)) continue;
+      const step = plan.report(index);
       const { entry, atMs, resolved, phrase, outcome } = step;
-      if (atMs === null || this.reportedSteps.has(index)) continue;
+      if (atMs === null) continue;
       this.reportedSteps.add(index);
       // A command step has no reply yet at this point, so report it as sent.
       const result = statusOf(step) === 'unanswered' ? said`sent` : (phrase ?? outcome);

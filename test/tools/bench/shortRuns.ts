@@ -1,9 +1,8 @@
 /**
- * Benchmarks short runs of `simulate` against a release and against real processes, and `check` with a declared size
- * against that release. Can be run on its own. Each ratio is `against / value`: higher is better.
+ * Benchmarks sweeps, a short run of `simulate` against real processes, and `check` with a declared size against a
+ * release. Can be run on its own. Each ratio is `against / value`: higher is better.
  */
 import assert from 'node:assert';
-import { execFileSync } from 'node:child_process';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { Redis } from 'ioredis';
@@ -15,10 +14,9 @@ import { buildRelease } from './buildRelease.ts';
 import { commandTimes } from './commandTimes.ts';
 import type { Progress } from './scenario.ts';
 import type { BenchRow } from './server.ts';
+import { sweepsBench } from './sweeps.ts';
 
-const MAIN = fileURLToPath(new URL('shortRunsMain.js', import.meta.url));
 const BASELINE = 'e167be39';
-const ROUNDS = 7;
 const SEEDS = 50;
 const THREE = ['redis', 'redis', 'redis'] as const;
 
@@ -28,20 +26,6 @@ const rowOf = (name: string, unit: string, value: number, against: number, targe
   ...{ name, unit, value, against, target },
   ratio: against / value,
 });
-
-const costRows = (progress: Progress): readonly BenchRow[] => {
-  const costsIn = (root: string): Record<string, number> =>
-    JSON.parse(execFileSync(process.execPath, [MAIN, root], { encoding: 'utf8' }));
-  const rounds = Array.from({ length: ROUNDS }, (_, round) => {
-    progress(`simulate: short runs, round ${round + 1} of ${ROUNDS}`);
-    return [costsIn(packageRoot()), costsIn(buildRelease(BASELINE))];
-  });
-  return Object.keys(rounds[0]?.[0] ?? {}).map((name) => {
-    const of = (side: number): number => median(rounds.map((round) => round[side]?.[name] ?? NaN));
-    const target = name.startsWith('standalone') ? 1.5 : 2;
-    return rowOf(`simulate: ${name}, against ${BASELINE}`, 'CPU ms', of(0), of(1), target);
-  });
-};
 
 /** The first test of the README. */
 const survives = async (access: Test.SentinelAccess, kill: () => Promise<unknown>): Promise<void> => {
@@ -86,7 +70,7 @@ const sizeRow = (progress: Progress): BenchRow => {
 
 export const shortRunsBench = async (progress: Progress): Promise<readonly BenchRow[]> => {
   if (!hasRedis) progress('simulate against real processes: skipped, redis-server is missing');
-  return [...costRows(progress), ...(hasRedis ? [await realRow(progress)] : []), sizeRow(progress)];
+  return [...sweepsBench(progress), ...(hasRedis ? [await realRow(progress)] : []), sizeRow(progress)];
 };
 
 if (process.argv[1] === fileURLToPath(import.meta.url))

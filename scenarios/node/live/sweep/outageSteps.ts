@@ -178,7 +178,7 @@ export class OutageSteps {
   }
 
   private reportOf(index: number): StrikeReport {
-    return this.world.plan.reports()[index] as StrikeReport;
+    return this.world.plan.report(index);
   }
 
   private async complete(index: number): Promise<void> {

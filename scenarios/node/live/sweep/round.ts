@@ -130,7 +130,7 @@ export class Round {
 
   /** The step of the fault, or undefined in the round without one. */
   get step(): StrikeReport | undefined {
-    return this.aimed === null ? undefined : this.run.world.plan.reports()[this.stepIndex];
+    return this.aimed === null ? undefined : this.run.world.plan.report(this.stepIndex);
   }
 
   /** Whether the fault has not begun, because its command has not come. */

@@ -34,12 +34,24 @@ const isReplaced = (
   return isBuiltIn && isNative.get(call) === false;
 };
 
+/** The functions that were last found not to be fake. They are looked at after every turn. */
+let genuine: readonly unknown[] = [];
+
 // A browser environment, such as jsdom under Jest, has no `setImmediate`.
-export const hasFakeTimers = (): boolean =>
-  [setTimeout, setInterval, globalThis.setImmediate ?? setTimeout, Date].some(isFake) ||
-  isReplaced(Date, true) ||
-  isReplaced(Date.now, true) ||
-  isReplaced(performance.now, false);
+export const hasFakeTimers = (): boolean => {
+  const calls = [setTimeout, setInterval, globalThis.setImmediate ?? setTimeout, Date, Date.now, performance.now];
+  if (calls.every((call, index) => call === genuine[index])) return false;
+  if (
+    calls.slice(0, -2).some(isFake) ||
+    isReplaced(Date, true) ||
+    isReplaced(Date.now, true) ||
+    isReplaced(performance.now, false)
+  )
+    return true;
+  // A spy can get an implementation later.
+  if (!calls.some((call) => 'getMockImplementation' in call)) genuine = calls;
+  return false;
+};
 
 export const rejectFakeTimers = (): void => {
   if (hasFakeTimers())

@@ -2,17 +2,21 @@
  * Puts the turns of a script under the watchdog of `--app`, from the start of its first program.
  *
  * A program shares Node's queues of ticks and microtasks, which Node would run only after the turn has returned. They
- * are run within the turn instead, so that the watchdog can stop them too.
+ * are run within the turn instead, so that the watchdog can stop them too. Many turns can then share one slice of the
+ * watchdog, which costs more than most turns do.
  */
 import { AsyncResource } from 'node:async_hooks';
 import { withLongStacks } from '../../runtime/longStacks.ts';
 import { samplerOfThread } from '../../runtime/watchdog/sampler.ts';
-import { Watchdog } from '../../runtime/watchdog/watchdog.ts';
+import { Watchdog, type WatchedProcess } from '../../runtime/watchdog/watchdog.ts';
 import { framesOf } from '../callSites.ts';
 import { currentProcess, runOutsideScript } from '../context.ts';
 import { withText } from '../errorText.ts';
 import type { EventLoop } from '../eventLoop.ts';
 import { runQueues } from '../../internals/process.ts';
+
+/** The most steps of the script between two iterations of Node's event loop. */
+const STEPS_MAX = 500;
 
 /** Matches a frame that has a file, other than one of Node.js. */
 const FRAME_WITH_FILE = /^(?!.*[( ]node:).*[\\/].*:\d+:\d+\)?$/;
@@ -29,29 +33,37 @@ const interruptedFrames = (): readonly string[] => {
 export const watchTurns = (loop: EventLoop): Watchdog => {
   const watchdog = new Watchdog();
   runOutsideScript(samplerOfThread);
-  watchdog.setRunning({
+  const running: WatchedProcess = {
     get name(): string | null {
       return currentProcess()?.simulated.name ?? null;
     },
     frames: interruptedFrames,
-  });
-  const run = (turn: () => void): void => {
-    const work = (): true => {
-      turn();
-      runQueues();
+  };
+  const run = (step: () => void, canGoOn: () => boolean): void => {
+    const work = (shouldPause: (() => boolean) | null): true => {
+      let count = 0;
+      do {
+        // The watchdog then reads the real clock after this step.
+        watchdog.setRunning(running);
+        step();
+        runQueues();
+      } while (++count < STEPS_MAX && shouldPause?.() !== true && canGoOn());
       return true;
     };
     // Code that is stopped cannot leave its asynchronous context.
     new AsyncResource('WatchedTurn').runInAsyncScope(() => watchdog.run(work, () => loop.run.nowMicros));
   };
-  loop.supervise = (turn) => {
+  loop.supervise = (step, canGoOn) => {
     try {
-      run(turn);
+      run(step, canGoOn);
     } catch (error) {
       // What is still queued may not end either.
       loop.isAbandoned = true;
       try {
-        run(() => {});
+        run(
+          () => {},
+          () => false,
+        );
       } catch {
         // The first error is the one to report.
       }

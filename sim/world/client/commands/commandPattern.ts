@@ -42,7 +42,11 @@ export class KeyFinder {
     if (name.endsWith('subscribe')) return argv.slice(1);
     const specs = this.specs.get(name) ?? factOf(name).keySpecs;
     if (this.specs.size < NAMES_MAX) this.specs.set(name, specs);
-    return specs.flatMap((spec) => (placesOf(spec, argv) ?? []).flatMap((position) => argv[position] ?? []));
+    const keys: Bytes[] = [];
+    for (const spec of specs)
+      for (const position of placesOf(spec, argv) ?? [])
+        if (position >= 0 && position < argv.length) keys.push(argv[position] as Bytes);
+    return keys;
   }
 }
 
