@@ -16,7 +16,7 @@ import { isShape } from '../authoring/shapes.ts';
 import { withVersions } from '../authoring/topologies.ts';
 import { checkBinaryNames } from '../node/binary/binaries.ts';
 import { currentProcess } from '../node/script/context.ts';
-import { waitsSentence } from '../node/script/database/sqlLog.ts';
+import { NO_GAPS, addGaps, gapsText } from '../node/script/database/sqlGaps.ts';
 import { type FailureSetup, explainFailure } from '../node/script/failure.ts';
 import { TestFiles } from '../node/script/failures/testFiles.ts';
 import { interceptNode } from '../node/script/intercept/interceptNode.ts';
@@ -152,10 +152,10 @@ const runSeeds = async (setup: FailureSetup, selection: RunSelection): Promise<v
   await awaitRealConnections();
   setup.files?.remove(selection.replaces);
   const [sometimes, sweeps] = [new Map<string, boolean>(), new Sweeps(setup, selection.fault)];
-  let sqlWaits = 0;
+  let sqlGaps = NO_GAPS;
   const ended = (result: ScriptResult, fault?: number): void => {
     const run = { seed: result.seed, ...(fault !== undefined && { fault }) };
-    sqlWaits += result.sqlWaits;
+    sqlGaps = addGaps(sqlGaps, result.sqlGaps);
     if (result.failure === null) setup.runner.pass(run);
     else setup.runner.excuse(run);
     for (const [name, wasTrue] of result.sometimes) sometimes.set(name, wasTrue || sometimes.get(name) === true);
@@ -176,7 +176,7 @@ const runSeeds = async (setup: FailureSetup, selection: RunSelection): Promise<v
     throw new Error(
       `sim.sometimes: never true in any seed: ${never.join(', ')}. Add seeds, or faults that bring it about`,
     );
-  sweeps.printPass(waitsSentence(sqlWaits));
+  sweeps.printPass(gapsText(sqlGaps));
 };
 
 /**

@@ -104,7 +104,7 @@ requireTool('postgres', () => {
     const failed = results.filter(({ error }) => error !== null);
     for (const { seed, error, waiting, statuses, done } of failed) {
       const [waiter, title] = [waiting.findIndex((step) => step !== null), `seed ${seed}`];
-      expect(error, title).toMatch(/^PGlite has one session, so this wait cannot end/);
+      expect(error, title).toMatch(/^A (?:statement|transaction) .* cannot end/);
       if (error?.includes('advisory lock')) expect(JSON.stringify(waiting), title).toContain('pg_advisory_lock');
       else if (error?.includes('cursor WITH HOLD')) expect(JSON.stringify(done), title).toContain('DECLARE CURSOR');
       else expect(statuses[1 - waiter], title).not.toBe('I');
@@ -122,7 +122,7 @@ requireTool('postgres', () => {
 test.concurrent.for([
   ['throws', /^relation "missing" does not exist\n$/],
   ['leaves a pool open', /^setUp has ended; await its work there/],
-  ['waits for its own transaction', /^postgres: PGlite has one session, so this wait cannot end/],
+  ['waits for its own transaction', /^postgres: A statement has waited 1\d s .* cannot end/],
 ] as const)('a setUp that %s gets an error, and its process ends', async ([mistake, error]) =>
   expect((await promisify(execFile)(process.execPath, [SET_UPS, mistake])).stdout).toMatch(error),
 );

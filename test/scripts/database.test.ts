@@ -180,6 +180,24 @@ describe('one session', () => {
     );
   });
 
+  test.for([
+    [['BEGIN', 'get', 'COMMIT', 'del'], ''],
+    [
+      ['BEGIN', 'incr', 'COMMIT'],
+      "simulate: Not tried: a reader between INCR k of 'test' and the COMMIT that follows it.",
+    ],
+    [
+      ['incr', 'BEGIN', 'del', 'COMMIT'],
+      "simulate: Not tried: a reader between DEL k of 'test' and the COMMIT that follows it.",
+    ],
+  ] as const)('a pass after %j names a write to Redis only if it precedes the commit', async ([steps, remark]) => {
+    await check(async (db, sim) => {
+      const client = await clientOf(db.url);
+      for (const step of steps) await (/[A-Z]/.test(step) ? client.query(step) : sim.node('primary').call(step, 'k'));
+    });
+    expect(printed().split(' On real', 1)).toEqual([remark]);
+  });
+
   test('the line of a sweep counts them too', async () => {
     await check(async (db, sim) => {
       await race(db, sim);
@@ -195,9 +213,11 @@ describe('one session', () => {
       await pool.query('SELECT 1').catch(() => {});
     });
     expect(message).toContain(
-      "a statement has waited 30 s for another connection's open transaction.\n  Waiting (test): SELECT 1\n  The other connection's last statement (test): BEGIN; UPDATE orders SET note = '…'",
+      "A statement has waited 30 s for another connection's open transaction, so the wait is taken as one that cannot end.\n  Waiting (test): SELECT 1\n  The other connection's last statement (test): BEGIN; UPDATE orders SET note = '…'",
     );
-    expect(message).toMatch(/test → b +SELECT 1 → waits for a transaction of test {2}\(30.0 s\)/);
+    expect(message).toMatch(
+      /test → b +SELECT 1 → waits for a transaction of test {2}\(30.0 s\)\n +Waited: the simulated database has one session/,
+    );
   });
 
   test('a lock is waited for, while its holder and others go on', () =>
@@ -218,7 +238,7 @@ describe('one session', () => {
     [
       'SELECT pg_advisory_lock(1)',
       'BEGIN; SELECT pg_advisory_xact_lock(1)',
-      'a transaction waits for an advisory lock',
+      'A transaction waits for an advisory lock',
     ],
     [INSERT, 'SELECT 1', 'currval() and lastval() lose their values'],
     ['SELECT 1', 'SET transaction_timeout = 10; SELECT pg_sleep(1)', "PGlite's only session has ended"],
@@ -309,6 +329,15 @@ describe('a failure', () => {
     const recording = readFileSync(recordingOf(error), 'utf8');
     expect(error.message + recording).not.toMatch(/bound|inline|remark/);
     expect(faultline('replay', recordingOf(error)).out).toContain("VALUES (5, '…') → INSERT 0 1");
+  });
+
+  test('a password in the SQL of a source line is not saved', async () => {
+    const saveTo = mkdtempSync(join(tmpdir(), 'faultline-sql-'));
+    onTestFinished(() => rmSync(saveTo, { recursive: true }));
+    const body: Body = (db) => db.query("ALTER ROLE nobody PASSWORD 'kept0ut0fFiles'");
+    const recording = readFileSync(recordingOf(await failureOf(withDatabase(body), { saveTo })), 'utf8');
+    expect(recording).toContain('ALTER ROLE nobody');
+    expect(recording).not.toContain('kept0ut');
   });
 
   test('it shows the rollback of a connection that has ended', async () => {

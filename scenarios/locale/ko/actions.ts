@@ -48,6 +48,8 @@ export const actionsKorean: Readonly<Record<keyof typeof ACTIONS, string>> = {
   'mark.missed.elsewhere': '놓침: {subscriber:은} 여전히 {server}에서 구독 중이었습니다({state}).',
   'mark.replyLost': '실행되었지만 응답이 유실됨: {why}.',
   'mark.unanswered': '응답 없음: {why}.',
+  'mark.waited':
+    '대기: 시뮬레이션 데이터베이스에는 세션이 하나뿐입니다. 실제 PostgreSQL은 바로 응답했을 수도 있습니다.',
   'mark.late': '늦음: 응답까지 {time} 걸렸습니다.',
   'mark.broken': '{time} 뒤에 연결이 끊김',
   'mark.closed': '{time} 뒤에 클라이언트가 연결을 닫음',

@@ -40,8 +40,8 @@ export const libraryKorean: Readonly<Record<string, string>> = {
     "{0}: 프로미스를 받았지만 실행은 프로미스를 기다릴 수 없습니다. async를 빼거나 'faultline/test'의 simulate()로 테스트를 작성하세요",
   "'{0}' was asserted after the verdict of its run; for code that awaits, use simulate() from 'faultline/test'":
     "'{0}' 단언이 실행의 판정이 끝난 뒤에 호출되었습니다. await를 쓰는 코드에는 'faultline/test'의 simulate()를 사용하세요",
-  'net.connect: nothing is simulated at {0}; mock that client, or start its server inside the body, on localhost or on one of the machines; or, if it is meant for Redis, {1}':
-    'net.connect: {0}에는 시뮬레이션되는 것이 없습니다. 그 클라이언트를 목으로 바꾸거나, 본문 안에서 localhost나 machines 중 하나에 그 서버를 시작하세요. Redis에 연결하려는 것이라면 {1}',
+  'net.connect: nothing is simulated at {0}; mock that client, or start its server inside the body, on localhost or on one of the machines, as sim.startDatabase() does for PostgreSQL; or, if it is meant for Redis, {1}':
+    'net.connect: {0}에는 시뮬레이션되는 것이 없습니다. 그 클라이언트를 목으로 바꾸거나, 본문 안에서 localhost나 machines 중 하나에 그 서버를 시작하세요(PostgreSQL은 sim.startDatabase()). Redis에 연결하려는 것이라면 {1}',
   '{0}: is code, but a scenario file is JSON; run a script with node or your test runner (docs/guides/scenarios.md), or an application with --app':
     '{0}: 코드 파일이지만 시나리오 파일은 JSON입니다. 스크립트는 node나 테스트 러너로(docs/guides/scenarios.md), 애플리케이션은 --app으로 실행하세요',
 };

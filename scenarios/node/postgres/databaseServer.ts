@@ -114,6 +114,11 @@ export class DatabaseServer {
     };
   }
 
+  /** The client that has an open transaction. */
+  get transactionClient(): string | null {
+    return this.session.isInTransaction ? (this.holder?.peer.name ?? null) : null;
+  }
+
   stop(): void {
     this.state = 'stopped';
   }
@@ -265,10 +270,11 @@ export class DatabaseServer {
     const seconds = Math.round((this.host.nowMicros() - (sql?.atMicros ?? 0)) / MICROS_PER_SECOND);
     return new ScenarioError(
       [
-        `PGlite has one session, so this wait cannot end: a statement has waited ${seconds} s for another connection's ${this.isHeldByCursor ? 'cursor WITH HOLD' : 'open transaction'}.`,
+        `A statement has waited ${seconds} s for another connection's ${this.isHeldByCursor ? 'cursor WITH HOLD' : 'open transaction'}, so the wait is taken as one that cannot end.`,
         `  Waiting (${clientText(waiter)}): ${sqlText(sql)}`,
         `  The other connection's last statement (${clientText(holder)}): ${sqlText(this.last?.sql)}`,
-        'Either that connection awaits the statement, as when code inside a transaction queries the pool, or it was never finished. Real PostgreSQL may run both at once. To test this code, run the statement in the transaction, or after it.',
+        'If your code has left it open, as by a missing ROLLBACK after an error, that is a bug on real PostgreSQL too.',
+        'If your code awaits the statement meanwhile, as when it queries the pool inside a transaction, real PostgreSQL may run both, but PGlite has one session. Run the statement in the transaction, or after it.',
       ].join('\n'),
     );
   }

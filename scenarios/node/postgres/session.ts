@@ -173,7 +173,7 @@ export class Session {
   private undo(created: readonly string[], isRepeatable: boolean): null {
     if (!isRepeatable)
       throw new ScenarioError(
-        'PGlite has one session, so this wait cannot end: a transaction waits for an advisory lock that another connection holds, which cannot release it meanwhile. Take the lock before the transaction, or use pg_advisory_xact_lock() on both sides',
+        'A transaction waits for an advisory lock that another connection holds. PGlite has one session, so this wait cannot end. Take the lock before the transaction, or use pg_advisory_xact_lock() on both sides',
       );
     this.rollBack();
     for (const name of created) {

@@ -18,6 +18,7 @@ import { Chaos } from './chaos.ts';
 import type { CommandOrigins } from './commandOrigins.ts';
 import { finished, judged, unjudged } from './conclude.ts';
 import { ScriptDatabases } from './database/databases.ts';
+import type { SqlGaps } from './database/sqlGaps.ts';
 import type { SqlLog } from './database/sqlLog.ts';
 import { EventLoop, type ScriptFailure } from './eventLoop.ts';
 import { interceptNode } from './intercept/interceptNode.ts';
@@ -103,8 +104,7 @@ export interface ScriptResult {
   readonly origins: CommandOrigins;
   readonly log: ProgramLog;
   readonly sql: SqlLog;
-  /** The number of SQL statements that have waited for the transaction of another connection. */
-  readonly sqlWaits: number;
+  readonly sqlGaps: SqlGaps;
   readonly world: World;
   /** Removes the secrets of the run from a text. */
   readonly redact: (text: string) => string;
@@ -235,11 +235,11 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
     loop.guard(() => sweep.checkFinished());
     loop.end();
   };
-  let body: Pick<ScriptResult, 'endedMicros' | 'sometimes' | 'sqlWaits'> | undefined;
+  let body: Pick<ScriptResult, 'endedMicros' | 'sometimes' | 'sqlGaps'> | undefined;
   loop.afterBody = () => {
     sweep.withdrawArmed();
     const unfired = loop.failure === null && !sweep.isDry ? unfiredError(run) : null;
-    body = { endedMicros: run.nowMicros, sometimes: new Map(sometimes), sqlWaits: databases.waits };
+    body = { endedMicros: run.nowMicros, sometimes: new Map(sometimes), sqlGaps: databases.gaps };
     if (unfired === null) sweep.checkRecovery();
     else loop.failure = { error: unfired };
   };
@@ -276,7 +276,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
     origins: loop.origins,
     log: programs.log,
     sql: databases.log,
-    sqlWaits: body?.sqlWaits ?? databases.waits,
+    sqlGaps: body?.sqlGaps ?? databases.gaps,
     redact: (text) => redactor.text(text),
   };
 };

@@ -20,9 +20,9 @@ const STEPS_OF_KIND_MAX = 50;
 const CODE_LENGTH_MAX = 200;
 const TEXT_LENGTH_MAX = 1000;
 const FRAME_LOCATION = /^(?:.+? \((.+):(\d+):\d+\)|(.+):(\d+):\d+)$/;
-/** Matches secrets in source code, such as `password: 'x'`, `const API_TOKEN = "x"` or `.auth('user', 'x')`. */
+/** Matches secrets in source code, such as `password: 'x'`, `const API_TOKEN = "x"`, SQL's `PASSWORD 'x'` or `.auth('user', 'x')`. */
 const LITERAL_SECRET =
-  /(?:(?:pass(?:word|wd|phrase)?|pwd|secret|token|api_?key)['"]?(?::\s*string)?\s*(?:[:=]|\?\?|\|\|)|\.auth\((?:[^,()\n]{1,100},)?)\s*(['"`])(.{1,400}?)\1/gi;
+  /(?:(?:pass(?:word|wd|phrase)?|pwd|secret|token|api_?key)['"]?(?::\s*string)?\s*(?:[:=]|\?\?|\|\|)|\bpassword(?=\s)|\.auth\((?:[^,()\n]{1,100},)?)\s*(['"`])(.{1,400}?)\1/gi;
 
 interface Call {
   readonly number: number;

@@ -8,7 +8,7 @@ const SHOWN_MAX = 10;
 const REPEATS_MIN = 3;
 /** The most faults without a mark that take precedence over ordinary commands. */
 const FAULTS_MAX = 4;
-/** The number of SQL statements before the fault of a failure that take precedence over later actions. */
+/** The number of SQL statements before the fault of a failure that take precedence over later actions. Reads come last. */
 const SQL_BEFORE_MAX = 3;
 
 export interface DraftAction {
@@ -86,7 +86,7 @@ export const withShown = (drafts: readonly DraftAction[]): readonly TestAction[]
     ...(marked[0] ?? []).slice(0, FAULTS_MAX),
     ...drafts.filter(({ action, shape }) => shape !== null && cited.includes(action.index)),
     ...faults.slice(0, 1),
-    ...sqlBefore.slice(0, SQL_BEFORE_MAX),
+    ...[...sqlBefore.filter(({ ending }) => !ending.startsWith('SELECT')), ...sqlBefore].slice(0, SQL_BEFORE_MAX),
     ...latest.filter(({ shape }) => shape !== null).slice(0, 1),
     ...faults.slice(0, FAULTS_MAX),
     ...latest.filter(({ action }) => action.marks.length > 0),

@@ -18,6 +18,7 @@ import { withLog } from './logActions.ts';
 import { Marks, type TestRun, endIn, timeFor } from './marks.ts';
 
 const FAILURE_LENGTH_MAX = 200;
+const LONG_WAIT_MICROS = 50_000;
 
 const microsOf = (ms: number): number => Math.floor(ms * MICROS_PER_MS + 0.5);
 
@@ -88,7 +89,11 @@ const ofSql = ({ test: { sql = [] }, endAt }: TestRun): readonly DraftAction[] =
     const ending = result ?? phrase('action.waits', { server });
     return {
       action: {
-        ...({ kind: 'sql', index: -1, at, until, machine, server, others: [], marks: [], isShown: false } as const),
+        ...({ kind: 'sql', index: -1, at, until, machine, server, others: [], isShown: false } as const),
+        marks:
+          waitedFor !== undefined && until - at >= LONG_WAIT_MICROS
+            ? [{ name: 'waited', ...statement(phrase('mark.waited')) }]
+            : [],
         text: text ?? phrase('action.sqlEnd'),
         result: waitedFor === undefined ? ending : phrase(result ? 'action.sqlWaited' : 'action.sqlWaits', waited),
       },

@@ -50,7 +50,7 @@ export class AppScripts {
    */
   continues({ name, argv, text, askedAt }: ObservedCommand & { readonly text: string }, nowMicros: number): void {
     if (isScriptLoad(name, argv)) {
-      const load = { hash: this.hashes.get(argv[2] as Bytes), askedAt, answeredAt: nowMicros };
+      const load = { hash: argv[2] && scriptHashOf(argv[2]), askedAt, answeredAt: nowMicros };
       this.loads = [...this.loads.slice(-PRELUDES_MAX), load];
     } else if (this.noScriptCalls.size < PRELUDES_MAX) this.noScriptCalls.set(text, askedAt);
   }

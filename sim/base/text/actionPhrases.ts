@@ -48,6 +48,7 @@ export const ACTIONS = {
   'mark.missed.elsewhere': 'Missed: {subscriber} was still subscribed on {server}, which {state}.',
   'mark.replyLost': 'Executed, but its reply was lost: {why}.',
   'mark.unanswered': 'Unanswered: {why}.',
+  'mark.waited': 'Waited: the simulated database has one session. Real PostgreSQL may have answered at once.',
   'mark.late': 'Late: the reply took {time}.',
   'mark.broken': 'the connection broke after {time}',
   'mark.closed': 'the client closed the connection after {time}',

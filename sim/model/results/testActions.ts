@@ -99,6 +99,7 @@ export interface SavedTest {
  * - `replyLost`: a command that was executed, but whose reply never arrived.
  * - `unanswered`: any other command or request that a fault left without a reply.
  * - `late`: a reply that took more than a second after a fault.
+ * - `waited`: an SQL statement that waited long for the transaction of another connection.
  */
 export type MarkName = (typeof MARK_NAMES)[number];
 
@@ -112,6 +113,7 @@ export const MARK_NAMES = [
   'replyLost',
   'unanswered',
   'late',
+  'waited',
 ] as const;
 
 /** A fact that the run knows about an action. It does not say that this made the test fail. */

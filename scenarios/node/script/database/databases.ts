@@ -3,6 +3,7 @@ import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { MICROS_PER_SECOND, ms } from '../../../../engine/core/units.ts';
 import type { KeepAliveTiming } from '../../../../engine/host.ts';
 import type { Bytes, Connection } from '../../../../engine/index.ts';
+import { passageLabel } from '../../../../sim/analysis/app/traps/passage.ts';
 import { FREE_TEXT, listOf } from '../../../../sim/base/schema/stored.ts';
 import { isHealthy } from '../../../../sim/run/live/liveState.ts';
 import type { SimProcess } from '../../../../sim/world/machine/simProcess.ts';
@@ -17,6 +18,7 @@ import type { ScriptProcess } from '../scriptProcess.ts';
 import type { StartedDatabase } from '../simulation.ts';
 import type { Tasks } from '../tasks.ts';
 import { databaseOf } from './postgres.ts';
+import type { SqlGaps } from './sqlGaps.ts';
 import { SqlLog } from './sqlLog.ts';
 
 const PORT = 5432;
@@ -30,15 +32,16 @@ export class ScriptDatabases {
   private readonly loop: EventLoop;
   private readonly tasks: Tasks;
   private readonly servers: Map<Database, DatabaseServer> = new Map();
+  private earlyWrite: string | null = null;
 
   constructor(loop: EventLoop, tasks: Tasks) {
     this.loop = loop;
     this.tasks = tasks;
   }
 
-  /** The number of statements that have waited for the transaction of another connection. */
-  get waits(): number {
-    return [...this.servers.values()].reduce((sum, { waits }) => sum + waits, 0);
+  get gaps(): SqlGaps {
+    const waits = [...this.servers.values()].reduce((sum, server) => sum + server.waits, 0);
+    return { waits, earlyWrite: this.earlyWrite };
   }
 
   async start(machine: string, prepared: unknown): Promise<StartedDatabase> {
@@ -53,6 +56,11 @@ export class ScriptDatabases {
     const server = runOutsideScript(() => database.serve(this.hostOf(simulated), (count) => stream.bytes(count)));
     this.servers.set(database, server);
     loop.cleanups.unshift(() => server.stop());
+    const { traps } = loop.run.world.applications;
+    traps.observers.add((passage) => {
+      if (passage.side === 'reply' && passage.machine === server.transactionClient && traps.mayHaveWritten(passage))
+        this.earlyWrite ??= `${passageLabel(passage)} of '${passage.machine}'`;
+    });
     await new Promise<void>((resolve) =>
       this.tasks.atEachStart(simulated, (process) => {
         process.peers.listen({ address: ANY_ADDRESS, port: PORT, isTls: false }, () => this.endOf(process, server));

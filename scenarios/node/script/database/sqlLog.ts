@@ -1,6 +1,5 @@
 /** Keeps the SQL of a run, and selects what its failure shows. */
 import type { SqlStatement } from '../../../../sim/model/results/testActions.ts';
-import { counted } from '../../live/sweep/sweepText.ts';
 import type { SentSql } from '../../postgres/clientConnection.ts';
 import { shortSql, withoutValues } from '../../postgres/sqlText.ts';
 
@@ -8,12 +7,6 @@ import { shortSql, withoutValues } from '../../postgres/sqlText.ts';
 const LAST_MAX = 200;
 const NEAR_FAULT_MAX = 50;
 const FAULTS_MAX = 4;
-
-/** Returns what the line of a pass says about statements that have waited, or '' if none has. */
-export const waitsSentence = (count: number): string =>
-  count === 0
-    ? ''
-    : `Not tried: ${counted(count, 'race')} in SQL, where a statement waited for the transaction of another connection.`;
 
 export class SqlLog {
   private readonly entries: { readonly server: string; readonly sql: SentSql }[] = [];

@@ -358,7 +358,7 @@ export class EveryFault {
     });
     if (plan.seen === 0)
       throw new ScenarioError(
-        'sim.everyFault: the function sent no command, so no fault was tried. It must return a promise for its work; handshakes, PING and commands to sentinels do not count',
+        'sim.everyFault: the function sent no command, so no fault was tried. It must return a promise for its work; SQL, handshakes, PING and commands to sentinels do not count',
       );
     const count = plan.faults.length + plan.outages.length;
     if (count === 0 && plan.taken.length > 0)
