@@ -1,4 +1,5 @@
 /** A service with sessions and a rate limit. With `UNSAFE`, a logout does not wait for the replicas. */
+// oxlint-disable oxc/no-async-endpoint-handlers -- Express 5 awaits its handlers.
 import { randomUUID } from 'node:crypto';
 import express from 'express';
 import { Redis } from 'ioredis';
