@@ -41,13 +41,13 @@ export const watchTurns = (loop: EventLoop): Watchdog => {
   };
   const run = (step: () => void, canGoOn: () => boolean): void => {
     const work = (shouldPause: (() => boolean) | null): true => {
-      let count = 0;
-      do {
+      for (let count = 0; count < STEPS_MAX; count++) {
+        if (count > 0 && (shouldPause?.() === true || !canGoOn())) break;
         // The watchdog then reads the real clock after this step.
         watchdog.setRunning(running);
         step();
         runQueues();
-      } while (++count < STEPS_MAX && shouldPause?.() !== true && canGoOn());
+      }
       return true;
     };
     // Code that is stopped cannot leave its asynchronous context.
