@@ -151,8 +151,8 @@ const setupOf = (options: SimulateOptions, body: FailureSetup['body']): FailureS
 const runSeeds = async (setup: FailureSetup, selection: RunSelection): Promise<void> => {
   await awaitRealConnections();
   setup.files?.remove(selection.replaces);
-  const [sometimes, sweeps] = [new Map<string, boolean>(), new Sweeps(setup, selection.fault)];
   let sqlGaps = NO_GAPS;
+  const [sometimes, sweeps] = [new Map<string, boolean>(), new Sweeps(setup, selection)];
   const ended = (result: ScriptResult, fault?: number): void => {
     const run = { seed: result.seed, ...(fault !== undefined && { fault }) };
     sqlGaps = addGaps(sqlGaps, result.sqlGaps);
@@ -171,8 +171,8 @@ const runSeeds = async (setup: FailureSetup, selection: RunSelection): Promise<v
   }
   setup.runner.finish();
   const never = [...sometimes].flatMap(([name, wasTrue]) => (wasTrue ? [] : [`'${name}'`]));
-  if (selection.judgesAccept) sweeps.accepted.checkAllMatched();
-  if (never.length > 0 && selection.judgesSometimes)
+  if (selection.judgesAccept && !sweeps.isPartial) sweeps.accepted.checkAllMatched();
+  if (never.length > 0 && selection.judgesSometimes && !sweeps.isPartial)
     throw new Error(
       `sim.sometimes: never true in any seed: ${never.join(', ')}. Add seeds, or faults that bring it about`,
     );

@@ -86,7 +86,7 @@ export const saveRecording = (
     ...(kind !== undefined && { failure: kind }),
   });
   const run = { seed, ...(fault !== undefined && { fault }) };
-  return trySaving(() => files.write(run, 'json', savedRunText(saved), redact));
+  return trySaving(() => files.write({ ...run, extension: 'json' }, savedRunText(saved), redact));
 };
 
 const saveLines = (setup: FailureSetup, saved: Saved | null): readonly string[] => {

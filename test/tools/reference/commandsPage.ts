@@ -26,6 +26,7 @@ const VARIABLES: readonly (readonly [name: string, meaning: string])[] = [
   ['FAULTLINE_SEED', 'The one seed that `simulate` runs, or the first of `FAULTLINE_SEEDS`.'],
   ['FAULTLINE_FAULT', 'The number of the one fault that `sim.everyFault` tries, as its report prints it.'],
   ['FAULTLINE_SEEDS', 'The number of seeds that `simulate` runs, in place of its option.'],
+  ['FAULTLINE_SHARD', 'The shard of each sweep that `sim.everyFault` tries, such as `2/4`. pytest ignores it.'],
   ['FAULTLINE_DEBUG', '`1` prints the stack trace of an internal error.'],
   ['FAULTLINE_VERSION', `The version that \`server\` emulates: ${VERSION_NAMES.map(code).join(', ')}.`],
   ['FAULTLINE_NOTES', 'A file to which `server` appends its instrumentation events, one JSON document per line.'],

@@ -16,7 +16,14 @@ import type { TestName } from '../testRunner/testName.ts';
 /** With up to three bytes for a letter, a name stays below the 255 bytes that file systems allow. */
 const LETTERS_MAX = 60;
 const HASH_LENGTH = 8;
-const SUFFIX = /-([\da-f]{8})-seed-(\d+)(?:-fault-(\d+))?\.(?:json|txt)$/;
+const SUFFIX = /-([\da-f]{8})-seed-(\d+)(?:-fault-(\d+))?(?:-(shard-\d+-of-\d+))?\.(json|txt)$/;
+
+/** What a file is about: `json` is the recording of a run, and `txt` the report of a seed's sweep. */
+export interface FileSubject extends RunName {
+  readonly extension: 'json' | 'txt';
+  /** The `shardSlug` of a report that covers only one shard. */
+  readonly part?: string | undefined;
+}
 
 const slugOf = (text: string): string =>
   text
@@ -45,7 +52,7 @@ export class TestFiles {
   }
 
   /** Removes what the test has saved earlier, for the runs that are about to be repeated. */
-  remove(isRepeated: (run: RunName) => boolean): void {
+  remove(isRepeated: (file: FileSubject) => boolean): void {
     const attempt = <Result>(call: () => Result): Result | undefined => {
       try {
         return call();
@@ -55,16 +62,17 @@ export class TestFiles {
       }
     };
     for (const file of attempt(() => readdirSync(this.directory)) ?? []) {
-      const [, hash, seed, fault] = SUFFIX.exec(file) ?? [];
-      if (hash === this.hash && isRepeated({ seed: Number(seed), ...(fault && { fault: Number(fault) }) }))
+      const [, hash, seed, fault, part, extension] = SUFFIX.exec(file) ?? [];
+      const run = { seed: Number(seed), ...(fault && { fault: Number(fault) }) };
+      if (hash === this.hash && isRepeated({ ...run, part, extension: extension as FileSubject['extension'] }))
         attempt(() => unlinkSync(join(this.directory, file)));
     }
   }
 
   /** Writes a file of the run, and returns its path. `redact` is applied to the title. Throws `ScenarioError`. */
-  write({ seed, fault }: RunName, extension: 'json' | 'txt', text: string, redact: (title: string) => string): string {
+  write({ seed, fault, part, extension }: FileSubject, text: string, redact: (title: string) => string): string {
     const words = `${basename(this.name.file).split('.', 1).join()} ${redact(this.name.titles.at(-1) ?? '')}`;
-    const run = `seed-${seed}${fault === undefined ? '' : `-fault-${fault}`}`;
+    const run = `seed-${seed}${fault === undefined ? '' : `-fault-${fault}`}${part === undefined ? '' : `-${part}`}`;
     const file = join(this.directory, `${slugOf(words) || 'test'}-${this.hash}-${run}.${extension}`);
     makeDirectory(this.directory);
     writeTextFile(file, text);

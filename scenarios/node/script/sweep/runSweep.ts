@@ -14,6 +14,8 @@ import {
 import type { FailureSetup } from '../failure.ts';
 import { failureText, shortened, summaryOf } from '../failures/failureText.ts';
 import { type ScriptResult, invariantFailure, runScript } from '../runScript.ts';
+import type { RunSelection } from '../testRunner/runSelection.ts';
+import { type Shard, hasFault } from '../testRunner/shard.ts';
 import { AcceptedFailures } from './acceptedFailures.ts';
 import { DryRuns } from './dryRuns.ts';
 import type { SweepTarget } from './everyFault.ts';
@@ -23,17 +25,25 @@ import { printLine, progressPrinter } from './sweepOutput.ts';
 const REASONS_MAX = 3;
 const REASON_LENGTH_MAX = 60;
 
+const shardSentence = (shard: Shard | undefined, planned: number, elsewhere: number): string =>
+  shard === undefined
+    ? ''
+    : `Shard ${shard.index}/${shard.count} has ${(planned - elsewhere).toLocaleString('en-US')} of ${counted(planned, 'fault')}.`;
+
 /** The sweeps of one `simulate` call, over all its seeds. */
 export class Sweeps {
   /** The faults that were tried with the latest seed. */
   tried: readonly Trial[] = [];
   /** Those of them whose failures were accepted. */
   excused: ReadonlySet<Trial> = new Set();
+  /** The faults of the latest seed that belong to other shards. */
+  elsewhere: readonly Trial[] = [];
+  readonly shard: Shard | undefined;
   readonly accepted: AcceptedFailures = new AcceptedFailures();
   private readonly setup: FailureSetup;
   /** The number of the one fault to try, if `FAULTLINE_FAULT` is set. */
   private readonly only: number | undefined;
-  private readonly totals = { seeds: 0, passed: 0, accepted: 0, rejected: 0 };
+  private readonly totals = { seeds: 0, passed: 0, accepted: 0, rejected: 0, planned: 0, elsewhere: 0 };
   /** The number of runs that showed nothing, by their fault and the reason. */
   private readonly voids: Map<string, { readonly what: string; readonly why: string; count: number }> = new Map();
   /** What the recovery check could not judge. */
@@ -44,9 +54,15 @@ export class Sweeps {
   private dryRuns: DryRuns | null = null;
   private readonly showProgress = progressPrinter(() => performance.now());
 
-  constructor(setup: FailureSetup, only: number | undefined) {
+  constructor(setup: FailureSetup, { fault, shard }: RunSelection) {
     this.setup = setup;
-    this.only = only;
+    this.only = fault;
+    this.shard = shard;
+  }
+
+  /** Whether a fault was left to another shard. A test without a sweep leaves none. */
+  get isPartial(): boolean {
+    return this.totals.elsewhere > 0;
   }
 
   /** Returns a seed's run without a fault. The first seed has dry runs, unless only one fault is to be repeated. */
@@ -60,7 +76,7 @@ export class Sweeps {
     clean: ScriptResult,
     ended: (result: ScriptResult, fault: number) => void,
   ): Promise<readonly FailureKind[]> {
-    const { only, totals } = this;
+    const { only, shard, totals } = this;
     const { seed } = clean;
     const { baseline, remark } = clean.sweep.afterBody;
     const targets = (['faults', 'outages'] as const).flatMap((part) =>
@@ -75,10 +91,14 @@ export class Sweeps {
     this.remarks.add(remark);
     for (const call of clean.sweep.calls) this.accepted.add(call);
     const [kinds, tried, excused] = [new Map<string, FailureKind>(), [] as Trial[], new Set<Trial>()];
-    for (const [index, target] of targets.entries()) {
-      if (only !== undefined && only !== index + 1) continue;
+    const isInShard = (index: number): boolean => shard === undefined || hasFault(shard, seed, index + 1);
+    const elsewhere = targets.flatMap(({ fault }, index) => (isInShard(index) ? [] : [fault]));
+    const own = [...targets.entries()].filter(([index]) =>
+      only === undefined ? isInShard(index) : only === index + 1,
+    );
+    for (const [done, [index, target]] of own.entries()) {
       const failures = kinds.size === 0 ? '' : `, ${counted(kinds.size, 'kind')} of failure so far`;
-      this.showProgress(`seed ${seed}, ${index} of ${counted(targets.length, 'fault')} tried${failures}`);
+      this.showProgress(`seed ${seed}, ${done} of ${counted(own.length, 'fault')} tried${failures}`);
       const result = await runScript(this.setup, seed, { faults: null, target, isShown: only !== undefined });
       const { whyVoid, afterBody } = result.sweep;
       if (whyVoid !== null) {
@@ -102,14 +122,23 @@ export class Sweeps {
       kinds.set(key, kind);
       kind.faults.push(target.fault);
     }
-    if (tried.length === 0)
+    if (tried.length === 0 && elsewhere.length === 0)
       throw new ScenarioError(`sim.everyFault: no fault was tried. ${this.voidSentences().join(' ')}`);
     if (kinds.size === 0 && this.dryRuns?.leak) throw this.dryRuns.leak;
     [this.tried, this.excused, this.plans] = [tried, excused, clean.sweep.calls.map(({ plan }) => plan)];
+    this.elsewhere = elsewhere;
     totals.seeds++;
+    totals.planned += targets.length;
+    totals.elsewhere += elsewhere.length;
     totals.passed += tried.length - excused.size;
     totals.accepted += excused.size;
     return [...kinds.values()];
+  }
+
+  /** Says how many faults of the latest seed belong to the shard, or returns '' without one. */
+  seedShardSentence(): string {
+    const planned = this.plans.reduce((sum, { faults, outages }) => sum + faults.length + outages.length, 0);
+    return shardSentence(this.shard, planned, this.elsewhere.length);
   }
 
   /** Says what the latest seed has left out. */
@@ -125,7 +154,7 @@ export class Sweeps {
 
   /** Prints the line of a test that has passed, if it called `sim.everyFault`, or else only a remark that is not empty. */
   printPass(remark: string): void {
-    const { seeds, passed, accepted, rejected } = this.totals;
+    const { seeds, passed, accepted, rejected, planned, elsewhere } = this.totals;
     if (seeds === 0) return remark === '' ? undefined : printLine(remark, 'simulate');
     const last = sweptText(this.tried.filter((fault) => !this.excused.has(fault)));
     const all = seeds === 1 ? last : `${counted(passed, 'fault')} in ${seeds} seeds, ${last} in the last`;
@@ -136,7 +165,14 @@ export class Sweeps {
       ...(accepted === 0 ? [] : [`accepted ${counted(accepted, 'failure')} (${reasons.join('; ')})`]),
     ];
     printLine(
-      [`${clauses.join('; ')}.`, ...this.leftOutLines(), remark, ...this.remarks, ...(this.dryRuns?.remarks ?? [])]
+      [
+        `${clauses.join('; ')}.`,
+        shardSentence(this.shard, planned, elsewhere),
+        ...this.leftOutLines(),
+        remark,
+        ...this.remarks,
+        ...(this.dryRuns?.remarks ?? []),
+      ]
         .filter(Boolean)
         .join(' '),
     );

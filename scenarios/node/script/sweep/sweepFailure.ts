@@ -24,6 +24,7 @@ import { shortened } from '../failures/failureText.ts';
 import type { ScriptResult } from '../runScript.ts';
 import { BODY_MACHINE } from '../tasks.ts';
 import { runVariables } from '../testRunner/runName.ts';
+import { shardSlug } from '../testRunner/shard.ts';
 import type { FailureKind } from './failureKind.ts';
 import type { Sweeps } from './runSweep.ts';
 
@@ -166,36 +167,40 @@ export const explainSweep = async (
   found: readonly FailureKind[],
   { seed, redact }: ScriptResult,
 ): Promise<Error> => {
-  const [kinds, { tried, excused }, { files }] = [inShownOrder(found), sweeps, setup];
+  const [kinds, { tried, excused, elsewhere, shard }, { files }] = [inShownOrder(found), sweeps, setup];
+  // Headings and entries of `accept` must also tell a fault from those of other shards.
+  const all = [...tried, ...elsewhere];
   const failed = kinds.reduce((sum, { faults }) => sum + faults.length, 0);
   const sections = kinds.map((kind, index) => {
     const mark = `${index + 1}. `;
     return [
-      mark + headingOf(kind, atCommands(tried)),
-      ...kindLines(setup, kind, tried, seed).map((line) => ' '.repeat(mark.length) + line),
+      mark + headingOf(kind, atCommands(all)),
+      ...kindLines(setup, kind, all, seed).map((line) => ' '.repeat(mark.length) + line),
     ];
   });
   const ways = kinds.length === failed ? '' : `, in ${counted(kinds.length, 'way')}`;
   const which = tried.length === 1 ? 'this fault' : `${failed} of ${sweptText(tried)}${ways}`;
   const accepted = excused.size === 0 ? '' : ` It accepts ${counted(excused.size, 'other failure')}.`;
   const opening = [
-    [`With seed ${seed}, the test passes without a fault, but fails with ${which}.${accepted}`],
+    [
+      `With seed ${seed}, the test passes without a fault, but fails with ${which}.${accepted} ${sweeps.seedShardSentence()}`.trimEnd(),
+    ],
     await outlivingLines(setup, { seed, faults: null }),
   ];
   const ending = [
     actionLines(kinds[0]?.actions ?? [], 'What the test did in the first of these:'),
     [
-      ...(kinds.some((kind) => entriesOf(kind, tried).length > 0) ? [ACCEPT_LINE] : []),
+      ...(kinds.some((kind) => entriesOf(kind, all).length > 0) ? [ACCEPT_LINE] : []),
       ...(kinds.some(({ faults }) => atCommands(faults).length > 0) ? REGRESSION_LINES : []),
       ...(kinds.some(({ isRecovery, unrecovered }) => isRecovery || unrecovered !== null) ? [RECOVERY_LINE] : []),
     ],
     sweeps.leftOutLines(),
   ];
+  const report = { seed, extension: 'txt', part: shard && shardSlug(shard) } as const;
   const save = (): Saved | null =>
-    files &&
-    trySaving(() => files.write({ seed }, 'txt', redact(paragraphsText([...opening, ...sections, ...ending])), redact));
+    files && trySaving(() => files.write(report, redact(paragraphsText([...opening, ...sections, ...ending])), redact));
   const rest = kinds.length > SHOWN_MAX ? restLines(kinds.length - SHOWN_MAX, save()) : [];
-  const failures = kinds.flatMap((kind) => dataOf(kind, tried, seed));
+  const failures = kinds.flatMap((kind) => dataOf(kind, all, seed));
   const text = paragraphsText([...opening, ...sections.slice(0, SHOWN_MAX), rest, ...ending]);
   return withFailures(withText(kinds[0]?.error, text), failures);
 };

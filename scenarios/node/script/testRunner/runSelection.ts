@@ -1,17 +1,20 @@
 /** Which runs a test makes: those of its option `seeds`, unless variables select others. */
 import { checkArgument, integer } from '../../../authoring/checkOptions.ts';
-import type { RunName } from './runName.ts';
+import type { FileSubject } from '../failures/testFiles.ts';
+import { type Shard, hasFault, selectedShard, shardSlug } from './shard.ts';
 
 export interface RunSelection {
   readonly seeds: Iterable<number>;
   /** The number of the one fault of `sim.everyFault` to try. */
   readonly fault: number | undefined;
+  /** The shard whose faults are tried. It does not apply if one fault is selected. */
+  readonly shard: Shard | undefined;
   /** A single seed or fault need not satisfy every `sometimes` assertion. */
   readonly judgesSometimes: boolean;
   /** An entry of `accept` may match only in one of the test's own seeds, so all of them must be run. */
   readonly judgesAccept: boolean;
   /** Whether what the test has saved for an earlier run is out of date. */
-  readonly replaces: (run: RunName) => boolean;
+  readonly replaces: (file: FileSubject) => boolean;
 }
 
 const integerVariable = (name: string, min: number): number | undefined => {
@@ -25,10 +28,15 @@ function* seedsFrom(first: number, count: number): Generator<number> {
   for (let index = 0; index < count; index++) yield first + index;
 }
 
+/** Every shard makes the run without a fault, so all replace its recording. */
+const isOfShard = (shard: Shard, { seed, fault, extension, part }: FileSubject): boolean =>
+  extension === 'txt' ? part === shardSlug(shard) : fault === undefined || hasFault(shard, seed, fault);
+
 /** `FAULTLINE_SEED` alone selects one seed; with `FAULTLINE_SEEDS`, it sets the first seed. */
 export const selectRuns = (option: number | readonly number[]): RunSelection => {
   const [seed, seeds] = [integerVariable('FAULTLINE_SEED', 0), integerVariable('FAULTLINE_SEEDS', 1)];
-  const fault = integerVariable('FAULTLINE_FAULT', 1);
+  const [fault, named] = [integerVariable('FAULTLINE_FAULT', 1), selectedShard()];
+  const shard = fault === undefined ? named : undefined;
   const isOwn = seed === undefined && seeds === undefined;
   const [first, count] = [seed ?? 1, seeds ?? 1];
   const has = (one: number): boolean => isOwn || (one >= first && one < first + count);
@@ -36,9 +44,13 @@ export const selectRuns = (option: number | readonly number[]): RunSelection => 
   return {
     seeds: isOwn ? own : seedsFrom(first, count),
     fault,
+    shard,
     judgesSometimes: (seed === undefined || seeds !== undefined) && fault === undefined,
     judgesAccept:
       fault === undefined && (isOwn || (count > 1 && (typeof option === 'number' ? [1, option] : option).every(has))),
-    replaces: (run) => has(run.seed) && (fault === undefined || run.fault === fault),
+    replaces: (file) =>
+      has(file.seed) &&
+      (fault === undefined || file.fault === fault) &&
+      (shard === undefined || isOfShard(shard, file)),
   };
 };
