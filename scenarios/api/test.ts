@@ -121,8 +121,13 @@ const setupOf = (options: SimulateOptions, body: FailureSetup['body']): FailureS
   const { modules, parts } = inlineCode(options) as LoadedCode;
   const version = options.version ?? modules.binaries?.servers.find(({ name }) => name === '')?.version;
   const shape = typeof deployment === 'string' && isShape(deployment) ? deployment : null;
-  const given = scenarioAt('simulate', shape === null ? deployment : formedTopology(shape), (topology) =>
-    withSettings(version === undefined ? topology : withVersions(topology, version), settings),
+  const formsMs = shape === null ? undefined : formsMsOf(shape, Object.keys(settings));
+  // A setting, a bug or a real server may change what the creation of a cluster leaves behind.
+  const createsCluster = formsMs === undefined || bugs.length > 0 || modules.binaries !== undefined;
+  const given = scenarioAt(
+    'simulate',
+    shape === null ? deployment : formedTopology(shape, createsCluster),
+    (topology) => withSettings(version === undefined ? topology : withVersions(topology, version), settings),
   );
   const scenario = openScenario(redactSecrets(given), {
     clients: [BODY_MACHINE, ...machines],
@@ -135,7 +140,6 @@ const setupOf = (options: SimulateOptions, body: FailureSetup['body']): FailureS
   }
   const servers = { realServers: parts.realServers, bugs };
   const runner = new RunnerState();
-  const formsMs = shape === null ? undefined : formsMsOf(shape, Object.keys(settings));
   return {
     scenario,
     body,

@@ -11,8 +11,8 @@ const SYNCED_MS = 500;
 const FORMS_MS: Partial<Record<Shape, number>> = {
   // The sentinels have had a second reply to PING and INFO. Before that, a failover takes longer.
   sentinel: 1400,
-  // The cluster has been created, and gossip has spread the replicas' offsets.
-  cluster: 7000,
+  // The primaries have waited 2 s before they serve, and gossip has spread the replicas' offsets.
+  cluster: 2500,
 };
 /** CLUSTER SLOTS omits a replica until it has replicated something. By default, the first PING comes after 10 s. */
 const CLUSTER_DIRECTIVES: readonly (readonly string[])[] = [['repl-ping-replica-period', '1']];
@@ -25,10 +25,15 @@ const ID_LENGTH = 40;
 export const formsMsOf = (shape: Shape, settings: readonly string[] = []): number | undefined =>
   settings.some((name) => /^(?:repl|cluster)-/i.test(name)) ? undefined : (FORMS_MS[shape] ?? SYNCED_MS);
 
-/** Returns a basic deployment whose sentinels have the files that they would write after discovering the others. */
-export const formedTopology = (shape: Shape): Topology => {
+/**
+ * Returns a basic deployment whose sentinels and cluster nodes have the files that they would write after discovering
+ * the others. With `createsCluster`, a cluster is created from empty nodes instead.
+ */
+export const formedTopology = (shape: Shape, createsCluster: boolean = false): Topology => {
   const topology = shapeTopology(shape, { directives: shape === 'cluster' ? CLUSTER_DIRECTIVES : [] });
-  const { processes, machines } = topology;
+  const { processes, machines, cluster } = topology;
+  if (cluster !== undefined)
+    return createsCluster ? topology : { ...topology, cluster: { ...cluster, isFormed: true } };
   const sentinels = processes.filter(({ kind }) => kind === 'sentinel');
   const replicas = processes.filter(({ directives }) => directives.some(([name]) => name === 'replicaof'));
   const idOf = (sentinel: ProcessSpec): string => String(sentinels.indexOf(sentinel) + 1).repeat(ID_LENGTH);

@@ -31,6 +31,7 @@ import { Machine } from '../world/machine/machine.ts';
 import { Pods } from '../world/machine/pods.ts';
 import { RestartPolicies } from '../world/machine/restartPolicy.ts';
 import { type BinaryRun, type Bugs, serverProgram } from '../world/machine/serverProgram.ts';
+import { writeNodesFiles } from './formedCluster.ts';
 import { hasExactExpiry } from './exactExpiry.ts';
 import { type NoteSink, type ProcessEnd, SimProcess } from '../world/machine/simProcess.ts';
 import { ManagedService } from '../world/operators/managedService.ts';
@@ -426,9 +427,12 @@ export class World {
     this.restarts.ended(process, end);
   }
 
-  /** Creates a cluster from the nodes, and then starts the clients. */
+  /** Creates a cluster from the nodes, or waits for a formed one to come up, and then starts the clients. */
   private addCreator(): void {
+    const isFormed = this.scenario.topology.cluster?.isFormed === true;
+    if (isFormed) writeNodesFiles(this);
     const { name, zone, program } = creatorOf(this.scenario, {
+      isFormed,
       waits: (what) => {
         this.clusterWaitsFor = what;
       },

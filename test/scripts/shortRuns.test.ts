@@ -227,3 +227,94 @@ test.for([{ 'repl-diskless-sync-delay': 5 }, { 'repl-ping-replica-period': 10 }]
       { deployment: 'cluster', settings, seeds: 5 },
     ),
 );
+
+const NODES = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
+const STATE_FIELD =
+  /^(?:cluster_(?:state|slots_\w+|known_nodes|size|\w+_epoch)|role|connected_slaves|master_(?:host|link_status)):.*/gm;
+
+/** Returns what each node reports of the cluster, with names in place of random IDs. */
+const clusterState = async (sim: Simulation) => {
+  const ask = (...words: [string, ...string[]]) =>
+    Promise.all(
+      NODES.map((name) =>
+        sim
+          .node(name)
+          .call<string>(...words)
+          .catch(String),
+      ),
+    );
+  const [ids, shards, tables, ...infos] = await Promise.all([
+    ask('CLUSTER', 'MYID'),
+    ask('CLUSTER', 'MYSHARDID'),
+    ask('CLUSTER', 'NODES'),
+    ask('CLUSTER', 'INFO'),
+    ask('INFO', 'replication'),
+  ]);
+  const named = (line: string) => line.replace(/[\da-f]{40}/g, (id) => NODES[ids.indexOf(id)] ?? id);
+  const withoutPings = (line: string) => line.split(' ').toSpliced(4, 2).join(' ');
+  return {
+    tables: tables.map((table) => named(table).trim().split('\n').map(withoutPings).toSorted()),
+    targets: [0, 8000, 16_383].flatMap((slot) =>
+      ['the primary', 'a replica'].map((role) => sim.node(`${role} of slot ${slot}`).name),
+    ),
+    shards: shards.map((id) => shards.indexOf(id)),
+    fields: infos.flat().map((info) => info.match(STATE_FIELD)),
+  };
+};
+
+test.for(VERSION_NAMES)('a formed cluster of %s begins in the state of one that was created', async (version) => {
+  const states: unknown[] = [];
+  const body = async (sim: Simulation) => void states.push(await clusterState(sim));
+  await run(body, { deployment: shapeTopology('cluster'), version });
+  await run(body, { deployment: 'cluster', version, seeds: fewerInCi(50, 4) });
+  const [created, ...formed] = states;
+  expect(JSON.stringify(created)).toMatch(/n1 [\d.:@]+,? myself,master - 1 connected 0-5460.*master_link_status:up/);
+  for (const state of formed) expect(state).toEqual(created);
+});
+
+test('a failover exercises the same invariants on a formed cluster as on one that was created', async () => {
+  const body = async (sim: Simulation) => {
+    await sim.node('n1').call('SET', 'b', 1);
+    await sim.partition('n1');
+    await sim.wait('failover');
+  };
+  const verdictsOf = async (topology: Topology, formsMs?: number) => {
+    const { report } = await runScript(setupOf(topology, formsMs, body), 1);
+    return report.verdicts.map(({ name, verdict }) => `${name} ${verdict}`);
+  };
+  const formed = await verdictsOf(formedTopology('cluster'), formsMsOf('cluster'));
+  expect(formed).toContain('one-owner-per-slot-and-epoch holds');
+  expect(formed).toEqual(await verdictsOf(shapeTopology('cluster')));
+});
+
+test.for([
+  [{}, false],
+  [{ settings: { appendonly: 'yes' } }, false],
+  [{ settings: { 'cluster-node-timeout': 3000 } }, true],
+  [{ settings: { 'repl-backlog-size': '2mb' } }, true],
+  [{ bugs: ['offsetNotAdvanced'] }, true],
+] as const)('with %j, whether the cluster is created from empty nodes is %s', ([options, isCreated]) =>
+  run(
+    async (sim) => {
+      expect((await sim.node('n1').call<string>('CLUSTER', 'INFO')).includes('meet_received')).toBe(isCreated);
+    },
+    { deployment: 'cluster', ...options },
+  ),
+);
+
+test('the seed decides the IDs of a formed cluster, and a node keeps its own and its new role at a restart', async () => {
+  const ids = new Set<unknown>();
+  await run(
+    async (sim) => {
+      const id = await sim.node('n1').call('CLUSTER', 'MYID');
+      ids.add(id);
+      await sim.kill('n1');
+      await sim.wait('failover');
+      await sim.heal();
+      await sim.wait('healthy');
+      expect(await sim.node('n1').call('CLUSTER', 'NODES')).toMatch(new RegExp(`^${id} \\S+ myself,slave`, 'm'));
+    },
+    { deployment: 'cluster', seeds: 3 },
+  );
+  expect(ids.size).toBe(3);
+});

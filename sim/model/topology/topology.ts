@@ -255,6 +255,8 @@ export interface ClusterSetup {
   readonly parts?: readonly ClusterPart[];
   /** Whether each node is introduced to every other, so that a large cluster need not wait for gossip. */
   readonly meetsAll?: boolean;
+  /** Whether the nodes start with the nodes.conf of the finished cluster. On real Redis, it is created as usual. */
+  readonly isFormed?: boolean;
 }
 
 /** The role of a node in a new cluster. */

@@ -405,6 +405,9 @@ const CLUSTER: ObjectField = object<ClusterSetup>(
     meetsAll: flag(
       'whether each node is introduced to every other with CLUSTER MEET, so that a large cluster need not wait for gossip',
     ),
+    isFormed: flag(
+      'whether the simulated nodes start with the nodes.conf of the finished cluster, so that it need not be created',
+    ),
   },
 );
 

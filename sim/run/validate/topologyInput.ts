@@ -184,6 +184,8 @@ interface Cluster {
   readonly parts?: readonly ClusterPart[];
   /** Whether each node is introduced to every other with CLUSTER MEET, so that a large cluster need not wait for gossip. */
   readonly meetsAll?: boolean;
+  /** Whether the simulated nodes start with the nodes.conf of the finished cluster, so that it need not be created. */
+  readonly isFormed?: boolean;
 }
 
 /** The initial role of one cluster node. */

@@ -112,14 +112,14 @@ const during = (
 /** Returns the program that creates the topology's cluster. */
 export const creatorOf = (
   { topology }: ExpandedScenario,
-  callbacks: Pick<ClusterCreation, 'created' | 'waits'>,
+  options: Pick<ClusterCreation, 'isFormed' | 'created' | 'waits'>,
 ): ClientProgram => {
   const first = topology.processes.find(({ name }) => name === topology.cluster?.create[0]);
   return {
     name: 'cluster-creator',
     zone: topology.machines.find(({ name }) => name === first?.machine)?.zone ?? 'operator',
     program: clusterCreator({
-      ...callbacks,
+      ...options,
       nodes: clusterEndpoints(topology),
       parts: clusterRolesOf(topology),
       meetsAll: topology.cluster?.meetsAll === true,

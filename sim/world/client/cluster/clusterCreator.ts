@@ -14,6 +14,8 @@ import { RedisClient, parseServerName } from '../redisClient.ts';
 
 /** The interval between checks of whether a step has taken effect. */
 const POLL_MS = 1000;
+/** The same for a formed cluster, whose clients should start as soon as it is up. */
+const FORMED_POLL_MS = 250;
 const TIMEOUT_MS = 5000;
 
 export interface ClusterCreation {
@@ -24,6 +26,8 @@ export interface ClusterCreation {
   readonly password: string | undefined;
   /** Whether each node sends CLUSTER MEET to every other node, rather than only to the first. */
   readonly meetsAll?: boolean;
+  /** Whether the nodes already know their cluster, so that it only has to come up. */
+  readonly isFormed?: boolean;
   /** Called when every node reports `cluster_state:ok`. */
   created(): void;
   /** Called whenever creation has to wait for a node. The message names that node and quotes its reply. */
@@ -65,6 +69,7 @@ class ClusterCreator {
   }
 
   start(): void {
+    if (this.creation.isFormed === true) return this.finish();
     this.until(
       phrase('creation.answers'),
       () => words('PING'),
@@ -262,7 +267,7 @@ class ClusterCreator {
   }
 
   private later(call: () => void): void {
-    this.host.setTimer(ms(POLL_MS), call);
+    this.host.setTimer(ms(this.creation.isFormed === true ? FORMED_POLL_MS : POLL_MS), call);
   }
 }
 
