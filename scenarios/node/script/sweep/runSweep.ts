@@ -15,7 +15,7 @@ import type { FailureSetup } from '../failure.ts';
 import { failureText, shortened, summaryOf } from '../failures/failureText.ts';
 import { type ScriptResult, invariantFailure, runScript } from '../runScript.ts';
 import type { RunSelection } from '../testRunner/runSelection.ts';
-import { type Shard, hasFault } from '../testRunner/shard.ts';
+import { type SweepShard, hasFault } from '../testRunner/shard.ts';
 import { AcceptedFailures } from './acceptedFailures.ts';
 import { DryRuns } from './dryRuns.ts';
 import type { SweepTarget } from './everyFault.ts';
@@ -25,7 +25,7 @@ import { printLine, progressPrinter } from './sweepOutput.ts';
 const REASONS_MAX = 3;
 const REASON_LENGTH_MAX = 60;
 
-const shardSentence = (shard: Shard | undefined, planned: number, elsewhere: number): string =>
+const shardSentence = (shard: SweepShard | undefined, planned: number, elsewhere: number): string =>
   shard === undefined
     ? ''
     : `Shard ${shard.index}/${shard.count} has ${(planned - elsewhere).toLocaleString('en-US')} of ${counted(planned, 'fault')}.`;
@@ -38,7 +38,7 @@ export class Sweeps {
   excused: ReadonlySet<Trial> = new Set();
   /** The faults of the latest seed that belong to other shards. */
   elsewhere: readonly Trial[] = [];
-  readonly shard: Shard | undefined;
+  readonly shard: SweepShard | undefined;
   readonly accepted: AcceptedFailures = new AcceptedFailures();
   private readonly setup: FailureSetup;
   /** The number of the one fault to try, if `FAULTLINE_FAULT` is set. */

@@ -1,14 +1,14 @@
 /** Which runs a test makes: those of its option `seeds`, unless variables select others. */
 import { checkArgument, integer } from '../../../authoring/checkOptions.ts';
 import type { FileSubject } from '../failures/testFiles.ts';
-import { type Shard, hasFault, selectedShard, shardSlug } from './shard.ts';
+import { type SweepShard, hasFault, selectedShard, shardSlug } from './shard.ts';
 
 export interface RunSelection {
   readonly seeds: Iterable<number>;
   /** The number of the one fault of `sim.everyFault` to try. */
   readonly fault: number | undefined;
   /** The shard whose faults are tried. It does not apply if one fault is selected. */
-  readonly shard: Shard | undefined;
+  readonly shard: SweepShard | undefined;
   /** A single seed or fault need not satisfy every `sometimes` assertion. */
   readonly judgesSometimes: boolean;
   /** An entry of `accept` may match only in one of the test's own seeds, so all of them must be run. */
@@ -29,7 +29,7 @@ function* seedsFrom(first: number, count: number): Generator<number> {
 }
 
 /** Every shard makes the run without a fault, so all replace its recording. */
-const isOfShard = (shard: Shard, { seed, fault, extension, part }: FileSubject): boolean =>
+const isOfShard = (shard: SweepShard, { seed, fault, extension, part }: FileSubject): boolean =>
   extension === 'txt' ? part === shardSlug(shard) : fault === undefined || hasFault(shard, seed, fault);
 
 /** `FAULTLINE_SEED` alone selects one seed; with `FAULTLINE_SEEDS`, it sets the first seed. */

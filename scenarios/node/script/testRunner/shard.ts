@@ -7,7 +7,7 @@
 import { checkArgument, predicateField } from '../../../authoring/checkOptions.ts';
 
 /** The shard `index`, from 1, of `count`. */
-export interface Shard {
+export interface SweepShard {
   readonly index: number;
   readonly count: number;
 }
@@ -15,13 +15,13 @@ export interface Shard {
 /** The fractional parts of its multiples are spread evenly, and have no period. */
 const ROTATION_STEP = Math.SQRT2;
 
-const parse = (text: string): Shard | undefined => {
+const parse = (text: string): SweepShard | undefined => {
   const [index = 0, count = 0] = /^(\d+)\/(\d+)$/.exec(text)?.slice(1).map(Number) ?? [];
   return index >= 1 && index <= count && Number.isSafeInteger(count) ? { index, count } : undefined;
 };
 
 /** Returns the shard that the variable selects, if it is set. Throws `ScenarioError` for a malformed value. */
-export const selectedShard = (): Shard | undefined => {
+export const selectedShard = (): SweepShard | undefined => {
   const text = process.env['FAULTLINE_SHARD']?.trim() ?? '';
   if (text === '') return undefined;
   const shard = parse(text);
@@ -35,10 +35,10 @@ export const selectedShard = (): Shard | undefined => {
  * are rotated by different amounts: the kinds of fault repeat with each command, so a fixed order could give one shard
  * all of an expensive kind.
  */
-export const hasFault = ({ index, count }: Shard, seed: number, fault: number): boolean => {
+export const hasFault = ({ index, count }: SweepShard, seed: number, fault: number): boolean => {
   const rotation = Math.floor(((Math.floor((fault - 1) / count) * ROTATION_STEP) % 1) * count);
   return (fault - 1 + rotation + (seed % count)) % count === index % count;
 };
 
 /** Names the shard in the name of a file. */
-export const shardSlug = ({ index, count }: Shard): string => `shard-${index}-of-${count}`;
+export const shardSlug = ({ index, count }: SweepShard): string => `shard-${index}-of-${count}`;
