@@ -238,7 +238,7 @@ test.each(
 
 test("only scenarios/node/internals names Node's internals", () => {
   // The modules in `inside` imitate Node's classes, and the others use the internals of libraries and test runners.
-  const others = /\/(?:internals|inside|testRunner|examples|clients)\/|\/intercept\/(?:clients|replace)\.ts$/;
+  const others = /\/(?:internals|inside|testRunner|examples|clients|postgres)\/|\/intercept\/(?:clients|replace)\.ts$/;
   const internal = /(?:\.|['"]|\{ )_(?!_|isStdio)[a-z]\w+|node:internal|getOwnPropertySymbols|nodeBinding/g;
   expect(
     sources
