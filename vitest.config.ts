@@ -23,7 +23,7 @@ const NATIVE = process.argv.includes('--coverage')
       server: { deps: { external: [new RegExp(`^${ROOT.replace(/\W/g, '\\$&')}(?:engine|sim|scenarios)/.*\\.ts$`)] } },
     };
 
-const SETUP = ['./test/support/seed.ts', './test/support/compiler.ts'];
+const SETUP = ['./test/support/seed.ts'];
 
 type Options = NonNullable<TestProjectInlineConfiguration['test']>;
 

@@ -14,9 +14,7 @@ const IN_PROJECT =
 
 /** Returns the exports of the named program, or exits if it is not built. @type {(name: string) => any} */
 export const built = (name) => {
-  // Node 22 and later can cache compiled code between runs.
-  // @ts-ignore: the types are those of Node 20
-  module.enableCompileCache?.();
+  module.enableCompileCache();
   const path = fileURLToPath(new URL(`../dist/lib/${name}.cjs`, import.meta.url));
   if (!existsSync(path)) {
     process.stderr.write(`faultline: ${existsSync(new URL('build.js', import.meta.url)) ? IN_CHECKOUT : IN_PROJECT}\n`);

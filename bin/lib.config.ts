@@ -121,7 +121,7 @@ const config: UserConfig = {
   ssr: { noExternal: true, external: ['fast-check'] },
   build: {
     ssr: true,
-    target: 'node20',
+    target: 'node26',
     outDir: 'dist/lib',
     emptyOutDir: true,
     rolldownOptions: {

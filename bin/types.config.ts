@@ -33,7 +33,7 @@ const config: RolldownOptions = {
   platform: 'node',
   checks: { pluginTimings: false },
   external: ['fast-check'],
-  plugins: [dts({ oxc: true, emitDtsOnly: true, tsconfig: false }), arbitrariesForModules],
+  plugins: [dts({ generator: 'oxc', dtsOnly: true, tsconfig: false }), arbitrariesForModules],
   output: {
     dir: 'dist/types',
     cleanDir: true,

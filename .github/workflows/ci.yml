@@ -17,7 +17,7 @@ jobs:
       matrix:
         stages: [lint readme, sockets, simulated, installed]
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       # The tests create network namespaces, and --binary switches off address space randomisation.
       options: --privileged --init
     steps:
@@ -47,7 +47,7 @@ jobs:
           path: My Projects/faultline
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       - run: npm start
       - run: npm test

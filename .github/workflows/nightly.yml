@@ -11,7 +11,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       # The tests create network namespaces, and --binary switches off address space randomisation.
       options: --privileged --init
     steps:

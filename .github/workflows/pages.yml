@@ -15,7 +15,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       # This also builds dist/.
       - run: npm ci
       - uses: actions/upload-pages-artifact@v4

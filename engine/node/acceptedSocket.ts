@@ -5,14 +5,11 @@
  *
  * Invariant: the next `data` event overwrites the buffer, so listeners must convert or copy the data immediately.
  */
-import { type ConnectOpts, Socket, type SocketConstructorOpts } from 'node:net';
+import { type BoundSocket, Socket, type SocketConstructorOpts } from 'node:net';
 
-/** The private socket field, and below it the option, that Node.js uses internally to transfer a connection. */
+/** The private socket field with which Node.js transfers a connection. */
 interface HandleOwner {
   _handle: unknown;
-}
-interface HandleOption {
-  readonly handle: unknown;
 }
 
 const RECEIVED_BYTES_MAX = 64 * 1024;
@@ -26,8 +23,8 @@ export const withSharedReadBuffer = (accepted: Socket): Socket => {
   const owner = accepted as unknown as HandleOwner;
   // If this version of Node.js has no `_handle`, fall back to the slower ordinary socket.
   if (typeof owner._handle !== 'object' || owner._handle === null) return accepted.resume();
-  const options: SocketConstructorOpts & ConnectOpts & HandleOption = {
-    handle: owner._handle,
+  const options: SocketConstructorOpts = {
+    handle: owner._handle as BoundSocket,
     allowHalfOpen: true,
     onread: { buffer: received, callback: (size) => socket.emit('data', received.subarray(0, size)) },
   };

@@ -5,10 +5,10 @@
  *       runScenario(scenario, seed).ledger.bugs === 0), { numRuns: 20 });
  *
  * Every generated topology is valid, and its plan can be applied to it. fast-check shrinks topologies to fewer nodes,
- * and plans to fewer and earlier steps. The same fast-check seed gives the same scenario. Requires fast-check 4 to be
+ * and plans to fewer and earlier steps. The same fast-check seed gives the same scenario. Requires fast-check 4 or 5 to be
  * installed.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { PlanEntry, ResolvedScenario } from '../../sim/model/scenario.ts';
 import type { Topology } from '../../sim/model/topology/topology.ts';
 import { chaosOn } from '../authoring/chaosOn.ts';

@@ -13,7 +13,6 @@ import type { ExploreFlags } from './options/exploreOptions.ts';
 import type { CheckFlags } from './options/checkOptions.ts';
 import type { ClaimsFlags } from './catalog/claimsCommand.ts';
 import type { CompareFlags } from './compare/compareCommand.ts';
-import { tuneCompiler } from './tuneCompiler.ts';
 import { groupFlags } from './flagGroups.ts';
 import { addSizeOptions } from './sizeOptions.ts';
 import { FAULTLINE } from '../../sim/base/text/command.ts';
@@ -97,9 +96,6 @@ const WITH_EXCUSES: readonly string[] = ['run', 'explore', 'shrink'];
 export const runProgram = async (argv: readonly string[]): Promise<number> => {
   const [first] = argv;
   if (first !== undefined && !first.startsWith('-') && !COMMAND_NAMES.includes(first)) throw unknownCommand(first);
-  // `run` calls `tuneCompiler` later, once its modules have loaded. Changing V8's flags now would invalidate Node.js's
-  // built-in code cache.
-  if (first !== 'run') tuneCompiler(first === 'check' && !argv.some((word) => /^--(?:seeds|pair)/.test(word)));
   let status = 0;
   const program = buildProgram((result) => {
     status = result;

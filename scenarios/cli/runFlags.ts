@@ -1,6 +1,5 @@
 /** The flags of `run`. */
 import type { Command } from 'commander';
-import { tuneCompiler } from './tuneCompiler.ts';
 import { translate } from '../node/io/language.ts';
 import { RUN_EXAMPLES } from './helpExamples.ts';
 import type { RunFlags } from './options/options.ts';
@@ -94,7 +93,6 @@ export const addRun = (program: Command, finish: (status: number) => void): void
     .addHelpText('after', RUN_EXAMPLES())
     .action(async (targets: string[], flags: RunFlags) => {
       const { runCommand } = await import('./run/runCommand.ts');
-      tuneCompiler(flags.why === true);
       finish(await runCommand(targets, flags));
     });
 };

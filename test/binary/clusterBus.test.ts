@@ -3,7 +3,7 @@
  * effect. A published message reaches subscribers on other nodes exactly once. All nodes show a node's announced
  * address in the same way.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect } from 'vitest';
 import type { Bytes } from '../../engine/core/bytes.ts';
 import {

@@ -78,12 +78,10 @@ class Side {
         .replace(new RegExp(`\\b${server.port}\\b`, 'g'), `{port${index}}`)
         .replace(new RegExp(`\\b${busPort}\\b`, 'g'), `{bus${index}}`);
     }
-    return (
-      result
-        .replace(/\b[0-9a-f]{40}\b/g, '{id}')
-        // Mask the ping-sent and pong-received times of CLUSTER NODES.
-        .replace(/((?:master|slave|handshake|fail)\S* \S+) [0-9]+ [0-9]+ /g, '$1 T T ')
-    );
+    return result
+      .replace(/\b[0-9a-f]{40}\b/g, '{id}')
+      // Mask the ping-sent and pong-received times of CLUSTER NODES.
+      .replace(/((?:master|slave|handshake|fail)\S* \S+) [0-9]+ [0-9]+ /g, '$1 T T ');
   }
 
   async stop(): Promise<void> {

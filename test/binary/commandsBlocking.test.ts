@@ -2,7 +2,7 @@
  * Compares blocking commands on redis-server and on the engine's handlers. Both must serve the same clients in the same
  * order, with the same replies and the same replication stream.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type Bytes, upper } from '../../engine/core/bytes.ts';
 import { encodeReply } from '../../engine/protocol/encode.ts';

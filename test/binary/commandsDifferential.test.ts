@@ -2,7 +2,7 @@
  * Runs random command sequences on redis-server and on the engine's handlers. Replies, replication streams and keyspace
  * notifications must be equal, and expiry times equal within a tolerance for the clocks.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type Bytes, compare, upper } from '../../engine/core/bytes.ts';
 import {

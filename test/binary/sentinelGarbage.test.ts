@@ -3,7 +3,7 @@
  * messages must change both in the same way. The engine must log malformed messages, and never accept one that the real
  * sentinel rejects.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect } from 'vitest';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
 import { eventually } from '../support/redisServer.ts';

@@ -3,7 +3,7 @@
  * and replies must be byte-identical, except that timestamps have a tolerance. One test uses lazy expiry and another
  * active expiry.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ErrorReply, type Reply } from '../../engine/protocol/reply.ts';
 import { encodeReply } from '../../engine/protocol/encode.ts';

@@ -234,11 +234,7 @@ describe('failures found through the library', () => {
   });
 
   test.each([
-    [
-      'typed.ts',
-      'export const check: unknown = null;',
-      /typed\.ts: (?:cannot be loaded: Node\.js v[\d.]+ cannot run TypeScript here; use Node\.js 22\.18|does not export a function 'check')/,
-    ],
+    ['typed.ts', 'export const check: unknown = null;', /typed\.ts: does not export a function 'check'/],
     [
       'broken.mjs',
       'export const check = (;',

@@ -1,5 +1,5 @@
 /** A report never contradicts itself: its opening, summary, table, findings and rollouts agree about each event. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { NodeCheckOptions } from '../../scenarios/api/libraryCheck.ts';
 import type { DeploymentCheck } from '../../scenarios/check/checkDeployment.ts';

@@ -1,7 +1,7 @@
 /** Applies the first recommended fix to generated deployments, and compares all fault cases before and after. */
 import { applyPatch } from 'diff';
 import { parse, stringify } from 'yaml';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { NodeCheckOptions } from '../../scenarios/api/libraryCheck.ts';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';

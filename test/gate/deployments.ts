@@ -1,5 +1,5 @@
 /** Compose files made from a few settings, and a generator of such settings. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { stringify } from 'yaml';
 import type { DeploymentFile } from '../../sim/index.ts';
 import { SEED } from '../support/seed.ts';

@@ -1,6 +1,6 @@
 /** Metamorphic tests of `check`: changes to a deployment or its options that must not improve or change a verdict. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { DeploymentFile } from '../../sim/index.ts';
 import { type Settings, anySettings, composeFile, sampled } from './deployments.ts';

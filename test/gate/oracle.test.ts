@@ -2,7 +2,7 @@
  * Compares summaries, JSON and exit statuses with the independent test oracle, for generated deployments and faults and
  * for one built-in scenario.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { FAULT_MS, caseScenario } from '../../scenarios/check/caseScenario.ts';
 import { loadDeployment } from '../../scenarios/check/checkDeployment.ts';

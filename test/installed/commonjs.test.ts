@@ -6,7 +6,7 @@ import { execFile } from 'node:child_process';
 import { cpSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
-import { expectCases, expectCounts, outputsAndNodes } from './scriptRunners.ts';
+import { expectCases, expectCounts } from './scriptRunners.ts';
 
 const SOURCES = join(import.meta.dirname, 'commonjs');
 const INSTALL_MS = 600_000;
@@ -46,10 +46,10 @@ describe('a service in CommonJS', () => {
       '--config',
       JSON.stringify({ testRegex: `scripts/${files}.cjs$`, transform: {} }),
     ];
-    for (const [kind, node] of outputsAndNodes()) {
-      if (kind === 'pipe') expectCases(project, jest('onJest(Again)?'), /2 failed, 16 passed/, node, kind);
-      else expectCases(project, jest('onJest'), /1 failed, 8 passed/, node, kind);
-      if (kind === 'file') expectCounts(project, [...jest('countsOnJest'), '--json'], node);
+    for (const kind of ['pipe', 'file', 'terminal'] as const) {
+      if (kind === 'pipe') expectCases(project, jest('onJest(Again)?'), /2 failed, 16 passed/, kind);
+      else expectCases(project, jest('onJest'), /1 failed, 8 passed/, kind);
+      if (kind === 'file') expectCounts(project, [...jest('countsOnJest'), '--json']);
     }
   });
 

@@ -7,7 +7,6 @@ import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
-import { NEWEST_NODE } from '../support/nodeVersions.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { outsideNpm } from './outsideNpm.ts';
 import { INSTALL_MS, installLocked } from './scriptRunners.ts';
@@ -38,8 +37,8 @@ const CASES = POOLS.flatMap((pool) =>
   ),
 );
 
-const outputOf = async (argv: readonly string[], node = process.execPath): Promise<string> =>
-  (await promisify(execFile)(node, argv, { cwd: PROJECT, timeout: INSTALL_MS })).stdout;
+const outputOf = async (argv: readonly string[]): Promise<string> =>
+  (await promisify(execFile)(process.execPath, argv, { cwd: PROJECT, timeout: INSTALL_MS })).stdout;
 
 interface Result {
   readonly error: string | null;
@@ -115,18 +114,17 @@ describe.concurrent('a pool from outside the body', () => {
   );
 
   test.for(ORDERS)('connections that await no reply hold up no body, with Faultline loaded %s', async (order) => {
-    for (const node of [process.execPath, NEWEST_NODE])
-      expect(await outputOf(['bystanders.cjs', order], node)).toBe("fetched 'own'\n".repeat(2));
+    expect(await outputOf(['bystanders.cjs', order])).toBe("fetched 'own'\n".repeat(2));
   });
 });
 
 describe.concurrent('SQLite in a program', () => {
-  const expectRefusals = async (driver: string, node?: string): Promise<void> => {
-    const counts = JSON.parse(await outputOf(['sqlite.cjs', driver], node)) as { refused: number; equal: number };
+  const expectRefusals = async (driver: string): Promise<void> => {
+    const counts = JSON.parse(await outputOf(['sqlite.cjs', driver])) as { refused: number; equal: number };
     expect(Math.min(counts.refused, counts.equal)).toBeGreaterThan(15);
   };
 
-  test('node:sqlite changes no file, and works in memory', () => expectRefusals('node:sqlite', NEWEST_NODE));
+  test('node:sqlite changes no file, and works in memory', () => expectRefusals('node:sqlite'));
 
   test('libsql changes no file, and works in memory', () => expectRefusals('libsql'));
 

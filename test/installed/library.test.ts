@@ -235,7 +235,7 @@ describe('the installed library', () => {
     const text = run(
       'arbitraries.js',
       [
-        "import fc from 'fast-check';",
+        "import * as fc from 'fast-check';",
         "import { scenarios } from 'faultline/arbitraries';",
         "import { runScenario } from 'faultline';",
         'let runs = 0;',

@@ -6,7 +6,6 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, expect, inject, test } from 'vitest';
-import { NEWEST_NODE } from '../support/nodeVersions.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { INSTALL_MS, installLocked, runNode } from './scriptRunners.ts';
 
@@ -15,23 +14,16 @@ const CLIENTS = ['pg', 'postgres', 'knex', 'Drizzle on pg', 'TypeORM', 'Prisma',
 /** Generating a client needs neither Prisma's native engine, which it would download, nor its check for updates. */
 const OFFLINE = { CHECKPOINT_DISABLE: '1', PRISMA_SCHEMA_ENGINE_BINARY: '/bin/true' };
 
-const run = (argv: readonly string[], node = process.execPath, env = {}) =>
-  promisify(execFile)(node, argv, { cwd: PROJECT, env: { ...process.env, ...env }, timeout: INSTALL_MS });
+const run = (argv: readonly string[], env = {}) =>
+  promisify(execFile)(process.execPath, argv, { cwd: PROJECT, env: { ...process.env, ...env }, timeout: INSTALL_MS });
 
 beforeAll(async () => {
   await installLocked('orms', PROJECT);
-  await run(['node_modules/prisma/build/index.js', 'generate', '--schema', 'schema.prisma'], undefined, OFFLINE);
+  await run(['node_modules/prisma/build/index.js', 'generate', '--schema', 'schema.prisma'], OFFLINE);
 }, INSTALL_MS);
 
-const CASES = fewerInCi(CLIENTS, 6).flatMap((client, index) =>
-  fewerInCi(index % 2 === 0 ? [process.execPath, NEWEST_NODE] : [NEWEST_NODE, process.execPath]).map((node) => ({
-    client,
-    node,
-  })),
-);
-
-test.concurrent.for(CASES)('$client sets up a database, shares it, and shows a lost job', async ({ client, node }) => {
-  expect((await run(['main.mjs', client], node)).stderr).toMatch(/^simulate: Not tried: \d+ races in SQL/);
+test.concurrent.for(fewerInCi(CLIENTS, 6))('%s sets up a database, shares it, and shows a lost job', async (client) => {
+  expect((await run(['main.mjs', client])).stderr).toMatch(/^simulate: Not tried: \d+ races in SQL/);
 });
 
 test('postgres() says what to install if PGlite is missing', () => {

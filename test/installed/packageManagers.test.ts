@@ -8,13 +8,13 @@ import { blocksOf } from '../support/manualPages.ts';
 import { reportMissing } from '../support/requireTool.ts';
 import { outsideNpm } from './outsideNpm.ts';
 
-const NEWEST = resolve('build/node/bin');
+const MANAGERS = resolve('build/managers/bin');
 const INSTALL = blocksOf('README.md').find(({ text }) => text.includes('FAULTLINE_SOURCE'))?.text ?? 'false';
 const NPM = { name: 'npm', bin: dirname(process.execPath), install: INSTALL, again: 'npm ci' };
-const NPM_12 = { ...NPM, name: 'npm 12 on the newest Node.js', bin: NEWEST };
+const NPM_12 = { ...NPM, name: 'npm 12', bin: MANAGERS };
 const PNPM = {
   name: 'pnpm',
-  bin: NEWEST,
+  bin: MANAGERS,
   install: INSTALL.replace('npm install', 'pnpm add'),
   again: 'pnpm install --frozen-lockfile --store-dir ../empty',
 };
@@ -35,7 +35,7 @@ const expectInstalledTwice = ({ bin, install, again }: typeof NPM, source: strin
   expect(run(checkout, 'npx --no -- faultline list')).toContain('replication/link-cut');
 };
 
-if (existsSync(join(NEWEST, 'pnpm'))) {
+if (existsSync(join(MANAGERS, 'pnpm'))) {
   test.each([NPM, NPM_12, PNPM])('$name installs the package from a tarball, and again from the lock file', (manager) =>
     expectInstalledTwice(manager, inject('tarball')),
   );
@@ -44,4 +44,4 @@ if (existsSync(join(NEWEST, 'pnpm'))) {
   test('npm 12 installs the package from a git URL, and again from the lock file', { tags: 'nightly' }, () =>
     expectInstalledTwice(NPM_12, inject('repository')),
   );
-} else reportMissing('the newest Node.js, npm and pnpm: .ci/install gets them');
+} else reportMissing('npm 12 and pnpm: .ci/install gets them');

@@ -5,9 +5,8 @@
 import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
-import { NEWEST_NODE } from '../support/nodeVersions.ts';
 import { SEED } from '../support/seed.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { INSTALL_MS, installLocked, runNode } from './scriptRunners.ts';
@@ -41,13 +40,12 @@ const FAMILIES = {
   },
 };
 const RUNNERS = [
-  { folder: 'vitest3', family: 'vitest', node: process.execPath },
-  { folder: 'vitest4', family: 'vitest', node: process.execPath },
-  { folder: 'vitest5', family: 'vitest', node: NEWEST_NODE },
-  { folder: 'jest29', family: 'jest', node: process.execPath },
-  { folder: 'jest30', family: 'jest', node: NEWEST_NODE },
-  { folder: 'node', family: 'node', node: process.execPath },
-  { folder: 'newest-node', family: 'node', node: NEWEST_NODE },
+  { folder: 'vitest3', family: 'vitest' },
+  { folder: 'vitest4', family: 'vitest' },
+  { folder: 'vitest5', family: 'vitest' },
+  { folder: 'jest29', family: 'jest' },
+  { folder: 'jest30', family: 'jest' },
+  { folder: 'node', family: 'node' },
 ] as const;
 
 const REASONS = { fails: /planted/, 'times out': /timed out|Exceeded timeout|STACK_TRACE_ERROR/ };
@@ -89,12 +87,12 @@ interface Result {
 
 beforeAll(() => installLocked('runners', PROJECT), INSTALL_MS);
 
-describe.for(RUNNERS)('$folder', ({ folder, family, node }) => {
+describe.for(RUNNERS)('$folder', ({ folder, family }) => {
   const runFile = (code: string, env = {}) => {
     const [{ file, head, argv }, cwd] = [FAMILIES[family], join(PROJECT, folder)];
     mkdirSync(cwd, { recursive: true });
     writeFileSync(join(cwd, file), `${head}\n{\n${code}\n}\n`);
-    const ended = runNode(cwd, argv(folder), node, env);
+    const ended = runNode(cwd, argv(folder), env);
     const { testResults } = JSON.parse(readFileSync(join(cwd, 'out'), 'utf8'));
     return { ...ended, results: testResults[0].assertionResults as readonly Result[] };
   };
@@ -225,7 +223,7 @@ describe('where the verdict cannot be seen', () => {
       join(PROJECT, 'unseen.cjs'),
       `const { equal } = require('node:assert');\nconst { sweep } = require('./sweeps.cjs');\n${code}`,
     );
-    return runNode(PROJECT, [...runner, 'unseen.cjs'], NEWEST_NODE, { TAP_TIMEOUT: '280' });
+    return runNode(PROJECT, [...runner, 'unseen.cjs'], { TAP_TIMEOUT: '280' });
   };
   const onTap = (command: string) =>
     runFile(

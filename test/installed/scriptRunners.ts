@@ -4,8 +4,6 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify, stripVTControlCharacters } from 'node:util';
 import { expect, inject } from 'vitest';
-import { NEWEST_NODE } from '../support/nodeVersions.ts';
-import { fewerInCi } from '../support/tiers.ts';
 import { outsideNpm } from './outsideNpm.ts';
 
 /** Shell commands that run `$COMMAND` with each kind of standard output, and then print its output. */
@@ -25,8 +23,7 @@ const run = (cwd: string, program: string, argv: readonly string[], env: object)
   return { status, output: stdout + stderr };
 };
 
-export const runNode = (cwd: string, argv: readonly string[], node = process.execPath, env = {}) =>
-  run(cwd, node, argv, env);
+export const runNode = (cwd: string, argv: readonly string[], env = {}) => run(cwd, process.execPath, argv, env);
 
 export const INSTALL_MS = 600_000;
 const NPM_FLAGS = ['--ignore-scripts', '--prefer-offline', '--fetch-timeout=60000', '--no-audit', '--no-fund'];
@@ -53,11 +50,10 @@ export const expectCases = (
   project: string,
   argv: readonly string[],
   summary: RegExp,
-  node: string,
   kind: keyof typeof OUTPUTS,
 ): string => {
   copyScripts(project);
-  const COMMAND = [node, ...argv].map((word) => `'${word}'`).join(' ');
+  const COMMAND = [process.execPath, ...argv].map((word) => `'${word}'`).join(' ');
   const { status, output: raw } = run(project, 'bash', ['-c', OUTPUTS[kind]], { COMMAND });
   const output = stripVTControlCharacters(raw).replaceAll('\r', '');
   expect(output).toMatch(summary);
@@ -72,9 +68,9 @@ interface JsonReport {
 }
 
 /** Runs the tests of `counts.cjs` with a JSON reporter, and asserts that each ends as its title says. */
-export const expectCounts = (project: string, argv: readonly string[], node: string): void => {
+export const expectCounts = (project: string, argv: readonly string[]): void => {
   copyScripts(project);
-  const { output } = run(project, node, [...argv, '--outputFile=counts.json'], { CI: 'true' });
+  const { output } = run(project, process.execPath, [...argv, '--outputFile=counts.json'], { CI: 'true' });
   const { testResults } = JSON.parse(readFileSync(join(project, 'counts.json'), 'utf8')) as JsonReport;
   const tests = testResults.flatMap(({ assertionResults }) => assertionResults);
   expect(tests.length, output).toBeGreaterThanOrEqual(9);
@@ -90,11 +86,3 @@ export const expectCounts = (project: string, argv: readonly string[], node: str
     );
   }
 };
-
-/** Each kind of output with a version of Node.js. The nightly run has all pairs. */
-export const outputsAndNodes = (): readonly (readonly [keyof typeof OUTPUTS, string])[] =>
-  (['pipe', 'file', 'terminal'] as const).flatMap((kind) =>
-    fewerInCi(kind === 'file' ? [NEWEST_NODE, process.execPath] : [process.execPath, NEWEST_NODE]).map(
-      (node) => [kind, node] as const,
-    ),
-  );

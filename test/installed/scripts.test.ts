@@ -6,30 +6,28 @@ import { cpSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { expect, inject, test } from 'vitest';
 import { blocksOf, guides } from '../support/manualPages.ts';
-import { NEWEST_NODE } from '../support/nodeVersions.ts';
 import { fewerInCi } from '../support/tiers.ts';
-import { copyScripts, expectCases, expectCounts, outputsAndNodes, runNode } from './scriptRunners.ts';
+import { copyScripts, expectCases, expectCounts, runNode } from './scriptRunners.ts';
 
 const PROJECT = inject('fromTarball');
 const PACKAGE = join(PROJECT, 'node_modules/faultline');
 const EXAMPLES = join(PACKAGE, 'scenarios/examples/scripts');
 const VITEST = ['node_modules/vitest/vitest.mjs', 'run'];
 
-test('Vitest, node --test and a plain script give the same run and refusals, with any output and Node.js', () => {
+test('Vitest, node --test and a plain script give the same run and refusals, with any output', () => {
   const runners = [
     [[...VITEST, 'onVitest'], /1 failed \| 8 passed/],
     [['--test', 'scripts/onNode.mjs'], /pass 8\n. fail 1/],
     [['scripts/onNode.mjs', 'plain'], /AssertionError/],
   ] as const;
   const seen = runners.flatMap(([argv, summary]) =>
-    outputsAndNodes().map(([kind, node]) => expectCases(PROJECT, argv, summary, node, kind)),
+    (['pipe', 'file', 'terminal'] as const).map((kind) => expectCases(PROJECT, argv, summary, kind)),
   );
   expect([...new Set(seen)]).toHaveLength(1);
 });
 
 test('Vitest counts the snapshots and assertions of one seed, and a failure names its seed', () => {
-  for (const node of fewerInCi([NEWEST_NODE, process.execPath]))
-    expectCounts(PROJECT, [...VITEST, 'counts.spec', '--reporter=json'], node);
+  expectCounts(PROJECT, [...VITEST, 'counts.spec', '--reporter=json']);
 });
 
 test.each(['--permission --allow-fs-read=*', '--pending-deprecation --throw-deprecation'])(
@@ -40,11 +38,7 @@ test.each(['--permission --allow-fs-read=*', '--pending-deprecation --throw-depr
     const run = (body) => simulate({ deployment: 'standalone', saveTo: null }, body).catch(({ message }) => console.log(message));
     run(async (sim) => console.log(await new (require('ioredis'))(sim.url).ping()))
       .then(() => run(() => new Promise((end) => lookup('n1', (_, address) => end(console.log(address))))));`;
-    const { status, output } = runNode(
-      PROJECT,
-      [...flags.split(' '), '--input-type=commonjs', '-e', program],
-      NEWEST_NODE,
-    );
+    const { status, output } = runNode(PROJECT, [...flags.split(' '), '--input-type=commonjs', '-e', program]);
     // The permission model hides the binding through which a function from before Faultline would be simulated.
     expect(output).toMatch(flags.includes('permission') ? /^PONG\ndns.lookup: .*real DNS/ : /^PONG\n10.0.0.1\n$/);
     expect(status).toBe(0);
@@ -56,17 +50,13 @@ test("fetch is refused under Node's permission model, even if the body catches t
     .simulate({ deployment: 'standalone', saveTo: null }, () => fetch('http://test/').catch(() => {}))
     .catch(({ message }) => console.log(message));`;
   const argv = ['--permission', '--allow-fs-read=*', '--input-type=commonjs', '-e', program];
-  expect(runNode(PROJECT, argv, NEWEST_NODE).output).toMatch(/^fetch: .*permission model; use http.request/);
+  expect(runNode(PROJECT, argv).output).toMatch(/^fetch: .*permission model; use http.request/);
 });
 
 test('no way of using a client from outside the body sends a byte to its real server', () => {
   copyScripts(PROJECT);
   const program = "require('./scripts/realConnections.cjs')(1).then(() => console.log('refused'))";
-  for (const node of fewerInCi([process.execPath, NEWEST_NODE]))
-    expect(runNode(PROJECT, ['--input-type=commonjs', '-e', program], node)).toEqual({
-      status: 0,
-      output: 'refused\n',
-    });
+  expect(runNode(PROJECT, ['--input-type=commonjs', '-e', program])).toEqual({ status: 0, output: 'refused\n' });
 });
 
 test('each example fails with its bug and passes the same seeds with its fix', () => {
@@ -88,7 +78,7 @@ test('the starter tests that faultline new writes pass', () => {
   expect(status, output).toBe(0);
 });
 
-const MISTAKES = `import fc from 'fast-check';
+const MISTAKES = `import * as fc from 'fast-check';
 import { defineScenario, runScenario } from 'faultline';
 import { scenarios } from 'faultline/arbitraries';
 import { simulate } from 'faultline/test';

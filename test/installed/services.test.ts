@@ -8,7 +8,6 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
 import { blocksOf } from '../support/manualPages.ts';
-import { NEWEST_NODE } from '../support/nodeVersions.ts';
 import { INSTALL_MS, installLocked, runNode } from './scriptRunners.ts';
 
 const PROJECT = join(inject('fromTarball'), '../services');
@@ -20,22 +19,14 @@ const START_RECIPE = `require('faultline/test').simulate({ deployment: 'standalo
 describe('published packages', () => {
   beforeAll(() => installLocked('services', PROJECT), INSTALL_MS);
 
-  test.each(['published.mjs', 'frameworks.mjs', 'memory.mjs', 'redis4.mjs'])('%s passes', (file) => {
-    for (const node of [process.execPath, NEWEST_NODE]) {
-      const { status, output } = runNode(PROJECT, ['--expose-gc', file], node);
-      expect(status, output).toBe(0);
-    }
-  });
-
-  // The package `esm` does not work on newer versions of Node.js, so they have nothing to compare with.
-  test.runIf(process.version.startsWith('v20.'))('a program that uses the package esm runs as in Node.js', () => {
-    const { status, output } = runNode(PROJECT, ['esm.mjs'], process.execPath);
+  test.each(['published.mjs', 'frameworks.mjs', 'memory.mjs', 'redis4.mjs', 'esm.mjs'])('%s passes', (file) => {
+    const { status, output } = runNode(PROJECT, ['--expose-gc', file]);
     expect(status, output).toBe(0);
   });
 
   test('the recipe for SQLite runs as a program', () => {
     writeFileSync(join(PROJECT, 'recipe.mjs'), RECIPE?.text ?? '');
     const argv = ['--no-warnings', '--input-type=commonjs', '-e', START_RECIPE];
-    expect(runNode(PROJECT, argv, NEWEST_NODE)).toEqual({ status: 0, output: '5\n5\n' });
+    expect(runNode(PROJECT, argv)).toEqual({ status: 0, output: '5\n5\n' });
   });
 });

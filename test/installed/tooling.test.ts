@@ -8,7 +8,6 @@ import { join } from 'node:path';
 import { promisify, stripVTControlCharacters } from 'node:util';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
 import { readPage } from '../support/manualPages.ts';
-import { NEWEST_NODE } from '../support/nodeVersions.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { INSTALL_MS, installLocked } from './scriptRunners.ts';
 
@@ -28,8 +27,8 @@ const folderWith = (name: string, files: Readonly<Record<string, string>>): stri
   return folder;
 };
 
-const outputOf = async (cwd: string, argv: readonly string[], node = process.execPath): Promise<string> =>
-  stripVTControlCharacters((await promisify(execFile)(node, argv, { cwd })).stdout);
+const outputOf = async (cwd: string, argv: readonly string[]): Promise<string> =>
+  stripVTControlCharacters((await promisify(execFile)(process.execPath, argv, { cwd })).stdout);
 
 const starting = (file: string): string =>
   `simulate({ deployment: 'standalone', machines: ['web'] }, (sim) => sim.start('web', '${file}'))`;
@@ -120,7 +119,7 @@ describe.concurrent('the programs of sim.start', () => {
     ];
     const folder = folderWith(`coverage of ${name}`, { ...SERVICES, [file]: [head, ...tests].join('\n') });
     mkdirSync(join(folder, 'coverage'));
-    await outputOf(folder, argv, name === 'node --test' ? NEWEST_NODE : process.execPath);
+    await outputOf(folder, argv);
     const covered = coveredLines(readFileSync(join(folder, 'coverage/lcov.info'), 'utf8'));
     expect(covered.filter((line) => line.includes('never'))).toEqual([]);
     for (const one of imported) expect(covered).toContain(`${one}: if (globalThis.missing) {`);
@@ -181,7 +180,7 @@ describe.concurrent('the programs of sim.start', () => {
         : folderWith('node watch', { ...EDITED, 'service.test.js': NODE_TEST + PRINTS });
       const child = isVitest
         ? spawn(process.execPath, [VITEST, '--watch', '--no-isolate', '--testTimeout=120000'], { cwd })
-        : spawn(NEWEST_NODE, ['--test', '--watch', '--test-reporter=spec'], { cwd });
+        : spawn(process.execPath, ['--test', '--watch', '--test-reporter=spec'], { cwd });
       onTestFinished(() => void child.kill());
       let output = '';
       child.stdout.on('data', (data) => (output += stripVTControlCharacters(String(data))));

@@ -2,7 +2,7 @@
  * Tests start scripts with one mistake each. The importer must report "cannot start" exactly when a real shell starts
  * no server, and must quote that shell's error.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { CannotStartError } from '../../sim/inputs/importers/cannotStart.ts';
 import { importDeployment } from '../../sim/inputs/importers/deployment/importDeployment.ts';

@@ -206,10 +206,7 @@ describe('BullMQ on the engine, compared with redis-server', () =>
           await done;
           await queue.pause();
           await queue.add('waits', {});
-          const paused = {
-            isPaused: await queue.isPaused(),
-            counts: await queue.getJobCounts('paused', 'wait', 'delayed'),
-          };
+          const paused = { isPaused: await queue.isPaused(), counts: await queue.getJobCounts('wait', 'delayed') };
           await queue.drain();
           const cleaned = await queue.clean(0, 100, 'completed');
           await worker.close();

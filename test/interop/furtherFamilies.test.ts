@@ -2,7 +2,7 @@
  * Compares bitmaps, HyperLogLogs and GEO with redis-server on random command sequences. The replies, the replication
  * stream, the keyspace notifications and the final strings must be identical.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Bytes, upper } from '../../engine/core/bytes.ts';
 import { encodeReply } from '../../engine/protocol/encode.ts';

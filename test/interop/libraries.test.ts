@@ -125,7 +125,7 @@ describe('ioredis on the engine and on redis-server', () =>
         await client.dump('a').then((text) => text.length),
         await client.touch('a', 'b', 'x'),
         await client.unlink('a', 'b'),
-        await client.sort('s', 'ALPHA', 'DESC'),
+        await client.sort('s', 'DESC', 'ALPHA'),
         await client.dbsize(),
         await client.select(3),
         await client.keys('*'),

@@ -5,7 +5,6 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { forEachNode } from '../support/nodeVersions.ts';
 import { freePort, startServerProcess, withServers } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { SEED } from '../support/seed.ts';
@@ -13,19 +12,17 @@ import { IS_NIGHTLY, fewerInCi } from '../support/tiers.ts';
 
 const COUNT = fewerInCi(1000, 150);
 
-requireRedis(() =>
-  forEachNode((node, name) => {
-    test(`sockets, servers, timers and clocks behave in a body as they do in ${name}`, { timeout: 1_800_000 }, () =>
-      withServers([startServerProcess('redis')], async ({ port }) => {
-        const words = [port, await freePort(), SEED, COUNT, ...(IS_NIGHTLY ? ['nightly'] : [])].map(String);
-        const observed = async (side: string): Promise<Record<string, string[]>> => {
-          const argv = ['test/support/twin/main.mjs', side, ...words];
-          return JSON.parse((await promisify(execFile)(node, argv, { maxBuffer: Infinity })).stdout);
-        };
-        const [real, simulated] = [await observed('real'), await observed('simulated')];
-        expect(Object.keys(real).length).toBeGreaterThan(COUNT);
-        for (const [title, lines] of Object.entries(real)) expect.soft(simulated[title], title).toEqual(lines);
-      }),
-    );
-  }),
-);
+requireRedis(() => {
+  test(`sockets, servers, timers and clocks behave in a body as they do in Node.js`, { timeout: 1_800_000 }, () =>
+    withServers([startServerProcess('redis')], async ({ port }) => {
+      const words = [port, await freePort(), SEED, COUNT, ...(IS_NIGHTLY ? ['nightly'] : [])].map(String);
+      const observed = async (side: string): Promise<Record<string, string[]>> => {
+        const argv = ['test/support/twin/main.mjs', side, ...words];
+        return JSON.parse((await promisify(execFile)(process.execPath, argv, { maxBuffer: Infinity })).stdout);
+      };
+      const [real, simulated] = [await observed('real'), await observed('simulated')];
+      expect(Object.keys(real).length).toBeGreaterThan(COUNT);
+      for (const [title, lines] of Object.entries(real)) expect.soft(simulated[title], title).toEqual(lines);
+    }),
+  );
+});

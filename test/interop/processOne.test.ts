@@ -3,7 +3,7 @@
  * happens on SIGTERM and after a server crash, or report the script as not modelled (omission `script`).
  */
 import { spawnSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { importDeployment } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 import { withExec } from '../../sim/inputs/importers/fix/withExec.ts';

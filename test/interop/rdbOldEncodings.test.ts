@@ -2,7 +2,7 @@
  * Builds payloads in old RDB encodings: ziplists, zipmaps, plain lists, sorted sets with text scores and lists of
  * ziplists. redis-server 7.0 and the engine must restore them with equal digests.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { Crc64 } from '../../engine/core/crc64.ts';

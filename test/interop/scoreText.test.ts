@@ -2,7 +2,7 @@
  * Compares the formatting of scores with a real server of each version, in ZSCORE replies and in ZSCAN, which shows the
  * stored text.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { RawClient } from '../support/rawClient.ts';
 import { startServerProcess, withServers } from '../support/redisServer.ts';

@@ -2,7 +2,7 @@
  * Checks that Lua scripts get the same replies as from redis-server 7.0, in RESP2 and RESP3. Known differences are
  * listed in docs/reference/scripting.md and in `DIFFERENCES` below.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { encodeReply } from '../../engine/protocol/encode.ts';
 import { RawClient } from '../support/rawClient.ts';

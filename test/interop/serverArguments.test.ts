@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Config, ScenarioError, bytes, versionOf } from '../../engine/index.ts';
 import { importDeployment } from '../../sim/inputs/importers/deployment/importDeployment.ts';

@@ -3,7 +3,7 @@
  * as unsupported. Bash and dash run with Debian's programs, and ash with BusyBox's.
  */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ShellName } from '../../sim/world/shell/dialects.ts';
 import { requireTool } from '../support/requireTool.ts';

@@ -1,5 +1,5 @@
 /** Generators of random stream commands, with few keys, groups and consumers, nearby IDs and some invalid arguments. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export type StreamCommandArgs = readonly string[];
 

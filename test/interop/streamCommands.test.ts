@@ -2,7 +2,7 @@
  * Runs random stream commands on redis-server and on the engine. The replies, replication stream, notifications and
  * digests must be equal. So must the final values, node for node, when each side restores the other's DUMP payload.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Bytes, bytes, compare, upper } from '../../engine/core/bytes.ts';
 import { redisValueDigest } from '../../engine/keyspace/redisDigest.ts';

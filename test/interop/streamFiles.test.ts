@@ -4,7 +4,7 @@
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../engine/core/bytes.ts';
 import { StreamValue } from '../../engine/keyspace/streamValue.ts';

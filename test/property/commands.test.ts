@@ -2,7 +2,7 @@
  * Runs random commands and applies their replication stream to an empty keyspace, which must end with the same data.
  * Also checks that the incremental digest equals a recomputed one.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Database } from '../../engine/keyspace/database.ts';
 import { NO_EXPIRY } from '../../engine/keyspace/entry.ts';

@@ -3,7 +3,7 @@
  * the same input must give the same result.
  */
 import { describe, expect, test } from 'vitest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import {
   type DeploymentFile,

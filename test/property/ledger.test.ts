@@ -4,7 +4,7 @@
  *
  * FAULTLINE_PLANS sets the number of plans. A nightly run uses thousands.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type PlanEntry, type PlanTime, type RunReport, runScenario } from '../../sim/index.ts';
 import { resolvedScenario, safetyProblems, withPlan } from '../simulation/resolvedScenario.ts';

@@ -1,5 +1,5 @@
 /** Checks that unrelated services and passwords missing from a repository do not change what is simulated. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { isRoutine } from '../../sim/inputs/importers/warnings.ts';

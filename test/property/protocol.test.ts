@@ -1,5 +1,5 @@
 /** Tests that RESP decoding reverses encoding however the input is split, and that every byte is accounted for. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../engine/core/bytes.ts';
 import { ProtocolError } from '../../engine/core/errors.ts';

@@ -2,7 +2,7 @@
  * Tests that saved RDB files load with the same data, and that a changed byte or a truncation is either harmless or
  * gives an `RdbError` with an offset inside the file. Loading must never crash, hang or return other data.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Bytes, EMPTY } from '../../engine/core/bytes.ts';
 import { Crc64 } from '../../engine/core/crc64.ts';

@@ -4,7 +4,7 @@
  *
  * FAULTLINE_PLANS sets the number of random runs.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ErrorReply, type Note, type Reply } from '../../engine/index.ts';
 import { EngineDeployment, type Node, PORT, type Session } from '../support/engineDeployment.ts';

@@ -2,7 +2,7 @@
  * Whatever another container sends to Redis and can change data, roles or settings must be an omission, wherever and
  * however it is written. A command that erases the data at every deployment must be recorded as such.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../engine/index.ts';
 import { importDeployment } from '../../sim/inputs/importers/deployment/importDeployment.ts';

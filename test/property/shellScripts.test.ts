@@ -1,5 +1,5 @@
 /** Fuzzes the shell interpreter: any start script must either run or be rejected with a `ShellProblem`. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ShellProblem } from '../../sim/world/shell/shellSyntax.ts';
 import { interpretStart } from '../../sim/inputs/importers/shell/startScript.ts';

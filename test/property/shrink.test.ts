@@ -2,7 +2,7 @@
  * Checks that shrinking preserves the failure and never enlarges a scenario. Uses random plans, and mock runs that fail
  * when the plan has certain steps.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { failureClasses } from '../../sim/search/explore/failureClass.ts';
 import { MUTATED_ENTRIES_MAX, mutatePlan } from '../../sim/search/explore/mutatePlan.ts';

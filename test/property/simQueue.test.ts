@@ -1,5 +1,5 @@
 /** Tests the event queue against a sorted list as its model. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type Micros, micros } from '../../engine/core/units.ts';
 import { EventQueue } from '../../sim/base/time/eventQueue.ts';

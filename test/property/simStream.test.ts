@@ -2,7 +2,7 @@
  * Tests a connection under random cuts, packet loss, delays and pauses. The received bytes must always be a prefix of
  * the written bytes.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bytes } from '../../engine/core/bytes.ts';
 import { ms } from '../../engine/core/units.ts';

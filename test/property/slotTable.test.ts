@@ -1,5 +1,5 @@
 /** Compares the table of slot ranges with an array that has an element for each slot. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SlotTable } from '../../engine/cluster/slotTable.ts';
 import { SLOTS, rangesIn } from '../../engine/cluster/slots.ts';

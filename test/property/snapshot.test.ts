@@ -2,7 +2,7 @@
  * Tests snapshots without fork. A snapshot that is read in slices of any size must return the data as of its opening,
  * whatever changes meanwhile: writes to any data type, FLUSHALL, SWAPDB, expiry or deletion.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../engine/core/bytes.ts';
 import type { Keyspace } from '../../engine/keyspace/keyspace.ts';

@@ -3,7 +3,7 @@
  * possible, whatever the layout.
  */
 import { diffArrays } from 'diff';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { YamlEdit, type YamlPath } from '../../sim/inputs/importers/fix/yamlEdit.ts';

@@ -1,5 +1,5 @@
 /** Tests the option `accept` with generated programs whose vulnerable pairs of a command and a fault are known. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { AcceptedFailure, CommandFault, SimulateError } from '../../scenarios/api/test.ts';
 import { SEED } from '../support/seed.ts';

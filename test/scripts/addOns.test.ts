@@ -5,7 +5,6 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { forEachNode } from '../support/nodeVersions.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { type Body, failureOf, run } from './helpers.ts';
 
@@ -42,11 +41,11 @@ const compile = (more = ''): string => {
 };
 
 requireTool('gcc', () => {
-  forEachNode((node, name) => {
-    test(`simulated time stands still while an add-on works, and its callbacks are the body's and in order, in ${name}`, () => {
-      const output = execFileSync(node, ['--input-type=commonjs', '--eval', PROGRAM, compile()], { encoding: 'utf8' });
-      expect(output).toBe('[ undefined, 2023 ] 0\n01234567\n2023\n');
+  test("simulated time stands still while an add-on works, and its callbacks are the body's and in order", () => {
+    const output = execFileSync(process.execPath, ['--input-type=commonjs', '--eval', PROGRAM, compile()], {
+      encoding: 'utf8',
     });
+    expect(output).toBe('[ undefined, 2023 ] 0\n01234567\n2023\n');
   });
 
   test('a program may load an add-on, unless it has SQLite behind functions that are not understood', async () => {

@@ -5,7 +5,7 @@ import { createReadStream } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { connect as connectSocket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Simulation } from '../../scenarios/api/test.ts';
 import { SHAPES, shapeTopology } from '../../scenarios/authoring/shapes.ts';
 import { type ScriptResult, runScript } from '../../scenarios/node/script/runScript.ts';

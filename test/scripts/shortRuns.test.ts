@@ -2,7 +2,7 @@
  * Tests the two shortcuts of a test's run against the full run: a built-in deployment gets a short warm-up, and a run
  * that passes ends as soon as its verdicts are known.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { VERSION_NAMES } from '../../engine/versions.ts';
 import type { Simulation } from '../../scenarios/api/test.ts';

@@ -17,7 +17,7 @@ const { subtle } = crypto.webcrypto;
 const { privateKey } = crypto.generateKeyPairSync('ed25519');
 const read = (file: string) => fs.readFileSync(file);
 
-type Job = (data: Buffer, file: string) => Promise<unknown>;
+type Job = (data: Buffer<ArrayBuffer>, file: string) => Promise<unknown>;
 
 const withHandle =
   (use: (handle: fs.promises.FileHandle, data: Buffer) => Promise<unknown>): Job =>

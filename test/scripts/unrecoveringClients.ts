@@ -7,6 +7,8 @@ import type { SimulateOptions, Simulation } from '../../scenarios/api/test.ts';
 import { RandomStreams } from '../../sim/base/random/streams.ts';
 import { ignore } from './clients.ts';
 
+type Options = Omit<RedisOptions, 'replyMapping'>;
+
 type Deployment = 'standalone' | 'managed' | 'sentinel' | 'cluster';
 
 export interface Application {
@@ -23,7 +25,7 @@ interface Context extends Application {
   readonly sim: Simulation;
   readonly isFixed: boolean;
   /** Connects a client that survives every fault, unless the options prevent that. */
-  connect(options?: RedisOptions): Promise<Redis>;
+  connect(options?: Options): Promise<Redis>;
 }
 
 interface Defect {
@@ -37,7 +39,7 @@ const RESETS = ['requestLost', 'replyLost', 'resetTwice', 'restarted'];
 const SCRIPT = "return redis.call('SET', KEYS[1], 1)";
 
 const writing =
-  (optionsOf: (context: Context) => RedisOptions): Defect['start'] =>
+  (optionsOf: (context: Context) => Options): Defect['start'] =>
   async (context) => {
     const redis = await context.connect(context.isFixed ? {} : optionsOf(context));
     return () => redis.set(context.key, 1);
@@ -150,7 +152,7 @@ export const bodyOf =
   ) =>
   async (sim: Simulation): Promise<void> => {
     const { deployment, defect, swallows, retryMs } = application;
-    const connect = async (own: RedisOptions = {}): Promise<Redis> => {
+    const connect = async (own: Options = {}): Promise<Redis> => {
       const options = {
         socketTimeout: 5000,
         retryStrategy: () => retryMs,

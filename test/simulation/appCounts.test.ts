@@ -2,7 +2,7 @@
  * Checks that the counts in an application's report equal the application's own, for each library, pattern and fault.
  */
 import { fileURLToPath } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { at } from '../../scenarios/authoring/plan.ts';
 import { appWorkloads } from '../../scenarios/node/app/appWorkload.ts';

@@ -3,7 +3,7 @@
  * model. Legal histories come from running the model, and illegal ones from swapping results. Long legal histories only
  * have to be accepted.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Model } from '../../sim/verify/consistency/model.ts';
 import { counterModel, lockModel, queueModel, registerModel, setModel } from '../../sim/verify/consistency/models.ts';

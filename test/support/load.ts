@@ -2,7 +2,7 @@
  * Sends random writes to one server over several connections until stopped. The seed determines the commands, but not
  * how the connections interleave.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ErrorReply } from '../../engine/protocol/reply.ts';
 import { sleep } from './machine/testMachine.ts';
 import { RawClient } from './rawClient.ts';

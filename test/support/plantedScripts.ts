@@ -7,7 +7,8 @@ import type { SimulateOptions, Simulation } from '../../scenarios/api/test.ts';
 const ignore = (): void => {};
 
 /** Connects to the server on which anomalies happen. */
-const connect = (options: RedisOptions = {}) => new Redis('redis://main', options).on('error', ignore);
+const connect = (options: Omit<RedisOptions, 'replyMapping'> = {}) =>
+  new Redis('redis://main', options).on('error', ignore);
 const withoutResend = () => connect({ autoResendUnfulfilledCommands: false });
 
 const ANOMALIES = {

@@ -2,7 +2,7 @@
  * Generates random writes on a few keys of every type, for tests that compare two servers. A command's effect depends
  * only on the data and on the order of wall-clock times, never on the server's randomness.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export type CommandArgv = readonly string[];
 /** The number of databases that the commands use, starting at database 0. */

@@ -1,5 +1,5 @@
 /** Generates commands that build random datasets: every type, every encoding, and sizes on both sides of each limit. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 type DataCommand = readonly string[];
 

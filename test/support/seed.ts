@@ -3,7 +3,7 @@
  * commit passes. FAULTLINE_INTEROP_SEED overrides it with a number or `new`; the nightly run derives it from the date.
  * Each run prints its seed.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { IS_NIGHTLY } from './tiers.ts';
 
 const CI_SEED = 20_230_119;

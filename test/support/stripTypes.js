@@ -7,7 +7,6 @@ import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import module from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { isMainThread } from 'node:worker_threads';
 import { transformSync } from 'rolldown/utils';
 
 /** The cache folder for transformed sources. `npm ci` empties it, so it never has another compiler version's output. */
@@ -42,12 +41,10 @@ const transformCached = (file) => {
   return source;
 };
 
-/** @type {import('node:module').LoadHook} */
-export const load = (url, context, next) =>
+/** @type {import('node:module').LoadHookSync} */
+const load = (url, context, next) =>
   url.endsWith('.ts')
     ? { format: 'module', shortCircuit: true, source: transformCached(fileURLToPath(url)) }
     : next(url, context);
 
-// Prefer `registerHooks`. Node 26 deprecates `register`, which loads this file again on a separate hooks thread.
-if ('registerHooks' in module && typeof module.registerHooks === 'function') module.registerHooks({ load });
-else if (isMainThread) module.register(import.meta.url);
+module.registerHooks({ load });

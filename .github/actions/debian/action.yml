@@ -1,5 +1,5 @@
 name: Debian
-description: Adds what .ci/install expects to a container of node:20-bookworm.
+description: Adds what .ci/install expects to a container of node:26-bookworm.
 runs:
   using: composite
   steps:

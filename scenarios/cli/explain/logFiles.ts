@@ -32,7 +32,7 @@ const filesAt = (path: string, depth: number, found: LogFile[]): void => {
       if (!name.startsWith('.') && name !== 'node_modules') filesAt(join(path, name), depth + 1, found);
     }
   else if (stats !== undefined && (depth === 0 || stats.isFile()))
-    found.push({ path, bytes: stats.size, isNamed: depth === 0 });
+    found.push({ path, bytes: Number(stats.size), isNamed: depth === 0 });
   if (found.length > FILES_MAX) throw new ConfigError(said`${path}: more than ${FILES_MAX} files; name fewer`);
 };
 

@@ -17,7 +17,6 @@ import { failureClasses } from '../../../sim/search/explore/failureClass.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/base/text/command.ts';
 import { type SavedRun, saveRun, savedRunText } from '../../authoring/savedRun.ts';
 import { applyGate, judgementOf } from '../../check/runRequirements.ts';
-import { optimiseLate } from './optimiseLate.ts';
 import { openAppLog } from './appLog.ts';
 import { campaignSeeds, runCampaign } from './campaign.ts';
 import { type CampaignRuns, campaignCsv } from './campaignCsv.ts';
@@ -112,9 +111,6 @@ export const runCommand = async (targets: readonly string[], flags: RunFlags): P
     process.stderr.write(
       `${translate`${argument} was saved with a real server, but runs on the built-in engine now; add --binary PATH to test a server`}\n`,
     );
-  const isOneRun =
-    inputs.length === 1 && options.seeds === null && variation === null && !options.why && !options.verify;
-  if (isOneRun) optimiseLate();
   if (flags.inspect === true) waitForDebugger();
   // An explicit `--seed` overrides the seed of a saved run.
   const seeded = flags.seed === undefined ? inputs : inputs.map((input): Input => ({ ...input, seed: null }));

@@ -6,7 +6,6 @@ import { said } from '../../../engine/core/said.ts';
 import type { RunReport } from '../../../sim/model/report.ts';
 import { type RunOptions, runInSteps } from '../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
-import { optimiseIfLong } from './optimiseLate.ts';
 import { type Progress, progressBar } from '../output/progress.ts';
 import { fullHeapMb } from '../../node/io/heap.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
@@ -31,7 +30,6 @@ export const runWatched = (
       if (progress === null && performance.now() - startedAt > SHOWN_AFTER_MS)
         progress = progressBar(Math.ceil(wholeMs / MS_PER_SECOND), quiet, 'simulated seconds');
       progress?.update(Math.floor(step.value / MS_PER_SECOND));
-      optimiseIfLong();
       checkMemory(step.value, wholeMs);
     }
     return step.value;

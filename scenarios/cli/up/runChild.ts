@@ -1,8 +1,7 @@
 /** Runs the command of `faultline up … -- COMMAND`. */
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { constants } from 'node:os';
-import crossSpawn from 'cross-spawn';
+import { spawn } from 'cross-spawn';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { LiveDeployment } from '../../node/live/liveDeployment.ts';
@@ -51,7 +50,7 @@ export const runChild = async (
   // command running.
   for (const signal of signals) process.on(signal, interrupt);
   // On Windows, Node's own spawn cannot start scripts such as npm.cmd.
-  const child = crossSpawn(program, args, {
+  const child = spawn(program, args, {
     env: { ...Object.fromEntries(inherited), ...live.env },
     stdio: ['inherit', display.ownsStdout ? process.stderr : 'inherit', 'inherit'],
     detached: isGroup,

@@ -21,7 +21,7 @@ def test_writes_recover_after_the_primary_is_killed(faultline: Faultline) -> Non
         try:
             client.set("after", "written")
             break
-        except (ConnectionError, TimeoutError):
+        except ConnectionError, TimeoutError:
             assert time.monotonic() < deadline, "writes did not recover within 20 s"
             time.sleep(0.1)
     assert client.get("before") == b"kept"

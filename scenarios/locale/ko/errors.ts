@@ -147,8 +147,6 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   '{0}: cannot be loaded: {1}': '{0}: 불러올 수 없습니다: {1}',
   'file not found': '파일이 없습니다',
   "{0} (run 'node --check {1}' for the location)": "{0} ('node --check {1}'{:으로} 위치를 볼 수 있습니다)",
-  'Node.js {0} cannot run TypeScript here; use Node.js 22.18 or newer, or compile the file and specify the JavaScript output; in a test, you can import it and pass its exports':
-    '이 Node({0}){:은} TypeScript를 실행하지 못합니다. Node 22.18 이상을 쓰거나, 컴파일해서 JavaScript 파일을 지정하세요. 테스트라면 import해서 내보낸 것을 넘겨도 됩니다',
   'this test runner does not allow dynamic imports; import the module in the test and pass its exports, or start Node.js with --experimental-vm-modules':
     '이 테스트 러너에서는 모듈을 불러올 수 없습니다. 테스트에서 import해서 내보낸 것을 넘기거나, Node를 --experimental-vm-modules로 시작하세요',
   '{0}: web UI not found; run npm run build': '{0}: 페이지가 없습니다. npm run build로 만들 수 있습니다',

@@ -191,7 +191,7 @@ const bundled = async (
       outDir: dirname(file),
       minify: false,
       sourcemap: 'inline',
-      target: 'node20',
+      target: 'node26',
       rollupOptions: {
         external: staysOutside,
         output: {

@@ -9,7 +9,7 @@ import { cacheFolder, claimFolder } from '../io/cacheFolder.ts';
 
 const LAUNCHER = 'launcher';
 const SHIM = 'shim.so';
-const FLAGS = ['-std=gnu11', '-O2', '-Wall', '-Wextra', '-D_GNU_SOURCE', '-U_FORTIFY_SOURCE'];
+const FLAGS = ['-std=gnu23', '-O2', '-Wall', '-Wextra', '-D_GNU_SOURCE', '-U_FORTIFY_SOURCE'];
 
 export interface Tools {
   readonly directory: string;

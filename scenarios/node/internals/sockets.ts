@@ -1,4 +1,4 @@
-/** The native handles of `net.Socket` and `net.Server`. Source: `lib/net.js` of Node.js 20 to 26. */
+/** The native handles of `net.Socket` and `net.Server`. Source: `lib/net.js` of Node.js 26. */
 import net from 'node:net';
 import type tls from 'node:tls';
 import { hiddenValueOf, symbolsOf } from './symbols.ts';

@@ -187,7 +187,7 @@ export class ClientConnection {
 
   /** Returns the SQL that a message belongs to. */
   private sqlOf(type: string, bytes: Buffer): SentSql | null {
-    const [fields, { owner, peer, texts, open }] = [fieldsOf(bytes), this];
+    const [fields, { owner, peer, open }] = [fieldsOf(bytes), this];
     if (type === REQUEST.query) return Object.assign(owner.note(peer.name, fields.cstring()), { isDue: true });
     if (type === REQUEST.execute) {
       this.open = null;
@@ -196,9 +196,9 @@ export class ClientConnection {
     if (type !== REQUEST.parse && type !== REQUEST.bind) return null;
     const [first, second] = [fields.cstring(), fields.cstring()];
     const name = type === REQUEST.parse ? first : second;
-    if (type === REQUEST.parse) texts.set(name, second);
+    if (type === REQUEST.parse) this.texts.set(name, second);
     if (type === REQUEST.parse || open?.name !== name || open.sql.end !== null)
-      this.open = { name, sql: owner.note(peer.name, texts.get(name) ?? `EXECUTE ${name}`) };
+      this.open = { name, sql: owner.note(peer.name, this.texts.get(name) ?? `EXECUTE ${name}`) };
     return this.open?.sql ?? null;
   }
 }

@@ -59,7 +59,7 @@ const main = async (parent: MessagePort): Promise<void> => {
     socket
       .on('error', () => {})
       .on('close', () => void (ending ?? connection.end()))
-      .on('data', (data) => {
+      .on('data', (data: Buffer) => {
         dataAtMs = performance.now();
         if (data.equals(serialize.end())) asking.delete(socket);
         else asking.add(socket);

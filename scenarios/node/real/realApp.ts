@@ -86,13 +86,11 @@ const esProgramIn = (directory: string, file: string, bundle: string): string =>
     join(directory, 'hooks.mjs'),
     `export const load = (url, context, next) => url === ${url} ? { format: 'module', source: ${source}, shortCircuit: true } : next(url, context);`,
   );
-  // Node 20 has only `register`, which Node 26 deprecates.
   writeFileSync(
     place,
     [
       "import module from 'node:module';",
-      "if (module.registerHooks === undefined) module.register('./hooks.mjs', import.meta.url);",
-      "else module.registerHooks(await import('./hooks.mjs'));",
+      "module.registerHooks(await import('./hooks.mjs'));",
       `await import(${url});`,
     ].join('\n'),
   );

@@ -75,6 +75,6 @@ process.once('message', (task: RealTask) => {
     // Cleanup kills the run's processes, which also ends the run. The cleanup handler exits when it is done.
     if (isAbandoned) return;
     isOver = true;
-    process.disconnect();
+    process.disconnect?.();
   });
 });

@@ -3,7 +3,7 @@
  * are those of `sim/run/run.ts`, timed by the wall clock.
  */
 import { mkdirSync } from 'node:fs';
-import { type IntervalHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
+import { type ELDHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
 import { finalReaderFor } from '../../../sim/verify/ledger/clusterFinalRead.ts';
 import { recordFinalReads } from '../../../sim/verify/consistency/keyHistories.ts';
 import {
@@ -129,7 +129,7 @@ const sleep = (ms: number): Promise<void> =>
 const waitUntil = (world: RealWorld, atMs: number): Promise<void> =>
   sleep(Math.max(0, atMs - world.now() / MICROS_PER_MS));
 
-const endOf = async (world: RealWorld, ranMs: number, stalls: IntervalHistogram): Promise<RealEnd> => {
+const endOf = async (world: RealWorld, ranMs: number, stalls: ELDHistogram): Promise<RealEnd> => {
   const { scenario, history, probes } = world;
   const outageEnd = world.now();
   stalls.disable();

@@ -129,9 +129,6 @@ const loadModule = async (address: string): Promise<Partial<Readonly<Record<Expo
 const reason = (failure: unknown, path: string): Sentence => {
   // Avoid `instanceof`: under Jest the error comes from another realm.
   const code = typeof failure === 'object' && failure !== null && 'code' in failure ? failure.code : null;
-  if (code === 'ERR_UNKNOWN_FILE_EXTENSION' && /\.[cm]?ts$/.test(path)) {
-    return said`Node.js ${process.version} cannot run TypeScript here; use Node.js 22.18 or newer, or compile the file and specify the JavaScript output; in a test, you can import it and pass its exports`;
-  }
   // Jest runs a test's modules in a separate VM context.
   if (typeof code === 'string' && code.startsWith('ERR_VM_DYNAMIC_IMPORT')) {
     return said`this test runner does not allow dynamic imports; import the module in the test and pass its exports, or start Node.js with --experimental-vm-modules`;

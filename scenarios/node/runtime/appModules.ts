@@ -14,6 +14,7 @@ import { needsCompiling } from './modules/moduleKind.ts';
 import type { LoaderRealm } from './runtime.ts';
 import { shownPath } from '../io/files.ts';
 import { type AppMocks, NO_MOCKS, mocksOf, plainName } from './appMocks.ts';
+import { unsupportedError } from './unsupportedError.ts';
 
 interface Module {
   exports: unknown;
@@ -59,10 +60,7 @@ const THREAD_MODULE_USERS: ReadonlyMap<string, readonly string[]> = new Map([
 /** Matches the name of a native add-on, or of a platform-specific package that contains one. */
 const ADD_ON = /\.node$|-linux-x64/;
 
-/**
- * Matches the entry files of the package `esm`. It is a module loader built on Node's internals, and would bypass the
- * mocks and the simulated disk. So this loader takes its place, with that package's default rules.
- */
+/** Matches the entry files of the package `esm`, which would bypass the mocks and the simulated disk. */
 const ESM_PACKAGE = /[\\/]node_modules[\\/]esm[\\/](?:esm|index)\.js$/;
 
 export class AppModules {
@@ -72,8 +70,6 @@ export class AppModules {
   private readonly builtin: (name: string) => unknown;
   private readonly modules: Map<string, Module> = new Map();
   private readonly importables: Map<string, Importable> = new Map();
-  /** The files that follow the rules of the package `esm`: those that call it, and what they load, except `.mjs`. */
-  private readonly underEsm: Set<string> = new Set();
   private transports: ReturnType<Transports> | null = null;
   /** The last native add-on that a module has asked for. */
   private addOn: { readonly path: string; readonly asker: ImportSite } | null = null;
@@ -156,7 +152,7 @@ export class AppModules {
     const known = this.modules.get(path);
     if (known !== undefined) return known.exports;
     if (ESM_PACKAGE.test(path))
-      return ({ filename }: Module) => (this.underEsm.add(filename), this.requireFor(filename));
+      throw unsupportedError('esm', 'that module loader', 'remove it, since Node.js loads ES modules itself');
     if (extname(path) === '.json') {
       const exports: unknown = (this.realm.global['JSON'] as JSON).parse(readFileSync(path, 'utf8'));
       this.modules.set(path, { exports, id: path, filename: path, loaded: true, children: [] });
@@ -213,10 +209,7 @@ export class AppModules {
 
   private resolve(name: string, asker: ImportSite, by: 'require' | 'import'): string {
     try {
-      const isUnderEsm = this.underEsm.has(asker.path);
-      const path = this.compiled.resolve(dirname(asker.path), name, isUnderEsm ? 'require' : by);
-      if (isUnderEsm && extname(path) !== '.mjs') this.underEsm.add(path);
-      return path;
+      return this.compiled.resolve(dirname(asker.path), name, by);
     } catch (error) {
       throw this.problems.unresolved(name, asker, by, error);
     }
@@ -276,7 +269,6 @@ export class AppModules {
     const module = new EsModule(script, text, {
       realm: this.realm,
       importer: Object.assign(this.importFor(path), { meta }),
-      variables: this.underEsm.has(path) ? this.commonJsVariables(path) : {},
       find: (name, line) => this.find(name, { path, line }),
       missing: (imported) => this.problems.missingExport(path, imported),
     });
@@ -290,21 +282,11 @@ export class AppModules {
     return module;
   }
 
-  /** Returns the variables of CommonJS, which the package `esm` gives to an ES module too. */
-  private commonJsVariables(path: string): object {
-    const require = this.requireFor(path);
-    const module = { exports: {}, id: path, filename: path, require };
-    return { require, module, exports: module.exports, __filename: path, __dirname: dirname(path) };
-  }
-
   private find(name: string, asker: ImportSite): Importable {
     const provided = this.provided(name, asker.path);
-    if (provided !== null) return new ForeignModule(provided);
-    const path = this.resolve(name, asker, 'import');
-    const module = this.importable(path, asker);
-    return module instanceof ForeignModule && this.underEsm.has(asker.path)
-      ? new ForeignModule(() => this.load(path, asker), true)
-      : module;
+    return provided === null
+      ? this.importable(this.resolve(name, asker, 'import'), asker)
+      : new ForeignModule(provided);
   }
 
   /** Returns the dynamic `import()` function for the module at `path`. */

@@ -1,5 +1,5 @@
 /** An application that waits for its replicas after each write is down for as long as its own calls take. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type GeneratedProgram, type ProgramLogLine, WORK_ONLY, kindOf } from './programs.ts';
 import { run } from './simulated.ts';

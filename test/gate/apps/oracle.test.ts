@@ -1,5 +1,5 @@
 /** The downtime of generated programs, with and without `--progress`, agrees with what they count themselves. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type GeneratedProgram, WORK_ONLY, isHealthy, kindOf, mayPass, patternOf, programs } from './programs.ts';
 import { run, tryProgram } from './simulated.ts';

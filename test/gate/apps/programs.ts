@@ -1,6 +1,6 @@
 /** Generates applications and faults, and checks a run's report against the application's own output. */
 import assert from 'node:assert';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { AppReport, Downtime, Measurement, RunReport } from '../../../sim/index.ts';
 
 export const FILE = 'test/support/apps/generated.cjs';

@@ -1,5 +1,5 @@
 /** A write counts as lost only if its key had not expired. The server lists its keys just before the fault. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { topologyOf } from '../../../scenarios/authoring/topologies.ts';
 import { type PlanEntry, type RunReport, runScenario } from '../../../sim/index.ts';

@@ -1,5 +1,5 @@
 /** A client that uses WAIT has no downtime during the initial sync, but has downtime when the replica is lost. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { topologyOf } from '../../../scenarios/authoring/topologies.ts';
 import { appWorkloads } from '../../../scenarios/node/app/appWorkload.ts';

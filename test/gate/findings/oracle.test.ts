@@ -1,5 +1,5 @@
 /** Compares findings with the fault tables of generated deployments, with and without each injected defect. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { DeploymentCheck } from '../../../scenarios/check/checkDeployment.ts';
 import { rankedRows } from '../../../scenarios/check/summary/harms.ts';

@@ -2,7 +2,7 @@
  * Checks that two optimisations of `check` do not change its results: skipping client requests in quiet periods, and
  * sharing equivalent runs.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type CaseOutcome, runFaultCase } from '../../../scenarios/check/caseRun.ts';
 import { scenarioByFaultName } from '../../../scenarios/check/caseScenario.ts';

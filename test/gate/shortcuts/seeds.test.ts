@@ -1,5 +1,5 @@
 /** Compares the default check with a reference check that runs every fault case in full with all twelve seeds. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { runFaultCase } from '../../../scenarios/check/caseRun.ts';
 import { caseScenario, recoveryWindowMs } from '../../../scenarios/check/caseScenario.ts';

@@ -1,5 +1,5 @@
 /** Tests that the `volume` fix gives pods a PersistentVolumeClaim and changes nothing else. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { editFiles } from '../../../sim/inputs/importers/fix/editFiles.ts';
 import { fewerInCi } from '../../support/tiers.ts';

@@ -1,5 +1,5 @@
 /** Generates plans with known faults, and harmless steps to add around those faults. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type ExpandedScenario, type PlanEntry, type RunReport, validateScenario } from '../../../sim/index.ts';
 import { clusterTopology } from '../../../scenarios/authoring/topologies.ts';
 import { resolve } from '../../../scenarios/index.ts';

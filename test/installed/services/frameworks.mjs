@@ -70,8 +70,6 @@ const CASES = {
 };
 
 nock.restore();
-// The global fetch accepts only a dispatcher of its own major version of undici.
-if (!process.versions.undici.startsWith('6.')) delete CASES.MockAgent;
 for (const [name, use] of Object.entries(CASES)) {
   const traces = new Set();
   await simulate({ deployment: 'standalone', machines: ['web'], seeds: [1, 2, 2, 1], saveTo: null }, async (sim) => {

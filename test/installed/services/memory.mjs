@@ -10,7 +10,7 @@ await simulate({ deployment: 'standalone', machines: ['web'], saveTo: null }, as
     await sim.kill('web', { forMs: 100 });
     await sim.sleep(200);
     if (starts !== 20 && starts !== 200) continue;
-    // Node 20 frees a context only several collections after its last use.
+    // V8 may free a context only several collections after its last use.
     for (let round = 0; round < 6; round++) globalThis.gc();
     heaps.push(process.memoryUsage().heapUsed);
   }

@@ -3,7 +3,7 @@
  * change what it logs. `world` is described in `main.mjs`.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { LIBRARIES, TIMEOUT_MS, errorText } from './libraries.mjs';
 
 const FAULTS = ['requestLost', 'replyLost', 'delayed'];

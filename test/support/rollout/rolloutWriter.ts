@@ -11,11 +11,11 @@ export class RolloutWriter {
   readonly acknowledged: string[] = [];
   /** The gaps of at least `GAP_MS_MIN` between acknowledgements, excluding time in which the writer was stopped. */
   readonly gapsMs: number[] = [];
-  private readonly options: RedisOptions;
+  private readonly options: Omit<RedisOptions, 'replyMapping'>;
   private client: Redis | null = null;
   private sent = 0;
 
-  constructor(options: RedisOptions) {
+  constructor(options: Omit<RedisOptions, 'replyMapping'>) {
     this.options = options;
   }
 

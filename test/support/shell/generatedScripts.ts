@@ -4,7 +4,7 @@
  * Invariant: a script ends, never appends a file to itself, and stays in its working directory. The names of its commands and the paths that it
  * changes are constants, and no value is an absolute path or contains `..`.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 type Text = fc.Arbitrary<string>;
 

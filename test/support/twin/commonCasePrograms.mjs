@@ -3,7 +3,7 @@
  * A title spells its program out.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ask, opened } from './observe.mjs';
 
 const TRIES = 15;

@@ -1,7 +1,7 @@
 /** Generates sequences of calls on a socket, and trees of callbacks. A program's title spells it out. */
 import net from 'node:net';
 import { setImmediate as soon, setTimeout as sleep } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { stateOf, watch } from './observe.mjs';
 
 const PING = 'PING\r\n';

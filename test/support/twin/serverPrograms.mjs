@@ -20,7 +20,8 @@ const stop = (server) => new Promise((resolve) => server.close(resolve));
 const withPair = (options, use) => async (context) => {
   const server = net.createServer(options);
   const accepted = once(server, 'connection');
-  const [near, [far]] = await Promise.all([opened({ ...(await listening(server)), ...options }), accepted]);
+  const place = await listening(server);
+  const [near, [far]] = await Promise.all([opened({ ...place, ...options }), accepted]);
   const logs = [near, far].map((socket) => {
     const lines = [];
     watch(socket, (...values) => lines.push(values));
@@ -89,7 +90,8 @@ const TCP_PROGRAMS = {
   },
   'a server closes when its last connection does': async ({ log, settle }) => {
     const server = net.createServer((socket) => socket.resume());
-    const [socket] = await Promise.all([opened(await listening(server)), once(server, 'connection')]);
+    const place = await listening(server);
+    const [socket] = await Promise.all([opened(place), once(server, 'connection')]);
     log(await new Promise((resolve) => server.getConnections((_, count) => resolve(count))));
     const stopped = stop(server).then(() => log('stopped'));
     await settle();

@@ -2,7 +2,6 @@
  * `npm run bench`: measures every performance target of the project, as the median ratio to a baseline measured in the
  * same run. Progress goes to standard error. With `--json`, the output is a single JSON document.
  */
-import { tuneCompiler } from '../../../scenarios/cli/tuneCompiler.ts';
 import { styleFor, table } from '../../../scenarios/node/io/tables.ts';
 import { bareHeapRate } from './bareHeap.ts';
 import { busMessageBench, clusterBench, hundredNodesBench } from './cluster.ts';
@@ -52,7 +51,6 @@ const againstBareHeap = (name: string, target: number, rate: (events: number) =>
 
 const main = async (): Promise<void> => {
   // Use the same V8 compiler settings as the CLI.
-  tuneCompiler();
   const scenarios = [
     replicationBench(progress),
     sentinelBench(progress),

@@ -18,7 +18,7 @@ const cpuMs = (): number => (process.cpuUsage().user + process.cpuUsage().system
 const read = (count: number): void => {
   if (count !== FEW && count !== MANY) return;
   const beforeMs = cpuMs();
-  // Node 20 frees a context only several collections after its last use.
+  // V8 may free a context only several collections after its last use.
   for (let round = 0; round < 6; round++) globalThis.gc?.();
   readings.push({ beforeMs, mb: process.memoryUsage().heapUsed / 2 ** 20, afterMs: cpuMs() });
 };

@@ -5,7 +5,6 @@
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { findScenario, resolve } from '../../../scenarios/index.ts';
-import { tuneCompiler } from '../../../scenarios/cli/tuneCompiler.ts';
 import { readerIn } from '../../../scenarios/node/io/files.ts';
 import { NO_CUSTOM_MODULES } from '../../../scenarios/node/runner/customModules.ts';
 import type { WorkerPool } from '../../../scenarios/node/io/workerPool.ts';
@@ -31,7 +30,6 @@ const BARE_PROGRAM = `
 `;
 
 const poolOf = (workers: number): WorkerPool<ExploreJob, ExploreResult> => {
-  tuneCompiler();
   const scenario = findScenario(SCENARIO);
   if (scenario === null) throw new Error(`no scenario is called ${SCENARIO}`);
   return seedPool<'explore'>(

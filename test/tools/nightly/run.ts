@@ -25,7 +25,6 @@ Files that have passed with the same sources and seed are not run again.
 Areas (default: all): ${Object.keys(AREAS).join(', ')}
   check     also compares the default check with --seeds 30
   real      also compares generated plans with real servers of every version, which needs root
-  package   also runs the README's commands on the newest Node.js
   search    also searches the chaos scenarios
 
 Options:
@@ -126,7 +125,6 @@ const hasExtra = (area: Area): boolean => areas.includes(area) && !values['only-
 const hasTests = !values['no-tests'];
 const parts: readonly (readonly [name: string, isSelected: boolean, run: () => boolean])[] = [
   [`the tests with FAULTLINE_INTEROP_SEED=${seed}`, hasTests, () => CONFIGS.map(runTests).every(Boolean)],
-  ['the newest Node.js', hasTests && hasExtra('package'), () => succeeds('bash', ['.ci/newcomer', 'build/node'])],
   ['the comparison with real servers', !values['no-real'] && hasExtra('real'), compareWithRealServers],
   ['the comparison with check --seeds 30', hasTests && hasExtra('check'), compareChecks],
   ['the searches', hasExtra('search'), () => runSearches(directory, seconds)],

@@ -2,7 +2,7 @@
  * Generated deployments in which a primary may return without its data at about the time of its failover. Even numbers
  * are Kubernetes, whose pods start in 2 s, and odd numbers are Compose, whose containers start in half a second.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { stringify } from 'yaml';
 import type { DeploymentFile } from '../../../sim/index.ts';
 import { composeFile } from '../../gate/deployments.ts';

@@ -129,7 +129,7 @@ export class Module {
     return from === undefined ? this.find(name) : this.at(from)?.exportOf(name);
   }
 
-  private exportOf(name: string): Declaration | undefined {
+  exportOf(name: string): Declaration | undefined {
     const reference = this.exported.get(name);
     if (reference !== undefined) return this.follow(reference);
     return this.exportsAllOf.map((from) => this.at(from)?.exportOf(name)).find((found) => found !== undefined);

@@ -18,7 +18,7 @@ import { REDIS_PORT } from '../../../../sim/model/topology/addresses.ts';
 export interface RedisAddress {
   /** The address without credentials, for messages: `redis://host:6379`. */
   readonly shown: string;
-  readonly options: RedisOptions;
+  readonly options: Pick<RedisOptions, 'host' | 'port' | 'db' | 'username' | 'password' | 'tls'>;
 }
 
 const CONNECT_MS_MAX = 10_000;

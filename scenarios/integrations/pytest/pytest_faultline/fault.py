@@ -75,7 +75,7 @@ class Fault:
             return f"<Fault {self._name}>"
         return f"<Fault {self._begin.get('number', 'none')}>"
 
-    def __enter__(self) -> "Fault":
+    def __enter__(self) -> Fault:
         __tracebackhide__ = True
         self._entries += 1
         if self._entries > 1:

@@ -52,7 +52,7 @@ class Load:
                 lambda: self._is_stopped or self.successes + self.failures, _FIRST_RESULT_SECONDS_MAX
             )
 
-    def __enter__(self) -> "Load":
+    def __enter__(self) -> Load:
         return self
 
     def __exit__(self, kind: object, *_: object) -> None:

@@ -27,9 +27,7 @@ def is_standard(package: str) -> bool:
 
 
 def members(error: BaseException) -> list[BaseException]:
-    # Python 3.10 has no name for the class of an exception group.
-    group = getattr(error, "exceptions", ())
-    return [one for one in group if isinstance(one, BaseException)] if isinstance(group, tuple) else []
+    return list(error.exceptions) if isinstance(error, BaseExceptionGroup) else []
 
 
 def causes(error: BaseException) -> list[BaseException]:

@@ -2,7 +2,6 @@
 
 import os
 from collections.abc import Generator, Iterator, Sequence
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -11,10 +10,6 @@ from .deployment import Faultline
 from .recall import Call
 from .server import Server
 from .trial import PROPERTY, Trial
-
-if TYPE_CHECKING:
-    # pytest exports this name only since 8.4.
-    from pytest import TerminalReporter
 
 _SESSION = pytest.StashKey[Faultline]()
 # That of the current test.
@@ -58,7 +53,7 @@ def _for_test(config: pytest.Config, words: Sequence[object], *, reset: bool) ->
 
 
 @pytest.hookimpl(wrapper=True, tryfirst=True)
-def pytest_load_initial_conftests(early_config: pytest.Config) -> Generator[None, None, None]:
+def pytest_load_initial_conftests(early_config: pytest.Config) -> Generator[None]:
     """Django's settings and Celery's app read their addresses once, before any fixture runs."""
     options = early_config.known_args_namespace
     if early_config.getini("faultline_env") and not options.help and not options.version:
@@ -97,14 +92,14 @@ def faultline(request: pytest.FixtureRequest) -> Iterator[Faultline]:
 
 
 @pytest.hookimpl(wrapper=True, tryfirst=True)
-def pytest_runtest_setup(item: pytest.Item) -> Generator[None, None, None]:
+def pytest_runtest_setup(item: pytest.Item) -> Generator[None]:
     if _TRIAL not in item.config.stash or not item.config.stash[_TRIAL].is_judging:
         item.config.stash[_TRIAL] = Trial(item)
     return (yield)
 
 
 @pytest.hookimpl(wrapper=True)
-def pytest_runtest_call(item: pytest.Item) -> Generator[None, None, None]:
+def pytest_runtest_call(item: pytest.Item) -> Generator[None]:
     """Fails a test that has not had its faults, or whose assertion has failed on the thread of `keep_calling`."""
     __tracebackhide__ = True
     trial, usual = item.config.stash[_TRIAL], item.config.get_verbosity
@@ -152,7 +147,7 @@ def pytest_runtest_makereport(item: pytest.Item, call: Call) -> Generator[None, 
     return report
 
 
-def pytest_terminal_summary(terminalreporter: "TerminalReporter") -> None:
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
     """Prints one line for each loop of `every_fault` in a test that has passed."""
     lines = [
         f"{report.nodeid} passed: {text}"

@@ -31,7 +31,7 @@ static PER_THREAD int self;
 Reply *reply;
 unsigned long exchanges;
 
-_Noreturn void end_all(void) {
+[[noreturn]] void end_all(void) {
   for (;;) KERNEL(SYS_kill, 0, SIGKILL);
 }
 
@@ -135,7 +135,7 @@ long call_with_text(int number, const char *text, void *output) {
   return finish_call(output);
 }
 
-_Noreturn void finish_last_call(int is_process) {
+[[noreturn]] void finish_last_call(int is_process) {
   exchange();
   if (!is_process) gate_wake_and_exit(&shared->batons[reply->thread]);
   pass_baton();

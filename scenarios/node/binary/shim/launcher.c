@@ -58,13 +58,16 @@ static int confine(void) {
 }
 
 /* Until the shim has started, anything that is printed goes to the simulator in place of a frame. */
-static _Noreturn void fail(const char *what) {
+[[noreturn]] static void fail(const char *what) {
   dprintf(STDERR_FILENO, "%s: %s\n", what, strerror(errno));
   _exit(1);
 }
 
+/* The copies of the descriptors are for the server, so they stay open. */
+#pragma GCC diagnostic ignored "-Wanalyzer-fd-leak"
+
 /* Addresses affect memory statistics and timing, so they must be the same in every run. */
-static _Noreturn void become_server(char *shim_variable, char **words, int replies, int calls) {
+[[noreturn]] static void become_server(char *shim_variable, char **words, int replies, int calls) {
   const struct rlimit stack = {STACK_BYTES, STACK_BYTES}, none = {0, 0};
   if (dup2(calls, STDOUT_FILENO) < 0 || dup2(calls, STDERR_FILENO) < 0 || dup2(replies, STDIN_FILENO) < 0 ||
       dup2(STDIN_FILENO, REPLIES_FD) < 0 || dup2(STDOUT_FILENO, CALLS_FD) < 0 || close(STDIN_FILENO) != 0)
@@ -103,6 +106,7 @@ static int serve(char *shim_variable) {
   if (!receive(&size, sizeof size) || size == 0 || size > ORDER_MAX || !receive(order, size)) return 0;
   for (size_t at = 0, count = 0; at < size && count < ARGUMENTS_MAX; at += strlen(order + at) + 1)
     words[count++] = order + at;
+  if (words[0] == NULL) return 0;
   int replies[2], calls[2];
   if (pipe2(replies, O_CLOEXEC) != 0 || pipe2(calls, O_CLOEXEC) != 0) fail("pipe");
   const pid_t pid = fork();

@@ -77,7 +77,7 @@ typedef struct {
 /* gate.c: the only instructions from which system calls reach the kernel. */
 extern const char gate_begin[], gate_end[];
 long gate(long number, long a, long b, long c, long d, long e, long f);
-_Noreturn void gate_wake_and_exit(int *baton);
+[[noreturn]] void gate_wake_and_exit(int *baton);
 void gate_thread_entry(void);
 #define KERNEL(...) KERNEL_(__VA_ARGS__, 0, 0, 0, 0, 0, 0, 0)
 #define KERNEL_(number, a, b, c, d, e, f, ...) gate(number, (long)(a), (long)(b), (long)(c), (long)(d), (long)(e), (long)(f))
@@ -86,7 +86,7 @@ void gate_thread_entry(void);
 extern Reply *reply;
 extern unsigned long exchanges;
 void open_channel(void);
-_Noreturn void end_all(void);
+[[noreturn]] void end_all(void);
 void append_call(int number, const long arguments[6]);
 void begin_call(int number, const long arguments[6]);
 void add_input(const void *bytes, size_t size);
@@ -96,7 +96,7 @@ void count_call(void);
 char *reply_output(void);
 long finish_call(void *output);
 long call_with_text(int number, const char *text, void *output);
-_Noreturn void finish_last_call(int is_process);
+[[noreturn]] void finish_last_call(int is_process);
 void await_first_turn(int thread);
 int64_t read_clock(int is_wall);
 
@@ -110,7 +110,7 @@ long answer_as_promised(long number, const long arguments[6]);
 
 /* threads.c */
 long start_thread(const long arguments[6], long return_address);
-_Noreturn void exit_thread(void);
+[[noreturn]] void exit_thread(void);
 void enter_thread(int thread, int *cleared);
 
 /* signals.c */

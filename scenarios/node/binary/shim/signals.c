@@ -32,7 +32,7 @@ long set_handler(const long arguments[6]) {
   return 0;
 }
 
-static _Noreturn void die_of(int signal) {
+[[noreturn]] static void die_of(int signal) {
   begin_call(CALL_KILLED, (const long[6]){signal});
   finish_last_call(1);
 }

@@ -43,7 +43,7 @@ long start_thread(const long arguments[6], long return_address) {
   return 0;
 }
 
-_Noreturn void exit_thread(void) {
+[[noreturn]] void exit_thread(void) {
   if (cleared_at_exit != NULL) {
     *cleared_at_exit = 0;
     simulate(SYS_futex, (const long[6]){(long)cleared_at_exit, FUTEX_WAKE, 1});

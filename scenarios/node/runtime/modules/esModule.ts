@@ -26,14 +26,11 @@ export interface Importable {
 /** A CommonJS, JSON, built-in or mocked module, as `import` sees it. Its exports are known only once it has run. */
 export class ForeignModule implements Importable {
   private readonly load: Getter;
-  private readonly honoursMark: boolean;
   private exports: unknown;
   private made: object | null = null;
 
-  /** With `honoursMark`, the default export of a module that is marked with `__esModule` is its member `default`. */
-  constructor(load: Getter, honoursMark: boolean = false) {
+  constructor(load: Getter) {
     this.load = load;
-    this.honoursMark = honoursMark;
   }
 
   evaluate(): null {
@@ -42,8 +39,7 @@ export class ForeignModule implements Importable {
   }
 
   binding(name: string): Getter {
-    const member = (key: string): unknown => Reflect.get(Object(this.exports) as object, key);
-    return () => (name !== 'default' || (this.honoursMark && member('__esModule')) ? member(name) : this.exports);
+    return name === 'default' ? () => this.exports : () => Reflect.get(Object(this.exports) as object, name);
   }
 
   names(): readonly string[] {
@@ -68,8 +64,6 @@ export interface EsModuleDependencies {
   readonly realm: LoaderRealm;
   /** The function behind `import(…)`, with `import.meta` as its property. */
   readonly importer: object;
-  /** The variables that the module has without declaring them. */
-  readonly variables: object;
   /** Finds the module `name`, which the statement on `line` imports. */
   find(name: string, line: number): Importable;
   /** Returns the error for importing a name that the module `imported.from` does not export. */
@@ -95,7 +89,6 @@ export class EsModule implements Importable {
   constructor(script: Compiled['script'], text: Omit<EsText, 'code'>, deps: EsModuleDependencies) {
     this.text = text;
     this.deps = deps;
-    Object.assign(this.scope, deps.variables);
     const link = (locals: readonly (readonly [string, Getter])[]): void => {
       this.locals = new Map(locals);
     };

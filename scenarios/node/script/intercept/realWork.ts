@@ -34,7 +34,7 @@ const NEVER = new Promise(() => {});
 
 /** The action to run when each asynchronous resource calls back. */
 const completions = new WeakMap<object, () => unknown>();
-/** The process that has started each job of an add-on. Newer versions of Node.js call an add-on back without a context. */
+/** The process that has started each job of an add-on. Node.js calls an add-on back without a context. */
 const addOnOwners = new WeakMap<object, ScriptProcess>();
 /** The promises that were created while a module loaded. Its loader may settle them at any time. */
 const loaderPromises = new WeakSet<object>();

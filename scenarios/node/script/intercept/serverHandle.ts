@@ -1,6 +1,6 @@
 /**
  * Stands in for the native TCP handle of a `net.Server` in a script (a `simulate()` test body). All else is Node's own
- * code. Source: the calls that `lib/net.js` makes in Node.js 20 to 26.
+ * code. Source: the calls that `lib/net.js` makes in Node.js 26.
  */
 import type net from 'node:net';
 import tls from 'node:tls';

@@ -1,6 +1,6 @@
 /**
  * Stands in for the native TCP handle of a `net.Socket` in a script (a `simulate()` test body). It does what libuv and
- * the kernel would, on a simulated connection. Source: the calls that `lib/net.js` makes in Node.js 20 to 26.
+ * the kernel would, on a simulated connection. Source: the calls that `lib/net.js` makes in Node.js 26.
  *
  * Invariant: callbacks run in the asynchronous context of the call that connected, each in its own turn, and none
  * follows that of `close`.

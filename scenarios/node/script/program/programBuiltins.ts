@@ -2,7 +2,6 @@
  * The built-in modules of a program of `sim.start`. They are Node's own, which `simulate` intercepts. Each start gets
  * shallow copies, so that a package that patches a module affects no other program. Classes remain shared.
  */
-import { AsyncLocalStorage } from 'node:async_hooks';
 import { Console } from 'node:console';
 import { EventEmitter } from 'node:events';
 import { fileURLToPath } from 'node:url';
@@ -95,15 +94,6 @@ const fileSystemOf = ({ script, realm, modules, disk, say }: ProgramParts): Memb
     say,
   });
 
-/** Before Node.js 24, each enabled storage stays in a global list, and slows down every promise. */
-const storageOf = ({ script }: ProgramParts): unknown =>
-  class extends AsyncLocalStorage<unknown> {
-    constructor(...given: []) {
-      super(...given);
-      script.cleanups.add(() => this.disable());
-    }
-  };
-
 const machineOf = ({ script }: ProgramParts): Members =>
   Object.fromEntries(Object.entries(osOf(script.simulated.name)).filter(([name]) => !PLATFORM.includes(name)));
 
@@ -121,7 +111,6 @@ const MAKERS: Readonly<Record<string, (parts: ProgramParts, builtin: (name: stri
   },
   cluster: () => copyOf('cluster', new EventEmitter()),
   tty: () => copyOf('tty', { isatty: () => false }),
-  async_hooks: (parts) => copyOf('async_hooks', { AsyncLocalStorage: storageOf(parts) }),
   worker_threads: () =>
     copyOf('worker_threads', { isMainThread: true, parentPort: null, workerData: null, threadId: 0 }),
   perf_hooks: () =>

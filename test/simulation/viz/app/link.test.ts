@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { GENERATOR_VERSION } from '../../../../sim/fault/random/generatorVersion.ts';
 import {

@@ -2,7 +2,7 @@
  * Tests the board's layout: cards stay in view and on their side of a partition, cards do not overlap, and links end at
  * their edges.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarioWithFile } from '../../../../viz/worker/files.ts';
 import { type RunView, RunStore } from '../../../../viz/model/runStore.ts';

@@ -2,7 +2,7 @@
  * Compares the values that the web UI draws with INFO, CLUSTER NODES and the disk, at each lesson step and at random
  * times of other runs. Also tests that no effect is shown before its message arrives.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { onArrival, stagedScenario } from '../../../../scenarios/catalog/lessons/lesson.ts';
 import { type Lesson, lessons, resolve } from '../../../../scenarios/index.ts';

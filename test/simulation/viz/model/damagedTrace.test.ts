@@ -1,5 +1,5 @@
 /** Damages each value in the header of real traces. The web UI must show the run, or name the damaged place. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { type SavedExtras, saveRun } from '../../../../scenarios/authoring/savedRun.ts';

@@ -1,5 +1,5 @@
 /** Tests that cluster bus messages survive a round trip, and that corrupted messages are handled safely. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Bytes } from '../../../../engine/core/bytes.ts';
 import {

@@ -1,5 +1,5 @@
 /** Tests the lookup of nodes by an ID inside a message, and the time until which the cluster cron may skip a node. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { BusLink } from '../../../../engine/cluster/busLink.ts';

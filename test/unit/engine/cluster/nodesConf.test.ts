@@ -1,5 +1,5 @@
 /** Tests that nodes.conf survives a round trip, and that corruption only causes errors that name the file and line. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Bytes } from '../../../../engine/core/bytes.ts';
 import { ConfigError } from '../../../../engine/core/errors.ts';

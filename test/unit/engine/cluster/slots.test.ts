@@ -1,5 +1,5 @@
 /** Hash slots: the specification's check value, hash tags, sets and their bitmaps. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Bytes } from '../../../../engine/core/bytes.ts';
 import { SLOTS, SlotSet, crc16, keySlot, rangesOf, slotsIn } from '../../../../engine/cluster/slots.ts';

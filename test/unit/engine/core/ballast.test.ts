@@ -2,7 +2,7 @@
  * Tests ballast, in which short placeholders ("grains") represent large data. Sizes must add up however a text is
  * split.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ballastBytes, grainOf, sizeOf, upToOneGrain } from '../../../../engine/core/ballast.ts';
 import { bytes } from '../../../../engine/core/bytes.ts';

@@ -1,7 +1,7 @@
 /** Tests byte strings: UTF-8 encoding, quoting, and that a detached slice does not keep its source in memory. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   type Bytes,

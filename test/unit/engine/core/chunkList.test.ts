@@ -1,5 +1,5 @@
 /** A chunk list behaves as one string with a start offset, whatever is appended, dropped and cut off. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { ChunkList } from '../../../../engine/core/chunkList.ts';

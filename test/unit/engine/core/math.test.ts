@@ -1,5 +1,5 @@
 /** Compares the engine's sin, cos and asin with those of `Math`, which are accurate but differ between platforms. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { PI, asin, cos, sin } from '../../../../engine/core/math.ts';
 

@@ -1,5 +1,5 @@
 /** Tests integer parsing, the RDB checksum, cursor scans and the random number generator. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes, toHex } from '../../../../engine/core/bytes.ts';
 import { Crc64 } from '../../../../engine/core/crc64.ts';

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Bytes, toHex } from '../../../../engine/core/bytes.ts';
 import { sha1 } from '../../../../engine/core/sha1.ts';

@@ -1,6 +1,6 @@
 /** Compares the engine's SHA-256 with that of Node.js. */
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytes, toHex } from '../../../../engine/core/bytes.ts';
 import { sha256 } from '../../../../engine/core/sha256.ts';

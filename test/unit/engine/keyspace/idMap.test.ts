@@ -1,5 +1,5 @@
 /** Compares `IdMap` with a plain map that is sorted by stream ID when read. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { IdMap } from '../../../../engine/keyspace/idMap.ts';
 import { type StreamId, compareIds } from '../../../../engine/keyspace/streamId.ts';

@@ -1,5 +1,5 @@
 /** Tests that `KeyIndex` behaves like a map with a dense list of its items, even when hashes collide. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { hashText } from '../../../../engine/core/hash.ts';

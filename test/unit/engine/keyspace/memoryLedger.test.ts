@@ -1,5 +1,5 @@
 /** Tests that the tracked memory total equals the sum of the keys' sizes after any commands. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { MemoryLedger } from '../../../../engine/keyspace/memoryLedger.ts';
 import { allocated, entryBytes } from '../../../../engine/keyspace/memoryEstimate.ts';

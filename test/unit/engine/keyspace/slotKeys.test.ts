@@ -1,5 +1,5 @@
 /** Tests that the index of keys by slot lists the database's keys, newest first, after any changes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { keySlot } from '../../../../engine/cluster/slots.ts';

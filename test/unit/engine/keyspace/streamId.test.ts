@@ -1,5 +1,5 @@
 /** IDs of stream entries over the whole range of 64 bits. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   ID_MAX,

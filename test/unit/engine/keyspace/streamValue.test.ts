@@ -2,7 +2,7 @@
  * Tests `StreamValue`: its ranges match a plain list, its block sizes match their listpacks, and copies are
  * independent.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Bytes } from '../../../../engine/core/bytes.ts';
 import { lagOf } from '../../../../engine/keyspace/streamCounters.ts';

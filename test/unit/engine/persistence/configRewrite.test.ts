@@ -1,5 +1,5 @@
 /** Tests the text algorithm of CONFIG REWRITE. Other tests compare the result with redis-server. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { type RewrittenOption, rewriteConfig } from '../../../../engine/persistence/configRewrite.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Bytes, isBytes } from '../../../../engine/core/bytes.ts';
 import { LzfCompressor, LzfDecompressor } from '../../../../engine/persistence/lzf.ts';

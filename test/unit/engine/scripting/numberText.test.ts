@@ -1,7 +1,7 @@
 /**
  * Tests that numbers are formatted and parsed as in C. test/interop/scripting.test.ts compares them with redis-server.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   exponentText,

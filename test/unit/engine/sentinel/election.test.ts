@@ -1,5 +1,5 @@
 /** Tests Sentinel's leader election: one vote per epoch, and the number of votes that a leader needs. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { leaderOf, vote } from '../../../../engine/sentinel/election.ts';

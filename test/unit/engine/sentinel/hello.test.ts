@@ -1,5 +1,5 @@
 /** Tests the hello messages that a sentinel publishes, and which received ones it applies or ignores. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { error } from '../../../../engine/protocol/reply.ts';
 import { OWN_ID, PRIMARY, SentinelBench } from '../../../support/sentinelBench.ts';

@@ -1,5 +1,5 @@
 /** Compares Sentinel's choice of the replica to promote with a simple reference model. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { selectReplica } from '../../../../engine/sentinel/replicaSelection.ts';

@@ -9,12 +9,16 @@ import {
   explore,
   runScenario,
 } from '../../../../scenarios/api/library.ts';
-import { matchers } from '../../../../scenarios/api/matchers.ts';
+import { type FaultlineMatchers, matchers } from '../../../../scenarios/api/matchers.ts';
 import { runFaultCase } from '../../../../scenarios/check/caseRun.ts';
 import type { CheckRunner } from '../../../../scenarios/check/runs.ts';
 import { measured, notMeasured } from '../../../../sim/model/results/outcome.ts';
 import { phrase } from '../../../../sim/base/text/phrase.ts';
 import { SHORT } from '../../../support/shortScenario.ts';
+
+declare module 'vitest' {
+  interface Assertion extends FaultlineMatchers {}
+}
 
 expect.extend(matchers);
 

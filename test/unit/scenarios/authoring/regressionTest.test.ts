@@ -2,7 +2,7 @@
  * Tests the regression test file generated for a failure. It must embed the scenario exactly, whatever its strings
  * contain.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type TestedApp, regressionTestText } from '../../../../scenarios/authoring/regressionTest.ts';
 import type { OwnNames } from '../../../../scenarios/authoring/savedRun.ts';

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ConfigError, ScenarioError } from '../../../../engine/core/errors.ts';
 import { campaignSeeds } from '../../../../scenarios/cli/run/campaign.ts';
 import { readTextFile, readerIn } from '../../../../scenarios/node/io/files.ts';

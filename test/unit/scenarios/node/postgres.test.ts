@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { findPGlite } from '../../../../scenarios/node/postgres/pglite.ts';
 import { shortSql, statementsIn, withoutValues } from '../../../../scenarios/node/postgres/sqlText.ts';

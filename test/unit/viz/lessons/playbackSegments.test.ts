@@ -1,5 +1,5 @@
 /** Tests the playback segments (legs) that lead from one step of a lesson to the next. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { playbackSegments } from '../../../../viz/lessons/playbackSegments.ts';
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MATCHES_MAX, parseQuery, search } from '../../../../viz/model/search.ts';
 import { Recording } from '../../../../viz/model/recording.ts';

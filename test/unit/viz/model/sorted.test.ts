@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { firstAtLeast, firstNot, nextAtLeast } from '../../../../viz/model/sorted.ts';
 

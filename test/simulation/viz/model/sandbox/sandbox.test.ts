@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SHAPES, shapeTopology } from '../../../../../scenarios/authoring/shapes.ts';
 import { readScenario } from '../../../../../scenarios/index.ts';

@@ -1,5 +1,5 @@
 /** Tests the Pub/Sub registry: which clients receive a message, in which order, and the cleanup of removed clients. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../../engine/core/bytes.ts';
 import type { Connection } from '../../../../../engine/host.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Bytes } from '../../../../../engine/core/bytes.ts';
 import { type Reply, SetReply } from '../../../../../engine/protocol/reply.ts';

@@ -1,5 +1,5 @@
 /** Tests that an `ExecutionUnit` returns its commands once, in canonical RESP whatever the form of the request. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../../engine/core/bytes.ts';
 import { encodeCommand } from '../../../../../engine/protocol/encode.ts';

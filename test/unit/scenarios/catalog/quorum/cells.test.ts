@@ -1,5 +1,5 @@
 /** Tests the cells of the Sentinel quorum table, and the outcomes that quorum arithmetic predicts for them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   DOCUMENT_ROWS,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bytes, encodeCommand } from '../../../../../engine/index.ts';
 import { Translator } from '../../../../../scenarios/node/live/translator.ts';

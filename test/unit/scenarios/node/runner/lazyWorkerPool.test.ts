@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runAll } from '../../../../../scenarios/node/io/workerPool.ts';
 import { lazyWorkerPool } from '../../../../../scenarios/node/runner/lazyWorkerPool.ts';

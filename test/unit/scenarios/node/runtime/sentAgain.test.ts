@@ -56,8 +56,9 @@ test('commands that ioredis resends are executed twice, and disabling resending 
   const { orders = 0, done = 0, failed = 0, parcels = 0 } = fixed.told;
   expect(fixed.report.apps?.[0]?.sentAgain).toBe(0);
   expect(parcels).toBeLessThanOrEqual(orders);
-  // Without resending, calls whose reply was lost never settle. The last few calls are also still in flight.
-  expect(orders - done - failed).toBeGreaterThan(5);
+  // Without resending, calls whose reply was lost are rejected. The last few calls are still in flight.
+  expect(failed).toBeGreaterThan(5);
+  expect(orders - done - failed).toBeLessThan(5);
 
   const timed = await shop({ SEND_AGAIN: 'no', COMMAND_TIMEOUT: '1000' });
   expect(timed.told['failed']).toBeGreaterThan(0);

@@ -11,7 +11,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { type JobPool, runAll } from '../../../../../scenarios/node/io/workerPool.ts';
 import { keyOf } from '../../../../../scenarios/node/store/keyOf.ts';

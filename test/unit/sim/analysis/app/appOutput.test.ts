@@ -1,5 +1,5 @@
 /** Tests which output lines of an application are kept, and the removal of their escape sequences. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { AppOutput } from '../../../../../sim/analysis/app/appOutput.ts';
 import { withoutAnsi } from '../../../../../sim/base/text/withoutAnsi.ts';

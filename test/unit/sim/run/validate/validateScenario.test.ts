@@ -2,7 +2,7 @@
  * Tests the validation of user-supplied scenarios: valid input is returned unchanged, and errors give the field's path.
  */
 import { describe, expect, test } from 'vitest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ScenarioError } from '../../../../../engine/core/errors.ts';
 import { scenarios } from '../../../../../scenarios/index.ts';
 import { validateScenario } from '../../../../../sim/run/validate/validateScenario.ts';

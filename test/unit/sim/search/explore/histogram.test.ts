@@ -1,5 +1,5 @@
 /** Tests the percentiles and histograms that are computed from value counts. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { distribution, histogram, tallyOf } from '../../../../../sim/search/explore/histogram.ts';
 

@@ -1,5 +1,5 @@
 /** Tests delta debugging of lists: the reduced list still fails, and each of its items is needed. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { minimise as search } from '../../../../../sim/search/explore/minimise.ts';
 import type { Attempts } from '../../../../../sim/search/explore/shrink.ts';

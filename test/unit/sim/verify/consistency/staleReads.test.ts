@@ -1,5 +1,5 @@
 /** Tests the staleness of reads in constructed histories. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Bytes, NO_CAUSE, bytes, micros } from '../../../../../engine/index.ts';
 import { FreshReads, judgeReads, staleness } from '../../../../../sim/verify/consistency/staleReads.ts';

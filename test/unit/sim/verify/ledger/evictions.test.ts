@@ -2,7 +2,7 @@
  * Tests evictions in the tree of replication histories. A node whose history includes an eviction lacks the key's
  * earlier value.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bytes, causeId, micros, replOffset } from '../../../../../engine/index.ts';
 import { Evictions } from '../../../../../sim/verify/ledger/evictions.ts';

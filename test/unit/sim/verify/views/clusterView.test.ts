@@ -1,5 +1,5 @@
 /** Tests that a cluster view's incremental count of slots per owner equals a full recount. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../../engine/index.ts';
 import { ClusterView } from '../../../../../sim/verify/views/clusterView.ts';

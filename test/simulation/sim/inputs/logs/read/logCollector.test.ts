@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ENTRIES_MAX, LogCollector } from '../../../../../../sim/inputs/logs/read/logCollector.ts';
 import { RECORD_LENGTH_MAX } from '../../../../../../sim/inputs/logs/read/recordSplitter.ts';

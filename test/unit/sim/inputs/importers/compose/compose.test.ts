@@ -1,6 +1,6 @@
 /** Tests the Compose importer: it accepts the forms found in real files, and gives a one-line error for the rest. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../../../engine/core/errors.ts';
 import { importDeployment, noOtherFiles } from '../../../../../../sim/inputs/importers/deployment/importDeployment.ts';

@@ -1,5 +1,5 @@
 /** Tests reading the logs of one failover in the export formats of various log stores. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type LogReport, analyseLogs } from '../../../../../../sim/inputs/logs/logReport.ts';
 import { RECORD_LENGTH_MAX } from '../../../../../../sim/inputs/logs/read/recordSplitter.ts';
