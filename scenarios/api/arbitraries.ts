@@ -1,7 +1,7 @@
 /**
  * fast-check arbitraries for deployments and plans (`faultline/arbitraries`), for custom property tests:
  *
- *     fc.assert(fc.property(scenarios({ durationMs: 20_000 }), fc.nat(1000), (scenario, seed) =>
+ *     await fc.assert(fc.property(scenarios({ durationMs: 20_000 }), fc.nat(1000), (scenario, seed) =>
  *       runScenario(scenario, seed).ledger.bugs === 0), { numRuns: 20 });
  *
  * Every generated topology is valid, and its plan can be applied to it. fast-check shrinks topologies to fewer nodes,

@@ -25,6 +25,7 @@ import { type ServerKind, eventually, freePort } from '../support/redisServer.ts
 import { requireRedis } from '../support/requireRedis.ts';
 import { TcpProxy } from '../support/tcpProxy.ts';
 import { gossipWire } from '../support/gossipWire.ts';
+import { sample } from '../support/sample.ts';
 
 const SEED = 5;
 const PACKETS = 250;
@@ -220,7 +221,7 @@ requireRedis(() => {
           (text) => text.includes(`${real.name} `) && text.includes(' 1 0-8191'),
         );
         const before = viewOf(ours);
-        const packets = fc.sample(garbage(real, ours), { seed: SEED, numRuns: PACKETS });
+        const packets = sample(garbage(real, ours), { seed: SEED, numRuns: PACKETS });
         for (const [index, packet] of packets.entries()) {
           await sendTo(ours.port + BUS_OFFSET, packet);
           if (index % 10 === 0 || index === PACKETS - 1)

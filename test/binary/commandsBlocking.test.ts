@@ -196,7 +196,7 @@ describe('blocked clients compared with redis-server 7.0', () =>
       numRuns: number,
     ): Promise<void> =>
       fc.assert(
-        fc.asyncProperty(
+        fc.property(
           fc.array(giver, { maxLength: 2 }),
           fc.array(waiter, { minLength: 1, maxLength: WAITERS }),
           fc.array(giver, { minLength: 1, maxLength: 5 }),

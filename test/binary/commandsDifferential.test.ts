@@ -693,7 +693,7 @@ describe('commands compared with redis-server 7.0', () =>
     };
 
     test('random command sequences give the same replies and replication stream as in Redis', async () => {
-      await fc.assert(fc.asyncProperty(sequences, compareRun), { numRuns: 450 });
+      await fc.assert(fc.property(sequences, compareRun), { numRuns: 450 });
     });
 
     test('KEYS matches the same keys as Redis for random glob patterns', async () => {
@@ -708,7 +708,7 @@ describe('commands compared with redis-server 7.0', () =>
           ...names.map((one) => ['SET', one, '1']),
           ...patterns.map((one) => ['KEYS', one]),
         ]);
-      await fc.assert(fc.asyncProperty(sequence, compareRun), { numRuns: 150 });
+      await fc.assert(fc.property(sequence, compareRun), { numRuns: 150 });
     });
 
     test('long sequences of INCRBYFLOAT match Redis to the last digit', async () => {
@@ -723,6 +723,6 @@ describe('commands compared with redis-server 7.0', () =>
         step.map((by): Words => ['INCRBYFLOAT', 'a', by]),
         { minLength: 1, maxLength: 30 },
       );
-      await fc.assert(fc.asyncProperty(chain, compareRun), { numRuns: 150 });
+      await fc.assert(fc.property(chain, compareRun), { numRuns: 150 });
     });
   }));

@@ -10,6 +10,7 @@ import { eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { NAME } from '../support/sentinelDeployment.ts';
 import { type Side, WireClient, withSides } from '../support/sentinelSides.ts';
+import { sample } from '../support/sample.ts';
 
 const SEED = 4;
 const HELLO_CHANNEL = '__sentinel__:hello';
@@ -200,7 +201,7 @@ describe('arbitrary messages to a sentinel, compared with redis-sentinel 7.0', (
       withListeners(async (real, ours) => {
         let epoch = EPOCH_STEP;
         let changed = 0;
-        for (const hello of fc.sample(wellFormed, { numRuns: 80, seed: SEED })) {
+        for (const hello of sample(wellFormed, { numRuns: 80, seed: SEED })) {
           const [before, realAfter, oursAfter] = await tried(real, ours, textOf(hello), epoch);
           expect(oursAfter, `after ${textOf(hello)}`).toEqual(realAfter);
           if (JSON.stringify(before) !== JSON.stringify(oursAfter)) changed++;
@@ -216,7 +217,7 @@ describe('arbitrary messages to a sentinel, compared with redis-sentinel 7.0', (
         withListeners(async (real, ours) => {
           let epoch = EPOCH_STEP;
           let stricter = 0;
-          for (const [hello, field] of fc.sample(spoilt, { numRuns: 120, seed: SEED })) {
+          for (const [hello, field] of sample(spoilt, { numRuns: 120, seed: SEED })) {
             const [before, realAfter, oursAfter] = await tried(real, ours, textOf(hello), epoch);
             // Both sentinels accept port 0.
             const isTaken = field.toLowerCase().endsWith('ip') || hello[field] === '0';
@@ -245,7 +246,7 @@ describe('arbitrary messages to a sentinel, compared with redis-sentinel 7.0', (
             await WireClient.open(one.side.primary.port),
             await WireClient.open(one.side.replica.port),
           ];
-          for (const message of fc.sample(formless, { numRuns: 300, seed: SEED })) {
+          for (const message of sample(formless, { numRuns: 300, seed: SEED })) {
             for (const channel of channels)
               await channel.ask(['PUBLISH', HELLO_CHANNEL, filled(one.side, message, EPOCH_STEP)]);
           }
@@ -284,7 +285,7 @@ describe('arbitrary messages to a sentinel, compared with redis-sentinel 7.0', (
           fc.oneof(fc.constantFrom('*', ...IDS), word),
         );
         let votes = 0;
-        for (const words of fc.sample(requests, { numRuns: 150, seed: SEED })) {
+        for (const words of sample(requests, { numRuns: 150, seed: SEED })) {
           await Promise.all([real.renew(epoch), ours.renew(epoch)]);
           const [realAnswer, ourAnswer] = await Promise.all(
             [real, ours].map(({ side, client }) =>

@@ -384,11 +384,11 @@ const compareStreams = (version: VersionName): void => {
       const check = async (isActive: boolean): Promise<void> => {
         await both((server) => server.command('DEBUG', 'SET-ACTIVE-EXPIRE', isActive ? '1' : '0'));
         await fc.assert(
-          fc.asyncProperty(steps, (all) => compareRun(all, isActive)),
+          fc.property(steps, (all) => compareRun(all, isActive)),
           // Other versions get fewer runs, because they share most of their behaviour with Redis 7.0.
           {
             numRuns: version === 'redis-7.0' ? RUNS : Math.ceil(RUNS / 3),
-            interruptAfterTimeLimit: PROPERTY_MS_MAX + RUNS * RUN_MS_MAX,
+            plugins: [fc.interruptAfterTimeLimit(PROPERTY_MS_MAX + RUNS * RUN_MS_MAX)],
           },
         );
       };

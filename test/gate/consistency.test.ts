@@ -114,7 +114,7 @@ describe('the consistency of check reports', () => {
     'the reports of generated %s deployments are consistent',
     (kind) =>
       fc.assert(
-        fc.asyncProperty(anySettings(kind), async (settings) =>
+        fc.property(anySettings(kind), async (settings) =>
           expectKept(settings, await expectConsistent(composeFile(settings))),
         ),
         sampled(`consistency ${kind}`, 6, 1),
@@ -127,7 +127,7 @@ describe('the consistency of check reports', () => {
     { tags: 'nightly' },
     (kind) =>
       fc.assert(
-        fc.asyncProperty(
+        fc.property(
           anySettings(kind),
           fc.constantFrom('2500m', '3g', '8g'),
           fc.constantFrom('1MB/s', '20MB/s'),

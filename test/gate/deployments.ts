@@ -46,14 +46,15 @@ export const anySettings = (kind: Settings['kind']): fc.Arbitrary<Settings> =>
   );
 
 /**
- * Returns fast-check parameters for `all` cases in the nightly run, and `first` cases otherwise. The seed depends on
+ * Returns parameters of `fc.assert` or `sample` for `all` cases in the nightly run, and `first` cases otherwise. The seed depends on
  * `name`. Shrinking is disabled because each case is slow.
  */
-export const sampled = <Case>(name: string, all: number, first: number): fc.Parameters<Case> => ({
+export const sampled = (name: string, all: number, first: number) => ({
   seed: SEED ^ fc.hash(name),
   numRuns: fewerInCi(all, first),
   endOnFailure: true,
   unbiased: true,
+  plugins: [fc.unbiased()],
 });
 
 /**

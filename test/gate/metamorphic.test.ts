@@ -34,7 +34,7 @@ test('a single server that fails a data-loss requirement still fails it without 
   const lossy: Settings = { kind: 'standalone', persistence: 'rdb', hasVolumes: true, restart: 'no' };
   let failed = 0;
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       persistent,
       fc.constantFrom('kill', 'replace', 'power', 'pause'),
       fc.integer({ min: 1, max: 1000 }),
@@ -59,7 +59,7 @@ test('a single server that fails a data-loss requirement still fails it without 
 describe.each(['standalone', 'replication'] as const)('the budget of a check of a %s deployment', (kind) => {
   test('a check that fails with all its runs also fails when it is allowed fewer runs', async () => {
     await fc.assert(
-      fc.asyncProperty(anySettings(kind), async (settings) => {
+      fc.property(anySettings(kind), async (settings) => {
         const made = new SharedRuns();
         const file = composeFile(settings);
         const verdicts = new Set<boolean>();
@@ -98,7 +98,7 @@ describe.each(['replication', 'sentinel', 'cluster'] as const)('service names in
     const order = fc.shuffledSubarray([0, 1, 2, 3, 4, 5, 6], { minLength: 7 });
     let compared = 0;
     await fc.assert(
-      fc.asyncProperty(anySettings(kind), faults, order, async (settings, fault, places) => {
+      fc.property(anySettings(kind), faults, order, async (settings, fault, places) => {
         const made = new SharedRuns();
         const primary = kind === 'cluster' ? 'node1' : 'main';
         /** Returns whether each requirement is met, or null where the seeds disagree. */

@@ -69,8 +69,8 @@ const disagreementsOf = ({ topology, cell, seed }: Omit<Case, 'file'>): readonly
 };
 
 describe.each(KINDS)('a generated %s deployment', (kind) => {
-  test('the loss and downtime that a run reports match what independent observer clients measured', () => {
-    fc.assert(
+  test('the loss and downtime that a run reports match what independent observer clients measured', async () => {
+    await fc.assert(
       fc.property(anyCase(kind), (drawn) => {
         expect(disagreementsOf(drawn)).toEqual([]);
       }),
@@ -96,47 +96,43 @@ test('a primary that restarts between two samples of its state interrupts the re
 describe.each(KINDS)('check of a generated %s deployment', (kind) => {
   test('check exits with status 0 exactly when independent measurements show that --require is met', async () => {
     await fc.assert(
-      fc.asyncProperty(
-        anyCase(kind),
-        fc.constantFrom(...REQUIREMENTS),
-        async ({ file, cell, seed }, { text, isMet }) => {
-          const observed = await observedCheck(file, {
-            only: cell.name,
-            firstSeed: seed,
-            withinMs: WITHIN_MS,
-            require: text,
-          });
-          expect(checkDisagreements(observed)).toEqual([]);
-          const verdicts = [...observed.truths.values()].map(isMet);
-          // Skip undecided cases, and Docker host faults under an RTO-only requirement, which does not apply to them.
-          fc.pre(!verdicts.includes(null) && !(cell.name.startsWith('docker-host') && text.startsWith('rto')));
-          const isOk = verdicts.every(Boolean);
-          expect(observed.ok).toBe(isOk);
-          const { status, out } = await faultline(
-            'check',
-            scratch.write(file.file, file.text),
-            '--only',
-            cell.name,
-            '--seed',
-            String(seed),
-            '--within',
-            `${WITHIN_MS / 1000}s`,
-            '--require',
-            text,
-            '--seeds',
-            '1',
-            '--no-findings',
-            '--workers',
-            '1',
-            '--json',
-          );
-          const report = JSON.parse(out) as CheckReport & { readonly ok: boolean };
-          expect({ status, ok: report.ok }).toEqual({ status: isOk ? 0 : 1, ok: isOk });
-          expect(report.faults.map(({ cell: name, recovered }) => [name, recovered === 1]).sort()).toEqual(
-            [...observed.truths].map(([name, { service }]) => [name, service.recovery === 'recovered']).sort(),
-          );
-        },
-      ),
+      fc.property(anyCase(kind), fc.constantFrom(...REQUIREMENTS), async ({ file, cell, seed }, { text, isMet }) => {
+        const observed = await observedCheck(file, {
+          only: cell.name,
+          firstSeed: seed,
+          withinMs: WITHIN_MS,
+          require: text,
+        });
+        expect(checkDisagreements(observed)).toEqual([]);
+        const verdicts = [...observed.truths.values()].map(isMet);
+        // Skip undecided cases, and Docker host faults under an RTO-only requirement, which does not apply to them.
+        fc.pre(!verdicts.includes(null) && !(cell.name.startsWith('docker-host') && text.startsWith('rto')));
+        const isOk = verdicts.every(Boolean);
+        expect(observed.ok).toBe(isOk);
+        const { status, out } = await faultline(
+          'check',
+          scratch.write(file.file, file.text),
+          '--only',
+          cell.name,
+          '--seed',
+          String(seed),
+          '--within',
+          `${WITHIN_MS / 1000}s`,
+          '--require',
+          text,
+          '--seeds',
+          '1',
+          '--no-findings',
+          '--workers',
+          '1',
+          '--json',
+        );
+        const report = JSON.parse(out) as CheckReport & { readonly ok: boolean };
+        expect({ status, ok: report.ok }).toEqual({ status: isOk ? 0 : 1, ok: isOk });
+        expect(report.faults.map(({ cell: name, recovered }) => [name, recovered === 1]).sort()).toEqual(
+          [...observed.truths].map(([name, { service }]) => [name, service.recovery === 'recovered']).sort(),
+        );
+      }),
       sampled(`check of ${kind}`, 2, 1),
     );
   });

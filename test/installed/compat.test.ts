@@ -3,7 +3,7 @@
  * copied into the project with the installed package (`npm run test:installed`).
  */
 import { spawn } from 'node:child_process';
-import { cpSync, readdirSync } from 'node:fs';
+import { cpSync, readdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, inject, test } from 'vitest';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
@@ -35,6 +35,12 @@ const project = inject('fromTarball');
 beforeAll(() => {
   for (const generation of GENERATIONS)
     cpSync(join(CORPUS, generation), join(project, generation), { recursive: true });
+  // These programs were written for fast-check 4, which Faultline must find too.
+  for (const path of filesIn('programs', 'arbitraries.mjs')) {
+    const modules = join(project, path, '../node_modules');
+    cpSync(join(project, 'node_modules/faultline'), join(modules, 'faultline'), { recursive: true });
+    symlinkSync(join(packageRoot(), 'node_modules/fast-check4'), join(modules, 'fast-check'), 'dir');
+  }
 });
 
 const run = (folder: string, ...words: readonly string[]): Promise<Said> =>

@@ -239,7 +239,7 @@ describe('the installed library', () => {
         "import { scenarios } from 'faultline/arbitraries';",
         "import { runScenario } from 'faultline';",
         'let runs = 0;',
-        'fc.assert(fc.property(scenarios({ durationMs: 8000 }), fc.nat(1000), (scenario, seed) => {',
+        'await fc.assert(fc.property(scenarios({ durationMs: 8000 }), fc.nat(1000), (scenario, seed) => {',
         '  runs++;',
         '  return runScenario({ ...scenario, settlingMs: 5000 }, seed).ledger.bugs === 0;',
         '}), { numRuns: 5, seed: 42 });',

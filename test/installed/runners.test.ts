@@ -10,6 +10,7 @@ import { beforeAll, describe, expect, inject, test } from 'vitest';
 import { SEED } from '../support/seed.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { INSTALL_MS, installLocked, runNode } from './scriptRunners.ts';
+import { sample } from '../support/sample.ts';
 
 const PROJECT = join(inject('fromTarball'), '../runners');
 const requireIn = (folder: string) => createRequire(join(PROJECT, folder, 'package.json'));
@@ -104,7 +105,7 @@ describe.for(RUNNERS)('$folder', ({ folder, family }) => {
   ] as const)('%s get their verdicts and exit status', ([, pattern, status]) => {
     const kinds = (requireIn('.')('./kinds.cjs').KINDS as readonly string[]).filter((kind) => pattern.test(kind));
     const seed = SEED + RUNNERS.findIndex((runner) => runner.folder === folder);
-    for (const plan of fc.sample(plans(kinds), { seed, numRuns: fewerInCi(5, 1), unbiased: true })) {
+    for (const plan of sample(plans(kinds), { seed, numRuns: fewerInCi(5, 1), unbiased: true })) {
       const ended = runFile(
         `const { adapters, register } = require('../kinds.cjs');\nregister(${JSON.stringify(plan)}, adapters.${family}(api));`,
       );

@@ -206,7 +206,7 @@ describe('ACL compared with redis-server 7.0', () =>
 
     test('users with random ACL rules have the same description and permissions as in Redis', async () => {
       await fc.assert(
-        fc.asyncProperty(
+        fc.property(
           fc.array(fc.array(rule, { minLength: 1, maxLength: 4 }), { minLength: 1, maxLength: 4 }),
           async (calls) => {
             await expectSame([

@@ -10,6 +10,7 @@ import type { ShellName } from '../../sim/world/shell/dialects.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { RealShells } from '../support/shell/comparedShells.ts';
 import { fewerInCi } from '../support/tiers.ts';
+import { sample } from '../support/sample.ts';
 
 const PARTS: readonly string[] = [
   'set -e',
@@ -59,7 +60,7 @@ requireTool('busybox', () =>
     (shell) => {
       const shells = new RealShells();
       onTestFinished(() => shells.remove());
-      const different = [...new Set(fc.sample(scripts, fewerInCi(600, 40)))].flatMap((script) => {
+      const different = [...new Set(sample(scripts, fewerInCi(600, 40)))].flatMap((script) => {
         const { server } = shells.run(shell, script);
         const error = errorOf(shell, script);
         const isSame =

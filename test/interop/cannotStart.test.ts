@@ -14,6 +14,7 @@ import { loadTexts } from '../support/deploymentTexts.ts';
 import { freePort } from '../support/redisServer.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { REAL_VERSIONS, requireVersions, serverOf } from '../support/versionPrograms.ts';
+import { sample } from '../support/sample.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'faultline-start-'));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -107,7 +108,7 @@ requireVersions(() => {
       const [port, watched] = [await freePort(), await freePort()];
       const image = TAGS[version] ?? version.replace('-', ':');
       const program = `${versionOf(version).product}-server`;
-      const cases = fc.sample(fc.oneof(casesOf(false), casesOf(true)), fewerInCi(300, 20));
+      const cases = sample(fc.oneof(casesOf(false), casesOf(true)), fewerInCi(300, 20));
       const wrong = new Set<string>();
       for (const { isSentinel, before, line, file } of cases) {
         const lines = [isSentinel ? `sentinel monitor shop 127.0.0.1 ${watched} 1` : 'hz 10', ...before];

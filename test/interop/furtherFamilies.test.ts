@@ -263,7 +263,7 @@ describe('bitmaps, HyperLogLogs and GEO compared with redis-server 7.0', () =>
     test.each(families)(
       'random commands for %s give the same replies, replication stream and events as in Redis',
       async (_name, family, runs) => {
-        await fc.assert(fc.asyncProperty(fc.array(fc.oneof(...family), { minLength: 1, maxLength: 40 }), compareRun), {
+        await fc.assert(fc.property(fc.array(fc.oneof(...family), { minLength: 1, maxLength: 40 }), compareRun), {
           numRuns: runs,
         });
       },

@@ -10,6 +10,7 @@ import { withExec } from '../../sim/inputs/importers/fix/withExec.ts';
 import { reportMissing, requireTool } from '../support/requireTool.ts';
 import { type ContainerStart, RealContainers, commandOf } from '../support/shell/realContainer.ts';
 import { fewerInCi } from '../support/tiers.ts';
+import { sample } from '../support/sample.ts';
 
 const LIKE_SERVER = 'forwards exits';
 
@@ -116,7 +117,7 @@ const compare = (): void => {
   afterAll(() => containers.remove());
   const observed = async (start: ContainerStart): Promise<string> =>
     (await Promise.all([containers.run(start, 'onStop'), containers.run(start, 'onServerExit')])).join(' ');
-  const cases = [...FOUND, ...fc.sample(starts, fewerInCi(1200, 100))];
+  const cases = [...FOUND, ...sample(starts, fewerInCi(1200, 100))];
 
   test("the importer predicts how a container's start script reacts to SIGTERM and to a server crash", async () => {
     const decided = cases.map((start) => ({ ...start, ours: modelled(start) })).filter(({ ours }) => ours !== null);

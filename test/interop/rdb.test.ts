@@ -55,7 +55,7 @@ describe('RDB compatibility with redis-server 7.0', () =>
     test("the engine's digest equals Redis's DEBUG DIGEST for the same data", async () => {
       expect(redisDigest(new DirectCall().keyspace)).toBe('0'.repeat(40));
       await fc.assert(
-        fc.asyncProperty(randomData(5), async (commands) => {
+        fc.property(randomData(5), async (commands) => {
           const direct = await fill(commands);
           expect(redisDigest(direct.keyspace)).toBe(await text('DEBUG', 'DIGEST'));
           const [value] = (await client.run('DEBUG', 'DIGEST-VALUE', 'k0', 'none')) as readonly Reply[];
@@ -67,7 +67,7 @@ describe('RDB compatibility with redis-server 7.0', () =>
 
     test('the engine loads RDB files that redis-server saves', async () => {
       await fc.assert(
-        fc.asyncProperty(randomData(6), fc.boolean(), async (commands, compresses) => {
+        fc.property(randomData(6), fc.boolean(), async (commands, compresses) => {
           await client.run('CONFIG', 'SET', 'rdbcompression', compresses ? 'yes' : 'no');
           await fill(commands);
           expect(await text('SAVE')).toBe('OK');
@@ -81,7 +81,7 @@ describe('RDB compatibility with redis-server 7.0', () =>
 
     test("the engine's RDB files pass redis-check-rdb and load in redis-server", async () => {
       await fc.assert(
-        fc.asyncProperty(randomData(6), fc.boolean(), async (commands, compresses) => {
+        fc.property(randomData(6), fc.boolean(), async (commands, compresses) => {
           await client.run('CONFIG', 'SET', 'rdbcompression', compresses ? 'yes' : 'no');
           const direct = await fill(commands);
           writeFileSync(file(), saveRdb(direct.keyspace, compresses), 'latin1');
@@ -96,7 +96,7 @@ describe('RDB compatibility with redis-server 7.0', () =>
     test('uncompressed values are serialised exactly as in Redis, except for hashtable order', async () => {
       await client.run('CONFIG', 'SET', 'rdbcompression', 'no');
       await fc.assert(
-        fc.asyncProperty(randomData(1), async (commands) => {
+        fc.property(randomData(1), async (commands) => {
           const direct = await fill(commands);
           const theirs = (await client.run('DUMP', 'k0')) as string;
           const ours = saveRdb(direct.keyspace, false);
@@ -113,7 +113,7 @@ describe('RDB compatibility with redis-server 7.0', () =>
 
     test("the engine and Redis restore each other's DUMP payloads", async () => {
       await fc.assert(
-        fc.asyncProperty(randomData(1), async (commands) => {
+        fc.property(randomData(1), async (commands) => {
           const direct = await fill(commands);
           const digest = redisValueDigest(direct.keyspace.database(0).peek('k0' as Bytes)).toString();
           expect(direct.run('RESTORE', 'copy', '0', (await client.run('DUMP', 'k0')) as string)).toEqual(
@@ -142,7 +142,7 @@ describe('RDB compatibility with redis-server 7.0', () =>
       });
       const ttl = fc.constantFrom('0', '100000', '-1', 'x', '4000000000000', '1');
       await fc.assert(
-        fc.asyncProperty(anyText, ttl, options, fc.option(damage), async (value, when, words, harm) => {
+        fc.property(anyText, ttl, options, fc.option(damage), async (value, when, words, harm) => {
           // Skip a relative TTL of 1 ms, which could expire on the real server between two commands.
           fc.pre(when !== '1' || words.includes('absttl'));
           const direct = await fill([['SET', 'k0', value]]);

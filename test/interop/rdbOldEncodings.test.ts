@@ -132,7 +132,7 @@ describe('old RDB encodings compared with redis-server 7.0', () =>
 
     test('the engine and Redis restore old RDB encodings to the same values and encodings', async () => {
       await fc.assert(
-        fc.asyncProperty(body, async (content) => {
+        fc.property(body, async (content) => {
           const direct = new DirectCall();
           const theirs = (await client.run('RESTORE', 'k', '0', payload(content), 'REPLACE')) as Status | ErrorReply;
           const ours = direct.run('RESTORE', 'k', '0', payload(content)) as Status | ErrorReply;

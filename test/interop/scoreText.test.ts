@@ -7,6 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { RawClient } from '../support/rawClient.ts';
 import { startServerProcess, withServers } from '../support/redisServer.ts';
 import { REAL_VERSIONS, requireVersions } from '../support/versionPrograms.ts';
+import { sample } from '../support/sample.ts';
 
 const CORNERS: readonly string[] = [
   '-0',
@@ -57,7 +58,7 @@ requireVersions(() =>
         [startServerProcess(`real ${version}`), startServerProcess(`our ${version}`)],
         async (...servers) => {
           const clients = await Promise.all(servers.map(({ port }) => RawClient.open(port)));
-          const scores = [...CORNERS, ...fc.sample(written, 2000)];
+          const scores = [...CORNERS, ...sample(written, 2000)];
           const answers = await Promise.all(
             clients.map(async (client) => {
               const said = scores.map(async (score) => [

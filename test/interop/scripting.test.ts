@@ -82,7 +82,7 @@ describe('Lua scripts compared with redis-server 7.0', () =>
 
     test('cjson, cmsgpack and struct encode and decode random values as in Redis', async () => {
       await fc.assert(
-        fc.asyncProperty(
+        fc.property(
           VALUE,
           fc.array(fc.double({ noNaN: true, min: -1e9, max: 1e9 }), { minLength: 1, maxLength: 4 }),
           async (value, numbers) => {
@@ -118,7 +118,7 @@ describe('Lua scripts compared with redis-server 7.0', () =>
         fc.integer({ min: -1000, max: 1000 }).map((n) => n / 8),
       );
       await fc.assert(
-        fc.asyncProperty(fc.array(directive, { minLength: 1, maxLength: 6 }), number, async (directives, value) => {
+        fc.property(fc.array(directive, { minLength: 1, maxLength: 6 }), number, async (directives, value) => {
           const script =
             'local r = {} for i = 2, #ARGV do r[#r + 1] = string.format(ARGV[i], tonumber(ARGV[1])) end return r';
           const [theirs, ours] = await Promise.all(

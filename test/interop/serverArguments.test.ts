@@ -13,6 +13,7 @@ import { Config, ScenarioError, bytes, versionOf } from '../../engine/index.ts';
 import { importDeployment } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 import { REAL_VERSIONS, requireVersions, serverOf } from '../support/versionPrograms.ts';
 import { fewerInCi } from '../support/tiers.ts';
+import { sample } from '../support/sample.ts';
 
 /** Server options to combine, one per line, with `|` between arguments. */
 const OPTIONS: readonly string[] = `--save
@@ -109,7 +110,7 @@ requireVersions(() =>
     'the importer derives the same settings from command-line arguments as the real %s server',
     async (image, program) => {
       const different: string[] = [];
-      for (const args of fc.sample(argumentLists, fewerInCi(120, 10))) {
+      for (const args of sample(argumentLists, fewerInCi(120, 10))) {
         if (DEFECTS[image]?.test(args.join('|')) === true) continue;
         const ours = imported(image, args);
         const theirs = await real(program, args, ours?.[0] ?? '');

@@ -3,7 +3,6 @@
  * as unsupported. Bash and dash run with Debian's programs, and ash with BusyBox's.
  */
 import { readFileSync } from 'node:fs';
-import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ShellName } from '../../sim/world/shell/dialects.ts';
 import { requireTool } from '../support/requireTool.ts';
@@ -11,6 +10,7 @@ import { MODES, RealShells, verdictOf } from '../support/shell/comparedShells.ts
 import { generatedScripts } from '../support/shell/generatedScripts.ts';
 import { BASH_IDIOMS, PORTABLE_IDIOMS } from '../support/shell/idioms.ts';
 import { fewerInCi } from '../support/tiers.ts';
+import { sample } from '../support/sample.ts';
 
 /** Short Bash scripts. The file has one script per line, with `@@` for a line break. */
 const SNIPPETS = readFileSync(new URL('../support/shell/snippets.txt', import.meta.url), 'utf8')
@@ -55,14 +55,14 @@ const compare = (shell: ShellName): void => {
     () =>
       expectSame(
         'generated',
-        fc.sample(generatedScripts(shell === 'bash'), fewerInCi(3000, 200)),
+        sample(generatedScripts(shell === 'bash'), fewerInCi(3000, 200)),
         shell === 'ash' ? 0.75 : 0.85,
       ),
   );
 
   if (shell !== 'bash')
     test('generated scripts with Bash extensions match the real shell or are reported as unsupported', () =>
-      expectSame('extensions', fc.sample(generatedScripts(true, false), fewerInCi(1000, 60)), 0.1));
+      expectSame('extensions', sample(generatedScripts(true, false), fewerInCi(1000, 60)), 0.1));
 };
 
 requireTool('busybox', () =>

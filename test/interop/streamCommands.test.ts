@@ -184,7 +184,7 @@ describe('stream commands compared with redis-server 7.0', () =>
 
     test('random stream commands give the same replies, replicated commands and final data as in Redis', async () => {
       await fc.assert(
-        fc.asyncProperty(
+        fc.property(
           streamSequences,
           fc.constantFrom(4096, 150, 0),
           fc.constantFrom(100, 4, 0),

@@ -4,7 +4,6 @@
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../engine/core/bytes.ts';
 import { StreamValue } from '../../engine/keyspace/streamValue.ts';
@@ -25,6 +24,7 @@ import { requireRedis } from '../support/requireRedis.ts';
 import { SEED } from '../support/seed.ts';
 import { STREAM_KEYS, streamSequences } from './streamArbitraries.ts';
 import { until } from '../support/serverState.ts';
+import { sample } from '../support/sample.ts';
 
 /** The number of random command sequences from which the AOF rewrite test builds its streams. */
 const STREAMS = 60;
@@ -34,7 +34,7 @@ const writer = new ValueWriter({ compression: false, listMaxListpackSize: -2 });
 
 /** Returns the streams that result from `count` random command sequences. */
 const randomStreams = (count: number): StreamValue[] =>
-  fc.sample(streamSequences, { numRuns: count }).flatMap((sequence) => {
+  sample(streamSequences, { numRuns: count }).flatMap((sequence) => {
     const direct = new DirectCall();
     direct.keyspace.limits.streamNodeMaxEntries = 5;
     for (const argv of sequence) direct.run(...argv);

@@ -160,8 +160,8 @@ const contents = (database: Database): unknown =>
     .map((entry) => [entry.key, shown(entry.value), entry.expireAtMs])
     .sort((left, right) => (String(left[0]) < String(right[0]) ? -1 : 1));
 
-test("applying the replication stream of random commands gives a replica the primary's data", () => {
-  fc.assert(
+test("applying the replication stream of random commands gives a replica the primary's data", async () => {
+  await fc.assert(
     fc.property(history, (steps) => {
       const primary = new DirectCall();
       const replica = new DirectCall();
@@ -188,8 +188,8 @@ test("applying the replication stream of random commands gives a replica the pri
   );
 });
 
-test("after random commands, the keyspace's running digest and TTL count equal freshly computed values", () => {
-  fc.assert(
+test("after random commands, the keyspace's running digest and TTL count equal freshly computed values", async () => {
+  await fc.assert(
     fc.property(history, (steps) => {
       const direct = new DirectCall();
       for (const [passes, argv] of steps) {

@@ -131,10 +131,10 @@ const attempt = (seed: number, plan: readonly PlanEntry[]): RunReport =>
 describe('the ledger under random plans', () => {
   test(
     'under random faults, every write is accounted for, every loss is explained and safety invariants hold',
-    () => {
+    async () => {
       let acknowledged = 0;
       let lost = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(plans, ({ seed, plan }) => {
           const report = attempt(seed, plan);
           acknowledged += report.ledger.acknowledged;

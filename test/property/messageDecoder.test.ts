@@ -23,10 +23,10 @@ const decodeInParts = (stream: string, places: readonly (readonly [number, boole
   return { arrived, all: [...arrived, ...dropped] };
 };
 
-test('the trace shows each command once and in order, however segments are split and retransmitted', () => {
+test('the trace shows each command once and in order, however segments are split and retransmitted', async () => {
   const word = fc.stringMatching(/^[a-z0-9*$:+-]{1,20}$/);
   const command = fc.array(word, { minLength: 1, maxLength: 4 }).map((words) => ['SADD', ...words]);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(command, { minLength: 1, maxLength: 6 }), cuts, (commands, places) => {
       const { arrived } = decodeInParts(commands.map(wire).join(''), places);
       const whole = arrived.flatMap((text) => text.split('; ')).filter((text) => !/…|newline/.test(text));
@@ -35,7 +35,7 @@ test('the trace shows each command once and in order, however segments are split
   );
 });
 
-test('the trace shows no part of a password, wherever the stream is split', () => {
+test('the trace shows no part of a password, wherever the stream is split', async () => {
   const secret = 'QZXJ7QZXJ8QZXJ9';
   const byPosition = [
     wire(['AUTH', secret]),
@@ -51,7 +51,7 @@ test('the trace shows no part of a password, wherever the stream is split', () =
   const byValue = [wire(['SET', 'k', 'x'.repeat(52) + secret]), `-ERR unknown command '${secret}'\r\n`].map(
     (stream) => [stream, [secret]] as [string, string[]],
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...byPosition, ...byValue), cuts, ([stream, known], places) => {
       const text = decodeInParts(stream, places, known).all.join('\n');
       expect(text).not.toMatch(/QZ|ZX|XJ/);

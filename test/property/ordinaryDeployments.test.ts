@@ -67,9 +67,9 @@ const unrelated = fc
   )
   .map(([service, keys]): object => Object.assign({}, service, ...keys));
 
-test('unrelated Compose services change neither the imported model nor its warnings', () => {
+test('unrelated Compose services change neither the imported model nor its warnings', async () => {
   const seen = (one: Topology) => [withoutOrigins(one), one.proxies, one.leftOut, one.omissions, shownWarnings(one)];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(unrelated, { minLength: 1, maxLength: 5 }), (others) => {
       const added = Object.fromEntries(others.map((service, index) => [`other-${index}`, service]));
       expect(seen(load({ ...SERVERS, ...added }))).toEqual(seen(load(SERVERS)));
@@ -122,9 +122,9 @@ const withoutPassword = fc
     ),
   );
 
-test("if a password's variable or file is missing, the importer uses a placeholder and warns about it", () => {
+test("if a password's variable or file is missing, the importer uses a placeholder and warns about it", async () => {
   const secrets = fc.constantFrom<object>({ file: './absent.txt' }, { external: true }, { environment: 'UNSET' });
-  fc.assert(
+  await fc.assert(
     fc.property(withoutPassword, secrets, (service, store) => {
       const copy = { image: 'redis:7.4', command: '--replicaof redis 6379 --masterauth ${UPSTREAM}' };
       const topology = load({ redis: { image: 'redis:7.4', ...service }, copy }, { secrets: { store } });
@@ -141,10 +141,10 @@ test("an unset variable that changes the server's behaviour makes the import fai
   expect(() => load({ redis })).toThrow('variable BYPASS_AOF is not set');
 });
 
-test('an official image is recognised under any registry path', () => {
+test('an official image is recognised under any registry path', async () => {
   const paths = fc.subarray(['registry.example:5000', 'platform', 'hub', 'arm64v8', 'chainguard'], { minLength: 1 });
   const images = fc.constantFrom('redis:7.4', 'redis:8-alpine', 'valkey:8.1', 'valkey-bundle:9');
-  fc.assert(
+  await fc.assert(
     fc.property(paths, images, fc.constantFrom('', '@sha256:0123'), (path, image, digest) => {
       const copied = load(serversOf([...path, image + digest].join('/')));
       expect(withoutOrigins(copied)).toEqual(withoutOrigins(load(serversOf(image.replace('-bundle', '')))));

@@ -54,8 +54,8 @@ const cut = (text: string, places: readonly number[]): string[] => {
 
 const places = fc.array(fc.nat(10_000), { maxLength: 12 });
 
-test('requests decode with correct frames and byte counts, however the input is split', () => {
-  fc.assert(
+test('requests decode with correct frames and byte counts, however the input is split', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(fc.constantFrom('', '\n', '\r\n', '*0\r\n'), argv), { maxLength: 6 }),
       places,
@@ -84,7 +84,7 @@ test('requests decode with correct frames and byte counts, however the input is 
   );
 });
 
-test('arbitrary bytes give the same commands or ProtocolError, however they are split', () => {
+test('arbitrary bytes give the same commands or ProtocolError, however they are split', async () => {
   const outcome = (chunks: readonly string[]): unknown => {
     const decoder = new RequestDecoder();
     const found: unknown[] = [];
@@ -102,15 +102,15 @@ test('arbitrary bytes give the same commands or ProtocolError, however they are 
   const noise = fc
     .array(fc.constantFrom('*', '$', '1', '2', '-', '\r\n', '\r', '\n', 'GET', '"', ' ', 'x', '\0'), { maxLength: 25 })
     .map((parts) => parts.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(noise, places, (text, ends) => {
       expect(outcome(cut(text, ends))).toEqual(outcome([text]));
     }),
   );
 });
 
-test('RESP3 replies survive encoding and decoding, however the input is split', () => {
-  fc.assert(
+test('RESP3 replies survive encoding and decoding, however the input is split', async () => {
+  await fc.assert(
     fc.property(fc.array(reply, { maxLength: 4 }), places, (replies, ends) => {
       const decoder = new ReplyDecoder();
       const found: Reply[] = [];
@@ -123,7 +123,7 @@ test('RESP3 replies survive encoding and decoding, however the input is split', 
   );
 });
 
-test('RESP2 encodes the RESP3 types as arrays, integers and strings', () => {
+test('RESP2 encodes the RESP3 types as arrays, integers and strings', async () => {
   const flat = (one: Reply): Reply => {
     if (Array.isArray(one)) return (one as readonly Reply[]).map(flat);
     if (one instanceof SetReply || one instanceof PushReply) return one.items.map(flat);
@@ -133,7 +133,7 @@ test('RESP2 encodes the RESP3 types as arrays, integers and strings', () => {
     return one;
   };
   const noDoubles = reply.filter((one) => !encodeReply(one, 3).includes(','));
-  fc.assert(
+  await fc.assert(
     fc.property(noDoubles, (one) => {
       const decoder = new ReplyDecoder();
       decoder.push(encodeReply(one, 2));

@@ -70,8 +70,8 @@ const stream: readonly (readonly string[])[] = [
 ];
 
 describe('RDB files', () => {
-  test('a saved RDB file loads with the same digest', () => {
-    fc.assert(
+  test('a saved RDB file loads with the same digest', async () => {
+    await fc.assert(
       fc.property(randomData(5), fc.boolean(), (commands, compresses) => {
         const direct = filled(commands);
         const file = saveRdb(direct.keyspace, compresses);
@@ -81,8 +81,8 @@ describe('RDB files', () => {
     );
   });
 
-  test('a loaded RDB file is saved to the same RDB and AOF whether its values are decoded lazily or not', () => {
-    fc.assert(
+  test('a loaded RDB file is saved to the same RDB and AOF whether its values are decoded lazily or not', async () => {
+    await fc.assert(
       fc.property(randomData(5), (commands) => {
         const direct = filled(commands);
         const [opened, packed] = [newKeyspace(true), newKeyspace(false)];
@@ -123,8 +123,8 @@ describe('RDB files', () => {
     }
   });
 
-  test('a corrupt RDB file with a recomputed checksum never crashes the loader', () => {
-    fc.assert(
+  test('a corrupt RDB file with a recomputed checksum never crashes the loader', async () => {
+    await fc.assert(
       fc.property(
         randomData(3),
         fc.array(fc.tuple(fc.nat(), fc.integer({ min: 0, max: 255 })), { minLength: 1, maxLength: 4 }),

@@ -195,8 +195,8 @@ class Story {
 
 test(
   "replicas converge on their primary's data after random commands and faults",
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 1_000_000 }),
         fc.boolean(),

@@ -112,8 +112,8 @@ const container = {
     path === '/s.conf' ? { file: 's.conf', key: null, text: 'port 1\nabab\n', isRewritten: false } : null,
 };
 
-test('a random sequence of shell tokens runs or throws a ShellProblem', () => {
-  fc.assert(
+test('a random sequence of shell tokens runs or throws a ShellProblem', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...PIECES), { maxLength: 40 }), (pieces) => {
       try {
         interpretStart(['sh', '-c', pieces.join(' ')], container);
@@ -126,9 +126,9 @@ test('a random sequence of shell tokens runs or throws a ShellProblem', () => {
   );
 });
 
-test('a random shell script that can reach servers either runs, stalls or throws a ShellProblem', () => {
+test('a random shell script that can reach servers either runs, stalls or throws a ShellProblem', async () => {
   const peers = { address: '10.0.0.1', lookUp: () => ['10.0.0.2'], serverAt: () => ({ port: 6379, password: null }) };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...PIECES), { maxLength: 12 }), (pieces) => {
       try {
         const run = new ShellRun({ ...container, environment: new Rehearsal(peers, () => null) });

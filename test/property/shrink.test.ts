@@ -71,8 +71,8 @@ const size = ({ plan, topology, workload, durationMs, settlingMs }: ExpandedScen
 ];
 
 describe('shrinking', () => {
-  test('shrink does not change the deployment, workload or plan if its keeps option lists them', () => {
-    fc.assert(
+  test('shrink does not change the deployment, workload or plan if its keeps option lists them', async () => {
+    await fc.assert(
       fc.property(aPlan, fc.subarray([...SHRINK_PARTS], { minLength: 1 }), (plan, keeps) => {
         const scenario = scenarioWith(plan) as ExpandedScenario;
         const found = shrink(scenario, 1, FAILURE, runThat([(plan[0] as PlanEntry).do], false), { keeps }).scenario;
@@ -91,8 +91,8 @@ describe('shrinking', () => {
     );
   });
 
-  test('shrink deterministically removes everything that the failure does not need', () => {
-    fc.assert(
+  test('shrink deterministically removes everything that the failure does not need', async () => {
+    await fc.assert(
       fc.property(
         aPlan,
         fc.array(fc.nat(13), { minLength: 1, maxLength: 3 }),
@@ -126,8 +126,8 @@ describe('shrinking', () => {
     );
   });
 
-  test('shrink stops at runsMax and returns a scenario that still fails', () => {
-    fc.assert(
+  test('shrink stops at runsMax and returns a scenario that still fails', async () => {
+    await fc.assert(
       fc.property(aPlan, fc.integer({ min: 2, max: 12 }), (plan, runsMax) => {
         const run = runThat([(plan[0] as PlanEntry).do], false);
         const found = shrink(scenarioWith(plan), 1, FAILURE, run, { runsMax });
@@ -159,8 +159,8 @@ describe('shrinking', () => {
 });
 
 describe('plan mutation', () => {
-  test('mutatePlan keeps times within the run, uses known targets and limits the number of steps', () => {
-    fc.assert(
+  test('mutatePlan keeps times within the run, uses known targets and limits the number of steps', async () => {
+    await fc.assert(
       fc.property(aPlan, aPlan, fc.nat(), (plan, other, seed) => {
         const scenario = scenarioWith(plan);
         const mutated = mutatePlan(scenario, plan, other, new RandomStream(`${seed}/test`));

@@ -18,13 +18,13 @@ class Plain extends SimEvent {
   }
 }
 
-it('the event queue pops in (time, sequence) order under random pushes, pops and cancellations', () => {
+it('the event queue pops in (time, sequence) order under random pushes, pops and cancellations', async () => {
   const operation = fc.oneof(
     { weight: 5, arbitrary: fc.record({ kind: fc.constant('push' as const), value: fc.nat(20) }) },
     { weight: 2, arbitrary: fc.record({ kind: fc.constant('pop' as const), value: fc.nat(0) }) },
     { weight: 3, arbitrary: fc.record({ kind: fc.constant('cancel' as const), value: fc.nat(1000) }) },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 600, size: 'max' }), (operations) => {
       const queue = new EventQueue();
       let model: Plain[] = [];

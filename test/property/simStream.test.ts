@@ -15,8 +15,8 @@ const step = fc.record({
   waitMs: fc.nat(900),
 });
 
-it('a connection delivers bytes in order, and delivers all of them once the faults end', () => {
-  fc.assert(
+it('a connection delivers bytes in order, and delivers all of them once the faults end', async () => {
+  await fc.assert(
     fc.property(fc.nat(1_000_000), fc.array(step, { maxLength: 40, size: 'max' }), (seed, steps) => {
       const world = makeWorld(seed);
       let received = '';

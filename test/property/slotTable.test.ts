@@ -8,8 +8,8 @@ import { SEED } from '../support/seed.ts';
 const slot = fc.oneof(fc.nat(12), fc.integer({ min: SLOTS - 4, max: SLOTS - 1 }));
 const range = fc.tuple(slot, slot).map(([one, other]) => [Math.min(one, other), Math.max(one, other)] as const);
 
-test('a slot table has the values of an array, in the fewest runs', () => {
-  fc.assert(
+test('a slot table has the values of an array, in the fewest runs', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(range, fc.nat(2), fc.boolean())), range, (changes, [from, to]) => {
       const [table, array] = [new SlotTable(0), new Uint8Array(SLOTS)];
       for (const [[first, last], value, isSet] of changes) {

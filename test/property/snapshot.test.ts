@@ -145,9 +145,9 @@ const check = (direct: DirectCall, during: readonly Step[]): number => {
   return direct.keyspace.size;
 };
 
-test('two successive snapshots each return the data as of their opening, despite concurrent writes', () => {
+test('two successive snapshots each return the data as of their opening, despite concurrent writes', async () => {
   let held = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(steps(60), steps(60), steps(30), (before, during, later) => {
       const direct = new DirectCall(DATABASES);
       for (const what of before) if (what.do !== 'read') act(direct, what);
@@ -159,8 +159,8 @@ test('two successive snapshots each return the data as of their opening, despite
   expect(held).toBeGreaterThan(RUNS);
 });
 
-test('an abandoned snapshot does not affect the next snapshot', () => {
-  fc.assert(
+test('an abandoned snapshot does not affect the next snapshot', async () => {
+  await fc.assert(
     fc.property(steps(40), steps(40), (before, during) => {
       const direct = new DirectCall(DATABASES);
       for (const what of before) if (what.do !== 'read') act(direct, what);
@@ -174,8 +174,8 @@ test('an abandoned snapshot does not affect the next snapshot', () => {
   );
 });
 
-test('the keyspace digest depends only on the data, not on the commands that produced it', () => {
-  fc.assert(
+test('the keyspace digest depends only on the data, not on the commands that produced it', async () => {
+  await fc.assert(
     fc.property(steps(60), (before) => {
       const direct = new DirectCall(DATABASES);
       for (const what of before) if (what.do !== 'read') act(direct, what);

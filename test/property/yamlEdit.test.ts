@@ -177,10 +177,10 @@ const CHANGES: Readonly<Record<string, Change>> = {
 
 const commentsIn = (text: string): readonly string[] => text.match(/# w\d+/g) ?? [];
 
-test.each(Object.entries(CHANGES))('in a YAML edit, %s', (name, change) => {
+test.each(Object.entries(CHANGES))('in a YAML edit, %s', async (name, change) => {
   let made = 0;
-  fc.assert(
-    fc.property(fc.infiniteStream(fc.noBias(fc.nat())), (numbers) => {
+  await fc.assert(
+    fc.property(fc.iterator(fc.noBias(fc.nat()), { minLength: Infinity }), (numbers) => {
       const pick: Pick = (bound) => (numbers.next().value as number) % bound;
       const text = new Writer(pick).document();
       const model: unknown = parse(text);

@@ -6,13 +6,13 @@ import { execFile } from 'node:child_process';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { up } from '../../scenarios/api/up.ts';
 import type { Step } from '../../sim/index.ts';
 import { FILE, type GeneratedProgram, WORK_ONLY, patternOf, programs } from '../gate/apps/programs.ts';
 import { type GeneratedRun, LIVE, judgeGenerated, record } from '../gate/apps/recordings.ts';
 import { fewerInCi } from '../support/tiers.ts';
+import { sample } from '../support/sample.ts';
 
 const AT_ONCE = 4;
 
@@ -55,13 +55,13 @@ const judge = async (name: string, all: readonly GeneratedProgram[]) => {
 
 test('faultline up reports the downtime of generated applications correctly', LIVE, async () => {
   // Applications are not restarted under `up`, so the reaction `crashes` is replaced with `ends`.
-  const all = fc
-    .sample(programs, { numRuns: fewerInCi(40, 2 * AT_ONCE), unbiased: true })
-    .map((program): GeneratedProgram => ({
+  const all = sample(programs, { numRuns: fewerInCi(40, 2 * AT_ONCE), unbiased: true }).map(
+    (program): GeneratedProgram => ({
       ...program,
       exitsAtMs: 30_000,
       reaction: program.reaction === 'crashes' ? 'ends' : program.reaction,
-    }));
+    }),
+  );
   const { wrong, healthy } = await judge('generated', all);
   const withheld = healthy.filter((kind) => kind !== 'figure');
   process.stdout.write(
@@ -79,12 +79,10 @@ test(
       ({ place: { fault } }) =>
         fault.do === 'kill' && fault.target === 'n1' && !('forMs' in fault && fault.forMs < 2000),
     );
-    const all = fc
-      .sample(outlasting, { numRuns: fewerInCi(16, AT_ONCE), unbiased: true })
-      .map((one): GeneratedProgram => {
-        const work = { ...one.work, everyMs: Math.min(one.work.everyMs, 250), isPlain: false, keepsCalls: true };
-        return { ...one, ...WORK_ONLY, work, library: 'ioredis', reaction: 'ends', faultAtMs: 3000, exitsAtMs: 30_000 };
-      });
+    const all = sample(outlasting, { numRuns: fewerInCi(16, AT_ONCE), unbiased: true }).map((one): GeneratedProgram => {
+      const work = { ...one.work, everyMs: Math.min(one.work.everyMs, 250), isPlain: false, keepsCalls: true };
+      return { ...one, ...WORK_ONLY, work, library: 'ioredis', reaction: 'ends', faultAtMs: 3000, exitsAtMs: 30_000 };
+    });
     expect(await judge('stopped', all)).toMatchObject({ wrong: [], stopped: all.length });
   },
 );

@@ -8,6 +8,7 @@ import { up } from '../../scenarios/api/up.ts';
 import type { Step } from '../../sim/index.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { COUNTED, type CountedRun, LIVE, expectOwnCounts, record } from '../gate/apps/recordings.ts';
+import { sample } from '../support/sample.ts';
 
 const FAULTS: readonly Step[] = [
   { do: 'reset', with: { from: 'outside', to: 'n1' } },
@@ -60,7 +61,7 @@ test.concurrent.each(COUNTED)(
   LIVE,
   async (library, pattern) => {
     const runs: CountedRun[] = [];
-    for (const [index, one] of fc.sample(cases, fewerInCi(3, 1) * FAULTS.length).entries())
+    for (const [index, one] of sample(cases, fewerInCi(3, 1) * FAULTS.length).entries())
       runs.push(await run(library, pattern, FAULTS[index % FAULTS.length] as Step, one));
     record(`${library} ${pattern}`, runs);
     for (const one of runs) expectOwnCounts(pattern, one);

@@ -6,7 +6,6 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import * as fc from 'fast-check';
 import { Redis } from 'ioredis';
 import { describe, expect, it } from 'vitest';
 import { type ServerKind, type ServerProcess, freePort, startServerProcess } from '../support/redisServer.ts';
@@ -14,6 +13,7 @@ import { requireRedis } from '../support/requireRedis.ts';
 import { SEED } from '../support/seed.ts';
 import { type CommandArgv, anyWrite, runsOf } from '../support/randomCommands.ts';
 import { digest, fields, until, untilInSync, untilLinked } from '../support/serverState.ts';
+import { sample } from '../support/sample.ts';
 
 /** How many times each process is switched between the engine and redis-server. */
 const ROUNDS = runsOf(2);
@@ -94,9 +94,9 @@ class Writer {
       autoResendUnfulfilledCommands: false,
     });
     this.client.on('error', () => {});
-    const others = fc
-      .sample(anyWrite, { seed, numRuns: OTHER_WRITES })
-      .filter(([command]) => !SWEEPING.has(command ?? ''));
+    const others = sample(anyWrite, { seed, numRuns: OTHER_WRITES }).filter(
+      ([command]) => !SWEEPING.has(command ?? ''),
+    );
     this.end = this.write(name, others);
   }
 

@@ -6,6 +6,7 @@ import { SEED } from '../support/seed.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { AT_COMMANDS, type Body, failureOf, printedEntries, run } from './helpers.ts';
 import { type Program, bodyOf, generatePrograms, optionsOf, vulnerablePairs } from './vulnerablePrograms.ts';
+import { sample } from '../support/sample.ts';
 
 const programs = generatePrograms(SEED + 1, 300)
   .filter((program) => vulnerablePairs(program).length === 2)
@@ -73,7 +74,7 @@ const withBugs =
     if (bug !== undefined) throw new Error(words.join(' '));
   };
 
-const knownBugs = fc.sample(
+const knownBugs = sample(
   fc.record({
     script: fc.integer({ min: 0, max: 1 }),
     fromMs: fc.constantFrom(3000, 40_000),

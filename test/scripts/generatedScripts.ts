@@ -12,6 +12,7 @@ import { type ScriptResult, runScript } from '../../scenarios/node/script/runScr
 import { RunnerState } from '../../scenarios/node/script/testRunner/runnerState.ts';
 import { idleScenario, openScenario } from '../../sim/index.ts';
 import { type Client, LIBRARIES, connect, ignore } from './clients.ts';
+import { sample } from '../support/sample.ts';
 
 interface Scope {
   readonly sim: Simulation;
@@ -86,7 +87,7 @@ export interface GeneratedScript {
 }
 
 export const generateScripts = (seed: number, numRuns: number): readonly GeneratedScript[] =>
-  fc.sample(
+  sample(
     fc.record({
       seed: fc.nat(1000),
       shape: fc.constantFrom(...SHAPES),

@@ -11,6 +11,7 @@ import type { Simulation } from '../../scenarios/api/test.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { ignore } from './clients.ts';
 import { run } from './helpers.ts';
+import { sample } from '../support/sample.ts';
 
 const SETTERS: readonly ((redis: Redis, ms: number) => Promise<unknown>)[] = [
   (redis, ms) => redis.set('key', 1, 'PX', ms),
@@ -26,7 +27,7 @@ const WAITS: readonly ((sim: Simulation, ms: number) => Promise<unknown>)[] = [
 const keyIsGone = (setters: typeof SETTERS) => async (sim: Simulation) => {
   const redis = new Redis(sim.url);
   const cases = fc.tuple(fc.constantFrom(...setters), fc.constantFrom(...WAITS), fc.integer({ min: 200, max: 5000 }));
-  for (const [set, wait, ms] of fc.sample(cases, 15)) {
+  for (const [set, wait, ms] of sample(cases, 15)) {
     await set(redis, ms);
     await wait(sim, ms);
     expect(await redis.exists('key'), `after ${ms} ms`).toBe(0);

@@ -13,6 +13,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { Simulation } from '../../scenarios/api/test.ts';
 import { ignore } from './clients.ts';
 import { run } from './helpers.ts';
+import { sample } from '../support/sample.ts';
 
 type Exchange = readonly [command: string, reply: string];
 type Tick = readonly Exchange[];
@@ -48,7 +49,7 @@ test.for(['standalone', 'managed'] as const)(
   (deployment) =>
     run(
       async (sim) => {
-        for (const tick of fc.sample(TICKS, 30)) {
+        for (const tick of sample(TICKS, 30)) {
           const { socket, reads } = await open(sim);
           send(socket, tick);
           await sim.sleep(5);
@@ -152,7 +153,7 @@ test('the messages that one tick has published arrive in one read, and a single 
 
 /** Returns ticks, each with the index of the command to hit. */
 const faultsIn = (lengthMax: number): readonly (readonly [Tick, number])[] =>
-  fc.sample(
+  sample(
     TICKS.map((tick) => tick.slice(0, lengthMax)).chain((tick) => fc.tuple(fc.constant(tick), fc.nat(tick.length - 1))),
     12,
   );

@@ -13,6 +13,7 @@ import { SEED } from '../support/seed.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { ignore } from './clients.ts';
 import { type Body, capturePrinted, failureOf, printedEntries, run } from './helpers.ts';
+import { sample } from '../support/sample.ts';
 
 /** The seed and the injected steps of each run with a fault, as its body has seen them. */
 const runs: string[] = [];
@@ -62,7 +63,7 @@ const counting =
     if (wrong.length > 0) throw new Error(`${wrong.join()} counts twice`);
   };
 
-const cases = fc.sample(
+const cases = sample(
   fc.record({
     calls: fc.array(fc.array(fc.constantFrom('incr', 'get'), { minLength: 1, maxLength: 3 }), {
       minLength: 1,

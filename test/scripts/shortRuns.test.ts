@@ -20,6 +20,7 @@ import { SEED } from '../support/seed.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { connect, ignore } from './clients.ts';
 import { run } from './helpers.ts';
+import { sample } from '../support/sample.ts';
 
 const setupOf = (
   topology: Topology,
@@ -66,7 +67,7 @@ const SETTINGS = [
   { 'min-replicas-to-write': 1, 'min-replicas-max-lag': 5 },
 ];
 
-const scripts = fc.sample(
+const scripts = sample(
   fc.record({
     seed: fc.nat(1000),
     shape: fc.constantFrom(...SHAPES, 'sentinel', 'cluster'),
@@ -133,7 +134,7 @@ test.for([0, 1])('if the early verdicts do not pass, the full run decides, expec
 const SEEDS = fewerInCi(300, 40);
 
 /** Returns the time until a write succeeds again after a fault at the very start, and the writes that are lost. */
-const sample = async (topology: Topology, formsMs: number | undefined, fault: 'kill' | 'pause' | 'partition') => {
+const measure = async (topology: Topology, formsMs: number | undefined, fault: 'kill' | 'pause' | 'partition') => {
   const [times, losses]: [number[], number[]] = [[], []];
   const body = async (sim: Simulation) => {
     const [primary, start] = [sim.node('n1'), Date.now()];
@@ -171,8 +172,8 @@ test.for(
   { timeout: 600_000 },
   async ({ shape, fault }) => {
     const [short, full] = [
-      await sample(formedTopology(shape), formsMsOf(shape), fault),
-      await sample(shapeTopology(shape), WARM_UP_MS, fault),
+      await measure(formedTopology(shape), formsMsOf(shape), fault),
+      await measure(shapeTopology(shape), WARM_UP_MS, fault),
     ];
     expect(distance(short.times, full.times)).toBeLessThan(DISTANCE_MAX);
     expect(distance(short.losses, full.losses)).toBeLessThan(DISTANCE_MAX);

@@ -53,7 +53,7 @@ const holds = (
   examples: Case[] = [],
 ) =>
   fc.assert(
-    fc.asyncProperty(cases, async (given) => {
+    fc.property(cases, async (given) => {
       const { payload, fault, atMs, queue, timeoutMs, seed } = given;
       const env = {
         LIBRARY: library,

@@ -142,9 +142,9 @@ const shuffled = (calls: readonly Call[], by: number): readonly Call[] =>
 describe.each(MODELS.map((model) => [model.name, model] as const))(
   'linearizability with the %s model',
   (_name, model) => {
-    test('the checker agrees with brute force on small histories, in any input order', () => {
+    test('the checker agrees with brute force on small histories, in any input order', async () => {
       let illegal = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(draws(SMALL, 20), fc.nat({ max: 5 }), fc.nat({ max: 5 }), (drawn, first, second) => {
           const calls = callsOf(broken(legal(model, drawn), first, second));
           const wanted = isLinearizable(model, calls) ? 'ok' : 'illegal';
@@ -178,8 +178,8 @@ describe.each(MODELS.map((model) => [model.name, model] as const))(
       expect(illegal).toBeGreaterThan(RUNS / 50);
     });
 
-    test('the checker accepts long linearizable histories', () => {
-      fc.assert(
+    test('the checker accepts long linearizable histories', async () => {
+      await fc.assert(
         fc.property(draws(80, 300), (drawn) => {
           expect(judge(model, callsOf(legal(model, drawn))).verdict).toBe('ok');
         }),
@@ -187,8 +187,8 @@ describe.each(MODELS.map((model) => [model.name, model] as const))(
       );
     });
 
-    test('a linearizable history stays linearizable when the checker simplifies it by removing calls', () => {
-      fc.assert(
+    test('a linearizable history stays linearizable when the checker simplifies it by removing calls', async () => {
+      await fc.assert(
         fc.property(draws(SMALL, 20), fc.array(fc.nat({ max: SMALL }), { maxLength: 3 }), (drawn, places) => {
           const calls = callsOf(legal(model, drawn));
           expect(isLinearizable(model, calls)).toBe(true);

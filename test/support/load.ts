@@ -7,6 +7,7 @@ import { ErrorReply } from '../../engine/protocol/reply.ts';
 import { sleep } from './machine/testMachine.ts';
 import { RawClient } from './rawClient.ts';
 import { type CommandArgv, anySelect, anyShortLived, anyTransaction, anyWrite } from './randomCommands.ts';
+import { sample } from './sample.ts';
 
 /** The number of connections. They use consecutive seeds, starting with the load's seed. */
 export const CONNECTIONS = 3;
@@ -38,8 +39,7 @@ export class Load {
   constructor(port: number, seed: number, pauseMs = 0) {
     this.pauseMs = pauseMs;
     for (let index = 0; index < CONNECTIONS; index++) {
-      const commands = fc
-        .sample(anyBatch, { seed: seed + index, numRuns: COMMANDS })
+      const commands = sample(anyBatch, { seed: seed + index, numRuns: COMMANDS })
         .flat()
         // Skip FLUSHALL: FLUSHDB already removes a third of the data often enough.
         .filter(([name]) => name !== 'FLUSHALL');

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { type GeneratedProgram, type ProgramLogLine, WORK_ONLY, kindOf } from './programs.ts';
 import { run } from './simulated.ts';
 import { fewerInCi } from '../../support/tiers.ts';
+import { sample } from '../../support/sample.ts';
 
 const setups = fc.record({
   fault: fc.constantFrom('pause', 'kill'),
@@ -46,8 +47,8 @@ test(
   { timeout: 3_600_000 },
   async () => {
     let blocked = 0;
-    const sample = fc.sample(setups.map(programOf), { numRuns: fewerInCi(100, 10), unbiased: true });
-    for (const program of sample) {
+    const drawn = sample(setups.map(programOf), { numRuns: fewerInCi(100, 10), unbiased: true });
+    for (const program of drawn) {
       const { report, lines, result } = await run(program, []);
       const expectedMs = waitedMs(program, lines);
       if (expectedMs > 0) blocked++;
@@ -65,7 +66,7 @@ test(
         ]);
       }
     }
-    expect(blocked).toBeGreaterThan(sample.length / 3);
+    expect(blocked).toBeGreaterThan(drawn.length / 3);
   },
 );
 

@@ -6,12 +6,13 @@ import { run, tryProgram } from './simulated.ts';
 import { holdsRate } from '../../support/knownLimits.ts';
 import { HAS_FIXED_CASES } from '../../support/seed.ts';
 import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';
+import { sample } from '../../support/sample.ts';
 
 test('the reported downtime of generated applications matches their own counts', { timeout: 3_600_000 }, async () => {
   const wrong: string[] = [];
   const healthy: string[] = [];
   let broken = 0;
-  for (const program of fc.sample(programs, { numRuns: fewerInCi(300, 40), unbiased: true })) {
+  for (const program of sample(programs, { numRuns: fewerInCi(300, 40), unbiased: true })) {
     const { problems, observed } = await tryProgram(program);
     wrong.push(...problems.map((problem) => `${problem}: ${JSON.stringify(program)}`));
     if (isHealthy(program, observed.truth)) healthy.push(kindOf(observed.result));
@@ -27,7 +28,7 @@ test('the reported downtime of generated applications matches their own counts',
 
 test('an application that stops using one shard is not reported as recovered', { timeout: 3_600_000 }, async () => {
   const inCluster = programs.filter(({ place }) => place.shape === 'cluster');
-  for (const one of fc.sample(inCluster, { numRuns: fewerInCi(20, 3), unbiased: true })) {
+  for (const one of sample(inCluster, { numRuns: fewerInCi(20, 3), unbiased: true })) {
     const { problems, observed } = await tryProgram({ ...one, ...WORK_ONLY, reaction: 'abandons' });
     expect([observed.truth.isStopped, problems], JSON.stringify(one)).toEqual([true, []]);
   }
@@ -39,7 +40,7 @@ test(
   async () => {
     const killed = programs.filter(({ place }) => place.shape === 'managed' && place.fault.do === 'kill');
     const kinds: string[] = [];
-    for (const one of fc.sample(killed, { numRuns: fewerInCi(150, 30), unbiased: true })) {
+    for (const one of sample(killed, { numRuns: fewerInCi(150, 30), unbiased: true })) {
       const work = { ...one.work, everyMs: 1000, waits: true, isRandom: true };
       const { lines, result } = await run({ ...one, ...WORK_ONLY, work, reaction: 'resumes' }, [patternOf(one)]);
       kinds.push(kindOf(result));
@@ -64,7 +65,7 @@ test(
     const killed = programs.filter(({ place }) => place.shape !== 'cluster' && place.fault.do === 'kill');
     const paced = fc.tuple(killed, fc.integer({ min: 1000, max: 8000 }));
     const passes: boolean[] = [];
-    for (const [one, everyMs] of fc.sample(paced, { numRuns: fewerInCi(200, 10), unbiased: true })) {
+    for (const [one, everyMs] of sample(paced, { numRuns: fewerInCi(200, 10), unbiased: true })) {
       const work = { ...one.work, everyMs, isPlain: false };
       const program: GeneratedProgram = { ...one, ...WORK_ONLY, work, reaction: 'ends', heartbeat: 'SET' };
       const { lines, result } = await run(program, []);

@@ -33,7 +33,7 @@ const LIFE = fc.tuple(fc.constantFrom(...LIVES), fc.constantFrom('1', '2', '4', 
 
 test("a crash counts an application's writes as lost only for the keys that still existed", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(LIFE, { minLength: 40, maxLength: 40 }), async (lives) => {
+    fc.property(fc.array(LIFE, { minLength: 40, maxLength: 40 }), async (lives) => {
       const commands = lives.flatMap(([life, seconds], index) =>
         life.replaceAll(/\bK\b/g, `key${index}`).replaceAll(/\bT/g, seconds).split(';'),
       );
@@ -66,8 +66,8 @@ const registers = (ttlMs: number, plan: readonly PlanEntry[]): RunReport => {
 test.each([
   ['a crash', [step(13, 'kill', 'a', { forMs: 100 })]],
   ['a primary crash after a replica crash', [step(9, 'kill', 'b'), step(13, 'kill', 'a', { forMs: 100 })]],
-])('%s is reported as losing the whole dataset, but expired keys are not counted as lost writes', (_, plan) => {
-  fc.assert(
+])('%s is reported as losing the whole dataset, but expired keys are not counted as lost writes', async (_, plan) => {
+  await fc.assert(
     fc.property(fc.integer({ min: 100, max: 12_000 }), (ttlMs) => {
       const { ledger, outcome } = registers(ttlMs, plan);
       expect(Math.abs(ledger.lost - Math.max(0, ttlMs - 1000) / 100)).toBeLessThanOrEqual(1.5);

@@ -50,7 +50,7 @@ const outagesOf = async (who: string, setup: Setup, plan: readonly PlanEntry[], 
 
 const forAll = (check: (setup: Setup) => Promise<void>): Promise<void> =>
   fc.assert(
-    fc.asyncProperty(SETUP, async (setup) => void (await check(setup))),
+    fc.property(SETUP, async (setup) => void (await check(setup))),
     { numRuns: fewerInCi(25, 3), endOnFailure: true },
   );
 

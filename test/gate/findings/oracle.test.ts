@@ -16,6 +16,7 @@ import {
   type Kind,
   deploymentWithDefects,
 } from './deploymentWithDefects.ts';
+import { sample } from '../../support/sample.ts';
 
 const check = (kind: Kind, defects: readonly DefectName[], options = {}, spelling?: ConfigForm) => {
   const { files, ...others } = deploymentWithDefects(kind, defects, spelling);
@@ -51,13 +52,11 @@ const gravityOf = (findings: DeploymentCheck['findings']) =>
   );
 
 const drawn = (kind: Kind, all: number, first: number): [Kind, DefectName[]][] =>
-  fc
-    .sample(fc.shuffledSubarray<DefectName>(DEFECTS[kind], { minLength: 1, maxLength: 4 }), {
-      seed: SEED ^ fc.hash(kind),
-      numRuns: fewerInCi(all, first),
-      unbiased: true,
-    })
-    .map((defects) => [kind, defects]);
+  sample(fc.shuffledSubarray<DefectName>(DEFECTS[kind], { minLength: 1, maxLength: 4 }), {
+    seed: SEED ^ fc.hash(kind),
+    numRuns: fewerInCi(all, first),
+    unbiased: true,
+  }).map((defects) => [kind, defects]);
 
 /** Cases in which the last defect is known to make some fault worse and none better, and a fix is known to help. */
 const KNOWN: [Kind, DefectName[]][] = [

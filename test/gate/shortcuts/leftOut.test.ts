@@ -18,6 +18,7 @@ import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';
 import { deploymentNumber } from '../../tools/races/deployments.ts';
 import { type Settings, anySettings, composeFile, sampled } from '../deployments.ts';
 import { conclusions } from './conclusions.ts';
+import { sample } from '../../support/sample.ts';
 
 const LONG_MS = 1_800_000;
 
@@ -101,14 +102,14 @@ describe('the default check compared with a check that skips nothing', { timeout
   describe.each(fewerInCi(['standalone', 'replication', 'sentinel', 'cluster'] as const))(
     'generated %s deployments',
     (kind) => {
-      test.each(fc.sample(anySettings(kind), sampled(`left out ${kind}`, 2, 1)))(
+      test.each(sample(anySettings(kind), sampled(`left out ${kind}`, 2, 1)))(
         'check gives the same results with and without its speed optimisations for deployment %#: %j',
         async (settings) => void (await expectNothingMissed(composeFile(settings), '')),
       );
     },
   );
 
-  test.each(fc.sample(fc.nat(500), sampled('left out pods', 2, 1)))(
+  test.each(sample(fc.nat(500), sampled('left out pods', 2, 1)))(
     'check gives the same results with and without its speed optimisations for Kubernetes deployment %i',
     { tags: 'nightly' },
     async (number) => void (await expectNothingMissed(deploymentNumber(2 * number).file, '')),

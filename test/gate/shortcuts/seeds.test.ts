@@ -14,10 +14,11 @@ import { holdsRate } from '../../support/knownLimits.ts';
 import { anySettings, composeFile, sampled } from '../deployments.ts';
 import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';
 import { conclusions } from './conclusions.ts';
+import { sample } from '../../support/sample.ts';
 
 const LONG_MS = 1_800_000;
 
-const sample = (file: string): DeploymentFile => ({ file, text: readSeed(file) });
+const seedFile = (file: string): DeploymentFile => ({ file, text: readSeed(file) });
 
 /** For each comparison, whether the default check missed a harm that only a rare seed shows. */
 const misses: boolean[] = [];
@@ -38,18 +39,18 @@ const expectAgreement = async (file: DeploymentFile, only = ''): Promise<void> =
 describe('the default check compared with --seeds 12', () => {
   const samples = ['replication', 'sentinel', 'cluster'].map((name) => `${name}.compose.yaml`);
   test('the default check matches --seeds 12 for all fault cases of a single server', { tags: 'nightly' }, () =>
-    expectAgreement(sample('standalone.compose.yaml')),
+    expectAgreement(seedFile('standalone.compose.yaml')),
   );
   test.each([...samples, 'kubernetes.values.yaml', 'five-pods.values.yaml'])(
     'the default check matches --seeds 12 for all fault cases of %s',
     { tags: 'nightly' },
-    (file) => expectAgreement(sample(file)),
+    (file) => expectAgreement(seedFile(file)),
   );
 
   describe.each(fewerInCi(['standalone', 'replication', 'sentinel', 'cluster'] as const))(
     'generated %s deployments',
     (kind) => {
-      test.each(fc.sample(anySettings(kind), sampled(`shortcuts ${kind}`, 3, 1)))(
+      test.each(sample(anySettings(kind), sampled(`shortcuts ${kind}`, 3, 1)))(
         'the default check matches --seeds 12 for deployment %#: %j',
         (settings) => expectAgreement(composeFile(settings), IS_NIGHTLY ? '' : '/kill'),
         LONG_MS,
@@ -58,7 +59,7 @@ describe('the default check compared with --seeds 12', () => {
   );
 
   const slow = fc.tuple(anySettings('cluster'), fc.integer({ min: 5, max: 30 }));
-  test.each(fc.sample(slow, sampled('shortcuts of slow clusters', 3, 1)))(
+  test.each(sample(slow, sampled('shortcuts of slow clusters', 3, 1)))(
     'the default check matches --seeds 12 for a primary of the cluster %j with a %i s node timeout',
     { tags: 'nightly' },
     (settings, seconds) => expectAgreement(composeFile({ ...settings, downAfterMs: seconds * 1000 }), 'node1/'),
@@ -70,7 +71,7 @@ describe('the default check compared with --seeds 12', () => {
   });
 
   test('varying downtime triggers more seeds, which find a loss that only one seed in twelve shows', async () => {
-    const { report } = await checkDeployment([sample('kubernetes.values.yaml')], {
+    const { report } = await checkDeployment([seedFile('kubernetes.values.yaml')], {
       only: 'redis-node-0/pause',
       findings: false,
     });
@@ -82,7 +83,7 @@ describe('a run that ends early', () => {
   test.each(fewerInCi(['sentinel.compose.yaml', 'kubernetes.values.yaml', 'cluster.compose.yaml']))(
     'runs of %s that end early have the same outcome as full runs',
     async (file) => {
-      const topology = loadDeployment({ files: [sample(file)], place: null }, {});
+      const topology = loadDeployment({ files: [seedFile(file)], place: null }, {});
       const faultCases = singleFailures(topology);
       const twins = twinsOf(topology, faultCases);
       for (const faultCase of faultCases.filter((one) => !twins.has(one))) {

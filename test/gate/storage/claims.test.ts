@@ -35,8 +35,8 @@ const SERVERS = fc
     return { kind, start, options, places: { '/opt/store-data': other, [target]: place } };
   });
 
-test('the fix for a missing volume adds a persistent one to the manifests, and changes nothing else', () => {
-  fc.assert(
+test('the fix for a missing volume adds a persistent one to the manifests, and changes nothing else', async () => {
+  await fc.assert(
     fc.property(SERVERS, fc.constantFrom('block', 'flow'), (servers, style) => {
       const before = manifestsOf(servers, style);
       const after = fixed(before) ?? before;

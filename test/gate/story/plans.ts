@@ -4,6 +4,7 @@ import { type ExpandedScenario, type PlanEntry, type RunReport, validateScenario
 import { clusterTopology } from '../../../scenarios/authoring/topologies.ts';
 import { resolve } from '../../../scenarios/index.ts';
 import { readSeed } from '../../simulation/resolvedScenario.ts';
+import { sample } from '../../support/sample.ts';
 
 type Step = Omit<PlanEntry, 'when'>;
 
@@ -95,35 +96,33 @@ const afterLag = (replicas: readonly string[]): fc.Arbitrary<PlanEntry[]> =>
 
 /** Generates scenarios. Half have one fault on the first primary, and the rest two or three on any data node. */
 export const generatedScenarios = (count: number, seed: number): readonly ExpandedScenario[] =>
-  fc
-    .sample(
-      topology.chain((one) => {
-        const names = one.processes.map(({ name }) => name).filter((name) => name.startsWith('n'));
-        const several = fc.array(stepsOn(['n1', ...names]), { minLength: 2, maxLength: 3 });
-        const plan = fc.oneof(
-          { arbitrary: fc.tuple(stepsOn(['n1'])), weight: 4 },
-          { arbitrary: several, weight: 3 },
-          { arbitrary: names.length > 1 ? afterLag(names.slice(1)) : several, weight: 1 },
-        );
-        return fc.record({ topology: fc.constant(one), plan });
-      }),
-      { numRuns: count, seed, unbiased: true },
-    )
-    .map(
-      (parts, index) =>
-        resolve(
-          validateScenario(
-            {
-              name: `generated-${seed}-${index}`,
-              ...JSON.parse(JSON.stringify(parts)),
-              durationMs: 30_000,
-              settlingMs: 15_000,
-            },
-            'generated',
-          ),
-          readSeed,
-        ) as ExpandedScenario,
-    );
+  sample(
+    topology.chain((one) => {
+      const names = one.processes.map(({ name }) => name).filter((name) => name.startsWith('n'));
+      const several = fc.array(stepsOn(['n1', ...names]), { minLength: 2, maxLength: 3 });
+      const plan = fc.oneof(
+        { arbitrary: fc.tuple(stepsOn(['n1'])), weight: 4 },
+        { arbitrary: several, weight: 3 },
+        { arbitrary: names.length > 1 ? afterLag(names.slice(1)) : several, weight: 1 },
+      );
+      return fc.record({ topology: fc.constant(one), plan });
+    }),
+    { numRuns: count, seed, unbiased: true },
+  ).map(
+    (parts, index) =>
+      resolve(
+        validateScenario(
+          {
+            name: `generated-${seed}-${index}`,
+            ...JSON.parse(JSON.stringify(parts)),
+            durationMs: 30_000,
+            settlingMs: 15_000,
+          },
+          'generated',
+        ),
+        readSeed,
+      ) as ExpandedScenario,
+  );
 
 /** Returns plan steps of potentially harmful kinds that are too small to matter, or that the server rejects. */
 const harmlessOn = (target: string): readonly Step[] => [
@@ -150,7 +149,7 @@ const harmlessOn = (target: string): readonly Step[] => [
 export const withHarmlessStep = (scenario: ExpandedScenario, report: RunReport, seed: number): ExpandedScenario => {
   const servers = scenario.topology.processes.map(({ name }) => name);
   const done = report.strikes.filter(({ targets }) => targets !== undefined);
-  const [step] = fc.sample(
+  const [step] = sample(
     pick(...done).chain(({ atMs, endedMs, targets = [] }) => {
       const fromMs = Math.floor(atMs ?? 0);
       const times = [-700, -10, 10, 400, 2500]

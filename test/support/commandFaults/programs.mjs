@@ -5,6 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as fc from 'fast-check';
 import { LIBRARIES, TIMEOUT_MS, errorText } from './libraries.mjs';
+import { sample } from '../sample.ts';
 
 const FAULTS = ['requestLost', 'replyLost', 'delayed'];
 /** Round trips after which a client has finished what it does by itself, such as sending EVAL after NOSCRIPT. */
@@ -214,11 +215,9 @@ export const listPrograms = (libraries, seed, count) => [
       ].map(([title, run]) => ({ library, title: `${library}: ${title}`, run })),
     )
     .filter(({ title }) => title !== IMPOSSIBLE),
-  ...fc
-    .sample(SEQUENCE, { seed, numRuns: count })
-    .map(([library, steps], index) => ({
-      library,
-      title: `${index + 1}. ${library}: ${steps.map(({ title }) => title).join('; ')}`,
-      run: sequence(steps),
-    })),
+  ...sample(SEQUENCE, { seed, numRuns: count }).map(([library, steps], index) => ({
+    library,
+    title: `${index + 1}. ${library}: ${steps.map(({ title }) => title).join('; ')}`,
+    run: sequence(steps),
+  })),
 ];

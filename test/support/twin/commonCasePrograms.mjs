@@ -5,6 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as fc from 'fast-check';
 import { ask, opened } from './observe.mjs';
+import { sample } from '../sample.ts';
 
 const TRIES = 15;
 /** Each command, with the number of lines in its reply. */
@@ -60,11 +61,11 @@ const expiryProgram =
 
 /** Returns `count` programs of each sort. */
 export const generateCommonCases = (seed, count) => {
-  const sample = (arbitrary) => fc.sample(arbitrary, { seed, numRuns: count });
+  const drawn = (arbitrary) => sample(arbitrary, { seed, numRuns: count });
   const ticks = fc.array(fc.constantFrom(...Object.keys(COMMANDS)), { minLength: 2, maxLength: 3 });
   const waits = fc.tuple(fc.constantFrom(...Object.keys(SETTERS)), fc.integer({ min: 800, max: 2000 }));
   return Object.fromEntries([
-    ...sample(ticks).map((commands) => [`reads after ${commands.join(', ')}`, readsProgram(commands)]),
-    ...sample(waits).map(([setter, ms]) => [`a key after ${setter} and ${ms} ms`, expiryProgram(setter, ms)]),
+    ...drawn(ticks).map((commands) => [`reads after ${commands.join(', ')}`, readsProgram(commands)]),
+    ...drawn(waits).map(([setter, ms]) => [`a key after ${setter} and ${ms} ms`, expiryProgram(setter, ms)]),
   ]);
 };

@@ -3,6 +3,7 @@ import net from 'node:net';
 import { setImmediate as soon, setTimeout as sleep } from 'node:timers/promises';
 import * as fc from 'fast-check';
 import { stateOf, watch } from './observe.mjs';
+import { sample } from '../sample.ts';
 
 const PING = 'PING\r\n';
 /** The distance between the due times of generated timers, which a loaded machine can still exceed. */
@@ -88,15 +89,15 @@ const callbackProgram = (forest) => async (world) => {
 
 /** Returns `count` programs of each sort. With `boundsRealTime`, callbacks also include timers. */
 export const generatePrograms = (seed, count, boundsRealTime) => {
-  const sample = (arbitrary) => fc.sample(arbitrary, { seed, numRuns: count });
+  const drawn = (arbitrary) => sample(arbitrary, { seed, numRuns: count });
   const calls = fc.array(fc.constantFrom(...Object.keys(CALLS), ...COMMON), { minLength: 3, maxLength: 12 });
   const kinds = ['tick', 'promise', 'immediate', 'immediate', 'clear', ...(boundsRealTime ? ['timeout'] : [])];
   return Object.fromEntries([
-    ...sample(fc.tuple(fc.record({ allowHalfOpen: fc.boolean() }), calls)).map(([options, names]) => [
+    ...drawn(fc.tuple(fc.record({ allowHalfOpen: fc.boolean() }), calls)).map(([options, names]) => [
       `${JSON.stringify(options)} ${names.join(' ')}`,
       socketProgram(options, names),
     ]),
-    ...sample(trees(kinds))
+    ...drawn(trees(kinds))
       .slice(0, boundsRealTime ? count / 10 : count)
       .map((forest) => [JSON.stringify(forest), callbackProgram(forest)]),
   ]);

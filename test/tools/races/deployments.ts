@@ -6,6 +6,7 @@ import * as fc from 'fast-check';
 import { stringify } from 'yaml';
 import type { DeploymentFile } from '../../../sim/index.ts';
 import { composeFile } from '../../gate/deployments.ts';
+import { sample } from '../../support/sample.ts';
 
 export interface RaceDeployment {
   readonly file: DeploymentFile;
@@ -134,5 +135,5 @@ const ofCompose = fc
 /** Generates a deployment deterministically from its number. */
 export const deploymentNumber = (number: number): RaceDeployment => {
   const source = number % 2 === 1 ? ofCompose : number % 10 === 8 ? ofChart : ofManifests;
-  return fc.sample(source, { seed: fc.hash(`race ${number}`), numRuns: 1, unbiased: true })[0] as RaceDeployment;
+  return sample(source, { seed: fc.hash(`race ${number}`), numRuns: 1, unbiased: true })[0] as RaceDeployment;
 };

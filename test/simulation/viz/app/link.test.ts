@@ -84,7 +84,7 @@ describe('links', () => {
 
   test('unpack restores any text that pack has compressed', () =>
     fc.assert(
-      fc.asyncProperty(fc.string({ unit: 'binary' }), async (text) => {
+      fc.property(fc.string({ unit: 'binary' }), async (text) => {
         expect(await unpack(await pack(text))).toBe(text);
       }),
       { numRuns: 30 },

@@ -25,7 +25,7 @@ const overlaps = (one: CardBox, other: CardBox): boolean =>
   Math.abs(one.x - other.x) < (one.width + other.width) / 2 &&
   Math.abs(one.y - other.y) < (one.height + other.height) / 2;
 
-test.each([...runs])('the cards of %s fit on the board without overlap at any size', (_name, run) => {
+test.each([...runs])('the cards of %s fit on the board without overlap at any size', async (_name, run) => {
   const room = [fc.integer({ min: 300, max: 1600 }), fc.integer({ min: 100, max: 900 })] as const;
   const holds = fc.property(...room, (width, height) => {
     const layout = layOutBoard(run, partitionAt(run, 0), width, height);
@@ -49,7 +49,7 @@ test.each([...runs])('the cards of %s fit on the board without overlap at any si
     });
     expect(loose).toEqual([]);
   });
-  fc.assert(holds, { seed: 74, numRuns: 60 });
+  await fc.assert(holds, { seed: 74, numRuns: 60 });
 });
 
 test('shortNames removes a common prefix or suffix if the rest of each name starts with a letter', () => {

@@ -18,6 +18,7 @@ import { finished } from '../../../support/finished.ts';
 import { REPLY_MICROS, keysOnDisk, truthAt } from '../../../support/serverTruth.ts';
 import { fewerInCi } from '../../../support/tiers.ts';
 import { tallyOf } from '../../../../viz/model/mechanism/tallies.ts';
+import { sample } from '../../../support/sample.ts';
 
 const PING_BYTES = 14;
 
@@ -131,7 +132,7 @@ test.each(
   const store = new RunStore();
   const scenario = scenarioWithFile(name);
   const run = finished(store.open(scenario, 1));
-  const times = fc.sample(
+  const times = sample(
     fc
       .noBias(fc.integer({ min: 1e6, max: scenario.durationMs * 1000 - 1e4 }))
       .filter((at) => isQuiet(store.recording(run.id), at)),

@@ -20,6 +20,7 @@ import { finished } from '../../../support/finished.ts';
 import { SEED } from '../../../support/seed.ts';
 import { fewerInCi } from '../../../support/tiers.ts';
 import { readSeed, resolvedScenario } from '../../resolvedScenario.ts';
+import { sample } from '../../../support/sample.ts';
 
 type Path = readonly (string | number)[];
 
@@ -63,7 +64,7 @@ const fieldAt = (path: Path): string =>
 /** Returns one path for each field, chosen by the seed. */
 const fieldsOf = (header: object): readonly Path[] => {
   const paths = pathsIn(header);
-  const [shuffled = []] = fc.sample(fc.shuffledSubarray([...paths], { minLength: paths.length }), {
+  const [shuffled = []] = sample(fc.shuffledSubarray([...paths], { minLength: paths.length }), {
     seed: SEED,
     numRuns: 1,
   });

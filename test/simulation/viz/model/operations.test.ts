@@ -57,13 +57,13 @@ const columnsOf = (fates: readonly number[]): OperationColumns => {
   };
 };
 
-test('worstOperation finds the same worst client operation in a range as a linear scan does', () => {
+test('worstOperation finds the same worst client operation in a range as a linear scan does', async () => {
   const fates = fc.array(fc.constantFrom<number>(0, 0, 0, 0, 0, 1, 2, 3), {
     minLength: 1,
     maxLength: 2600,
     size: 'max',
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fates, fc.nat(), fc.nat(), (all, one, other) => {
       const from = one % all.length;
       const to = from + 1 + (other % (all.length - from));

@@ -106,8 +106,8 @@ const message: fc.Arbitrary<BusMessage> = fc.oneof(
 );
 
 describe('cluster bus messages', () => {
-  test('a bus message decodes to the original, and its header gives its length', () => {
-    fc.assert(
+  test('a bus message decodes to the original, and its header gives its length', async () => {
+    await fc.assert(
       fc.property(message, (original) => {
         const wire = encodeMessage(original.header, original.body);
         expect(messageLength(wire)).toBe(wire.length);
@@ -116,8 +116,8 @@ describe('cluster bus messages', () => {
     );
   });
 
-  test('a bus message has a header of 2256 bytes, followed by whole gossip entries', () => {
-    fc.assert(
+  test('a bus message has a header of 2256 bytes, followed by whole gossip entries', async () => {
+    await fc.assert(
       fc.property(gossip(false), ({ header: head, body }) => {
         const length = body.kind === 'gossip' ? body.entries.length : 0;
         expect(length % GOSSIP_BYTES).toBe(0);
@@ -126,8 +126,8 @@ describe('cluster bus messages', () => {
     );
   });
 
-  test('a gossip entry takes 104 bytes, and decodes to the original', () => {
-    fc.assert(
+  test('a gossip entry takes 104 bytes, and decodes to the original', async () => {
+    await fc.assert(
       fc.property(fc.array(entry, { maxLength: 5 }), (entries) => {
         const wire = wireOf(entries);
         expect(wire).toHaveLength(entries.length * 104);
@@ -136,8 +136,8 @@ describe('cluster bus messages', () => {
     );
   });
 
-  test('decoding a corrupted, truncated or padded bus message never throws', () => {
-    fc.assert(
+  test('decoding a corrupted, truncated or padded bus message never throws', async () => {
+    await fc.assert(
       fc.property(message, fc.nat(), fc.nat(255), fc.integer({ min: -200, max: 200 }), (original, at, code, by) => {
         const wire = encodeMessage(original.header, original.body);
         const place = at % wire.length;
@@ -155,8 +155,8 @@ describe('cluster bus messages', () => {
     );
   });
 
-  test('a bus message is rejected if nodes.conf could not store its node ID, address or hostname', () => {
-    fc.assert(
+  test('a bus message is rejected if nodes.conf could not store its node ID, address or hostname', async () => {
+    await fc.assert(
       fc.property(
         gossip(true),
         entry,
@@ -186,8 +186,8 @@ describe('cluster bus messages', () => {
     );
   });
 
-  test('an overlong IP address in a bus message is truncated to 45 characters', () => {
-    fc.assert(
+  test('an overlong IP address in a bus message is truncated to 45 characters', async () => {
+    await fc.assert(
       fc.property(header('mfstart'), fc.integer({ min: 46, max: 300 }), (head, length) => {
         const decoded = decodeMessage(encodeMessage({ ...head, ip: '1'.repeat(length) as Bytes }, { kind: 'none' }));
         expect(decoded).toMatchObject({ header: { ...head, ip: '1'.repeat(45) } });

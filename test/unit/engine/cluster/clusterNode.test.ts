@@ -16,13 +16,13 @@ const linkTo = (node: ClusterNode): BusLink => new BusLink({ received: () => {},
 
 const TIMEOUT_MS = 2000;
 
-test('the cluster cron never skips a node that is due for a ping or a timeout check', () => {
+test('the cluster cron never skips a node that is due for a ping or a timeout check', async () => {
   const time = fc.integer({ min: 1, max: 10_000 });
   const change = fc.oneof(
     fc.record({ what: fc.constantFrom('ping', 'pong', 'answered', 'checked'), at: time }),
     fc.record({ what: fc.constantFrom('lost', 'linked'), at: time }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 12 }), time, (changes, now) => {
       const { state } = fakeCluster('a', 'b');
       const node = nodeOf(state, 'b');

@@ -51,8 +51,8 @@ describe('nodes.conf', () => {
     expect(nodesConfText(load(written)).replace(/ [0-9]{13,} /g, ' T ')).toBe(written.replace(/ [0-9]{13,} /g, ' T '));
   });
 
-  test('a corrupted or truncated nodes.conf causes no error other than ConfigError', () => {
-    fc.assert(
+  test('a corrupted or truncated nodes.conf causes no error other than ConfigError', async () => {
+    await fc.assert(
       fc.property(fc.nat(TEXT.length - 1), fc.nat(255), fc.boolean(), (at, code, isCut) => {
         const text = (
           isCut ? TEXT.slice(0, at) : TEXT.slice(0, at) + String.fromCharCode(code) + TEXT.slice(at + 1)

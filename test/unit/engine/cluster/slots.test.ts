@@ -22,8 +22,8 @@ describe('slots of keys', () => {
 });
 
 describe('a set of slots', () => {
-  test("a SlotSet's count, bitmap and ranges are correct after any additions and removals", () => {
-    fc.assert(
+  test("a SlotSet's count, bitmap and ranges are correct after any additions and removals", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.boolean(), fc.oneof(fc.nat(60), fc.nat(SLOTS - 1)), fc.nat(20)), { maxLength: 200 }),
         (changes) => {

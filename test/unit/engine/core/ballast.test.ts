@@ -17,8 +17,8 @@ const parts = fc.array(
   ),
 );
 
-test("a short placeholder for large simulated data records the data's kind, and its size within 0.2 %", () => {
-  fc.assert(
+test("a short placeholder for large simulated data records the data's kind, and its size within 0.2 %", async () => {
+  await fc.assert(
     fc.property(kinds, sizes, (kind, size) => {
       const grain = grainOf(kind, size);
       expect(ballastBytes(grain, kind) / size).toSatisfy((ratio: number) => ratio > 0.998 && ratio <= 1);
@@ -27,8 +27,8 @@ test("a short placeholder for large simulated data records the data's kind, and 
   );
 });
 
-test('ChunkList offsets count a placeholder for large data at the size that it represents', () => {
-  fc.assert(
+test('ChunkList offsets count a placeholder for large data at the size that it represents', async () => {
+  await fc.assert(
     fc.property(parts, (all) => {
       const list = new ChunkList();
       list.appendBallast(bytes(all.join('')));

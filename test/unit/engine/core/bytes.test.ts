@@ -45,8 +45,8 @@ const heldBy = (cut: (chunk: Bytes) => Bytes): number => {
 };
 
 describe('detach', () => {
-  test('detach returns an equal string', () => {
-    fc.assert(
+  test('detach returns an equal string', async () => {
+    await fc.assert(
       fc.property(fc.string(), (text) => {
         expect(detach(utf8(text))).toBe(utf8(text));
       }),
@@ -61,8 +61,8 @@ describe('detach', () => {
 });
 
 describe('byte string helpers', () => {
-  test('utf8 encodes text as Buffer does', () => {
-    fc.assert(
+  test('utf8 encodes text as Buffer does', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         expect(utf8(text)).toBe(Buffer.from(text, 'utf8').toString('latin1'));
       }),
@@ -80,8 +80,8 @@ describe('byte string helpers', () => {
     expect(upper(bytes('SeT\xe4'))).toBe('SET\xe4');
   });
 
-  test('compare orders byte strings like memcmp, and then by length', () => {
-    fc.assert(
+  test('compare orders byte strings like memcmp, and then by length', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), fc.uint8Array(), (left, right) => {
         const ours = compare(
           Buffer.from(left).toString('latin1') as Bytes,

@@ -19,8 +19,8 @@ const step = fc.oneof(
   }),
 );
 
-test('a ChunkList behaves like a string with a start offset', () => {
-  fc.assert(
+test('a ChunkList behaves like a string with a start offset', async () => {
+  await fc.assert(
     fc.property(fc.nat(1000), fc.array(step, { maxLength: 200 }), (startAt, steps) => {
       const list = new ChunkList(startAt);
       let start = startAt;

@@ -10,16 +10,16 @@ const close = (ours: number, theirs: number): void => {
 test.each([
   [sin, Math.sin],
   [cos, Math.cos],
-] as const)("the engine's %o matches that of Math except in the last bits", (ours, theirs) => {
-  fc.assert(
+] as const)("the engine's %o matches that of Math except in the last bits", async (ours, theirs) => {
+  await fc.assert(
     fc.property(fc.double({ min: -20, max: 20, noNaN: true }), (x) => close(ours(x), theirs(x))),
     { numRuns: 2000 },
   );
   for (const x of [0, -0, PI, PI / 2, -PI / 2, PI / 4, 1e-300, 3 * PI]) close(ours(x), theirs(x));
 });
 
-test("the engine's asin matches Math.asin except in the last bits", () => {
-  fc.assert(
+test("the engine's asin matches Math.asin except in the last bits", async () => {
+  await fc.assert(
     fc.property(fc.double({ min: -1, max: 1, noNaN: true }), (x) => close(asin(x), Math.asin(x))),
     { numRuns: 2000 },
   );

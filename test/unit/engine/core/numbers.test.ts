@@ -8,8 +8,8 @@ import { narrow, parseInt64, parseSafeInteger } from '../../../../engine/core/in
 import { Random } from '../../../../engine/core/random.ts';
 
 describe('integers', () => {
-  test('integer parsing accepts the canonical form of every 64-bit integer, and no other text', () => {
-    fc.assert(
+  test('integer parsing accepts the canonical form of every 64-bit integer, and no other text', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), (value) => {
         expect(parseInt64(bytes(String(value)))).toBe(value);
         const safe = parseSafeInteger(bytes(String(value)));
@@ -51,9 +51,9 @@ describe('the checksum of RDB files', () => {
 });
 
 describe('scans of a changing set', () => {
-  test('scanDown returns every member that is present throughout the scan', () => {
+  test('scanDown returns every member that is present throughout the scan', async () => {
     const change = fc.record({ member: fc.nat(60), adds: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.uniqueArray(fc.nat(60)),
         fc.array(fc.array(change, { maxLength: 8 })),

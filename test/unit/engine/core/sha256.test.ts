@@ -14,8 +14,8 @@ test('sha256 matches node:crypto at every length around a block boundary', () =>
   }
 });
 
-test('sha256 matches node:crypto for random bytes', () => {
-  fc.assert(
+test('sha256 matches node:crypto for random bytes', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (array) => {
       const text = bytes(Buffer.from(array).toString('latin1'));
       expect(toHex(sha256(text))).toBe(theirs(text));

@@ -11,8 +11,8 @@ const step = fc.tuple(
   fc.constantFrom('1', '2', 'v') as fc.Arbitrary<Bytes>,
 );
 
-test('a HashValue behaves like a map, and keeps insertion order while it is a listpack', () => {
-  fc.assert(
+test('a HashValue behaves like a map, and keeps insertion order while it is a listpack', async () => {
+  await fc.assert(
     fc.property(
       fc.array(step, { maxLength: 60 }),
       fc.constantFrom(3, 512),

@@ -15,8 +15,8 @@ const step = fc.oneof(
   { weight: 2, arbitrary: fc.tuple(fc.constant('delete' as const), id, fc.nat()) },
 );
 
-test('an IdMap behaves like a list sorted by stream ID', () => {
-  fc.assert(
+test('an IdMap behaves like a list sorted by stream ID', async () => {
+  await fc.assert(
     fc.property(fc.nat({ max: 350 }), fc.array(step, { maxLength: 80, size: 'max' }), id, (filled, steps, from) => {
       const map = new IdMap<Item>();
       const model = new Map<string, Item>();

@@ -24,9 +24,9 @@ const check = (index: KeyIndex<Item>, expected: ReadonlyMap<Bytes, Item>): void 
 
 const KEYS = Array.from({ length: 60 }, (_, number) => bytes(`key:${number}`));
 
-test('a KeyIndex adds, finds and removes items as a Map does', () => {
+test('a KeyIndex adds, finds and removes items as a Map does', async () => {
   const step = fc.record({ key: fc.constantFrom(...KEYS), adds: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 300 }), (steps) => {
       const index = new KeyIndex<Item>();
       const model = new Map<Bytes, Item>();

@@ -39,8 +39,8 @@ const removeFrom = (model: Bytes[], one: Bytes, limit: number, fromRight: boolea
   return removed;
 };
 
-test('a ListValue behaves like an array, and its incremental digest equals a recomputed one', () => {
-  fc.assert(
+test('a ListValue behaves like an array, and its incremental digest equals a recomputed one', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), fc.boolean(), (steps, keepsDigest) => {
       let list = new ListValue();
       const model: Bytes[] = [];

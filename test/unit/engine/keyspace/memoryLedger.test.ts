@@ -5,7 +5,7 @@ import { MemoryLedger } from '../../../../engine/keyspace/memoryLedger.ts';
 import { allocated, entryBytes } from '../../../../engine/keyspace/memoryEstimate.ts';
 import { DirectCall } from '../../../support/directCall.ts';
 
-test('the tracked memory total equals the sum of all key sizes after random commands', () => {
+test('the tracked memory total equals the sum of all key sizes after random commands', async () => {
   const key = fc.constantFrom('a', 'b', 'c', 'd');
   const text = fc.string({ unit: 'binary-ascii', maxLength: 80 });
   const command = fc.oneof(
@@ -25,7 +25,7 @@ test('the tracked memory total equals the sum of all key sizes after random comm
     fc.tuple(fc.constant('SETBIT'), key, fc.constant('90'), fc.constant('1')),
     fc.tuple(fc.constant('PFADD'), key, text),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(command, { maxLength: 40 }), (commands) => {
       const direct = new DirectCall();
       const { keyspace } = direct;

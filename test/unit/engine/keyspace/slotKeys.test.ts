@@ -44,7 +44,7 @@ const apply = (keyspace: Keyspace, model: Bytes[], { does, key }: Step): void =>
   }
 };
 
-test("the slot index lists and counts each slot's keys, newest first, after random changes", () => {
+test("the slot index lists and counts each slot's keys, newest first, after random changes", async () => {
   const step: fc.Arbitrary<Step> = fc.record({
     does: fc.oneof(
       { weight: 10, arbitrary: fc.constantFrom('put', 'add', 'remove', 'expire') },
@@ -52,7 +52,7 @@ test("the slot index lists and counts each slot's keys, newest first, after rand
     ),
     key: fc.constantFrom(...KEYS),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
       const keyspace = new Keyspace(1, HOOKS, false, keySlot);
       keyspace.nowMs = 1_700_000_000_000;

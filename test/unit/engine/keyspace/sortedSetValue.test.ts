@@ -11,8 +11,8 @@ const step = fc.record({
   score: fc.oneof(fc.integer({ min: -3, max: 3 }), fc.double({ noNaN: true })),
 });
 
-test('a sorted set behaves like a sorted array, and its incremental digest equals a recomputed digest', () => {
-  fc.assert(
+test('a sorted set behaves like a sorted array, and its incremental digest equals a recomputed digest', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
       let set = new SortedSetValue();
       const model = new Map<Bytes, number>();

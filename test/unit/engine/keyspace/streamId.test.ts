@@ -28,8 +28,8 @@ const id: fc.Arbitrary<StreamId> = fc.record({ ms: wide, seq: wide });
 const big = ({ ms, seq }: StreamId): bigint => (BigInt(ms) << 64n) | BigInt(seq);
 
 describe('stream IDs', () => {
-  test('stream IDs and their binary forms sort like 128-bit integers', () => {
-    fc.assert(
+  test('stream IDs and their binary forms sort like 128-bit integers', async () => {
+    await fc.assert(
       fc.property(id, id, (left, right) => {
         const order = big(left) < big(right) ? -1 : big(left) > big(right) ? 1 : 0;
         expect(Math.sign(compareIds(left, right))).toBe(order);
@@ -38,16 +38,16 @@ describe('stream IDs', () => {
     );
   });
 
-  test('a stream ID survives a round trip through its binary form', () => {
-    fc.assert(
+  test('a stream ID survives a round trip through its binary form', async () => {
+    await fc.assert(
       fc.property(id, (one) => {
         expect(idOfRaw(rawId(one))).toEqual(one);
       }),
     );
   });
 
-  test('every stream ID has a predecessor and a successor, except at the ends of the range', () => {
-    fc.assert(
+  test('every stream ID has a predecessor and a successor, except at the ends of the range', async () => {
+    await fc.assert(
       fc.property(id, (one) => {
         const after = idAfter(one);
         const before = idBefore(one);
@@ -61,8 +61,8 @@ describe('stream IDs', () => {
     expect(idBefore({ ms: 7, seq: 0 })).toEqual({ ms: 6, seq: WIDE_MAX });
   });
 
-  test('adding the difference of two 64-bit ID parts to the first gives the second', () => {
-    fc.assert(
+  test('adding the difference of two 64-bit ID parts to the first gives the second', async () => {
+    await fc.assert(
       fc.property(wide, wide, (from, to) => {
         const step = difference(from, to);
         expect(BigInt(step)).toBe(BigInt.asIntN(64, BigInt(to) - BigInt(from)));

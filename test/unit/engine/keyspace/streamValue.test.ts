@@ -70,8 +70,8 @@ const apply = (stream: StreamValue, rows: readonly Row[], one: Step): readonly R
 };
 
 describe('a stream', () => {
-  test("a stream has the same entries as an array, and each block's byte count equals its listpack's size", () => {
-    fc.assert(
+  test("a stream has the same entries as an array, and each block's byte count equals its listpack's size", async () => {
+    await fc.assert(
       fc.property(
         fc.array(step, { maxLength: 60, size: 'max' }),
         id,

@@ -43,10 +43,10 @@ describe('CONFIG REWRITE', () => {
     );
   });
 
-  test('a second CONFIG REWRITE changes only empty lines, and a third changes nothing', () => {
+  test('a second CONFIG REWRITE changes only empty lines, and a third changes nothing', async () => {
     const line = fc.constantFrom('# c', '', 'a 1', 'A 2', 'b 3', 'nonsense', SIGNATURE, '  # d');
     const wanted = fc.constantFrom(option('a', '!a 5'), option('a', 'a 5'), option('a'), option('a', '!a 5', '!a 6'));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(line, { maxLength: 12 }), wanted, (lines, a) => {
         const once = rewritten(lines.join('\n'), a, option('b', '!b 4'));
         const twice = rewritten(once, a, option('b', '!b 4'));

@@ -7,9 +7,9 @@ import { anyText } from '../../../support/randomData.ts';
 const decompressor = new LzfDecompressor();
 const decompressLzf = (compressed: Bytes, length: number): Bytes | null => decompressor.decompress(compressed, length);
 
-test('LZF data decompresses to the original, and does not depend on earlier input', () => {
+test('LZF data decompresses to the original, and does not depend on earlier input', async () => {
   const compressor = new LzfCompressor();
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(anyText, { minLength: 1, maxLength: 20 }).map((parts) => parts.join('')),
       (text) => {
@@ -42,13 +42,13 @@ test('LZF compression returns null if the output would exceed its limit', () => 
   expect(new LzfCompressor().compress('abcabcabcabcabcabcabcabc' as Bytes, 20)?.length).toBeLessThan(21);
 });
 
-test('LZF decompression rejects invalid data or a wrong length', () => {
+test('LZF decompression rejects invalid data or a wrong length', async () => {
   expect(decompressLzf('\x00a' as Bytes, 2)).toBeNull();
   expect(decompressLzf('\x05a' as Bytes, 6)).toBeNull();
   expect(decompressLzf('\x20\x00' as Bytes, 3)).toBeNull();
   expect(decompressLzf('\x00a\xe0' as Bytes, 10)).toBeNull();
   expect(decompressLzf('\x00a' as Bytes, 500_000_000)).toBeNull();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 255 })), fc.nat(1000), (codes, length) => {
       const text = decompressLzf(String.fromCharCode(...codes) as Bytes, length);
       expect(text === null || text.length === length).toBe(true);

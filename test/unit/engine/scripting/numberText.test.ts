@@ -53,8 +53,8 @@ describe('number parsing', () => {
     ['abc', null],
   ])('readNumber accepts or rejects "%s" as strtod does', (text, expected) => expect(readNumber(text)).toBe(expected));
 
-  test('a double formatted with 17 digits is parsed back exactly', () => {
-    fc.assert(
+  test('a double formatted with 17 digits is parsed back exactly', async () => {
+    await fc.assert(
       fc.property(fc.double({ noNaN: true }), (value) => {
         expect(readNumber(generalText(value, 17))).toBe(value);
       }),

@@ -93,9 +93,9 @@ describe('vote counting', () => {
     return total >= Math.max(Math.floor(known / 2) + 1, quorum) ? front[0] : null;
   };
 
-  test('a leader needs a majority of all known sentinels and the quorum, for any set of votes', () => {
+  test('a leader needs a majority of all known sentinels and the quorum, for any set of votes', async () => {
     const candidates = fc.option(fc.constantFrom(id('b'), id('c'), String(OWN_ID)), { nil: null });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(candidates, { maxLength: 6 }), fc.integer({ min: 1, max: 8 }), (votes, quorum) => {
         const bench = new SentinelBench({ quorum, lines: ['current-epoch 7'] });
         for (const [index, leader] of votes.entries()) {

@@ -168,12 +168,12 @@ describe('received hello messages', () => {
     expect(bench.saves).toBe(0);
   });
 
-  test('a random malformed hello neither throws nor switches the primary', () => {
+  test('a random malformed hello neither throws nor switches the primary', async () => {
     const piece = fc.oneof(
       fc.string(),
       fc.constantFrom('one', ID, OWN_ID, '6379', '10.0.1.1', '-1', '1e9', '99999999999999999999'),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 10 }), (pieces) => {
         const bench = new SentinelBench();
         hear(bench, pieces.join(',').replaceAll(/[^\x00-\xff]/g, '?'));

@@ -48,8 +48,8 @@ const isBetter = (left: Candidate, right: Candidate): boolean => {
   return left.runId !== null && left.runId.toLowerCase() < right.runId.toLowerCase();
 };
 
-test('selectReplica picks the best eligible replica by priority, then offset, then run ID', () => {
-  fc.assert(
+test('selectReplica picks the best eligible replica by priority, then offset, then run ID', async () => {
+  await fc.assert(
     fc.property(fc.array(candidate, { maxLength: 5 }), fc.boolean(), (candidates, primaryIsDown) => {
       const bench = new SentinelBench();
       const { sentinel, primary, host } = bench;

@@ -34,8 +34,8 @@ const literalIn = (source: string): unknown => {
   return new Function(`return ${literal ?? ''};`)() as unknown;
 };
 
-test('a generated regression test embeds its scenario exactly, with arbitrary names', () => {
-  fc.assert(
+test('a generated regression test embeds its scenario exactly, with arbitrary names', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), fc.string(), fc.nat(), (name, target, atMs) => {
       const scenario = scenarioWith(
         [entry('kill', atMs, { target, with: { [target]: [[name], ['a-b']], 'odd name': true } })],

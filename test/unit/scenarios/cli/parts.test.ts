@@ -39,8 +39,8 @@ describe('flags', () => {
 });
 
 describe('campaigns', () => {
-  test('splitting a range of seeds with --shard assigns each seed to exactly one part', () => {
-    fc.assert(
+  test('splitting a range of seeds with --shard assigns each seed to exactly one part', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 50 }), fc.integer({ min: 1, max: 7 }), (seeds, count) => {
         const shares = Array.from({ length: count }, (_, index) =>
           campaignSeeds(10, seeds, { index: index + 1, count }),

@@ -20,8 +20,8 @@ const piece = fc.oneof(
   fc.constantFrom('$1', 'a$b$', '"it\'s; ""so"""', 'date', '5').map((text) => [text, text]),
 );
 
-test('strings and comments neither end a statement nor are shown', () => {
-  fc.assert(
+test('strings and comments neither end a statement nor are shown', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.array(piece, { minLength: 1 })), (statements) => {
       const [sql, shown] = [0, 1].map((side) => statements.map((pieces) => pieces.map((one) => one[side]).join(' ')));
       expect(statementsIn(sql?.join(';') ?? '').map(withoutValues)).toEqual(shown);

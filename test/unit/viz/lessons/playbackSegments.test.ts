@@ -13,9 +13,9 @@ test('playback moves quickly to a request, then plays the request and its reply 
   ]);
 });
 
-test('playback segments have increasing times, and the last one ends at the lesson step', () => {
+test('playback segments have increasing times, and the last one ends at the lesson step', async () => {
   const time = fc.nat(5000);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(time, fc.nat(1500))), time, time, (flights, from, to) => {
       const times = playbackSegments(
         flights.map(([sentAt, takes]) => flight(sentAt, takes)),

@@ -49,8 +49,8 @@ describe('event search', () => {
     ['x'.repeat(301), 'at most 300 characters'],
   ])('parseQuery rejects %j', (query, message) => expect(() => parseQuery(query)).toThrow(message));
 
-  test('a "not followed by" query matches a brute-force search on random events', () => {
-    fc.assert(
+  test('a "not followed by" query matches a brute-force search on random events', async () => {
+    await fc.assert(
       fc.property(
         fc.array(
           fc.record({ step: fc.nat(3), node: fc.constantFrom('n', 'm'), kind: fc.constantFrom('kill', 'up', 'log') }),

@@ -2,8 +2,8 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { firstAtLeast, firstNot, nextAtLeast } from '../../../../viz/model/sorted.ts';
 
-test('firstAtLeast, nextAtLeast and firstNot agree with a linear search', () => {
-  fc.assert(
+test('firstAtLeast, nextAtLeast and firstNot agree with a linear search', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.integer({ min: 0, max: 60 }), { maxLength: 80 }),
       fc.integer({ min: -1, max: 61 }),

@@ -11,9 +11,9 @@ const maps: readonly TimeMap[] = [
 ];
 
 describe.each(maps)('the time map in the mode $mode', (map) => {
-  test('a time map never decreases, and maps the end of the run to 1', () => {
+  test('a time map never decreases, and maps the end of the run to 1', async () => {
     expect(map.positionOf(END)).toBeCloseTo(1, 9);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: END }), fc.integer({ min: 0, max: END }), (left, right) => {
         const [first, second] = left <= right ? [left, right] : [right, left];
         expect(map.positionOf(first)).toBeLessThanOrEqual(map.positionOf(second));
@@ -22,8 +22,8 @@ describe.each(maps)('the time map in the mode $mode', (map) => {
     );
   });
 
-  test('mapping a time to a position and back gives the same time', () => {
-    fc.assert(
+  test('mapping a time to a position and back gives the same time', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1001, max: END }), (at) => {
         expect(Math.abs(map.at(map.positionOf(at)) - at)).toBeLessThan(1);
       }),

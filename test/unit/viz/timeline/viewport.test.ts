@@ -11,8 +11,8 @@ test('zooming keeps the position under the pointer fixed, and zooming out shows 
   expect(far.to).toBeGreaterThan(1);
 });
 
-test('no sequence of zooming and panning moves the viewport outside the run', () => {
-  fc.assert(
+test('no sequence of zooming and panning moves the viewport outside the run', async () => {
+  await fc.assert(
     fc.property(
       fc.array(
         fc.tuple(

@@ -116,8 +116,8 @@ describe('an interactive run', () => {
     { minLength: 4, maxLength: 14 },
   );
 
-  test('replaying the recording of a random interactive session gives the same report', () => {
-    fc.assert(
+  test('replaying the recording of a random interactive session gives the same report', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...SHAPES), moves, (shape, all) => {
         const run = started(shape);
         for (const [index, move] of all.entries()) {

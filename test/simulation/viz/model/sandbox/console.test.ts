@@ -7,6 +7,7 @@ import { RunStore } from '../../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../../resolvedScenario.ts';
 import { finished } from '../../../../support/finished.ts';
 import { type Commands, executedBy, stateAfter } from '../../../../../viz/model/console/connectionState.ts';
+import { sample } from '../../../../support/sample.ts';
 
 describe('a command that is typed into a finished run', () => {
   const runStore = new RunStore();
@@ -78,7 +79,7 @@ test.each([
   (name, node, seconds, lines) => {
     const store = new RunStore();
     const command = fc.constantFrom(...lines, 'GET b', 'MULTI', 'EXEC', 'DISCARD').map((line) => line.split(' '));
-    for (const commands of fc.sample(fc.array(fc.noBias(command), { minLength: 12, maxLength: 12 }), 3)) {
+    for (const commands of sample(fc.array(fc.noBias(command), { minLength: 12, maxLength: 12 }), 3)) {
       let run = finished(store.open(resolvedScenario(name), 1)).id;
       let earlier: Commands = [];
       const expected = store.ask(run, seconds * 1e6, node, commands);

@@ -197,8 +197,8 @@ describe('a sandbox session', () => {
     { minLength: 6, maxLength: 14 },
   );
 
-  test('a sandbox session has the same trace hash when reopened, rewound, exported or mirrored', () => {
-    fc.assert(
+  test('a sandbox session has the same trace hash when reopened, rewound, exported or mirrored', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...STARTED), lines, (shape, all) => {
         const sandbox = runSandboxScript(SETUP_PRESETS[shape]);
         const start = { scenario: sandbox.run.world.scenario, seed: 1 };

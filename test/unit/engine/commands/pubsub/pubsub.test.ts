@@ -121,8 +121,8 @@ const action: fc.Arbitrary<Action> = fc.oneof(
   fc.record({ do: fc.constant('forget' as const), who }),
 );
 
-test('the Pub/Sub registry matches its clients after any subscriptions and removals', () => {
-  fc.assert(
+test('the Pub/Sub registry matches its clients after any subscriptions and removals', async () => {
+  await fc.assert(
     fc.property(fc.array(action, { maxLength: 40 }), (actions) => {
       const pubsub = new PubSub();
       const { clients } = party(4);

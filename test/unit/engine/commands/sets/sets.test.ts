@@ -7,8 +7,8 @@ import { DirectCall } from '../../../../support/directCall.ts';
 const items = (reply: Reply): readonly Bytes[] => (reply instanceof SetReply ? reply.items : reply) as readonly Bytes[];
 
 describe('random members', () => {
-  test('SPOP removes the members that it returns, and is propagated as one SREM each or as DEL', () => {
-    fc.assert(
+  test('SPOP removes the members that it returns, and is propagated as one SREM each or as DEL', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 40 }), fc.integer({ min: 1, max: 45 }), (size, count) => {
         const direct = new DirectCall();
         const all = Array.from({ length: size }, (_, index) => `m${index}`);
@@ -48,12 +48,12 @@ describe('random members', () => {
 
 describe('scans', () => {
   /** Asserts that a scan returns every element that is present throughout, while others are added and removed. */
-  const staying = (
+  const staying = async (
     start: (direct: DirectCall, name: string) => void,
     end: (direct: DirectCall, name: string) => void,
     scan: (direct: DirectCall, cursor: string) => Reply,
-  ): void => {
-    fc.assert(
+  ): Promise<void> => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.boolean(), fc.nat(60)), { maxLength: 80 }), (changes) => {
         const direct = new DirectCall();
         for (let index = 0; index < 20; index++) start(direct, `stays${index}`);
@@ -75,16 +75,16 @@ describe('scans', () => {
     );
   };
 
-  test('SCAN returns every key that exists throughout the scan', () => {
-    staying(
+  test('SCAN returns every key that exists throughout the scan', async () => {
+    await staying(
       (direct, name) => direct.run('SET', name, 'v'),
       (direct, name) => direct.run('DEL', name),
       (direct, cursor) => direct.run('SCAN', cursor, 'COUNT', '3'),
     );
   });
 
-  test('SSCAN returns every member that exists throughout the scan', () => {
-    staying(
+  test('SSCAN returns every member that exists throughout the scan', async () => {
+    await staying(
       (direct, name) => direct.run('SADD', 'k', name),
       (direct, name) => direct.run('SREM', 'k', name),
       (direct, cursor) => direct.run('SSCAN', 'k', cursor, 'COUNT', '3'),

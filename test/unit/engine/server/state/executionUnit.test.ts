@@ -40,8 +40,8 @@ const unitOf = (...chunks: readonly string[]): { readonly unit: ExecutionUnit; r
 const SELECT_0 = encodeCommand([bytes('SELECT'), bytes('0')]);
 
 describe('a propagated request', () => {
-  test('a well-formed RESP request is propagated byte for byte, even if it arrived in two chunks', () => {
-    fc.assert(
+  test('a well-formed RESP request is propagated byte for byte, even if it arrived in two chunks', async () => {
+    await fc.assert(
       fc.property(fc.array(argument, { minLength: 1, maxLength: 12 }), fc.nat(), (argv, cut) => {
         const wire = encodeCommand(argv);
         const at = 1 + (cut % (wire.length - 1));

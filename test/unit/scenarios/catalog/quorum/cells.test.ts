@@ -17,8 +17,8 @@ describe('cells of the Sentinel quorum table', () => {
     expect(new Set(cells.map((cell) => JSON.stringify(cell))).size).toBe(168);
   });
 
-  test('failover is predicted only if the surviving sentinels form both a quorum and a majority', () => {
-    fc.assert(
+  test('failover is predicted only if the surviving sentinels form both a quorum and a majority', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...quorumCells(7)), (cell) => {
         if (canFailOver(cell)) expect(canDetect(cell)).toBe(true);
         expect(canFailOver(cell)).toBe(

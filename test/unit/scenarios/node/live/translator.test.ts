@@ -113,14 +113,14 @@ const CONVERSATIONS: Readonly<Record<string, readonly Exchange[]>> = {
 describe('address translation', () => {
   test.each(Object.entries(CONVERSATIONS))(
     'server addresses in replies are translated correctly wherever the stream is split: %s',
-    (_, exchanges) => {
+    async (_, exchanges) => {
       const split = (text: string, sizes: number[]): string[] => {
         const chunks: string[] = [];
         for (let at = 0; at < text.length; at += chunks.at(-1)?.length ?? 0)
           chunks.push(text.slice(at, at + (sizes[chunks.length % sizes.length] ?? 1)));
         return chunks;
       };
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(fc.integer({ min: 1, max: 300 }), { minLength: 1, maxLength: 5 }), (sizes) => {
           const one = translator();
           const requests = exchanges.flatMap(([request]) => (request === null ? [] : [command(request)])).join('');

@@ -4,7 +4,7 @@ import { runAll } from '../../../../../scenarios/node/io/workerPool.ts';
 import { lazyWorkerPool } from '../../../../../scenarios/node/runner/lazyWorkerPool.ts';
 
 test('job batches run in the main thread until one exceeds the size limit; from then on they use workers', async () => {
-  const property = fc.asyncProperty(fc.array(fc.array(fc.nat())), fc.nat(10), async (rounds, jobsMax) => {
+  const property = fc.property(fc.array(fc.array(fc.nat())), fc.nat(10), async (rounds, jobsMax) => {
     const pool = lazyWorkerPool<number, string>(
       { runSome: async (jobs) => jobs.map((job) => `worker ${job}`), close: async () => undefined },
       async (job) => `here ${job}`,

@@ -17,6 +17,7 @@ import { type JobPool, runAll } from '../../../../../scenarios/node/io/workerPoo
 import { keyOf } from '../../../../../scenarios/node/store/keyOf.ts';
 import { ResultStore } from '../../../../../scenarios/node/store/resultStore.ts';
 import { storedPool } from '../../../../../scenarios/node/store/storedPool.ts';
+import { sample } from '../../../../support/sample.ts';
 
 const hasModes = process.platform !== 'win32';
 let cache = '';
@@ -57,7 +58,7 @@ const files = (): readonly string[] => paths().filter((path) => statSync(path).i
 test("a cached job result is read back unchanged, and is recomputed if the workers' setup differs", async () => {
   const pool = storedPool(echo, null);
   const anything = fc.anything({ withMap: true, withSet: true, withBigInt: true, withTypedArray: true });
-  const jobs = fc.sample(anything, 200).map((value) => [value]);
+  const jobs = sample(anything, 200).map((value) => [value]);
   await missesOf(jobs, pool);
   expect(await missesOf(structuredClone(jobs), pool)).toEqual([]);
   expect(await missesOf(jobs, storedPool(echo, 'another setup'))).toEqual(jobs);

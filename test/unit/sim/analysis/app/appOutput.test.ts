@@ -16,8 +16,8 @@ const kept = (count: number, changes: readonly number[]): ReturnType<AppOutput['
   return output.report();
 };
 
-test('AppOutput keeps the first and last lines and those around each plan step, and counts the rest', () => {
-  fc.assert(
+test('AppOutput keeps the first and last lines and those around each plan step, and counts the rest', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 6000 }), fc.array(fc.nat(6000), { maxLength: 8 }), (count, changes) => {
       const { output, linesLeftOut } = kept(count, changes);
       const times = new Set(output.map(({ atMs }) => atMs));

@@ -152,8 +152,8 @@ describe('validateScenario', () => {
     );
   });
 
-  test('arbitrary JSON in a top-level field gives either a scenario or a ScenarioError', () => {
-    fc.assert(
+  test('arbitrary JSON in a top-level field gives either a scenario or a ScenarioError', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...Object.keys(sample())), fc.jsonValue(), (name, value) => {
         try {
           validateScenario(changed([name], value), 'x');

@@ -10,8 +10,8 @@ test('percentiles are observed values, never interpolated', () => {
   expect(distribution(tallyOf([]))).toEqual({ median: 0, p90: 0, max: 0 });
 });
 
-test('percentiles match the nearest-rank values of the sorted input', () => {
-  fc.assert(
+test('percentiles match the nearest-rank values of the sorted input', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(50), { minLength: 1, maxLength: 60 }), (values) => {
       const sorted = [...values].sort((left, right) => left - right);
       const at = (percent: number): number | undefined => sorted[Math.ceil((sorted.length * percent) / 100) - 1];
@@ -20,8 +20,8 @@ test('percentiles match the nearest-rank values of the sorted input', () => {
   );
 });
 
-test('a histogram counts every value, in at most nine lines', () => {
-  fc.assert(
+test('a histogram counts every value, in at most nine lines', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(100_000), { minLength: 1, maxLength: 100 }), (values) => {
       const lines = histogram(tallyOf(values));
       const counted = lines.reduce((sum, line) => sum + Number(line.split(' ').at(-1)), 0);

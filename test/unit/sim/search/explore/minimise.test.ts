@@ -11,8 +11,8 @@ const minimise = (items: readonly number[], fails: (left: readonly number[]) => 
     return fails(left);
   }).next().value as readonly number[];
 
-test('minimise finds exactly the items that together cause the failure', () => {
-  fc.assert(
+test('minimise finds exactly the items that together cause the failure', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 40 }), fc.array(fc.nat(39), { maxLength: 4 }), (length, wanted) => {
       const items = Array.from({ length }, (_, index) => index);
       const needed = [...new Set(wanted.map((each) => each % length))].sort((left, right) => left - right);
@@ -27,8 +27,8 @@ test('minimise finds exactly the items that together cause the failure', () => {
   );
 });
 
-test('minimise returns either a shorter list that still fails or the original list', () => {
-  fc.assert(
+test('minimise returns either a shorter list that still fails or the original list', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(), { maxLength: 20 }), fc.func(fc.boolean()), (items, fails) => {
       const found = minimise(items, (left) => fails([...left]));
       expect(found.length).toBeLessThanOrEqual(items.length);

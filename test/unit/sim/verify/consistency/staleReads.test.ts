@@ -93,10 +93,10 @@ describe('judgeReads', () => {
     expect(staleMs(history)).toEqual([0]);
   });
 
-  test('judgeReads matches the definition of staleness for random histories', () => {
+  test('judgeReads matches the definition of staleness for random histories', async () => {
     const step = fc.record({ gap: fc.nat({ max: 20 }), answer: fc.option(fc.integer({ min: 1, max: 60 })) });
     const look = fc.record({ atMs: fc.nat({ max: 400 }), place: fc.nat({ max: 21 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 20 }), fc.array(look, { maxLength: 20 }), (steps, looks) => {
         let now = 0;
         const writes = steps.map(({ gap, answer }): WriteStep => {

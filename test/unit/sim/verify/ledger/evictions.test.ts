@@ -43,8 +43,8 @@ describe('the first eviction after a write', () => {
     expect(evictions.first(bytes('other'), { id: A, offset: 1 }, { id: A, offset: 200 })).toBeNull();
   });
 
-  test('Evictions.first finds the same eviction as a linear search', () => {
-    fc.assert(
+  test('Evictions.first finds the same eviction as a linear search', async () => {
+    await fc.assert(
       fc.property(
         fc.uniqueArray(fc.integer({ min: 1, max: 100 })),
         fc.integer({ min: 0, max: 100 }),

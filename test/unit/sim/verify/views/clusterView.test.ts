@@ -5,10 +5,10 @@ import { type Bytes, bytes } from '../../../../../engine/index.ts';
 import { ClusterView } from '../../../../../sim/verify/views/clusterView.ts';
 import { view } from '../fixtures.ts';
 
-test('slotOwners matches a full count of the slot map after any sequence of moves', () => {
+test('slotOwners matches a full count of the slot map after any sequence of moves', async () => {
   const owner = fc.constantFrom<Bytes | null>(bytes('a'), bytes('b'), bytes('c'), null);
   const move = fc.record({ slots: fc.array(fc.nat(20), { maxLength: 8 }), owner });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(move, { maxLength: 10 }), (moves) => {
       const made = new ClusterView(view('n'));
       for (const { slots, owner: to } of moves)

@@ -21,10 +21,10 @@ test('dayMs agrees with Date.UTC for any calendar date', () =>
     ),
   ));
 
-test('the log analysis is the same however the text is split into chunks', () => {
+test('the log analysis is the same however the text is split into chunks', async () => {
   const text = outageFiles('paused')['redis-a.log'] ?? '';
   const { report } = analysed({ log: text });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 500 }), (size) => {
       const collector = new LogCollector();
       collector.begin('log');
@@ -35,14 +35,14 @@ test('the log analysis is the same however the text is split into chunks', () =>
   );
 });
 
-test('shuffled and truncated log lines give a report without NaN, undefined or Infinity', () => {
+test('shuffled and truncated log lines give a report without NaN, undefined or Infinity', async () => {
   const lines = Object.entries(outageFiles('killed')).flatMap(([file, text]) =>
     text
       .trim()
       .split('\n')
       .map((one) => `${file} | ${one}`),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.shuffledSubarray(lines, { minLength: 40 }), fc.integer({ min: 60, max: 300 }), (some, width) => {
       const text = JSON.stringify(analysed({ log: some.map((one) => one.slice(0, width)).join('\n') }).report);
       expect(text).not.toMatch(/NaN|undefined|Infinity/);

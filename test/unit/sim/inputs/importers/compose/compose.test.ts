@@ -337,9 +337,9 @@ services:
     expect(topology.processes[2]?.directives).toEqual([...SAVED, ['replicaof', 'redis-replica', '6379']]);
   });
 
-  test('a randomly corrupted Compose file gives either a topology or a one-line ScenarioError', () => {
+  test('a randomly corrupted Compose file gives either a topology or a one-line ScenarioError', async () => {
     const lines = compose(MAIN, REPLICA).split('\n');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(lines.length - 1), fc.nat(40), fc.string({ maxLength: 12 }), (line, column, insert) => {
         const changed = lines.map((text, index) =>
           index === line ? text.slice(0, column) + insert + text.slice(column) : text,

@@ -19,9 +19,9 @@ describe('pairLines', () => {
     ]);
   });
 
-  test('the line diff matches only identical lines, keeps their order, and reports appended lines as new', () => {
+  test('the line diff matches only identical lines, keeps their order, and reports appended lines as new', async () => {
     const lines = fc.array(fc.constantFrom('a', 'b', 'c', ''), { maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(lines, lines, lines, (before, after, added) => {
         const pairs = pairLines(before, after);
         const paired = pairs.filter((pair) => pair >= 0);

@@ -372,9 +372,9 @@ metrics: { enabled: true }
     expect((said as ScenarioError).message).toMatch(/^v\.yaml:\d+: \S.*: \S[^\n]*$/);
   });
 
-  test('randomly corrupted Helm values give either a valid topology or a one-line ScenarioError', () => {
+  test('randomly corrupted Helm values give either a valid topology or a one-line ScenarioError', async () => {
     const lines = SEED.split('\n');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(lines.length - 1), fc.nat(40), fc.string({ maxLength: 12 }), (line, column, insert) => {
         const changed = lines.map((text, index) =>
           index === line ? text.slice(0, column) + insert + text.slice(column) : text,
