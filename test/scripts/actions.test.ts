@@ -339,6 +339,7 @@ test('rows name their database if a test uses several, and show the ID of a stre
   const { rows } = await failed(
     async (sim) => {
       const redis = connect(sim);
+      await sim.until(() => redis.status === 'ready');
       await redis.call('SELECT', '2');
       await redis.xadd('orders', '7-1', 'item', 'mug');
       await redis.xread('COUNT', 1, 'BLOCK', 1000, 'STREAMS', 'orders', '0');
@@ -350,7 +351,7 @@ test('rows name their database if a test uses several, and show the ID of a stre
   expect(rows.slice(0, -1)).toEqual([
     expect.stringContaining('SELECT 2 → OK'),
     expect.stringContaining('XADD orders 7-1 item mug (database 2)'),
-    expect.stringContaining('STREAMS orders 0 (database 2) → [["orders", [["7-1", […]]]]]'),
+    expect.stringContaining('STREAMS orders 0 (database 2) → ["orders", [["7-1", ["item", "mug"]]]]'),
     expect.stringContaining('XLEN orders (database 0) → (integer) 0'),
   ]);
 });

@@ -290,7 +290,14 @@ describe('what fails a sweep', () => {
     [
       'a function that never settles',
       /^the function of sim.everyFault did not finish within 20 s.*1\. replyLost at GET k.*did not send it again/s,
-      (sim) => sim.everyFault(() => io(sim, { autoResendUnfulfilledCommands: false }).get('k'), LOST),
+      (sim) =>
+        sim.everyFault(
+          () =>
+            io(sim, { autoResendUnfulfilledCommands: false })
+              .get('k')
+              .catch(() => new Promise(ignore)),
+          LOST,
+        ),
     ],
     [
       'a flood',
@@ -423,11 +430,11 @@ describe('the report', () => {
                             Executed, but its reply was lost: the connection broke after 1 ms.
       ! 0.798 s  fault      A connection of test is reset before the reply to MULTI arrives.
                             The failure needs this fault.
-      ! 0.848 s  test → n1  EXEC (DECR stock; GET x) → [-2, (nil)]  (test/scripts/everyFault.test.ts:N)
+      ! 0.994 s  test → n1  EXEC (DECR stock; GET x) → [-2, (nil)]  (test/scripts/everyFault.test.ts:N)
                             Executed twice: the attempt at 0.8 s had been executed too.
-        0.848 s  test → n1  EVAL 6d7943… 1 lease → OK  (test/scripts/everyFault.test.ts:N)
-        0.878 s  test → n1  GET stock → "-2"  (test/scripts/everyFault.test.ts:N)
-        0.878 s  failure    expected '-2' to be '-1' // Object.is equality  (test/scripts/everyFault.test.ts:N)
+        0.994 s  test → n1  EVAL 6d7943… 1 lease → OK  (test/scripts/everyFault.test.ts:N)
+        1.024 s  test → n1  GET stock → "-2"  (test/scripts/everyFault.test.ts:N)
+        1.024 s  failure    expected '-2' to be '-1' // Object.is equality  (test/scripts/everyFault.test.ts:N)
 
       To keep a known failure, paste its entry into sim.everyFault(fn, { accept: [ … ] }), and give the reason.
       In a regression test, arm the fault, and run your function with Promise.allSettled. Before the assertions,

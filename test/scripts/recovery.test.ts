@@ -287,13 +287,42 @@ describe('accepting a failure', () => {
     await run(bodyWith(entries));
   });
 
-  test('the line of a pass says that nothing is checked after an accepted hang', async () => {
-    await run(async (sim) => {
-      const redis = io(sim, { autoResendUnfulfilledCommands: false });
-      await sim.everyFault(() => redis.get('k'), { ...LOST, accept: [{ fault: 'replyLost', reason: 'hangs' }] });
+  test.for([true, false])(
+    'a pass says that nothing is checked after an accepted hang (recovery: %s)',
+    async (recovery) => {
+      await run(async (sim) => {
+        const redis = io(sim, { autoResendUnfulfilledCommands: false });
+        const get = () => redis.get('k').catch(() => new Promise(ignore));
+        await sim.everyFault(get, { ...LOST, recovery, accept: [{ fault: 'replyLost', reason: 'hangs' }] });
+      });
+      expect(printed()).toContain('Not checked: the assertions and the recovery after a hang');
+    },
+  );
+
+  test('a failure says so if the run has ended before the call', async () => {
+    const { message } = await failureOf(async (sim) => {
+      const redis = io(sim).on('close', () => assert.fail('closed'));
+      await redis.ping();
+      await sim.everyFault(() => redis.get('k'), { kinds: ['restarted'] });
     });
-    expect(printed()).toContain('Not checked: the recovery after a hang');
+    expect(message).toMatch(/The call was due afterwards\.\s+The run ended before the function was called\./);
   });
+});
+
+describe('the handling of errors', () => {
+  test.for([{}, { commandTimeout: 1000 }, { maxRetriesPerRequest: 1 }, { enableOfflineQueue: false }])(
+    'a pass says that it was not tried only if no call has failed, with %o',
+    async (options) => {
+      let caught = 0;
+      await run(async (sim) => {
+        const redis = io(sim, options);
+        await sim.until(() => redis.status === 'ready');
+        await sim.everyFault(() => redis.set('k', 'v').catch(() => caught++), { recovery: false });
+      });
+      expect(caught === 0).toBe(Object.keys(options).length === 0);
+      expect(printed().includes('Not tried: the handling of errors')).toBe(caught === 0);
+    },
+  );
 });
 
 describe('the later calls', () => {

@@ -131,9 +131,9 @@ test('the lines of a second call of sim.everyFault are known too', async () => {
   expect(printed).toContain('passed 4 faults');
 });
 
-test('messages on one channel differ by their words', async () => {
+test.for([2, 3] as const)('messages on one channel differ by their words, in RESP%i', async (protocol) => {
   const tried = await triedIn(async (sim) => {
-    const [redis, listener] = [io(sim), io(sim)];
+    const [redis, listener] = [io(sim), new Redis(sim.url, { protocol }).on('error', ignore)];
     await listener.subscribe('news');
     return async () => {
       for (const text of ['paid 1', 'sent 1', 'paid 2', 'sent 2']) await redis.publish('news', text);
@@ -163,4 +163,15 @@ test('the regression line names a Korean key', async () => {
     expect(await redis.get('주문')).toBe('1');
   });
   expect(message).toContain("await sim.atCommand('INCR 주문', 'replyLost');");
+});
+
+test.for([2, 3] as const)('an empty set is another reply than one with members, in RESP%i', async (protocol) => {
+  const tried = await triedIn(async (sim) => {
+    const redis = new Redis(sim.url, { protocol }).on('error', ignore);
+    await redis.sadd('set:2', 'member');
+    return async () => {
+      for (const key of ['set:1', 'set:2', 'set:3']) await redis.smembers(key);
+    };
+  });
+  expect(tried).toBe(2);
 });

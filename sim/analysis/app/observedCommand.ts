@@ -1,5 +1,5 @@
 /** Describes an application's command as observed on its connection, with helpers for the trackers of such commands. */
-import { type Bytes, MapReply, type Reply } from '../../../engine/index.ts';
+import { type Bytes, MapReply, PushReply, type Reply, SetReply } from '../../../engine/index.ts';
 import type { Operation } from '../../world/client/history.ts';
 
 /** One logical request of the application, which its client library may send several times. */
@@ -64,9 +64,11 @@ export interface UsageTracker {
  */
 export const IN_FLIGHT_MICROS = 1_000_000;
 
-/** Returns the elements of an array reply, the keys and values of a map reply, or nothing for other replies. */
-export const itemsOf = (reply: Reply | undefined): readonly Reply[] =>
-  reply instanceof MapReply ? reply.entries.flat() : Array.isArray(reply) ? (reply as readonly Reply[]) : [];
+/** Returns the elements of an array, set or push, the keys and values of a map, or nothing for other replies. */
+export const itemsOf = (reply: Reply | undefined): readonly Reply[] => {
+  if (reply instanceof SetReply || reply instanceof PushReply) return reply.items;
+  return reply instanceof MapReply ? reply.entries.flat() : Array.isArray(reply) ? (reply as readonly Reply[]) : [];
+};
 
 /** All strings in a reply, at any depth. */
 export const textsIn = (reply: Reply): readonly Bytes[] =>

@@ -61,7 +61,7 @@ export const outageText = ({ fault, forMs, group }: PlannedOutage): string =>
 export const outageSentence = ({ fault, primary, isBefore }: PlannedOutage): string => {
   switch (fault) {
     case 'restarted':
-      return `The servers stopped cleanly, and returned with their data, but without scripts or connections. The call began ${isBefore ? 'afterwards' : 'while they were down'}.`;
+      return `The servers stopped cleanly, and returned with their data, but without scripts or connections. The call ${isBefore ? 'was due afterwards' : 'began while they were down'}.`;
     case 'resetTwice':
       return 'As the call began, the connections were reset, and then their successors during the handshake.';
     case 'demoted':

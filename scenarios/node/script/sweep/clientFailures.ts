@@ -21,8 +21,15 @@ const isLibrarys = (command: unknown): boolean => {
   return isHandshake(first ?? '') || first === 'sentinel' || (first === 'subscribe' && second?.[0] === '+');
 };
 
-/** Begins to watch. Returns a function that ends this, and returns a short text for each kind of failure. */
-export const watchClientFailures = (loop: EventLoop, round: Round): (() => ReadonlySet<string>) => {
+interface WatchedCalls {
+  /** The number of calls of the client libraries that are recognised. */
+  readonly count: number;
+  /** A short text for each kind of failure. */
+  readonly failures: ReadonlySet<string>;
+}
+
+/** Begins to watch. Returns a function that ends this. */
+export const watchClientFailures = (loop: EventLoop, round: Round): (() => WatchedCalls) => {
   const [promises, requests] = [[] as unknown[], new Set<string>()];
   const onRequestError = (message: unknown): void => {
     if (currentProcess()?.loop === loop) requests.add(`HTTP ${(message as { error: Error }).error?.name}`);
@@ -38,6 +45,7 @@ export const watchClientFailures = (loop: EventLoop, round: Round): (() => Reado
     stop();
     const rejections = promises.map(promiseState).filter((state) => state.startsWith('<rejected>'));
     const replies = round.passages.flatMap(({ reply }) => refusalsIn(reply).map(({ code }) => code));
-    return new Set([...rejections.map((text) => text.replace(/\d+/g, '')), ...replies, ...requests]);
+    const failures = new Set([...rejections.map((text) => text.replace(/\d+/g, '')), ...replies, ...requests]);
+    return { count: promises.length, failures };
   };
 };

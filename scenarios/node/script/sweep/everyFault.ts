@@ -118,6 +118,10 @@ export class EveryFault {
   /** The round that had the run's fault, and how its function ended. */
   round: Round | null = null;
   outcome: PromiseSettledResult<unknown> | null = null;
+  /** Whether that function has been called. */
+  isCalled = false;
+  /** Whether it has resolved in a sweep of all kinds, and its clients are known to have hidden the fault from it. */
+  isUndisturbed = false;
   /** Why the run was given up, if the deployment has not done what its fault needs. */
   whyVoid: string | null = null;
   readonly afterBody: AfterBody;
@@ -209,14 +213,15 @@ export class EveryFault {
       return afterBody.begin(functions, null);
     }
     const { baseline, call, fault } = target;
-    if (baseline === null || round === null || finishFault === null || !this.hasInjected || this.whyVoid !== null)
-      return;
+    if (round === null || finishFault === null || !this.hasInjected || this.whyVoid !== null) return;
     const hasCrashed = escaped === 'uncaught' && !isAssertion(error);
     const isStuck = this.floods.hasEnded || loop.isAbandoned || (this.isRunning && error instanceof ScenarioError);
     if (hasCrashed || isStuck || loop.run.checkLimits() !== null) {
-      afterBody.remark = 'Not checked: the recovery after a hang, a flood or an unhandled error that is accepted.';
+      afterBody.remark =
+        'Not checked: the assertions and the recovery after a hang, a flood or an unhandled error that is accepted.';
       return;
     }
+    if (baseline === null) return;
     afterBody.begin(functions, {
       baseline,
       origin: call.origin,
@@ -255,16 +260,19 @@ export class EveryFault {
     if (options.recovery !== false) this.functions.push(repeated);
     this.isRunning = true;
     if (round.outage !== null) await this.beginOutage(round, own as SweepTarget, clock);
+    this.isCalled ||= own !== null;
     const [stopWatching, fromMicros] = [watchClientFailures(loop, round), loop.run.nowMicros];
     loop.unsettled = 'the function of sim.everyFault';
     const [settled] = await Promise.allSettled([(async (): Promise<Awaited<Result>> => await work())()]);
     if (loop.hasResumed) return never();
     loop.unsettled = null;
     repeated.tookMs = (loop.run.nowMicros - fromMicros) / MICROS_PER_MS;
-    const failures = stopWatching();
+    const { count, failures } = stopWatching();
     const isArmedHit = target === null && round.passages.some((passage) => round.isHit(passage));
     const usual = isArmedHit ? new Set<string>() : (target?.call.clientFailures ?? null);
     const outcome = this.judge(settled, own, this.tasks.started.slice(firstTask), { failures, usual });
+    if (own !== null && options.kinds === undefined && count > 0 && outcome.status === 'fulfilled')
+      this.isUndisturbed = failures.isSubsetOf(own.call.clientFailures);
     await (own === null ? round.finish(clock) : this.finishFault?.(clock));
     if (loop.hasResumed || round.whyVoid !== null) return never();
     this.isRunning = false;

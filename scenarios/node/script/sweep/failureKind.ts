@@ -51,6 +51,8 @@ export interface FailureKind {
 /** No more runs are saved once a sweep has written this much. `FAULTLINE_FAULT` saves any other. */
 const SAVED_LENGTH_MAX = 64 * BYTES_PER_MIB;
 
+const UNCALLED = 'The run ended before the function was called.';
+
 const outcomeSentence = (result: ScriptResult): string => {
   const { outcome } = result.sweep;
   const { error, escaped } = result.failure ?? {};
@@ -100,7 +102,7 @@ export const failureKindOf = (
   }: SweepTarget & Pick<FailureKind, 'number' | 'acceptance' | 'unrecovered'>,
   isFirst: boolean,
 ): FailureKind => {
-  const [{ round, hasInjected }, { error } = {}] = [result.sweep, result.failure ?? undefined];
+  const [{ round, hasInjected, isCalled }, { error } = {}] = [result.sweep, result.failure ?? undefined];
   const sent = isOutage(fault) ? null : fault.command.sent;
   const isSaved = setup.files !== null && setup.files.written < SAVED_LENGTH_MAX;
   const told = isFirst || isSaved ? toldTest(result, round?.stepIndexes ?? []) : null;
@@ -115,7 +117,10 @@ export const failureKindOf = (
     isRecorded: result.runner.hasRecorded,
     error,
     line: sent === null ? undefined : sourceLineOf(call.origins.originOf(sent)),
-    sequel: round !== null && hasInjected ? [reactionSentence(round, call.round), outcomeSentence(result)] : null,
+    sequel:
+      round !== null && hasInjected
+        ? [reactionSentence(round, call.round), outcomeSentence(result), ...(isCalled ? [] : [UNCALLED])]
+        : null,
     message: failureText(error, result),
     actions: isFirst ? (told?.actions ?? []) : [],
     saved: told && saveRecording(setup, result, told.test, number),

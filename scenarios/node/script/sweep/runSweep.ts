@@ -25,6 +25,8 @@ import { printLine, progressPrinter } from './sweepOutput.ts';
 const REASONS_MAX = 3;
 const REASON_LENGTH_MAX = 60;
 
+const UNDISTURBED = 'Not tried: the handling of errors, since no fault made a call of a client fail.';
+
 const shardSentence = (shard: SweepShard | undefined, planned: number, elsewhere: number): string =>
   shard === undefined
     ? ''
@@ -50,6 +52,8 @@ export class Sweeps {
   private readonly remarks: Set<string> = new Set();
   /** The first reasons with which the function rejected. They may show a bug that the assertions overlook. */
   private readonly reasons: Set<string> = new Set();
+  /** Whether the clients have hidden every fault from the function. */
+  private isUndisturbed = true;
   private plans: readonly SweepPlan[] = [];
   private dryRuns: DryRuns | null = null;
   private readonly showProgress = progressPrinter(() => performance.now());
@@ -108,6 +112,7 @@ export class Sweeps {
       }
       const { acceptance, unrecovered } = this.judge(target, result);
       tried.push(target.fault);
+      this.isUndisturbed &&= result.sweep.isUndisturbed;
       if (acceptance === 'accepted') excused.add(target.fault);
       if (result.failure === null || acceptance === 'accepted') {
         this.remarks.add(afterBody.remark);
@@ -169,6 +174,7 @@ export class Sweeps {
         `${clauses.join('; ')}.`,
         shardSentence(this.shard, planned, elsewhere),
         ...this.leftOutLines(),
+        this.isUndisturbed && this.only === undefined && !this.isPartial ? UNDISTURBED : '',
         remark,
         ...this.remarks,
         ...(this.dryRuns?.remarks ?? []),
