@@ -43,7 +43,7 @@ export const RECOMMENDED: readonly Advice[] = [
     settings:
       'failoverDetector: true, disconnectTimeout: 100, autoResendUnfulfilledCommands: false, commandTimeout: 10_000',
     because:
-      'Use this for writes that must not be duplicated. Commands that got no reply fail instead of being retried, and the application decides what to do. The timeout is longer than a failover, so commands that are still queued do not fail.',
+      'Use this for writes that must not be duplicated. Commands that got no reply fail instead of being retried, and the application decides what to do. The timeout is longer than a failover, so commands that are still queued do not fail. ioredis 5 needs it, or calls whose reply was lost never settle.',
     better: [cite('resets', 'twice'), cite('power', 'outageMs')],
     worse: [cite('resets', 'failed'), cite('power', 'failed')],
   },
@@ -83,15 +83,7 @@ export const LEAVE: readonly Advice[] = [
     because:
       'ioredis drops connections to a server that is only paused and resends every pending command, so the server executes them twice.',
     better: [cite('power', 'outageMs')],
-    worse: [cite('hiccups', 'twice'), cite('resets', 'twice')],
-  },
-  {
-    library: 'ioredis',
-    way: 'sentinels',
-    settings: 'autoResendUnfulfilledCommands: false',
-    because: 'Without a `commandTimeout`, calls whose reply was lost never settle.',
-    better: [cite('resets', 'twice')],
-    worse: [cite('resets', 'neverSettled'), cite('power', 'neverSettled')],
+    worse: [cite('hiccups', 'twice')],
   },
   {
     library: 'node-redis',
