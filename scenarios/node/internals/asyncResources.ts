@@ -20,15 +20,13 @@ export const WEB_CRYPTO_FILE = 'node:internal/crypto/webcrypto';
 export const LOADER_FILE: RegExp = /^node:internal\/(?:modules\/|process\/esm_loader)/;
 /** Matches the name and file of the function that creates the promise of `import()`. */
 export const IMPORT_FRAME: RegExp = /^importModuleDynamicallyCallback node:/;
-/** Matches the files of Node's HTTP clients. */
-export const HTTP_CLIENT_FILE: RegExp = /^node:(?:_http_(?:agent|client)|internal\/deps\/undici)/;
+/** Matches the files of Node's HTTP clients, which have moved within version 26. */
+export const HTTP_CLIENT_FILE: RegExp = /^node:(?:(?:_http_|internal\/http\/)(?:agent|client)|internal\/deps\/undici)/;
 /** Matches the frames through which Node's HTTP clients open a connection. */
-export const HTTP_CLIENT_FRAME: RegExp = /^new ClientRequest \(node:|node:(?:_http_agent|internal\/deps\/undici)/;
+export const HTTP_CLIENT_FRAME: RegExp =
+  /^new ClientRequest \(node:|node:(?:(?:_http_|internal\/http\/)agent|internal\/deps\/undici)/;
 /** Matches the file of the function that calls the promise hooks, if there are several. */
 export const HOOK_DISPATCHER_FILE: RegExp = /promise_hooks$/;
 
 /** Whether a job of `crypto` was started with a callback, rather than run synchronously. */
 export const hasCallback = (job: object): boolean => 'ondone' in job;
-
-/** Whether a resource is a test of `node:test`, which calls the test's function in its scope, with its context as `this`. */
-export const isTestResource = (resource: object): boolean => resource.constructor?.name === 'Test';

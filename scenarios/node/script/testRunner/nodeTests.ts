@@ -1,20 +1,11 @@
 /** The tests of `node:test`. */
-import { AsyncResource } from 'node:async_hooks';
 import type { TestContext } from 'node:test';
-import { isTestResource } from '../../internals/asyncResources.ts';
-import { type AnyFunction, replace } from '../intercept/replace.ts';
-import { type RunnerTests, testContext } from './testContext.ts';
+import { realProcess } from '../../internals/process.ts';
+import type { RunnerTests } from './testContext.ts';
 
 export const NODE_TESTS: RunnerTests<TestContext> = {
-  track: () =>
-    replace(AsyncResource.prototype, 'runInAsyncScope', {
-      apply: (real, resource: object, args: [AnyFunction, TestContext, ...unknown[]]) => {
-        if (!isTestResource(resource)) return Reflect.apply(real, resource, args);
-        const [call, context, ...rest] = args;
-        return real.call(resource, () => testContext.run(context, () => call.apply(context, rest)));
-      },
-    }),
-  current: () => testContext.getStore() as TestContext | undefined,
+  // In a hook, this is the test or suite that the hook belongs to.
+  current: () => realProcess.getBuiltinModule('node:test').getTestContext() as TestContext | undefined,
   describe: (test) => ({ file: Reflect.get(test, 'filePath'), titles: test.fullName.split(' > ') }),
   attempt: () => 0,
   hold: (test, error) => {

@@ -27,7 +27,7 @@ export const currentRunner = (): TestRunner => (isVitest() ? VITEST : isJest() ?
 
 export const watchRunner = (): void => {
   const runner = currentRunner();
-  runner.tests.track();
+  runner.tests.track?.();
   runner.watchMocks?.();
 };
 

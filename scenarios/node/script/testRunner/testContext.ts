@@ -12,7 +12,7 @@ export interface CallingTest {
 /** What Faultline can find out about the tests of one runner. */
 export interface RunnerTests<Test extends object = object> {
   /** Begins to note the context of each test. It may be called repeatedly. */
-  track(): void;
+  track?(): void;
   /** Returns the test that the running code belongs to, unless that is unknown. */
   current(): Test | undefined;
   /** Returns the test's file, the titles of its suites and its own, and its project. */

@@ -208,6 +208,10 @@ const INTERNALS: Record<string, Record<string, () => unknown>> = {
       });
       expect(stack?.split(/\n +at /).some((frame) => resources.HTTP_CLIENT_FRAME.test(frame))).toBe(true);
     },
+    'has its HTTP client in the files that are searched for': () => {
+      const files = filesOfFunctions([http.ClientRequest, http.Agent]);
+      expect(files.filter((file) => resources.HTTP_CLIENT_FILE.test(file))).toHaveLength(2);
+    },
     'has the files and functions that stacks are searched for': () => {
       const files = Object.keys(own.nodeBinding('natives') ?? {}).map((name) => `node:${name}`);
       expect(files).toContain(resources.WEB_CRYPTO_FILE);
