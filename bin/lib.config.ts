@@ -102,14 +102,14 @@ const optimised = (): Plugin => ({
  */
 const emojiOnDemand = (): Plugin => ({
   name: 'emoji-on-demand',
-  transform: (code, id) =>
-    id.endsWith('/string-width/index.js')
-      ? code.replace(
-          String.raw`/^\p{RGI_Emoji}$/v`,
-          () =>
-            String.raw`{ test(text) { return (this.pattern ??= new RegExp('^\\p{RGI_Emoji}$', 'v')).test(text); } }`,
-        )
-      : null,
+  transform(code, id) {
+    if (id !== `${ROOT}node_modules/string-width/index.js`.replaceAll('\\', '/')) return null;
+    const [declaration, source] =
+      /const emojiPrefixRegex = \/(.*)\/v;/.exec(code) ?? this.error('has no emoji pattern');
+    return code
+      .replace(declaration, 'let emojiPrefixRegex;')
+      .replaceAll('emojiPrefixRegex.', () => `(emojiPrefixRegex ??= new RegExp(${JSON.stringify(source)}, 'v')).`);
+  },
 });
 
 const config: UserConfig = {
@@ -133,6 +133,8 @@ const config: UserConfig = {
       },
       // An entry point exposes only its module's exports, not internals that other chunks need.
       preserveEntrySignatures: 'strict',
+      // BullMQ's backend for PostgreSQL is not used.
+      treeshake: { moduleSideEffects: [{ test: /bullmq[\\/]dist[\\/]\w+[\\/]postgres/, sideEffects: false }] },
       // Keep names, so that the functions in a stack trace can be found in the sources.
       output: {
         format: 'cjs',

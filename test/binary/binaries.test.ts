@@ -268,7 +268,7 @@ const safety = (): void => {
       () => processesOf(cache),
       (left) => left.length === 0,
     );
-    expect(readdirSync(temporary)).toEqual([]);
+    expect(readdirSync(temporary).filter((name) => name !== 'node-compile-cache')).toEqual([]);
   });
 };
 

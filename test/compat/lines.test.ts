@@ -41,9 +41,16 @@ describe.each(GENERATIONS)('command lines of %s', (generation) => {
       expect(said.errors.replace(NOTICES, '')).toEqual(status === 2 ? expect.stringMatching(/^faultline: .+\n$/) : '');
       expect(said.status).toBe(status);
       const document: unknown = shape === null ? null : JSON.parse(said.out);
-      if (shape !== null) expect(breakingChanges(shapeOf(document), shape)).toEqual([]);
+      // A real server's run depends on the machine's libraries and processor, and so does what its steps hit.
+      const isReal = line.includes('--binary');
+      const changes = shape === null ? [] : breakingChanges(shapeOf(document), shape);
+      expect(changes.filter((change) => !isReal || !change.startsWith('strikes[].'))).toEqual([]);
       expect(recordedRunsIn(document)).toEqual(
-        judged.map((one) => ({ ...one, checks: expect.arrayContaining([...one.checks]) as unknown })),
+        judged.map((one) => ({
+          ...one,
+          ...(isReal && { struck: expect.objectContaining({ length: one.struck.length }) as unknown }),
+          checks: expect.arrayContaining([...one.checks]) as unknown,
+        })),
       );
       if (line.startsWith('replay failures/') && shape !== null)
         expect(document).toMatchObject({ replayed: { failsAsSaved: true } });

@@ -32,7 +32,18 @@ declare module 'vitest' {
 /**
  * The other packages of the test project: its test runner, compiler, client libraries and the optional peer dependency.
  */
-const OWN_PACKAGES = ['vitest', 'typescript', 'fast-check', '@types/node', 'ioredis', 'iovalkey', 'redis', 'bullmq'];
+const OWN_PACKAGES = [
+  'vitest',
+  'typescript',
+  'fast-check',
+  '@types/node',
+  'ioredis',
+  'iovalkey',
+  'redis',
+  'bullmq',
+  'pg',
+  '@types/pg',
+];
 
 const ROOT = packageRoot();
 const directory = realpathSync(mkdtempSync(join(tmpdir(), 'faultline-installed-')));

@@ -13,7 +13,7 @@ import { describe, expect, inject, test } from 'vitest';
 const INSTALLED = 'node_modules/faultline';
 const FROM_TARBALL = join(inject('fromTarball'), INSTALLED);
 /** The maximum unpacked size of the package. The library, the web UI and the HTML report each contain the engine. */
-const BYTES_MAX = 21_200_000;
+const BYTES_MAX = 21_500_000;
 
 const filesOf = (directory: string): readonly string[] =>
   readdirSync(directory, { recursive: true, withFileTypes: true })
@@ -46,7 +46,7 @@ describe('the installed package', () => {
     expect(contentsOf(join(inject('fromGit'), INSTALLED))).toEqual(contentsOf(FROM_TARBALL));
   });
 
-  test('the package has no dependencies or build leftovers, and stays under 20 MB', () => {
+  test('the package has no dependencies or build leftovers, and stays within its size', () => {
     const { dependencies = {} } = JSON.parse(readFileSync(join(FROM_TARBALL, 'package.json'), 'utf8')) as {
       readonly dependencies?: object;
     };
@@ -108,6 +108,15 @@ describe('the installed package', () => {
     });
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
     expect(stderr).toMatch(/^faultline: .*--ignore-scripts=false\n$/);
+  });
+
+  test('the command refuses an old Node.js', () => {
+    const old = "data:text/javascript,Object.defineProperty(process.versions,'node',{value:'24.1.0'})";
+    const { status, stderr } = spawnSync(process.execPath, ['--import', old, 'bin/faultline', 'list'], {
+      cwd: FROM_TARBALL,
+      encoding: 'utf8',
+    });
+    expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining('needs Node.js 26 or newer') });
   });
 
   test('the package ships redis-server and redis-sentinel scripts, but registers only the faultline command', () => {

@@ -108,8 +108,9 @@ test.each(['mts', 'cts'])(
   (extension) => {
     const pages = ['README.md', ...guides(), 'docs/reference/library.md', 'docs/reference/app-runtime.md'];
     const blocks = pages.flatMap(blocksOf).filter(({ language }) => language === 'ts');
-    // One example imports this other one.
-    writeFileSync(join(PROJECT, 'store.ts'), blocks.find(({ mark }) => mark === 'example: store.ts')?.text ?? '');
+    // Other examples import these.
+    for (const name of ['store.ts', 'orders.ts'])
+      writeFileSync(join(PROJECT, name), blocks.find(({ mark }) => mark === `example: ${name}`)?.text ?? '');
     const texts = [
       ...blocks.map(({ text }) => text),
       ...readdirSync(EXAMPLES).map((name) => readFileSync(join(EXAMPLES, name), 'utf8')),

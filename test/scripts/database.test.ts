@@ -5,7 +5,6 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
-// @ts-expect-error The package has no types.
 import pg from 'pg';
 import { serialize } from 'pg-protocol';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
@@ -242,7 +241,7 @@ describe('one session', () => {
     ],
     [INSERT, 'SELECT 1', 'currval() and lastval() lose their values'],
     ['SELECT 1', 'SET transaction_timeout = 10; SELECT pg_sleep(1)', "PGlite's only session has ended"],
-  ])('%s and then %s of another connection fail the test', async ([own, other, problem]) => {
+  ] as const)('%s and then %s of another connection fail the test', async ([own, other, problem]) => {
     const message = await messageOf(async (db) => {
       const [first, second] = [await clientOf(db.url), await clientOf(db.url)];
       await first.query(own);

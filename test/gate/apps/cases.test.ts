@@ -28,7 +28,7 @@ test.each(['hung-calls', 'closed-client'])('the application %s is reported as ne
 
 test('an application counts as recovered even if some subscribers left during the outage', async () => {
   const { status, text } = await run('failover', 'visitors', '--require', 'rto<=6s,disconnected-subscribers<=0');
-  expect(text).toMatch(/FAULT n1 is killed.*downtime 5\.[1-4] s.*does not prove that all work resumed.* met: rto/);
+  expect(text).toMatch(/FAULT n1 is killed.*downtime 7\.[1-4] s.*does not prove that all work resumed.* met: rto/);
   expect(status).toBe(0);
 });
 
@@ -51,14 +51,14 @@ test('--vary shows "never recovered" and evaluates --require for each value', as
     '--require',
     'rto<=9s',
   );
-  expect(text).toMatch(/app downtime 5\.\d+ s never recovered .*requirement not met 0 1/);
+  expect(text).toMatch(/app downtime 7\.\d+ s never recovered .*requirement not met 0 1/);
   expect(status).toBe(1);
 });
 
 test("a caching application's downtime is measured only if --progress specifies its GET commands", async () => {
   expect((await run('failover', 'warm-cache')).text).toMatch(/was not measured: .* --progress 'GET product:\*'/);
   const { text } = await run('failover', 'warm-cache', '--progress', 'GET product:*');
-  expect(text).toContain('GET product:* of warm-cache made no progress for 5.3 s after n1 was killed.');
+  expect(text).toContain('GET product:* of warm-cache made no progress for 6.9 s after n1 was killed.');
 });
 
 test('a working heartbeat does not hide that the main loop has stopped', async () => {

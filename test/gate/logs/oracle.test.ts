@@ -96,8 +96,11 @@ const oracle = (): void => {
     test('log analysis finds most outages and total data losses, and few of its inferences are unsound', () => {
       const { verdicts, outages, losses } = tally;
       const totals = { outages: counted(outages), losses: counted(losses), verdicts };
+      // The number of lines that real servers log depends on the machine's libraries and processor.
+      const { 'shown true': shown, ...others } = verdicts;
+      expect(shown).toBeGreaterThan(HAS_FIXED_CASES ? 150 : 100);
       if (HAS_FIXED_CASES)
-        return expect(totals).toMatchInlineSnapshot(`
+        return expect({ ...totals, verdicts: others }).toMatchInlineSnapshot(`
           {
             "losses": "1 reported, 0 listed, 0 missed",
             "outages": "2 reported, 0 listed, 1 missed",
@@ -105,13 +108,11 @@ const oracle = (): void => {
               "advice true": 5,
               "inferred conditional": 1,
               "inferred true": 22,
-              "shown true": 163,
               "unknown true": 5,
             },
           }
         `);
       process.stdout.write(`${JSON.stringify(totals)}\n`);
-      expect(verdicts['shown true']).toBeGreaterThan(100);
       for (const mentions of [outages, losses]) {
         expectAtLeast(
           0.95,
