@@ -5,10 +5,10 @@ runs:
   steps:
     - run: |
         git config --global --add safe.directory "$GITHUB_WORKSPACE"
-        apt-get update -q
-        apt-get install -y -q python3-venv maven default-jdk-headless
-        npm install --global npm@11
       shell: bash
+    - uses: actions/setup-python@v6
+      with:
+        python-version: '3.15'
     - uses: actions/setup-go@v6
       with:
         go-version-file: scenarios/examples/go/go.mod
@@ -16,3 +16,10 @@ runs:
     - uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
+    - run: |
+        micromamba create -y -q -p /opt/toolchain -c conda-forge --override-channels gcc=16 openjdk=25 maven
+        for name in gcc cc; do
+          printf '#!/bin/sh\nexec /opt/toolchain/bin/gcc --sysroot=/ "$@"\n' | install /dev/stdin "/usr/local/bin/$name"
+        done
+        ln -s /opt/toolchain/bin/{java,mvn} /usr/local/bin
+      shell: bash
