@@ -46,6 +46,7 @@ export const TOPICS: Readonly<Record<string, readonly string[]>> = {
   transactions: [
     ...['BEGIN', 'BEGIN', 'BEGIN ISOLATION LEVEL SERIALIZABLE', 'COMMIT', 'COMMIT', 'COMMIT', 'ROLLBACK'],
     ...['SAVEPOINT s', 'ROLLBACK TO s', 'BEGIN; INSERT INTO cache VALUES (#)', 'COMMIT; BEGIN'],
+    ...['BEGIN; SAVEPOINT s', 'ROLLBACK TO s', 'ROLLBACK'],
   ],
   settings: [
     ...[SETTINGS, SETTINGS, SETTINGS, 'SET search_path = other', "SET TIME ZONE 'Europe/Rome'", 'SET work_mem = 10#'],
@@ -62,6 +63,7 @@ export const TOPICS: Readonly<Record<string, readonly string[]>> = {
   prepared: [
     ...['PREPARE p# AS SELECT #', 'PREPARE p# (int) AS SELECT $1; INSERT INTO cache VALUES (#)', 'EXECUTE p#'],
     ...['DEALLOCATE p#', 'DEALLOCATE s#', 'DEALLOCATE ALL', 'SELECT name FROM pg_prepared_statements ORDER BY 1'],
+    ...['PREPARE p# AS SELECT #', 'EXECUTE p#', 'EXECUTE p#'],
   ],
   temporary: [
     ...['CREATE TEMP TABLE t# (id serial PRIMARY KEY, n int)', 'INSERT INTO t# (n) VALUES (#)', 'TABLE t#', 'TABLE t#'],

@@ -26,7 +26,10 @@ const converse = async (sim, seed, result) => {
   const clients = await Promise.all(startups.map((startup) => openClient(db.url, startup)));
   const take = async (step) => {
     result.waiting[step.client] = step;
+    const beganMs = Date.now();
     const answers = await perform(clients[step.client], step);
+    // The reply to a step that has waited can overtake that of the step before it.
+    if (Date.now() - beganMs > STEP_MS / 2) await sim.sleep(STEP_MS / 10);
     result.done.push({ step, answers });
     result.statuses[step.client] = step.do === 'break' ? 'I' : clients[step.client].status;
     if (step.do === 'break') clients[step.client] = await openClient(db.url, step.startup);

@@ -48,6 +48,8 @@ export class WireClient {
   /** Resolves to the messages up to one whose name matches `until`. */
   send(messages: readonly Buffer[], until: RegExp = /readyForQuery/): Promise<string[]> {
     this.socket.write(Buffer.concat(messages));
+    // A server may refuse a COPY as soon as it has asked for the data.
+    if (this.received.some((line) => until.test(line))) return Promise.resolve(this.received.splice(0));
     return new Promise((resolve) => (this.waiting = { until, resolve }));
   }
 
