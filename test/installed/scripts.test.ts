@@ -112,7 +112,8 @@ test.each(['mts', 'cts'])(
     for (const name of ['store.ts', 'orders.ts'])
       writeFileSync(join(PROJECT, name), blocks.find(({ mark }) => mark === `example: ${name}`)?.text ?? '');
     const texts = [
-      ...blocks.map(({ text }) => text),
+      // CommonJS has no top-level `await`.
+      ...blocks.map(({ text }) => text).filter((text) => extension === 'mts' || !/^const \w+ = await /m.test(text)),
       ...readdirSync(EXAMPLES).map((name) => readFileSync(join(EXAMPLES, name), 'utf8')),
       MISTAKES,
     ];

@@ -25,7 +25,9 @@ const MAIN = fileURLToPath(new URL('../support/postgres/main.mjs', import.meta.u
 const SET_UPS = fileURLToPath(new URL('../support/postgres/setUps.mjs', import.meta.url));
 const STRIP_TYPES = new URL('../support/stripTypes.js', import.meta.url).href;
 const LENGTH = 80;
-const SEEDS = Array.from({ length: fewerInCi(1000, 64) }, (_, index) => SEED + index);
+/** A notification after `UNLISTEN *`, and a name that an invalid statement has taken. */
+const FOUND = [20_270_300, 20_270_694];
+const SEEDS = [...new Set([...Array.from({ length: fewerInCi(1000, 64) }, (_, index) => SEED + index), ...FOUND])];
 
 interface Result {
   readonly seed: number;

@@ -2,6 +2,7 @@
  * The statements that one connection has prepared with the extended protocol. The session forgets them whenever another
  * connection takes it, and each is parsed again when it is next needed.
  */
+import { serialize } from 'pg-protocol';
 import type { ClientMessage } from './clientConnection.ts';
 import { ANSWER, type Answer, REQUEST, fieldsOf } from './wire.ts';
 
@@ -27,12 +28,17 @@ export class PreparedStatements {
   provide(request: ClientMessage, send: (message: Buffer) => readonly Answer[]): readonly Answer[] | null {
     const { messages, present } = this;
     const [named, text] = [nameIn(request), request.sql?.text ?? ''];
-    // A name that is taken makes `Parse` fail.
     const name = request.type === REQUEST.close || (request.type === REQUEST.parse && named === UNNAMED) ? null : named;
     const isMentioned = (other: string): boolean =>
       other !== UNNAMED && (text.includes(other) || /pg_prepared_statements/i.test(text));
     for (const needed of [...(REFERENCE.test(text) ? [...messages.keys()].filter(isMentioned) : []), name]) {
       if (needed === null || present.has(needed) || !messages.has(needed)) continue;
+      send(serialize.close({ type: 'S', name: needed }));
+      // `Parse` fails if its name is taken, even by a statement that is no longer valid.
+      if (request.type === REQUEST.parse && needed === name) {
+        send(serialize.parse({ name, text: '' }));
+        continue;
+      }
       const answers = send(messages.get(needed) as Buffer);
       if (answers.some(({ type }) => type === ANSWER.error)) return answers;
       if (answers.some(({ type }) => type === ANSWER.parsed)) present.add(needed);

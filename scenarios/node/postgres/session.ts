@@ -56,6 +56,7 @@ export class SessionUser {
   }
 }
 
+const listenTo = (channel: string): string => `LISTEN ${quoteName(channel)}`;
 const textArray = (texts: Iterable<string>): string => `ARRAY[${[...texts].map(quoteString).join()}]::text[]`;
 
 export class Session {
@@ -70,6 +71,8 @@ export class Session {
   private hasProgress = false;
   private hasFailed = false;
   private isStale = false;
+  /** Whether the owner may have stopped listening on the channels of others. */
+  private isDeaf = false;
   private lastOwner: SessionUser | null = null;
   private foreignChannels: ReadonlySet<string> = new Set();
   private readonly backend: Backend;
@@ -151,6 +154,7 @@ export class Session {
     if (type !== REQUEST.execute && SETS.test(text)) this.noteCustomNames(text, type === REQUEST.bind ? bytes : null);
     if (tags.includes('DEALLOCATE ALL') || tags.includes('DISCARD ALL')) prepared.forgetNamed();
     channels.note(text, tags);
+    this.isDeaf ||= tags.includes('UNLISTEN');
     this.isStale ||= tags.some((tag) => RESETTING_TAG.test(tag) || (tag === 'SET' && /\bdefault\b/i.test(text)));
     this.hasProgress ||= tags.length > 0 || answers.some((answer) => answer.type === ANSWER.suspended);
     this.hasFailed ||= answers.some((answer) => answer.type === ANSWER.error);
@@ -161,7 +165,17 @@ export class Session {
     if (ready === undefined) return void (this.isInRoundTrip ||= !isIgnored);
     [this.isInRoundTrip, this.isInTransaction] = [false, ready.bytes.toString('latin1', HEADER_BYTES) !== 'I'];
     if (!this.isInTransaction) channels.settle(!this.hasFailed);
+    else if (this.isDeaf && !this.hasFailed && ready.bytes.toString('latin1', HEADER_BYTES) === 'T')
+      this.listenForOthers();
     [this.hasProgress, this.hasFailed] = [this.isInTransaction, false];
+  }
+
+  /** The transaction may still notify them. */
+  private listenForOthers(): void {
+    this.isDeaf = false;
+    if (this.foreignChannels.size === 0) return;
+    this.backend.execute([...this.foreignChannels].map(listenTo).join(';'));
+    this.owner?.prepared.loseUnnamed();
   }
 
   private noteCustomNames(text: string, bind: Buffer | null): void {
@@ -225,7 +239,7 @@ export class Session {
       ...(this.lastOwner === user ? [] : ['DISCARD SEQUENCES']),
       ...(held?.hasLocks ? [`SELECT faultline_resume_locks(${id})`] : []),
       ...(held?.hasObjects ? [`SELECT faultline_resume_objects(${id})`] : []),
-      ...[...this.foreignChannels, ...channelsOf(user)].map((name) => `LISTEN ${quoteName(name)}`),
+      ...[...this.foreignChannels, ...channelsOf(user)].map(listenTo),
       `SELECT faultline_log_in(${quoteString(startup.user)}, ${textArray(settings)})`,
     ];
     this.backend.execute(statements.join(';'));
@@ -235,7 +249,7 @@ export class Session {
       if (statement !== undefined) this.backend.send(serialize.query(statement));
     }
     if (this.lastOwner !== null && this.lastOwner !== user) this.lastOwner.wasInterrupted = true;
-    [this.owner, this.lastOwner, this.isStale] = [user, user, false];
+    [this.owner, this.lastOwner, this.isStale, this.isDeaf] = [user, user, false, false];
   }
 }
 
