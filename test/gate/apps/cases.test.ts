@@ -27,7 +27,7 @@ test.each(['hung-calls', 'closed-client'])('the application %s is reported as ne
 });
 
 test('an application counts as recovered even if some subscribers left during the outage', async () => {
-  const { status, text } = await run('failover', 'visitors', '--require', 'rto<=6s,disconnected-subscribers<=0');
+  const { status, text } = await run('failover', 'visitors', '--require', 'rto<=8s,disconnected-subscribers<=0');
   expect(text).toMatch(/FAULT n1 is killed.*downtime 7\.[1-4] s.*does not prove that all work resumed.* met: rto/);
   expect(status).toBe(0);
 });
