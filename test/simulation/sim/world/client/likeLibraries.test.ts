@@ -13,6 +13,8 @@ import { runScenario } from '../../../../../sim/index.ts';
 
 const RECORD = readRecord(readFileSync(new URL('../../../../measurements/clients.jsonl', import.meta.url), 'utf8'));
 const FAILURES = ['killed', 'power', 'paused', 'isolated', 'failover'] as const;
+/** The imitation does not back off between attempts to reconnect, as ioredis 6 does by default. */
+const SETTINGS = { ioredis: 'retryStrategy: () => 100', 'node-redis': '' };
 /** How long the client writes. This and the next two constants match `scenarios/clients/measured.mjs`. */
 const WRITE_MS = 48_000;
 const PAUSE_MS = 500;
@@ -72,7 +74,7 @@ describe.each(CLIENT_LIBRARIES)('a built-in client that imitates %s', (like) => 
       } =
         RECORD.find(
           (cell) =>
-            cell.world === 'virtual' && cell.library === like && cell.settings === '' && cell.failure === failure,
+            cell.world === 'virtual' && cell.library === like && cell.settings === SETTINGS[like] && cell.failure === failure,
         ) ?? expect.fail('not measured');
       const { outageMs, lostPercent } = figuresOf(like, failure);
       // Compare with the library's run of the same seed, because the seed decides how long the failover takes.
