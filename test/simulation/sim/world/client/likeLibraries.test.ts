@@ -74,7 +74,10 @@ describe.each(CLIENT_LIBRARIES)('a built-in client that imitates %s', (like) => 
       } =
         RECORD.find(
           (cell) =>
-            cell.world === 'virtual' && cell.library === like && cell.settings === SETTINGS[like] && cell.failure === failure,
+            cell.world === 'virtual' &&
+            cell.library === like &&
+            cell.settings === SETTINGS[like] &&
+            cell.failure === failure,
         ) ?? expect.fail('not measured');
       const { outageMs, lostPercent } = figuresOf(like, failure);
       // Compare with the library's run of the same seed, because the seed decides how long the failover takes.
