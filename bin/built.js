@@ -7,7 +7,7 @@ import { existsSync } from 'node:fs';
 import module from 'node:module';
 import { fileURLToPath } from 'node:url';
 
-const NODE_MIN = 26;
+const NODE_MIN = '26.1';
 const IN_CHECKOUT = "is not built: 'npm ci' does that";
 const IN_PROJECT =
   "was installed without being built, as npm was told to run no scripts (ignore-scripts). 'npm uninstall faultline', and install it " +
@@ -15,7 +15,7 @@ const IN_PROJECT =
 
 /** Returns the exports of the named program, or exits if it is not built. @type {(name: string) => any} */
 export const built = (name) => {
-  if (Number.parseInt(process.versions.node, 10) < NODE_MIN) {
+  if (process.versions.node.localeCompare(NODE_MIN, 'en', { numeric: true }) < 0) {
     process.stderr.write(`faultline: needs Node.js ${NODE_MIN} or newer, but this is ${process.version}\n`);
     process.exit(2);
   }

@@ -111,12 +111,12 @@ describe('the installed package', () => {
   });
 
   test('the command refuses an old Node.js', () => {
-    const old = "data:text/javascript,Object.defineProperty(process.versions,'node',{value:'24.1.0'})";
+    const old = "data:text/javascript,Object.defineProperty(process.versions,'node',{value:'26.0.9'})";
     const { status, stderr } = spawnSync(process.execPath, ['--import', old, 'bin/faultline', 'list'], {
       cwd: FROM_TARBALL,
       encoding: 'utf8',
     });
-    expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining('needs Node.js 26 or newer') });
+    expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining('needs Node.js 26.1 or newer') });
   });
 
   test('the package ships redis-server and redis-sentinel scripts, but registers only the faultline command', () => {

@@ -73,7 +73,7 @@ if (hasToolchain(PYTEST)) {
   test('the pytest plugin explains that Node.js is missing from the PATH', async () => {
     const { status, output } = await run('pytest -q -k mistakes', { PATH: PYTHON_BIN });
     expect(status).toBe(1);
-    expect(output).toMatch(/_\nFaultline needs Node.js 26 or newer on the PATH, and found none\n=/);
+    expect(output).toMatch(/_\nFaultline needs Node.js 26.1 or newer on the PATH, and found none\n=/);
   });
 
   test('the pytest plugin reports a misspelt deployment name with a suggestion', async () => {

@@ -17,7 +17,7 @@ NPX = b"npx --no -- faultline"
 def npm(*arguments: str) -> str:
     program = shutil.which("npm")
     if program is None:
-        raise SystemExit("pytest-faultline: building it needs Node.js 26 or newer, with npm, on the PATH")
+        raise SystemExit("pytest-faultline: building it needs Node.js 26.1 or newer, with npm, on the PATH")
     return subprocess.run([program, *arguments], cwd=REPOSITORY, check=True, stdout=subprocess.PIPE, text=True).stdout
 
 

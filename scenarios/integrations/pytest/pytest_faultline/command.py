@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 
 LAUNCHER = Path(__file__).parent / "simulator" / "bin" / "faultline"
-NODE_MIN = 26
+NODE_MIN = (26, 1)
 
 
 class FaultlineError(Exception):
@@ -20,11 +20,11 @@ class FaultlineError(Exception):
 def command() -> tuple[str, ...]:
     """Returns the words that start the simulator. Raises `FaultlineError` without a suitable Node.js."""
     node = shutil.which("node")
-    needed = f"Faultline needs Node.js {NODE_MIN} or newer on the PATH"
+    needed = "Faultline needs Node.js {}.{} or newer on the PATH".format(*NODE_MIN)
     if node is None:
         raise FaultlineError(f"{needed}, and found none")
     version = subprocess.run([node, "--version"], capture_output=True, text=True, check=False).stdout.strip()
-    if not (major := re.match(r"v(\d+)", version)) or int(major[1]) < NODE_MIN:
+    if tuple(int(part) for part in re.findall(r"\d+", version)[:2]) < NODE_MIN:
         raise FaultlineError(f"{needed}, and found {version or node}")
     return node, str(LAUNCHER)
 
