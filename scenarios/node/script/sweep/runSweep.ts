@@ -25,7 +25,7 @@ import { printLine, progressPrinter } from './sweepOutput.ts';
 const REASONS_MAX = 3;
 const REASON_LENGTH_MAX = 60;
 
-const UNDISTURBED = 'Not tried: the handling of errors, since no fault made a call of a client fail.';
+const UNDISTURBED = 'Not tried: the handling of errors, since no call of a client failed while the function ran.';
 
 const shardSentence = (shard: SweepShard | undefined, planned: number, elsewhere: number): string =>
   shard === undefined
