@@ -72,7 +72,7 @@ export class Session {
   private hasFailed = false;
   private isStale = false;
   /** Whether the owner may have stopped listening on the channels of others. */
-  private isDeaf = false;
+  private hasUnlistened = false;
   private lastOwner: SessionUser | null = null;
   private foreignChannels: ReadonlySet<string> = new Set();
   private readonly backend: Backend;
@@ -154,7 +154,7 @@ export class Session {
     if (type !== REQUEST.execute && SETS.test(text)) this.noteCustomNames(text, type === REQUEST.bind ? bytes : null);
     if (tags.includes('DEALLOCATE ALL') || tags.includes('DISCARD ALL')) prepared.forgetNamed();
     channels.note(text, tags);
-    this.isDeaf ||= tags.includes('UNLISTEN');
+    this.hasUnlistened ||= tags.includes('UNLISTEN');
     this.isStale ||= tags.some((tag) => RESETTING_TAG.test(tag) || (tag === 'SET' && /\bdefault\b/i.test(text)));
     this.hasProgress ||= tags.length > 0 || answers.some((answer) => answer.type === ANSWER.suspended);
     this.hasFailed ||= answers.some((answer) => answer.type === ANSWER.error);
@@ -165,14 +165,13 @@ export class Session {
     if (ready === undefined) return void (this.isInRoundTrip ||= !isIgnored);
     [this.isInRoundTrip, this.isInTransaction] = [false, ready.bytes.toString('latin1', HEADER_BYTES) !== 'I'];
     if (!this.isInTransaction) channels.settle(!this.hasFailed);
-    else if (this.isDeaf && !this.hasFailed && ready.bytes.toString('latin1', HEADER_BYTES) === 'T')
-      this.listenForOthers();
+    else if (this.hasUnlistened && ready.bytes.toString('latin1', HEADER_BYTES) === 'T') this.listenForOthers();
     [this.hasProgress, this.hasFailed] = [this.isInTransaction, false];
   }
 
   /** The transaction may still notify them. */
   private listenForOthers(): void {
-    this.isDeaf = false;
+    this.hasUnlistened = false;
     if (this.foreignChannels.size === 0) return;
     this.backend.execute([...this.foreignChannels].map(listenTo).join(';'));
     this.owner?.prepared.loseUnnamed();
@@ -249,7 +248,7 @@ export class Session {
       if (statement !== undefined) this.backend.send(serialize.query(statement));
     }
     if (this.lastOwner !== null && this.lastOwner !== user) this.lastOwner.wasInterrupted = true;
-    [this.owner, this.lastOwner, this.isStale, this.isDeaf] = [user, user, false, false];
+    [this.owner, this.lastOwner, this.isStale, this.hasUnlistened] = [user, user, false, false];
   }
 }
 
