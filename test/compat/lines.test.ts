@@ -44,11 +44,13 @@ describe.each(GENERATIONS)('command lines of %s', (generation) => {
       // A real server's run depends on the machine's libraries and processor, and so does what its steps hit.
       const isReal = line.includes('--binary');
       const changes = shape === null ? [] : breakingChanges(shapeOf(document), shape);
-      expect(changes.filter((change) => !isReal || !change.startsWith('strikes[].'))).toEqual([]);
+      expect(changes.filter((change) => !isReal || !/^strikes\[\]\.\w+ is null\b/.test(change))).toEqual([]);
       expect(recordedRunsIn(document)).toEqual(
         judged.map((one) => ({
           ...one,
-          ...(isReal && { struck: expect.objectContaining({ length: one.struck.length }) as unknown }),
+          ...(isReal && {
+            struck: one.struck.map((step) => expect.stringMatching(`^${step.split(':')[0]}: `) as unknown),
+          }),
           checks: expect.arrayContaining([...one.checks]) as unknown,
         })),
       );

@@ -18,6 +18,8 @@ const run = (cwd: string, program: string, argv: readonly string[], env: object)
     cwd,
     encoding: 'utf8',
     env: { ...process.env, NO_COLOR: '1', ...env },
+    // A test's own timeout cannot interrupt a synchronous call.
+    timeout: 1_200_000,
   });
   if (error !== undefined) throw error;
   return { status, output: stdout + stderr };
