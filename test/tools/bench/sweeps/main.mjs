@@ -38,10 +38,15 @@ const jobs = async (deployment) => {
 
 const service = async () => {
   const machines = ['web-1', 'web-2'];
-  const call = async (url, cookie = '') => {
+  // Every response is read, because 1.0.0 fails a body whose unread response is collected as garbage.
+  const get = async (url, cookie = '') => {
     const response = await fetch(url, { headers: { cookie } });
-    if (!response.ok) throw new Error(`status ${response.status}`);
-    return response.text();
+    return { status: response.status, text: await response.text() };
+  };
+  const call = async (url, cookie) => {
+    const { status, text } = await get(url, cookie);
+    if (status !== 200) throw new Error(`status ${status}`);
+    return text;
   };
   const body = async (sim) => {
     const options = { env: isStrict ? { UNSAFE: '1' } : {}, port: 3000 };
@@ -52,7 +57,7 @@ const service = async () => {
       await call('http://web-2:3000/me', cookie);
       await call('http://web-1:3000/logout', cookie);
     }, OPTIONS);
-    const me = await fetch('http://web-2:3000/me', { headers: { cookie } });
+    const me = await get('http://web-2:3000/me', cookie);
     if (status === 'fulfilled') assert.equal(me.status, 401);
   };
   return [{ deployment: 'sentinel', machines }, body];
