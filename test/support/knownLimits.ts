@@ -9,7 +9,6 @@ const CEILINGS = {
   'runs with an error of explain in an excerpt': 0.04,
   'passes of the default check that fail with --seeds 30': 0.03,
   'deployments in which the default check misses a rare harm': 0.2,
-  'dead loops that pass without --progress': 0.5,
 } as const;
 
 export type KnownLimit = keyof typeof CEILINGS;

@@ -3,9 +3,8 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type GeneratedProgram, WORK_ONLY, isHealthy, kindOf, mayPass, patternOf, programs } from './programs.ts';
 import { run, tryProgram } from './simulated.ts';
-import { holdsRate } from '../../support/knownLimits.ts';
 import { HAS_FIXED_CASES } from '../../support/seed.ts';
-import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';
+import { fewerInCi } from '../../support/tiers.ts';
 import { sample } from '../../support/sample.ts';
 
 test('the reported downtime of generated applications matches their own counts', { timeout: 3_600_000 }, async () => {
@@ -15,11 +14,11 @@ test('the reported downtime of generated applications matches their own counts',
   for (const program of sample(programs, { numRuns: fewerInCi(300, 40), unbiased: true })) {
     const { problems, observed } = await tryProgram(program);
     wrong.push(...problems.map((problem) => `${problem}: ${JSON.stringify(program)}`));
-    if (isHealthy(program, observed.truth)) healthy.push(kindOf(observed.result));
+    if (isHealthy(program, observed.truth)) healthy.push(mayPass(observed.result) ? 'figure' : 'none');
     else broken++;
   }
   const figures = healthy.filter((kind) => kind === 'figure').length;
-  process.stdout.write(`${broken} broken programs; ${figures} of ${healthy.length} healthy ones got a figure\n`);
+  process.stdout.write(`${broken} broken programs; ${figures} of ${healthy.length} healthy ones can meet a bound\n`);
   expect(wrong).toEqual([]);
   if (HAS_FIXED_CASES) expect([broken, figures, healthy.length]).toEqual([24, 16, 16]);
   expect(Math.min(broken, healthy.length)).toBeGreaterThan(5);
@@ -58,25 +57,19 @@ test(
   },
 );
 
-test(
-  'work that dies beside a heartbeat passes only if it is not declared, and succeeded fewer than three times',
-  { timeout: 3_600_000 },
-  async () => {
-    const killed = programs.filter(({ place }) => place.shape !== 'cluster' && place.fault.do === 'kill');
-    const paced = fc.tuple(killed, fc.integer({ min: 1000, max: 8000 }));
-    const passes: boolean[] = [];
-    for (const [one, everyMs] of sample(paced, { numRuns: fewerInCi(200, 10), unbiased: true })) {
-      const work = { ...one.work, everyMs, isPlain: false };
-      const program: GeneratedProgram = { ...one, ...WORK_ONLY, work, reaction: 'ends', heartbeat: 'SET' };
-      const { lines, result } = await run(program, []);
-      if (!lines.some(({ what }) => what === 'ended')) continue;
-      const declared = await run(program, [patternOf(program)]);
-      const isRegular = lines.filter(({ what }) => what === 'ok').length >= 3;
-      expect([mayPass(declared.result), isRegular && mayPass(result)], JSON.stringify(program)).toEqual([false, false]);
-      passes.push(mayPass(result));
-    }
-    const misses = passes.filter(Boolean).length;
-    if (HAS_FIXED_CASES) expect([misses, passes.length]).toEqual([0, 3]);
-    if (IS_NIGHTLY) expect(holdsRate('dead loops that pass without --progress', misses, passes.length)).toBe(true);
-  },
-);
+test('work that dies beside a heartbeat meets no bound, however rarely it ran', { timeout: 3_600_000 }, async () => {
+  const killed = programs.filter(({ place }) => place.shape !== 'cluster' && place.fault.do === 'kill');
+  const paced = fc.tuple(killed, fc.integer({ min: 1000, max: 8000 }));
+  const successes: number[] = [];
+  for (const [one, everyMs] of sample(paced, { numRuns: fewerInCi(200, 24), unbiased: true })) {
+    const work = { ...one.work, everyMs, isPlain: false };
+    const program: GeneratedProgram = { ...one, ...WORK_ONLY, work, reaction: 'ends', heartbeat: 'SET' };
+    const { lines, result } = await run(program, []);
+    if (!lines.some(({ what }) => what === 'ended')) continue;
+    const declared = await run(program, [patternOf(program)]);
+    expect([mayPass(declared.result), mayPass(result)], JSON.stringify(program)).toEqual([false, false]);
+    successes.push(lines.filter(({ what }) => what === 'ok').length);
+  }
+  process.stdout.write(`${successes.length} loops died, and none met a bound\n`);
+  expect(Math.min(...successes)).toBeLessThan(3);
+});

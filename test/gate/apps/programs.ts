@@ -1,6 +1,7 @@
 /** Generates applications and faults, and checks a run's report against the application's own output. */
 import assert from 'node:assert';
 import * as fc from 'fast-check';
+import { rtoBreach } from '../../../scenarios/check/requirements.ts';
 import type { AppReport, Downtime, Measurement, RunReport } from '../../../sim/index.ts';
 
 export const FILE = 'test/support/apps/generated.cjs';
@@ -166,7 +167,7 @@ export const isHealthy = ({ place, heartbeat, subscriber, worker }: GeneratedPro
   (place.fault.do === 'kill' || place.fault.do === 'pause' || !(heartbeat || subscriber || worker));
 
 /** Whether a result meets some limit on downtime. One that recovers only after the faults have ended has no `totalMs`. */
-export const mayPass = ({ downtime }: Result): boolean => downtime.measured && 'totalMs' in downtime.value;
+export const mayPass = ({ downtime }: Result): boolean => rtoBreach(Infinity, downtime) === null;
 
 /** Returns what is wrong with a result obtained without `--progress`, or null. */
 export const observedProblem = (program: GeneratedProgram, truth: ProgramTruth, result: Result): string | null => {
