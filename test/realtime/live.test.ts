@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
-import { type AddressInfo, connect, createServer } from 'node:net';
+import { type AddressInfo, type Socket, connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -62,6 +62,38 @@ const knock = async (port: number, withinMs = 10_000): Promise<string> => {
 };
 
 describe('a live deployment', () => {
+  // The deployment shares this thread, so it finds all three events waiting, as it does on a busy machine.
+  test.for(['waiter', 'pusher'])('a closed client takes no element, if the %s was served last', async (last) => {
+    const port = portOf(await started('standalone'), 'n1');
+    const call = async (socket: Socket, line: string) => {
+      socket.setNoDelay().write(line);
+      return String((await once(socket, 'data'))[0]);
+    };
+    const pusher = connect(port, '127.0.0.1');
+    const taken = [];
+    for (let round = 0; round < 10; round++) {
+      const waiter = connect(port, '127.0.0.1');
+      for (const socket of last === 'waiter' ? [pusher, waiter] : [waiter, pusher]) await call(socket, 'DEL a b\r\n');
+      waiter.write('BRPOPLPUSH a b 0\r\n');
+      waiter.destroy();
+      await call(pusher, 'LPUSH a job\r\n');
+      taken.push(await call(pusher, 'LLEN b\r\n'));
+    }
+    pusher.destroy();
+    expect(taken).toEqual(Array(10).fill(':0\r\n'));
+  });
+
+  test('clients that send a command and end their side at the same moment each get the reply', async () => {
+    const port = portOf(await started('standalone'), 'n1');
+    const sockets = [0, 1, 2].map(() => connect(port, '127.0.0.1'));
+    for (const socket of sockets) {
+      socket.write('PING\r\n');
+      await once(socket, 'data');
+    }
+    const replies = sockets.map(async (socket, index) => (await socket.end(`ECHO ${index}\r\n`).toArray()).join(''));
+    expect(await Promise.all(replies)).toEqual([0, 1, 2].map((index) => `$1\r\n${index}\r\n`));
+  });
+
   test('a killed server refuses connections, and a powered-off, partitioned or paused server is silent', async () => {
     const live = await started('replication');
     const seen = [];

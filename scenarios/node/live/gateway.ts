@@ -8,6 +8,7 @@ import type { AppConnectionTraffic } from '../../../sim/analysis/app/appConnecti
 import { parseServerName } from '../../../sim/world/client/redisClient.ts';
 import type { InteractiveRun } from '../../../sim/index.ts';
 import { type Endpoint, endpointAt, simulatedAddressOf } from './endpoints.ts';
+import { InputOrder } from './inputOrder.ts';
 import { LOOPBACK, RealPort } from './realPort.ts';
 import { Relay } from './relay.ts';
 import type { ServerTls } from './serverTls.ts';
@@ -33,6 +34,7 @@ export class Gateway {
   private readonly tls: ServerTls | null;
   private readonly silence: PortSilencer = new PortSilencer();
   private readonly relays: Set<Relay> = new Set();
+  private readonly order: InputOrder = new InputOrder();
   private readonly clients: WeakMap<Relay, string> = new WeakMap();
   private isOpen = false;
 
@@ -121,6 +123,7 @@ export class Gateway {
     const relay = new Relay(
       {
         relays,
+        order: this.order,
         act: (change) => host.act(change),
         connect: (handlers, opened) => run.connect(client, simulatedAddressOf(run.world, endpoint), handlers, opened),
         secure: (plain, ready) => (endpoint.isTls && tls !== null ? tls.secure(plain, ready) : ready(plain)),

@@ -7,6 +7,7 @@
 import type { Socket } from 'node:net';
 import { type Connection, type ConnectionHandlers, type NetError, bytes } from '../../../engine/index.ts';
 import { BYTES_PER_MIB } from '../../../engine/core/units.ts';
+import type { InputOrder } from './inputOrder.ts';
 import type { Translator } from './translator.ts';
 
 /**
@@ -20,6 +21,7 @@ const PER_CONNECTION_BYTES = 64 * 1024;
 export interface RelayHost {
   /** All open relays. */
   readonly relays: Set<Relay>;
+  readonly order: InputOrder;
   /** Applies a change to the run at the current time. Must not be called from the run's callbacks. */
   act(change: () => void): void;
   connect(handlers: ConnectionHandlers, opened: (connection: Connection) => void): { cancel(): void };
@@ -42,7 +44,7 @@ export class Relay {
     this.host = host;
     this.socket = socket;
     this.translator = translator;
-    socket.on('error', () => undefined).on('close', (hadError) => this.onClientClosed(hadError));
+    socket.on('error', () => this.onClientClosed(true)).on('close', (hadError) => this.onClientClosed(hadError));
     const handlers: ConnectionHandlers = {
       onData: (chunk) => this.send(translator.reply(chunk)),
       onWritable: () => {
@@ -83,9 +85,11 @@ export class Relay {
   private opened(connection: Connection): void {
     this.connection = connection;
     this.host.secure(this.socket, (stream) => {
-      this.stream = stream;
+      // The replies to what precedes the client's end are written in their turn.
+      this.stream = Object.assign(stream, { allowHalfOpen: true });
       stream.on('error', () => undefined).on('end', () => this.onClientClosed(false));
-      stream.on('data', (chunk: Buffer) => this.received(chunk)).on('drain', () => this.drained());
+      stream.on('data', (chunk: Buffer) => this.host.order.add(this, () => this.received(chunk)));
+      stream.on('drain', () => this.drained());
       stream.resume();
     });
   }
@@ -130,10 +134,13 @@ export class Relay {
    * acknowledged.
    */
   private onClientClosed(isAbrupt: boolean): void {
-    const { attempt, connection } = this;
-    [this.attempt, this.connection] = [null, null];
-    if (this.socket.destroyed) this.host.relays.delete(this);
-    if (attempt !== null)
-      this.host.act(() => (isAbrupt || connection === null ? attempt.cancel() : connection.close()));
+    this.host.order.close(this, () => {
+      const { attempt, connection } = this;
+      [this.attempt, this.connection] = [null, null];
+      if (this.socket.destroyed) this.host.relays.delete(this);
+      else this.stream?.end();
+      if (attempt !== null)
+        this.host.act(() => (isAbrupt || connection === null ? attempt.cancel() : connection.close()));
+    });
   }
 }
