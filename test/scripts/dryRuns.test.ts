@@ -115,6 +115,55 @@ describe.for(fewerInCi(cases, { every: 5 }))(
   },
 );
 
+const ALERTS = Object.entries(STORES).flatMap((store) =>
+  ['rethrows', 'swallows'].map((reaction) => [store[0], reaction, store[1]] as const),
+);
+
+describe.for(ALERTS)('%s that only an error path fills, in a function that %s the error', ([, reaction, makeStore]) => {
+  const options = { kinds: ['requestLost'], recovery: false } as const;
+  const bodyOf =
+    (storeOf: () => Store, alerted: readonly string[]): Body =>
+    async (sim) => {
+      const [alerts, redis] = [storeOf(), new Redis(sim.url, { maxRetriesPerRequest: 0 }).on('error', ignore)];
+      await redis.ping();
+      const write = (key: string) =>
+        redis.set(key, 1).catch((error) => {
+          if (alerted.includes(key)) alerts.add();
+          if (reaction === 'rethrows') throw error;
+        });
+      const { status } = await sim.everyFault(() => write('order').then(() => write('invoice')), options);
+      if (status === 'rejected') expect(alerts.has()).toBe(true);
+      else if (reaction === 'swallows')
+        expect((await redis.exists('order', 'invoice')) === 2 || alerts.has()).toBe(true);
+    };
+
+  test('inside the body, a missing alert is found, and correct code passes', async () => {
+    expect((await failureOf(bodyOf(makeStore, ['order']), SHORT)).message).toMatch(/1\. requestLost at SET invoice/);
+    await run(bodyOf(makeStore, ['order', 'invoice']), SHORT);
+    expect(printed()).not.toContain('Not checked: whether state');
+  });
+
+  test('outside the body, the test is refused', async () => {
+    const store = makeStore();
+    const { message } = await failureOf(
+      bodyOf(() => store, ['order']),
+      SHORT,
+    );
+    expect(message).toContain('state outside the body can hide a failure');
+  });
+});
+
+test('a pass says so if the assertions for a rejection end a dry run', async () => {
+  await run(async (sim) => {
+    const redis = new Redis(sim.url, { maxRetriesPerRequest: 0 }).on('error', ignore);
+    let hasAlerted = false;
+    const write = () => redis.set('k', 1).catch((error) => ((hasAlerted = true), Promise.reject(error)));
+    const { status } = await sim.everyFault(write, LOST);
+    if (status === 'rejected' && !hasAlerted) throw new Error('no alert');
+  });
+  expect(printed()).toMatch(/Not checked: whether state outside the body hides a failure, since the body does not get/);
+});
+
 test.for<[string, string, (sim: Simulation, result: PromiseSettledResult<unknown>) => unknown]>([
   ['no assertion', IDLE, ignore],
   ['an assertion that always holds', IDLE, async (sim) => expect(await io(sim).get('other')).toBeNull()],
@@ -183,5 +232,5 @@ test('only the first seed has dry runs, and a repeated fault has none', async ()
   await run(body, { seeds: 2 });
   vi.stubEnv('FAULTLINE_FAULT', '1');
   await run(body, { seeds: [3] });
-  expect(seeds).toEqual([1, 1, 1, 1, 2, 2, 3, 3]);
+  expect(seeds).toEqual([1, 1, 1, 1, 1, 2, 2, 3, 3]);
 });

@@ -1,7 +1,8 @@
 /**
  * Finds out by experiment whether state outside the body can make a sweep pass. In a dry run, the function of
- * `sim.everyFault` is skipped, and reported as fulfilled. The body has one before the run without a fault, and one after
- * it. If an assertion fails only in the first, it sees what an earlier run has left behind.
+ * `sim.everyFault` is skipped, and reported as fulfilled or as rejected. The body has them before the run without a
+ * fault, after it, and after the faults, whose error paths leave state of their own. If an assertion fails only at first,
+ * it sees what an earlier run has left behind.
  */
 import { inspect } from 'node:util';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
@@ -11,7 +12,7 @@ import { sourceLineOf } from '../commandOrigins.ts';
 import { messageOf } from '../errorText.ts';
 import { summaryOf } from '../failures/failureText.ts';
 import { type ScriptResult, type ScriptSetup, runScript } from '../runScript.ts';
-import { missedError } from './everyFault.ts';
+import { type Skip, missedError } from './everyFault.ts';
 
 interface Failure {
   /** The error on one line, with its source line. */
@@ -29,6 +30,7 @@ interface Ending {
 }
 
 const UNCHECKED = 'Not checked: whether state outside the body hides a failure';
+const SKIPPED = 'sim.everyFault: the function was skipped in a dry run';
 const IDLE = 'The assertions after the call hold even when the function does nothing.';
 
 /** Matches numbers and IDs, which a library may draw from a counter or pool of its own. */
@@ -59,7 +61,7 @@ const endingOf = (result: ScriptResult): Ending => {
     counts.set(signature, (counts.get(signature) ?? 0) + 1);
     failures.set(`${signature} ${counts.get(signature)}`, { text, frames: framesOf(Object(error) as Error) });
   }
-  return { failures, hasReadValue: sweep.hasReadValue, doubt: doubtOf(result) };
+  return { failures, hasReadValue: sweep.readMembers.has('value'), doubt: doubtOf(result) };
 };
 
 /** Returns the error for a failure that the later dry run lacks, or null if it has them all. */
@@ -83,6 +85,8 @@ export class DryRuns {
   private readonly setup: ScriptSetup;
   /** For each call of the body, the dry run that skips it and the later ones. */
   private readonly before: Ending[] = [];
+  /** The earlier dry runs that have failed, and so are repeated after the faults. */
+  private readonly failed: { readonly seed: number; readonly skip: Skip; readonly ending: Ending }[] = [];
 
   constructor(setup: ScriptSetup) {
     this.setup = setup;
@@ -96,10 +100,15 @@ export class DryRuns {
       return runScript(setup, seed);
     }
     for (;;) {
-      const result = await runScript(setup, seed, { faults: null, isShown: true, skip: { from: before.length } });
-      if (result.sweep.isDry) before.push(endingOf(result));
-      else if (result.failure === null && result.sweep.calls.length < before.length) throw missedError();
-      else return result;
+      const from = before.length;
+      const result = await runScript(setup, seed, { faults: null, isShown: true, skip: { from } });
+      const { isDry, calls, readMembers } = result.sweep;
+      if (!isDry && result.failure === null && calls.length < from) throw missedError();
+      if (!isDry) return result;
+      before.push(this.note(result, { from }));
+      if (!readMembers.has('status') && !readMembers.has('reason')) continue;
+      const skip = { from, reason: new Error(SKIPPED) };
+      this.note(await runScript(setup, seed, { faults: null, skip }), skip);
     }
   }
 
@@ -119,5 +128,24 @@ export class DryRuns {
       if (doubt !== null) this.remarks.add(`${UNCHECKED}, since ${doubt}.`);
       else if (isIdle) this.remarks.add(IDLE);
     }
+  }
+
+  /** Makes the last dry runs, after the faults have passed. `hasRejected` is whether the function did with any. */
+  async compareAfterFaults(hasRejected: boolean): Promise<void> {
+    for (const { seed, skip, ending } of this.failed.splice(0)) {
+      if (this.leak !== null || (skip.reason !== undefined && !hasRejected)) continue;
+      const result = await runScript(this.setup, seed, { faults: null, skip });
+      const after = endingOf(result);
+      this.leak = leakError(ending, after);
+      // A body that throws the reason again has no further assertion.
+      if (skip.reason !== undefined && after.doubt !== null && result.failure?.error !== skip.reason)
+        this.remarks.add(`${UNCHECKED}, since ${after.doubt}.`);
+    }
+  }
+
+  private note(result: ScriptResult, skip: Skip): Ending {
+    const ending = endingOf(result);
+    if (ending.failures.size > 0) this.failed.push({ seed: result.seed, skip, ending });
+    return ending;
   }
 }

@@ -47,6 +47,8 @@ export interface Skip {
   readonly from: number;
   /** The value that each call reports, by its position. */
   readonly values?: readonly unknown[];
+  /** The reason with which the first is reported as rejected. Without it, all are fulfilled. */
+  readonly reason?: Error;
 }
 
 interface SweepParts {
@@ -104,13 +106,22 @@ const armedFaults = ({ run: { world } }: EventLoop): readonly (readonly [number,
 };
 
 /** Returns a proxy of a result that calls `onRead` when one of the named members is read. */
-const observed = <Result extends object>(result: Result, names: readonly string[], onRead: () => void): Result =>
+const observed = <Result extends object>(
+  result: Result,
+  names: readonly string[],
+  onRead: (name: string) => void,
+): Result =>
   new Proxy(result, {
     get: (_, name) => {
-      if (names.includes(name as string)) onRead();
+      if (names.includes(name as string)) onRead(name as string);
       return Reflect.get(result, name);
     },
   });
+
+const dryResult = ({ from, values, reason }: Skip, index: number): PromiseSettledResult<unknown> =>
+  reason !== undefined && index === from
+    ? { status: 'rejected', reason }
+    : { status: 'fulfilled', value: values?.[index] };
 
 export class EveryFault {
   /** The finished calls of a run without a fault. */
@@ -128,9 +139,9 @@ export class EveryFault {
   readonly clients: ClientWatch | null;
   /** The rejections that no failed call of a client explains, and that the body has not looked at. */
   readonly unanswered: Set<PromiseSettledResult<unknown>> = new Set();
-  /** Whether a function was skipped, and whether the body has read the value that was reported in its place. */
+  /** Whether a function was skipped, and which members of the result in its place the body has read. */
   isDry = false;
-  hasReadValue = false;
+  readonly readMembers: Set<string> = new Set();
   readonly floods: Floods;
   private readonly loop: EventLoop;
   private readonly tasks: Tasks;
@@ -250,7 +261,7 @@ export class EveryFault {
     if (this.skip !== null) loop.isSilent = !this.isShown || index !== this.skip.from - 1;
     const clock = { sleep, skip: sleep, act: runOutsideScript };
     if (this.skip !== null && index >= this.skip.from)
-      return this.runDry(this.skip.values?.[index] as Awaited<Result>, clock);
+      return this.runDry(dryResult(this.skip, index) as PromiseSettledResult<Awaited<Result>>, clock);
     const own = target?.call.index === index ? target : null;
     const round = runOutsideScript(() => new Round(loop.run, own?.fault ?? null));
     const [origins, firstTask] = [loop.origins, this.tasks.started.length];
@@ -310,14 +321,14 @@ export class EveryFault {
   }
 
   /** Takes the place of a call in a dry run. As much time passes as after a function that ends at once. */
-  private async runDry<Value>(value: Value, clock: RoundClock): Promise<PromiseFulfilledResult<Value>> {
+  private async runDry<Result extends object>(result: Result, clock: RoundClock): Promise<Result> {
     if (!this.isDry) {
       this.isDry = true;
       this.floods.watch(null, 'a client');
       this.runner.defer();
     }
     await runOutsideScript(() => new Round(this.loop.run, null)).finish(clock);
-    return observed({ status: 'fulfilled', value }, ['value'], () => (this.hasReadValue = true));
+    return observed(result, ['status', 'value', 'reason'], (name) => this.readMembers.add(name));
   }
 
   /**

@@ -100,6 +100,7 @@ export class Sweeps {
     const own = [...targets.entries()].filter(([index]) =>
       only === undefined ? isInShard(index) : only === index + 1,
     );
+    let hasRejected = false;
     for (const [done, [index, target]] of own.entries()) {
       const failures = kinds.size === 0 ? '' : `, ${counted(kinds.size, 'kind')} of failure so far`;
       this.showProgress(`seed ${seed}, ${done} of ${counted(own.length, 'fault')} tried${failures}`);
@@ -113,6 +114,7 @@ export class Sweeps {
       const { acceptance, unrecovered } = this.judge(target, result);
       tried.push(target.fault);
       this.isUndisturbed &&= result.sweep.isUndisturbed;
+      hasRejected ||= result.sweep.outcome?.status === 'rejected';
       if (acceptance === 'accepted') excused.add(target.fault);
       if (result.failure === null || acceptance === 'accepted') {
         this.remarks.add(afterBody.remark);
@@ -129,6 +131,7 @@ export class Sweeps {
     }
     if (tried.length === 0 && elsewhere.length === 0)
       throw new ScenarioError(`sim.everyFault: no fault was tried. ${this.voidSentences().join(' ')}`);
+    if (kinds.size === 0) await this.dryRuns?.compareAfterFaults(hasRejected);
     if (kinds.size === 0 && this.dryRuns?.leak) throw this.dryRuns.leak;
     [this.tried, this.excused, this.plans] = [tried, excused, clean.sweep.calls.map(({ plan }) => plan)];
     this.elsewhere = elsewhere;
