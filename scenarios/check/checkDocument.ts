@@ -27,7 +27,14 @@ export interface CheckDocument {
    * The opening lines of the report, as the command printed them. If absent, they are derived from the other fields.
    */
   readonly opening?: readonly OpeningLine[];
+  /** The name of the group of servers, if the files have several. `others` has the documents of the rest. */
+  readonly group?: string;
+  readonly others?: readonly CheckDocument[];
 }
+
+/** Names what was checked: the files, and the group of servers if they have several. */
+export const checkTitle = ({ topology }: CheckReport, group: string | undefined): string =>
+  group === undefined ? topology : `${topology} (${group})`;
 
 export const checkDocument = (
   topology: Topology,
@@ -45,7 +52,14 @@ export const readCheckDocument = (text: string): CheckDocument | null => {
   } catch {
     throw new ScenarioError(said`the check report is truncated`);
   }
-  const { faultlineCheck, topology, report, findings, mended, opening } = value as Partial<CheckDocument>;
+  const { others } = value as Partial<CheckDocument>;
+  return { ...readGroup(value), ...(Array.isArray(others) && { others: others.map(readGroup) }) };
+};
+
+const readGroup = (value: unknown): CheckDocument => {
+  const { faultlineCheck, topology, report, findings, mended, opening, group } = Object(
+    value,
+  ) as Partial<CheckDocument>;
   if (faultlineCheck !== CHECK_DOCUMENT_VERSION)
     throw new ScenarioError(
       said`check report version ${String(faultlineCheck)} is not supported; this viewer reads version ${CHECK_DOCUMENT_VERSION}`,
@@ -60,5 +74,6 @@ export const readCheckDocument = (text: string): CheckDocument | null => {
     findings,
     mended: mended === undefined || mended === null ? null : withOutcomes(mended, valid, []),
     ...(Array.isArray(opening) ? { opening } : {}),
+    ...(typeof group === 'string' && { group }),
   };
 };

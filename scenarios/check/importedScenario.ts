@@ -23,7 +23,8 @@ import { serviceHolds } from '../authoring/expectations.ts';
 import { at, boot, power, start, threeClientsAt } from '../authoring/plan.ts';
 import { primaryPowerLoss, primaryPowerLossPlan } from '../catalog/replication/primaryPowerLoss.ts';
 import { locatorOf, zonesOf } from '../../sim/world/client/defaultClients.ts';
-import { phrasesOf } from '../../sim/base/text/phrase.ts';
+import { omitted } from '../../sim/inputs/importers/omitted.ts';
+import { withWarnings } from '../../sim/inputs/importers/warnings.ts';
 
 /**
  * Creates the default scenario for a topology, in which the primary's host loses power. Throws `ScenarioError` if it is
@@ -59,22 +60,15 @@ export const scenarioFor = (deployment: Topology): ResolvedScenario => {
 
 type DefaultPlan = Pick<ResolvedScenario, 'teaches' | 'plan' | 'durationMs' | 'settlingMs' | 'expects'>;
 
-/** Returns the main group of servers, with a warning about any others. */
+/** Returns the main group of servers. The others are an omission, so that no requirement is met without them. */
 const onlyMainGroup = (deployment: Topology): Topology => {
-  const services = serverGroupsOf(deployment).map(({ topology }) => topology);
-  const [largest = deployment] = services;
-  if (services.length === 1) return largest;
-  const namesOf = ({ processes }: Topology): string => processes.map(({ name }) => name).join(', ');
-  const others = services.filter((service) => service !== largest).map(namesOf);
-  const warning =
-    others.length === 1
-      ? said`${deployment.name}: contains ${services.length} independent primaries; this run covers ${namesOf(largest)}. Put ${others.join('; ')} in a separate file`
-      : said`${deployment.name}: contains ${services.length} independent primaries; this run covers ${namesOf(largest)}. Put ${others.join('; ')} in separate files`;
-  return {
-    ...largest,
-    warnings: [...largest.warnings, String(warning)],
-    phrases: { ...largest.phrases, ...phrasesOf([warning]) },
-  };
+  const [main, ...others] = serverGroupsOf(deployment);
+  return withWarnings(
+    main.topology,
+    others.map(({ name }) =>
+      omitted('service', said`${name} is independent of ${main.name}, and is not part of this run; use check`),
+    ),
+  );
 };
 
 const FAULT_MS = 20_000;

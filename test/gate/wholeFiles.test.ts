@@ -1,6 +1,8 @@
 /** What `check` reports about the parts of a deployment around its servers: other services, templates and charts. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { checkFiles } from './checkedFiles.ts';
+import { checkFiles, checkIn, commandIn, folderWith } from './checkedFiles.ts';
 
 const QUICK = '--only kill --no-findings --seeds 1';
 const GATED = `${QUICK} --require rpo<=1s`;
@@ -71,6 +73,7 @@ spec:
 
 describe('a cache and a queue in one file', () => {
   const files = { 'c.yaml': compose({ queue: server(), cache: "{ image: 'redis:7.4', restart: always }" }) };
+  const durable = { 'c.yaml': compose({ queue: server(), cache: server().replace('data:', 'other:') }) };
 
   test('are checked in turn, and either can fail the check', async () => {
     const { status, text } = await checkFiles(files, `c.yaml ${GATED}`);
@@ -84,21 +87,83 @@ describe('a cache and a queue in one file', () => {
     expect((await checkFiles(files, 'c.yaml --group cach')).text).toMatch(/--group: .*cach.*cache/);
   });
 
-  test('do not pass in a format that holds only one of them', async () => {
+  test('are both in the JSON, whose verdict covers both', async () => {
     const { status, stdout } = await checkFiles(files, `c.yaml ${GATED} --json`);
-    expect(status).toBe(1);
-    expect(stdout).toContain('cache is independent of queue, and is not checked here; use --group cache');
+    const { ok, required, gate, faults, groups } = JSON.parse(stdout);
+    expect([status, ok, required.ok, faults[0].cell]).toEqual([1, false, false, 'queue/kill']);
+    expect(gate.reasons).toMatchObject([{ text: 'cache: the requirements are not met' }]);
+    expect(groups).toMatchObject([
+      { group: 'queue', ok: true, faults },
+      { group: 'cache', ok: false, faults: [{ cell: 'cache/kill' }] },
+    ]);
   });
 
-  test.each(['--json', '--sarif a.sarif', '--markdown a.md', '--html a.html'])(
-    'do not pass --fail-on unless one is chosen, with %s',
-    async (format) => {
-      const flags = `--fail-on critical --only queue/kill --seeds 1 ${format}`;
-      const { status, text } = await checkFiles(files, `c.yaml ${flags}`);
-      expect([status, text]).toEqual([1, expect.stringContaining('cache is not checked; run this')]);
-      expect((await checkFiles(files, `c.yaml ${flags} --group queue`)).status).toBe(0);
-    },
-  );
+  test('are both in each report file, the failed one first where people read it', async () => {
+    const folder = folderWith(files);
+    const formats = ['junit', 'sarif', 'markdown', 'html'].map((name) => `--${name} ${name}`).join(' ');
+    expect((await checkIn(folder, `c.yaml ${GATED} ${formats}`)).status).toBe(1);
+    const read = (name: string) => readFileSync(join(folder, name), 'utf8');
+    expect(read('junit')).toMatch(/<testsuite name="c.yaml \(queue\)"[^>]*failures="0"[^]*\(cache\)"[^>]*failures="2"/);
+    expect(JSON.parse(read('sarif')).runs[0].results).toMatchObject([
+      { level: 'error', message: { text: expect.stringMatching(/^cache: not met/) } },
+    ]);
+    expect(read('markdown')).toMatch(/^## Faultline: c.yaml \(cache\)\s+\*\*FAILED[^]*\(queue\)\s+\*\*PASSED/);
+    expect(read('html')).toMatch(/"group":"cache"[^]*"group":"queue"/);
+  });
+
+  test('are each compared with their own part of a baseline, and fail without one', async () => {
+    const folder = folderWith({ ...durable, 'worse.yaml': files['c.yaml'] });
+    for (const [name, flags] of Object.entries({ both: '', one: '--group queue' }))
+      writeFileSync(join(folder, name), (await checkIn(folder, `c.yaml ${QUICK} --json ${flags}`)).stdout);
+    const compared = (line: string) => checkIn(folder, `${line} ${QUICK}`);
+    expect((await compared('c.yaml --baseline both')).status).toBe(0);
+    expect((await compared('c.yaml --baseline both --group cache')).status).toBe(0);
+    expect(await compared('worse.yaml --baseline both')).toMatchObject({
+      status: 1,
+      text: expect.stringMatching(/^== queue PASSED.* == cache FAILED: 1 regression/),
+    });
+    expect(await compared('c.yaml --baseline one')).toMatchObject({
+      status: 1,
+      text: expect.stringMatching(/== cache FAILED: the baseline has no result for these servers/),
+    });
+  });
+
+  test('do not call an accepted finding unused if one of them has it', async () => {
+    const accepted = ['no-restart-policy', 'quorum-too-low'].map((id) => `{ id: ${id}, reason: known }`);
+    const own = { 'c.yaml': compose({ cache: "{ image: 'redis:7.4' }", queue: server() }) };
+    const config = { 'faultline.yaml': `accept: { findings: [${accepted.join(', ')}] }` };
+    const { stdout } = await checkFiles({ ...own, ...config }, 'c.yaml --only kill --seeds 1 --json');
+    expect(JSON.parse(stdout).gate.unusedAcceptances).toEqual(['quorum-too-low']);
+  });
+
+  test('do not pass --fail-on with a flag that concerns one of them, unless one is chosen', async () => {
+    const flags = '--fail-on critical --only queue/kill --seeds 1 --fix';
+    const { status, text } = await checkFiles(files, `c.yaml ${flags}`);
+    expect([status, text]).toEqual([1, expect.stringContaining('cache is not checked; run this')]);
+    expect((await checkFiles(files, `c.yaml ${flags} --group queue`)).status).toBe(0);
+  });
+
+  test('must both meet the requirements of run', async () => {
+    const run = (own: Record<string, string>, flags = '') =>
+      commandIn(folderWith(own), `run c.yaml --require lost<=0% ${flags}`);
+    expect(await run(files)).toMatchObject({
+      status: 1,
+      text: expect.stringMatching(/^== queue .* == cache .*not met/),
+    });
+    expect(JSON.parse((await run(files, '--json')).stdout)).toMatchObject({
+      ok: false,
+      requirement: { ok: false },
+      groups: [
+        { group: 'queue', ok: true },
+        { group: 'cache', ok: false },
+      ],
+    });
+    expect((await run(durable)).status).toBe(0);
+    expect(await run(durable, '--save run.json')).toMatchObject({
+      status: 1,
+      text: expect.stringContaining('--accept service'),
+    });
+  });
 });
 
 const TEMPLATED = compose(

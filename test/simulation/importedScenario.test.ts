@@ -122,8 +122,9 @@ describe('the default scenario of an imported deployment', () => {
     expect(topology.machines).toHaveLength(2);
     expect(topology.warnings).toEqual([
       expect.stringContaining('declares no volume'),
-      'mine.yaml: contains 2 independent primaries; this run covers queue, standby. Put cache in a separate file',
+      'cache is independent of queue, and is not part of this run; use check',
     ]);
+    expect(topology.omissions).toMatchObject([{ name: 'service' }]);
   });
 });
 

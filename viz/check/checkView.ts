@@ -5,7 +5,7 @@
  */
 import type { Sentence } from '../../engine/core/said.ts';
 import { scenarioByFaultName } from '../../scenarios/check/caseScenario.ts';
-import type { CheckDocument } from '../../scenarios/check/checkDocument.ts';
+import { type CheckDocument, checkTitle } from '../../scenarios/check/checkDocument.ts';
 import type { FaultCase } from '../../scenarios/check/failures.ts';
 import { varied } from '../../scenarios/check/variants.ts';
 import { suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
@@ -38,6 +38,15 @@ export const checkView = (
   localize: Localize,
   cells: readonly FaultCase[] = [],
   rollout: Rollout | null = null,
+): readonly Node[] =>
+  [document, ...(document.others ?? [])].flatMap((group) => groupView(group, open, localize, cells, rollout));
+
+const groupView = (
+  document: CheckDocument,
+  open: OpenRun,
+  localize: Localize,
+  cells: readonly FaultCase[],
+  rollout: Rollout | null,
 ): readonly Node[] => {
   const { report, findings, topology } = document;
   const said = (english: string): string => localize((report.phrases?.[english] ?? english) as Sentence);
@@ -68,7 +77,7 @@ export const checkView = (
   const folded = (title: string, ...content: readonly Node[]): HTMLElement =>
     element('details', {}, element('summary', {}, title), ...content);
   const warnings = [...report.warnings, ...report.notes];
-  const title = element('h2', {}, text('check.title', { topology: report.topology }));
+  const title = element('h2', {}, text('check.title', { topology: checkTitle(report, document.group) }));
   const answers = element('div', { class: 'answers' }, about('verdict', 'read', 'change', 'limits'));
   const assumed = element('ul', {}, ...warnings.map((warning) => element('li', {}, said(warning))));
   if (report.cannotStart !== undefined) return [title, answers, assumed];

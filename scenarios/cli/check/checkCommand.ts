@@ -1,5 +1,5 @@
 /**
- * `faultline check`: reads files and flags, calls `checkDeployment`, and prints and writes its result. The exit status
+ * `faultline check`: reads files and flags, and calls `checkDeployment` for each group of servers. The exit status
  * is 1 if the check fails, which `../ci/gate.ts` decides.
  */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
@@ -15,7 +15,6 @@ import {
   groupNamesOf,
   loadDeployment,
 } from '../../check/checkDeployment.ts';
-import { checkDocument } from '../../check/checkDocument.ts';
 import { type PlacedApp, singleFailures } from '../../check/failures.ts';
 import type { DeploymentFile } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
 import { appsOf, assignAppZones, servicesIn } from '../options/appFlags.ts';
@@ -24,10 +23,10 @@ import { type CheckFlags, type CheckOptions, parseCheckFlags } from '../options/
 import { dnsArguments, dnsOf } from '../options/dnsFlags.ts';
 import { CheckRuns } from '../../node/runner/checkRuns.ts';
 import { showRun } from './checkShow.ts';
-import { type Detail, checkJson, checkText } from './checkText.ts';
+import { CheckOutput } from './checkOutput.ts';
 import type { PrintableCheck } from '../ci/printableCheck.ts';
 import { readBaseline } from '../ci/baselineFile.ts';
-import { checkReportPaths, writeReports } from '../ci/checkReports.ts';
+import { type CheckedGroup, checkReportPaths } from '../ci/checkReports.ts';
 import {
   type CheckSettings,
   checkSettings,
@@ -36,19 +35,16 @@ import {
   readPlacement,
   sizeIn,
 } from '../ci/checkSettings.ts';
-import { type GateDecision, gateJson, judgeCheck } from '../ci/gate.ts';
+import { judgeCheck } from '../ci/gate.ts';
 import { gateOpening } from '../ci/gateOpening.ts';
 import { shownNameOf } from '../../check/table.ts';
-import { gateText } from '../ci/gateText.ts';
 import { Locator } from '../ci/locations.ts';
 import { repositoryRoot } from '../ci/repository.ts';
 import { choiceOf, deploymentArguments, inheritedNames } from '../options/deploymentFlags.ts';
 import { sizeArguments } from '../options/sizeFlags.ts';
 import { readerBeside, recordingReader, shownPath } from '../../node/io/files.ts';
-import { Outputs } from '../../node/io/outputs.ts';
 import { customModuleFlags } from '../../node/runner/savedModules.ts';
-import { readSinglePage, withCheck } from '../output/singlePage.ts';
-import { styleFor } from '../../node/io/tables.ts';
+import { readSinglePage } from '../output/singlePage.ts';
 import { upgradeCommand } from './upgradeCommand.ts';
 import { NOTHING_WRITTEN, fixTargets, writeFixed } from './fixedFiles.ts';
 import { unreadOverride } from '../ci/findDeployment.ts';
@@ -68,28 +64,27 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   if (settings.chosen !== null) process.stderr.write(`faultline: ${settings.chosen}\n`);
   const files = await readDeployment(settings.paths);
   const groups = groupsToCheck(files, settings, options);
-  if (groups.length === 0) return checkGroup(files, settings, given, options);
-  const statuses: number[] = [];
-  for (const group of groups) {
-    process.stdout.write(
-      `${statuses.length === 0 ? '' : '\n'}${styleFor(process.stdout).colours.bold(`== ${group}`)}\n`,
-    );
-    statuses.push(await checkGroup(files, settings, { ...given, group }, options));
+  const page = options.html === null || settings.flags.show !== undefined ? null : readSinglePage();
+  const reports = new CheckOutput(options, page, Math.max(1, groups.length));
+  for (const group of groups.length === 0 ? [undefined] : groups) {
+    reports.begin(group);
+    const checked = await checkGroup(files, settings, group === undefined ? given : { ...given, group }, options);
+    if (typeof checked === 'number') return checked;
+    reports.add({ ...checked, ...(group !== undefined && { group }) });
   }
-  return Math.max(...statuses);
+  return reports.finish();
 };
 
 /**
- * Returns the independent groups of servers to check in turn. There are none if the files have only one, or if the
- * result goes into a file or a format that holds one check.
+ * Returns the independent groups of servers to check in turn. There are none if the files have only one, or if a flag
+ * concerns one group.
  */
 const groupsToCheck = (
   files: readonly DeploymentFile[],
-  { flags }: CheckSettings,
-  { html, junit, sarif, markdown, baseline, json, asked }: CheckOptions,
+  { flags: { group, show, upgradeTo, fix, app }, flags }: CheckSettings,
+  { asked }: CheckOptions,
 ): readonly string[] => {
-  const { group, show, upgradeTo, fix, app } = flags;
-  if ([html, junit, sarif, markdown, baseline, json, group, show, upgradeTo, fix, app?.length].some(Boolean)) return [];
+  if ([group, show, upgradeTo, fix, app?.length].some(Boolean)) return [];
   try {
     const loading = { ...choiceOf(flags), read: readerBeside('.') };
     const names = groupNamesOf(files, loading);
@@ -115,18 +110,22 @@ const uncheckedGroups = (
     ? groupNamesOf(files, loading).slice(1)
     : [];
 
+const isMain = (group: string, files: readonly DeploymentFile[], loading: LoadOptions): boolean =>
+  groupNamesOf(files, loading)[0] === group;
+
 const loadOptionsOf = (settings: CheckSettings): LoadOptions => ({
   ...choiceOf(settings.flags),
   ...sizeIn(settings),
   ...environmentOf(settings),
 });
 
+/** Checks one group. With `--show` or `--upgrade-to`, it prints their result instead, and returns the exit status. */
 const checkGroup = async (
   files: readonly DeploymentFile[],
   settings: CheckSettings,
   given: CheckFlags,
   options: CheckOptions,
-): Promise<number> => {
+): Promise<CheckedGroup | number> => {
   const { flags, config } = settings;
   const paths = [...settings.paths.files, ...settings.paths.overrides];
   const place = readPlacement(settings);
@@ -161,8 +160,8 @@ const checkGroup = async (
     ...paths,
     ...[config?.file, options.place, options.baseline].flatMap((path) => path ?? []),
   ]);
-  const baseline = options.baseline === null ? null : readBaseline(options.baseline, topology);
-  const page = options.html === null ? null : readSinglePage();
+  const isFurther = given.group !== undefined && flags.group === undefined && !isMain(given.group, files, loading);
+  const baseline = options.baseline === null ? null : readBaseline(options.baseline, topology, isFurther);
   const display = new CheckDisplay(topology, options);
   const runs = new CheckRuns({ ...options, progress: display, own });
   const accepted = config?.values.accept?.findings ?? [];
@@ -181,8 +180,9 @@ const checkGroup = async (
   const redactor = new SourceTexts(files, read, choiceOf(flags).variables).redactor(topology);
   const acceptances = accepted.map(({ id, reason }) => ({ id, reason: redactor.text(reason) }));
   const unchecked = uncheckedGroups(topology, files, loading);
-  const gate = judgeCheck(result, asked, { failOn: options.failOn, acceptances, baseline, unchecked });
-  const { report, findings, fixed } = result;
+  const lacksBaseline = options.baseline !== null && baseline === null;
+  const gate = judgeCheck(result, asked, { failOn: options.failOn, acceptances, baseline, unchecked, lacksBaseline });
+  const { report } = result;
   const locator = new Locator(files, read);
   const printed: PrintableCheck = {
     ...result,
@@ -193,18 +193,7 @@ const checkGroup = async (
     written: targets === null ? NOTHING_WRITTEN : writeFixed(deployment, result, targets),
     show: (cell) => `${again} --show '${report.faults.filter((row) => row.cell === cell).map(shownNameOf)[0] ?? cell}'`,
   };
-  const outputs = new Outputs();
-  if (options.html !== null && page !== null)
-    outputs.write(options.html, () =>
-      withCheck(page, {
-        ...checkDocument(result.topology, report, findings, fixed?.report ?? null),
-        opening: printed.opening,
-      }),
-    );
-  const sources = { locator, config, root: repositoryRoot() };
-  const annotations = writeReports(printed, gate, sources, options, outputs);
-  print(printed, gate, options, annotations);
-  return outputs.finish(gate.ok ? 0 : 1);
+  return { printed, gate, sources: { locator, config, root: repositoryRoot() } };
 };
 
 /**
@@ -245,27 +234,6 @@ const environmentOf = ({ flags, paths }: CheckSettings): LoadOptions => ({
   unreadOverride: unreadOverride(paths),
   unreadFiles: paths.below ?? [],
 });
-
-const detailOf = ({ quiet, verbose, asked: { finding } }: CheckOptions): Detail => {
-  if (finding !== undefined) return { finding };
-  return quiet ? 'quiet' : verbose ? 'verbose' : 'brief';
-};
-
-const print = (
-  printed: PrintableCheck,
-  gate: GateDecision,
-  options: CheckOptions,
-  annotations: readonly string[],
-): void => {
-  const { json, quiet } = options;
-  const style = styleFor(process.stdout);
-  const parts = json
-    ? [checkJson(printed, gateJson(printed, gate))]
-    : [checkText(style, printed, detailOf(options)), gateText(style, gate)].filter((part) => part !== '');
-  process.stdout.write(`${parts.join(quiet ? '\n' : '\n\n')}\n`);
-  // With `--json`, print the GitHub annotations to stderr, so that stdout contains only JSON.
-  for (const line of annotations) (json ? process.stderr : process.stdout).write(`${line}\n`);
-};
 
 /**
  * Builds the `check` command that repeats these runs. It has the deployment's files and those flags from the user's

@@ -20,41 +20,39 @@ import type { PrintableCheck } from '../ci/printableCheck.ts';
 /** The level of detail of the output. `{ finding }` prints only the finding with that ID. */
 export type Detail = 'quiet' | 'brief' | 'verbose' | { readonly finding: string };
 
-/** Returns the output of `check --json`, with the fields of `more` appended. */
-export const checkJson = (
-  { report, opening, findings, fixed, written, required, requirementSearch, ok, show }: PrintableCheck,
-  more: object = {},
-): string => {
+/** Returns the fields of `check --json` that do not depend on the pass or fail decision. */
+export const checkJson = ({
+  report,
+  opening,
+  fixed,
+  written,
+  required,
+  requirementSearch,
+  show,
+}: PrintableCheck): CheckResults => {
   const faults = report.faults.map((row) => ({ ...row, replay: `${show(row.cell)} --seed ${row.seed}` }));
   const gist = report.unserved === undefined ? summaryTexts(report.outcome) : [];
-  return JSON.stringify(
-    {
-      ...report,
-      opening,
-      gist,
-      faults,
-      findings,
-      required,
-      ...(requirementSearch === undefined ? {} : { requirementSearch }),
-      ...(fixed === null
-        ? {}
-        : {
-            fixed: {
-              report: fixed.report,
-              written: written.copies,
-              patch: written.patch?.file ?? null,
-              included: fixed.included,
-              rollout: fixed.rollout,
-              worse: fixed.worse,
-              required: fixed.required,
-            },
-          }),
-      ok,
-      ...more,
-    } satisfies CheckResults & Pick<PrintableCheck, 'findings' | 'ok'>,
-    null,
-    2,
-  );
+  return {
+    ...report,
+    opening,
+    gist,
+    faults,
+    required,
+    ...(requirementSearch === undefined ? {} : { requirementSearch }),
+    ...(fixed === null
+      ? {}
+      : {
+          fixed: {
+            report: fixed.report,
+            written: written.copies,
+            patch: written.patch?.file ?? null,
+            included: fixed.included,
+            rollout: fixed.rollout,
+            worse: fixed.worse,
+            required: fixed.required,
+          },
+        }),
+  };
 };
 
 export const checkText = (style: Style, result: PrintableCheck, detail: Detail): string =>

@@ -13,6 +13,7 @@ import { readingFile } from '../../../sim/base/schema/problems.ts';
 import { readAs } from '../../../sim/base/schema/readField.ts';
 import { FREE_TEXT, count, like, listOf } from '../../../sim/base/schema/stored.ts';
 import { phrase } from '../../../sim/base/text/phrase.ts';
+import { serverGroupsOf } from '../../../sim/model/topology/serverGroups.ts';
 import { SPEED_NAMES } from '../../../sim/model/topology/size.ts';
 import { LATER_FIELDS, type Topology } from '../../../sim/model/topology/topology.ts';
 import type { CheckDeploymentOptions, DeploymentCheck } from '../../check/checkDeployment.ts';
@@ -186,25 +187,37 @@ const documentOf = (isOlder: boolean): Field => {
 type BaselineDocument = CheckReport &
   Partial<Pick<Baseline, 'required' | 'inputs'>> & { readonly findings: readonly Finding[] };
 
-/** Reads the baseline file for `topology`, the deployment being checked. Throws `ConfigError` or `ScenarioError`. */
-export const readBaseline = (file: string, topology: Topology): Baseline => {
+/**
+ * Reads the baseline file for `topology`, the group of servers being checked. Returns null if the file has only other
+ * groups. A file with one is not that of a group after the largest (`isFurther`). Throws `ConfigError` or `ScenarioError`.
+ */
+export const readBaseline = (file: string, topology: Topology, isFurther: boolean = false): Baseline | null => {
   const found = existsSync(file) ? readTextFile(file).trim() : null;
   // The baseline is empty if the user redirects the output to the same file, since `>` truncates it first.
   if (found === null || found === '')
     throw new ConfigError(
       said`baseline: ${file} is missing or empty; to write it, run the check with: --no-baseline --json > ${quoteArgument(file)}`,
     );
-  return parseBaseline(file, found, topology);
+  return parseBaseline(file, found, topology, isFurther);
 };
 
 /** Parses and validates the JSON of a baseline. Throws `ConfigError` or `ScenarioError`. */
-export const parseBaseline = (file: string, json: string, topology: Topology): Baseline => {
-  let value: unknown;
+export const parseBaseline = (
+  file: string,
+  json: string,
+  topology: Topology,
+  isFurther: boolean = false,
+): Baseline | null => {
+  let whole: unknown;
   try {
-    value = JSON.parse(json);
+    whole = JSON.parse(json);
   } catch {
     throw new ConfigError(said`baseline: ${file} is not valid JSON; it must be the output of check --json, unchanged`);
   }
+  const { groups } = Object(whole) as { readonly groups?: unknown };
+  const [{ name }] = serverGroupsOf(topology);
+  const value: unknown = Array.isArray(groups) ? groups.find((one) => one?.group === name) : whole;
+  if (Array.isArray(groups) ? value === undefined : isFurther) return null;
   if (!hasField(value, 'faults') || !hasField(value, 'findings'))
     throw new ConfigError(said`baseline: ${file} is not a report of check --json`);
   const isOlder = !hasField(value, 'outcome');

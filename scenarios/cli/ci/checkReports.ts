@@ -4,6 +4,7 @@ import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { phrase, renderMessage } from '../../../sim/base/text/phrase.ts';
 import { describeMeasurement, downtimePhrase, extentPhrase } from '../../../sim/model/results/outcomeText.ts';
+import { checkTitle } from '../../check/checkDocument.ts';
 import { escapeControls } from '../../node/io/language.ts';
 import { type Outputs, checkOutput } from '../../node/io/outputs.ts';
 import type { PrintableCheck } from './printableCheck.ts';
@@ -29,20 +30,48 @@ export const checkReportPaths = (options: CheckOptions, inputs: readonly string[
   }
 };
 
+/** The check of one group of servers. */
+export interface CheckedGroup {
+  /** Its name, if the files have several groups and the user has chosen none. */
+  readonly group?: string;
+  readonly printed: PrintableCheck;
+  readonly gate: GateDecision;
+  readonly sources: DiagnosticSources;
+}
+
+/** Orders groups for a report that is read from the top. */
+export const failedFirst = <Group extends CheckedGroup>(groups: readonly Group[]): readonly Group[] =>
+  groups.toSorted((left, right) => Number(left.gate.ok) - Number(right.gate.ok));
+
+/** Names the group in a problem. The first group's subjects stay as they are, since code scanning knows alerts by them. */
+const inGroup = (diagnostic: Diagnostic, group: string, index: number): Diagnostic => ({
+  ...diagnostic,
+  message: `${group}: ${diagnostic.message}`,
+  subject: index === 0 ? diagnostic.subject : `${group} ${diagnostic.subject}`,
+});
+
 /** Writes the files that `options` ask for, and returns the annotations to print. */
 export const writeReports = (
-  printed: PrintableCheck,
-  gate: GateDecision,
-  sources: DiagnosticSources,
+  checked: readonly CheckedGroup[],
   { junit, sarif, markdown, github }: CheckOptions,
   outputs: Outputs,
 ): readonly string[] => {
   if (junit === null && sarif === null && markdown === null && !github) return [];
-  const diagnostics = diagnosticsOf(printed, gate, sources);
-  if (junit !== null) outputs.write(junit, () => checkJunitText(printed, gate, diagnostics));
-  if (sarif !== null) outputs.write(sarif, () => sarifText(diagnostics, packageVersion()));
-  if (markdown !== null) outputs.write(markdown, () => markdownText(printed, gate, diagnostics));
-  return github ? annotationsOf(diagnostics) : [];
+  const groups = checked.map((one) => ({ ...one, diagnostics: diagnosticsOf(one.printed, one.gate, one.sources) }));
+  const all = groups
+    .flatMap(({ group, diagnostics }, index) =>
+      diagnostics.map((diagnostic) => (group === undefined ? diagnostic : inGroup(diagnostic, group, index))),
+    )
+    .sort((left, right) => Number(right.fails) - Number(left.fails));
+  if (junit !== null) outputs.write(junit, () => checkJunitText(groups));
+  if (sarif !== null) outputs.write(sarif, () => sarifText(all, packageVersion()));
+  if (markdown !== null)
+    outputs.write(markdown, () =>
+      failedFirst(groups)
+        .map(({ printed, gate, diagnostics, group }) => markdownText(printed, gate, diagnostics, group))
+        .join('\n\n'),
+    );
+  return github ? annotationsOf(all) : [];
 };
 
 /** A GitHub annotation for each problem: an error if it fails the check, a notice if it is accepted. */
@@ -59,19 +88,30 @@ export const annotationsOf = (diagnostics: readonly Diagnostic[]): readonly stri
     );
   });
 
+type DiagnosedGroup = Omit<CheckedGroup, 'sources'> & { readonly diagnostics: readonly Diagnostic[] };
+
+/** Renders a check as JUnit XML, with a test suite for each group of servers. */
+export const checkJunitText = (groups: readonly DiagnosedGroup[]): string => {
+  const builder = junitBuilder();
+  for (const group of groups) addSuite(builder, group);
+  return builder.build();
+};
+
 /**
- * Renders a check as JUnit XML, with one test case for the requirements, one for each fault and one for each finding.
+ * Adds a group's test suite, with one test case for the requirements, one for each fault and one for each finding.
  * Findings that the user accepted, and faults that were not run, are marked as skipped. A test case fails only if its
  * problem makes the whole check fail.
  */
-export const checkJunitText = (
-  { report: { topology, outcome, faults, leftOut = [], unserved }, required, show }: PrintableCheck,
-  { comparison, failsRequirements, failingFaults, missing }: GateDecision,
-  diagnostics: readonly Diagnostic[],
-): string => {
-  const builder = junitBuilder();
-  const suite = builder.testSuite().name(topology);
-  const add = (name: string): ReturnType<typeof suite.testCase> => suite.testCase().className(topology).name(name);
+const addSuite = (
+  builder: ReturnType<typeof junitBuilder>,
+  { printed, gate, diagnostics, group }: DiagnosedGroup,
+): void => {
+  const { report, required, show } = printed;
+  const { outcome, faults, leftOut = [], unserved } = report;
+  const { comparison, failsRequirements, failingFaults, missing } = gate;
+  const title = checkTitle(report, group);
+  const suite = builder.testSuite().name(title);
+  const add = (name: string): ReturnType<typeof suite.testCase> => suite.testCase().className(title).name(name);
   const textsOf = (all: readonly { readonly text: string }[]): readonly string[] => all.map(({ text }) => text);
   const whole = withOutput(add(required === null ? 'summary' : 'requirements'), textsOf(outcome.summary));
   if (required !== null && failsRequirements)
@@ -110,5 +150,4 @@ export const checkJunitText = (
     else if (judged.accepted === null) withOutput(one, lines);
     else withOutput(one, [...lines, `Accepted: ${escapeControls(judged.accepted)}`]).skipped();
   }
-  return builder.build();
 };

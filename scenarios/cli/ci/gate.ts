@@ -26,6 +26,8 @@ export interface GateRules {
   readonly baseline: Baseline | null;
   /** The independent groups of servers in the same files that this check leaves out, although the user chose none. */
   readonly unchecked?: readonly string[];
+  /** Whether a baseline was given, and has no result for this group of servers. */
+  readonly lacksBaseline?: boolean;
 }
 
 /** A finding in the user's files, with its severity and whether it is accepted or fails the check. */
@@ -145,7 +147,7 @@ const wasViolatedInBaseline = (cell: string, comparison: BaselineComparison | nu
 const missingEvidence = (
   { topology, report, findings, required }: DeploymentCheck,
   asked: CheckDeploymentOptions,
-  { failOn, acceptances, baseline, unchecked = [] }: GateRules,
+  { failOn, acceptances, baseline, unchecked = [], lacksBaseline = false }: GateRules,
   comparison: BaselineComparison | null,
 ): readonly Said[] => {
   const { notRun, unfinishedFindings } = report.outcome.coverage;
@@ -164,6 +166,7 @@ const missingEvidence = (
           (name) => said`${name} is not checked; run this command once for each group, as with --group ${name}`,
         )
       : []),
+    ...(lacksBaseline ? [said`the baseline has no result for these servers; write a new baseline`] : []),
     ...(failOn !== null && asked.findings === false
       ? [said`--no-findings skips the findings that --fail-on ${failOn} needs; pass --fail-on none to ignore them`]
       : []),

@@ -5,6 +5,7 @@
  * Source: "GitHub Flavored Markdown Spec".
  */
 import { renderMessage } from '../../../sim/base/text/phrase.ts';
+import { checkTitle } from '../../check/checkDocument.ts';
 import { briefFixText } from '../../check/findings/fixText.ts';
 import { downtimeLabel, lossLabel, shownVerdict, verdictLabel } from '../../check/rowLabels.ts';
 import { escapeControls } from '../../node/io/language.ts';
@@ -55,13 +56,14 @@ export const markdownText = (
   printed: PrintableCheck,
   gate: GateDecision,
   diagnostics: readonly Diagnostic[],
+  group?: string,
 ): string => {
   const { report, required } = printed;
   const [verdict, ...opening] = printed.opening;
   const assumptions = [...report.warnings, ...report.notes, ...gate.unused.map(({ text }) => text)];
   const findings = diagnostics.flatMap(findingBlocks);
   return [
-    `## Faultline: ${escaped(report.topology)}`,
+    `## Faultline: ${escaped(checkTitle(report, group))}`,
     `**${escaped(verdict?.text ?? '')}**`,
     bullets(opening.map(({ text }) => text)),
     ...(gate.comparison === null ? [] : comparisonBlocks(gate.comparison)),

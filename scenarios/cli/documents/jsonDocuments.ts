@@ -94,6 +94,13 @@ export interface GateResults {
   };
   /** Whether the check passed. It matches the exit status. */
   readonly ok: boolean;
+  /** The name of the [group of servers](inputs.md#independent-servers), if the files have several. */
+  readonly group?: string;
+  /**
+   * A whole document of `check` for each group, if the files have several. `ok`, `gate` and `required` of the outer
+   * document then cover all of them, and its other fields describe the first.
+   */
+  readonly groups?: readonly object[];
 }
 
 /** The types of the JSON documents, keyed by the command that prints each. */

@@ -16,6 +16,8 @@ import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { type DeploymentFile, importDeployment } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
 import { redactSecrets, redactTopology } from '../../../sim/model/secrets/placeholders.ts';
 import type { ReadText, Topology } from '../../../sim/model/topology/topology.ts';
+import { independentNamesOf } from '../../../sim/inputs/importers/deployment/checkedGroup.ts';
+import { serverGroupsOf } from '../../../sim/model/topology/serverGroups.ts';
 import { findScenario, scenarios } from '../../catalog/builtIn.ts';
 import { isSavedRun, readSavedRun } from '../../authoring/savedRun.ts';
 import { readScenario, resolve } from '../../authoring/resolve.ts';
@@ -46,6 +48,8 @@ export interface Input {
   readonly scenario: ResolvedScenario;
   /** All servers of the deployment files. `scenario` has only their main group. Absent for other inputs. */
   readonly deployment?: Topology;
+  /** The name of the scenario's group of servers, if each group of the files has an input. */
+  readonly group?: string;
   /** The target as the user typed it. The replay command repeats it. */
   readonly argument: string;
   /** The `simulate` test from which the saved run was recorded. */
@@ -100,18 +104,20 @@ export const savedInput = (
 
 /**
  * Loads and validates all targets, so that an invalid plan is reported before anything runs. Rejects with
- * `ScenarioError` or `ConfigError`.
+ * `ScenarioError` or `ConfigError`. With `isEachGroup`, deployment files give an input for each group of servers.
  */
 export const loadInputs = async (
   targets: readonly string[],
   given: CustomModules = NO_CUSTOM_MODULES,
   flags: DeploymentFlags = {},
   world: 'virtual' | 'real' = 'virtual',
+  isEachGroup: boolean = false,
 ): Promise<readonly Input[]> => {
   const inputs = [
     ...targets.map((target) => loadInput(target, given, flags)),
     ...(flags.file === undefined ? [] : [loadMergedFiles(flags.file, given, flags)]),
   ]
+    .flatMap((input) => (isEachGroup ? forEachGroup(input) : input))
     .map((input) => applyNoExcuses(applyFailoverDelay(applySizeFlags(input, flags), flags), flags))
     .map((input) => {
       // Let the plan target applications only in a new simulated run, not in a saved run or on real processes.
@@ -121,6 +127,15 @@ export const loadInputs = async (
   for (const input of inputs) await checkInput(input);
   return inputs;
 };
+
+const forEachGroup = (input: Input): readonly Input[] =>
+  input.deployment === undefined || independentNamesOf(input.deployment).length < 2
+    ? [input]
+    : serverGroupsOf(input.deployment).map(({ name, topology }) => ({
+        ...input,
+        group: name,
+        scenario: scenarioFor(topology),
+      }));
 
 const applyNoExcuses = (input: Input, { excuses }: DeploymentFlags): Input => {
   const { scenario, argument, own = NO_CUSTOM_MODULES } = input;

@@ -51,12 +51,17 @@ import { runWatched } from './watchedRun.ts';
 import { binariesOf } from '../options/binaryFlags.ts';
 import { openServerLogs } from './serverLogs.ts';
 import { PageTrace, tooManyEvents } from '../output/pageTrace.ts';
+import { printGroupHeading } from '../output/groupHeading.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
 import { print } from '../output/terminal.ts';
 
 export interface Outcome<Json = unknown> {
   readonly ok: boolean;
   readonly json: Json;
 }
+
+/** With these flags, as with `--app`, `--require` runs only the main group of servers. The others are an omission. */
+const OF_ONE_GROUP = ['change', 'csv', 'html', 'save', 'serverLogs', 'shard', 'trace', 'vary'] as const;
 
 /** Runs every target in turn. With `--json`, prints the target's report, or an array of reports for several targets. */
 export const runCommand = async (targets: readonly string[], flags: RunFlags): Promise<number> => {
@@ -106,7 +111,9 @@ export const runCommand = async (targets: readonly string[], flags: RunFlags): P
   const apps = flags.inspect === true ? withBreakOnStart(named) : named;
   const own = { ...(await resolveCustomModules(flags.module ?? [], flags.property ?? null)), ...real };
   const variation = flags.vary === undefined ? null : (await import('./vary.ts')).variationFor(flags.vary, options);
-  const inputs = await loadInputs(targets, apps.length === 0 ? own : { ...own, apps }, flags);
+  const isEachGroup =
+    options.gate !== null && apps.length === 0 && OF_ONE_GROUP.every((name) => flags[name] === undefined);
+  const inputs = await loadInputs(targets, apps.length === 0 ? own : { ...own, apps }, flags, 'virtual', isEachGroup);
   for (const { argument } of inputs.filter(({ lacksBinary }) => lacksBinary === true))
     process.stderr.write(
       `${translate`${argument} was saved with a real server, but runs on the built-in engine now; add --binary PATH to test a server`}\n`,
@@ -130,6 +137,7 @@ export const runInputs = async (inputs: readonly Input[], options: RunOptions): 
   const campaigns: CampaignRuns[] = [];
   for (const [index, input] of inputs.entries()) {
     if (index > 0 && !options.json) print('');
+    if (input.group !== undefined && !options.json) printGroupHeading(input.group);
     outcomes.push(
       options.seeds === null
         ? await runOnce(input, options, outputs)
@@ -138,11 +146,25 @@ export const runInputs = async (inputs: readonly Input[], options: RunOptions): 
   }
   if (options.csv !== null) outputs.write(options.csv, () => campaignCsv(campaigns));
   if (options.json) {
-    const documents = outcomes.map((outcome) => outcome.json);
+    const documents = documentsOf(inputs, outcomes);
     print(JSON.stringify(documents.length === 1 ? documents[0] : documents, null, 2));
   }
   return outputs.finish(outcomes.every((outcome) => outcome.ok) ? 0 : 1);
 };
+
+/**
+ * Returns the JSON of each target. If it has several groups of servers, the fields that say whether it passed are those of
+ * the first group that failed, and the others describe the main group.
+ */
+const documentsOf = (inputs: readonly Input[], outcomes: readonly Outcome[]): readonly unknown[] =>
+  groupBy([...inputs.entries()], ([index, { group, deployment }]) => (group === undefined ? index : deployment)).map(
+    (own) => {
+      const groups = own.map(([index, { group }]) => ({ group, ...(outcomes[index]?.json as Partial<RunReport>) }));
+      if (groups.length === 1) return groups[0];
+      const { ok, failures, failurePhrases, requirement } = groups.find((one) => !one.ok) ?? groups[0] ?? {};
+      return { ...groups[0], ok, failures, failurePhrases, requirement, groups };
+    },
+  );
 
 /** Returns the command that repeats a run. A saved run needs no `--seed`, because its file has the seed. */
 const replayOf = ({ argument, seed: savedSeed, again, own = NO_CUSTOM_MODULES }: Input, seed: number): string => {

@@ -36,10 +36,6 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     '노드 {0}개에 복제본을 {1}개씩 두면 프라이머리가 없습니다',
   'no primary for clients to connect to': '클라이언트가 접속할 프라이머리가 없습니다',
   '{0}: no primary for clients to connect to': '{0}: 클라이언트가 접속할 프라이머리가 없습니다',
-  '{0}: contains {1} independent primaries; this run covers {2}. Put {3} in a separate file':
-    '{0}: 서로 모르는 프라이머리가 {1}개 있습니다. 이 실행은 {2}만 다룹니다. {3:은} 따로 파일로 주세요',
-  '{0}: contains {1} independent primaries; this run covers {2}. Put {3} in separate files':
-    '{0}: 서로 모르는 프라이머리가 {1}개 있습니다. 이 실행은 {2}만 다룹니다. {3:은} 저마다 따로 파일로 주세요',
   'its sentinels monitor {0} primaries; pass each of these deployments separately':
     '센티널이 프라이머리 {0}개를 감시합니다. 배포를 하나씩 따로 주세요',
   '{0} primaries ({1}), but no sentinels and no cluster; put each primary in a separate file':
@@ -533,6 +529,8 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     '모두 파일의 이름과 지시어에 맞는 첫 버전인 {0:으로} 실행합니다. 다른 버전은 --as로 고르세요',
   'queries {0}, since only bash expands such braces; list the names instead':
     '{0}에 질의합니다. 이런 중괄호는 bash만 확장하므로 이름을 나열하세요',
+  '{0} is independent of {1}, and is not part of this run; use check':
+    '{0:은} {1:과} 독립된 서버이며 이 실행에는 포함되지 않습니다. check를 쓰세요',
   '{0} is independent of {1}, and is not checked here; use --group {2}':
     '{0:은} {1:과} 독립된 서버이며 여기서는 검사하지 않습니다. --group {2:을} 쓰세요',
   '{0}: {1} are copies of one server, but none replicates another, so each holds different data; if that is intended, check one with --group {2}':

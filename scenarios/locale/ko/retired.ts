@@ -1,5 +1,12 @@
 /** Korean for messages that were removed from the source, but still occur in older saved runs and check reports. */
 export const retiredKorean: Readonly<Record<string, string>> = {
+  '{0}: contains {1} independent primaries; this run covers {2}. Put {3} in a separate file':
+    '{0}: 서로 모르는 프라이머리가 {1}개 있습니다. 이 실행은 {2}만 다룹니다. {3:은} 따로 파일로 주세요',
+  '{0}: contains {1} independent primaries; this run covers {2}. Put {3} in separate files':
+    '{0}: 서로 모르는 프라이머리가 {1}개 있습니다. 이 실행은 {2}만 다룹니다. {3:은} 저마다 따로 파일로 주세요',
+  'After the selected faults': '선택한 장애에서',
+  'After each fault of the table': '표의 모든 장애에서',
+  'the writes of {0} fail {1}': '{1} {0}의 쓰기 실패',
   'is {0}, but only {1} sentinels monitor {2}: the quorum can never be reached':
     '{0}인데 {2:을} 감시하는 센티널은 {1}개라서, 다운에 결코 동의할 수 없습니다',
   'is {0}, but only 1 sentinel monitors {1}: the quorum can never be reached':

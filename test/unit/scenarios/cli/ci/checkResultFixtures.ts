@@ -147,11 +147,11 @@ export const judgeFixture = (
 /** Returns the output of `check --json` for the described result. */
 export const jsonOf = (made: CheckResultSpec): string => {
   const { printed, gate } = judgeFixture(made);
-  return checkJson(printed, gateJson(printed, gate));
+  return JSON.stringify({ ...checkJson(printed), ...gateJson(printed, gate) });
 };
 
 /**
  * Returns the described result as a baseline. Its deployment differs from the default, unless `made` sets a topology.
  */
 export const baselineOf = (made: CheckResultSpec): Baseline =>
-  parseBaseline('base.json', jsonOf({ topology: topologyOf(1), ...made }), topologyOf());
+  parseBaseline('base.json', jsonOf({ topology: topologyOf(1), ...made }), topologyOf()) as Baseline;

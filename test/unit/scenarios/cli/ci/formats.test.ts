@@ -156,7 +156,7 @@ test('the terminal output contains no CI workflow commands or escape characters 
 
 test('the JUnit report has a failure for each reason the check fails, and skips accepted findings', () => {
   const { printed, gate, diagnostics } = formats();
-  const text = checkJunitText(printed, gate, diagnostics);
+  const text = checkJunitText([{ printed, gate, diagnostics }]);
   const having = (tag: string): readonly unknown[] =>
     [...text.matchAll(new RegExp(`<testcase [^>]*\\bname="([^"]+)"[^>]*>\\s*<${tag}`, 'g'))].map(([, name]) => name);
   expect(having('failure')).toEqual(['requirements', 'baseline', 'main/power', 'finding: no-restart-policy']);

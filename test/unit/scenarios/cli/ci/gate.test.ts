@@ -279,7 +279,7 @@ test('a baseline with a different declared dataset size is still compared, with 
 
 describe('a baseline written by version 0.9.0', () => {
   const text = readFileSync(new URL('../../../../compat/v4/baselines/project.json', import.meta.url), 'utf8');
-  const baseline = parseBaseline('project.json', text, topologyOf());
+  const baseline = parseBaseline('project.json', text, topologyOf()) ?? expect.unreachable();
   const [own] = baseline.report.faults;
   const violating = (check: string): CheckResultSpec => {
     const problem = phrase('failure.ofSeed', { seed: 1, failure: phrase('failure.violated', { check, detail: 'x' }) });
