@@ -3,7 +3,7 @@
  * `toHold`. It uses only the measurements that the result already contains.
  */
 import { said } from '../../engine/core/said.ts';
-import type { DataLoss, Downtime, Measurement, RunOutcome } from '../../sim/model/results/outcome.ts';
+import type { DataLoss, Downtime, Measurement, RunOutcome, Statement } from '../../sim/model/results/outcome.ts';
 import { type Severity, worstOf } from '../../sim/analysis/outcome/severity.ts';
 import type { RunReport } from '../../sim/model/report.ts';
 import { hasField } from '../../sim/base/schema/field.ts';
@@ -35,6 +35,8 @@ export interface Bound<Value> {
   readonly quantity: 'data loss' | 'downtime';
   of(quantities: Quantities): Measurement<Value>;
   allows(value: Value): boolean;
+  /** Returns why a value is not known to be within the bound, although it seems to be. */
+  readonly doubt?: (value: Value) => Statement | undefined;
   severity(measurement: Measurement<Value>): Severity;
   describe(value: Value): string;
 }
@@ -137,13 +139,13 @@ export const isWithin = <Value>(result: MatchableResult, bound: Bound<Value>): V
   const known: { readonly one: Case; readonly measurement: Measurement<Value>; readonly value: Value }[] = [];
   for (const one of casesOf(result, bound.quantity)) {
     const measurement = one.quantities === null ? undefined : bound.of(one.quantities);
-    if (measurement?.measured !== true) {
-      const why = measurement?.reason.text ?? errorIn(result, one.seed);
-      return {
-        isMet: null,
-        lines: () => caseLines(result, one, `${bound.quantity} was not measured: ${why}`, measurement),
-      };
-    }
+    const unmeasured = (why: string): Verdict => ({
+      isMet: null,
+      lines: () => caseLines(result, one, `${bound.quantity} was not measured: ${why}`, measurement),
+    });
+    if (measurement?.measured !== true) return unmeasured(measurement?.reason.text ?? errorIn(result, one.seed));
+    const doubt = bound.doubt?.(measurement.value);
+    if (doubt !== undefined) return unmeasured(doubt.text);
     known.push({ one, measurement, value: measurement.value });
   }
   const beyond = known.filter(({ value }) => !bound.allows(value));

@@ -108,6 +108,7 @@ export const matchers: { readonly [Name in keyof FaultlineMatchers]: Matcher } =
       quantity: 'downtime',
       of: ({ downtime }) => downtime,
       allows: (downtime) => rtoBreach(ms, measured(downtime)) === null,
+      doubt: (downtime) => ('totalMs' in downtime && downtime.totalMs <= ms ? downtime.unresumed : undefined),
       severity: downtimeSeverity,
       describe: (downtime) => `downtime: ${renderMessage(downtimePhrase(downtime))}`,
     }),

@@ -250,7 +250,8 @@ export const rtoBreach = (msMax: number, downtime: Measurement<Downtime>): Phras
   if (!downtime.measured) return phrase('require.downtimeUnknown', { why: downtime.reason.phrase });
   const { value } = downtime;
   if (!('totalMs' in value)) return said`downtime: ${downtimePhrase(value)}`;
-  return value.totalMs > msMax ? phrase('require.rto', { seconds: value.totalMs / MS_PER_SECOND }) : null;
+  if (value.totalMs > msMax) return phrase('require.rto', { seconds: value.totalMs / MS_PER_SECOND });
+  return value.unresumed === undefined ? null : phrase('require.downtimeUnknown', { why: value.unresumed.phrase });
 };
 
 const downtimeBreach = ({ survives, outageMsMax }: Requirements, row: CheckRow): Phrase | null => {

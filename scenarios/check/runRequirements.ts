@@ -13,7 +13,7 @@ import {
   notMeasured,
   statement,
 } from '../../sim/model/results/outcome.ts';
-import { downtimeSeverity, worstOf } from '../../sim/analysis/outcome/severity.ts';
+import { worstDowntimeOf } from '../../sim/analysis/outcome/severity.ts';
 import type { AppReport, RunReport } from '../../sim/model/report.ts';
 import { type Phrase, phrase, renderMessage } from '../../sim/base/text/phrase.ts';
 import type { OmissionName } from '../../sim/model/topology/topology.ts';
@@ -71,7 +71,7 @@ export const testedDowntime = (
   if (scope.isOutsideOnly === true && apps.length === 0 && groups.some(({ outages }) => outages.length > 0))
     return notMeasured(phrase('unmeasured.noOutside'));
   const outside = groups.filter(({ name }) => apps.some((app) => app.name === name && app.isOutside === true));
-  return worstOf([downtime, ...outside.map((group) => group.downtime)], downtimeSeverity) ?? downtime;
+  return worstDowntimeOf([downtime, ...outside.map((group) => group.downtime)]) ?? downtime;
 };
 
 export const evidenceOf = (number: number, { outcome, apps = [], ledger, strikes }: RunReport): RunEvidence => ({
@@ -170,8 +170,8 @@ export const judgementOf = (report: RunReport, gate: RunGate | null): Judged => 
   const { failures, failurePhrases = failures, bounds = [], outcome, apps } = report;
   const max = gate?.requirements.outageMsMax ?? null;
   const downtime = outcome && testedDowntime(outcome, apps);
-  if (max === null || downtime?.measured !== true || rtoBreach(max, downtime) === null)
-    return { failures: failurePhrases, bounds };
+  if (max === null || downtime?.measured !== true) return { failures: failurePhrases, bounds };
   const value = 'totalMs' in downtime.value ? downtime.value.totalMs : (downtimeMsOf(report) ?? 0);
+  if ('totalMs' in downtime.value && value <= max) return { failures: failurePhrases, bounds };
   return { failures: failurePhrases, bounds: [{ name: 'downtimeMs', what: 'rto', value, min: null, max }, ...bounds] };
 };

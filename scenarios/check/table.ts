@@ -16,6 +16,7 @@ import {
   downtimeSeverity,
   lossSeverity,
   redundancySeverity,
+  worstDowntimeOf,
   worstOf,
 } from '../../sim/analysis/outcome/severity.ts';
 import { type Phrase, type Wording, phrase, renderMessage } from '../../sim/base/text/phrase.ts';
@@ -252,7 +253,7 @@ const worstOutcome = (runs: readonly CaseOutcome[], shown: CaseOutcome): RowOutc
   const outcomes = [...runs.filter((run) => run === shown), ...runs].map(({ outcome }) => outcome);
   const worst = (severityOf: (outcome: RowOutcome) => Severity): RowOutcome =>
     worstOf(outcomes, severityOf) ?? shown.outcome;
-  const { downtime, discardedMs, application, downtimeCause } = worst((outcome) => downtimeSeverity(outcome.downtime));
+  const { discardedMs, application, downtimeCause } = worst((outcome) => downtimeSeverity(outcome.downtime));
   // Nothing is worse than losing a whole shard or dataset, so always report that. Otherwise, a run whose loss could not
   // be measured may have been the worst, so report the loss as unmeasured if there is such a run.
   const { data, lossCause } =
@@ -265,7 +266,7 @@ const worstOutcome = (runs: readonly CaseOutcome[], shown: CaseOutcome): RowOutc
     ...(size === undefined ? {} : { size }),
     data,
     ...(lossCause === undefined ? {} : { lossCause }),
-    downtime,
+    downtime: worstDowntimeOf(outcomes.map((outcome) => outcome.downtime)) ?? shown.outcome.downtime,
     ...(discardedMs === undefined ? {} : { discardedMs }),
     ...(downtimeCause === undefined ? {} : { downtimeCause }),
     application,
@@ -277,10 +278,7 @@ const worstOutcome = (runs: readonly CaseOutcome[], shown: CaseOutcome): RowOutc
 
 const appSpreadOf = (outcomes: readonly CaseOutcome[]): Pick<CheckRow, 'app'> => {
   const runs = outcomes.flatMap(({ apps }) => (apps === undefined ? [] : [apps]));
-  const downtime = worstOf(
-    runs.flat().map((app) => app.downtime),
-    downtimeSeverity,
-  );
+  const downtime = worstDowntimeOf(runs.flat().map((app) => app.downtime));
   return downtime === undefined
     ? {}
     : {

@@ -12,7 +12,8 @@ import { findKind } from '../fault/kinds.ts';
 import { METRICS, type MetricSource } from '../analysis/outcome/metrics.ts';
 import { downtimeLengths } from '../analysis/outcome/availability.ts';
 import { LATE_MS } from '../analysis/outcome/spans.ts';
-import type { RunOutcome } from '../model/results/outcome.ts';
+import { unresumedIn } from '../analysis/outcome/severity.ts';
+import { type RunOutcome, notMeasured } from '../model/results/outcome.ts';
 import { describeMeasurement, downtimePhrase } from '../model/results/outcomeText.ts';
 import { type Phrase, type Wording, phrase, renderMessage } from '../base/text/phrase.ts';
 import type { BoundReport, ClientReport, LedgerReport, RunReport, StrikeReport } from '../model/report.ts';
@@ -128,10 +129,13 @@ export const outcomeFailures = (outcome: RunOutcome, expects: Expectations): rea
 const downtimeFailures = (
   { availability: { downtime } }: RunOutcome,
   { downtimeMs }: Expectations,
-): readonly Phrase[] =>
-  downtimeMs?.max === undefined || (downtime.measured && downtime.value.recovery !== 'never')
+): readonly Phrase[] => {
+  const unresumed = unresumedIn(downtime);
+  const bounded = unresumed === undefined ? downtime : notMeasured(unresumed.phrase);
+  return downtimeMs?.max === undefined || (bounded.measured && bounded.value.recovery !== 'never')
     ? []
-    : [phrase('failure.downtimeUnbounded', { downtime: describeMeasurement(downtime, downtimePhrase) })];
+    : [phrase('failure.downtimeUnbounded', { downtime: describeMeasurement(bounded, downtimePhrase) })];
+};
 
 /** The final state of a run, for checking the expectations that are not metrics. */
 export interface RunEnding {

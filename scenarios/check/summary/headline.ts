@@ -21,7 +21,7 @@ export const headlineOf = (report: CheckReport, topology: Topology, findings: re
   const ranked = rankedRows(report);
   const [lead] = ranked;
   const isOpen = outcome.coverage.notRun.length + outcome.coverage.partlyRun.length > 0;
-  const [unknown] = faults.filter(isUnmeasured);
+  const unknown = faults.find(isUnmeasured) ?? faults.find(({ app }) => app?.downtime.measured === false);
   const doubts = [
     ...(isOpen ? [said`Time ran out, so the worst loss and downtime are not known.`] : []),
     ...(unknown === undefined || isOpen ? [] : [unknownOf(unknown)]),
@@ -48,9 +48,11 @@ export const headlineOf = (report: CheckReport, topology: Topology, findings: re
 };
 
 const unknownOf = ({ cell, outcome }: CheckRow): Said =>
-  outcome.data.measured
-    ? said`The downtime of ${cell} could not be measured.`
-    : said`Whether ${cell} loses data could not be measured.`;
+  !outcome.data.measured
+    ? said`Whether ${cell} loses data could not be measured.`
+    : outcome.downtime.measured
+      ? said`Whether the application recovers from ${cell} could not be measured.`
+      : said`The downtime of ${cell} could not be measured.`;
 
 /**
  * Returns a sentence about a finding whose own test run loses a whole dataset. With `hasOutages`, a finding whose run
@@ -64,6 +66,10 @@ const beyondTable = (findings: readonly Finding[], hasOutages: boolean): readonl
   return down === undefined ? [] : [said`The finding ${down.id} shows a longer outage.`];
 };
 
+/** Whether the applications, if there are any, are known to work again after the fault. */
+const isAppBack = ({ app }: CheckRow): boolean =>
+  app === undefined || (app.downtime.measured && app.downtime.value.recovery !== 'never');
+
 const sentenceOf = (row: CheckRow, { isCache }: CheckReport, topology: Topology): Said => {
   const { data, downtime, lossCause, downtimeCause } = row.outcome;
   const loss = isCache !== true && data.measured && data.value.extent !== 'none' ? lossClause(data.value) : null;
@@ -72,7 +78,7 @@ const sentenceOf = (row: CheckRow, { isCache }: CheckReport, topology: Topology)
   const during = isBrief ? null : downtimeClause(row, topology);
   const fails =
     during &&
-    (downtime.measured && downtime.value.recovery === 'afterRepair'
+    (downtime.measured && downtime.value.recovery === 'afterRepair' && isAppBack(row)
       ? said`${during}, then resume by themselves`
       : during);
   const both = loss !== null && fails !== null ? said`${loss}, and ${fails}` : (loss ?? fails ?? said`writes are lost`);
@@ -102,7 +108,7 @@ const boundsOf = ({ faults, isCache, outcome: { coverage } }: CheckReport): Said
     faults.map(({ outcome }) => downtimeSeverity(outcome.downtime)),
     (severity) => severity,
   ) ?? [0, 0];
-  const which = coverage.only === null ? said`After each fault of the table` : said`After the selected faults`;
+  const which = coverage.only === null ? said`In these runs of each fault` : said`In these runs of the selected faults`;
   const outage = downMs === 0 ? said`writes continue` : said`the downtime is at most ${roughDuration(downMs)}`;
   if (isCache === true) return said`${which}, ${outage}.`;
   const loses = faults.some(({ verdict }) => verdict === 'loses data');

@@ -96,7 +96,7 @@ export const outageText = (row: CheckRow, topology: Topology): Said | null => {
 /** Describes a row's downtime as a clause, such as `writes fail for 24 s`, or returns null. */
 export const downtimeClause = (row: CheckRow, topology: Topology): Said | null => {
   const [outage, app] = [outageText(row, topology), row.outcome.application];
-  return outage && (app === null ? said`writes fail ${outage}` : said`the writes of ${app} fail ${outage}`);
+  return outage && (app === null ? said`writes fail ${outage}` : said`the requests of ${app} fail ${outage}`);
 };
 
 /** Returns the short description of a loss for the "data lost" column. */

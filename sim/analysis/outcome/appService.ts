@@ -173,7 +173,7 @@ export const appService = (ended: FinishedRun, app: AppRun): AppService => {
   if (works.length === 0) {
     const { failures, waits } = app.activity();
     const sources = sourcesOf(seen, failures, waits, reachability);
-    return { ...finished(seen, observed.doubt(seen.outages)), sources };
+    return { ...finished(seen, observed.doubt(seen.outages)), sources, unresumed: observed.unresumed(seen.outages) };
   }
   // If the application reports its progress itself, it is unknown which writes belong to that work, so use all its
   // writes.

@@ -18,10 +18,11 @@ import {
   type Span,
   measured,
   notMeasured,
+  statement,
 } from '../../model/results/outcome.ts';
 import { type PartitionSpan, sideOf } from './partitions.ts';
 import type { AppReport, OutageSource } from '../../model/report.ts';
-import { compareSeverity, downtimeSeverity, worstOf } from './severity.ts';
+import { compareSeverity, downtimeSeverity, withUnresumed, worstDowntimeOf, worstOf } from './severity.ts';
 import { LATE_MS, covers, endOf, lengthWithin, unionOf, without } from './spans.ts';
 
 /** The outages that one availability probe, client or application experienced. */
@@ -59,6 +60,8 @@ export interface AppService extends ServiceRecord {
   readonly sources: readonly OutageSource[];
   readonly progress?: AppReport['progress'];
   readonly otherWork?: Phrase | null;
+  /** Names work that may have died unseen, if there is any. */
+  readonly unresumed?: Phrase | null;
 }
 
 export interface AvailabilityEvidence {
@@ -75,6 +78,8 @@ export interface AvailabilityEvidence {
   readonly loopKillsMs?: readonly number[];
   /** The periods in which a managed service's endpoint pointed to no working primary. */
   readonly interruptions?: readonly Span[] | undefined;
+  /** When the last step of the plan took effect. */
+  readonly lastStepMs?: number;
   /**
    * When the remaining faults were ended so that the deployment could recover (`repairMs`), and when the time allowed
    * for that recovery was over (`endMs`).
@@ -94,6 +99,7 @@ export const availabilityOf = ({
   targets,
   loopKillsMs = [],
   interruptions,
+  lastStepMs = 0,
   repairMs,
   endMs,
 }: AvailabilityEvidence): Availability => {
@@ -126,7 +132,7 @@ export const availabilityOf = ({
           group('client', client.name, [withEstimatedEnd(client, zoneOf(client), partitions)]),
           client,
           repairMs,
-          probes.length > 0 || endMs <= repairMs,
+          endMs <= repairMs || (probes.length > 0 && isStillUnserved(client, zoneOf(client))),
         ),
       ),
   ];
@@ -136,7 +142,7 @@ export const availabilityOf = ({
     const of = (outages: readonly Span[]): Measurement<Downtime> =>
       app.unmeasured === null ? measured(downtimeOf(outages, repairMs)) : notMeasured(app.unmeasured);
     const beyond = interruptions && { beyondDelay: of(without(own.outages, interruptions)) };
-    return { ...own, downtime: of(own.outages), ...beyond };
+    return { ...own, downtime: withUnresumed(of(own.outages), app.unresumed && statement(app.unresumed)), ...beyond };
   });
   const isHit = ({ name, side }: SidedGroup): boolean => targets.has(name) || (main !== undefined && side !== main);
   const groups = [
@@ -144,18 +150,25 @@ export const availabilityOf = ({
     // Exclude instances that a fault hit directly from the overall downtime, unless it hit every instance.
     ...instances.map((instance) => toClientGroup(instance, isHit(instance) && !instances.every(isHit))),
   ];
-  return { downtime: worstDowntime(groups), groups, endMs };
+  const downtime = worstDowntime(groups);
+  const isUnwatched =
+    probes.length + apps.length === 0 &&
+    downtime.measured &&
+    'totalMs' in downtime.value &&
+    clients.every(({ toMs }) => toMs < lastStepMs);
+  const unwatched = isUnwatched && notMeasured(phrase('unmeasured.unwatched', { at: instant(lastStepMs) }));
+  return { downtime: unwatched || downtime, groups, endMs };
 };
 
 /**
  * Marks a client's downtime as not measured if the client stopped during an outage, since it never saw the outage end.
- * The downtime stays measured if the client ran until the faults were ended (`repairMs`) and availability probes kept
- * watching the service after that (`isWatched`).
+ * The downtime stays measured if the client ran until the faults were ended (`repairMs`), and the outage is known to
+ * last to the end of the run (`isEndless`).
  */
-const unlessStopped = (group: SidedGroup, client: ClientService, repairMs: number, isWatched: boolean): SidedGroup => {
+const unlessStopped = (group: SidedGroup, client: ClientService, repairMs: number, isEndless: boolean): SidedGroup => {
   const { name, untilMs = Infinity } = client;
   const last = group.outages.at(-1);
-  if (last?.toMs !== null || (untilMs >= repairMs && isWatched)) return group;
+  if (last?.toMs !== null || (untilMs >= repairMs && isEndless)) return group;
   const why = said`${name} was not served from ${instant(last.fromMs)} until it stopped at ${instant(Math.min(untilMs, repairMs))}`;
   return { ...group, downtime: notMeasured(why) };
 };
@@ -187,7 +200,8 @@ export const worstGroup = (groups: readonly ClientGroup[]): ClientGroup | undefi
   );
 
 export const worstDowntime = (groups: readonly ClientGroup[]): Measurement<Downtime> =>
-  worstGroup(groups)?.downtime ?? notMeasured(phrase('unmeasured.noClients'));
+  worstDowntimeOf(groups.flatMap(({ isCutOff, downtime }) => (isCutOff ? [] : [downtime]))) ??
+  notMeasured(phrase('unmeasured.noClients'));
 
 export interface DowntimeLengths {
   /** The deployment's downtime, or `null` if it was not measured. An open outage counts up to the end of the run. */
@@ -249,6 +263,10 @@ const mainSide = (groups: readonly SidedGroup[], voters: readonly SidedGroup[]):
  */
 const isStranded = ({ hasMetReplica, hasOwnAddress = false, outages }: ClientService): boolean =>
   hasMetReplica && hasOwnAddress && outages.at(-1)?.toMs === null;
+
+/** Whether a client that has stopped would still fail at the end: at its fixed address, or as its zone's probes do. */
+const isStillUnserved = (client: ClientService, zone: SidedGroup | undefined): boolean =>
+  isStranded(client) || zone?.outages.at(-1)?.toMs === null;
 
 /** Whether a client had no more downtime than the availability probes in its zone, within its measuring precision. */
 const matchesZone = (client: ClientService, zone: SidedGroup | undefined): boolean => {

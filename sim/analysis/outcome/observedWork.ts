@@ -9,7 +9,7 @@
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { AppRun } from '../app/appRun.ts';
 import type { AppActivity } from '../app/appHealth.ts';
-import { patternLike } from '../../world/client/commands/commandPattern.ts';
+import { patternLike, patternOf } from '../../world/client/commands/commandPattern.ts';
 import type { AppWait } from '../app/appWaits.ts';
 import { GAP_MS, type WorkRecord } from '../app/workRecord.ts';
 import { isPassive } from '../app/workTracker.ts';
@@ -123,6 +123,43 @@ export class ObservedWork {
     return this.whyFailing() ?? this.whyUnserved(outages);
   }
 
+  /**
+   * Names a kind of command that succeeded before the last disturbance, and never after the recovery, or returns null.
+   * A loop that has died looks like work that runs only at start-up, so the figure stays, but meets no bound.
+   */
+  unresumed(outages: readonly Span[]): Phrase | null {
+    const { app, circumstances } = this;
+    const { commands, waits, lastServedMs } = this.activity;
+    const { firstStepMs } = circumstances;
+    const disturbed = [...outages, ...(firstStepMs === Infinity ? [] : [{ fromMs: firstStepMs, toMs: firstStepMs }])];
+    if (disturbed.length === 0) return null;
+    const faultMs = Math.max(...disturbed.map(({ fromMs }) => fromMs));
+    const recoveredMs = Math.max(...disturbed.map(endOf));
+    // A success right at the recovery may be a queued call of a dead loop. It counts only for a test that then ends.
+    const endsThere = app.isOutside && Math.min(app.leftMs, circumstances.endMs) < recoveredMs + GAP_MS;
+    const fromMs = endsThere ? faultMs : recoveredMs + LATE_MS;
+    const blocked = new Set(
+      waits.flatMap(({ command, toMs }) =>
+        command === null || (toMs ?? Infinity) <= fromMs
+          ? []
+          : [patternLike(command.name, undefined), patternLike(command.name, command.keys[0])],
+      ),
+    );
+    // A subscriber gets no messages if none are published, and `whyUnread` notices if it has gone.
+    const stopped = [...app.works.shapes, ...commands].filter(
+      ({ title, successes }) =>
+        (successes[0] ?? Infinity) <= faultMs &&
+        (successes.at(-1) ?? 0) <= fromMs &&
+        patternOf(title).name !== 'subscribe' &&
+        !blocked.has(title),
+    );
+    return this.describeStopped(
+      stopped.map((work) => ({ work })),
+      lastServedMs ?? 0,
+      (_, command) => phrase('unmeasured.unresumed', { app: app.name, command, at: instant(faultMs) }),
+    );
+  }
+
   /** Describes commands outside the `--progress` patterns that may not have recovered, or returns null. */
   trouble(outages: readonly Span[]): Phrase | null {
     const last = outages.at(-1);
@@ -223,16 +260,30 @@ export class ObservedWork {
       const found = isPassive(work) ? undefined : (overdueIn(work.successes) ?? abandoned(work));
       return found === undefined ? [] : [{ work, ...found }];
     });
-    const first = overdue.find(({ work }) => works.patternFor(work) !== undefined) ?? overdue[0];
+    return this.describeStopped(overdue, untilMs, ({ outageMs, resumedMs }, command) => {
+      const values = { app: app.name, command, at: instant(outageMs) };
+      return resumedMs === null
+        ? phrase('unmeasured.workEnded', values)
+        : phrase('unmeasured.workLate', { ...values, until: instant(resumedMs) });
+    });
+  }
+
+  /**
+   * Describes one of the kinds of command that have stopped, or returns null if there are none. It suggests the patterns
+   * of `--progress` for that kind, and for one that continued until about `untilMs`.
+   */
+  private describeStopped<Stopped extends { readonly work: WorkRecord }>(
+    stopped: readonly Stopped[],
+    untilMs: number,
+    reasonFor: (first: Stopped, command: string) => Phrase,
+  ): Phrase | null {
+    const { works } = this.app;
+    const first = stopped.find(({ work }) => works.patternFor(work) !== undefined) ?? stopped[0];
     if (first === undefined) return null;
     const pattern = works.patternFor(first.work);
-    const values = { app: app.name, command: pattern ?? first.work.title, at: instant(first.outageMs) };
-    const reason =
-      first.resumedMs === null
-        ? phrase('unmeasured.workEnded', values)
-        : phrase('unmeasured.workLate', { ...values, until: instant(first.resumedMs) });
+    const reason = reasonFor(first, pattern ?? first.work.title);
     const other = works.shapes.find(
-      (shape) => overdue.every(({ work }) => work !== shape) && (shape.successes.at(-1) ?? 0) > untilMs - IDLE_MS,
+      (shape) => stopped.every(({ work }) => work !== shape) && (shape.successes.at(-1) ?? 0) > untilMs - IDLE_MS,
     );
     return pattern === undefined ? reason : withSuggestedPatterns(reason, pattern, other && works.patternFor(other));
   }

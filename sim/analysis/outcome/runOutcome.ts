@@ -75,6 +75,7 @@ const availabilityEvidenceOf = (
       .filter(({ cause, during }) => during === 'service' && cause !== 'grace')
       .map(({ atMs }) => atMs),
     interruptions: world.managed?.report().interruptions,
+    lastStepMs: Math.max(0, ...done.map(({ atMs }) => atMs ?? 0)),
     repairMs: world.repairs ? clientsEndMs : Infinity,
     endMs,
   };

@@ -1,5 +1,12 @@
 /** Orders measurements by severity. An unmeasured value is worse than any bounded value, since it could be anything. */
-import type { DataLoss, Downtime, LossExtent, Measurement, Redundancy } from '../../model/results/outcome.ts';
+import type {
+  DataLoss,
+  Downtime,
+  LossExtent,
+  Measurement,
+  Redundancy,
+  Statement,
+} from '../../model/results/outcome.ts';
 
 /** A sort key for how bad a measurement is. Keys are compared element by element. */
 export type Severity = readonly [kind: number, amount: number];
@@ -33,3 +40,19 @@ export const worstOf = <Item>(items: readonly Item[], severityOf: (item: Item) =
     (worst, item) => (worst === undefined || compareSeverity(severityOf(item), severityOf(worst)) > 0 ? item : worst),
     undefined,
   );
+
+/** Returns why a downtime meets no bound although it has a length, or undefined. */
+export const unresumedIn = (downtime: Measurement<Downtime>): Statement | undefined =>
+  downtime.measured && 'totalMs' in downtime.value ? downtime.value.unresumed : undefined;
+
+/** Adds `unresumed` to a downtime that could otherwise meet a bound. */
+export const withUnresumed = (downtime: Measurement<Downtime>, unresumed?: Statement | null): Measurement<Downtime> =>
+  unresumed && downtime.measured && 'totalMs' in downtime.value && downtime.value.unresumed === undefined
+    ? { ...downtime, value: { ...downtime.value, unresumed } }
+    : downtime;
+
+/** Returns the worst of the downtimes. It meets a bound only if each of them does. */
+export const worstDowntimeOf = (downtimes: readonly Measurement<Downtime>[]): Measurement<Downtime> | undefined => {
+  const worst = worstOf(downtimes, downtimeSeverity);
+  return worst && withUnresumed(worst, downtimes.map(unresumedIn).find(Boolean));
+};

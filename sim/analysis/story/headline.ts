@@ -11,7 +11,15 @@ import { extentPhrase } from '../../model/results/outcomeText.ts';
 import { APPS_CHECK, ASSERTIONS_CHECK } from '../app/appsServed.ts';
 import type { RunHistory } from './runHistory.ts';
 import type { RunHarms } from './harms.ts';
-import { type ExplainedOutage, failedMs, isEveryone, isPartlyStuck, partValues, workOf } from './outageSteps.ts';
+import {
+  type ExplainedOutage,
+  failedMs,
+  isEveryone,
+  isOfRequests,
+  isPartlyStuck,
+  partValues,
+  workOf,
+} from './outageSteps.ts';
 import type { DraftStep } from './step.ts';
 import { namesPhrase, stepPhrases } from './stepWords.ts';
 import type { HeadLine } from '../../model/results/explanation.ts';
@@ -142,20 +150,23 @@ const serviceClaims = (
 const outageClaim = (runHistory: RunHistory, { group, span, step }: ExplainedOutage): HeadlineClause => {
   const { outages, discarded } = group;
   const last = outages.at(-1);
+  const what = discarded.length === 0 && isOfRequests(runHistory, span) ? 'requests' : 'writes';
   const writes = isEveryone(runHistory, group, span)
-    ? phrase('account.writes')
-    : phrase('account.writesOf', { who: step.values['sufferers'] as Phrase });
+    ? phrase(`account.${what}`)
+    : phrase(`account.${what}Of`, { who: step.values['sufferers'] as Phrase });
   const work = discarded.length === 0 ? workOf(runHistory, group) : undefined;
   const undeclared = isPartlyStuck(runHistory, group)
     ? phrase('account.partlyStalled', { app: group.name })
     : phrase(discarded.length === 0 ? 'account.failed' : 'account.failedOrLost', { writes });
   const failed = work === undefined ? undeclared : phrase('account.stalled', work);
-  if (last?.toMs === null)
-    return {
-      topic: 'downtime',
-      tone: 'bad',
-      claim: phrase('account.endless', { failed, since: instant(last.fromMs) }),
-    };
+  if (last?.toMs === null) {
+    const [since, earlierMs] = [instant(last.fromMs), lengthWithin(outages, 0, last.fromMs)];
+    const claim =
+      earlierMs < LATE_MS
+        ? phrase('account.endless', { failed, since })
+        : phrase('account.endlessAgain', { failed, since, time: duration(earlierMs) });
+    return { topic: 'downtime', tone: 'bad', claim };
+  }
   const time = duration(lengthWithin(outages, 0, runHistory.endMs));
   const claim = phrase(outages.length > 1 ? 'account.outages' : 'account.outage', {
     failed,

@@ -229,6 +229,12 @@ export const isEveryone = (runHistory: RunHistory, group: ClientGroup, span: Spa
   });
 };
 
+/** Whether an application shares the outage. Its failed requests need not include a write. */
+export const isOfRequests = ({ report }: RunHistory, span: Span): boolean =>
+  (report.outcome?.availability.groups ?? []).some(
+    (group) => group.kind === 'application' && matchingOutageIn(group, span) !== undefined,
+  );
+
 /** Describes the clients that an outage affects: `the clients`, `the other 2 clients`, or their user-given names. */
 const describeAffected = (runHistory: RunHistory, group: ClientGroup, span: Span): Phrase => {
   const { groups = [] } = runHistory.report.outcome?.availability ?? {};
@@ -339,15 +345,21 @@ const addOutage = (
   const work = workOf(runHistory, group);
   const values = { who, sufferers, ...work, how: error === null ? how : phrase('story.how.error', { how, error }) };
   const common = { about: clients, facts, causes: [...causes.all, ...ofLoss] };
+  const variant = !hasDiscards && isOfRequests(runHistory, span) ? '.requests' : '';
   if (!hasDiscards)
     runHistory.add(
-      draft({ atMs: fromMs }, 'outage', WEIGHT.begun, { ...common, tone: 'outage', values, causes: causes.first }),
+      draft({ atMs: fromMs }, `outage${variant}`, WEIGHT.begun, {
+        ...common,
+        tone: 'outage',
+        values,
+        causes: causes.first,
+      }),
     );
   if (toMs !== null)
     return runHistory.add(
       draft(
         { atMs },
-        work === undefined || hasDiscards ? 'served' : 'served.work',
+        work === undefined || hasDiscards ? `served${variant}` : 'served.work',
         isMain ? WEIGHT.served : WEIGHT.further,
         {
           ...common,
@@ -363,9 +375,10 @@ const addOutage = (
   const verdict = runHistory.report.verdicts.find(({ name }) => name === 'service-restored');
   const [loop] = runHistory.report.outcome?.size?.loops ?? [];
   const excuse = verdict?.excusePhrase ?? verdict?.excuse ?? (loop === undefined ? undefined : loopPhrase(loop));
-  const stuck = work === undefined ? (isPartlyStuck(runHistory, group) ? 'stuck.partly' : 'stuck') : 'stuck.work';
+  const undeclared = isPartlyStuck(runHistory, group) ? 'stuck.partly' : (`stuck${variant}` as const);
+  const stuck = work === undefined ? undeclared : 'stuck.work';
   return runHistory.add(
-    draft({ atMs }, excuse === undefined ? stuck : 'stuck.excused', WEIGHT.stuck, {
+    draft({ atMs }, excuse === undefined ? stuck : `stuck.excused${variant}`, WEIGHT.stuck, {
       ...common,
       part: excuse === undefined ? 'event' : 'blocker',
       tone: 'outage',

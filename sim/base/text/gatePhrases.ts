@@ -11,7 +11,7 @@ export const GATE = {
   'gate.unserved': 'the deployment does not work even without a fault: {why}',
   'gate.notChecked': 'NOT CHECKED: the deployment does not work even without a fault: {why}',
   'gate.survives':
-    'Writes continue or recover in {count} of {all} {all|fault|faults}, with at most {time} of downtime ({fault}).',
+    'Writes continue or recover in {count} of {all} {all|fault|faults}, with at most {time} of downtime in these runs ({fault}).',
   'gate.uninterrupted': 'Writes continue or recover in {count} of {all} {all|fault|faults}, without downtime.',
   'gate.survivesNone': 'Writes continue or recover in {count} of {all} {all|fault|faults}.',
   'gate.fault': '{subject} {event}',
@@ -42,9 +42,9 @@ export const GATE = {
   'gate.noReplicas': 'The deployment has no replicas.',
   'gate.degraded': 'Redundancy is never restored after {faults}.',
   'gate.inSync': 'All replicas stay in sync.',
-  'gate.resynced': 'All replicas are in sync again after at most {time} ({fault}).',
+  'gate.resynced': 'In these runs, all replicas are in sync again after at most {time} ({fault}).',
   'gate.resyncedAfterRepair':
-    'All replicas are in sync again once the fault has ended, at most {time} after it began ({fault}).',
+    'In these runs, all replicas are in sync again once the fault has ended, at most {time} after it began ({fault}).',
   'gate.sharedPlacement': '{placement} (containers share a Docker host)',
   'gate.apps': 'Applications, in their worst runs: {harms}.',
   'gate.appHarm': '{harm} ({fault})',

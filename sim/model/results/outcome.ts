@@ -68,7 +68,15 @@ export interface DataLoss {
  * acknowledged and later discarded.
  */
 export type Downtime =
-  | { readonly recovery: 'uninterrupted' | 'recovered'; readonly totalMs: number }
+  | {
+      readonly recovery: 'uninterrupted' | 'recovered';
+      readonly totalMs: number;
+      /**
+       * Names a kind of command that an application without `--progress` did not send again after its recovery. A loop
+       * may have died, so this downtime meets no bound.
+       */
+      readonly unresumed?: Statement;
+    }
   /**
    * Service returned only in the recovery phase, after all faults had been ended. `otherMs` is the length of all other
    * outages.

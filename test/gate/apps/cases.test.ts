@@ -32,6 +32,43 @@ test('an application counts as recovered even if some subscribers left during th
   expect(status).toBe(0);
 });
 
+const RARE =
+  "rare-loop sent INCR invoices before the fault at 10.1 s, and never after the recovery; if that work must go on, add --progress 'INCR invoices', and otherwise name work that must, such as --progress 'SET heartbeat'";
+
+test('a command that is not sent again after the recovery fails rto, until --progress settles it', async () => {
+  const gated = (...words: string[]) => run('failover', 'rare-loop', '--require', 'rto<=15s', ...words);
+  expect(await gated()).toMatchObject({ status: 1, text: expect.stringContaining(RARE) });
+  expect((await gated('--seeds', '2', '--workers', '1')).status).toBe(1);
+  expect((await gated('--progress', 'INCR invoices')).status).toBe(1);
+  expect((await gated('--progress', 'SET heartbeat')).status).toBe(0);
+  expect((await run('failover', 'rare-loop')).status).toBe(0);
+});
+
+test('such a command also fails the matcher, a bound of the scenario, and the rto of check', async () => {
+  const scenario = JSON.parse(readFileSync(join(cwd, 'failover.json'), 'utf8'));
+  const bounded = { ...scenario, expects: { downtimeMs: { max: 15_000 } } };
+  const report = await runScenario(bounded, 1, { workloads: [app(join(cwd, 'rare-loop.cjs'))] });
+  expect(report.failures).toEqual([expect.stringContaining(RARE)]);
+  expect(matchers.toRecoverWithin.call({}, report, '15s')).toMatchObject({ pass: false });
+  const flags = ['--only', 'redis/kill', '--seeds', '1', '--no-findings', '--require', 'rto<=15s'];
+  expect(await command('check', 'durable.yaml', '--app', 'shop=rare-loop.cjs', ...flags)).toMatchObject({
+    status: 1,
+    text: expect.stringContaining("add --progress 'INCR invoices'"),
+  });
+});
+
+test('check claims no recovery of an application that has exited', async () => {
+  const flags = ['--only', 'redis/power', '--seeds', '1', '--no-findings'];
+  const { text } = await command('check', 'durable.yaml', '--app', 'shop=exits-at-close.cjs', ...flags);
+  expect(text).toMatch(/^If redis loses power, writes fail while that lasts\. Whether the application recovers from/);
+});
+
+test('the account of an application that only reads speaks of requests', async () => {
+  const { text } = await run('failover', 'reader');
+  expect(text).toMatch(/^Requests failed for .* Requests work again for reader, after/);
+  expect(text).not.toMatch(/writes (?:work|fail)/i);
+});
+
 test('a failed assertion fails the run, and its crash is in the summary', async () => {
   const { status, json } = await run('restart', 'own-assertion', '--json');
   const { failures, outcome } = json();

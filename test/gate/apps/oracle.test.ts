@@ -1,6 +1,7 @@
 /** The downtime of generated programs, with and without `--progress`, agrees with what they count themselves. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { unresumedIn } from '../../../sim/analysis/outcome/severity.ts';
 import { type GeneratedProgram, WORK_ONLY, isHealthy, kindOf, mayPass, patternOf, programs } from './programs.ts';
 import { run, tryProgram } from './simulated.ts';
 import { HAS_FIXED_CASES } from '../../support/seed.ts';
@@ -14,11 +15,12 @@ test('the reported downtime of generated applications matches their own counts',
   for (const program of sample(programs, { numRuns: fewerInCi(300, 40), unbiased: true })) {
     const { problems, observed } = await tryProgram(program);
     wrong.push(...problems.map((problem) => `${problem}: ${JSON.stringify(program)}`));
-    if (isHealthy(program, observed.truth)) healthy.push(mayPass(observed.result) ? 'figure' : 'none');
+    if (isHealthy(program, observed.truth))
+      healthy.push(unresumedIn(observed.result.downtime) ? 'unresumed' : kindOf(observed.result));
     else broken++;
   }
   const figures = healthy.filter((kind) => kind === 'figure').length;
-  process.stdout.write(`${broken} broken programs; ${figures} of ${healthy.length} healthy ones can meet a bound\n`);
+  process.stdout.write(`${broken} broken programs; ${figures} of ${healthy.length} healthy ones got a figure\n`);
   expect(wrong).toEqual([]);
   if (HAS_FIXED_CASES) expect([broken, figures, healthy.length]).toEqual([24, 16, 16]);
   expect(Math.min(broken, healthy.length)).toBeGreaterThan(5);

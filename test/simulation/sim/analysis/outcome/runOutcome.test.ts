@@ -6,7 +6,9 @@ import { describe, expect, test } from 'vitest';
 import { runReportText } from '../../../../../scenarios/cli/output/runReport.ts';
 import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import { defineScenario, resolve } from '../../../../../scenarios/index.ts';
-import { type RunOutcome, type ScenarioFile, runScenario } from '../../../../../sim/index.ts';
+import { at, kill } from '../../../../../scenarios/authoring/plan.ts';
+import { type RunOutcome, type ScenarioFile, expandScenario, runScenario } from '../../../../../sim/index.ts';
+import { changesById, withChanges } from '../../../../../sim/search/why/changes.ts';
 import { resolvedScenario } from '../../../resolvedScenario.ts';
 
 const outcomeOf = (file: Omit<ScenarioFile, 'name'>) =>
@@ -208,4 +210,38 @@ test('the summary of a failed run without clients names the violated invariant a
   const scenario = { ...resolvedScenario('sentinel/chaos'), workload: { clients: [], probes: [] } };
   const { outcome } = runScenario(scenario, 7, { bugs: ['votesTwice'] });
   expect(lineOf(outcome as RunOutcome, 'cause')).toMatch(/^Violated: one-vote-per-epoch: /);
+});
+
+describe('time in which a client sends nothing', () => {
+  const clients = [{ name: 'C1', kind: 'setAdd', server: 'n1:6379', untilMs: 5000 }] as const;
+
+  test('a fault after the last write is not measured without a probe', () => {
+    const downtimeAt = (atMs: number) =>
+      outcomeOf({
+        topology: alone(['appendonly', 'yes']),
+        workload: { clients, probes: [] },
+        plan: [{ ...KILL, when: { atMs }, forMs: 2000 }],
+      }).availability.downtime;
+    expect(downtimeAt(1000)).toMatchObject({ value: { recovery: 'recovered' } });
+    expect(downtimeAt(10_000)).toMatchObject({ reason: { phrase: { code: 'unmeasured.unwatched' } } });
+  });
+
+  test('a client that is refused until it stops is not said to fail to the end of the run', () => {
+    const isolated = expandScenario(resolvedScenario('sentinel/primary-isolated'), 1);
+    const scenario = { ...isolated, plan: [...isolated.plan, kill(at(26_200), 'redis-replica-1')] };
+    const { outcome } = runScenario(withChanges(scenario, changesById(scenario, ['min-replicas-to-write=1'])), 1);
+    expect(outcome?.availability.groups.find(({ name }) => name === 'C1')?.downtime).toMatchObject({
+      reason: { text: 'C1 was not served from 20.0 s until it stopped at 60.0 s' },
+    });
+  });
+});
+
+test('the first line counts an earlier outage too, if the last one never ends', () => {
+  const plan = [{ ...KILL, when: { atMs: 3000 }, forMs: 2000 }, KILL];
+  const file = { name: 'small', durationMs: 15_000, settlingMs: 5000, topology: alone(['appendonly', 'yes']), plan };
+  const { explanation } = runScenario(
+    resolve(defineScenario(file), () => ''),
+    1,
+  );
+  expect(JSON.stringify(explanation?.account)).toMatch(/Writes failed for 2\.\d s, and again from 10\.\d s to the end/);
 });
