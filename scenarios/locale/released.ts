@@ -79,10 +79,6 @@ export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
     'down-after-milliseconds {0}: for that long nobody does anything about a dead primary',
   'every replica has replica-priority 0: none can be promoted, so a failed primary is not replaced':
     'every replica has replica-priority 0: none may be promoted, and a dead primary is not replaced',
-  '{0}: contains {1} independent primaries; this run covers {2}. Put {3} in a separate file':
-    '{0}: has {1} primaries that know nothing of each other; this run is of {2}. Give {3} in a file of its own',
-  '{0}: contains {1} independent primaries; this run covers {2}. Put {3} in separate files':
-    '{0}: has {1} primaries that know nothing of each other; this run is of {2}. Give {3} in a file of their own',
   'no faults': 'nothing fails',
   '{0} is upgraded, then the primary fails': '{0} is upgraded, and the primary fails',
   'all nodes are upgraded, then a replica is rolled back to {0}': 'all are upgraded, and a replica goes back to {0}',

@@ -214,7 +214,7 @@ export const parseBaseline = (
   } catch {
     throw new ConfigError(said`baseline: ${file} is not valid JSON; it must be the output of check --json, unchanged`);
   }
-  const { groups } = Object(whole) as { readonly groups?: unknown };
+  const { groups } = (hasField(whole, 'faults') ? whole : {}) as { readonly groups?: unknown };
   const [{ name }] = serverGroupsOf(topology);
   const value: unknown = Array.isArray(groups) ? groups.find((one) => one?.group === name) : whole;
   if (Array.isArray(groups) ? value === undefined : isFurther) return null;

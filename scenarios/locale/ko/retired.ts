@@ -1,5 +1,9 @@
 /** Korean for messages that were removed from the source, but still occur in older saved runs and check reports. */
 export const retiredKorean: Readonly<Record<string, string>> = {
+  '{0}: has {1} primaries that know nothing of each other; this run is of {2}. Give {3} in a file of its own':
+    '{0}: 서로 모르는 프라이머리가 {1}개 있습니다. 이 실행은 {2}만 다룹니다. {3:은} 따로 파일로 주세요',
+  '{0}: has {1} primaries that know nothing of each other; this run is of {2}. Give {3} in a file of their own':
+    '{0}: 서로 모르는 프라이머리가 {1}개 있습니다. 이 실행은 {2}만 다룹니다. {3:은} 저마다 따로 파일로 주세요',
   '{0}: contains {1} independent primaries; this run covers {2}. Put {3} in a separate file':
     '{0}: 서로 모르는 프라이머리가 {1}개 있습니다. 이 실행은 {2}만 다룹니다. {3:은} 따로 파일로 주세요',
   '{0}: contains {1} independent primaries; this run covers {2}. Put {3} in separate files':

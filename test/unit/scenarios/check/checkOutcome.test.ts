@@ -10,7 +10,9 @@ const summary = (...given: Parameters<typeof report>) =>
 describe('the summary of a check', () => {
   test('the check summary gives the longest finite downtime and names the faults without recovery', () => {
     const text = summary([row('a/kill', recovering(4000)), row('a/pause', recovering(6200)), row('a/power', down())]);
-    expect(text).toContain('Writes continue or recover in 2 of 3 faults, with at most 6.2 s of downtime (a/pause).');
+    expect(text).toContain(
+      'Writes continue or recover in 2 of 3 faults, with at most 6.2 s of downtime in these runs (a/pause).',
+    );
     expect(text).toContain('Writes do not recover within 30.0 s after a/power.');
     expect(text).toContain('No acknowledged write was lost in the 3 faults that were run.');
   });

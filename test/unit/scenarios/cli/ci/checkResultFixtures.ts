@@ -147,7 +147,7 @@ export const judgeFixture = (
 /** Returns the output of `check --json` for the described result. */
 export const jsonOf = (made: CheckResultSpec): string => {
   const { printed, gate } = judgeFixture(made);
-  return JSON.stringify({ ...checkJson(printed), ...gateJson(printed, gate) });
+  return JSON.stringify({ ...checkJson(printed), ...gateJson(printed, gate) }, null, 2);
 };
 
 /**
