@@ -1,6 +1,7 @@
 /** Source locations, and the common format of importer messages: `file:line: key: message`. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import { type Sentence, said } from '../../../engine/core/said.ts';
+import type { Phrase } from '../../../engine/core/message.ts';
+import { type Sentence, Said, said } from '../../../engine/core/said.ts';
 
 export interface SourceLocation {
   /** The file name. Defaults to the file that is being imported. */
@@ -47,15 +48,37 @@ export const cannotCombineError = (
 /** The maximum length of a message, in characters. */
 const MESSAGE_MAX = 380;
 
+/** The length below which a value in a message is not shortened. */
+const VALUE_MIN = 32;
+
+const withoutControls = (text: string): string => text.replace(/[\u0000-\u001f\u007f]+/g, ' ');
+
+/** Returns the values of a message without control characters, and cut to `length`. Locations are kept whole. */
+const shortValues = ({ values }: Phrase, length: number): Phrase['values'] =>
+  Object.fromEntries(
+    Object.entries(values).map(([name, value]) => {
+      if (typeof value === 'number') return [name, value];
+      if (value instanceof Said) return [name, new Said(value.code, shortValues(value, length))];
+      if (typeof value === 'object') return [name, { ...value, values: shortValues(value, length) }];
+      const line = withoutControls(value);
+      return [name, line.length <= length || /:\d+: \S+$/.test(line) ? line : `${line.slice(0, length - 1)}…`];
+    }),
+  );
+
 /**
- * Makes a message fit on one line, by replacing control characters and truncating. A changed message is no longer
- * translated.
+ * Makes a message fit on one line. Its longest values are shortened, so that its own words remain. If that is not
+ * enough, it is truncated, and no longer translated.
  */
 export const asLine = (sentence: Sentence): Sentence => {
-  const text = String(sentence);
-  const line = text.replace(/[\u0000-\u001f\u007f]+/g, ' ');
-  if (line.length > MESSAGE_MAX) return `${line.slice(0, MESSAGE_MAX)}…`;
-  return line === text ? sentence : line;
+  const fits = (text: string): boolean => text.length <= MESSAGE_MAX && withoutControls(text) === text;
+  if (fits(String(sentence))) return sentence;
+  let short = sentence;
+  for (let length = MESSAGE_MAX; length >= VALUE_MIN && typeof short !== 'string'; length -= 4) {
+    short = new Said(short.code, shortValues(short, length));
+    if (fits(String(short))) return short;
+  }
+  const line = withoutControls(String(short));
+  return line.length > MESSAGE_MAX ? `${line.slice(0, MESSAGE_MAX)}…` : line;
 };
 
 /**
