@@ -6,6 +6,7 @@ import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../../engine/core/said.ts';
 import { importCompose } from '../compose/compose.ts';
 import { importComposeHosts } from '../compose/composeHosts.ts';
+import { definesContainers, isTopLevelKey } from '../compose/composeKeys.ts';
 import { type ComposeProject, joinedByNetwork } from '../compose/composeProject.ts';
 import { importConf } from '../conf/confTopology.ts';
 import { withKnownDirectives, withUnmodelledSettings } from '../conf/knownDirectives.ts';
@@ -24,7 +25,7 @@ import { asLine, cannotCombineError, formatLocation } from '../sourceLocation.ts
 import { SourceTexts } from '../secrets/sourceTexts.ts';
 import { type ReadText, type Topology, VERSION_DEFAULT } from '../../../model/topology/topology.ts';
 import { withWarnings } from '../warnings.ts';
-import { YAML_SIZE_MAX, tooLarge, entryAt, readYaml, readYamlDocuments, repeatedKeys, textAt } from '../yamlTree.ts';
+import { YAML_SIZE_MAX, tooLarge, readYaml, readYamlDocuments, repeatedKeys } from '../yamlTree.ts';
 import { isAnsible, refusalOfAnsible } from './ansibleFiles.ts';
 import { type DeploymentChoice, type DeploymentFile, deploymentKind } from './deploymentFile.ts';
 import { isTerraform, refusalOfTerraform } from './managedServices.ts';
@@ -165,10 +166,10 @@ const duplicateKeyWarnings = ({ file, text }: DeploymentFile): readonly Sentence
     .flatMap((tree) => repeatedKeys(tree))
     .map((place) => asLine(said`${formatLocation(place, file)}: ${said`is specified twice; the last value is used`}`));
 
-/** Whether a YAML file is a Compose file. Helm values may also have a `services` key, but with no images under it. */
+/** Whether a YAML file can only be a Compose file, whichever chart the user names. */
 const isCompose = ({ file, text }: DeploymentFile): boolean => {
-  const services = /\bservices\b/.test(text) ? entryAt(readYaml(text, file), 'services')?.value : undefined;
-  return services?.kind === 'map' && [...services.entries.values()].some(({ value }) => textAt(value, 'image') !== '');
+  const tree = /\bservices\b/.test(text) ? readYaml(text, file) : null;
+  return tree?.kind === 'map' && definesContainers(tree) && tree.entries.keys().every(isTopLevelKey);
 };
 
 /** Whether a Compose file is an override file: it has a service without `image`, `build` or `extends`. */

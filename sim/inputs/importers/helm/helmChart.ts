@@ -7,6 +7,7 @@
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
 import { unknownName } from '../../../base/text/nearest.ts';
+import { definesContainers, isTopLevelKey } from '../compose/composeKeys.ts';
 import { type YamlEntry, type YamlMap, yamlError, peek } from '../yamlTree.ts';
 import { CLOUDPIRATES_VALKEY_PATHS, chartByKeys, hasAt, refuseOtherChart, refuseUnknownKeys } from './chartKeys.ts';
 import type { ChartLocation } from './helmReader.ts';
@@ -95,8 +96,8 @@ export const CHART_NAME: RegExp = /^(?:redis|valkey)(?:-(?:cluster|ha))?$/i;
 export const findChart = (values: Values, wanted?: string): Chart | null => {
   checkVersion(wanted);
   const { tree } = values;
-  if (tree.entries.has('services') && wanted === undefined) return null;
   const below = subchartsOf(values);
+  if (wanted === undefined && isCompose(tree, below)) return null;
   const own = isOtherProduct(tree) ? null : (identifyByKeys(tree) ?? (isHaAlone(tree) ? assumed('ha') : null));
   const isBelow = below.some(({ isGuessed }) => !isGuessed) || (own === null && below.length > 0);
   if (wanted !== undefined)
@@ -113,6 +114,15 @@ export const findChart = (values: Values, wanted?: string): Chart | null => {
     throw unknownValues(values);
   return null;
 };
+
+/**
+ * Whether a file with the key `services` is for Compose, although Helm values may have that key too. Compose refuses
+ * the other keys of values. If the services are containers, such a key is a mistake unless it is clearly a subchart.
+ */
+const isCompose = (tree: YamlMap, subcharts: readonly Chart[]): boolean =>
+  tree.entries.has('services') &&
+  (tree.entries.keys().every(isTopLevelKey) ||
+    (definesContainers(tree) && subcharts.every(({ isGuessed, place }) => isGuessed || isTopLevelKey(place.rootPath))));
 
 /**
  * Whether a top-level `redis:` or `valkey:` key holds the server settings of a cluster or redis-ha chart, and so is not
@@ -261,7 +271,10 @@ const assumed = (kind: ChartKind, isGuessed: boolean = false): ChartIdentity => 
  */
 const identifySubchart = (name: string, entry: YamlEntry): ChartIdentity | null => {
   const { value } = entry;
-  if (INCONCLUSIVE_KEYS.includes(name) || ['global', 'image', 'metrics', 'cluster', 'haproxy'].includes(name))
+  if (
+    INCONCLUSIVE_KEYS.includes(name) ||
+    ['global', 'image', 'metrics', 'cluster', 'haproxy', 'services'].includes(name)
+  )
     return null;
   const isNull = value.kind === 'scalar' && peek(value) === null;
   if (value.kind !== 'map' && !(isNull && CHART_NAME.test(name))) return null;

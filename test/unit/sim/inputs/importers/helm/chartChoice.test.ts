@@ -193,3 +193,33 @@ describe('rendered manifests compared with values', () => {
     expect(refusalOf(() => load(rendered('true')))).toMatch(/do not show sentinel\.masterSet; pass the chart's values/);
   });
 });
+
+describe("an application's values with the key services", () => {
+  const REDIS = { enabled: true, architecture: 'standalone', master: { persistence: { enabled: true } } };
+  const values = (more: object, choice = {}) =>
+    loadTexts(
+      { 'v.yaml': JSON.stringify({ image: { repository: 'example/helpdesk' }, redis: REDIS, ...more }) },
+      {},
+      choice,
+    );
+
+  test.each([
+    { name: 'helpdesk', port: 8080 },
+    [{ name: 'web' }],
+    { web: { port: 80 } },
+    { web: { image: 'example/web' } },
+    { replica: { port: 80 }, sentinel: { port: 81 } },
+    null,
+  ])('%j does not change the subchart', (services) => {
+    expect(values({ services })).toEqual(values({}));
+    expect(values({ services }, { chart: 'bitnami/redis' })).toEqual(values({}, { chart: 'bitnami/redis' }));
+  });
+
+  test('without a subchart, the error names --chart', () =>
+    expect(() => values({ redis: undefined, services: { name: 'helpdesk' } })).toThrow('--chart'));
+
+  test('a Compose service without its indentation is not a subchart', () =>
+    expect(() => loadTexts({ 'c.yaml': 'services:\n  web: { image: shop }\nredis: { image: redis }\n' })).toThrow(
+      'c.yaml:3: redis: Docker Compose does not accept this key; check its indentation',
+    ));
+});

@@ -398,7 +398,7 @@ describe('importDeployment', () => {
   test('importDeployment distinguishes Helm values from Compose files by their content', () => {
     expect(importOne(SEED, 'a.yaml').machines[0]?.name).toBe('redis-node-0');
     expect(importOne(readSeed('sentinel.compose.yaml'), 'b.yaml').machines[0]?.name).toBe('redis-main');
-    expect(isHelmValues([{ file: 'c.yaml', text: 'services: {}\nsentinel: {}\n' }])).toBe(false);
+    expect(isHelmValues([{ file: 'c.yaml', text: 'services: { a: { image: redis } }\nsentinel: {}\n' }])).toBe(false);
     expect(() => importOne('some: thing\n', 'd.yaml')).toThrow(/^d\.yaml:1: file: is not in a supported format/);
   });
 
