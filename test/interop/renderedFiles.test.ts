@@ -7,7 +7,9 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, 
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { type YAMLMap, parseDocument, visit } from 'yaml';
 import { readerBeside } from '../../scenarios/node/io/files.ts';
+import { COMPOSE_KEYS } from '../../sim/inputs/importers/compose/composeKeys.ts';
 import { type DeploymentFile, importDeployment } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 import { editFiles } from '../../sim/inputs/importers/fix/editFiles.ts';
 import type { Fix } from '../../sim/inputs/importers/fix/fix.ts';
@@ -153,6 +155,89 @@ describe('docker-compose config', () =>
         expect(output.includes('appendfsync')).toBe(!('common.yaml' in files));
       },
     );
+  }));
+
+interface Schema {
+  readonly $ref?: string;
+  readonly $defs?: Readonly<Record<string, Schema>>;
+  readonly oneOf?: readonly Schema[];
+  readonly items?: Schema;
+  readonly properties?: Readonly<Record<string, Schema>>;
+  readonly patternProperties?: Readonly<Record<string, Schema>>;
+  readonly additionalProperties?: unknown;
+}
+
+/** Yields the path and the keys of each map in a JSON Schema that allows no other keys. */
+function* closedMaps(schema: Schema, root: Schema, path: string): Generator<readonly [string, readonly string[]]> {
+  const { $ref, oneOf = [], items, properties, patternProperties = {}, additionalProperties } = schema;
+  const referred = $ref === undefined ? [] : [root.$defs?.[$ref.replace(/.*\//, '')]];
+  for (const same of [...referred, ...oneOf, items]) if (same !== undefined) yield* closedMaps(same, root, path);
+  if (properties !== undefined && additionalProperties === false) yield [path, Object.keys(properties).sort()];
+  const named = Object.entries(patternProperties).flatMap(([key, one]) => (key === '^x-' ? [] : [['*', one] as const]));
+  for (const [key, one] of [...Object.entries(properties ?? {}), ...named])
+    yield* closedMaps(one, root, path === '' ? key : `${path}.${key}`);
+}
+
+describe('the keys of docker-compose', () =>
+  requireProgram('docker-compose', (run) => {
+    test('each known map has the keys of the schema in the program', () => {
+      const program = readFileSync('build/tools/bin/docker-compose');
+      const start = program.lastIndexOf('{', program.indexOf('"Compose Specification"'));
+      const schema = JSON.parse(program.toString('utf8', start, program.indexOf('\n}', start) + 2)) as Schema;
+      const real = new Map(closedMaps(schema, schema, ''));
+      for (const [path, keys] of COMPOSE_KEYS) expect([path, keys.toSorted()]).toEqual([path, real.get(path)]);
+    });
+
+    const TEXT = `x-base: &base { image: "redis:7.4" }
+services:
+  main:
+    <<: *base
+    environment: { A: b }
+    labels: { a: b }
+    deploy: { resources: { limits: { memory: 1g } }, restart_policy: { condition: any } }
+    healthcheck: { test: redis-cli ping }
+    volumes: [{ type: volume, source: data, target: /data, volume: { nocopy: true } }]
+    networks: { back: { aliases: [db] } }
+    ports: [{ target: 6379 }]
+  web:
+    build: { context: ., args: { A: b } }
+    profiles: [web]
+    depends_on: { main: { condition: service_started } }
+    logging: { options: { tag: a } }
+volumes: { data: { driver_opts: { type: none } } }
+networks: { back: { ipam: { config: [{ subnet: 172.30.0.0/24 }] } } }
+`;
+    const refuses = (read: () => unknown, pattern: RegExp): boolean => {
+      try {
+        read();
+        return false;
+      } catch (error) {
+        return pattern.test(String(error));
+      }
+    };
+
+    test.each(['unheard', 'x-unheard'])('the key %s is refused in the same maps', (key) => {
+      const document = parseDocument(TEXT);
+      const maps: YAMLMap[] = [];
+      visit(document, { Map: (_, map) => void maps.push(map) });
+      const verdicts = maps.map((map) => {
+        map.set(key, 'a');
+        const folder = folderWith({ 'compose.yaml': String(document) });
+        map.delete(key);
+        return [
+          refuses(() => load(folder, 'compose.yaml'), /does not accept this key/),
+          refuses(() => run(folder, ['config']), /additional propert/i),
+        ];
+      });
+      expect(verdicts.map(([own]) => own)).toEqual(verdicts.map(([, real]) => real));
+      expect(verdicts.some(([own]) => own)).toBe(key === 'unheard');
+    });
+
+    test('a profile with an empty name is active by default', () => {
+      const folder = folderWith({ 'compose.yaml': 'services: { main: { image: redis, profiles: ["", db] } }\n' });
+      expect(run(folder, ['config', '--services'])).toBe('main\n');
+      expect(load(folder, 'compose.yaml').processes).toHaveLength(1);
+    });
   }));
 
 const BASE: Texts = {

@@ -29,6 +29,8 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     '{0}:1: file: 배포 전체를 기술하는 {1:과} 함께 쓸 수 없습니다',
   "no service '{0}' in {1}": "{1}에 '{0}' 서비스가 없습니다",
   '{0}; did you mean {1}?': '{0}. 혹시 {1}인가요?',
+  'Docker Compose does not accept this key': 'Docker Compose가 허용하지 않는 키입니다',
+  '{0}; check its indentation, or start its name with x-': '{0}. 들여쓰기를 확인하거나 이름을 x-로 시작하세요',
   '{0}; available services: {1}': '{0}. 있는 서비스: {1}',
   "no service '{0}' in {1}: this kind of file has no services; specify only the application, and it runs alongside the deployment":
     "{1}에 '{0}' 서비스가 없습니다. 이런 파일에는 서비스가 없으니 프로그램만 지정하세요. 배포 옆에서 실행됩니다",

@@ -27,6 +27,7 @@ import {
 import { announceNotes, checkAgainstEachOther, checkNames } from './composeChecks.ts';
 import { clusterOf } from './composeCluster.ts';
 import { withExtended } from './composeExtends.ts';
+import { COMPOSE_KEYS } from './composeKeys.ts';
 import { placeContainers, placementNotes, unplacedMachines } from './composeMachines.ts';
 import {
   type ClusterTool,
@@ -56,8 +57,6 @@ import { FirstStart, Postponed } from '../shell/firstStart.ts';
 import { warnOfSharedFiles } from '../images/dataDirectory.ts';
 import { CannotStartError } from '../cannotStart.ts';
 import { checkVersion } from '../conf/checkLines.ts';
-
-const TOP_LEVEL: readonly string[] = ['version', 'name', 'services', 'networks', 'volumes', 'configs', 'secrets'];
 
 /** Converts a Compose project to a topology. See `importDeployment` for `applications`. Throws `ScenarioError`. */
 export const importCompose = (
@@ -213,11 +212,6 @@ export const readNodes = (
   applications: readonly string[],
   profiles: readonly string[],
 ): ReadServices => {
-  const unknown: string[] = [];
-  for (const key of tree.entries.keys()) {
-    if (!TOP_LEVEL.includes(key) && !key.startsWith('x-')) unknown.push(key);
-  }
-  if (unknown.length > 0) reader.warn(tree.line, '(top)', said`ignored: ${unknown.join(', ')}`);
   const { services, bystanders, built } = readServices(reader, tree, read, applications);
   checkAgainstEachOther(
     reader,
@@ -300,7 +294,7 @@ const readServices = (
   const entry = tree.entries.get('services');
   if (entry === undefined) {
     const lacking = ['apiVersion', 'kind'].filter((key) => !tree.entries.has(key));
-    if (lacking.length > 1 && !TOP_LEVEL.some((key) => key !== 'name' && tree.entries.has(key)))
+    if (lacking.length > 1 && !COMPOSE_KEYS.get('')?.some((key) => key !== 'name' && tree.entries.has(key)))
       throw reader.error(tree.line, 'file', UNSUPPORTED_FORMAT);
     throw reader.error(tree.line, lacking.length === 1 ? lacking.join() : 'services', said`is missing`);
   }

@@ -10,7 +10,7 @@ import { type DeployedApplication, unknownServiceError } from '../application.ts
 import { knownImage } from '../images/images.ts';
 import type { ReadText } from '../../../model/topology/topology.ts';
 import type { YamlMap } from '../yamlTree.ts';
-import { dockerfileOf, plainText } from './composeBuild.ts';
+import { imageOf, plainText } from './composeBuild.ts';
 import { readPlacement, readReplicas, readRestart } from './composeDeploy.ts';
 import { readEnvironment } from './composeEnvironment.ts';
 import { withExtended } from './composeExtends.ts';
@@ -18,7 +18,6 @@ import { interpolate } from '../shell/interpolation.ts';
 import { type ComposeProject, readProject } from './composeProject.ts';
 import type { ComposeReader } from './composeReader.ts';
 import type { ComposeNode } from './composeNode.ts';
-import { readDockerfile } from './dockerfile.ts';
 
 /** Reads the named service as an application. Throws `ScenarioError` if the service is invalid or missing. */
 export const composeApplication = (project: ComposeProject, service: string, read: ReadText): DeployedApplication => {
@@ -80,12 +79,7 @@ const imageVariables = (
   read: ReadText,
 ): Readonly<Record<string, string>> => {
   const build = map.entries.get('build')?.value;
-  const text = build === undefined ? null : dockerfileOf(reader, build, read);
-  if (build === undefined || text === null) return {};
-  const args = build.kind === 'map' ? reader.pairs(build, 'args', `${path}.build`) : null;
-  return Object.fromEntries(
-    readDockerfile(text, (name) => args?.get(name)?.text, plainText(build, 'target'))?.environment ?? [],
-  );
+  return Object.fromEntries((build && imageOf(reader, build, path, read))?.environment ?? []);
 };
 
 /**

@@ -8,7 +8,8 @@ import { type Mount, textOrNull } from '../images/mounts.ts';
 import { knownImage } from '../images/images.ts';
 import { type LocatedText, resolveFromFile } from '../sourceLocation.ts';
 import type { ReadText } from '../../../model/topology/topology.ts';
-import type { YamlEntry, YamlMap, YamlValue } from '../yamlTree.ts';
+import { type YamlEntry, type YamlMap, type YamlValue, flattenToText } from '../yamlTree.ts';
+import { buildNamed } from './builtImages.ts';
 import type { ComposeReader } from './composeReader.ts';
 import type { ComposeService, LocatedArgv } from './composeService.ts';
 import { type BuiltImage, readDockerfile } from './dockerfile.ts';
@@ -40,6 +41,32 @@ export const dockerfileOf = (reader: ComposeReader, build: YamlValue, read: Read
   );
 };
 
+/** The maximum length of a chain of base images that one project builds. */
+const BASES_MAX = 8;
+
+/** Returns the image of a build, above the base images that the project builds, or null if it has no Dockerfile. */
+export const imageOf = (
+  reader: ComposeReader,
+  build: YamlValue,
+  path: string,
+  read: ReadText,
+  depth: number = 0,
+): BuiltImage | null => {
+  const text = dockerfileOf(reader, build, read);
+  if (text === null) return null;
+  const pairs = (name: string): ReadonlyMap<string, LocatedText> =>
+    build.kind === 'map' ? reader.pairs(build, name, `${path}.build`) : new Map();
+  const [args, contexts] = [pairs('args'), pairs('additional_contexts')];
+  const baseOf = (from: string): BuiltImage | null => {
+    const base = buildNamed(reader, contexts.get(from)?.text ?? from)?.value;
+    // A build may reuse the name of its base image.
+    if (base === undefined || depth === BASES_MAX || flattenToText(base) === flattenToText(build)) return null;
+    const image = imageOf(reader, base, path, read, depth + 1);
+    return image && { ...image, copies: image.copies.map((copy) => ({ context: contextOf(base), ...copy })) };
+  };
+  return readDockerfile(text, (name) => args.get(name)?.text, plainText(build, 'target'), baseOf);
+};
+
 /**
  * Analyses a service's build. Returns null if it has none, the base image is unknown, or the result cannot be
  * predicted.
@@ -49,9 +76,8 @@ export const buildOf = (reader: ComposeReader, map: YamlMap, path: string, read:
   const text = build === undefined ? null : dockerfileOf(reader, build.value, read);
   if (build === undefined || text === null) return null;
   const builtBy = (one: ComposeReader): Build | null => {
-    const args = build.value.kind === 'map' ? one.pairs(build.value, 'args', `${path}.build`) : null;
-    const image = readDockerfile(text, (name) => args?.get(name)?.text, plainText(build.value, 'target'));
-    return image === null || knownImage(image.from) === null
+    const image = imageOf(one, build.value, path, read);
+    return image === null || image.isChanged === true || knownImage(image.from) === null
       ? null
       : { image, line: build.line, context: contextOf(build.value) };
   };
@@ -94,8 +120,8 @@ export const withBaseImage = (service: ComposeService, build: Build): ComposeSer
 };
 
 /** Returns the files that a Dockerfile copies into its image. */
-export const copiesOf = ({ image, line, context }: Build, key: string): readonly Mount[] =>
-  image.copies.map(({ source, target }) => ({
+export const copiesOf = ({ image, line, context: own }: Build, key: string): readonly Mount[] =>
+  image.copies.map(({ source, target, context = own }) => ({
     target,
     hostPath: `${context}/${source}`,
     volume: null,

@@ -10,7 +10,7 @@ import { isLikeRedis, knownImage } from '../images/images.ts';
 import type { LeftOut, ProcessKind, ReadText } from '../../../model/topology/topology.ts';
 import { routine } from '../warnings.ts';
 import { type YamlMap, type YamlValue, entryAt, flattenToText } from '../yamlTree.ts';
-import { contextOf, dockerfileOf, plainText } from './composeBuild.ts';
+import { contextOf, dockerfileOf, imageOf, plainText } from './composeBuild.ts';
 import { interpolate } from '../shell/interpolation.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { omitted } from '../omitted.ts';
@@ -151,18 +151,16 @@ const builtKind = (
       ? command.items.map((item) => (item.kind === 'scalar' ? String(item.value) : ''))
       : [plainText(map, 'command')]),
   ];
-  if (dockerfile !== null && !buildsRedis(dockerfile)) return null;
+  const from = imageOf(reader.scratchReader(), build, `services.${name}`, read)?.from ?? '';
+  if (dockerfile !== null && !buildsRedis(dockerfile, from)) return null;
   if (dockerfile === null && !words.some((word) => isSentinel(word) || isLikeRedis(word.toLowerCase()))) return null;
   return [...words, dockerfile ?? ''].some(isSentinel) ? 'sentinel' : 'redis';
 };
 
-/** Whether the last stage of a Dockerfile is based on Redis, or starts it. */
-const buildsRedis = (dockerfile: string): boolean => {
-  const bases = [...dockerfile.matchAll(/^\s*FROM\s+(?:--\S+\s+)*(\S+)/gim)].map(([, image = '']) => image);
-  return (
-    bases.slice(-1).some((image) => knownImage(image) !== null || isLikeRedis(image)) ||
-    /^\s*(?:CMD|ENTRYPOINT)\b.*\b(?:redis|valkey)-(?:server|sentinel)\b/im.test(dockerfile)
-  );
-};
+/** Whether a Dockerfile whose base image is `from` is based on Redis, or starts it. */
+const buildsRedis = (dockerfile: string, from: string): boolean =>
+  knownImage(from) !== null ||
+  isLikeRedis(from) ||
+  /^\s*(?:CMD|ENTRYPOINT)\b.*\b(?:redis|valkey)-(?:server|sentinel)\b/im.test(dockerfile);
 
 const isSentinel = (text: string): boolean => /sentinel(?!-dashboard)/i.test(text);

@@ -10,7 +10,9 @@ import { said } from '../../../../engine/core/said.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import type { ReadText } from '../../../model/topology/topology.ts';
 import { type YamlMap, type YamlValue, readStrictYaml, leafAt } from '../yamlTree.ts';
+import { withSharedBuilds } from './builtImages.ts';
 import { withIncluded } from './composeInclude.ts';
+import { checkComposeKeys } from './composeKeys.ts';
 import { mergeMaps } from './composeMerge.ts';
 import { ComposeReader, FILE_LINES } from './composeReader.ts';
 import { joinProjects, shareHost } from './sharedNetworks.ts';
@@ -49,14 +51,16 @@ export const readProject = (project: ComposeProject, read: ReadText): ReadProjec
     if (tree.kind !== 'map') throw reader.error(tree.line, 'file', said`must be a map that contains services`);
     return withIncluded(reader, tree, file.file, read);
   };
-  const merged = (own: readonly DeploymentFile[]): YamlMap =>
-    own.map(treeOf).reduce((before, tree) => ({ ...mergeMaps(before, tree), line: before.line }));
+  const trees = projects.map((own) => ({
+    file: own[0]?.file ?? '',
+    tree: own.map(treeOf).reduce((before, tree) => ({ ...mergeMaps(before, tree), line: before.line })),
+  }));
+  for (const { file, tree } of trees) checkComposeKeys(reader, tree, file, read);
   const needsVariable = project.profiles.length === 0 && all.some(({ text }) => text.includes('profiles'));
   const profiles =
     (needsVariable ? reader.valueOf('COMPOSE_PROFILES')?.split(/\s*,\s*/) : undefined) ?? project.profiles;
-  if (neighbours.length === 0) return { reader, tree: merged(files), profiles };
-  const trees = projects.map((own) => ({ file: own[0]?.file ?? '', tree: merged(own) }));
-  return { reader, tree: joinProjects(reader, trees, read), profiles };
+  const [only] = neighbours.length === 0 ? trees : [];
+  return { reader, tree: withSharedBuilds(reader, only?.tree ?? joinProjects(reader, trees, read), read), profiles };
 };
 
 /**

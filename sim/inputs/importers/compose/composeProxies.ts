@@ -24,13 +24,12 @@ import {
 } from '../proxy/deployProxies.ts';
 import { proxyLines } from '../proxy/proxyFile.ts';
 import { type YamlEntry, type YamlMap, entryAt } from '../yamlTree.ts';
-import { contextOf, dockerfileOf, plainText, withBaseImage, withImage } from './composeBuild.ts';
+import { contextOf, dockerfileOf, imageOf, plainText, withBaseImage, withImage } from './composeBuild.ts';
 import { withExtended } from './composeExtends.ts';
 import { interpolate } from '../shell/interpolation.ts';
 import { containerNames, namesOf } from './composeNode.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { type ComposeService, isStarted, readService, warnOfUnreadKeys } from './composeService.ts';
-import { readDockerfile } from './dockerfile.ts';
 import { readProxyConfig } from '../../../model/proxy/readConfig.ts';
 
 /** Where the images look for their configuration. */
@@ -155,10 +154,9 @@ const serviceOf = (
 ): ComposeService => {
   const build = map.entries.get('build');
   if (build === undefined) return readService(reader, tree, name, entry, map, read);
-  const args = build.value.kind === 'map' ? reader.pairs(build.value, 'args', `services.${name}.build`) : null;
-  const dockerfile = dockerfileOf(reader, build.value, read) ?? '';
-  const image = readDockerfile(dockerfile, (arg) => args?.get(arg)?.text, plainText(build.value, 'target'));
-  if (image === null) throw new ScenarioError(said`its Dockerfile does not show what the configuration is`);
+  const image = imageOf(reader, build.value, `services.${name}`, read);
+  if (image === null || image.isChanged === true)
+    throw new ScenarioError(said`its Dockerfile does not show what the configuration is`);
   const built = { image, line: build.line, context: contextOf(build.value) };
   return withBaseImage(readService(reader, tree, name, entry, withImage(map, built), read), built);
 };

@@ -57,6 +57,8 @@ export class ComposeReader {
   private readonly variables: Map<string, ComposeVariables> = new Map();
   /** The services whose build could not be understood, with the reason. */
   readonly unbuilt: Map<string, Sentence> = new Map();
+  /** The `build` entries of the project, by the names of their images. See `builtImages.ts`. */
+  builds: Map<string, YamlEntry> = new Map();
   /** The source line of each user-written directive, keyed by the directive's argument array. */
   readonly written: Map<readonly string[], ConfLine> = new Map();
   /**
@@ -97,6 +99,7 @@ export class ComposeReader {
   scratchReader(): ComposeReader {
     const reader = new ComposeReader(this.files, this.read, Object.fromEntries(this.userVariables), this.roots);
     reader.isLenient = true;
+    reader.builds = this.builds;
     return reader;
   }
 

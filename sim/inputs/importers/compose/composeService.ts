@@ -241,6 +241,11 @@ const readAddresses = (reader: ComposeReader, map: YamlMap, path: string): reado
   });
 };
 
-/** Returns whether Compose starts the service when these profiles are active. The profile `*` activates all. */
-export const isStarted = ({ profiles }: ComposeService, active: readonly string[]): boolean =>
-  profiles.length === 0 || active.includes('*') || profiles.some(({ text }) => active.includes(text));
+/**
+ * Returns whether Compose starts the service when these profiles are active. The profile `*` activates all, and the
+ * profile with an empty name is active if no other is.
+ */
+export const isStarted = ({ profiles }: Pick<ComposeService, 'profiles'>, active: readonly string[]): boolean =>
+  profiles.length === 0 ||
+  active.includes('*') ||
+  profiles.some(({ text }) => (active.length === 0 ? text === '' : active.includes(text)));

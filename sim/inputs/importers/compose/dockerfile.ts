@@ -1,7 +1,7 @@
 /**
  * Reads the last stage of a Dockerfile: the base image, command, variables, volumes and copied files.
  *
- * Invariant: a Dockerfile is rejected if a RUN might change a copied file, because the importer builds nothing.
+ * Invariant: an image is marked if a RUN might change a copied file, because the importer builds nothing.
  * Source: Docker's reference of the Dockerfile.
  */
 import { splitShellWords } from '../../../world/shell/shellWords.ts';
@@ -18,9 +18,16 @@ export interface BuiltImage {
   readonly workingDirectory: string | null;
   /** The paths of `VOLUME`. */
   readonly volumes: readonly string[];
-  /** The files added by `COPY` and `ADD`. `source` is relative to the build context. */
-  readonly copies: readonly { readonly source: string; readonly target: string }[];
+  /**
+   * The files added by `COPY` and `ADD`. `source` is relative to the build context. `context` is set for the files of
+   * a base image, which has its own.
+   */
+  readonly copies: readonly { readonly source: string; readonly target: string; readonly context?: string }[];
+  /** Set if a `RUN` may change a copied file or a configuration. */
+  readonly isChanged?: true;
 }
+
+type BaseOf = (from: string) => BuiltImage | null;
 
 interface Stage {
   readonly from: string;
@@ -29,10 +36,15 @@ interface Stage {
 }
 
 /**
- * Returns the image that a Dockerfile builds, or null if it cannot be predicted. `args` supplies `ARG` values, and
- * `target` is the stage to build (empty for the last stage).
+ * Returns the image that a Dockerfile builds, or null if it lacks the stage. `args` supplies `ARG` values, and `target`
+ * is the stage to build (empty for the last stage). `baseOf` returns a base image if its own build is known.
  */
-export const readDockerfile = (text: string, args: ValueOf, target: string): BuiltImage | null => {
+export const readDockerfile = (
+  text: string,
+  args: ValueOf,
+  target: string,
+  baseOf: BaseOf = () => null,
+): BuiltImage | null => {
   const stages: Stage[] = [];
   const variables = new Map<string, string>();
   const valueOf: ValueOf = (name) => args(name) ?? variables.get(name);
@@ -51,7 +63,7 @@ export const readDockerfile = (text: string, args: ValueOf, target: string): Bui
       stages[stages.length - 1] = { ...stage, instructions: [...stage.instructions, [word, rest]] };
   }
   const last = target === '' ? stages.at(-1) : stages.find(({ name }) => name === target);
-  return last === undefined ? null : builtFrom(last, stages, valueOf);
+  return last === undefined ? null : builtFrom(last, stages, valueOf, baseOf);
 };
 
 const unquoted = (text: string): string => text.replace(/^(["'])(.*)\1$/, '$2');
@@ -77,14 +89,14 @@ const baseImage = (from: string): BuiltImage => ({
   copies: [],
 });
 
-const builtFrom = (stage: Stage, stages: readonly Stage[], args: ValueOf): BuiltImage | null => {
+const builtFrom = (stage: Stage, stages: readonly Stage[], args: ValueOf, baseOf: BaseOf): BuiltImage => {
   const base = stages.slice(0, stages.indexOf(stage)).findLast(({ name }) => name !== '' && name === stage.from);
-  const below = base === undefined ? baseImage(stage.from) : builtFrom(base, stages, args);
-  if (below === null) return null;
+  const below =
+    base === undefined ? (baseOf(stage.from) ?? baseImage(stage.from)) : builtFrom(base, stages, args, baseOf);
   const environment = new Map(below.environment);
   const copies = [...below.copies];
   const volumes = [...below.volumes];
-  let { entrypoint, command, workingDirectory } = below;
+  let { entrypoint, command, workingDirectory, isChanged } = below;
   for (const [word, rest] of stage.instructions) {
     const said = interpolate(rest, (name) => environment.get(name) ?? args(name)).text;
     if (word === 'ENV') for (const [name, value] of pairsOf(said)) environment.set(name, value);
@@ -97,9 +109,18 @@ const builtFrom = (stage: Stage, stages: readonly Stage[], args: ValueOf): Built
       command = stage.instructions.some(([other]) => other === 'CMD') ? command : [];
     } else if ((word === 'COPY' || word === 'ADD') && !rest.includes('--from='))
       copies.push(...copiesOf(said, workingDirectory ?? '/'));
-    else if (word === 'RUN' && changesFiles(said, copies)) return null;
+    else if (word === 'RUN' && changesFiles(said, copies)) isChanged = true;
   }
-  return { from: below.from, entrypoint, command, environment, workingDirectory, volumes, copies };
+  return {
+    from: below.from,
+    entrypoint,
+    command,
+    environment,
+    workingDirectory,
+    volumes,
+    copies,
+    ...(isChanged && { isChanged }),
+  };
 };
 
 /** Parses a `CMD` or `ENTRYPOINT` in exec form (`["a", "b"]`) or shell form. */

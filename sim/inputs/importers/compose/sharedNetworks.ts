@@ -40,11 +40,14 @@ const keysOf = ({ tree }: ProjectTree): readonly string[] => [
   ...new Set([DEFAULT, ...entriesAt(tree, 'networks').keys()]),
 ];
 
+/** Returns the name of a project, or '' if its file is in the current directory and has none. */
+export const projectNameOf = ({ file, tree }: ProjectTree): string =>
+  (textAt(tree, 'name') || (file.split('/').at(-2) ?? '')).toLowerCase().replace(/[^\w-]/g, '');
+
 /** Docker's names of a project's networks, by key. */
 const networksOf = (own: ReadTree, all: readonly ReadTree[]): ReadonlyMap<string, string> => {
   const stated = all.filter((tree) => tree !== own).flatMap((tree) => keysOf(tree).map((key) => statedName(tree, key)));
-  const directory = own.file.split('/').at(-2)?.replace(/^\.+$/, '') ?? '';
-  const project = (textAt(own.tree, 'name') || directory).toLowerCase().replace(/[^\w-]/g, '');
+  const project = projectNameOf(own);
   // Docker names a network `PROJECT_KEY`, so look for that name in the other projects. If this project's name is
   // unknown, as for a file in the current directory, accept any prefix before `_KEY`.
   const prefixed = (key: string): string =>

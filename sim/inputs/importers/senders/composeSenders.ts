@@ -1,19 +1,24 @@
 /** Lists the scripts of a Compose project's services that run no server. */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import type { ReadText, Topology } from '../../../model/topology/topology.ts';
-import { buildOf, copiesOf, dockerfileOf } from '../compose/composeBuild.ts';
+import { contextOf, copiesOf, dockerfileOf, imageOf } from '../compose/composeBuild.ts';
+import { readReplicas } from '../compose/composeDeploy.ts';
 import { withExtended } from '../compose/composeExtends.ts';
 import { readMounts } from '../compose/composeMounts.ts';
 import { type ComposeProject, readProject } from '../compose/composeProject.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
-import { type Mount, findMounted } from '../images/mounts.ts';
-import { formatLocation } from '../sourceLocation.ts';
+import { isStarted } from '../compose/composeService.ts';
+import { type Mount, findMounted, textOrNull } from '../images/mounts.ts';
+import { formatLocation, resolveFromFile } from '../sourceLocation.ts';
 import { type YamlMap, type YamlValue, entryAt, flattenToText, itemsAt, textAt } from '../yamlTree.ts';
 import type { SendingScript } from './sender.ts';
 
-/** Matches the words of a command that may be the paths of scripts. */
-const PATH = /(?<![\w./-])(?:\.?\/[\w./-]{1,200}|[\w./-]{1,200}\.sh)(?![\w./-])/g;
+/** Matches the words of a command that may be the paths of scripts. The first word may be found through `PATH`. */
+const PATH = /(?<![\w./-])(?:[\w.-]{0,200}\/[\w./-]{1,200}|[\w.-]{1,200}\.sh)(?![\w./-])|^[\w.-]{1,200}(?!\S)/g;
 const SCRIPTS_MAX = 20;
+const HOOKS: readonly string[] = ['pre_start', 'post_start', 'pre_stop'];
+/** Matches a here-document of `COPY`, with its target and its text. */
+const COPIED_TEXT = /^[ \t]*COPY\b.{0,200}<<-?["']?(\w{1,40})["']? +(\S{1,200}).*\n([^]{0,20000}?)^\s*\1\s*$/gim;
 
 /** Returns what `read` returns, or `otherwise` if the files do not allow it. Other services need not be valid. */
 const tolerantly = <Value>(read: () => Value, otherwise: Value): Value => {
@@ -25,27 +30,97 @@ const tolerantly = <Value>(read: () => Value, otherwise: Value): Value => {
   }
 };
 
-const lineOf = (value: YamlValue | undefined): string =>
-  (value?.kind === 'list' ? value.items.map((item) => textAt(item)).join(' ') : textAt(value)).replaceAll('$$', '$');
+/** Returns a command as one line, or null if there is none, so that the image's applies. */
+const lineOf = (value: YamlValue | undefined): string | null =>
+  value === undefined || (value.kind === 'scalar' && value.value === null)
+    ? null
+    : (value.kind === 'list' ? value.items.map((item) => textAt(item)).join(' ') : textAt(value)).replaceAll('$$', '$');
 
-/** Appends the mounted scripts that a command line names. A relative path may be in any mount. */
-const withScripts = (reader: ComposeReader, line: string, mounts: readonly Mount[], read: ReadText): string => {
-  const paths = [...new Set(line.match(PATH))].slice(0, SCRIPTS_MAX).flatMap((path) => {
-    const end = `/${path.replace(/^\.\//, '')}`;
-    return path.startsWith('/') ? path : mounts.map(({ target }) => (target.endsWith(end) ? target : target + end));
-  });
-  const textOf = (path: string): string =>
-    findMounted(reader, mounts, path, read, { line: 1, key: '', text: path }, true)?.text ?? '';
-  return [line, ...paths.map((path) => tolerantly(() => textOf(path), ''))].join('\n');
+/** Returns the text of a container's file, or null if it is not known. */
+type FindFile = (path: string) => string | null;
+
+/** Appends the scripts that a command line names, and the files of commands that those name in turn. */
+const withScripts = (line: string, find: FindFile): string => {
+  const named = (text: string): string =>
+    [text, ...[...new Set(text.trim().match(PATH))].slice(0, SCRIPTS_MAX).map((path) => find(path) ?? '')].join('\n');
+  return named(named(line));
 };
 
-/** Returns the command that a service's Dockerfile starts, and the files that it copies. */
-const builtPartsOf = (reader: ComposeReader, map: YamlMap, read: ReadText): readonly [string, readonly Mount[]] => {
+/** Searches mounts, of which earlier ones hide later ones. A relative path may be in `directory` or in any of them. */
+const findIn =
+  (reader: ComposeReader, layers: readonly (readonly Mount[])[], directory: string, read: ReadText): FindFile =>
+  (path) => {
+    const end = `/${path.replace(/^\.\//, '')}`;
+    for (const mounts of layers) {
+      const places = [directory, ...mounts.map(({ target }) => target)];
+      for (const text of path.startsWith('/')
+        ? [path]
+        : places.map((at) => (at.endsWith(end) ? at : at.replace(/\/$/, '') + end))) {
+        const found = tolerantly(() => findMounted(reader, mounts, text, read, { line: 1, key: '', text }, true), null);
+        if (found !== null) return found.text;
+      }
+    }
+    return null;
+  };
+
+/** Returns a copied file with each target that it may have: a Dockerfile does not show what is a directory. */
+const readingsOf = (copy: Mount): readonly Mount[] => {
+  const [target, name] = [copy.target.replace(/(.)\/$/, '$1'), `/${copy.hostPath?.split('/').at(-1) ?? ''}`];
+  return [copy, { ...copy, target: target.endsWith(name) ? target.slice(0, -name.length) : target + name }].filter(
+    (one) => one.target !== '',
+  );
+};
+
+/** Guesses a file that a build produces, as from another stage: a here-document, or its namesake in the context. */
+const guessIn = (reader: ComposeReader, build: YamlValue, read: ReadText): FindFile => {
+  const written = [...(dockerfileOf(reader, build, read) ?? '').replaceAll('$$', '$').matchAll(COPIED_TEXT)];
+  return (path) => {
+    const parts = path.split('/').filter((part) => !/^\.*$/.test(part));
+    return (
+      written.find(({ 2: target = '' }) => target.split('/').at(-1) === parts.at(-1))?.[3] ??
+      parts
+        .map((_, index) =>
+          textOrNull(resolveFromFile(reader.file, [contextOf(build), ...parts.slice(index)].join('/')), read),
+        )
+        .find((text) => text !== null) ??
+      null
+    );
+  };
+};
+
+/** Returns the script that a service's container runs at its start, and all that it and its hooks may run. */
+const scriptsOf = (
+  reader: ComposeReader,
+  tree: YamlMap,
+  map: YamlMap,
+  key: string,
+  read: ReadText,
+): { readonly started: string; readonly possible: readonly string[] } => {
   const build = entryAt(map, 'build')?.value;
-  const lines = (build && dockerfileOf(reader, build, read))?.match(/(?<=^\s*(?:CMD|ENTRYPOINT)\s).*/gim) ?? [];
-  const line = lines.map((text) => (text.trim().startsWith('[') ? text.replace(/[[\]",]/g, ' ') : text)).join(' ');
-  const known = buildOf(reader, map, '', read);
-  return [line, known === null ? [] : copiesOf(known, '')];
+  const image = build === undefined ? null : tolerantly(() => imageOf(reader, build, key, read), null);
+  const copies = build && image ? copiesOf({ image, line: build.line, context: contextOf(build) }, key) : [];
+  const find = findIn(
+    reader,
+    [
+      tolerantly(() => readMounts(reader, tree, map, key), []),
+      ...copies
+        .toReversed()
+        .flatMap(readingsOf)
+        .map((copy) => [copy]),
+    ],
+    textAt(map, 'working_dir') || (image?.workingDirectory ?? '/'),
+    read,
+  );
+  const guess = build && guessIn(reader, build, read);
+  const entrypoint = lineOf(entryAt(map, 'entrypoint')?.value);
+  // A service's own entrypoint discards the image's command.
+  const command = lineOf(entryAt(map, 'command')?.value) ?? (entrypoint === null ? image?.command?.join(' ') : null);
+  const line = [entrypoint ?? image?.entrypoint?.join(' '), command].join(' ');
+  const hooks = HOOKS.flatMap((name) => itemsAt(map, name)).map((hook) => lineOf(entryAt(hook, 'command')?.value));
+  return {
+    started: withScripts(line, find),
+    possible: [line, hooks.join('\n')].map((one) => withScripts(one, (path) => find(path) ?? guess?.(path) ?? null)),
+  };
 };
 
 export const composeSenders = (
@@ -58,22 +133,18 @@ export const composeSenders = (
   const services = entryAt(tree, 'services')?.value;
   return [...(services?.kind === 'map' ? services.entries : [])].flatMap(([name, entry]): readonly SendingScript[] => {
     const [map, key] = [withExtended(reader, tree, reader.file, name, entry, read), `services.${name}`];
-    const own = itemsAt(map, 'profiles').map((item) => textAt(item));
-    const isStarted = own.length === 0 || profiles.some((profile) => profile === '*' || own.includes(profile));
-    if (!isStarted || topology.processes.some(({ origin }) => origin.endsWith(`: ${key}`))) return [];
-    const [built, copied] = tolerantly(() => builtPartsOf(reader, map, read), ['', []]);
-    const mounts = [...copied, ...tolerantly(() => readMounts(reader, tree, map, key), [])];
-    const given = ['entrypoint', 'command'].map((part) => lineOf(entryAt(map, part)?.value)).join(' ');
-    const others = [...itemsAt(map, 'post_start'), ...itemsAt(map, 'pre_stop')].map((hook) =>
-      lineOf(entryAt(hook, 'command')?.value),
-    );
+    const runs = (): boolean =>
+      isStarted({ profiles: reader.names(map, 'profiles', key) }, profiles) && readReplicas(reader, map, key) > 0;
+    if (!tolerantly(runs, true) || topology.processes.some(({ origin }) => origin.endsWith(`: ${key}`))) return [];
     const origin = formatLocation(reader.locate({ line: entry.line, key }), reader.file);
     const environment = flattenToText(entryAt(map, 'environment')?.value);
-    return [given.trim() === '' ? built : given, others.join('\n')].map((line, index) => ({
-      ...{ name, origin, environment },
-      // A script may name a file of commands in turn.
-      script: withScripts(reader, withScripts(reader, line, mounts, read), mounts, read),
-      isRepeated: index === 0,
+    const { started, possible } = scriptsOf(reader, tree, map, key, read);
+    return [...new Set([started, ...possible])].map((script) => ({
+      name,
+      origin,
+      environment,
+      script,
+      isRepeated: script === started,
     }));
   });
 };

@@ -22,6 +22,8 @@ export interface SendingScript {
   readonly environment: string;
   /** Whether every deployment runs it again. */
   readonly isRepeated: boolean;
+  /** Whether it may be a script of a known chart. The chart's model includes those, and none of them flushes. */
+  readonly mayBeModelled?: boolean;
 }
 
 const NAMED_MAX = 4;
@@ -40,7 +42,12 @@ const receiversOf = (
 };
 
 export const withSenders = (topology: Topology, senders: readonly SendingScript[]): Topology => {
-  const found = senders.map((sender) => ({ sender, commands: commandsSentBy(sender.script) }));
+  const found = senders.map((sender) => ({
+    sender,
+    commands: commandsSentBy(sender.script).filter(
+      ({ name }) => sender.mayBeModelled !== true || /^FLUSH/.test(name ?? ''),
+    ),
+  }));
   const warnings = found.flatMap(({ sender, commands }) => {
     const names = [...new Set(commands.flatMap(({ name }) => name ?? []))];
     const shown = [...names.slice(0, NAMED_MAX), ...(names.length > NAMED_MAX ? ['…'] : [])];
@@ -56,5 +63,8 @@ export const withSenders = (topology: Topology, senders: readonly SendingScript[
       ? []
       : [{ by: sender.name, origin: sender.origin, command: flushes[0]?.name ?? '', nodes }];
   });
-  return { ...withWarnings(topology, warnings), ...(erasures.length > 0 && { erasures }) };
+  return {
+    ...withWarnings(topology, [...new Map(warnings.map((one) => [String(one), one])).values()]),
+    ...(erasures.length > 0 && { erasures }),
+  };
 };

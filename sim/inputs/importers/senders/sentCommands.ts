@@ -57,15 +57,26 @@ const plain = (script: string): string => {
     );
 };
 
+/** A call of redis-cli. `isInDefaultDatabase` means that its options are known to select database 0. */
+type Call = ScriptCommand & { readonly isInDefaultDatabase: boolean };
+
+/** Returns the database that an option selects, `$` if a variable may select any, or undefined if it selects none. */
+const databaseOf = (option: string, value: string): string | undefined => {
+  if (option !== '-u') return option === '-n' ? value : option.startsWith('$') ? '$' : undefined;
+  return value.includes('//') ? /\/\/(?:.*@)?[^/]*\/(.+)/.exec(value)?.[1] : '$';
+};
+
 /** Returns what a call of redis-cli sends if it runs, or null if that is harmless. `before` is the preceding text. */
-const commandOf = (argumentText: string, before: string): ScriptCommand | null => {
+const commandOf = (argumentText: string, before: string): Call | null => {
   const words = (argumentText.match(new RegExp(WORD, 'g')) ?? []).map((word) => word.replace(/["']/g, ''));
   const options = new Map<string, string>();
+  let database = '0';
   while (/^(?:-|\$)/.test(words[0] ?? '') && words[0] !== '--cluster') {
     const option = words.shift() ?? '';
     if (HARMLESS_MODE.test(option)) return null;
     if (/^--(?:eval|pipe)$/.test(option)) words.length = 0;
     options.set(option, WITH_VALUE.test(option) ? (words.shift() ?? '') : '');
+    database = databaseOf(option, options.get(option) ?? '') ?? database;
   }
   const isOpen = [...options.keys()].some((option) => /^(?:\$|--eval|--pipe)/.test(option));
   const given = words.length > 0 || isOpen ? words : (ECHOED.exec(before)?.[1]?.trim().split(/ +/) ?? []);
@@ -74,12 +85,18 @@ const commandOf = (argumentText: string, before: string): ScriptCommand | null =
   const name = WITH_SUBCOMMAND.test(first) ? `${first} ${second}`.trim() : first;
   if (HARMLESS.test(name)) return null;
   const host = options.get('-h') ?? /\/\/(?:.*@)?([^:/]+)/.exec(options.get('-u') ?? '')?.[1] ?? null;
-  const erases = name === 'flushall' || (name === 'flushdb' && (options.get('-n') ?? '0') === '0');
-  return { name: name === '' ? null : name.startsWith('--') ? name : name.toUpperCase(), erases, host };
+  const isInDefaultDatabase = /^0+$/.test(database);
+  const erases = name === 'flushall' || (name === 'flushdb' && isInDefaultDatabase);
+  return {
+    name: name === '' ? null : name.startsWith('--') ? name : name.toUpperCase(),
+    erases,
+    host,
+    isInDefaultDatabase,
+  };
 };
 
 /** `isCertain` means that no condition comes before the call. */
-type FoundCall = ScriptCommand & { readonly isCertain: boolean };
+type FoundCall = Call & { readonly isCertain: boolean };
 
 /**
  * Returns the flush among the commands that redis-cli reads from its input. Any call without a command may read it, so
@@ -89,8 +106,19 @@ const flushInInput = (code: string, calls: readonly FoundCall[]): readonly Found
   const readers = calls.filter(({ name }) => name === null);
   const [name, host] = [FLUSH_LINE.exec(code)?.[1]?.toUpperCase(), readers[0]?.host];
   if (name === undefined || host === undefined) return [];
-  const erases = name === 'FLUSHALL' || !/(?:\bselect\s+(?:\$\d+\s+)?| -n )[1-9]/i.test(code);
-  return [{ name, erases, host, isCertain: readers.every((reader) => reader.isCertain && reader.host === host) }];
+  const isInDefaultDatabase =
+    readers.every((reader) => reader.isInDefaultDatabase) &&
+    !/(?:\b|\\n)select\s+(?:\$\d+\s+)?(?:[1-9]|\$\D)/i.test(code);
+  const erases = name === 'FLUSHALL' || isInDefaultDatabase;
+  return [
+    {
+      name,
+      erases,
+      host,
+      isInDefaultDatabase,
+      isCertain: readers.every((reader) => reader.isCertain && reader.host === host),
+    },
+  ];
 };
 
 export const commandsSentBy = (script: string): readonly ScriptCommand[] => {

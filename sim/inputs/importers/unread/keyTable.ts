@@ -178,7 +178,7 @@ const DECISIVE_KEYS: readonly (Row & { readonly needsPeers?: true })[] = [
   // Keys that affect how a container starts, stops and restarts.
   {
     formats: ALL,
-    keys: `lifecycle* post_start pre_stop stop_signal stopSignal diagnosticMode command args workingDir *Probe restartPolicy
+    keys: `lifecycle* pre_start post_start pre_stop stop_signal stopSignal diagnosticMode command args workingDir *Probe restartPolicy
       *nitContainers extraEnvVars* extraPodSpec restore spec.activeDeadlineSeconds update_config`,
   },
   // Any other key may change what a server finds in a mount.

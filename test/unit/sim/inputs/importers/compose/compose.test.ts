@@ -175,10 +175,10 @@ services:
     expect(replica).toMatchObject({ configFile: 'set', entrypoint: { ask: null, waitForPrimaryMs: 30_000 } });
   });
 
-  test('an unknown service key gets exactly one warning', () => {
-    const topology = load(compose(redis('a', ['frobnicate: 1', 'healthcheck: {}', 'mem_swappiness: 2'])));
+  test('a service key that is not modelled gets exactly one warning', () => {
+    const topology = load(compose(redis('a', ['uts: host', 'healthcheck: {}', 'mem_swappiness: 2'])));
     expect(topology.warnings.filter((warning) => warning.includes('ignored'))).toEqual([
-      'a.yaml:4: services.a.frobnicate: is ignored',
+      'a.yaml:4: services.a.uts: is ignored',
     ]);
   });
 

@@ -80,9 +80,9 @@ CMD ["redis-server", "/etc/redis/one.conf"]
   });
 
   test.each(['RUN sed -i s/a/b/ /etc/redis/redis.conf', 'RUN echo x >> /r.conf', 'COPY r /etc/r\nRUN tr a b /etc/r'])(
-    'readDockerfile returns null if the build modifies a configuration file: %s',
+    'readDockerfile marks the image if the build modifies a configuration file: %s',
     (line) => {
-      expect(read(`FROM redis\n${line}\n`)).toBeNull();
+      expect(read(`FROM redis\n${line}\n`)?.isChanged).toBe(true);
     },
   );
 });
@@ -155,4 +155,43 @@ describe('a service built from a Dockerfile', () => {
         "(c.yaml:6: services.sentinel.build: the importer cannot interpret 'wget'; specify the server command directly)",
     ]);
   });
+});
+
+describe('an image that another service builds', () => {
+  const FILES: Files = {
+    'store/Dockerfile': 'FROM redis:7.4\nCOPY redis.conf /etc/redis.conf\nCMD ["redis-server", "/etc/redis.conf"]\n',
+    'store/redis.conf': 'maxmemory 7mb\n',
+    'queue/Dockerfile': 'FROM shop-store\n',
+    'changed/Dockerfile': 'FROM shop-store\nRUN echo "save 1 1" >> /etc/redis.conf\n',
+  };
+  const project = (store: object, queue: object, rest: object = {}): Topology =>
+    load(JSON.stringify({ ...rest, services: { queue, store: { build: 'store', ...store } } }), FILES);
+
+  test.each<[object, object, object?]>([
+    [{ image: 'shop-store' }, { image: 'shop-store' }],
+    [{ image: 'shop-store:latest' }, { image: 'docker.io/library/shop-store' }],
+    [{ image: '${REGISTRY:-r.example}/store:2' }, { image: 'r.example/store:${TAG:-2}' }],
+    [{ image: 'r.example/shop/redis:2' }, { image: 'r.example/shop/redis:2' }],
+    [{ image: 'shop-store', profiles: ['build'] }, { image: 'shop-store' }],
+    [{ build: { context: 'store', tags: ['shop-store:2'] } }, { image: 'shop-store:2' }],
+    [{}, { image: 'shop-store' }, { name: 'shop' }],
+    [{}, { image: 'my-shop_store' }],
+    [{ image: 'shop-store' }, { build: 'queue' }],
+    [{ image: 'other' }, { build: { context: 'queue', additional_contexts: { 'shop-store': 'service:store' } } }],
+  ])('the build of %j is a server in %j', (store, queue, rest) =>
+    expect(project(store, queue, rest).processes[0]).toMatchObject({
+      name: 'queue',
+      directives: expect.arrayContaining([['maxmemory', '7mb']]),
+    }),
+  );
+
+  test.each<[object, object, object?]>([
+    [{ image: 'shop-store:1' }, { image: 'shop-store:2' }],
+    [{}, { image: 'other-store' }, { name: 'shop' }],
+  ])('the build of %j is not the image of %j', (store, queue, rest) =>
+    expect(project(store, queue, rest).processes.map(({ name }) => name)).toEqual(['store']),
+  );
+
+  test('a build above it that cannot be predicted is an omission', () =>
+    expect(project({ image: 'shop-store' }, { build: 'changed' }).omissions).toMatchObject([{ name: 'service' }]));
 });

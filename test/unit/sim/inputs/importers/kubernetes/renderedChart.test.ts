@@ -241,3 +241,10 @@ test('rendered manifests of redis-ha are imported, including HAProxy and the sid
   expect(proxied.proxies?.[0]?.directives).toContainEqual(['tcp-check', 'send', 'AUTH open']);
   expect(proxied.processes[0]?.sidecar).toMatchObject({ everyMs: 45_000, recheckMs: 7000 });
 });
+
+test.each(['      initContainers:\n', ''])("a flush in a chart's pod is an omission, after %j", (section) => {
+  const more = `${section}        - { name: reset, image: alpine, command: [redis-cli, -h, cache, FLUSHALL] }\n`;
+  const env = '{ name: REDIS_REPLICATION_MODE, value: master }';
+  const { omissions } = load(set('cache-master', 'redis-20.1.0', 1, 'bitnami/redis:7.4', env, more));
+  expect(omissions).toContainEqual({ name: 'script', text: expect.stringContaining('sends FLUSHALL') });
+});
