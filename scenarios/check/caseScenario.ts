@@ -19,8 +19,8 @@ import { allProcesses, proxiesNoticeWithinMs } from '../../sim/model/topology/pr
 
 /** The time of the fault. By then, sentinels have discovered each other and the replicas, and a cluster has formed. */
 export const FAULT_MS = 20_000;
-/** The length of the recovery phase. It exceeds `repl-timeout`, so that partitioned replicas resync before the end. */
-export const SETTLING_MS = 70_000;
+/** The shortest recovery phase. It exceeds `repl-timeout`, so that partitioned replicas resync before the end. */
+const SETTLING_MS = 70_000;
 /** The name of the client without a request timeout that is added to runs that roll out a configuration change. */
 export const WAITING_CLIENT = 'no-timeout';
 /** The time allowed for clients and availability probes to find a new primary. */
@@ -47,6 +47,13 @@ export const nodeTimeoutMsOf = ({ processes }: Topology): number =>
 
 const readyWithinMs = ({ probes: { startup, readiness } = {} }: ProcessSpec): number =>
   Math.max(...[startup, readiness].map((probe) => (probe ? probe.delayMs + (probe.successes + 1) * probe.everyMs : 0)));
+
+/**
+ * Returns the length of a recovery phase: `leastMs`, or more if a server that starts at the end of a fault needs longer
+ * to become ready.
+ */
+export const settlingMsOf = (topology: Topology, leastMs: number = SETTLING_MS): number =>
+  Math.max(leastMs, Math.min(WITHIN_MS_MAX, Math.max(...allProcesses(topology).map(readyWithinMs)) + CLIENT_SWITCH_MS));
 
 /** Returns the longest time from a pod's SIGTERM until it is ready again: its grace period, start-up and probes. */
 export const replacedWithinMs = (topology: Topology, name: string): number => {
@@ -156,7 +163,7 @@ export const caseScenario = (
     name: `${topology.name}: ${faultCase.name}`,
     plan: planOf(faultCase, FAULT_MS, bystanders, topology),
     durationMs: FAULT_MS + lastingMs(topology, faultCase, withinMs),
-    settlingMs: SETTLING_MS + reconciledWithinMs(topology),
+    settlingMs: settlingMsOf(topology) + reconciledWithinMs(topology),
     restartsIfDown: true,
     // Any number of failovers, and even no recovery, is a result for `check` to report rather than a failed run.
     expects: {

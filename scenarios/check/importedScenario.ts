@@ -17,7 +17,7 @@ import {
   hostOf,
   downAfterMsOf,
 } from '../../sim/model/topology/topology.ts';
-import { nodeTimeoutMsOf } from './caseScenario.ts';
+import { nodeTimeoutMsOf, settlingMsOf } from './caseScenario.ts';
 import { clusterClients } from '../catalog/cluster/deployment.ts';
 import { serviceHolds } from '../authoring/expectations.ts';
 import { at, boot, power, start, threeClientsAt } from '../authoring/plan.ts';
@@ -116,7 +116,7 @@ const planWithoutFailover = (topology: Topology, poweredOff: readonly string[]):
       ...left.map(({ name }) => start(at(FAULT_MS + POWER_OFF_MS + MANUAL_START_MS), name)),
     ],
     durationMs: FAULT_MS + POWER_OFF_MS + MANUAL_START_MS + AFTERWARDS_MS,
-    settlingMs: SETTLING_MS,
+    settlingMs: settlingMsOf(topology, SETTLING_MS),
     expects,
   };
 };
@@ -139,7 +139,7 @@ const planWithElection = (topology: Topology, poweredOff: readonly string[]): De
       ...poweredOff.map((machine) => boot(at(FAULT_MS + powerOffMs), machine)),
     ],
     durationMs: FAULT_MS + powerOffMs + AFTERWARDS_MS,
-    settlingMs: SETTLING_MS,
+    settlingMs: settlingMsOf(topology, SETTLING_MS),
     expects: { ...expects, failovers: { min: 1 } },
   };
 };

@@ -10,15 +10,13 @@ import { clusterRolesOf } from '../../sim/model/topology/clusterSetup.ts';
 import { type ProcessSpec, type Topology, VERSION_DEFAULT } from '../../sim/model/topology/topology.ts';
 import { at, boot, command, power, upgrade } from '../authoring/plan.ts';
 import type { CaseOutcome } from './caseRun.ts';
-import { FAULT_MS, baselineScenario, replacedWithinMs } from './caseScenario.ts';
+import { FAULT_MS, baselineScenario, replacedWithinMs, settlingMsOf } from './caseScenario.ts';
 import { type CheckRow, rowOf } from './table.ts';
 
 export type VersionName = NonNullable<ProcessSpec['version']>;
 
 /** The interval between upgrade steps, in which a replaced node recovers its data. */
 const STEP_MS = 20_000;
-/** The length of the recovery phase, which exceeds `repl-timeout`. */
-const SETTLING_MS = 70_000;
 
 /** One upgrade scenario: without faults, with a primary failure after one step, or with a rollback. */
 export interface UpgradeCase {
@@ -68,7 +66,7 @@ export const upgradeCases = (
       name: `${topology.name}: ${name}`,
       plan,
       durationMs,
-      settlingMs: SETTLING_MS,
+      settlingMs: settlingMsOf(topology),
       restartsIfDown: true,
       expects: { verdicts: { 'service-restored': 'any' }, failovers: { min: 0 } },
     },

@@ -11,7 +11,7 @@ import { SENTINEL_EVENT } from '../../../sim/base/protocolNames.ts';
 import { at } from '../../authoring/plan.ts';
 import {
   FAULT_MS,
-  SETTLING_MS,
+  settlingMsOf,
   WAITING_CLIENT,
   baselineScenario,
   recoveryWindowMs,
@@ -248,7 +248,7 @@ export const rolloutScenario = (change: DeploymentChange, procedure: Procedure):
       ),
     ],
     durationMs: beginOf(procedure.length) + Math.max(recoveryWindowMs(before), recoveryWindowMs(after)),
-    settlingMs: SETTLING_MS,
+    settlingMs: Math.max(settlingMsOf(before), settlingMsOf(after)),
     expects: { verdicts: { [SERVICE_CHECK]: 'any' }, failovers: { min: 0 } },
   };
 };

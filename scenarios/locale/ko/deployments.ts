@@ -79,6 +79,8 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     '포트는 공개했지만 주소를 알리지 않습니다. 컨테이너 네트워크 밖의 클라이언트는 안쪽 주소를 받아서 접속하지 못합니다(replica-announce-ip, sentinel announce-ip, cluster-announce-ip). 여기서는 클라이언트가 네트워크 안에 있어서 이 문제는 실행해 보지 않았습니다',
   'servers that exit are not restarted: the files do not specify a service manager':
     '파일에 서비스 관리자가 없어서, 종료된 서버를 다시 시작하지 않습니다',
+  "the servers use the host's loopback, so clients are assumed to run on that host":
+    '노드가 호스트의 루프백을 사용하므로, 클라이언트도 그 호스트에서 실행된다고 가정합니다',
   'their addresses put all servers on one machine; 127.0.0.1 refers to that machine':
     '주소에 따르면 모든 노드가 서버 한 대에 있습니다. 127.0.0.1은 그 서버입니다',
   'node IDs and epochs are regenerated: only slot assignments and replication roles are taken from the file':
@@ -477,6 +479,8 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   'is yes: the container exits as soon as the server moves to the background':
     'yes라서 서버가 백그라운드로 가는 순간 컨테이너가 종료됩니다',
   "'{0}' is not in the image, and nothing is mounted there": "'{0}'{:은} 이미지에 없고, 마운트된 것도 없습니다",
+  "'{0}' is assumed to be in the image; without it, the server does not start":
+    "'{0}'{:이} 이미지에 있다고 가정합니다. 없으면 Redis가 시작되지 않습니다",
   "'{0}' is mounted read-only, and a sentinel does not start when it cannot write its configuration":
     "'{0}'{:이} 읽기 전용으로 마운트되어 있습니다. 센티널은 설정 파일에 쓸 수 없으면 시작하지 않습니다",
   "'{0}' is mounted as a single file, which cannot be replaced: the sentinel loses its state on every start":

@@ -28,6 +28,20 @@ test.each<[folder: string, line: string, status: number, says: RegExp, omits?: R
     /never fails over, even with every sentinel up\..*Change first: run 3 sentinels.*\(by hand\)/,
     /slow-dns|too-few-sentinels/,
   ],
+  [
+    'slow-readiness',
+    'values.yaml --only power --seeds 1',
+    0,
+    /loses power the last [\d.]+ s while that lasts/,
+    /unexplained|to the end of the run|not measured/,
+  ],
+  [
+    'host-network',
+    'compose.yaml --only main/pause --seeds 1 --no-findings',
+    0,
+    /hangs none for [\d.]+ s/,
+    /NOT CHECKED/,
+  ],
   ['cache-told-to-persist', 'compose.yaml --only kill', 0, /if this is a cache, pass --cache/],
   ['cache-told-to-persist', 'compose.yaml --cache --fail-on high', 0, /^PASSED/, /restarts-empty|pass --cache/],
   [

@@ -47,6 +47,7 @@ import type { ComposeReader } from './composeReader.ts';
 import { checkSentinels, watchDirectives } from './composeSentinels.ts';
 import { type ComposeService, isStarted, readService, warnOfUnreadKeys } from './composeService.ts';
 import { withExtraHosts } from './extraHosts.ts';
+import { withHostLoopback } from './hostLoopback.ts';
 import { warningFields, withWarningsOnError } from '../warnings.ts';
 import { hasTls } from '../images/bitnamiVariables.ts';
 import { withTls } from '../tlsLines.ts';
@@ -88,7 +89,7 @@ const deployProject = (
     dormant,
   } = readNodes(reader, tree, read, [...applications, ...proxies.names], project.profiles);
   const nodes = found.map((node) => reachableByVersion(node, versions));
-  const { machines, processes } = deployNodes(reader, nodes, versions);
+  const { machines, processes, ...local } = withHostLoopback(reader, nodes, deployNodes(reader, nodes, versions));
   checkNames(reader, nodes);
   if (processes.length === 0) {
     const [profile] = dormant[0]?.profiles ?? [];
@@ -123,6 +124,7 @@ const deployProject = (
   return {
     name: file,
     ...deployed,
+    ...local,
     ...(cluster === null ? {} : { cluster: withClusterRoles(cluster, processes) }),
     ...(leftOut.length === 0 ? {} : { leftOut }),
     ...(unplaced.length < 2 ? {} : { unplaced }),

@@ -7,7 +7,7 @@
  * is an error. Addresses in the file are kept, the others are numbered in the file's order.
  */
 import { type Sentence, said } from '../../../../engine/core/said.ts';
-import { addressAt, isAddress } from '../../../model/topology/addresses.ts';
+import { addressAt, isAddress, isLoopback } from '../../../model/topology/addresses.ts';
 import type { LocatedText } from '../sourceLocation.ts';
 import { type MachineSpec, type ProcessSpec, TOPOLOGY_MACHINES_MAX } from '../../../model/topology/topology.ts';
 import { type ComposeNode, containerNames, portOf } from './composeNode.ts';
@@ -150,7 +150,7 @@ const addressOf = (reader: ComposeReader, { service }: ComposeNode): LocatedText
 };
 
 /**
- * Returns the address that a node announces, or null. Throws if it announces a different port that is not published,
+ * Returns the address that a node announces, or null for a loopback. Throws if it announces a different port that is not published,
  * because Docker forwards only published ports.
  */
 const announcedAddress = (reader: ComposeReader, node: ComposeNode): LocatedText | null => {
@@ -162,7 +162,7 @@ const announcedAddress = (reader: ComposeReader, node: ComposeNode): LocatedText
   if (service.replicas > 1)
     throw reader.errorAt(placed, said`${address} is announced by ${service.replicas} containers`);
   const isPublished = service.hostPorts.some(({ text }) => text.endsWith(`:${port}/tcp`));
-  if (port === portOf(node) || isPublished) return placed;
+  if (port === portOf(node) || isPublished) return isLoopback(address) ? null : placed;
   throw reader.errorAt(
     placed,
     said`announces ${address}:${port} but listens on ${portOf(node)} and does not publish that port on its host, so it would be unreachable`,

@@ -140,7 +140,7 @@ export const reachableByVersion = (node: ComposeNode, versions: ImageVersions): 
     : node;
 
 /**
- * Throws unless `other` accepts remote connections and shares a network with `node`. `role` describes `other` in
+ * Throws unless both are on the host's network, or `other` accepts remote connections and shares a network with `node`. `role` describes `other` in
  * messages.
  */
 export const checkReachable = (reader: ComposeReader, node: ComposeNode, other: ComposeNode, role: Sentence): void => {
@@ -150,6 +150,7 @@ export const checkReachable = (reader: ComposeReader, node: ComposeNode, other: 
       : service.networks.length === 0
         ? ['default']
         : service.networks.map((network) => network.text);
+  if (node.service.place.isOnHost && other.service.place.isOnHost) return;
   if (other.kind === 'redis' && other.redis.unreachable !== null) {
     throw reader.errorAt(
       other.redis.unreachable.at,

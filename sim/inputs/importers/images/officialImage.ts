@@ -233,11 +233,17 @@ export const startsDirectly = ({ entrypoint, command }: ComposeService): boolean
     withServerProgram([...(entrypoint?.words ?? []), ...(command?.words ?? [])], 'redis-server')[0] ?? '',
   );
 
-/**
- * Matches directories that the Redis packages of Linux distributions create and use in their redis.conf, such as
- * /var/lib/redis. They do not exist in the official images.
- */
-const PACKAGE_DIRECTORY = /^\/(?:var\/(?:lib|log)|etc|opt|srv|usr\/local\/\w+)\/(?:redis|valkey)/;
+/** Each matches directories that no official image has. */
+const ABSENT_DIRECTORIES: readonly RegExp[] = [
+  // The Redis packages of Linux distributions create these, and use them in their redis.conf.
+  /^\/(?:var\/(?:lib|log)|etc|usr\/local\/\w+)\/(?:redis|valkey)/,
+  // These directories are empty.
+  /^\/(?:data|mnt|opt|srv|tmp)\/[^./]/,
+  // Neither Debian nor Alpine has another directory at the root.
+  /^\/(?!(?:s?bin|boot|data|dev|etc|home|lib\w*|media|mnt|opt|proc|root|run|srv|sys|tmp|usr|var)(?:\/|$))[^./]/,
+];
+/** Matches the directories that every official image has, besides `DIRECTORIES`. */
+const SYSTEM_DIRECTORY = /^\/(?:mnt|srv|var\/tmp|dev(?:\/shm|\/fd)?|proc\/\w+\/fd)$/;
 
 const checkDirectories = (reader: ComposeReader, service: ComposeService, lines: readonly ConfLine[]): void => {
   const { mounts, builtVolumes, workingDirectory } = service;
@@ -248,8 +254,14 @@ const checkDirectories = (reader: ComposeReader, service: ComposeService, lines:
   } of lines) {
     if (name !== 'dir' && name !== 'logfile') continue;
     const path = value.replace(name === 'dir' ? /\/$/ : /\/[^/]*$/, '');
-    if (PACKAGE_DIRECTORY.test(path) && !mounts.some(({ target }) => isWithin(path, target) || isWithin(target, path)))
+    if (!path.startsWith('/') || DIRECTORIES.includes(path) || SYSTEM_DIRECTORY.test(path)) continue;
+    if (mounts.some(({ target }) => isWithin(path, target) || isWithin(target, path))) continue;
+    if (ABSENT_DIRECTORIES.some((pattern) => pattern.test(path)))
       throw reader.cannotStart(at, missingDirectory(path, name === 'logfile'));
+    reader.warnAt(
+      at,
+      omitted('file', said`'${path}' is assumed to be in the image; without it, the server does not start`),
+    );
   }
 };
 

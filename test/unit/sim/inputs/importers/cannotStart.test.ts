@@ -28,6 +28,9 @@ test.each([
   ['image: redis, command: redis-sentinel /s.conf, volumes: ["./s.conf:/s.conf:ro"]', '/s.conf is not writable'],
   ['image: redis, command: --daemonize yes', 'daemonize'],
   ['image: "redis:6.2", command: --shutdown-timeout 20', 'replace redis-6.2'],
+  ['image: redis, command: --dir /cache', "'/cache' is not in the image"],
+  ['image: redis, command: --dir /data/redis', "'/data/redis' is not in the image"],
+  ['image: redis, command: --logfile /logs/redis.log', "'/logs' is not in the image"],
   ['build: ./own', 'own/r.conf:2'],
 ])('a service with %s cannot start', (keys, words) => {
   const error = errorOf(service(keys));
@@ -49,3 +52,14 @@ test.each([
   expect(error).toBeInstanceOf(ScenarioError);
   expect(error).not.toBeInstanceOf(CannotStartError);
 });
+
+test.each([
+  ['--dir /var/lib/queue', ['file']],
+  ['--logfile /var/log/queue/out.log', ['file']],
+  ['--dir /var/lib/queue, volumes: [./data:/var/lib/queue]', undefined],
+  ['--dir /tmp/ --logfile /dev/stdout', undefined],
+  ['--dir ./ --logfile /var/log/out.log', undefined],
+  ['--dir /mnt --logfile /out.log', undefined],
+])('a directory that the image may lack is an omission: %s', (options, names) =>
+  expect(loadTexts(service(`image: redis, command: ${options}`)).omissions?.map(({ name }) => name)).toEqual(names),
+);

@@ -1,0 +1,2 @@
+architecture: standalone
+master: { readinessProbe: { initialDelaySeconds: 120 } }
