@@ -9,7 +9,7 @@ import { dirname, join, resolve } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { type YAMLMap, parseDocument, visit } from 'yaml';
 import { readerBeside } from '../../scenarios/node/io/files.ts';
-import { COMPOSE_KEYS } from '../../sim/inputs/importers/compose/composeKeys.ts';
+import { COMPOSE_KEYS } from '../../sim/inputs/importers/unread/composeKeys.ts';
 import { type DeploymentFile, importDeployment } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 import { editFiles } from '../../sim/inputs/importers/fix/editFiles.ts';
 import type { Fix } from '../../sim/inputs/importers/fix/fix.ts';

@@ -190,7 +190,9 @@ const composeIn = (all: readonly DeploymentFile[]): readonly Candidate[] => {
   ];
   if (named.some(({ isLikely }) => isLikely)) return named;
   // Consider files such as `compose.prod.yaml` only if no file with a standard Compose name appears to run Redis.
-  const others = all.filter((file) => /^services\s*:/m.test(file.text) && mentionsRedis([file]));
+  const others = all.filter(
+    (file) => /^services\s*:/m.test(file.text) && mentionsRedis([file]) && orElse(true, () => !isHelmValues([file])),
+  );
   return [...named, ...others.map((file) => ({ files: [file], isLikely: true }))];
 };
 

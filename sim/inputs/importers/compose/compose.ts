@@ -27,7 +27,7 @@ import {
 import { announceNotes, checkAgainstEachOther, checkNames } from './composeChecks.ts';
 import { clusterOf } from './composeCluster.ts';
 import { withExtended } from './composeExtends.ts';
-import { COMPOSE_KEYS } from './composeKeys.ts';
+import { COMPOSE_KEYS } from '../unread/composeKeys.ts';
 import { placeContainers, placementNotes, unplacedMachines } from './composeMachines.ts';
 import {
   type ClusterTool,

@@ -12,7 +12,7 @@ import type { ReadText } from '../../../model/topology/topology.ts';
 import { type YamlMap, type YamlValue, readStrictYaml, leafAt } from '../yamlTree.ts';
 import { withSharedBuilds } from './builtImages.ts';
 import { withIncluded } from './composeInclude.ts';
-import { checkComposeKeys } from './composeKeys.ts';
+import { checkComposeKeys } from '../unread/composeKeys.ts';
 import { mergeMaps } from './composeMerge.ts';
 import { ComposeReader, FILE_LINES } from './composeReader.ts';
 import { joinProjects, shareHost } from './sharedNetworks.ts';

@@ -6,7 +6,7 @@ import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../../engine/core/said.ts';
 import { importCompose } from '../compose/compose.ts';
 import { importComposeHosts } from '../compose/composeHosts.ts';
-import { definesContainers, isTopLevelKey } from '../compose/composeKeys.ts';
+import { definesContainers, isTopLevelKey } from '../unread/composeKeys.ts';
 import { type ComposeProject, joinedByNetwork } from '../compose/composeProject.ts';
 import { importConf } from '../conf/confTopology.ts';
 import { withKnownDirectives, withUnmodelledSettings } from '../conf/knownDirectives.ts';

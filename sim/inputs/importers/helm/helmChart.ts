@@ -7,7 +7,7 @@
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
 import { unknownName } from '../../../base/text/nearest.ts';
-import { definesContainers, isTopLevelKey } from '../compose/composeKeys.ts';
+import { definesContainers, isTopLevelKey } from '../unread/composeKeys.ts';
 import { type YamlEntry, type YamlMap, yamlError, peek } from '../yamlTree.ts';
 import { CLOUDPIRATES_VALKEY_PATHS, chartByKeys, hasAt, refuseOtherChart, refuseUnknownKeys } from './chartKeys.ts';
 import type { ChartLocation } from './helmReader.ts';

@@ -149,6 +149,7 @@ describe('discovery of the deployment in a folder', () => {
       'values.yaml',
     ],
     [{ 'compose.yaml': COMPOSE, 'compose.prod.yaml': COMPOSE }, 'compose.yaml'],
+    [{ 'values.yaml': 'services: { port: 80 }\nredis: { architecture: standalone }\n' }, 'values.yaml'],
     [{ 'compose.yaml': WEB, 'cache.yml': COMPOSE }, 'cache.yml'],
     [{ 'kustomization.yaml': 'resources: [a.yaml]', 'a.yaml': MANIFEST }, 'kustomization.yaml'],
     [{ 'a.yaml': MANIFEST, 'b.yml': MANIFEST, 'a.mended.yaml': MANIFEST }, 'a.yaml b.yml'],

@@ -7,8 +7,8 @@ import { oneOf, said } from '../../../../engine/core/said.ts';
 import { nearest } from '../../../base/text/nearest.ts';
 import type { ReadText } from '../../../model/topology/topology.ts';
 import { type YamlMap, type YamlValue, entryAt } from '../yamlTree.ts';
-import { withExtended } from './composeExtends.ts';
-import type { ComposeReader } from './composeReader.ts';
+import { withExtended } from '../compose/composeExtends.ts';
+import type { ComposeReader } from '../compose/composeReader.ts';
 
 const SERVICE = 'services.*';
 const HOOK = 'command user privileged working_dir environment';
