@@ -42,12 +42,11 @@ import {
 import { warnOfUnreadDeclarations } from './composeMounts.ts';
 import { entrypointOf, replicaofDirective } from './composePrimary.ts';
 import { type ComposeProject, readProject, type ReadProject } from './composeProject.ts';
-import { reachableByVersion, servedLines, servedPort } from './composeReach.ts';
+import { reachableByVersion, servedLines, servedPort, withHostLoopback } from './composeReach.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { checkSentinels, watchDirectives } from './composeSentinels.ts';
 import { type ComposeService, isStarted, readService, warnOfUnreadKeys } from './composeService.ts';
 import { withExtraHosts } from './extraHosts.ts';
-import { withHostLoopback } from './hostLoopback.ts';
 import { warningFields, withWarningsOnError } from '../warnings.ts';
 import { hasTls } from '../images/bitnamiVariables.ts';
 import { withTls } from '../tlsLines.ts';

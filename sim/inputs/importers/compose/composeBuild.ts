@@ -12,7 +12,7 @@ import { type YamlEntry, type YamlMap, type YamlValue, flattenToText } from '../
 import { buildNamed } from './builtImages.ts';
 import type { ComposeReader } from './composeReader.ts';
 import type { ComposeService, LocatedArgv } from './composeService.ts';
-import { type BuiltImage, readDockerfile } from './dockerfile.ts';
+import { type BuiltImage, readDockerfile } from '../images/dockerfile.ts';
 
 export interface Build {
   readonly image: BuiltImage;

@@ -11,6 +11,7 @@ import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import type { ReadText } from '../../../model/topology/topology.ts';
 import { type YamlMap, type YamlValue, readStrictYaml, leafAt } from '../yamlTree.ts';
 import { withSharedBuilds } from './builtImages.ts';
+import { withExtended } from './composeExtends.ts';
 import { withIncluded } from './composeInclude.ts';
 import { checkComposeKeys } from '../unread/composeKeys.ts';
 import { mergeMaps } from './composeMerge.ts';
@@ -55,7 +56,10 @@ export const readProject = (project: ComposeProject, read: ReadText): ReadProjec
     file: own[0]?.file ?? '',
     tree: own.map(treeOf).reduce((before, tree) => ({ ...mergeMaps(before, tree), line: before.line })),
   }));
-  for (const { file, tree } of trees) checkComposeKeys(reader, tree, file, read);
+  for (const { file, tree } of trees)
+    checkComposeKeys(reader, tree, (name, entry) =>
+      withExtended(reader.scratchReader(), tree, file, name, entry, read),
+    );
   const needsVariable = project.profiles.length === 0 && all.some(({ text }) => text.includes('profiles'));
   const profiles =
     (needsVariable ? reader.valueOf('COMPOSE_PROFILES')?.split(/\s*,\s*/) : undefined) ?? project.profiles;

@@ -45,7 +45,7 @@ export const withSenders = (topology: Topology, senders: readonly SendingScript[
   const found = senders.map((sender) => ({
     sender,
     commands: commandsSentBy(sender.script).filter(
-      ({ name }) => sender.mayBeModelled !== true || /^FLUSH/.test(name ?? ''),
+      ({ name }) => sender.mayBeModelled !== true || name?.startsWith('FLUSH') === true,
     ),
   }));
   const warnings = found.flatMap(({ sender, commands }) => {

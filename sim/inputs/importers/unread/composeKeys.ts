@@ -5,9 +5,7 @@
  */
 import { oneOf, said } from '../../../../engine/core/said.ts';
 import { nearest } from '../../../base/text/nearest.ts';
-import type { ReadText } from '../../../model/topology/topology.ts';
-import { type YamlMap, type YamlValue, entryAt } from '../yamlTree.ts';
-import { withExtended } from '../compose/composeExtends.ts';
+import { type YamlEntry, type YamlMap, type YamlValue, entryAt } from '../yamlTree.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 
 const SERVICE = 'services.*';
@@ -91,8 +89,12 @@ export const definesContainers = (tree: YamlValue): boolean => {
   );
 };
 
-/** Throws `ScenarioError` at the first key that Compose refuses. `file` is the first file of the tree's project. */
-export const checkComposeKeys = (reader: ComposeReader, tree: YamlMap, file: string, read: ReadText): void => {
+/** Throws `ScenarioError` at the first key that Compose refuses. `serviceOf` resolves a service's `extends`. */
+export const checkComposeKeys = (
+  reader: ComposeReader,
+  tree: YamlMap,
+  serviceOf: (name: string, entry: YamlEntry) => YamlMap,
+): void => {
   const visit = (value: YamlValue, pattern: string, path: string): void => {
     if (value.kind === 'list') for (const item of value.items) visit(item, pattern, path);
     const known = COMPOSE_KEYS.get(pattern);
@@ -100,8 +102,7 @@ export const checkComposeKeys = (reader: ComposeReader, tree: YamlMap, file: str
     for (const [name, entry] of value.entries) {
       const below = (parent: string): string => (parent === '' ? name : `${parent}.${name}`);
       if (entry.tag === '!reset') continue;
-      if (pattern === 'services')
-        visit(withExtended(reader.scratchReader(), tree, file, name, entry, read), SERVICE, below(path));
+      if (pattern === 'services') visit(serviceOf(name, entry), SERVICE, below(path));
       else if (known === undefined) visit(entry.value, `${pattern}.*`, below(path));
       else if (known.includes(name)) visit(entry.value, below(pattern), below(path));
       else if (!name.startsWith('x-')) {

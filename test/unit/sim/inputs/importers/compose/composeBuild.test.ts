@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../../../engine/core/errors.ts';
-import { type BuiltImage, readDockerfile } from '../../../../../../sim/inputs/importers/compose/dockerfile.ts';
+import { type BuiltImage, readDockerfile } from '../../../../../../sim/inputs/importers/images/dockerfile.ts';
 import { importDeployment } from '../../../../../../sim/inputs/importers/deployment/importDeployment.ts';
 import type { Topology } from '../../../../../../sim/model/topology/topology.ts';
 
