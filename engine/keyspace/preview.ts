@@ -51,8 +51,12 @@ const keyPreview = (database: number, { key, stored }: Entry): KeyPreview => {
   const value = stored instanceof Packed ? stored.open() : stored;
   const size = typeof value === 'string' ? value.length : value.size;
   const items = typeof value === 'string' ? [value] : size > ITEMS_MAX ? [] : itemsOf(value);
-  return { database, key, type: typeName(value), size, items: items.map((item) => item.slice(0, BYTES_MAX) as Bytes) };
+  return { database, key, type: typeName(value), size, items: items.map(beginningOf) };
 };
+
+/** Returns `BYTES_MAX` bytes, and the rest of a UTF-8 character that begins among them. */
+const beginningOf = (item: string): Bytes =>
+  (item.slice(0, BYTES_MAX) + item.slice(BYTES_MAX, BYTES_MAX + 3).replace(/[^\x80-\xbf].*/s, '')) as Bytes;
 
 const itemsOf = (value: Collection): readonly string[] => {
   if (value instanceof SetValue) return value.list();

@@ -58,6 +58,7 @@ import { TurnEnd } from './turnEnd.ts';
 import type { ServerOptions } from './serverOptions.ts';
 import { Watches } from './clients/transactions.ts';
 import { type ServerStatus, statusOf } from './observe/status.ts';
+import type { Entry } from '../keyspace/entry.ts';
 
 const RUN_ID_LENGTH = 40;
 const ENTROPY_BYTES = 12;
@@ -443,6 +444,14 @@ class Server implements DataServerHandle {
 
   preview(onlyExpiring: boolean): DataPreview {
     return this.state.loading ? { count: 0, keys: [] } : previewOf(this.keyspace, onlyExpiring);
+  }
+
+  peek(database: number, key: Bytes): Readonly<Entry> | undefined {
+    return this.keyspace.databases[database]?.peek(key);
+  }
+
+  isWritableReplica(): boolean {
+    return this.replicaSide.primary !== null && !this.config.flag('replica-read-only');
   }
 
   status(): ServerStatus {

@@ -204,6 +204,11 @@ export class Applications {
           : world.groups
               .of(server)
               .views.every(({ name, isAlive, role }) => name === server || !isAlive || role !== 'primary'),
+      isWritableReplica: (server) => {
+        const view = world.views.find(({ name }) => name === server);
+        const isConfigured = view?.role === 'replica' && world.observers.ledger.hasWritableReplicas;
+        return view?.process.server?.isWritableReplica?.() ?? isConfigured;
+      },
       groupOf: this.groupOf,
       tapes: options.tapes ?? null,
       secrets: this.secrets,

@@ -6,6 +6,7 @@ import type { SimProcess } from '../world/machine/simProcess.ts';
 import type { Kernel } from '../base/time/kernel.ts';
 import { KIND } from '../base/time/kinds.ts';
 import type { TraceDetail } from '../base/time/traceEvent.ts';
+import { bytesText } from '../base/text/bytesText.ts';
 
 const OUTCOMES: readonly OperationOutcome[] = ['pending', 'ok', 'failed', 'unknown'];
 
@@ -51,7 +52,7 @@ export const traceCompletions = ({ kernel, history, processes, faultsSince }: Co
       },
     ),
   );
-  history.onReadCompleted((read) => record(read, () => `read ${read.key}`));
+  history.onReadCompleted((read) => record(read, () => `read ${bytesText(read.key)}`));
   history.onCallCompleted((call) =>
     record(
       call,

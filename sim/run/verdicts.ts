@@ -25,6 +25,7 @@ import { locatorProblem } from '../model/topology/serviceLocator.ts';
 import { adjustForRealServers, ledgerFromFinalRead } from './realVerdicts.ts';
 import type { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import { bytesText } from '../base/text/bytesText.ts';
 
 export interface Verdicts {
   readonly results: readonly NamedResult[];
@@ -232,7 +233,7 @@ const serviceRestored = (world: World, { serving }: FinalState): CheckResult => 
   const unserved =
     world.history.operations.find((operation) => world.observers.ledger.servingOf(serving, operation) === null) ??
     finalReadKeys(world.scenario.workload.clients).find(({ key }) => serving.of(key) === null);
-  if (unserved !== undefined) return resultOf('violated', phrase('service.unserved', { key: unserved.key }));
+  if (unserved !== undefined) return resultOf('violated', phrase('service.unserved', { key: bytesText(unserved.key) }));
   const open = world.probes.filter((probe) => probe.write.isOpen).map((probe) => probe.spec.zone);
   if (open.length > 0) return resultOf('violated', phrase('service.stillFail', { zones: open.join(', ') }));
   return resultOf(

@@ -2,33 +2,16 @@
  * Tests the list of a failed test's actions. Each generated script has one planted anomaly among many ordinary commands,
  * and knows the command concerned.
  */
-import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { createServer, get, request } from 'node:http';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { SimulateOptions, Simulation } from '../../scenarios/api/test.ts';
-import { type TestAction, runScenario } from '../../sim/index.ts';
+import type { Simulation } from '../../scenarios/api/test.ts';
+import type { TestAction } from '../../sim/index.ts';
 import { renderMessage } from '../../sim/base/text/phrase.ts';
 import { PLANTED, plantedScript } from '../support/plantedScripts.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { ignore } from './clients.ts';
-import { type Body, failureOf } from './helpers.ts';
-
-/** Returns a failure's message, its rows, and the actions that a replay of its recording lists. */
-const failed = async (body: Body, options: SimulateOptions = {}) => {
-  const saveTo = mkdtempSync(join(tmpdir(), 'faultline-actions-'));
-  onTestFinished(() => rmSync(saveTo, { recursive: true }));
-  const { message } = await failureOf(body, { ...options, saveTo });
-  const saved = JSON.parse(readFileSync(join(saveTo, readdirSync(saveTo)[0] ?? ''), 'utf8'));
-  const { actions = [] } = runScenario(saved.scenario, saved.seed, { test: saved.test });
-  return {
-    message,
-    actions,
-    rows: message.split('\n').filter((line) => /^[! ] +\d+\.\d{3} s {2}(?:\S+ → |fa|test )/.test(line)),
-  };
-};
+import { listedFailureOf as failed } from './helpers.ts';
 
 const marksIn = (actions: readonly TestAction[]) =>
   actions.flatMap(({ text, marks }) => marks.map(({ name }) => `${name} ${renderMessage(text)}`));

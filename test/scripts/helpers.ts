@@ -1,7 +1,8 @@
 /** Helpers that run a `simulate` test on a standalone server, with the client machines `a` and `b`. */
-import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
-import { beforeEach, expect, vi } from 'vitest';
+import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { beforeEach, expect, onTestFinished, vi } from 'vitest';
 import {
   type AcceptedFailure,
   type SimulateError,
@@ -10,6 +11,7 @@ import {
   simulate,
 } from '../../scenarios/api/test.ts';
 import { COMMAND_FAULT_NAMES } from '../../sim/fault/commandKind.ts';
+import { type TestAction, runScenario } from '../../sim/index.ts';
 
 /** The kinds of fault for a test that is not about outages. */
 export const AT_COMMANDS = { kinds: COMMAND_FAULT_NAMES } as const;
@@ -24,6 +26,23 @@ export const failureOf = (body: Body, options?: SimulateOptions): Promise<Error>
     () => expect.fail('the test passed'),
     (error: Error) => error,
   );
+
+/** Returns a failure's message, its rows, and the actions that a replay of its recording lists. */
+export const listedFailureOf = async (
+  body: Body,
+  options: SimulateOptions = {},
+): Promise<{ message: string; actions: readonly TestAction[]; rows: readonly string[] }> => {
+  const saveTo = mkdtempSync(join(tmpdir(), 'faultline-actions-'));
+  onTestFinished(() => rmSync(saveTo, { recursive: true }));
+  const { message } = await failureOf(body, { ...options, saveTo });
+  const saved = JSON.parse(readFileSync(join(saveTo, readdirSync(saveTo)[0] ?? ''), 'utf8'));
+  const { actions = [] } = runScenario(saved.scenario, saved.seed, { test: saved.test });
+  return {
+    message,
+    actions,
+    rows: message.split('\n').filter((line) => /^[! ] +\d+\.\d{3} s {2}(?:\S+ → |fa|test )/.test(line)),
+  };
+};
 
 /** Evaluates the entries of `accept` that a report prints. */
 export const printedEntries = (message: string): AcceptedFailure[] =>

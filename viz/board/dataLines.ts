@@ -3,7 +3,7 @@
  * not all fit, the least important are omitted.
  */
 import type { KeyPreview } from '../../engine/keyspace/preview.ts';
-import { decodeUtf8Lossy } from '../../sim/base/text/decodeUtf8Lossy.ts';
+import { bytesText } from '../../sim/base/text/bytesText.ts';
 import { type Card, type CardItem, isKey } from '../model/mechanism/cards.ts';
 import { number, text } from '../texts/text.ts';
 import { set, setText, svg } from '../ui/svg.ts';
@@ -14,13 +14,10 @@ const TOOLTIP_KEYS_MAX = 5;
 const DISK_WIDTH = 13;
 const DISK = 'M0 -7a4.5 1.8 0 1 0 9 0a4.5 1.8 0 1 0-9 0v6a4.5 1.8 0 0 0 9 0v-6';
 
-/** Decodes a key or value and replaces its control characters, which would be invisible. */
-export const printable = (word: string): string => decodeUtf8Lossy(word).replaceAll(/\p{C}/gu, '·');
-
 /** Returns the alternative texts for a key and its value, longest first. */
 export const keyWordings = ({ database, key, type, size, items }: KeyPreview): readonly string[] => {
-  const name = database === 0 ? printable(key) : `db${database} ${printable(key)}`;
-  const values = items.map(printable).join(', ');
+  const name = database === 0 ? bytesText(key) : `db${database} ${bytesText(key)}`;
+  const values = items.map((item) => bytesText(item)).join(', ');
   if (type === 'string') return [`${name} = ${size === 0 ? '""' : values}${size > (items[0]?.length ?? 0) ? '…' : ''}`];
   const counted = text('card.collection', { key: name, count: size });
   return items.length === 0

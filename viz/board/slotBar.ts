@@ -8,9 +8,9 @@ import { rangesText } from '../model/story/ownedSlots.ts';
 import { text } from '../texts/text.ts';
 import { KeyedElements, set, setText, svg } from '../ui/svg.ts';
 import { setTitle } from './card.ts';
-import { printable } from './dataLines.ts';
 import { Labels, widthOf } from './labels.ts';
 import { termClass } from './writeStrip.ts';
+import { bytesText } from '../../sim/base/text/bytesText.ts';
 
 const [BAR, GAP, KEY_ROW] = [19, 3, 20];
 /** The minimum width of a slot range, so that a single slot stays visible. */
@@ -32,7 +32,7 @@ const keysBySlot = ({ servers }: BoardState, further: readonly string[]): readon
   const found = new Map<number, string[]>();
   for (const key of new Set([...further, ...held])) {
     const slot = keySlot(bytes(key));
-    found.set(slot, [...(found.get(slot) ?? []), printable(key)].sort());
+    found.set(slot, [...(found.get(slot) ?? []), bytesText(key)].sort());
   }
   return [...found].slice(0, MARKS_MAX);
 };

@@ -216,7 +216,7 @@ const isBlind = ({ client: { user } }: Call, argv: readonly Bytes[], isReadOnly:
 };
 
 /** Returns the keys of SORT: the source, and the last STORE target. */
-const sortKeys = (argv: readonly Bytes[]): readonly Bytes[] => {
+export const sortKeys = (argv: readonly Bytes[]): readonly Bytes[] => {
   let target: Bytes | null = null;
   for (let index = 2; index < argv.length; index++) {
     const name = optionName(argv[index] as Bytes);

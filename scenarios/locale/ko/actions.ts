@@ -11,6 +11,7 @@ export const actionsKorean: Readonly<Record<keyof typeof ACTIONS, string>> = {
   'action.lasts': '테스트가 끝날 때까지',
   'action.none': '표시된 동작이 없습니다. Faultline은 장애의 영향만 표시하며, 논리 오류는 표시하지 않습니다.',
   'action.repeats': '{time} 동안 {count,}번. 마지막: {last}',
+  'action.repeatsInTurn': '{time} 동안 다른 반복 동작과 번갈아 {count,}번. 마지막: {last}',
   'action.result': '{text} → {result}',
   'action.aside': '({text})',
   'action.faultLabel': '장애',

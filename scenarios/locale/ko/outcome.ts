@@ -229,6 +229,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'unmeasured.untrackedWrites':
     '기록이 한도에 도달하여 {at} 이후의 쓰기는 추적하지 않음. 그 전의 {acknowledged,}건 중 {lost,}건 유실',
   'unmeasured.hiddenWrites': '실제 서버는 {command} 명령이 쓰는 내용을 보여 주지 않음',
+  'unmeasured.replicaWrites': '쓰기 가능한 복제본 {node:이} OK로 응답한 쓰기는 쓰기 원장이 추적하지 않음',
   'unmeasured.older': '이전 버전의 보고서임',
 
   'app.served': '모든 애플리케이션이 명령을 완료함',

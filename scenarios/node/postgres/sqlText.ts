@@ -1,4 +1,5 @@
 /** The little that is read from SQL: where its statements end, and which parts are values. */
+import { startOf } from '../../../sim/base/text/bytesText.ts';
 
 /** Matches the start of a comment, a string or a quoted name, or a semicolon. */
 const OPENING = /--|\/\*|(?<![\w$])(?:[eE]'|\$(?:[\p{L}_][\p{L}\d_]*)?\$)|['";]/gu;
@@ -65,7 +66,7 @@ export const shortSql = (sql: string): string => {
   const brief = short(sql, () =>
     sql.replace(/^(select) .*? (from) /i, '$1 … $2 ').replace(/^(insert into [^\s(]+) ?\([^)]*\)/i, '$1 (…)'),
   );
-  return short(brief, () => `${brief.slice(0, TEXT_LENGTH_MAX).replace(/\p{Cs}$/u, '')}…`);
+  return short(brief, () => `${startOf(brief, TEXT_LENGTH_MAX)}…`);
 };
 
 /** Returns the name that an identifier of SQL stands for. */

@@ -11,6 +11,7 @@ import { withoutAnsi } from '../../../sim/base/text/withoutAnsi.ts';
 import type { SavedTest, TestStep } from '../../../sim/model/results/testActions.ts';
 import { userFrames } from '../runtime/userFrames.ts';
 import { BODY_MACHINE } from './tasks.ts';
+import { startOf } from '../../../sim/base/text/bytesText.ts';
 
 /**
  * The maximum number of `sim` calls of each kind that are kept for the timeline. The limit is per kind, so that many
@@ -67,7 +68,7 @@ export class TestSteps {
       machine,
       from,
       to: Math.min(endAt, to ?? endAt),
-      text: this.redact(text).slice(0, TEXT_LENGTH_MAX),
+      text: startOf(this.redact(text), TEXT_LENGTH_MAX),
       ...this.sourceOf(origin),
     });
     return { steps: calls.map(stepOf), omitted: this.count - calls.length, ...(failed && { failure: stepOf(failed) }) };
@@ -79,7 +80,7 @@ export class TestSteps {
     const [file, line] = FRAME_LOCATION.exec(frame)?.slice(1).filter(Boolean) ?? [];
     if (file === undefined) return {};
     const code = this.linesOf(file)[Number(line) - 1]?.trim() ?? '';
-    return { place: `${file}:${line}`, ...(code !== '' && { code: this.redact(code).slice(0, CODE_LENGTH_MAX) }) };
+    return { place: `${file}:${line}`, ...(code !== '' && { code: startOf(this.redact(code), CODE_LENGTH_MAX) }) };
   }
 
   private linesOf(file: string): readonly string[] {

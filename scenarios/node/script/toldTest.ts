@@ -8,6 +8,7 @@ import { bytesOf } from './commandOrigins.ts';
 import { isAssertion } from './errorKinds.ts';
 import { messageOf } from './errorText.ts';
 import type { ScriptResult } from './runScript.ts';
+import { startOf } from '../../../sim/base/text/bytesText.ts';
 
 /** The number of latest commands whose source lines are looked up, beside those that are shown first. */
 const SOURCES_MAX = 300;
@@ -25,7 +26,7 @@ const rejectedIn = ({ origins, steps, redact, endedMicros }: ScriptResult): read
     .filter(({ at }) => at <= endedMicros)
     .map(({ machine, at, error, words, origin, entry }) => {
       const { place } = steps.sourceOf(origin);
-      const known = { at, machine, error: redact(messageOf(error)).replace(/\s+/g, ' ').slice(0, ERROR_LENGTH_MAX) };
+      const known = { at, machine, error: startOf(redact(messageOf(error)).replace(/\s+/g, ' '), ERROR_LENGTH_MAX) };
       if (entry !== null) return { ...known, command: entry.index };
       return {
         ...known,

@@ -17,7 +17,10 @@ export interface ActionWords {
 export const actionWords = ({ kind, at, until, machine, server, text, result, repeats }: TestAction): ActionWords => {
   const ms = (until - at) / MICROS_PER_MS;
   const isSent = kind === 'command' || kind === 'request' || kind === 'sql';
-  const last = repeats && phrase('action.result', { text: repeats.text, result: repeats.result ?? '' });
+  const last = repeats?.result
+    ? phrase('action.result', { text: repeats.text, result: repeats.result })
+    : repeats?.text;
+  const code = repeats?.isInterleaved === true ? 'action.repeatsInTurn' : 'action.repeats';
   return {
     route: isSent
       ? [machine, ...(server === null ? [] : [server])].join(' → ')
@@ -28,8 +31,8 @@ export const actionWords = ({ kind, at, until, machine, server, text, result, re
     result: !isSent && result !== null ? phrase('action.aside', { text: result }) : result,
     time: isSent && repeats === undefined && ms >= 1 ? duration(ms) : null,
     repeats:
-      repeats && last
-        ? phrase(kind === 'log' ? 'action.logRepeats' : 'action.repeats', {
+      repeats && last !== undefined
+        ? phrase(kind === 'log' ? 'action.logRepeats' : code, {
             count: repeats.count,
             time: duration(Math.max(1, ms)),
             last,

@@ -1,27 +1,27 @@
 /** Formats a command or an HTTP request on one short line. */
 import type { SentCommand } from '../app/appTraffic.ts';
 import type { LogEntry } from '../app/outside/actionLog.ts';
-import { briefText } from '../../world/trace/briefReply.ts';
+import { wordText } from '../../world/trace/commandText.ts';
+import { type Bytes, upper } from '../../../engine/core/bytes.ts';
 
 const WORDS_MAX = 12;
+const WORD_LENGTH_MAX = 40;
 /** Once a command's text is this long, its further words are left out. */
 const LENGTH_MAX = 60;
 const QUEUED_MAX = 3;
 const HASH_LENGTH = 6;
-
-const wordText = (word: string): string => {
-  const text = briefText(word);
-  return /^[^\s"'\\\p{C}]+$/u.test(text) ? text : JSON.stringify(text);
-};
 
 const withRest = (shown: readonly string[], count: number): readonly string[] =>
   count > shown.length ? [...shown, '…'] : shown;
 
 /** Formats a command from its words, which are bytes. */
 export const wordsText = (argv: readonly string[], hash: string | null = null): string => {
-  const words = [wordText(argv[0] ?? '').toUpperCase(), ...(hash === null ? [] : [`${hash.slice(0, HASH_LENGTH)}…`])];
+  const words = [
+    wordText(upper((argv[0] ?? '') as Bytes), WORD_LENGTH_MAX),
+    ...(hash === null ? [] : [`${hash.slice(0, HASH_LENGTH)}…`]),
+  ];
   while (words.length < Math.min(argv.length, WORDS_MAX) && words.join(' ').length < LENGTH_MAX)
-    words.push(wordText(argv[words.length] as string));
+    words.push(wordText(argv[words.length] as string, WORD_LENGTH_MAX));
   return withRest(words, argv.length).join(' ');
 };
 

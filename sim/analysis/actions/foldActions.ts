@@ -6,6 +6,8 @@ import { MARK_NAMES, type TestAction } from '../../model/results/testActions.ts'
 const SHOWN_MAX = 10;
 /** How often an action must happen to be folded. */
 const REPEATS_MIN = 3;
+/** How often repetitions are split again, because a split has left too few to fold. */
+const SPLITS_MAX = 32;
 /** The most faults without a mark that take precedence over ordinary commands. */
 const FAULTS_MAX = 4;
 /** The number of SQL statements before the fault of a failure that take precedence over later actions. Reads come last. */
@@ -13,7 +15,7 @@ const SQL_BEFORE_MAX = 3;
 
 export interface DraftAction {
   readonly action: TestAction;
-  /** Equal for commands that differ only in IDs, numbers and values. Null for a fault or the failure. */
+  /** Equal for commands that differ only in IDs and numbers. Null for a fault or the failure. */
   readonly shape: string | null;
   /** Equal for commands that ended alike. */
   readonly ending: string;
@@ -24,20 +26,13 @@ export interface DraftAction {
   readonly earlier: readonly number[];
 }
 
-const foldedRun = (run: readonly DraftAction[]): DraftAction => {
-  const [first, { action: last }] = [run[0], run.at(-1)] as [DraftAction, DraftAction];
-  const until = run.reduce((latest, { action }) => Math.max(latest, action.until), 0);
-  const repeats = { count: run.length, text: last.text, result: last.result };
-  return { ...first, action: { ...first.action, until, repeats } };
-};
+/** The indexes of actions that are alike, in ascending order. */
+type Run = readonly number[];
 
-/**
- * Folds the actions of one machine that have the same shape, server, ending and marks. Others may lie between them, as in
- * a loop or with several tasks. A fault ends every repetition, and so does an action of that shape with another outcome.
- */
-export const folded = (drafts: readonly DraftAction[]): readonly DraftAction[] => {
-  const runs: DraftAction[][] = [];
-  const open = new Map<string, { readonly outcome: string; readonly run: DraftAction[] }>();
+/** Groups the actions of one machine that have the same shape, server, ending and marks. */
+const runsOf = (drafts: readonly DraftAction[]): readonly Run[] => {
+  const runs: number[][] = [];
+  const open = new Map<string, { readonly outcome: string; readonly run: number[] }>();
   // The first command that each kind of mark refers to keeps its own row.
   const cited = new Set(
     groupBy(
@@ -45,26 +40,56 @@ export const folded = (drafts: readonly DraftAction[]): readonly DraftAction[] =
       ({ action, shape }) => `${action.marks[0]?.name} ${shape}`,
     ).flatMap(([{ earlier }]) => earlier),
   );
-  for (const draft of drafts) {
-    const { action, shape, ending } = draft;
+  for (const [index, { action, shape, ending }] of drafts.entries()) {
     const key = `${action.machine} ${action.server} ${shape}`;
     const isCited = action.marks.length === 0 && cited.has(action.index);
     const outcome = [ending, isCited, ...action.marks.map(({ name }) => name), ...action.others].join();
     const known = open.get(key);
-    if (shape === null) open.clear();
-    if (shape !== null && known?.outcome === outcome) known.run.push(draft);
-    else open.set(key, { outcome, run: runs[runs.push([draft]) - 1] as DraftAction[] });
+    if (shape !== null && known?.outcome === outcome) known.run.push(index);
+    else open.set(key, { outcome, run: runs[runs.push([index]) - 1] as number[] });
   }
-  const order = new Map(drafts.map((draft, index) => [draft.action, index]));
-  return runs
-    .flatMap((run) =>
-      run.length < REPEATS_MIN
-        ? run.map((one) => [one, one] as const)
-        : [[foldedRun(run), run[0] as DraftAction] as const],
-    )
-    .sort(([, left], [, right]) => (order.get(left.action) ?? 0) - (order.get(right.action) ?? 0))
-    .map(([draft]) => draft);
+  return runs;
 };
+
+/** Splits runs until none spans an action that keeps its own row. `count` is the number of all actions. */
+const splitAtSingles = (given: readonly Run[], count: number): readonly Run[] => {
+  let runs = given;
+  for (let pass = 0; pass < SPLITS_MAX; pass++) {
+    const singles = new Set(runs.filter(({ length }) => length < REPEATS_MIN).flat());
+    let seen = 0;
+    const section = Array.from({ length: count }, (_, index) => (singles.has(index) ? ++seen : seen));
+    const parts = runs.flatMap((run) => groupBy(run, (index) => section[index]));
+    if (parts.length === runs.length) return runs;
+    runs = parts;
+  }
+  // Only actions in a row are certain to span nothing.
+  return runs.flatMap((run) =>
+    groupBy([...run.entries()], ([place, index]) => index - place).map((part) => part.map(([, index]) => index)),
+  );
+};
+
+const foldedRun = (drafts: readonly DraftAction[], run: Run): DraftAction => {
+  const [from, to] = [run[0], run.at(-1)] as [number, number];
+  const [first, { action: last }] = [drafts[from], drafts[to]] as [DraftAction, DraftAction];
+  if (from === to) return first;
+  const until = run.reduce((latest, index) => Math.max(latest, drafts[index]?.action.until ?? 0), 0);
+  const repeats = { count: run.length, text: last.text, result: last.result };
+  const isInterleaved = to - from >= run.length;
+  return {
+    ...first,
+    action: { ...first.action, until, repeats: { ...repeats, ...(isInterleaved && { isInterleaved }) } },
+  };
+};
+
+/**
+ * Folds repetitions. Only other repetitions may lie between those of one row, as in a loop or with several tasks, and
+ * the row then says so. Every other action keeps its place among all.
+ */
+export const folded = (drafts: readonly DraftAction[]): readonly DraftAction[] =>
+  splitAtSingles(runsOf(drafts), drafts.length)
+    .flatMap((run) => (run.length < REPEATS_MIN ? run.map((index) => [index]) : [run]))
+    .sort(([left = 0], [right = 0]) => left - right)
+    .map((run) => foldedRun(drafts, run));
 
 /** Chooses the failure, one action of each mark, the faults and further marks, and then whatever happened last. */
 export const withShown = (drafts: readonly DraftAction[]): readonly TestAction[] => {

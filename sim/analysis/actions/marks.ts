@@ -8,7 +8,7 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { Bytes } from '../../../engine/index.ts';
 import type { Route } from '../app/appWaits.ts';
 import { append } from '../app/observedCommand.ts';
-import type { ActionLog, CommandEntry, LogEntry } from '../app/outside/actionLog.ts';
+import { type ActionLog, type CommandEntry, type LogEntry, hasNoReply } from '../app/outside/actionLog.ts';
 import { isFoundBy, searchedBy } from '../app/outside/neededWrites.ts';
 import { KeyFinder } from '../../world/client/commands/commandPattern.ts';
 import type { Messages, Subscription } from '../app/uses/messages.ts';
@@ -236,7 +236,7 @@ export class Marks {
     const end = endIn(this.run, entry);
     const { machine, at } = entry;
     const untilAt = end?.at ?? this.run.endAt;
-    if (this.firstFaultAt > untilAt) return null;
+    if (this.firstFaultAt > untilAt || hasNoReply(entry)) return null;
     const command = 'command' in entry ? entry.command : null;
     const dueAt =
       command === null ? at : command.turnAt + (command.isBlocking ? blockMicrosOf(command.name, command.argv) : 0);

@@ -4,8 +4,10 @@
  *
  * Invariant: the list does not depend on `SavedTest.sources`, so those can be looked up for its actions alone.
  */
+import { utf8 } from '../../../engine/core/bytes.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import type { LogEntry } from '../app/outside/actionLog.ts';
+import type { SentCommand } from '../app/appTraffic.ts';
+import { type LogEntry, hasNoReply } from '../app/outside/actionLog.ts';
 import { KeyFinder, patternLike } from '../../world/client/commands/commandPattern.ts';
 import type { StrikeReport } from '../../model/report.ts';
 import { statement } from '../../model/results/outcome.ts';
@@ -16,13 +18,15 @@ import { entryText } from './entryText.ts';
 import { type DraftAction, folded, withShown } from './foldActions.ts';
 import { withLog } from './logActions.ts';
 import { Marks, type TestRun, endIn, timeFor } from './marks.ts';
+import { startOf } from '../../base/text/bytesText.ts';
 
 const FAILURE_LENGTH_MAX = 200;
 const LONG_WAIT_MICROS = 50_000;
 
 const microsOf = (ms: number): number => Math.floor(ms * MICROS_PER_MS + 0.5);
 
-const resultOf = (run: TestRun, entry: LogEntry, server: string | null): Wording => {
+const resultOf = (run: TestRun, entry: LogEntry, server: string | null): Wording | null => {
+  if (hasNoReply(entry)) return null;
   const end = endIn(run, entry);
   if (end === null) return phrase('action.waits', { server: server ?? phrase('action.server') });
   return end.how === 'answered' ? end.reply : phrase(end.how === 'closed' ? 'action.closed' : 'action.noReply');
@@ -35,12 +39,15 @@ const ofEntries = (run: TestRun, marks: Marks): readonly DraftAction[] => {
     hasDatabases && 'command' in entry && entry.command.name !== 'select'
       ? phrase('action.inDatabase', { text: entryText(entry), database: entry.database })
       : entryText(entry);
-  const shapeOf = (entry: LogEntry): string => {
-    if (!('command' in entry)) return patternLike('', entry.label);
-    const { name, argv, hash, transaction } = entry.command;
-    const [first] = transaction === 'queued' ? [] : transaction;
-    return `${entry.database} ${hash ?? first?.name} ${patternLike(name, keys.keysOf(first?.argv ?? argv)[0])}`;
-  };
+  // A library passes IDs and times to its scripts in binary form, so only the keys of a script are compared.
+  const commandShape = ({ name, argv, hash, transaction }: SentCommand): string =>
+    [
+      hash ?? name,
+      ...(hash === null ? argv.slice(1) : keys.keysOf(argv)).map((word) => patternLike('', word)),
+      ...(transaction === 'queued' ? [] : transaction.map(commandShape)),
+    ].join(' ');
+  const shapeOf = (entry: LogEntry): string =>
+    'command' in entry ? `${entry.database} ${commandShape(entry.command)}` : patternLike('', entry.label);
   return run.log.entries
     .filter(({ at }) => at <= run.endAt)
     .map((entry) => {
@@ -48,18 +55,19 @@ const ofEntries = (run: TestRun, marks: Marks): readonly DraftAction[] => {
       const [end, findings] = [endIn(run, entry), marks.of(entry)];
       const server = 'command' in entry ? entry.command.connection.server : (run.machineAt(entry.address) ?? machine);
       const [result, isLost] = [resultOf(run, entry, server), marks.isLostUnnoticed(entry)];
+      const how = result === null ? 'silent' : (end?.how ?? 'waits');
       return {
         action: {
           ...({ kind: 'command' in entry ? 'command' : 'request', index, at, machine, server } as const),
-          until: end?.at ?? run.endAt,
+          until: result === null ? at : (end?.at ?? run.endAt),
           others: [...new Set(findings.flatMap(({ others }) => others))],
           text: textOf(entry),
-          result: isLost ? phrase('action.lost', { reply: result }) : result,
+          result: isLost ? phrase('action.lost', { reply: result ?? '' }) : result,
           marks: findings.map(({ others: _others, earlier: _earlier, ...mark }) => mark),
           isShown: false,
         },
         shape: shapeOf(entry),
-        ending: end?.isError === true ? end.reply.split(' ', 2).join() : isLost ? 'lost' : (end?.how ?? 'waits'),
+        ending: end?.isError === true ? end.reply.split(' ', 2).join() : isLost ? 'lost' : how,
         isError: end?.isError === true,
         earlier: findings.flatMap(({ earlier }) => earlier?.index ?? []),
       };
@@ -77,7 +85,10 @@ const ofUnsent = ({ test: { rejected = [] }, endAt }: TestRun, { firstFaultAt }:
         marks: at < firstFaultAt ? [] : [{ name: 'rejected', ...statement(phrase('mark.unsent')) }],
         ...(place !== undefined && { place }),
       },
-      shape: `${text.split(' ', 1).join()} ${place}`,
+      shape: `${text
+        .split(' ')
+        .map((word) => patternLike('', utf8(word)))
+        .join(' ')} ${place}`,
       ending: error,
       isError: true,
       earlier: [],
@@ -147,7 +158,7 @@ const ofFailure = ({ test: { failure, isUncaught } }: TestRun): readonly DraftAc
       ...({ kind: 'failure', index: 0, at, until: at, machine, server: null, isShown: false } as const),
       result: isUncaught === true ? phrase('action.uncaught') : null,
       others: [],
-      text: text.split('\n\n', 1).join().replace(/\s+/g, ' ').trim().slice(0, FAILURE_LENGTH_MAX),
+      text: startOf(text.split('\n\n', 1).join().replace(/\s+/g, ' ').trim(), FAILURE_LENGTH_MAX),
       marks: [],
       ...(place !== undefined && { place }),
       ...(code !== undefined && { code }),

@@ -2,6 +2,7 @@
 import {
   type Bytes,
   type Connection,
+  ErrorReply,
   ProtocolError,
   PushReply,
   type Reply,
@@ -11,6 +12,7 @@ import {
 import type { AppTraffic, SentCommand } from './appTraffic.ts';
 import { itemsOf, nameOf } from './observedCommand.ts';
 import type { Subscription } from './uses/messages.ts';
+import { ReplyMode, rejectsReplyMode, replyModeOf } from '../../world/client/commands/replyMode.ts';
 
 const CONFIRMATION = /^([ps]?)(un)?subscribe$/;
 const MESSAGE = /^([ps]?)message$/;
@@ -57,11 +59,14 @@ export class AppConnectionTraffic {
   /** The number of (un)subscribe confirmations that the oldest command still expects, or 0 before the first arrives. */
   private confirmationsDue = 0;
   private isLeft = false;
+  private replyMode = new ReplyMode();
   /**
    * Whether replies can still be paired with commands. False once the connection ends, or carries MONITOR output, a
    * subscription to a sentinel, or data that is not RESP.
    */
   private isPaired = true;
+  /** Whether the pairing was given up while the connection was open, so that its later replies are unknown. */
+  isOpaque = false;
 
   constructor(traffic: AppTraffic, isData: boolean) {
     this.traffic = traffic;
@@ -82,16 +87,18 @@ export class AppConnectionTraffic {
   /** Returns the application's commands that still await a reply, excluding its client library's housekeeping. */
   pending(): readonly SentCommand[] {
     return this.isPaired && this.isAwaited
-      ? [...this.unanswered.values()].filter(({ text, isOver }) => text !== '' && !isOver)
+      ? [...this.unanswered.values()].filter(({ text, isOver, isSilent }) => text !== '' && !isOver && !isSilent)
       : [];
   }
 
   /** Returns up to `count` commands whose replies come next, including housekeeping. */
   awaited(count: number): readonly SentCommand[] {
-    const length = this.isPaired && this.isAwaited ? Math.min(count, this.sent - this.answered) : 0;
     const commands: SentCommand[] = [];
-    for (let place = 1; place <= length; place++)
-      commands.push(this.unanswered.get(this.answered + place) as SentCommand);
+    const last = this.isPaired && this.isAwaited ? this.sent : 0;
+    for (let number = this.answered + 1; number <= last && commands.length < count; number++) {
+      const sent = this.unanswered.get(number) as SentCommand;
+      if (!sent.isSilent) commands.push(sent);
+    }
     return commands;
   }
 
@@ -111,7 +118,7 @@ export class AppConnectionTraffic {
 
   /** Whether the commands ahead of `sent` have their replies. */
   isNext(sent: SentCommand): boolean {
-    return (this.unanswered.get(this.answered + 1) ?? sent) === sent;
+    return (this.nextAnswered() ?? sent) === sent;
   }
 
   /**
@@ -124,19 +131,20 @@ export class AppConnectionTraffic {
       for (let argv = this.requests.next(); argv !== null; argv = this.requests.next()) {
         const name = nameOf(argv);
         const { queued } = this;
-        const isEnd = name === 'exec' || name === 'discard';
-        const sent = this.traffic.sent(
-          argv,
-          this,
-          name === 'multi' || (queued !== null && name !== 'exec') ? 'queued' : (queued ?? []),
-        );
+        const isQueued = name === 'multi' || (queued !== null && name !== 'exec' && name !== 'reset');
+        const sent = this.traffic.sent(argv, this, isQueued ? 'queued' : name === 'exec' ? (queued ?? []) : []);
+        sent.isSilent = this.replyMode.silences(name, argv, isQueued);
         if (this.lastBlocking > this.answered) sent.turnAt = Infinity;
         this.unanswered.set(++this.sent, sent);
         if (sent.isBlocking) this.lastBlocking = this.sent;
         if (name === 'quit') this.left();
-        if (name === 'multi' || isEnd) this.queued = isEnd ? null : [];
-        else queued?.push(sent);
-        if (name === 'monitor' || (!this.isData && CONFIRMATION.test(name))) this.isPaired = false;
+        // Inside a transaction, MULTI and WATCH are rejected.
+        if (name === 'exec' || name === 'discard' || name === 'reset') this.queued = null;
+        else if (name === 'multi') this.queued ??= [];
+        else if (name !== 'watch') queued?.push(sent);
+        // CLIENT REPLY in a transaction leaves out elements of the reply to EXEC.
+        const isMangled = name === 'exec' && queued?.some((one) => replyModeOf(one.argv) !== null) === true;
+        if (isMangled || name === 'monitor' || (!this.isData && CONFIRMATION.test(name))) this.stopPairing();
         const start = Math.max(0, chunk.length - this.requests.buffered - this.requests.frameLength);
         if (onCommand?.(sent, start) === false) return;
       }
@@ -166,8 +174,12 @@ export class AppConnectionTraffic {
     const isBroken = isLost && !this.isLeft;
     if (this.connectingSince !== null) this.traffic.health.unopened(this, isLost);
     const wasOpen = this.connectingSince === null;
-    if (this.isPaired) this.lostAt = this.unanswered.get(this.answered + 1)?.sentAt ?? null;
-    for (const sent of this.unanswered.values()) if (!sent.isOver) this.traffic.lost(sent, this, isBroken);
+    if (this.isPaired) this.lostAt = this.nextAnswered()?.sentAt ?? null;
+    for (const sent of this.unanswered.values()) {
+      if (sent.isOver) continue;
+      if (sent.isSilent) this.traffic.passed(sent);
+      else this.traffic.lost(sent, this, isBroken);
+    }
     for (const subscription of this.subscriptions.values()) this.traffic.disconnected(subscription, isBroken);
     this.subscriptions.clear();
     if (isBroken && wasOpen && this.isPaired && this.isData) this.traffic.health.broke(this);
@@ -185,9 +197,41 @@ export class AppConnectionTraffic {
     }
   }
 
+  private stopPairing(): void {
+    [this.isPaired, this.isOpaque] = [false, true];
+  }
+
+  /** Returns the command that gets the next reply. */
+  private nextAnswered(): SentCommand | undefined {
+    let number = this.answered + 1;
+    while (this.unanswered.get(number)?.isSilent === true) number++;
+    return this.unanswered.get(number);
+  }
+
+  /** If `reply` rejects the CLIENT REPLY that is next, the commands after that get their replies after all. */
+  private undoReplyMode(reply: Reply): void {
+    const first = this.unanswered.get(this.answered + 1);
+    if (first?.isSilent !== true || !rejectsReplyMode(first.argv, reply)) return;
+    this.replyMode = new ReplyMode();
+    for (const sent of this.unanswered.values())
+      sent.isSilent = sent !== first && this.replyMode.silences(sent.name, sent.argv, sent.transaction === 'queued');
+  }
+
+  /** Removes the commands up to `sent`, whose reply has come. Those before it get none. */
+  private removeUpTo(sent: SentCommand): void {
+    while (this.answered < this.sent) {
+      const one = this.unanswered.get(++this.answered) as SentCommand;
+      this.unanswered.delete(this.answered);
+      if (one.isBlocking) this.unblock();
+      if (one === sent) return;
+      this.traffic.passed(one);
+    }
+  }
+
   /** Handles one frame, unless `passes` refuses it. Returns whether it has passed. */
   private take(reply: Reply, passes: ReplyFilter): boolean {
-    const sent = this.unanswered.get(this.answered + 1);
+    this.undoReplyMode(reply);
+    const sent = this.nextAnswered();
     const isPush = reply instanceof PushReply;
     const mayBePubSub = isPush || this.subscriptions.size > 0 || CONFIRMATION.test(sent?.name ?? '');
     const [frame, first, second, third] = (
@@ -208,8 +252,11 @@ export class AppConnectionTraffic {
     if (sent !== undefined && beginsReply && !passes(sent, reply)) return false;
     const endsReply = isConfirmation ? this.confirm(word, first as Bytes, sent) : !isPush;
     if (sent === undefined || !endsReply) return true;
-    this.unanswered.delete(++this.answered);
-    if (sent.isBlocking) this.unblock();
+    this.removeUpTo(sent);
+    if (sent.name === 'reset' && !(reply instanceof ErrorReply)) {
+      for (const subscription of this.subscriptions.values()) this.traffic.unsubscribed(subscription, true);
+      this.subscriptions.clear();
+    }
     this.traffic.came(sent, reply, this);
     return true;
   }
@@ -236,7 +283,7 @@ export class AppConnectionTraffic {
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
       // The traffic is not RESP, so stop interpreting this connection.
-      this.isPaired = false;
+      this.stopPairing();
       this.unanswered.clear();
     }
   }

@@ -4,6 +4,7 @@
  */
 import { LATE_MICROS } from '../../world/client/commands/appCommands.ts';
 import type { ObservedCommand } from './observedCommand.ts';
+import { bytesText } from '../../base/text/bytesText.ts';
 
 export interface AppRequestFailure {
   readonly atMicros: number;
@@ -19,7 +20,7 @@ const ERROR_LENGTH_MAX = 120;
 
 /** Formats a command as its name and key, without its values. */
 export const commandText = (name: string, key: string = ''): string =>
-  `${name.toUpperCase()} ${key.slice(0, KEY_LENGTH_MAX).replaceAll(/[^\x20-\x7e]+/g, '.')}`.trim();
+  `${name.toUpperCase()} ${bytesText(key, KEY_LENGTH_MAX)}`.trim();
 
 /** Returns whether a failed command was WAIT or WAITAOF, which depend on the replicas of their server. */
 export const isReplicaWait = ({ command }: Pick<AppRequestFailure, 'command'>): boolean =>
@@ -46,7 +47,7 @@ export class AppRequestFailures {
       atMicros,
       command: text,
       server,
-      ...(error !== null && { error: error.slice(0, ERROR_LENGTH_MAX) }),
+      ...(error !== null && { error: bytesText(error, ERROR_LENGTH_MAX) }),
     });
   }
 

@@ -40,6 +40,7 @@ export interface AppEnvironment {
   readonly shards: Shards;
   /** Returns whether a data node is the current primary. A primary that is down counts until another replaces it. */
   readonly isPrimary: (server: string) => boolean;
+  readonly isWritableReplica: (server: string) => boolean;
   readonly groupOf: GroupOf;
   /** The store for the applications' recordings, or null if they are not recorded. */
   readonly tapes: Tapes | null;
@@ -110,6 +111,7 @@ export class AppRun {
       calls: this.calls,
       serverAt,
       isPrimary: world.isPrimary,
+      isWritableReplica: world.isWritableReplica,
       groupOf: world.groupOf,
       progress: app.progress ?? [],
       gaps: this.isOutside ? new ShardGaps(world.shards) : null,
@@ -161,6 +163,10 @@ export class AppRun {
   }
 
   /** The lower-case names of the commands that the application sent. */
+  get writtenReplica(): string | null {
+    return this.traffic.writtenReplica;
+  }
+
   get commandNames(): ReadonlySet<string> {
     return this.traffic.commandNames;
   }

@@ -44,6 +44,7 @@ import type { UsageTrackers } from './uses/usageTrackers.ts';
 import type { AppWait } from './appWaits.ts';
 import type { ActionLog } from './outside/actionLog.ts';
 import type { ShardGaps } from './outside/shardGaps.ts';
+import { mayWrite } from '../../world/client/commands/writtenKeys.ts';
 
 const REDIRECTION = /^(?:MOVED|ASK) \d/;
 /** A command that an application has sent on a connection. */
@@ -59,6 +60,8 @@ export interface SentCommand extends ObservedCommand {
   readonly call: LibraryCall | null;
   readonly isRetry: boolean;
   readonly isBlocking: boolean;
+  /** Whether its server was a writable replica when it was sent. */
+  readonly isToWritableReplica: boolean;
   /**
    * When the server could start on the command. `Infinity` while a blocking command is ahead of it on the connection.
    */
@@ -67,6 +70,8 @@ export interface SentCommand extends ObservedCommand {
    * The command's record in the run's history of client operations, or null until a node has executed it as a write.
    */
   operation: Operation | null;
+  /** Whether the server sends no reply to it, because of CLIENT REPLY. */
+  isSilent: boolean;
   /** Whether the command has a reply, or its connection has ended. */
   isOver: boolean;
   /** Called when a node executes the command as a write, before it replicates it. */
@@ -82,6 +87,7 @@ export interface AppTrafficContext {
   /** Returns the name of the data node at an `address:port`, or null if there is none. */
   serverAt(place: Bytes): string | null;
   isPrimary(server: string): boolean;
+  isWritableReplica(server: string): boolean;
   readonly groupOf: GroupOf;
   readonly progress: readonly string[];
   /** Tracks the shards that an external client has lost. Null for applications inside the simulation. */
@@ -96,6 +102,8 @@ export class AppTraffic implements AppRequestIndex {
   isTracking = true;
   commands = 0;
   readonly commandNames: Set<string> = new Set();
+  /** The first replica that acknowledged a command which may have written. No replication history has such a write. */
+  writtenReplica: string | null = null;
   readonly scripts: AppScripts;
   readonly health: AppHealth;
   /**
@@ -168,7 +176,7 @@ export class AppTraffic implements AppRequestIndex {
     this.health.exited(isFinished);
   }
 
-  executed(port: number, request: number, argv: readonly Bytes[], cause: CauseId): Operation | null {
+  executed(port: number, request: number, argv: readonly Bytes[], database: number, cause: CauseId): Operation | null {
     const sent = this.connections.get(port)?.request(request) ?? null;
     // MIGRATE is not counted as a write: the write ledger already tracks the keys that it moves.
     if (sent === null || sent.text === '' || sent.name === 'migrate') return null;
@@ -183,7 +191,7 @@ export class AppTraffic implements AppRequestIndex {
       // A paused server may later execute a request from its socket buffer, after the client has stopped waiting.
       if (sent.isOver) history.complete(sent.operation, 'unknown', micros(now()), cause);
     }
-    this.context.log?.executed(sent, argv);
+    this.context.log?.executed(sent, argv, database);
     uses.executed(sourceOf(sent, argv), argv, sent.operation);
     return sent.operation;
   }
@@ -255,8 +263,10 @@ export class AppTraffic implements AppRequestIndex {
       intent: repeated ?? { isAcknowledged: false, operations: [] },
       isRetry: repeated !== null,
       isBlocking: blocks,
+      isToWritableReplica: connection.server !== null && this.context.isWritableReplica(connection.server),
       turnAt: now(),
       operation: null,
+      isSilent: false,
       isOver: false,
       onExecuted: null,
     };
@@ -306,6 +316,7 @@ export class AppTraffic implements AppRequestIndex {
     }
     // QUEUED is not a success, because a server that will reject the EXEC still queues its commands.
     if (sent.transaction === 'queued') return;
+    this.noteReplicaWrite(sent);
     health.served(sent);
     health.awaitsReplicas(sent, itemsOf(reply).at(-1) ?? reply);
     // The library discards the reply to a call that has timed out.
@@ -321,6 +332,13 @@ export class AppTraffic implements AppRequestIndex {
       const result = results[index];
       if (result !== undefined && !(result instanceof ErrorReply)) uses.answered(queued, result, sent.operation, now());
     }
+  }
+
+  /** Called when a command without a reply has been passed by a later reply, or its connection has ended. */
+  passed(sent: SentCommand): void {
+    this.complete(sent, 'unknown');
+    this.context.log?.passed(sent);
+    this.health.waits.end(sent, 'answered');
   }
 
   /** Called when a command's connection ends before its reply. `isBroken` is set unless the application closed it. */
@@ -379,6 +397,14 @@ export class AppTraffic implements AppRequestIndex {
     if (this.executedOn.get(earlier) === connection.server) history.confirm(earlier, micros(now()), cause());
   }
 
+  private noteReplicaWrite(sent: SentCommand): void {
+    const { server } = sent.connection;
+    if (this.writtenReplica !== null || server === null) return;
+    if (!sent.isToWritableReplica && !this.context.isWritableReplica(server)) return;
+    const commands = sent.transaction === 'queued' ? [] : [sent, ...sent.transaction];
+    if (commands.some(({ argv }) => mayWrite(argv))) this.writtenReplica = server;
+  }
+
   /** Returns the text by which a retry is recognised. The same command to an independent server is no retry. */
   private retryText({ text, connection }: Pick<SentCommand, 'text' | 'connection'>): string {
     return `${this.context.groupOf(connection.server)} ${text}`;
@@ -422,9 +448,9 @@ const WORD_LENGTH_MAX = 64 * 1024;
 const abridged = (word: string): string =>
   word.length <= WORD_LENGTH_MAX ? word : `${word.slice(0, 100)}... (${word.length} bytes, ${hashText(word, 0) >>> 0})`;
 
-/** Describes a write for the history. A script or transaction is described by its first write. */
+/** Describes a write for the history, in bytes. A script or transaction is described by its first write. */
 const describe = (name: string, argv: readonly Bytes[]): string => {
   const [written = '', ...rest] = argv;
-  const text = [written.toLowerCase(), ...rest.map(abridged)].join(' ').replaceAll(/[^\x20-\x7e]+/g, '.');
+  const text = [written.toLowerCase(), ...rest.map(abridged)].join(' ');
   return written.toLowerCase() === name ? text : `${name}: ${text}`;
 };

@@ -34,6 +34,11 @@ const hiddenWrites = ({ world: { applications, binaries } }: FinishedRun): RunOu
   return command === undefined ? null : notMeasured(phrase('unmeasured.hiddenWrites', { command }));
 };
 
+const replicaWrites = ({ world: { applications } }: FinishedRun): RunOutcome['data'] | null => {
+  const [node] = applications.apps.flatMap(({ writtenReplica }) => writtenReplica ?? []);
+  return node === undefined ? null : notMeasured(phrase('unmeasured.replicaWrites', { node }));
+};
+
 /** Returns a cluster's running primaries that own slots, including primaries on which no client has a key. */
 const slotOwners = ({ world }: FinishedRun): readonly NodeView[] =>
   world.observers.clusterWatch
@@ -95,7 +100,8 @@ export const outcomeOf = (ended: FinishedRun, { apps, restarted }: RunEnd, event
   const size = world.sized?.outcome();
   const race = raceIn(ended);
   const [loss, service] = [lossEvidenceOf(ended, ledger), availabilityEvidenceOf(ended, apps, done, size)];
-  const unmeasured = untracked(world.applications.untrackedFromMs, ledger) ?? hiddenWrites(ended);
+  const unmeasured =
+    untracked(world.applications.untrackedFromMs, ledger) ?? hiddenWrites(ended) ?? replicaWrites(ended);
   const groups = world.groups.all.length === 1 ? [] : groupOutcomesOf(ended, ledger, loss, service);
   const facts = {
     data: unmeasured ?? dataLossOf(loss),

@@ -10,6 +10,7 @@ export const ACTIONS = {
   'action.lasts': 'until the test ends',
   'action.none': 'None of these actions is marked. Faultline marks the effects of faults, not errors of logic.',
   'action.repeats': '{count,} times in {time}; the last: {last}',
+  'action.repeatsInTurn': '{count,} times in {time}, in turn with other repeated actions; the last: {last}',
   'action.result': '{text} → {result}',
   'action.aside': '({text})',
   'action.faultLabel': 'fault',

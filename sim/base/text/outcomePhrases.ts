@@ -310,6 +310,7 @@ export const OUTCOME = {
   'unmeasured.untrackedWrites':
     'writes after {at} were not tracked, because the recording had reached its limit; of the {acknowledged,} before, {lost,} were lost',
   'unmeasured.hiddenWrites': 'a real server does not show what {command} writes',
+  'unmeasured.replicaWrites': 'the writable replica {node} acknowledged writes, which the write ledger does not track',
   'unmeasured.older': 'the report is from an earlier version',
 
   'app.served': 'each application completed commands',

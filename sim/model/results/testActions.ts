@@ -146,7 +146,13 @@ export interface TestAction {
   readonly result: Wording | null;
   readonly marks: readonly ActionMark[];
   /** Set if it is repeated: how often it happened, and the text and result of the last time. */
-  readonly repeats?: { readonly count: number; readonly text: Wording; readonly result: Wording | null };
+  readonly repeats?: {
+    readonly count: number;
+    readonly text: Wording;
+    readonly result: Wording | null;
+    /** Set if other repeated actions came between its repetitions. */
+    readonly isInterleaved?: boolean;
+  };
   /** Whether it is among the at most ten actions and eight log lines that are shown first. */
   readonly isShown: boolean;
   /** The source location, such as `failover.test.ts:12`, and the code there. */

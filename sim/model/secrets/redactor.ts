@@ -20,6 +20,7 @@ import { toBase64 } from '../../base/text/base64.ts';
 import type { Topology } from '../topology/topology.ts';
 import { isPlaceholder } from './placeholders.ts';
 import { REDACTED } from './secretNames.ts';
+import { bytesText } from '../../base/text/bytesText.ts';
 
 const COMMON =
   /^(?:valkey|password|passwd|secret|default|localhost|primary|replica|sentinel|cluster|server|client|docker|worker|production|development|requirepass|(?:master|slave)s?)$/i;
@@ -226,6 +227,8 @@ const encodings = (secret: string, asPart: boolean): readonly string[] => {
     JSON.stringify(json).slice(1, -1),
     text.replace(/['\\]/g, '\\$&'),
     text.replaceAll('\\', '\\\\'),
+    bytesText(raw),
+    bytesText(raw.replace(/["\\]/g, '\\$&')),
     ...urls,
     ...urls.map((url) => url.replaceAll('%20', '+')),
     hex,

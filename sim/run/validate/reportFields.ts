@@ -223,7 +223,10 @@ const TEST_ACTION = shape<TestAction>(
     isShown: FLAG,
   },
   {
-    repeats: shape<TestAction['repeats']>({ count: NUMBER, text: WORDING, result: orNull(WORDING) }, {}),
+    repeats: shape<TestAction['repeats']>(
+      { count: NUMBER, text: WORDING, result: orNull(WORDING) },
+      { isInterleaved: FLAG },
+    ),
     ...texts('place', 'code'),
   },
 );

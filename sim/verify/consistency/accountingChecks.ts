@@ -20,6 +20,7 @@ import { FINAL_READER, type KeyHistory, keyHistories } from './keyHistories.ts';
 import { grouped, isOk, isOpen } from './model.ts';
 import { itemsOf } from './models.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import { bytesText } from '../../base/text/bytesText.ts';
 
 /** The maximum number of missing elements to show as evidence. */
 const SHOWN_MAX = 4;
@@ -49,7 +50,7 @@ class AccountCheck implements HistoryCheck {
     let compared = 0;
     for (const history of keyHistories(this.history).filter(({ model }) => model === this.model)) {
       const found = this.account(history, findings);
-      if (found === null) unread.push(history.key);
+      if (found === null) unread.push(bytesText(history.key));
       else compared += found;
     }
     const result = findings.result(compared, this.compared);
@@ -90,9 +91,9 @@ const exclusion: Account = ({ key, calls }, findings) => {
       const togetherMs = (Math.min(hold.to, longest.to) - hold.from) / MICROS_PER_MS;
       const [one, other, atMs] = [first?.client ?? '?', second?.client ?? '?', hold.from / MICROS_PER_MS];
       findings.add(
-        phrase('values.twoHolders', { key, first: one, second: other, atMs, togetherMs }),
+        phrase('values.twoHolders', { key: bytesText(key), first: one, second: other, atMs, togetherMs }),
         [...longest.calls, ...hold.calls],
-        { key, clients: [one, other], atMs, forMs: togetherMs },
+        { key: bytesText(key), clients: [one, other], atMs, forMs: togetherMs },
       );
     }
     if (longest === null || hold.to > longest.to) longest = hold;
@@ -128,7 +129,7 @@ const noLoss: Account = ({ key, calls }, findings) => {
       phrase('values.elementsGone', {
         missing: missing.length,
         all: pushed.length,
-        key,
+        key: bytesText(key),
         open: open.length,
         element: describeResult(missing[0]?.argument ?? null),
       }),
@@ -145,11 +146,15 @@ const noDuplicates: Account = ({ key, calls }, findings) => {
   for (const [element, takers] of delivered) {
     if (takers.length > 1)
       findings.add(
-        phrase('values.deliveredAgain', { element: describeResult(element), key, count: takers.length }),
+        phrase('values.deliveredAgain', {
+          element: describeResult(element),
+          key: bytesText(key),
+          count: takers.length,
+        }),
         takers,
       );
     else if (left.has(element)) {
-      findings.add(phrase('values.stillThere', { element: describeResult(element), key }), [
+      findings.add(phrase('values.stillThere', { element: describeResult(element), key: bytesText(key) }), [
         ...takers,
         end === undefined ? end : { ...end, result: [element] },
       ]);
@@ -167,7 +172,7 @@ const exactCount: Account = ({ key, calls }, findings) => {
   const perhaps = sum(increments.filter(isOpen));
   const found = Number(typeof end.result === 'string' ? end.result : '0');
   if (found < sure || found > sure + perhaps) {
-    findings.add(phrase('values.miscounted', { key, value: found, sure, perhaps }), [end]);
+    findings.add(phrase('values.miscounted', { key: bytesText(key), value: found, sure, perhaps }), [end]);
   }
   return increments.length;
 };

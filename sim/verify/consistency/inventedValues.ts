@@ -9,6 +9,7 @@ import { type Phrase, phrase } from '../../base/text/phrase.ts';
 import { FINAL_READER } from './keyHistories.ts';
 import { grouped } from './model.ts';
 import { elementOf, itemsOf, valueWritten } from './models.ts';
+import { bytesText } from '../../base/text/bytesText.ts';
 
 /**
  * Returns the first value that no client wrote (`problem`) and the number of keys checked (`compared`). Skips the keys
@@ -33,20 +34,25 @@ export const inventedValues = (
   return { problem: null, compared };
 };
 
-const problemOf = ({ key, model, result }: Call, calls: readonly Call[]): Phrase | null => {
+const problemOf = ({ key: bytes, model, result }: Call, calls: readonly Call[]): Phrase | null => {
+  const key = bytesText(bytes);
   switch (model) {
     case 'register':
       return result === null || calls.some((call) => valueWritten(call) === result)
         ? null
-        : phrase('values.nobodyWrote', { key, value: String(result) });
+        : phrase('values.nobodyWrote', { key, value: bytesText(String(result)) });
     case 'queue': {
       const pushed = new Set(calls.filter(({ what }) => what === 'push').map(elementOf));
       const unknownElement = itemsOf(result).find((item) => !pushed.has(item));
-      return unknownElement === undefined ? null : phrase('values.nobodyPushed', { key, element: unknownElement });
+      return unknownElement === undefined
+        ? null
+        : phrase('values.nobodyPushed', { key, element: bytesText(unknownElement) });
     }
     case 'counter': {
       const most = calls.reduce((sum, { what, argument }) => sum + (what === 'increment' ? Number(argument) : 0), 0);
-      return Number(result ?? 0) <= most ? null : phrase('values.tooMuch', { key, value: String(result), most });
+      return Number(result ?? 0) <= most
+        ? null
+        : phrase('values.tooMuch', { key, value: bytesText(String(result)), most });
     }
     default:
       return null;

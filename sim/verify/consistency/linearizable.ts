@@ -12,6 +12,7 @@ import { judge } from './linearizability.ts';
 import { isOk } from './model.ts';
 import { modelOf } from './models.ts';
 import { BUDGET } from './search.ts';
+import { bytesText } from '../../base/text/bytesText.ts';
 
 /** The search budget in steps, shared by all keys of a run. */
 const STEPS_MAX = 3_000_000;
@@ -38,8 +39,8 @@ export class Linearizable implements Check {
       } = judge(modelOf(model), calls, { ...BUDGET, steps: Math.min(BUDGET.steps, STEPS_MAX - steps) });
       steps += taken;
       judged += calls.length;
-      if (verdict === 'illegal') findings.add(refuted(key, refutation, calls.length), refutation);
-      if (verdict === 'unknown') undecided.push(key);
+      if (verdict === 'illegal') findings.add(refuted(bytesText(key), refutation, calls.length), refutation);
+      if (verdict === 'unknown') undecided.push(bytesText(key));
     }
     const result = findings.result(judged, phrase('compared.ordered'));
     if (result.verdict !== 'holds' || undecided.length === 0) return result;

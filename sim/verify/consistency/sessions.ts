@@ -20,6 +20,7 @@ import { ConsistencyFindings } from './consistencyFindings.ts';
 import { type KeyHistory, keyHistories } from './keyHistories.ts';
 import { endOf, grouped, isOk } from './model.ts';
 import { valueRead, valueWritten } from './models.ts';
+import { bytesText } from '../../base/text/bytesText.ts';
 
 export const GUARANTEES = ['read-your-writes', 'monotonic-reads', 'monotonic-writes', 'writes-follow-reads'] as const;
 
@@ -123,7 +124,7 @@ class RegisterKey {
           phrase('reads.older', {
             client: read.client,
             value: describeResult(read.result),
-            key: read.key,
+            key: bytesText(read.key),
             known: describeResult(known.write.argument),
           }),
           [saw, known.write, known.by, read],
@@ -194,7 +195,7 @@ class CounterKey {
               phrase('reads.lower', {
                 client: read.client,
                 value: numberOf(read),
-                key: read.key,
+                key: bytesText(read.key),
                 known: numberOf(most),
               }),
               [most, read],

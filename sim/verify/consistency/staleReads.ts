@@ -7,7 +7,7 @@
  * because it is an ordinary cache miss.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import { type History, type Operation, type Read, formatToken } from '../../world/client/history.ts';
+import type { History, Operation, Read } from '../../world/client/history.ts';
 import type { Call } from '../../world/client/call.ts';
 import { phrase } from '../../base/text/phrase.ts';
 import type { StalenessReport } from '../../model/report.ts';
@@ -15,6 +15,8 @@ import { type Check, type CheckResult, resultOf } from '../check.ts';
 import { FINAL_READER } from './keyHistories.ts';
 import { byInvocation, endOf, grouped } from './model.ts';
 import { MICROS_PER_MS, microsAsSeconds } from '../../../engine/core/units.ts';
+import { bytesText } from '../../base/text/bytesText.ts';
+import { formatToken } from '../../world/client/call.ts';
 
 /** A read whose staleness can be measured: a GET by a `reader` client, or a read of a key with several writers. */
 type JudgeableRead = Pick<Read, 'client' | 'key' | 'invokedAt' | 'completedAt' | 'value' | 'completedBy'>;
@@ -155,15 +157,16 @@ export class FreshReads implements Check {
     if (worst.staleMicros === 0)
       return resultOf('holds', phrase('reads.newest', { count: judged.length }), judged.length);
     const { read } = worst;
+    const key = bytesText(read.key);
     const value = read.value === null ? phrase('found.nothing') : formatToken(read.value);
     const stale = phrase('reads.stale', {
       client: read.client,
-      key: read.key,
+      key,
       atMs: read.invokedAt / MICROS_PER_MS,
       staleMs: worst.staleMicros / MICROS_PER_MS,
       value,
     });
-    const { client: node, key, invokedAt, completedAt, completedBy: event } = read;
+    const { client: node, invokedAt, completedAt, completedBy: event } = read;
     const reply = phrase('seen.call', {
       node,
       call: `GET ${key}`,

@@ -4,8 +4,8 @@
  */
 import type { HistoryNote, LeaderNote, VoteNote, WriteNote } from '../../../engine/index.ts';
 import { microsAsSeconds } from '../../../engine/core/units.ts';
-import { type Call, describeCall, describeResult } from '../../world/client/call.ts';
-import { describeOperation, formatToken } from '../../world/client/history.ts';
+import { type Call, SHOWN_MAX, describeCall, describeResult, unpadded } from '../../world/client/call.ts';
+import { describeOperation } from '../../world/client/history.ts';
 import { operationText } from '../../world/client/operationText.ts';
 import type { SimProcess } from '../../world/machine/simProcess.ts';
 import { type Phrase, phrase } from '../../base/text/phrase.ts';
@@ -48,7 +48,7 @@ export const observeStart = (server: Server, { parent, parentOffset }: HistoryNo
 const WORDS_MAX = 3;
 
 export const observeExecution = (server: Server, { argv, id, offset }: WriteNote, event: number): Observation => {
-  const command = commandText(argv.slice(0, WORDS_MAX).map((word) => formatToken(word)));
+  const command = commandText(argv.slice(0, WORDS_MAX).map(unpadded), SHOWN_MAX);
   return observe(
     server,
     phrase('seen.executes', { node: server.name, command, place: positionPhrase(id, offset) }),

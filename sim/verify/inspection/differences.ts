@@ -5,7 +5,6 @@
  * Invariant: the first sentence of a result says what differs and in which Redis type, but names no key. Failed runs
  * are grouped by that sentence, so it must not vary with the key.
  */
-import { formatToken } from '../../world/client/history.ts';
 import type { SimProcess } from '../../world/machine/simProcess.ts';
 import { type Phrase, type Wording, joinMessages, phrase } from '../../base/text/phrase.ts';
 import { comparedAll, resultOf } from '../check.ts';
@@ -15,6 +14,8 @@ import type { NamedResult } from '../excuses/excuses.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { CONTENT_ASPECTS, type ContentAspect, type HashField, KNOWN_TYPES } from './readContent.ts';
 import type { Dataset, StoredKey } from './readDataset.ts';
+import { bytesText } from '../../base/text/bytesText.ts';
+import { SHOWN_MAX } from '../../world/client/call.ts';
 
 /** Keys that expire within this time of a read are skipped, since they may be missing from the other read. */
 const EXPIRING_MS = 1000;
@@ -135,7 +136,7 @@ export const findingOf = (
   const stored = keyOf(difference);
   if (stored === undefined) return { detail: first, rank: KNOWN_TYPES.length, defect };
   const { database, type = '' } = stored;
-  const key = formatToken(stored.key);
+  const key = bytesText(stored.key, SHOWN_MAX);
   const place = database === 0 ? phrase('dataset.key', { key }) : phrase('dataset.keyInDatabase', { key, database });
   const rank = KNOWN_TYPES.includes(type) ? KNOWN_TYPES.indexOf(type) : KNOWN_TYPES.length;
   return { detail: joinMessages([first, place]), rank, defect };

@@ -10,7 +10,7 @@
 import { type Bytes, ErrorReply, INFO_REPLICATION, keySlot } from '../../../engine/index.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { type AdminScript, askAll, sleepFor, textOf } from '../../world/client/cluster/clusterAdmin.ts';
-import { type OpenCommands, formatToken } from '../../world/client/history.ts';
+import type { OpenCommands } from '../../world/client/history.ts';
 import type { SimProcess } from '../../world/machine/simProcess.ts';
 import { type Phrase, type Wording, joinMessages, phrase } from '../../base/text/phrase.ts';
 import { comparedAll, violated } from '../check.ts';
@@ -19,6 +19,8 @@ import type { NodeView } from '../views/nodeView.ts';
 import { type KeyWait, type ReplicaWait, waitOf } from './blockingCommands.ts';
 import { fieldsOf, listOf } from './readContent.ts';
 import { hasCompleteAof, readInfo } from './readDataset.ts';
+import { bytesText } from '../../base/text/bytesText.ts';
+import { SHOWN_MAX } from '../../world/client/call.ts';
 
 export const STUCK_CHECK = 'no-stuck-clients';
 
@@ -192,7 +194,7 @@ export function* examineClients(
       examined.blocked++;
       const reason = yield* lastingReason(world, blocked);
       if (reason === null) continue;
-      const command = blocked.argv.map(formatToken).join(' ');
+      const command = blocked.argv.map((word) => bytesText(word, SHOWN_MAX)).join(' ');
       examined.stuck = joinMessages([reason, phrase('waiting.client', { client: blocked.process.name, command })]);
       return;
     }

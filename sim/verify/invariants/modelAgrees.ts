@@ -10,12 +10,14 @@
  * compared.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import { type History, type Operation, formatToken } from '../../world/client/history.ts';
+import type { History, Operation } from '../../world/client/history.ts';
 import { type Phrase, type Wording, phrase } from '../../base/text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
 import { inventedValues } from '../consistency/inventedValues.ts';
 import type { FinalReadResult } from '../ledger/finalRead.ts';
 import type { WriteRecord } from '../ledger/ledger.ts';
+import { bytesText } from '../../base/text/bytesText.ts';
+import { formatToken } from '../../world/client/call.ts';
 
 export const modelAgrees = (
   surviving: readonly WriteRecord[],
@@ -67,10 +69,11 @@ interface Expected {
 const NOTHING: Readonly<Expected> = { sure: [], late: [] };
 
 const setDifference = (key: Bytes, found: ReadonlySet<Bytes>, { sure, late }: Expected): Phrase | null => {
-  for (const token of sure) if (!found.has(token)) return phrase('ledger.lacks', { key, element: formatToken(token) });
+  for (const token of sure)
+    if (!found.has(token)) return phrase('ledger.lacks', { key: bytesText(key), element: formatToken(token) });
   const known = new Set([...sure, ...late]);
   for (const token of found) {
-    if (!known.has(token)) return phrase('ledger.holds', { key, element: formatToken(token) });
+    if (!known.has(token)) return phrase('ledger.holds', { key: bytesText(key), element: formatToken(token) });
   }
   return null;
 };
@@ -79,7 +82,7 @@ const registerDifference = (key: Bytes, found: Bytes | null, { sure, late }: Exp
   const last = sure.at(-1) ?? null;
   return found === last || (found !== null && late.includes(found))
     ? null
-    : phrase('ledger.differs', { key, value: shownValue(found), expected: shownValue(last) });
+    : phrase('ledger.differs', { key: bytesText(key), value: shownValue(found), expected: shownValue(last) });
 };
 
 const shownValue = (value: Bytes | null): Wording => (value === null ? phrase('found.gone') : formatToken(value));

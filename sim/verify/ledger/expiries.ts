@@ -1,70 +1,98 @@
 /**
- * Tracks when written keys expire, from the executed commands. A write to a key that has expired is not a loss.
+ * Tracks when written keys and hash fields expire. A write that has expired is not a loss.
  *
- * Invariant: if the commands do not show whether a key still has its TTL, it is assumed to have none.
+ * The built-in engine is asked for the TTL after each write. For a real server it is derived from the commands.
+ * Invariant: if those do not show whether a key still has its TTL, it is assumed to have none.
  * Source: Redis, "EXPIRE": a command that changes a value keeps the timeout, and one that replaces it does not.
  */
 import type { Bytes, WriteNote } from '../../../engine/index.ts';
-import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import { type Entry, NO_EXPIRY, Packed } from '../../../engine/keyspace/entry.ts';
+import { HashValue } from '../../../engine/keyspace/hashValue.ts';
+import { type WrittenKey, WrittenKeys, replacedDatabases } from '../../world/client/commands/writtenKeys.ts';
 import type { Operation } from '../../world/client/history.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';
+import { type ExpiryRequest, expiryRequestOf, isAllowed, requestedTime } from './expiryRequest.ts';
 
-/** One lifetime of a key, from its creation until it expires or is replaced. */
-interface KeyLifetime {
+/** One value of a key or hash field, from its creation until it expires or is replaced. */
+interface Lifetime {
   /** The expiry time, in simulated microseconds. */
   expiresAt: number;
+  /** The value that replaced it, or the key to which it was moved. It has expired when that has. */
+  heir: Lifetime | null;
+  /** The fields of a hash, without those that were found to have expired. The last of those did at `prunedAt`. */
+  fields?: Map<Bytes, Lifetime> | undefined;
+  prunedAt?: number;
+}
+
+interface KeyLifetime extends Lifetime {
   /** The replication ID of the key's last write, which is at `offset`. */
   id: Bytes;
   offset: number;
-  /** Whether a command such as SREM may have removed the key's last element, which deletes the key and its TTL. */
-  mayBeGone: boolean;
+  /** `perhapsGone` if a command such as SREM may have removed the last element, which deletes the key and its TTL. */
+  state: 'present' | 'perhapsGone' | 'gone';
 }
 
-/**
- * Write commands, grouped by their effect on a TTL. Real servers report a command as the client sent it, and the
- * built-in engine reports it as it is replicated, so both forms are listed.
- */
-const REPLACING = /^(?:set|p?setex|setnx|getset)$/;
-const TIMING = /^(?:p?expire(?:at)?|getex)$/;
-const ADDING =
-  /^(?:[hz]?incr(?:by.*)?|decr.*|append|set(?:range|bit)|hm?set(?:nx)?|[lr]pushx?|l(?:set|insert)|\w+add)$/;
-const REMOVING = /^(?:del|unlink|[hx]del|getdel|[lrs]pop|zpop...|[lsz]rem.*|[lx]trim)$/;
+/** An executed command. */
+interface Execution extends ExpiryRequest {
+  readonly view: NodeView;
+  readonly note: WriteNote;
+  readonly now: number;
+  /** The expiry time that it asks for, or Infinity. */
+  readonly expiresAt: number;
+}
 
-/** Maps each command that sets a TTL to the SET option with the same time unit, such as PEXPIRE to PX. */
-const UNITS: ReadonlyMap<string, string> = new Map([
-  ['setex', 'ex'],
-  ['psetex', 'px'],
-  ['expire', 'ex'],
-  ['pexpire', 'px'],
-  ['expireat', 'exat'],
-  ['pexpireat', 'pxat'],
-]);
+/** A key that a command has written, or one of its fields. */
+type Written = readonly [key: Lifetime, field?: Lifetime];
 
-/** Returns a command's expiry options in lower case, in the form that SET uses. */
-const optionsOf = (name: string, argv: readonly string[]): readonly string[] => {
-  const unit = UNITS.get(name);
-  const rest = argv.slice(name === 'set' ? 3 : 2, name === 'set' || TIMING.test(name) ? undefined : 3);
-  if (unit === undefined && name !== 'set' && name !== 'getex') return [];
-  return [...(unit === undefined ? [] : [unit]), ...rest.map((word) => word.toLowerCase())];
+/** The commands that set or remove a TTL, and keep the value. */
+const ONLY_TIMING = /^(?:h?p?expire(?:at)?|h?persist|h?getex)$/;
+const REPLACING_FIELDS = /^h(?:m?set|setex)$/;
+/** The commands that give their destination the TTL of their source. */
+const CARRYING = /^(?:rename(?:nx)?|move|copy)$/;
+/** The commands that store a result. If its key is also a source, the old value lives on in it, without its TTL. */
+const STORING = /store$|^(?:sort|bitop|georadius.*)$/;
+/** The commands whose expiry times `goneAfter` knows. */
+const AWAITED = /^(?:set|p?setex|p?expire(?:at)?|getex)$/;
+
+/** Converts a time of a server's wall clock to simulated time. Both are in microseconds. */
+const simulatedTime = ({ process: { machine } }: NodeView, now: number, wallMicros: number): number =>
+  now + machine.clock.virtualDelay(wallMicros - machine.clock.wallMicros(now));
+
+const storedTime = ({ view, now }: Execution, atMs: number | null): number =>
+  atMs === null || atMs === NO_EXPIRY ? Infinity : simulatedTime(view, now, atMs * MICROS_PER_MS);
+
+/** Returns the expiry time of a value that the command has changed, and that had the time `old`. */
+const timeAfter = ({ name, options, expiresAt }: Execution, old: number): number => {
+  if (!ONLY_TIMING.test(name) && name !== 'increx') return old;
+  if (options.includes('persist')) return Infinity;
+  return expiresAt < Infinity && isAllowed(options, old, expiresAt) ? expiresAt : old;
 };
 
-/** Returns the simulated time at which the options make a key expire, or Infinity if they set no TTL. */
-const expiryOf = (options: readonly string[], { process }: NodeView, now: number): number => {
-  const index = options.findIndex((word) => /^[ep]x(?:at)?$/.test(word));
-  const unit = options[index];
-  if (unit === undefined) return Infinity;
-  const { clock } = process.machine;
-  const given = Number(options[index + 1]) * MICROS_PER_MS * (unit.startsWith('e') ? MS_PER_SECOND : 1);
-  return now + clock.virtualDelay(unit.endsWith('at') ? given - clock.wallMicros(now) : given);
+/** Whether a value has not expired. A hash expires with its last field. */
+const isAlive = (life: Lifetime, now: number): boolean => {
+  if (now >= life.expiresAt) return false;
+  for (const [name, { expiresAt }] of life.fields ?? []) {
+    if (now < expiresAt) return true;
+    life.fields?.delete(name);
+    life.prunedAt = Math.max(life.prunedAt ?? 0, expiresAt);
+  }
+  return life.fields === undefined;
 };
+
+const ownEnd = ({ expiresAt, fields, prunedAt = 0 }: Lifetime): number =>
+  Math.min(expiresAt, fields?.values().reduce((last, field) => Math.max(last, field.expiresAt), prunedAt) ?? Infinity);
 
 export class Expiries {
   private readonly tree: HistoryTree;
-  /** The latest lifetime of each key in each replication history, keyed by database and key. */
-  private readonly keys: Map<string, readonly KeyLifetime[]> = new Map();
-  /** The key lifetimes that each operation wrote to, or null if it used a command with an unknown effect on expiry. */
-  private readonly written: Map<Operation, KeyLifetime[] | null> = new Map();
+  private readonly finder = new WrittenKeys();
+  /** By database and key, the key's latest lifetime in each replication history. */
+  private readonly databases: Map<number, Map<Bytes, readonly KeyLifetime[]>> = new Map();
+  /** What each operation wrote, or null if one of its commands, such as FLUSHALL, named no key. */
+  private readonly written: Map<Operation, Written[] | null> = new Map();
+  /** The results of `endOf` since the last write. */
+  private readonly ends: Map<Lifetime, number> = new Map();
   /** The first expiry time that was set for each simulated millisecond, whether or not its key still has it. */
   private readonly times: Map<number, number> = new Map();
 
@@ -72,9 +100,10 @@ export class Expiries {
     this.tree = tree;
   }
 
-  /** Returns when the last key that the operation wrote expires, or Infinity if any of them does not. */
+  /** Returns when the last key or field that the operation wrote expires, or Infinity if any of them does not. */
   of(operation: Operation): number {
-    return this.written.get(operation)?.reduce((last, { expiresAt }) => Math.max(last, expiresAt), 0) ?? Infinity;
+    const ends = this.written.get(operation)?.map(([key, field = key]) => Math.min(this.endOf(key), this.endOf(field)));
+    return ends?.reduce((last, end) => Math.max(last, end), 0) ?? Infinity;
   }
 
   /**
@@ -91,59 +120,145 @@ export class Expiries {
 
   /** Updates the expiry times for an executed write. `operation` is null for a command from the plan. */
   note(view: NodeView, note: WriteNote, operation: Operation | null, now: number): void {
-    const name = note.argv[0]?.toLowerCase() ?? '';
-    const isKnown = [REPLACING, TIMING, ADDING, REMOVING].some((names) => names.test(name));
-    if (!isKnown) {
-      this.forget(name, note, now);
-      if (operation !== null) this.written.set(operation, null);
-      return;
-    }
-    const keys = note.argv.slice(1, name === 'del' || name === 'unlink' ? undefined : 2);
-    const options = optionsOf(name, note.argv);
-    const expiresAt = expiryOf(options, view, now);
+    if (this.ends.size > 0) this.ends.clear();
+    const request = expiryRequestOf(note.argv);
+    const { micros = Infinity, isAbsolute = false } = requestedTime(request.options) ?? {};
+    const { clock } = view.process.machine;
+    const expiresAt = isAbsolute ? simulatedTime(view, now, micros) : now + clock.virtualDelay(micros);
     const ms = Math.floor(expiresAt / MICROS_PER_MS);
-    if (Number.isFinite(ms) && !this.times.has(ms)) this.times.set(ms, expiresAt);
-    for (const key of keys) {
-      const life = this.write(`${note.database} ${key}`, note, { name, options, expiresAt }, now);
-      if (operation === null) continue;
-      if (this.written.has(operation)) this.written.get(operation)?.push(life);
-      else this.written.set(operation, [life]);
-    }
+    if (Number.isFinite(ms) && AWAITED.test(request.name) && !this.times.has(ms)) this.times.set(ms, expiresAt);
+    const execution = { ...request, view, note, now, expiresAt };
+    const written = this.finder.of(note.argv, note.database).flatMap((key) => this.write(key, execution));
+    if (written.length === 0) this.replaceDatabases(execution);
+    if (operation === null) return;
+    const known = this.written.get(operation);
+    if (known === undefined || written.length === 0) this.written.set(operation, written.length === 0 ? null : written);
+    else for (const one of written) known?.push(one);
   }
 
-  private write(
-    key: string,
-    { id, offset }: WriteNote,
-    { name, options, expiresAt }: { name: string; options: readonly string[]; expiresAt: number },
-    now: number,
+  /** Returns when a value, or the first of its heirs, expires. */
+  private endOf(first: Lifetime): number {
+    const line: Lifetime[] = [];
+    let life: Lifetime | null = first;
+    for (; life !== null && !this.ends.has(life); life = life.heir) line.push(life);
+    let end = (life && this.ends.get(life)) ?? Infinity;
+    for (const one of line.toReversed()) this.ends.set(one, (end = Math.min(end, ownEnd(one))));
+    return end;
+  }
+
+  private keysIn(database: number): Map<Bytes, readonly KeyLifetime[]> {
+    if (!this.databases.has(database)) this.databases.set(database, new Map());
+    return this.databases.get(database) as Map<Bytes, readonly KeyLifetime[]>;
+  }
+
+  /** Returns the latest lifetime of a key in the replication history of a write. */
+  private find(database: number, key: Bytes, { id, offset }: WriteNote): KeyLifetime | undefined {
+    const lives = this.keysIn(database).get(key);
+    return lives?.findLast((life) => this.tree.contains(id, offset, life.id, life.offset));
+  }
+
+  private write(target: WrittenKey, execution: Execution): readonly Written[] {
+    const { database, key, how } = target;
+    const { view, note, now, name, options, fields } = execution;
+    const { server } = view.process;
+    // The note comes after the whole transaction or script, whose later commands may have removed the key.
+    const entry = server?.peek?.(database, key);
+    const last = this.find(database, key, note);
+    const isLive = last !== undefined && last.state !== 'gone' && isAlive(last, now);
+    const replaces = how === 'replaces' && !options.includes('keepttl');
+    // A real server also reports an EXPIRE of a key that does not exist.
+    const creates = how === 'replaces' || (how === 'changes' && (entry !== undefined || !ONLY_TIMING.test(name)));
+    const isNew = last === undefined || replaces || (!isLive && creates);
+    if (isLive && STORING.test(name) && note.argv.indexOf(key) < note.argv.lastIndexOf(key)) last.expiresAt = Infinity;
+    const life = isNew ? this.begin(target, last, entry, execution) : last;
+    Object.assign(life, { id: note.id, offset: note.offset });
+    if (how === 'deletes') life.state = 'gone';
+    if (how === 'deletes' || (!isNew && !isLive)) return [[life]];
+    if (entry !== undefined) life.expiresAt = storedTime(execution, entry.expireAtMs);
+    else {
+      if (creates && life.state === 'perhapsGone') life.expiresAt = Infinity;
+      if (fields.length === 0) life.expiresAt = timeAfter(execution, life.expiresAt);
+    }
+    if (entry !== undefined || creates) life.state = 'present';
+    else if (how === 'shrinks' || isNew) life.state = server?.peek === undefined ? 'perhapsGone' : 'gone';
+    return fields.length === 0 ? [[life]] : this.writeFields(life, how === 'shrinks', entry, execution);
+  }
+
+  /** Starts a lifetime of a key, which replaces `last`. */
+  private begin(
+    { database, key, how }: WrittenKey,
+    last: KeyLifetime | undefined,
+    entry: Readonly<Entry> | undefined,
+    execution: Execution,
   ): KeyLifetime {
-    const lives = this.keys.get(key) ?? [];
-    const last = lives.findLast((candidate) => this.tree.contains(id, offset, candidate.id, candidate.offset));
-    const replaces = REPLACING.test(name) && !options.includes('keepttl');
-    const removes = REMOVING.test(name);
-    // Overwriting a value that has a TTL starts a new lifetime. Overwriting a value without a TTL continues the old
-    // lifetime, so the earlier writes count as expired when the new value expires.
-    const continues = last !== undefined && (replaces ? last.expiresAt === Infinity : removes || now < last.expiresAt);
-    const life = continues ? last : { expiresAt: Infinity, id, offset, mayBeGone: false };
-    if (!continues) this.keys.set(key, [...lives.filter((candidate) => candidate !== last), life]);
-    if (TIMING.test(name)) {
-      if (isAllowed(options, life.expiresAt, expiresAt)) life.expiresAt = expiresAt;
-    } else {
-      if (replaces || (life.mayBeGone && !removes)) life.expiresAt = expiresAt;
-      life.mayBeGone = removes;
+    const { name, note } = execution;
+    const expiresAt = how === 'replaces' ? execution.expiresAt : Infinity;
+    const life: KeyLifetime = { expiresAt, heir: null, id: note.id, offset: note.offset, state: 'present' };
+    const isCarried = how === 'replaces' && CARRYING.test(name);
+    const source = isCarried ? this.find(note.database, note.argv[1] as Bytes, note) : undefined;
+    if (source !== undefined) {
+      life.expiresAt = source.expiresAt;
+      life.fields = name === 'copy' && source.fields ? copyOf(source.fields) : source.fields;
+      if (name !== 'copy') Object.assign(source, { expiresAt: Infinity, fields: undefined, heir: life });
     }
-    return Object.assign(life, { id, offset });
+    const hash = entry?.stored instanceof Packed ? entry.stored.open() : entry?.stored;
+    if (life.fields === undefined && hash instanceof HashValue && how !== 'deletes') {
+      const lifeOf = (field: Bytes): Lifetime => ({
+        expiresAt: storedTime(execution, hash.expiryOf(field)),
+        heir: null,
+      });
+      life.fields = new Map(hash.fields().map((field) => [field, lifeOf(field)]));
+    }
+    if (last !== undefined) last.heir ??= life;
+    const keys = this.keysIn(database);
+    keys.set(key, [...(keys.get(key) ?? []).filter((other) => other !== last), life]);
+    return life;
   }
 
-  /** Handles an unrecognised command by assuming that it removed the TTL of every key that it names. */
-  private forget(name: string, { database, argv }: WriteNote, now: number): void {
-    if (/^(?:flush|swapdb)/.test(name)) this.keys.clear();
-    for (const word of argv.slice(1))
-      for (const life of this.keys.get(`${database} ${word}`) ?? [])
-        if (now < life.expiresAt) life.expiresAt = Infinity;
+  private writeFields(
+    life: KeyLifetime,
+    deletes: boolean,
+    entry: Readonly<Entry> | undefined,
+    execution: Execution,
+  ): readonly Written[] {
+    const { name, options, fields: names, now } = execution;
+    const fields = (life.fields ??= new Map<Bytes, Lifetime>());
+    const hash = entry?.stored;
+    const replaces = REPLACING_FIELDS.test(name) && !options.includes('keepttl');
+    const written = names.flatMap((field): Written[] => {
+      const last = fields.get(field);
+      // A real server also reports the fields that did not exist.
+      if (last === undefined && ONLY_TIMING.test(name) && hash === undefined) return [];
+      const continues = last !== undefined && !replaces && (deletes || now < last.expiresAt);
+      const own = continues ? last : { expiresAt: replaces ? execution.expiresAt : Infinity, heir: null };
+      if (last !== undefined && !continues) last.heir = own;
+      if (deletes) fields.delete(field);
+      else {
+        const isStored = hash instanceof HashValue && hash.has(field);
+        own.expiresAt = isStored ? storedTime(execution, hash.expiryOf(field)) : timeAfter(execution, own.expiresAt);
+        fields.set(field, own);
+      }
+      return [[life, own]];
+    });
+    // The hash was emptied, or its fields are unknown. Either way they do not show that it has expired.
+    if (fields.size === 0 || (deletes && life.state === 'gone')) life.fields = undefined;
+    return written.length === 0 ? [[life]] : written;
+  }
+
+  /** Forgets the keys of flushed databases, and exchanges those of SWAPDB. */
+  private replaceDatabases({ note: { argv, database, id, offset } }: Execution): void {
+    const replaced = replacedDatabases(argv, database);
+    if (replaced === 'all') return this.databases.clear();
+    const [first, second] = replaced ?? [];
+    if (first === undefined) return;
+    if (second === undefined) return void this.databases.delete(first);
+    const [one, other] = [this.keysIn(first), this.keysIn(second)];
+    this.databases.set(first, other).set(second, one);
+    // A history without the SWAPDB must not find a lifetime in its new database.
+    for (const life of [...one.values(), ...other.values()].flat())
+      if (this.tree.contains(id, offset, life.id, life.offset)) Object.assign(life, { id, offset });
   }
 }
 
-/** Whether EXPIRE's options NX, XX, GT and LT allow changing the expiry time from `old` to `wanted`. */
-const isAllowed = (options: readonly string[], old: number, wanted: number): boolean =>
-  !options.includes(old === Infinity ? 'xx' : 'nx') && !options.includes(wanted > old ? 'lt' : 'gt');
+const copyOf = (fields: ReadonlyMap<Bytes, Lifetime>): Map<Bytes, Lifetime> =>
+  new Map(fields.entries().map(([name, { expiresAt }]) => [name, { expiresAt, heir: null }]));

@@ -7,12 +7,13 @@ import type { Bytes } from '../../../engine/index.ts';
 import { keySlot } from '../../../engine/index.ts';
 import { AdminFailure, type AdminTask, ask, textOf } from '../../world/client/cluster/clusterAdmin.ts';
 import { readMembers } from '../../world/client/cluster/clusterMembers.ts';
-import { formatToken } from '../../world/client/history.ts';
 import { phrase } from '../../base/text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
 import type { WriteRecord } from './ledger.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { Serving } from '../views/serving.ts';
+import { bytesText } from '../../base/text/bytesText.ts';
+import { SHOWN_MAX } from '../../world/client/call.ts';
 
 /** The keys and slots that one primary reports. */
 export interface HeldKeys {
@@ -74,7 +75,11 @@ export const keysInPlace = (
       seen++;
       const slot = keySlot(key);
       if (!slots.has(slot) && !openSlots.has(slot)) {
-        return resultOf('violated', phrase('slots.strayKey', { node: view.name, key: formatToken(key), slot }), seen);
+        return resultOf(
+          'violated',
+          phrase('slots.strayKey', { node: view.name, key: bytesText(key, SHOWN_MAX), slot }),
+          seen,
+        );
       }
     }
   }
@@ -83,7 +88,11 @@ export const keysInPlace = (
   } of surviving) {
     const owner = serving.of(key);
     if (owner !== null && held.get(owner)?.keys.has(key) === false) {
-      return resultOf('violated', phrase('slots.missingKey', { node: owner.name, key: formatToken(key) }), seen);
+      return resultOf(
+        'violated',
+        phrase('slots.missingKey', { node: owner.name, key: bytesText(key, SHOWN_MAX) }),
+        seen,
+      );
     }
   }
   if (moved === 0) return resultOf('not exercised', phrase('slots.noKeyMoved'), 0);

@@ -445,9 +445,12 @@ export class Ledger {
     if (isAnswering) this.writes[operation.index] = write;
   }
 
-  private applicationOperationOf({ address, port, request, argv }: WriteNote, cause: CauseId): Operation | null {
+  private applicationOperationOf(
+    { address, port, request, argv, database }: WriteNote,
+    cause: CauseId,
+  ): Operation | null {
     const { requests } = this.history;
-    return requests.size === 0 ? null : (requests.get(address)?.executed(port, request, argv, cause) ?? null);
+    return requests.size === 0 ? null : (requests.get(address)?.executed(port, request, argv, database, cause) ?? null);
   }
 
   private byToken(view: NodeView, note: WriteNote, cause: CauseId, now: Micros): Operation | null {

@@ -9,6 +9,7 @@
 import type { Bytes } from '../../../engine/core/bytes.ts';
 import type { CauseId, Micros } from '../../../engine/core/units.ts';
 import type { OperationOutcome } from './history.ts';
+import { CHARACTER_BYTES_MAX, bytesText } from '../../base/text/bytesText.ts';
 
 /** The data model of a key, which determines how calls on it are verified. */
 export type DataModel = 'register' | 'set' | 'queue' | 'counter' | 'lock';
@@ -69,19 +70,24 @@ export interface Call {
 export type CallRequest = Pick<Call, 'key' | 'model' | 'what' | 'argument'> & { readonly leaseMs?: number };
 
 const PADDING = /\.+$/;
-const SHOWN_MAX = 80;
+/** The number of characters displayed of a key or value, which is enough for any token without its padding. */
+export const SHOWN_MAX = 80;
 const ITEMS_SHOWN_MAX = 8;
 
-const shown = (value: Bytes): string => value.slice(0, SHOWN_MAX).replace(PADDING, '');
+/** Returns enough of a token (a uniquely identifying written value) to display it, without its padding. */
+export const unpadded = (token: Bytes): string =>
+  token.slice(0, CHARACTER_BYTES_MAX * SHOWN_MAX + 1).replace(PADDING, '');
+
+export const formatToken = (token: Bytes): string => bytesText(unpadded(token), SHOWN_MAX);
 
 /** Formats a call's result for display. */
 export const describeResult = (result: CallResult): string => {
   if (result === null) return 'nothing';
-  if (typeof result === 'string') return shown(result);
+  if (typeof result === 'string') return formatToken(result);
   const more = result.length > ITEMS_SHOWN_MAX ? `, … (${result.length})` : '';
-  return `[${result.slice(0, ITEMS_SHOWN_MAX).map(shown).join(', ')}${more}]`;
+  return `[${result.slice(0, ITEMS_SHOWN_MAX).map(formatToken).join(', ')}${more}]`;
 };
 
 /** The request as text: `write shared:0 C1:7`. */
 export const describeCall = ({ what, key, argument }: Call): string =>
-  `${what} ${key}${argument === null ? '' : ` ${shown(argument)}`}`;
+  `${what} ${bytesText(key)}${argument === null ? '' : ` ${formatToken(argument)}`}`;

@@ -2,7 +2,7 @@
  * A console that sends commands to one server over its own connection and collects the replies. It is used to inspect a
  * disposable copy of a simulation. Commands that are part of a scenario's plan are sent by `operator.ts` instead.
  */
-import { type Host, type Reply, utf8 } from '../../../engine/index.ts';
+import { type Host, type Reply, bytes } from '../../../engine/index.ts';
 import { authGreetings } from './greetings.ts';
 import { RedisClient, type ServerName } from './redisClient.ts';
 
@@ -19,7 +19,7 @@ export interface ConsoleAnswers {
 
 export const newConsoleAnswers = (): ConsoleAnswers => ({ replies: [], failure: null, isDone: false });
 
-/** Returns a program that sends `commands` to a server and stores the replies in `answers`. */
+/** Returns a program that sends `commands`, whose words are bytes, to a server and stores the replies in `answers`. */
 export const consoleProgram =
   (
     server: ServerName,
@@ -35,7 +35,7 @@ export const consoleProgram =
         opened: () => {
           for (const argv of commands) {
             client.send(
-              argv.map((word) => utf8(word)),
+              argv.map((word) => bytes(word)),
               (reply) => {
                 if (reply === undefined) return;
                 answers.replies.push(reply);

@@ -1,4 +1,5 @@
 /** Counts how many times a client received each error. */
+import { bytesText } from '../../base/text/bytesText.ts';
 
 /** The number of characters kept from each error message. */
 const LENGTH_MAX = 120;
@@ -7,7 +8,7 @@ export class ErrorCounts {
   private readonly counts: Map<string, number> = new Map();
 
   add(error: string): void {
-    const shown = error.slice(0, LENGTH_MAX);
+    const shown = bytesText(error, LENGTH_MAX);
     this.counts.set(shown, (this.counts.get(shown) ?? 0) + 1);
   }
 

@@ -11,8 +11,9 @@ import type { Bytes } from '../../../engine/core/bytes.ts';
 import { assert } from '../../../engine/core/errors.ts';
 import type { CauseId, Micros } from '../../../engine/core/units.ts';
 import type { WriteKind } from '../../model/scenario.ts';
-import type { Call, CallRequest, CallResult } from './call.ts';
+import { type Call, type CallRequest, type CallResult, SHOWN_MAX, formatToken } from './call.ts';
 import { ClientRecord } from './clientRecord.ts';
+import { bytesText } from '../../base/text/bytesText.ts';
 
 export type OperationOutcome = 'pending' | 'ok' | 'failed' | 'unknown';
 
@@ -65,14 +66,8 @@ export type CallListener = (call: Call) => void;
 export const isWaited = ({ waitReplicas, acknowledgedBy }: Operation): boolean =>
   waitReplicas > 0 && acknowledgedBy !== null && acknowledgedBy >= waitReplicas;
 
-/** The number of characters displayed of a written value, which is enough for any value without its padding. */
-const TOKEN_SHOWN_MAX = 80;
-
-/** Formats a token (a uniquely identifying written value) for display, without its padding. */
-export const formatToken = (token: Bytes): string => token.slice(0, TOKEN_SHOWN_MAX).replace(/\.+$/, '');
-
 export const describeOperation = ({ kind, key, token }: Operation): string =>
-  kind === 'command' ? formatToken(token) : `${kind} ${key} ${formatToken(token)}`;
+  kind === 'command' ? bytesText(token, SHOWN_MAX) : `${kind} ${bytesText(key)} ${formatToken(token)}`;
 
 /** A batch of commands that a client of the `commands` workload has sent together, such as one transaction. */
 export interface OpenCommands {
@@ -90,7 +85,7 @@ export interface AppRequestIndex {
    * Looks up a request that a node has executed. `port` is the application's end of the connection, and `request` is
    * the request's number on that connection. Returns `null` if the request is not tracked.
    */
-  executed(port: number, request: number, argv: readonly Bytes[], cause: CauseId): Operation | null;
+  executed(port: number, request: number, argv: readonly Bytes[], database: number, cause: CauseId): Operation | null;
   /** Called when a proxy relays the connection from `port` to a data node. `server` is null if the node is unknown. */
   relayed?(port: number, proxy: string, server: string | null): void;
 }

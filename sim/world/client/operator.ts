@@ -6,6 +6,7 @@ import { type Bytes, ErrorReply, type Host, type Reply, Status } from '../../../
 import { type Wording, phrase } from '../../base/text/phrase.ts';
 import { authGreetings } from './greetings.ts';
 import { RedisClient } from './redisClient.ts';
+import { bytesText } from '../../base/text/bytesText.ts';
 
 const TIMEOUT_MS = 5000;
 /** Matches commands that terminate the server on success, so that the connection closes without a reply. */
@@ -16,8 +17,8 @@ const SILENT = /^(?:client reply (?:off|skip)$|replconf (?:ack|getack) )/i;
 /** Formats a reply as one line, joining array elements with spaces. Unexpected reply types become `done`. */
 export const describeReply = (reply: Reply): string => {
   if (reply === null) return 'nil';
-  if (reply instanceof ErrorReply || reply instanceof Status) return reply.text;
-  if (typeof reply === 'string') return reply;
+  if (reply instanceof ErrorReply || reply instanceof Status) return bytesText(reply.text);
+  if (typeof reply === 'string') return reply.replaceAll(/[^\r\n]+/g, (line) => bytesText(line));
   if (typeof reply === 'number' || typeof reply === 'bigint') return String(reply);
   if (isList(reply)) return reply.map(describeReply).join(' ');
   return 'done';

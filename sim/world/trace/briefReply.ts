@@ -10,7 +10,8 @@ import {
   Status,
   VerbatimReply,
 } from '../../../engine/index.ts';
-import { decodeUtf8Lossy } from '../../base/text/decodeUtf8Lossy.ts';
+import { bytesText } from '../../base/text/bytesText.ts';
+import { quotedText } from './commandText.ts';
 
 const TEXT_LENGTH_MAX = 40;
 const ERROR_LENGTH_MAX = 100;
@@ -20,16 +21,12 @@ const DEPTH_MAX = 4;
 /** Once a list's text is this long, its further items are left out. */
 const LIST_LENGTH_MAX = 60;
 
-/** Decodes the first bytes of a text. An ellipsis stands for the rest. */
-export const briefText = (text: string, lengthMax: number = TEXT_LENGTH_MAX): string =>
-  decodeUtf8Lossy(text.slice(0, lengthMax)) + (text.length > lengthMax ? '…' : '');
-
 export const briefReply = (reply: Reply, depth: number = 0): string => {
   if (typeof reply === 'number' || typeof reply === 'bigint') return depth > 0 ? `${reply}` : `(integer) ${reply}`;
-  if (typeof reply === 'string') return JSON.stringify(briefText(reply));
-  if (reply instanceof VerbatimReply) return JSON.stringify(briefText(reply.text));
+  if (typeof reply === 'string') return quotedText(reply, TEXT_LENGTH_MAX);
+  if (reply instanceof VerbatimReply) return quotedText(reply.text, TEXT_LENGTH_MAX);
   if (reply instanceof Status || reply instanceof ErrorReply) {
-    const text = briefText(reply.text, ERROR_LENGTH_MAX).replace(/\p{Cc}/gu, '.');
+    const text = bytesText(reply.text, ERROR_LENGTH_MAX);
     return reply instanceof Status ? text : `(error) ${text}`;
   }
   if (reply instanceof DoubleReply || reply instanceof BooleanReply) return String(reply.value);

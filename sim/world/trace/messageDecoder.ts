@@ -12,7 +12,7 @@ import { beginsOpaque, labelsIn } from '../net/opaqueData.ts';
 import { mapCommand } from '../../model/secrets/mapPasswords.ts';
 import { isPasswordParameter } from '../../model/secrets/passwordArguments.ts';
 import { Redactor } from '../../model/secrets/redactor.ts';
-import { decodeUtf8Lossy } from '../../base/text/decodeUtf8Lossy.ts';
+import { bytesText } from '../../base/text/bytesText.ts';
 import { commandText } from './commandText.ts';
 import { type Frame, FrameReader, NIL } from './frameReader.ts';
 import type { TraceDetail } from '../../base/time/traceEvent.ts';
@@ -46,9 +46,6 @@ interface Connection {
 }
 
 const newDirection = (): Direction => ({ frames: new FrameReader(), bus: '' });
-
-const shortened = (text: string, lengthMax: number): string =>
-  text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text;
 
 export class MessageDecoder {
   private readonly connections: Map<unknown, Connection> = new Map();
@@ -103,8 +100,8 @@ export class MessageDecoder {
     if (type === 'snapshot') return SNAPSHOT_TEXT;
     if (type === ':') return `(integer) ${first}`;
     if (type === '+' || type === '-')
-      return (type === '-' ? '-' : '') + decodeUtf8Lossy(shortened(this.redacted(first), LINE_LENGTH_MAX));
-    if (second === HELLO_CHANNEL && third.includes(',')) return helloText(third);
+      return (type === '-' ? '-' : '') + bytesText(this.redacted(first), LINE_LENGTH_MAX);
+    if (second === HELLO_CHANNEL && third.includes(',')) return bytesText(helloText(third));
     if (isRequest) return this.requestText(words, connection);
     const fields = /^(?:txt:)?(?:# |cluster_state:)/.test(first) ? first.match(INFO_FIELDS) : null;
     if (fields !== null) return `${fields.join(' ')} …`;
@@ -129,9 +126,9 @@ export class MessageDecoder {
       .map((word, index) => {
         if (word !== '' && isPasswordParameter(words[index - 1] ?? '')) return 'redacted';
         const size = word.length === 1 ? ballastBytes(word as Bytes) : 0;
-        return size > 0 ? `<${size}B>` : shortened(this.redacted(word), WORD_LENGTH_MAX);
+        return size > 0 ? `<${size}B>` : this.redacted(word);
       });
-    return commandText(words.length > WORDS_MAX ? [...shown, '…'] : shown);
+    return commandText(words.length > WORDS_MAX ? [...shown, '…'] : shown, WORD_LENGTH_MAX);
   }
 
   private learn(password: string): string {

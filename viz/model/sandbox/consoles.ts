@@ -14,6 +14,7 @@ import {
 import type { InteractiveRun } from '../../../sim/run/live/interactiveRun.ts';
 import { replyText } from '../replyText.ts';
 import type { ConsoleCommand } from './script.ts';
+import { startOf } from '../../../sim/base/text/bytesText.ts';
 
 /** A console command and its result. Times are in simulated microseconds. */
 export interface Exchange extends ConsoleCommand {
@@ -125,7 +126,7 @@ export class Consoles {
       return this.send(exchange, owner.name);
     }
     const all = exchange.state === 'waiting' ? replyText(reply) : `${exchange.reply}\n${replyText(reply)}`;
-    exchange.reply = all.length > REPLY_LENGTH_MAX ? `${all.slice(0, REPLY_LENGTH_MAX)}…` : all;
+    exchange.reply = all.length > REPLY_LENGTH_MAX ? `${startOf(all, REPLY_LENGTH_MAX)}…` : all;
     exchange.state = reply instanceof ErrorReply ? 'error' : 'ok';
     exchange.endedAt ??= this.run.nowMicros;
   }

@@ -3,6 +3,7 @@ import { maskCommand } from '../../../sim/model/secrets/passwordArguments.ts';
 import { BUS_TEXTS, busType } from '../../../engine/cluster/busText.ts';
 import { commandText } from '../../../sim/world/trace/commandText.ts';
 import { FrameReader } from '../../../sim/world/trace/frameReader.ts';
+import { bytesText } from '../../../sim/base/text/bytesText.ts';
 
 const ELECTION_MESSAGES: readonly string[] = Object.values(BUS_TEXTS);
 
@@ -34,5 +35,5 @@ export const replyLine = (payload: string): string => {
   const [first = '', second = ''] = payload.split('\r\n', 2);
   if (first === '$-1' || first === '*-1' || first === '_') return '(nil)';
   if (first.startsWith('$')) return commandText([second]);
-  return /^[-+:]/.test(first) ? first.slice(1) : '';
+  return /^[-+:]/.test(first) ? bytesText(first.slice(1)) : '';
 };

@@ -9,6 +9,7 @@ import {
 } from '../../../../engine/index.ts';
 import type { ConnectionObserver } from '../kernel/kernelObserver.ts';
 import type { ReplicationPosition } from './history.ts';
+import { ReplyMode } from '../../../../sim/world/client/commands/replyMode.ts';
 
 /**
  * Commands after whose first reply a connection streams other data, so requests and replies can no longer be paired.
@@ -38,6 +39,7 @@ export class Requests implements ConnectionObserver {
   private readonly requests = new RequestDecoder();
   private readonly replies = new ReplyDecoder();
   private readonly unanswered: Request[] = [];
+  private readonly replyMode = new ReplyMode();
   private isPaired = true;
 
   constructor(listener: RequestListener) {
@@ -56,7 +58,7 @@ export class Requests implements ConnectionObserver {
       requests.push(chunk);
       for (let argv = requests.next(); argv !== null; argv = requests.next()) {
         const request = { name: (argv[0] ?? '').toLowerCase(), argv, number: requests.returned, place: null };
-        this.unanswered.push(request);
+        if (!this.replyMode.silences(request.name, argv, false)) this.unanswered.push(request);
         this.listener.received(request);
       }
     });

@@ -163,8 +163,9 @@ export class Writes {
       if (refusal !== undefined) mark(this.host, refusal);
       if (WRITES.has(name) && (isDone || isRefusedAsFull)) this.noteMemory(isRefusedAsFull);
       if (name === 'exec' && isDone) for (const one of queued ?? []) report(request, one);
-      if (name === 'multi' || name === 'exec' || name === 'discard') queued = name === 'multi' ? [] : null;
-      if (name === 'select' && isDone) database = Number(argv[1]);
+      if (name === 'exec' || name === 'discard' || name === 'reset') queued = null;
+      if (name === 'multi') queued ??= [];
+      if ((name === 'select' || name === 'reset') && isDone) database = Number(argv[1] ?? 0);
       if (!isDone || !WRITES.has(name) || this.proven.has(request)) return;
       if (queued === null) report(request);
       else queued.push(request);

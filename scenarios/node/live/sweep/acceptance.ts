@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { inspect } from 'node:util';
 import type { Bytes } from '../../../../engine/index.ts';
 import { type Subject, patternFor } from '../../../../sim/analysis/app/traps/passage.ts';
-import { decodeUtf8Lossy } from '../../../../sim/base/text/decodeUtf8Lossy.ts';
+import { bytesText } from '../../../../sim/base/text/bytesText.ts';
 import { matchedKey, patternOf } from '../../../../sim/world/client/commands/commandPattern.ts';
 import { isOutage } from './round.ts';
 import type { AcceptedFailure, PlannedFault, SweptCommand, Trial } from './sweepPlan.ts';
@@ -51,7 +51,7 @@ export const narrowestAt = (faults: readonly PlannedFault[], all: readonly Plann
   const [subject, ...others] = faults.map(({ command }) => subjectsOf(command)[0] as Subject) as [Subject];
   const [pattern, [key = '' as Bytes]] = [patternFor(subject), subject.keys];
   const hasOtherKey = (one: Subject): boolean => matches(pattern, one) && !one.keys.includes(key);
-  const text = decodeUtf8Lossy(key);
+  const text = bytesText(key);
   const isFixed = LITERAL_KEY.test(text) && !text.split(WORDS).some(isGenerated) && !others.some(hasOtherKey);
   return isFixed && all.some(({ command }) => subjectsOf(command).some(hasOtherKey))
     ? `${subject.name.toUpperCase()} ${text}`

@@ -9,6 +9,7 @@ import { isDetour } from './errorReplies.ts';
 import type { PlannedOutage } from './outages.ts';
 import { type Round, countedFor, isOutage } from './round.ts';
 import type { PlannedFault, SweepFault, SweepPlan, Trial } from './sweepPlan.ts';
+import { bytesText } from '../../../../sim/base/text/bytesText.ts';
 
 const PATTERNS_SHOWN = 3;
 
@@ -75,8 +76,8 @@ export const outageSentence = ({ fault, primary, isBefore }: PlannedOutage): str
 
 const replyText = (reply: Reply | undefined): string | null => {
   if (reply === null || reply === NULL_ARRAY) return 'nil';
-  if (reply instanceof Status) return reply.text;
-  if (reply instanceof ErrorReply) return reply.code;
+  if (reply instanceof Status) return bytesText(reply.text);
+  if (reply instanceof ErrorReply) return bytesText(reply.code);
   return typeof reply === 'number' || typeof reply === 'bigint' ? String(reply) : null;
 };
 

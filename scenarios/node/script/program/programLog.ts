@@ -8,6 +8,7 @@ import { withoutAnsi } from '../../../../sim/base/text/withoutAnsi.ts';
 import type { LoggedLine } from '../../../../sim/model/results/testActions.ts';
 import { escapeControls } from '../../io/language.ts';
 import type { TestSteps } from '../testSteps.ts';
+import { startOf } from '../../../../sim/base/text/bytesText.ts';
 
 /** The lines that are kept of each program: its last ones, its last on standard error, and its first refusals. */
 const KEPT = { last: 100, stderr: 5, refusal: 3 } as const;
@@ -28,7 +29,7 @@ interface Line {
   repeats?: LoggedLine['repeats'];
 }
 
-const cut = (text: string): string => (text.length > STORED_LENGTH_MAX ? `${text.slice(0, STORED_LENGTH_MAX)}…` : text);
+const cut = (text: string): string => (text.length > STORED_LENGTH_MAX ? `${startOf(text, STORED_LENGTH_MAX)}…` : text);
 
 const shapeOf = ({ source, text }: Line): string => `${source} ${text.replace(TIMESTAMP, '')}\n`;
 

@@ -4,7 +4,7 @@
  */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import type { Passage } from '../../../../sim/analysis/app/traps/passage.ts';
-import { decodeUtf8Lossy } from '../../../../sim/base/text/decodeUtf8Lossy.ts';
+import { bytesText } from '../../../../sim/base/text/bytesText.ts';
 import { expiringKeys } from '../../live/sweep/expiries.ts';
 import type { OutageSteps } from '../../live/sweep/outageSteps.ts';
 import {
@@ -178,7 +178,7 @@ export class RecoveryCheck {
     if (call.served.size === 0 || wireProblem(usual, call, () => false) !== null) return undefined;
     const expiring = await expiringKeys(this.steps);
     const key = [...call.keys].find((one) => expiring.has(one)) ?? usual.expiring;
-    return key && decodeUtf8Lossy(key);
+    return key && bytesText(key);
   }
 
   private async call({ caller, work }: RepeatedFunction, limitMs: number): Promise<LaterCall> {

@@ -12,7 +12,8 @@ import { briefReply } from '../../../world/trace/briefReply.ts';
 import type { AppConnectionTraffic } from '../appConnection.ts';
 import type { SentCommand } from '../appTraffic.ts';
 import type { Subscription } from '../uses/messages.ts';
-import { NeededWrites, type TrackedWrite } from './neededWrites.ts';
+import { NeededWrites, PUB_SUB, type TrackedWrite } from './neededWrites.ts';
+import { WrittenKeys, replacedDatabases } from '../../../world/client/commands/writtenKeys.ts';
 
 /** How the wait for a reply ended: with one, by a fault, by the client's own closing, or with the client's process. */
 export type Ending = 'answered' | 'broken' | 'closed' | 'exited';
@@ -26,7 +27,7 @@ interface Entry {
 
 export interface CommandEntry extends Entry, TrackedWrite {
   /** The number of the database that its connection had selected. */
-  readonly database: string;
+  database: string;
   /** The latest acknowledged write to one of its keys, if the server lacked it both before and after this command. */
   lacked: CommandEntry | null;
 }
@@ -42,6 +43,22 @@ export interface RequestEntry extends Entry {
 
 export type LogEntry = CommandEntry | RequestEntry;
 
+/** A command that awaits its reply. */
+interface OpenCommand {
+  readonly entry: CommandEntry;
+  readonly written: Bytes[];
+  /** The commands that its server has replicated for it, each with its database. */
+  readonly effects: (readonly [argv: readonly Bytes[], database: number])[];
+  /** The database before the command. */
+  readonly before: string;
+}
+
+/** The latest acknowledged write to a key. `mayBeGone` is set if it may have deleted the key. */
+interface LastWrite {
+  readonly entry: CommandEntry;
+  readonly mayBeGone: boolean;
+}
+
 /** What the log asks of its run. */
 export interface LoggedRun {
   now(): number;
@@ -52,8 +69,6 @@ export interface LoggedRun {
 
 /** The commands that look like a library's own, but that only a test would send. */
 const ORDER = /^(?:client (?:kill|(?:un)?pause)|(?:cluster|sentinel) (?:failover|reset|set|setslot|forget|meet))$/;
-/** The replicated commands in which every key is written. In others, such as SUNIONSTORE, only the first may be. */
-const WRITES_ALL_KEYS = /^(?:mset(?:nx)?|del|unlink|rename(?:nx)?|[ls]move|rpoplpush)$/i;
 
 /** The error replies that depend on the data, unlike those of a server that cannot serve the command. */
 const DATA_ERROR = /^(?:\(error\) )?(?:ERR|WRONGTYPE|(?:NO|BUSY)GROUP|BUSYKEY)\b/;
@@ -62,19 +77,22 @@ const DATA_ERROR = /^(?:\(error\) )?(?:ERR|WRONGTYPE|(?:NO|BUSY)GROUP|BUSYKEY)\b
 export const isListed = (name: string, subcommand: string | undefined, isData: boolean = true): boolean =>
   (isData && !isHandshake(name)) || ORDER.test(`${name} ${subcommand?.toLowerCase()}`);
 
-const isAction = ({ name, argv, connection, transaction }: SentCommand): boolean =>
-  transaction !== 'queued' && isListed(name, argv[1], connection.isData);
+/** Whether the list cannot know a command's reply, or the server sends none. */
+export const hasNoReply = (entry: LogEntry): boolean =>
+  'command' in entry && entry.end?.how !== 'answered' && (entry.command.isSilent || entry.command.connection.isOpaque);
 
 export class ActionLog {
   readonly entries: LogEntry[] = [];
   /** The periods in which each subscription had lost its connection. */
   readonly gaps: Map<Subscription, { readonly from: number; to: number | null }[]> = new Map();
   private readonly run: LoggedRun;
-  private readonly open: Map<SentCommand, { readonly entry: CommandEntry; readonly written: Bytes[] }> = new Map();
+  private readonly open: Map<SentCommand, OpenCommand> = new Map();
   /** For each connection between machines, its address and the requests that await a response. */
   private readonly peers: Map<string, { readonly address: string; readonly waiting: RequestEntry[] }> = new Map();
   private readonly databases: WeakMap<AppConnectionTraffic, string> = new WeakMap();
-  private readonly lastWrites: Map<string, CommandEntry> = new Map();
+  /** By server group, database and key. */
+  private readonly lastWrites: Map<string, Map<number, Map<Bytes, LastWrite>>> = new Map();
+  private readonly writtenKeys = new WrittenKeys();
   private readonly keys = new KeyFinder();
   private readonly needed = new NeededWrites({
     now: () => this.run.now(),
@@ -91,38 +109,49 @@ export class ActionLog {
   }
 
   sent(command: SentCommand): void {
-    const { name, argv, connection, transaction } = command;
+    const { name, connection, transaction } = command;
+    if (transaction === 'queued') return;
     const before = this.databases.get(connection) ?? '0';
-    const database = name === 'select' ? (argv[1] ?? '0') : before;
-    if (database !== before) this.databases.set(connection, database);
-    else if (!isAction(command)) return;
-    const lacked = [command, ...(transaction === 'queued' ? [] : transaction)]
-      .flatMap((one) => this.keys.keysOf(one.argv))
-      .map((key) => this.lastWrites.get(this.placeOf(connection, key)))
-      .find((write) => this.lacks(command, write ?? null));
+    let after = before;
+    let lacked: CommandEntry | null = null;
+    for (const part of [command, ...transaction]) {
+      if (part.name === 'select' || part.name === 'reset') after = part.argv[1] ?? '0';
+      for (const key of PUB_SUB.test(part.name) ? [] : this.keys.keysOf(part.argv)) {
+        const { entry = null } = this.lastWritesIn(connection, Number(after)).get(key) ?? {};
+        if (lacked === null && this.lacks(command, entry)) lacked = entry;
+      }
+    }
+    if (after !== before) this.databases.set(connection, after);
+    else if (!isListed(name, command.argv[1], connection.isData)) return;
     const written: Bytes[] = [];
-    const entry = { ...this.begin(command.by), command, database, lacked: lacked ?? null, written, neededAt: Infinity };
+    const database = name === 'exec' ? before : after;
+    const entry = { ...this.begin(command.by), command, database, lacked, written, neededAt: Infinity };
     this.entries.push(entry);
-    this.open.set(command, { entry, written });
+    this.open.set(command, { entry, written, effects: [], before });
     this.needed.sent(command);
   }
 
-  /** Notes the keys that a command has written. `effect` is what the server replicated. */
-  executed(command: SentCommand, effect: readonly Bytes[]): void {
-    const keys = this.keys.keysOf(effect);
-    for (const key of WRITES_ALL_KEYS.test(effect[0] ?? '') ? keys : keys.slice(0, 1))
-      this.open.get(command)?.written.push(key);
+  /** Notes what a command has written. `effect` is what the server replicated. */
+  executed(command: SentCommand, effect: readonly Bytes[], database: number): void {
+    this.open.get(command)?.effects.push([effect, database]);
+  }
+
+  /** Ends a command that gets no reply. */
+  passed(command: SentCommand): void {
+    this.open.delete(command);
   }
 
   ended(command: SentCommand, how: Ending, reply?: Reply): void {
-    const { entry, written = [] } = this.open.get(command) ?? {};
-    if (entry === undefined) return;
+    const open = this.open.get(command);
+    if (open === undefined) return;
+    const { entry } = open;
     this.open.delete(command);
     const isError = reply instanceof ErrorReply;
     entry.end = { at: this.run.now(), how, reply: reply === undefined ? '' : briefReply(reply), isError };
     const isServed = how === 'answered' && !isError;
     if (!isServed || command.operation !== null || !this.lacks(command, entry.lacked)) entry.lacked = null;
-    if (isServed) for (const key of written) this.lastWrites.set(this.placeOf(command.connection, key), entry);
+    if (isServed) for (const [effect, database] of open.effects) this.acknowledged(open, effect, database);
+    if (isError && command.name === 'select') this.unselect(open);
     this.needed.ended(entry, isServed || DATA_ERROR.test(entry.end.reply));
   }
 
@@ -169,6 +198,53 @@ export class ActionLog {
     for (const entry of this.peers.get(`${machine} ${connection}`)?.waiting ?? [])
       entry.end = { at: this.run.now(), how, reply: '', isError: false };
     this.peers.delete(`${machine} ${connection}`);
+  }
+
+  private acknowledged({ entry, written }: OpenCommand, effect: readonly Bytes[], selected: number): void {
+    const { connection } = entry.command;
+    for (const { database, key, how, isCandidate } of this.writtenKeys.of(effect, selected)) {
+      if (how === 'touches') continue;
+      written.push(key);
+      const writes = this.lastWritesIn(connection, database);
+      if (!isCandidate || (how === 'deletes' && writes.get(key)?.mayBeGone === false))
+        writes.set(key, { entry, mayBeGone: how === 'deletes' || how === 'shrinks' });
+    }
+    const replaced = replacedDatabases(effect, selected) ?? [];
+    const numbers = replaced === 'all' ? [...this.databasesOf(connection).keys()] : replaced;
+    const databases = numbers.map((number) => this.lastWritesIn(connection, number));
+    const present = databases.map((writes) => [...writes].filter(([, { mayBeGone }]) => !mayBeGone));
+    for (const [index, writes] of databases.entries()) {
+      for (const [key] of present[index] ?? []) writes.set(key, { entry, mayBeGone: true });
+      // SWAPDB also brings the keys of the other database.
+      for (const [key] of (replaced !== 'all' && present[1 - index]) || [])
+        writes.set(key, { entry, mayBeGone: false });
+    }
+  }
+
+  /** Corrects the database of the commands after a SELECT that has failed, up to the next SELECT. */
+  private unselect({ entry: failed, before }: OpenCommand): void {
+    const { connection } = failed.command;
+    for (const [command, open] of this.open) {
+      if (command.connection !== connection) continue;
+      if (command.name === 'select' || command.name === 'reset')
+        return void this.open.set(command, { ...open, before });
+      open.entry.database = before;
+    }
+    this.databases.set(connection, before);
+  }
+
+  private databasesOf({ server }: AppConnectionTraffic): Map<number, Map<Bytes, LastWrite>> {
+    const group = this.run.groupOf(server);
+    const databases = this.lastWrites.get(group) ?? new Map<number, Map<Bytes, LastWrite>>();
+    this.lastWrites.set(group, databases);
+    return databases;
+  }
+
+  private lastWritesIn(connection: AppConnectionTraffic, database: number): Map<Bytes, LastWrite> {
+    const databases = this.databasesOf(connection);
+    const writes = databases.get(database) ?? new Map<Bytes, LastWrite>();
+    databases.set(database, writes);
+    return writes;
   }
 
   private begin(machine: string): Entry {

@@ -11,7 +11,7 @@ const REPLACES = /^(?:p?setex|mset)$/;
 /** The options with which SET depends on the previous value. */
 const CONDITION = /^(?:[nx]x|get|keepttl|if\w+)$/i;
 /** The commands whose arguments are channels. */
-const PUB_SUB = /(?:publish|subscribe)$/;
+export const PUB_SUB: RegExp = /(?:publish|subscribe)$/;
 /** The commands that read keys without naming them. So may a script that names none. */
 const READS_ANY_KEY = /^(?:keys|scan|dbsize|randomkey|ft\.\w+|eval\w*|fcall\w*)$/;
 

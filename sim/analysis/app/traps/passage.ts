@@ -1,6 +1,6 @@
 /** A command, a reply or a Pub/Sub message at the moment when it passes the sender's end of a connection. */
 import type { Bytes, Reply } from '../../../../engine/index.ts';
-import { decodeUtf8Lossy } from '../../../base/text/decodeUtf8Lossy.ts';
+import { bytesText } from '../../../base/text/bytesText.ts';
 import {
   type CommandPattern,
   matchedKey,
@@ -42,10 +42,7 @@ export const patternFor = ({ name, keys }: Subject): string => {
   return matchedKey(patternOf(pattern), name, keys) === undefined ? name.toUpperCase() : pattern;
 };
 
-const keyText = (key: Bytes): string => {
-  const text = decodeUtf8Lossy(key.slice(0, 4 * KEY_LENGTH_MAX + 1));
-  return text.slice(0, KEY_LENGTH_MAX).replace(/\p{Cc}/gu, '.') + (text.length > KEY_LENGTH_MAX ? '…' : '');
-};
+const keyText = (key: Bytes): string => bytesText(key, KEY_LENGTH_MAX);
 
 const subjectText = ({ name, keys: [key] }: Subject): string =>
   key === undefined ? name.toUpperCase() : `${name.toUpperCase()} ${keyText(key)}`;

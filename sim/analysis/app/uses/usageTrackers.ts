@@ -9,6 +9,7 @@ import { Messages, type Subscription } from './messages.ts';
 import { BullQueues } from './queues/bull.ts';
 import { ListQueues } from './queues/lists.ts';
 import { StreamTracker } from './streamTracker.ts';
+import { bytesText } from '../../../base/text/bytesText.ts';
 
 export class UsageTrackers implements UsageTracker {
   readonly messages: Messages = new Messages();
@@ -55,7 +56,7 @@ export class UsageTrackers implements UsageTracker {
     return {
       ...ofQueues,
       ...(jobs === null ? {} : { jobs }),
-      ...(unmeasuredQueues.length === 0 ? {} : { unmeasuredQueues }),
+      ...(unmeasuredQueues.length === 0 ? {} : { unmeasuredQueues: unmeasuredQueues.map((key) => bytesText(key)) }),
       ...(streams === null ? {} : { streams }),
       ...(messages === null ? {} : { messages }),
       ...(locks === null ? {} : { locks }),

@@ -1,7 +1,7 @@
 /** Patterns such as `SET order:*`: a command, and a glob for one of its keys or its channel. */
 import { type Bytes, type KeySpec, factOf, globMatch, placesOf, utf8 } from '../../../../engine/index.ts';
 import { type Said, said } from '../../../../engine/core/said.ts';
-import { decodeUtf8Lossy } from '../../../base/text/decodeUtf8Lossy.ts';
+import { bytesText } from '../../../base/text/bytesText.ts';
 import { unifiedName } from './appCommands.ts';
 
 export const PATTERN_LENGTH_MAX = 200;
@@ -70,6 +70,7 @@ const SHAPE_LENGTH_MAX = 60;
 /** Generalises a command to a pattern: `SET order:17` becomes `SET order:*`. `key` is a byte string, and the pattern is text. */
 export const patternLike = (name: string, key: string | undefined): string => {
   if (key === undefined) return name.toUpperCase();
-  const shape = decodeUtf8Lossy(key.length > SHAPE_LENGTH_MAX ? `${key.slice(0, SHAPE_LENGTH_MAX)}*` : key);
+  const start = key.length > SHAPE_LENGTH_MAX ? `${key.slice(0, SHAPE_LENGTH_MAX)}*` : key;
+  const shape = bytesText(start, Infinity, () => '*');
   return `${name.toUpperCase()} ${shape.replaceAll(VARYING, '*')}`.trim();
 };

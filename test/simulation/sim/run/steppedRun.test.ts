@@ -48,6 +48,11 @@ describe('inspecting a run at a chosen time with Visit', () => {
     expect(sentinel.replies[0]).not.toEqual(['10.0.0.1', '6379']);
   });
 
+  test("queryServer sends its words as bytes, as the web UI's prompt gives them", () => {
+    const word = Buffer.from('주문').toString('latin1');
+    expect(queryServer(worldAt(15_000_000), 'redis-main', [['ECHO', word]]).replies).toEqual([word]);
+  });
+
   test('queryServer reports a failure for a dead node, and throws for an unknown node', () => {
     const dead = queryServer(worldAt(25_000_000), 'redis-main', [['PING']]);
     expect(dead).toMatchObject({ replies: [], failure: expect.any(String) });

@@ -23,6 +23,7 @@ const traffic = () => {
     gaps: null,
     progress: [],
     isPrimary: () => true,
+    isWritableReplica: () => false,
     now: () => now,
     cause: () => NO_CAUSE,
   });

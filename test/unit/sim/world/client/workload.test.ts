@@ -1,18 +1,13 @@
 /** Tests workload clients against a fake server: WAIT after each write, padded values, and readers. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes, error } from '../../../../../engine/index.ts';
-import {
-  History,
-  type Operation,
-  describeOperation,
-  formatToken,
-  isWaited,
-} from '../../../../../sim/world/client/history.ts';
+import { History, type Operation, describeOperation, isWaited } from '../../../../../sim/world/client/history.ts';
 import { readerClient, readerLocators } from '../../../../../sim/world/client/reader.ts';
 import { type Recorder, isWriter, workloadClient, workloadKeys } from '../../../../../sim/world/client/workload.ts';
 import type { ClientSpec, ClientWork } from '../../../../../sim/model/scenario.ts';
 import { PORT, SECOND, makeWorld } from '../../../../support/sim/echo.ts';
 import { type Respond, SERVICE, fakeDataNode, fakeSentinel, serve } from '../../../../support/sim/fakeServers.ts';
+import { formatToken } from '../../../../../sim/world/client/call.ts';
 
 const spec = (fields: Partial<ClientWork>): ClientSpec => ({
   name: 'C1',
