@@ -47,6 +47,8 @@ export {
 } from './versions.ts';
 export { createLuaEngine } from './scripting/luaEngine.ts';
 export type { CreateScriptEngine } from './scripting/scriptEngine.ts';
+export type { KeyExpiry } from './keyspace/keyExpiry.ts';
+export { sortKeys } from './commands/keys/sort.ts';
 export { type KeySpec, factOf, placesOf } from './server/catalogue/commandMetadataReader.ts';
 export { globMatch } from './commands/glob.ts';
 export { encodeCommand, encodeReply } from './protocol/encode.ts';

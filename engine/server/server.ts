@@ -58,7 +58,7 @@ import { TurnEnd } from './turnEnd.ts';
 import type { ServerOptions } from './serverOptions.ts';
 import { Watches } from './clients/transactions.ts';
 import { type ServerStatus, statusOf } from './observe/status.ts';
-import type { Entry } from '../keyspace/entry.ts';
+import { type KeyExpiry, keyExpiryOf } from '../keyspace/keyExpiry.ts';
 
 const RUN_ID_LENGTH = 40;
 const ENTROPY_BYTES = 12;
@@ -446,8 +446,8 @@ class Server implements DataServerHandle {
     return this.state.loading ? { count: 0, keys: [] } : previewOf(this.keyspace, onlyExpiring);
   }
 
-  peek(database: number, key: Bytes): Readonly<Entry> | undefined {
-    return this.keyspace.databases[database]?.peek(key);
+  expiryOf(database: number, key: Bytes): KeyExpiry | undefined {
+    return keyExpiryOf(this.keyspace, database, key);
   }
 
   isWritableReplica(): boolean {

@@ -3,7 +3,7 @@ import type { DataPreview } from '../keyspace/preview.ts';
 import type { ServerStatus } from './observe/status.ts';
 import type { LogLevel } from '../host.ts';
 import type { Bytes } from '../core/bytes.ts';
-import type { Entry } from '../keyspace/entry.ts';
+import type { KeyExpiry } from '../keyspace/keyExpiry.ts';
 
 /** A running server or sentinel. */
 export interface ServerHandle {
@@ -36,8 +36,8 @@ export interface DataServerHandle extends ServerHandle {
   dataDigest?(): number;
   /** Returns a sample of keys and values, without any effect on the server. The sample is empty during loading. */
   preview?(onlyExpiring: boolean): DataPreview;
-  /** Returns a key's entry without any effect on the server, even if it has expired. */
-  peek?(database: number, key: Bytes): Readonly<Entry> | undefined;
+  /** Returns when a key expires, or undefined if it does not exist, without any effect on the server. */
+  expiryOf?(database: number, key: Bytes): KeyExpiry | undefined;
   /** Returns whether the server is a replica with `replica-read-only no`. */
   isWritableReplica?(): boolean;
   /** Returns the server's replication and cluster state, without any effect on the server. */

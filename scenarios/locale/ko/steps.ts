@@ -374,6 +374,9 @@ export const stepsKorean: Readonly<Record<keyof typeof STEPS, string>> = {
   'story.discarded.emptied.why': '로드에 실패한 복제본은 빈 채로 남습니다.',
   'story.destroyed': 'OK로 응답한 쓰기 {writes,}건이 {node:와} 함께 사라집니다.',
   'story.destroyed.why': '{rule}.',
+  'story.destroyed.stored':
+    '{node:이} OK로 응답한 쓰기 {writes,}건을 잃지만, 일부는 다운된 서버의 디스크에 아직 남아 있습니다.',
+  'story.destroyed.stored.why': '{rule}.',
   'story.stranded': 'OK로 응답한 쓰기 {writes,}건이 {node}에 고립되어 있습니다.',
   'story.stranded.why': '데이터는 남아 있지만 쓸 수 없습니다. {rule}.',
   'story.removed': '{node:이} OK로 응답한 쓰기 {writes,}건을 잃었습니다.',

@@ -36,6 +36,22 @@ export class Copies {
       !this.has(after?.toId ?? null, after?.toOffset ?? 0, write);
   }
 
+  /** Returns a predicate that is true for the writes that a node other than `node`, down at `atMs`, has on its disk. */
+  storedElsewhere(node: string, atMs: number): (write: LostWrite) => boolean {
+    const down = this.views.flatMap((view) => {
+      const changes = this.positions.changes(view);
+      const index = changes.findLastIndex(({ at }) => at / MICROS_PER_MS <= atMs);
+      const isDown = view.name !== node && changes[index]?.what.kind === 'ended';
+      return isDown ? [{ name: view.name, start: changes[index + 1] }] : [];
+    });
+    return (write) =>
+      down.some(({ name, start }) =>
+        start === undefined
+          ? write.chain.some((step) => step.node === name && step.ruleId === 'rule.notStarted')
+          : this.has(start.toId, start.toOffset, write),
+      );
+  }
+
   /** Returns a predicate that is true for the writes that `node` still has at the end of the run. */
   keptBy(node: string): (write: LostWrite) => boolean {
     const view = this.views.find(({ name }) => name === node);

@@ -94,17 +94,18 @@ export const addLossSteps = (runHistory: RunHistory): readonly DraftStep[] => {
     .map((same) => {
       const last = same.reduce((latest, one) => (one.copy.atMs > latest.copy.atMs ? one : latest));
       const kinds = groupBy(same, ({ write }) => write.chain.map(({ node, ruleId }) => `${node} ${ruleId}`).join());
-      return { ...last, oldest: kinds.map(([{ write }]) => write), writes: countAt(runHistory, last.copy) };
+      return { ...last, oldest: kinds.map(([{ write }]) => write), writes: lostAt(runHistory, last.copy).length };
     })
     .sort((left, right) => right.writes - left.writes || left.copy.atMs - right.copy.atMs);
   let unaccounted = lostWrites.length;
   return losses.flatMap(({ copy, write, oldest, writes }, rank) => {
     // Once all lost writes are accounted for, the remaining losses are copies of the same writes on other nodes.
     if (unaccounted <= 0) return [];
-    unaccounted -= writes;
+    const stored = storedCount(runHistory, copy);
+    unaccounted -= writes - stored;
     const causes = oldest.flatMap((one) => causesOfLoss(runHistory, one)).filter((cause) => cause !== undefined);
     return runHistory.add({
-      ...loss(runHistory, copy, write, writes, rank === 0 ? WEIGHT.largest : WEIGHT.further),
+      ...loss(runHistory, copy, write, { writes, stored }, rank === 0 ? WEIGHT.largest : WEIGHT.further),
       causes,
     });
   });
@@ -132,10 +133,10 @@ const doomedStep = (write: LostWrite, lost: number): DraftStep => {
 };
 
 /**
- * Counts the lost writes that `copy.node` lost in the event that `copy` describes. This includes writes that another
+ * Returns the lost writes that `copy.node` lost in the event that `copy` describes. This includes writes that another
  * node kept for longer.
  */
-const countAt = ({ report, copies }: RunHistory, copy: CauseStep): number => {
+const lostAt = ({ report, copies }: RunHistory, copy: CauseStep): readonly LostWrite[] => {
   const [key, fate] = [keyOf(copy), lossKindOf(copy)];
   const had = fate === 'stranded' ? copies?.keptBy(copy.node) : copies?.droppedAt(copy.node, copy.atMs);
   // A replication position does not show that a key was deleted or migrated.
@@ -145,7 +146,13 @@ const countAt = ({ report, copies }: RunHistory, copy: CauseStep): number => {
     (write) =>
       (fate !== 'removed' && had?.(write) === true && isInPlace(write)) ||
       write.chain.some((step) => !isPromotion(step) && keyOf(step) === key),
-  ).length;
+  );
+};
+
+/** Counts the writes that a node lost when it went down, but that another node that was down still had on its disk. */
+const storedCount = (runHistory: RunHistory, copy: CauseStep): number => {
+  const isStored = copy.fate === 'died' ? runHistory.copies?.storedElsewhere(copy.node, copy.atMs) : undefined;
+  return isStored === undefined ? 0 : lostAt(runHistory, copy).filter(isStored).length;
 };
 
 /**
@@ -171,10 +178,16 @@ const discardedByAuthor = (
       copy.node !== last.node &&
       copy.fate === 'discarded' &&
       last.atMs - copy.atMs < LATE_MS &&
-      countAt(runHistory, copy) === writes,
+      lostAt(runHistory, copy).length === writes,
   );
 
-const loss = (runHistory: RunHistory, copy: CauseStep, write: LostWrite, writes: number, weight: number): DraftStep => {
+const loss = (
+  runHistory: RunHistory,
+  copy: CauseStep,
+  write: LostWrite,
+  { writes, stored }: { readonly writes: number; readonly stored: number },
+  weight: number,
+): DraftStep => {
   const node = actorOf(copy);
   const isLater = isAfterRun(runHistory, write);
   const fate = isLater ? 'stranded' : lossKindOf(copy);
@@ -205,7 +218,9 @@ const loss = (runHistory: RunHistory, copy: CauseStep, write: LostWrite, writes:
       : fate === 'discarded' && isMinimum
         ? 'discarded.some'
         : own === undefined
-          ? fate
+          ? stored > 0
+            ? 'destroyed.stored'
+            : fate
           : 'discarded.both';
   // Once a replica is promoted without the write, a copy on the dead primary's disk would not have saved it.
   const decisive = fate === 'destroyed' && write.permitted ? decisiveStep(write) : undefined;

@@ -388,6 +388,9 @@ export const STEPS = {
   'story.discarded.emptied.why': 'A replica whose load fails is left empty.',
   'story.destroyed': '{writes,} acknowledged {writes|write goes|writes go} down with {node}.',
   'story.destroyed.why': 'That is because {rule}.',
+  'story.destroyed.stored':
+    '{node} loses {writes,} acknowledged {writes|write|writes}, but a server that is down still has some on its disk.',
+  'story.destroyed.stored.why': 'That is because {rule}.',
   'story.stranded': '{writes,} acknowledged {writes|write is|writes are} stranded on {node}.',
   'story.stranded.why': 'It still has the data, but {rule}.',
   'story.removed': '{node} has lost {writes,} acknowledged {writes|write|writes}.',

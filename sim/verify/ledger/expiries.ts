@@ -5,10 +5,8 @@
  * Invariant: if those do not show whether a key still has its TTL, it is assumed to have none.
  * Source: Redis, "EXPIRE": a command that changes a value keeps the timeout, and one that replaces it does not.
  */
-import type { Bytes, WriteNote } from '../../../engine/index.ts';
+import type { Bytes, KeyExpiry, WriteNote } from '../../../engine/index.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import { type Entry, NO_EXPIRY, Packed } from '../../../engine/keyspace/entry.ts';
-import { HashValue } from '../../../engine/keyspace/hashValue.ts';
 import { type WrittenKey, WrittenKeys, replacedDatabases } from '../../world/client/commands/writtenKeys.ts';
 import type { Operation } from '../../world/client/history.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
@@ -61,7 +59,7 @@ const simulatedTime = ({ process: { machine } }: NodeView, now: number, wallMicr
   now + machine.clock.virtualDelay(wallMicros - machine.clock.wallMicros(now));
 
 const storedTime = ({ view, now }: Execution, atMs: number | null): number =>
-  atMs === null || atMs === NO_EXPIRY ? Infinity : simulatedTime(view, now, atMs * MICROS_PER_MS);
+  atMs === null ? Infinity : simulatedTime(view, now, atMs * MICROS_PER_MS);
 
 /** Returns the expiry time of a value that the command has changed, and that had the time `old`. */
 const timeAfter = ({ name, options, expiresAt }: Execution, old: number): number => {
@@ -162,33 +160,33 @@ export class Expiries {
     const { view, note, now, name, options, fields } = execution;
     const { server } = view.process;
     // The note comes after the whole transaction or script, whose later commands may have removed the key.
-    const entry = server?.peek?.(database, key);
+    const stored = server?.expiryOf?.(database, key);
     const last = this.find(database, key, note);
     const isLive = last !== undefined && last.state !== 'gone' && isAlive(last, now);
     const replaces = how === 'replaces' && !options.includes('keepttl');
     // A real server also reports an EXPIRE of a key that does not exist.
-    const creates = how === 'replaces' || (how === 'changes' && (entry !== undefined || !ONLY_TIMING.test(name)));
+    const creates = how === 'replaces' || (how === 'changes' && (stored !== undefined || !ONLY_TIMING.test(name)));
     const isNew = last === undefined || replaces || (!isLive && creates);
     if (isLive && STORING.test(name) && note.argv.indexOf(key) < note.argv.lastIndexOf(key)) last.expiresAt = Infinity;
-    const life = isNew ? this.begin(target, last, entry, execution) : last;
+    const life = isNew ? this.begin(target, last, stored, execution) : last;
     Object.assign(life, { id: note.id, offset: note.offset });
     if (how === 'deletes') life.state = 'gone';
     if (how === 'deletes' || (!isNew && !isLive)) return [[life]];
-    if (entry !== undefined) life.expiresAt = storedTime(execution, entry.expireAtMs);
+    if (stored !== undefined) life.expiresAt = storedTime(execution, stored.atMs);
     else {
       if (creates && life.state === 'perhapsGone') life.expiresAt = Infinity;
       if (fields.length === 0) life.expiresAt = timeAfter(execution, life.expiresAt);
     }
-    if (entry !== undefined || creates) life.state = 'present';
-    else if (how === 'shrinks' || isNew) life.state = server?.peek === undefined ? 'perhapsGone' : 'gone';
-    return fields.length === 0 ? [[life]] : this.writeFields(life, how === 'shrinks', entry, execution);
+    if (stored !== undefined || creates) life.state = 'present';
+    else if (how === 'shrinks' || isNew) life.state = server?.expiryOf === undefined ? 'perhapsGone' : 'gone';
+    return fields.length === 0 ? [[life]] : this.writeFields(life, how === 'shrinks', stored, execution);
   }
 
   /** Starts a lifetime of a key, which replaces `last`. */
   private begin(
     { database, key, how }: WrittenKey,
     last: KeyLifetime | undefined,
-    entry: Readonly<Entry> | undefined,
+    stored: KeyExpiry | undefined,
     execution: Execution,
   ): KeyLifetime {
     const { name, note } = execution;
@@ -201,8 +199,8 @@ export class Expiries {
       life.fields = name === 'copy' && source.fields ? copyOf(source.fields) : source.fields;
       if (name !== 'copy') Object.assign(source, { expiresAt: Infinity, fields: undefined, heir: life });
     }
-    const hash = entry?.stored instanceof Packed ? entry.stored.open() : entry?.stored;
-    if (life.fields === undefined && hash instanceof HashValue && how !== 'deletes') {
+    const hash = stored?.hash ?? null;
+    if (life.fields === undefined && hash !== null && how !== 'deletes') {
       const lifeOf = (field: Bytes): Lifetime => ({
         expiresAt: storedTime(execution, hash.expiryOf(field)),
         heir: null,
@@ -218,23 +216,23 @@ export class Expiries {
   private writeFields(
     life: KeyLifetime,
     deletes: boolean,
-    entry: Readonly<Entry> | undefined,
+    stored: KeyExpiry | undefined,
     execution: Execution,
   ): readonly Written[] {
     const { name, options, fields: names, now } = execution;
     const fields = (life.fields ??= new Map<Bytes, Lifetime>());
-    const hash = entry?.stored;
+    const hash = stored?.hash ?? null;
     const replaces = REPLACING_FIELDS.test(name) && !options.includes('keepttl');
     const written = names.flatMap((field): Written[] => {
       const last = fields.get(field);
       // A real server also reports the fields that did not exist.
-      if (last === undefined && ONLY_TIMING.test(name) && hash === undefined) return [];
+      if (last === undefined && ONLY_TIMING.test(name) && hash === null) return [];
       const continues = last !== undefined && !replaces && (deletes || now < last.expiresAt);
       const own = continues ? last : { expiresAt: replaces ? execution.expiresAt : Infinity, heir: null };
       if (last !== undefined && !continues) last.heir = own;
       if (deletes) fields.delete(field);
       else {
-        const isStored = hash instanceof HashValue && hash.has(field);
+        const isStored = hash !== null && hash.has(field);
         own.expiresAt = isStored ? storedTime(execution, hash.expiryOf(field)) : timeAfter(execution, own.expiresAt);
         fields.set(field, own);
       }

@@ -3,8 +3,7 @@
  *
  * Source: the flags of Redis's key specifications, which COMMAND DOCS and COMMAND GETKEYSANDFLAGS report.
  */
-import { type Bytes, type KeySpec, factOf, lower, placesOf } from '../../../../engine/index.ts';
-import { sortKeys } from '../../../../engine/commands/keys/sort.ts';
+import { type Bytes, type KeySpec, factOf, lower, placesOf, sortKeys } from '../../../../engine/index.ts';
 
 export interface WrittenKey {
   readonly database: number;

@@ -16,7 +16,7 @@ const PIECE = fc.oneof(
   fc.constantFrom('\xed\xa0\x80', '\xc0\x80', '\xe0\x80\x80', '\xf4\x90\x80\x80', '\xf0\x80\x80\x80'),
 );
 const BYTES = fc.array(PIECE).map((pieces) => pieces.join(''));
-const holds = <Values extends [unknown, ...unknown[]]>(property: fc.IProperty<Values>) =>
+const holds = <Values extends [unknown, ...unknown[]]>(property: fc.Property<Values>) =>
   fc.assert(property, { seed: SEED, numRuns: 500 });
 
 test('text is shown as typed, and is shortened between characters', () =>
