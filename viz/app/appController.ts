@@ -17,7 +17,7 @@ import type { RunOrigin, RunView } from '../model/runStore.ts';
 import type { Session } from './session.ts';
 import { type Stage, messageOf } from './stage.ts';
 import { storyWords } from '../ui/storyWords.ts';
-import { LANGUAGES, language, setLanguage, text } from '../texts/text.ts';
+import { LANGUAGES, language, messageText, setLanguage, text } from '../texts/text.ts';
 import type { ClaimsLoader } from '../claims/claimsLoader.ts';
 import { StoppedError, type RunStoreClient } from '../worker/runStoreClient.ts';
 import { isOneFile } from '../ui/pages.ts';
@@ -36,6 +36,7 @@ import { type TimelineScene, xOf } from '../timeline/scene.ts';
 import { clearAlert, showAlert } from '../ui/alert.ts';
 import { openSheet } from '../ui/sheet.ts';
 import type { Timeline } from '../timeline/timeline.ts';
+import { phrase } from '../../sim/base/text/phrase.ts';
 
 /** A view that accepts dropped files. */
 interface DropTarget {
@@ -324,8 +325,11 @@ export class AppController {
   }
 
   private jumpToLoss(): void {
-    if (this.stage.current()?.operations.losses.length === 0) this.stage.say(text('key.noLoss'));
-    else void this.stage.selection.openEvidence('loss-0');
+    const run = this.stage.current();
+    if (run?.operations.losses.length !== 0) return void this.stage.selection.openEvidence('loss-0');
+    const { data } = run.report.outcome ?? {};
+    const claim = data?.measured === false ? phrase('account.lossUnknown', { reason: data.reason.phrase }) : null;
+    this.stage.say(claim === null ? text('key.noLoss') : messageText(phrase('account.sentence', { claim })));
   }
 
   /** Fills a panel when it becomes visible. */
