@@ -58,6 +58,7 @@ import { TurnEnd } from './turnEnd.ts';
 import type { ServerOptions } from './serverOptions.ts';
 import { Watches } from './clients/transactions.ts';
 import { type ServerStatus, statusOf } from './observe/status.ts';
+import { type KeyExpiry, keyExpiryOf } from '../keyspace/keyExpiry.ts';
 
 const RUN_ID_LENGTH = 40;
 const ENTROPY_BYTES = 12;
@@ -443,6 +444,14 @@ class Server implements DataServerHandle {
 
   preview(onlyExpiring: boolean): DataPreview {
     return this.state.loading ? { count: 0, keys: [] } : previewOf(this.keyspace, onlyExpiring);
+  }
+
+  expiryOf(database: number, key: Bytes): KeyExpiry | undefined {
+    return keyExpiryOf(this.keyspace, database, key);
+  }
+
+  isWritableReplica(): boolean {
+    return this.replicaSide.primary !== null && !this.config.flag('replica-read-only');
   }
 
   status(): ServerStatus {
