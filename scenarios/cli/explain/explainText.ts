@@ -8,6 +8,7 @@ import { groupBy } from '../../../sim/base/groupBy.ts';
 import type { CitedStatement, LogIncident } from '../../../sim/inputs/logs/incidents/finding.ts';
 import {
   assumingPhrase,
+  briefOf,
   bySeverity,
   citationsText,
   commonFolder,
@@ -198,7 +199,10 @@ const textIn = (layout: Layout, report: LogReport, [gravest, ...others]: readonl
   const briefs = others
     .slice(0, size.rows)
     .sort((left, right) => left.fromMs - right.fromMs)
-    .map((incident) => [incident.fromMs, localize(incident.summary.phrase), incident.summary.lines] as const);
+    .map((incident) => {
+      const sentences = briefOf(incident).map(({ phrase }) => localize(phrase));
+      return [incident.fromMs, sentences.join(' '), incident.summary.lines] as const;
+    });
   const lines = unexplained.slice(0, size.rows).map((one): Row => ['', localize(unexplainedPhrase(one)), [one]]);
   return [
     isFirst ? messages : '',

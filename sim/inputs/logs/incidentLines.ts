@@ -1,7 +1,7 @@
 /** Formats a log analysis report as lines for the terminal and the web UI. */
 import type { Phrase } from '../../../engine/core/message.ts';
 import { allOf, said } from '../../../engine/core/said.ts';
-import { MS_PER_MINUTE } from '../../../engine/core/units.ts';
+import { MS_PER_MINUTE, MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { groupBy } from '../../base/groupBy.ts';
 import { statement } from '../../model/results/outcome.ts';
 import { duration } from '../../base/text/formatValues.ts';
@@ -38,6 +38,7 @@ const TURNING_POINTS: readonly LogStatement['kind'][] = [
   'truncated',
 ];
 const EVENTS_MIN = 5;
+const TEARDOWN_MS = 5 * MS_PER_SECOND;
 const FLAPPING_MIN = 3;
 const FLAPPING_GAP_MS_MAX = 15 * MS_PER_MINUTE;
 /**
@@ -110,21 +111,36 @@ export const assumingPhrase = ({ phrase, assumes = [] }: LogStatement, isShort: 
   return own.length === 0 ? phrase : said`${phrase} This assumes that ${assumptionPhrase(own)}.`;
 };
 
-/** Sorts incidents by severity, worst first: by data loss, then by the length of the outage. */
+/** Returns whether an incident has an outage whose end the logs do not show. */
+export const hasOpenOutage = ({ outage }: LogIncident): boolean => outage?.ended === null;
+
+/**
+ * Returns whether an open outage was detected or has lasted. Otherwise it may be only the moment at which the deployment
+ * was stopped, and its logs collected.
+ */
+const isConfirmed = ({ statements, fromMs, toMs }: LogIncident): boolean =>
+  toMs - fromMs > TEARDOWN_MS || statements.some(({ kind }) => ['suspected', 'agreed', 'failed'].includes(kind));
+
+/**
+ * Sorts incidents by severity, worst first: open outages, then by data loss, then by the length of the outage. A loss of
+ * all data precedes an open outage that is not confirmed.
+ */
 export const bySeverity = (incidents: readonly LogIncident[]): readonly LogIncident[] => {
   const ranksOf = ({ loss, outage, kind, statements, fromMs }: LogIncident): readonly number[] => [
     Number(loss?.extent === 'everything'),
+    Number(outage?.ended === null),
     Number(LOSSES.includes(loss?.extent)),
-    outage === undefined
-      ? -1
-      : outage.ended === null
-        ? Number.MAX_SAFE_INTEGER
-        : durationRange(outage.began, outage.ended)[0],
+    outage === undefined ? -1 : durationRange(outage.began, outage.ended)[0],
     Number(loss !== undefined) + Number(kind === 'primary'),
     Number(statements.some(({ topic }) => topic === 'cause')),
     fromMs,
   ];
-  const ranks = new Map(incidents.map((incident) => [incident, ranksOf(incident)]));
+  const ranks = new Map(
+    incidents.map((incident) => [
+      incident,
+      [Number(hasOpenOutage(incident) && isConfirmed(incident)), ...ranksOf(incident)],
+    ]),
+  );
   return incidents.toSorted(
     (a, b) =>
       ranks
@@ -152,6 +168,12 @@ const provenLoss = ({ loss, statements }: LogIncident, isAlone: boolean): readon
         : loss?.extent === 'none' && isAlone && none;
   return sentence && proof ? [{ ...statement(sentence), lines: proof.lines }] : [];
 };
+
+/** Returns the summary and the proven data loss of an incident that the headline does not cover. */
+export const briefOf = (incident: LogIncident): readonly CitedStatement[] => [
+  incident.summary,
+  ...provenLoss(incident, false),
+];
 
 /** Returns a sentence for the headline if `incident` is one of many failovers of its shard in a short time. */
 const flapping = (incidents: readonly LogIncident[], incident: LogIncident): readonly CitedStatement[] => {

@@ -19,7 +19,8 @@ const PATTERNS = {
   event: '([-+][a-z][-a-z]+) (.*)',
   sentinelId: 'Sentinel (?:ID|runid) is (\\w+)',
   failoverRequested: "Executing user requested FAILOVER of '(.*)'",
-  voteSeen: '(\\w{40}) voted for (\\w{40}) (\\d+)',
+  // Older sentinels name the voter by its address.
+  voteSeen: '(\\w{40}|\\S+:\\d+) voted for (\\w{40}) (\\d+)',
   failoverDelayed: 'Next failover delay: I will not start a failover before \\w+ \\w+ +\\d+ ([\\d:]+)',
   unresolved: "Failed to resolve hostname '(.*)'",
   fileUnsaved: 'WARNING: Sentinel was not able to save the new configuration',

@@ -4,7 +4,7 @@
  */
 import type { Assumption, InferredKind, UnknownKind } from '../../../sim/inputs/logs/incidents/finding.ts';
 import { type Check, SHOWN, happened } from './shownChecks.ts';
-import { type Claim, NETWORK, TOLERANCE_MS } from './truth.ts';
+import { type Claim, NETWORK, TOLERANCE_MS, type TrueLine } from './truth.ts';
 
 /** Matches the faults that make clients wait but leave nothing in the server's log. */
 const UNLOGGED = /^(?:pause|stuckDisk|slowDisk)$|"PAUSE"/;
@@ -171,6 +171,25 @@ const everything: Check = (claim) => {
   return unknown > 0 || (count > 0 && lost.length >= count / 2);
 };
 
+/**
+ * Checks that the stated wait fits between lost elections and the next ones, and within the retry delay that the
+ * sentinel really had. No sentinel may have won in that time, and the primary may have served no write.
+ */
+const electionWait: Check = ({ truth, text, primary, lines }) => {
+  const [{ server, atMs: fromMs }] = lines as [TrueLine];
+  const [, timeoutMs = 180_000] =
+    /failover-timeout","[^"]+","(\d+)/.exec(JSON.stringify(truth.run.scenario.topology)) ?? [];
+  const toMs = truth.events(['elected'], null, fromMs, Infinity)[0]?.atMs ?? truth.run.endMs;
+  const waits = truth.events(['notElected'], [server], fromMs - TOLERANCE_MS, toMs).map(({ atMs }) => {
+    const triedMs = truth.events(['candidate', 'voted'], [server], 0, atMs).at(-1)?.atMs ?? 0;
+    const retryMs = truth.events(['candidate'], null, atMs, toMs)[0]?.atMs ?? atMs;
+    // A sentinel adds up to a second to its delay at random.
+    const isDelayed = retryMs <= triedMs + 2 * Number(timeoutMs) + 1000 + TOLERANCE_MS;
+    return isDelayed && truth.served(primary, atMs, retryMs).length === 0 ? retryMs - atMs + TOLERANCE_MS : 0;
+  });
+  return 1000 * Number(/spent ([\d.]+) s/.exec(text)?.[1]) <= waits.reduce((sum, ms) => sum + ms, 0);
+};
+
 /** For each kind of inference, a check of the part that must be true even if its assumptions fail. */
 export const CERTAIN: Partial<Record<InferredKind, Check>> = {
   outage: hasTrueLimits,
@@ -191,6 +210,7 @@ export const INFERRED: Record<InferredKind, Check> = {
   }),
   announced: SHOWN.announced,
   outage,
+  electionWait,
   paused: (claim) => {
     const [fromMs = 0, toMs = 0] = timesIn(claim);
     return claim.truth.served(claim.primary, claim.latest(fromMs), claim.earliest(toMs)).length === 0;

@@ -180,6 +180,7 @@ export class Judge {
         isTold(/unreachable/, 'suspected', 'failed', 'unlinked', 'agreed', 'attempted') &&
         isTold(/save its data/, 'diskError') &&
         isTold(/made a replica/, 'demoted', 'ownReplica') &&
+        isTold(/lost election/, 'electionWait') &&
         isTold(/Writes/, 'outage');
       return isTrue ? [] : `summary: ${text}`;
     });

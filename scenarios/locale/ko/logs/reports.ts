@@ -148,6 +148,10 @@ export const logsKorean: Readonly<Record<string, string>> = {
     '쿼럼에 필요한 만큼의 센티널이 서로 다른 서버에서 연결돼 있게 하세요.',
   '{0} would not try before {1} on its clock: a sentinel waits twice failover-timeout after an attempt or a vote.':
     '{0:은} 자기 시계로 {1} 전에는 시도하지 않습니다. 센티널은 시도하거나 투표한 뒤 failover-timeout의 두 배를 기다립니다.',
+  'The sentinels spent {0} of the outage waiting after a lost election: they retry only after twice failover-timeout.':
+    '중단 시간 중 {0} 동안 센티널은 선거에 실패한 뒤 대기했습니다. 센티널은 failover-timeout의 두 배가 지나야 다시 시도합니다.',
+  'Lower failover-timeout to shorten that wait, but keep it above the time of a full sync.':
+    '이 대기를 줄이려면 failover-timeout을 낮추되, 전체 동기화에 걸리는 시간보다는 길게 두세요.',
   'cluster-replica-no-failover is on in {0}.': '{0}에 cluster-replica-no-failover가 켜져 있습니다.',
   'Detection waited for {0}, which is about {1}.': '감지는 {0:을} 기다렸고, 그 값은 약 {1}입니다.',
   'Lower {0} for a faster failover, at the risk of needless ones.':

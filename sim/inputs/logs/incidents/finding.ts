@@ -44,7 +44,7 @@ export type ShownKind =
 
 /** The kinds of statement that are inferred from log lines. */
 export type InferredKind =
-  | ('started' | 'announced' | 'outage' | 'paused' | 'phases' | 'transfer' | 'tooFewReplicas')
+  | ('started' | 'announced' | 'outage' | 'paused' | 'phases' | 'electionWait' | 'transfer' | 'tooFewReplicas')
   | ('killed' | 'lost' | 'ended' | 'network' | 'notRestarted' | 'slowDisk' | 'wrongRole' | 'writeRate' | 'minority')
   | ('notElected' | 'noQuorum' | 'noMajority' | 'forgotten' | 'promotionUndone' | 'slowDetection' | 'tooOld')
   | ('nothing' | 'saved' | 'inSync' | 'lagging' | 'diverged' | 'cutOff' | 'secondPrimary' | 'overwritten')

@@ -119,8 +119,10 @@ const withDowntime = (
 export const incidentSummary = (incident: IncidentFindings, fault?: FaultKind): CitedStatement => {
   const [what, ground] = describeIncident(incident, fault);
   const downtime = incident.statements.find(({ kind }) => kind === 'outage' || kind === 'disputed');
+  const wait = incident.statements.find(({ kind }) => kind === 'electionWait');
+  const sentence = downtime ? withDowntime(what, incident.outage, downtime) : what;
   return {
-    ...statement(downtime ? withDowntime(what, incident.outage, downtime) : what),
-    lines: [downtime, ground].flatMap((one) => one?.lines ?? []),
+    ...statement(wait ? said`${sentence} ${wait.phrase}` : sentence),
+    lines: [downtime, ground, wait].flatMap((one) => one?.lines ?? []),
   };
 };

@@ -6,11 +6,13 @@ import type { Phrase } from '../../../../engine/core/message.ts';
 import { said } from '../../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 import { groupBy } from '../../../base/groupBy.ts';
+import { duration } from '../../../base/text/formatValues.ts';
 import { type Episode, endOfTenure, promotionIn } from './episodes.ts';
-import { type LogStatement, namesPhrase, statementsAbout, withAdvice } from './finding.ts';
+import { type LogStatement, type LoggedOutage, namesPhrase, statementsAbout, withAdvice } from './finding.ts';
 import { type LogEvent, type Logged, UNSERVED, isKind, isMarkedDown } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import { explanationFor } from '../messages/loggedMessages.ts';
+import { durationRange } from './outageBounds.ts';
 import { downAfterOf, givenTimeout } from './timeouts.ts';
 import { lastUpTo } from '../within.ts';
 
@@ -26,6 +28,7 @@ interface PendingFailover {
   readonly episode: Episode;
   readonly signs: readonly LogEvent[];
   readonly toMs: number;
+  readonly outage: LoggedOutage | undefined;
 }
 
 /**
@@ -80,20 +83,82 @@ const notRediscovered = (
   );
 };
 
+const votesNeeded = ({ known, quorum }: Logged<'notElected'>): number => Math.max(quorum, Math.floor(known / 2) + 1);
+
+/** Returns whether a sentinel had marked so many of its peers down at `atMs` that it could not win an election. */
+const lacksVoters = (history: LogHistory, lost: Logged<'notElected'>, atMs: number): boolean => {
+  const missed = markedDownBy(history, { ...lost, atMs }, 'sentinel');
+  return missed.length > 0 && lost.known - missed.length < votesNeeded(lost);
+};
+
 const lostElections = ({ history, signs }: PendingFailover): readonly LogStatement[] => {
   const [best] = signs.filter(isKind('notElected')).toSorted((left, right) => right.votes - left.votes);
   if (best === undefined) return [];
   const { node, votes, known, quorum } = best;
-  const needed = Math.max(quorum, Math.floor(known / 2) + 1);
+  const needed = votesNeeded(best);
   const missed = markedDownBy(history, best, 'sentinel');
   const sentence = said`${node} got ${votes} of the ${needed} or more votes that it needed, since it knew at least ${known} sentinels.`;
   const cure = explanationFor(best)?.next;
   const found = inferred('notElected', sentence, ['complete'], best);
-  const [isMinority, isShort] = [quorum > 0 && votes >= quorum, missed.length > 0 && known - missed.length < needed];
+  const [isMinority, isShort] = [quorum > 0 && votes >= quorum, lacksVoters(history, best, best.atMs)];
   return [
     ...(votes > 0 && votes < needed ? withAdvice(found, isMinority && !isShort ? cure : undefined) : []),
     ...(isShort ? markedDown(missed, cure) : []),
   ];
+};
+
+/**
+ * Returns the events between which only its retry delay kept a sentinel from another election. The sentinel must have
+ * had a quorum throughout, and enough peers to win.
+ */
+const waitAfter = (
+  { history, toMs }: PendingFailover,
+  lost: Logged<'notElected'>,
+): readonly [LogEvent, LogEvent] | null => {
+  const { node, subject, atMs } = lost;
+  const [retry] = (['candidate', 'voted'] as const)
+    .flatMap((kind) => history.between(kind, atMs, toMs).find((event) => event.subject === subject) ?? [])
+    .toSorted((left, right) => left.atMs - right.atMs);
+  if (retry === undefined) return null;
+  const isUnbroken = history.absent(
+    ['agreementEnded', 'agreed', 'tilt', 'sentinelUp', 'reset'],
+    node,
+    atMs,
+    retry.atMs,
+  );
+  const from = [lost, ...history.between('cleared', atMs, retry.atMs, node)].find(
+    (event) => !lacksVoters(history, lost, event.atMs),
+  );
+  return isUnbroken && from ? [from, retry] : null;
+};
+
+/** Reports the sentinels' waits after lost elections, if they took at least half of the proven outage. */
+const electionWaits = (pending: PendingFailover): readonly LogStatement[] => {
+  const { history, episode, signs, toMs, outage } = pending;
+  const losses = signs.filter(isKind('notElected'));
+  const hasOtherObstacle = signs.some(isKind('noGoodReplica', 'timedOut', 'requested'));
+  if (!outage?.ended || episode.replaced === null || hasOtherObstacle) return [];
+  const [fromMs, provenMs] = [outage.began.latestMs ?? Infinity, (outage.ended.earliestMs ?? 0) + MS_PER_SECOND];
+  const wonMs = history.between('elected', fromMs, toMs).find(({ subject }) => subject === episode.primary)?.atMs;
+  const waits = losses
+    .filter(({ node, atMs }) => node === losses[0]?.node && atMs >= fromMs)
+    .flatMap((lost) => {
+      const [from, retry] = waitAfter(pending, lost) ?? [];
+      const isProven = from && retry && retry.atMs <= Math.min(provenMs, wonMs ?? Infinity);
+      return isProven ? { forMs: retry.atMs - from.atMs, evidence: [lost, retry] } : [];
+    });
+  const totalMs = waits.reduce((sum, { forMs }) => sum + forMs, 0);
+  if (totalMs < Math.max(STAGE_MS, durationRange(outage.began, outage.ended)[0] / 2)) return [];
+  const sentence = said`The sentinels spent ${duration(totalMs)} of the outage waiting after a lost election: they retry only after twice failover-timeout.`;
+  return withAdvice(
+    statementsAbout('time').inferred(
+      'electionWait',
+      sentence,
+      ['complete'],
+      ...waits.flatMap(({ evidence }) => evidence),
+    ),
+    said`Lower failover-timeout to shorten that wait, but keep it above the time of a full sync.`,
+  );
 };
 
 const lostVotes = ({ history, signs, toMs }: PendingFailover): readonly LogStatement[] => {
@@ -241,13 +306,13 @@ export const obstaclesOf = (
   history: LogHistory,
   episode: Episode,
   events: readonly LogEvent[],
-  hasOutage: boolean,
+  outage: LoggedOutage | undefined,
 ): readonly LogStatement[] => {
   const toMs = Math.min(endOfTenure(episode), history.endMs);
-  const wait = { history, episode, signs: events.filter(({ atMs }) => atMs <= toMs), toMs };
+  const wait = { history, episode, signs: events.filter(({ atMs }) => atMs <= toMs), toMs, outage };
   const rules = history.isCluster
     ? [lostVotes, neverSynced]
-    : [lostElections, noReplica, revertedPromotion, noQuorum, earlierDelay];
+    : [lostElections, electionWaits, noReplica, revertedPromotion, noQuorum, earlierDelay];
   const found = [...rules, slowDetection].flatMap((rule) => rule(wait));
-  return found.length > 0 || episode.replaced !== null || !hasOutage ? found : noFailover(wait);
+  return found.length > 0 || episode.replaced !== null || outage === undefined ? found : noFailover(wait);
 };

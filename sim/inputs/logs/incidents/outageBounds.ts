@@ -247,6 +247,21 @@ const byOthers = (history: LogHistory, episode: Episode, primary: string, endMs:
   });
 };
 
+/**
+ * Returns the last time at which the logs show a primary as not yet replaced, or `endMs` if they show no such time. A
+ * sentinel votes before the leader of that election promotes a replica.
+ */
+const lastUnreplacedMs = (history: LogHistory, episode: Episode, endMs: number): number => {
+  const last = eventsBeforeReplacement(episode).findLast(
+    isKind('elected', 'agreed', 'suspected', 'failed', 'toldFailed'),
+  );
+  if (last === undefined) return endMs;
+  const vote = history
+    .between('voted', last.atMs, episode.replaced?.atMs ?? endMs, last.node)
+    .findLast(({ monitored, subject }) => monitored !== undefined && subject === episode.primary);
+  return Math.max(last.atMs, (vote?.atMs ?? 0) - SLACK_MS);
+};
+
 /** Returns every period during one failure in which the logs show that the primary was unavailable, sorted by time. */
 const allOutagePeriods = (history: LogHistory, episode: Episode): readonly OutagePeriod[] =>
   episode.tenures
@@ -265,10 +280,7 @@ const allOutagePeriods = (history: LogHistory, episode: Episode): readonly Outag
       // Other servers log a promotion only some time after it has happened, so their lines do not give its time.
       const news = episode.tenures[index + 1]?.since;
       const isIndirect = news !== undefined && !isRoleChange('promoted')(news);
-      const lastMs = isIndirect
-        ? (eventsBeforeReplacement(episode).findLast(isKind('elected', 'agreed', 'suspected', 'failed', 'toldFailed'))
-            ?.atMs ?? endMs)
-        : endMs;
+      const lastMs = isIndirect ? lastUnreplacedMs(history, episode, endMs) : endMs;
       const startMs = index === 0 ? (episode.previous?.served?.atMs ?? -Infinity) : since.atMs;
       return [
         ...own.map((blocker) => byBlocker(history, blocker)),

@@ -144,7 +144,7 @@ export const primaryIncident = (
       ...causes,
       ...(isUnjudged ? minority(history, down, 'noMajority') : []),
       ...writes,
-      ...obstaclesOf(history, episode, events, account !== null),
+      ...obstaclesOf(history, episode, events, account?.outage),
       ...(loss?.statements ?? []),
     ],
   };

@@ -1,6 +1,6 @@
 /** Selects the log messages whose explanations a report shows, in the terminal and in the web UI. */
 import { groupBy } from '../../../base/groupBy.ts';
-import { unknownLines } from '../incidentLines.ts';
+import { bySeverity, hasOpenOutage, unknownLines } from '../incidentLines.ts';
 import { type LoggedMessage, occurrencesOf } from './loggedMessages.ts';
 import type { LogReport } from '../logReport.ts';
 import type { LogLocation } from '../read/givenSettings.ts';
@@ -28,6 +28,14 @@ const isDistracting = (report: LogReport): ((message: LoggedMessage) => boolean)
   return (message) => hasUnknown && message.weight === 'notice' && !isCited(message);
 };
 
+/** Returns a test for a message whose problem has ended, and is neither the headline's nor that of an open outage. */
+const isPast = ({ incidents }: LogReport): ((message: LoggedMessage) => boolean) => {
+  const current = bySeverity(incidents).filter((incident, index) => index === 0 || hasOpenOutage(incident));
+  const isCited = isAmong(incidents.flatMap(({ statements }) => statements));
+  const isCurrent = isAmong(current.flatMap(({ statements }) => statements));
+  return (message) => !message.isOngoing && isCited(message) && !isCurrent(message);
+};
+
 /** Returns whether a report begins with the `shown` explanations, as it does for a short excerpt that shows a problem. */
 export const opensWithMessages = (report: LogReport, shown: readonly LoggedMessage[]): boolean =>
   isExcerpt(report) && report.incidents.length + report.unexplained.length > 0 && !shown.some(isDistracting(report));
@@ -35,7 +43,7 @@ export const opensWithMessages = (report: LogReport, shown: readonly LoggedMessa
 /**
  * Returns the messages to explain, each once, the most relevant first. For a short excerpt, or with `isVerbose`, these
  * are all known messages. Otherwise they are only the messages that no incident explains, and ongoing problems that are
- * not part of a primary's failure.
+ * not part of a primary's failure. Past problems follow the others, and during an open outage need `isVerbose`.
  */
 export const shownMessages = (report: LogReport, isVerbose: boolean): readonly LoggedMessage[] => {
   const { incidents, unexplained, messages = [] } = report;
@@ -48,9 +56,12 @@ export const shownMessages = (report: LogReport, isVerbose: boolean): readonly L
   const isAdvised = isAmong(statements.filter(({ basis }) => basis === 'advice'));
   const isOpen = (message: LoggedMessage): boolean =>
     isUntold(message) || (message.weight === 'problem' && message.isOngoing && !isOfPrimary(message));
+  const [isOver, isNoise, isUrgent] = [isPast(report), isDistracting(report), incidents.some(hasOpenOutage)];
   const rankOf = (message: LoggedMessage): number =>
-    RANKS[message.weight] + (isReason(message) || isUntold(message) ? 2 : 0) + Number(isAdvised(message));
-  const isLeftOut = isDistracting(report);
+    isOver(message)
+      ? RANKS[message.weight] / 2
+      : RANKS[message.weight] + (isReason(message) || isUntold(message) ? 2 : 0) + Number(isAdvised(message));
+  const isLeftOut = (message: LoggedMessage): boolean => isNoise(message) || (isUrgent && isOver(message));
   const wanted = messages.filter((one) => isVerbose || ((isExcerpt(report) || isOpen(one)) && !isLeftOut(one)));
   // Of the servers that logged a message, the latest speaks for all, with the highest rank that any of them has.
   return groupBy(wanted, ({ id, monitored }) => `${id} ${monitored}`)

@@ -57,6 +57,34 @@ test.each([[[]], [[`12 X -failover-abort-not-elected ${PRIMARY}`]]])(
   },
 );
 
+const PEER = `sentinel ${B} 10.0.0.3 26379 @ shop 10.0.0.1 6379`;
+
+/** Returns the report on a lost election and a successful one, with `before` and `between` around the lost one. */
+const retried = (before: readonly string[], between: readonly string[]): string =>
+  reportOf(
+    ...before,
+    `1 X ${ODOWN}`,
+    `1 X +try-failover ${PRIMARY}`,
+    `11 X -failover-abort-not-elected ${PRIMARY}`,
+    ...between,
+    `51 X +try-failover ${PRIMARY}`,
+    `51 X +elected-leader ${PRIMARY}`,
+    `52 X +promoted-slave ${replica(2)}`,
+  ).text;
+
+test('the wait after a lost election counts only from the return of a majority', () => {
+  expect(retried([], [])).toContain('spent 40.0 s of the outage waiting after a lost election');
+  expect(retried([`0 X +sdown ${PEER}`], [`21 X -sdown ${PEER}`])).toContain('spent 30.0 s of the outage');
+});
+
+test.each([
+  ['the quorum was lost', [`12 X -odown ${PRIMARY}`, `51 X ${ODOWN}`]],
+  ['the sentinel was in TILT mode', ['20 X +tilt #tilt mode entered']],
+  ['a client requested the next attempt', ["51 X Executing user requested FAILOVER of 'shop'"]],
+])('a lost election is not blamed for the length of an outage if %s', (_, between) => {
+  expect(retried([], between)).not.toContain('waiting after');
+});
+
 test('the report explains that an election was late because the replica had been disconnected too long', () => {
   const { text } = reportOf(
     '1 S Connecting to MASTER 10.0.0.1:6379',

@@ -29,6 +29,13 @@ test.each<[string, RegExp, RegExp]>([
   ['healthy-valkey', /^No incident found.*This is not an error/, /ruled out/],
   ['harmless-line-withdraws', /The log of 10\.7\.0\.11:6379 would narrow.*logs of the replicas/, /not explained/i],
   ['subscriber-dropped', /dropped the subscriber .* 105 MB.*client-output-buffer-limit pubsub/, /not know|incident/],
+  ['old-blip-first', /^sentinel\.log:5 \+sdown master shop .*Other incidents 11:10:05\.2/, /SENTINEL RESET/],
+  ['vote-by-address', /192\.0\.2\.21:26379 and sentinel voted for sentinel/, /not know|not understood/],
+  [
+    'lost-election',
+    /at least 4 minutes\. The sentinels spent 229\.9 s .* lost election.* twice failover-timeout/,
+    /Writes failed from/,
+  ],
 ])(
   'the report on the pasted log %s states the correct diagnosis, and not a known wrong diagnosis',
   (name, right, wrong) => {
@@ -122,5 +129,20 @@ describe.each(Object.entries(MESSAGE_SECTIONS))('single log lines in the section
         );
       }
     },
+  );
+});
+
+test('an open outage comes before an earlier loss of all data, which the report still names', () => {
+  const own = [
+    '7:M 12 Mar 2026 09:00:00.000 * DB saved on disk',
+    '8:C 12 Mar 2026 09:10:00.000 * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo',
+    '8:M 12 Mar 2026 09:10:00.001 * Running mode=standalone, port=6379.',
+    '8:M 12 Mar 2026 09:10:00.002 * Server initialized',
+    '8:M 12 Mar 2026 09:10:00.003 * Ready to accept connections',
+    '8:M 12 Mar 2026 10:00:00.000 * User requested shutdown...',
+    '8:M 12 Mar 2026 10:00:09.000 # Redis is now ready to exit, bye bye...',
+  ].join('\n');
+  expect(textOf({ 'cache.log': own })).toMatch(
+    /began to shut down at 10:00:00\. Writes stopped.*Other incidents.*All its data was likely lost/,
   );
 });
