@@ -38,6 +38,8 @@ const HEALTHY: readonly string[] = [
   ...START_MESSAGES,
   ...['routine', 'ready', 'sentinelId', 'ownAddress', 'addressUpdated', 'slotAssigned', 'backlogFreed'],
   ...['replicaAsks', 'backlogCreated', 'snapshotStarted', 'channelOffered', 'channelStreamed', 'replicaOnline'],
+  // One node's suspicion has no effect until a majority marks the peer as failed.
+  'possiblyFailing',
 ];
 const REASSURING: readonly LogStatement['kind'][] = ['nothing', 'saved', 'inSync'];
 

@@ -105,6 +105,7 @@ const PATTERNS = {
   clusterId: "(Node configuration loaded|No cluster configuration found), I'm (\\w{40})",
   ownAddress: 'IP address for this node updated to (\\S+)',
   addressUpdated: 'Address updated for node <node>, now (\\S+)',
+  possiblyFailing: 'NODE <node> possibly failing',
   failed: 'Marking node <node> as failing',
   toldFailed: 'FAIL message received from <node> about <node>',
   failCleared: 'Clear FAIL state for node <node>: ?(.*)',

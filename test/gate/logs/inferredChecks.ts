@@ -92,7 +92,11 @@ const outage: Check = (claim) => {
   const sinceMs = earliest(began?.earliestMs ?? 0);
   const wasPaused = truth
     .steps(/^pause$/, primary, sinceMs, sinceMs)
-    .some(({ endedMs }) => (endedMs ?? Infinity) >= fromMs);
+    .filter(({ endedMs }) => (endedMs ?? Infinity) >= fromMs)
+    // A pause holds only the process that it hit. A server that logged since then has restarted, and was running.
+    .some(({ atMs }) =>
+      primary.some((node) => !truth.run.logs[node]?.some((line) => line.atMs > (atMs ?? 0) && line.atMs <= sinceMs)),
+    );
   return (
     served.length === 0 && !wasPaused && (truth.run.scenario.topology.cluster === undefined || ASSUMED.slots(claim))
   );
@@ -209,6 +213,7 @@ export const INFERRED: Record<InferredKind, Check> = {
     );
   }),
   announced: SHOWN.announced,
+  crashed: happened(['ended', 'crashed'], undefined, 2000),
   outage,
   electionWait,
   paused: (claim) => {

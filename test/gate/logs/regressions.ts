@@ -81,4 +81,40 @@ export const REGRESSIONS: readonly Regression[] = [
     seed: 270104011,
   },
   { file: 'repointed-before-failover', name: 'claims/sentinel-duties', version: 'redis-6.2', seed: 1 },
+  {
+    file: 'fatal-line-missing',
+    name: 'replication/random on redis-7.4, seed 270105042',
+    version: 'redis-7.4',
+    seed: 270105042,
+  },
+  {
+    file: 'id-and-address',
+    name: 'cluster/random on redis-7.4, seed 270105077',
+    version: 'redis-7.4',
+    seed: 270105077,
+  },
+  {
+    file: 'repointed-before-sync',
+    name: 'replication/random on redis-6.2, seed 270105082',
+    version: 'redis-6.2',
+    seed: 270105082,
+  },
+  {
+    file: 'link-closed-late',
+    name: 'cluster/random on valkey-9, seed 270105165',
+    version: 'valkey-9',
+    seed: 270105165,
+  },
+  {
+    file: 'assumed-primary',
+    name: 'cluster/random on redis-6.2, seed 270105173',
+    version: 'redis-6.2',
+    seed: 270105173,
+  },
+  {
+    file: 'empty-primary-promoted',
+    name: 'replication/random on redis-7.4, seed 270105126',
+    version: 'redis-7.4',
+    seed: 270105126,
+  },
 ];

@@ -17,7 +17,7 @@ const DEFAULT_PORTS: readonly string[] = ['6379', '26379'];
 export const CLUSTER_MESSAGES: readonly string[] = [
   ...['clusterId', 'clusterState', 'failed', 'toldFailed', 'electionDelayed', 'electionStarted'],
   ...['electionWon', 'epochWon', 'voteGranted', 'voteDenied', 'failCleared', 'reconfigured'],
-  ...['manualRequested', 'manualTimedOut', 'cannotFailOver'],
+  ...['manualRequested', 'manualTimedOut', 'cannotFailOver', 'possiblyFailing'],
 ];
 const ADDRESS_MESSAGES: readonly string[] = ['event', 'connecting', 'replicaAsks'];
 const BROKEN_LINK_MESSAGES: readonly string[] = ['connectFailed', 'connectTimedOut', 'linkTimedOut'];
@@ -231,7 +231,7 @@ const equateInCluster = (aliases: Aliases, { name: node, entries }: LoggedNode):
   for (const { name, groups, ms, message } of entries) {
     const [first = '', second = ''] = groups;
     if (name === 'electionStarted') epoch = first;
-    if (name === 'electionWon') wonEpoch = epoch;
+    if (name === 'electionWon') [wonEpoch, next] = [epoch, ''];
     // Each epoch has one winner. If this node won the epoch of a logged failover, the new primary's ID in that line is
     // this node's ID.
     if (name === 'shardFailover' && message.endsWith(`config epoch of ${wonEpoch}`)) aliases.claim(second, node);
@@ -252,8 +252,11 @@ const equateInCluster = (aliases: Aliases, { name: node, entries }: LoggedNode):
       [primary, next] = [first, ''];
     } else if (name === 'electionDelayed') {
       // A replica schedules an election as soon as its primary fails, so the node that just failed is its primary.
+      // In an excerpt, only the next connection attempt may give that primary's address.
       const [only, ...others] = [...failed].filter(([, sinceMs]) => ms - sinceMs < EXCHANGE_MS);
-      if (only !== undefined && others.length === 0 && !isManual) aliases.equate(only[0], primary);
+      if (only === undefined || others.length > 0 || isManual) continue;
+      if (primary === '') next = only[0];
+      else aliases.equate(only[0], primary);
     }
   }
 };

@@ -92,11 +92,11 @@ const describeProcessEvent = (event: LogEvent, who: Wording): Sentence | null =>
  * role later.
  */
 const describeRoleChange = (
-  { change, primary, isPrimary, by }: Logged<'role'>,
+  { change, isPrimary, by }: Logged<'role'>,
   who: Wording,
+  next: Wording,
   isCluster: boolean,
 ): Sentence => {
-  const next = primary ?? said`another server`;
   if (change === 'promoted')
     return [
       'promoted',
@@ -246,11 +246,13 @@ export const sentenceOf = (
   event: LogEvent,
   who: Wording = event.node,
 ): Sentence | null => {
-  if (event.kind === 'role') return describeRoleChange(event, who, isCluster);
-  const other =
-    'other' in event && [aliases.likely, aliases.assumed].some((doubtful) => doubtful.has(event.address ?? ''))
-      ? said`${event.address ?? ''} (likely ${event.other ?? ''})`
-      : ('other' in event && event.other) || said`a replica`;
+  const nameOf = (name: string | null | undefined, address: string | null | undefined): Wording =>
+    [aliases.likely, aliases.assumed].some((doubtful) => doubtful.has(address ?? ''))
+      ? said`${address ?? ''} (likely ${name ?? ''})`
+      : (name ?? '');
+  if (event.kind === 'role')
+    return describeRoleChange(event, who, nameOf(event.primary, event.address) || said`another server`, isCluster);
+  const other = ('other' in event && nameOf(event.other, event.address)) || said`a replica`;
   return (
     describeProcessEvent(event, who) ??
     describeReplicationEvent(event, who, other) ??
@@ -291,7 +293,9 @@ const statementOf = (history: LogHistory, same: readonly [LogEvent, ...LogEvent[
     ? inferred('started', said`${first.node} was running again as a primary, likely without data.`, ['complete'], first)
     : isImplied(first)
       ? inferred('announced', sentence, [history.isCluster ? 'voteWon' : 'complete'], ...same)
-      : shown(kind, sentence, same);
+      : first.kind === 'crashed' && first.reason === ''
+        ? inferred('crashed', sentence, ['complete'], ...same)
+        : shown(kind, sentence, same);
   return withAdvice(
     { ...found, event },
     ADVISED.includes(kind) && !isTransientLinkError(first) ? explanationFor(first)?.next : undefined,

@@ -45,7 +45,18 @@ export type ShownKind =
 /** The kinds of statement that are inferred from log lines. */
 export type InferredKind =
   | ('started' | 'announced' | 'outage' | 'paused' | 'phases' | 'electionWait' | 'transfer' | 'tooFewReplicas')
-  | ('killed' | 'lost' | 'ended' | 'network' | 'notRestarted' | 'slowDisk' | 'wrongRole' | 'writeRate' | 'minority')
+  | (
+      | 'crashed'
+      | 'killed'
+      | 'lost'
+      | 'ended'
+      | 'network'
+      | 'notRestarted'
+      | 'slowDisk'
+      | 'wrongRole'
+      | 'writeRate'
+      | 'minority'
+    )
   | ('notElected' | 'noQuorum' | 'noMajority' | 'forgotten' | 'promotionUndone' | 'slowDetection' | 'tooOld')
   | ('nothing' | 'saved' | 'inSync' | 'lagging' | 'diverged' | 'cutOff' | 'secondPrimary' | 'overwritten')
   | ('snapshot' | 'staleAof' | 'everything' | 'rolledBack');

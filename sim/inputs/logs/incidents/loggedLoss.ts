@@ -68,8 +68,9 @@ const afterEmptySuccessor = ({ history, episode, name }: LossContext): LoggedLos
   const [flush, sync] = (['discarded', 'syncBegan'] as const).map((kind) => lastUpTo(history.all(kind, node), atMs));
   const isBare =
     start === undefined && history.between('branched', atMs - NOTICED_MS, atMs + NOTICED_MS, node)[0]?.offset === 1;
-  const emptied =
-    (flush?.atMs ?? 0) > (start?.atMs ?? 0) ? flush : start?.isEmpty === true ? start : isBare ? sync : undefined;
+  // A server that started empty may since have accepted writes as a primary, as its own replicas suggest.
+  const isStillEmpty = start?.isEmpty === true && history.between('replicaOnline', start.atMs, atMs, node).length === 0;
+  const emptied = (flush?.atMs ?? 0) > (start?.atMs ?? 0) ? flush : isStillEmpty ? start : isBare ? sync : undefined;
   const noSync = emptied && history.absent(['synced'], node, emptied.atMs, atMs);
   if (!noSync) return null;
   const sentence = said`All data that ${name} had is lost: ${node} had none, and was promoted before it completed a sync.`;
@@ -113,6 +114,8 @@ const afterRejoining = (given: LossContext): LoggedLossAnalysis | null => {
       : bytesLost(given, ahead.bytes, ahead);
   }
   if (asked.subject !== successor && history.of(asked.subject).length > 0) return null;
+  // If it first synced with another server, it lost whatever that one lacked, which these offsets do not show.
+  if (result !== undefined && result.subject !== asked.subject) return null;
   if (asked.replicationId === branch?.replicationId && asked.offset > branch.offset)
     return bytesLost(given, asked.offset - branch.offset, asked, branch);
   // A server is granted a partial resync only if its new primary has all of its writes.

@@ -63,7 +63,8 @@ const { inferred, unknown } = statementsAbout('writes');
 
 /**
  * Returns the event in which a replica lost its link because the primary's process exited, if there is one. An exiting
- * process closes its connections immediately. A machine that lost power resets them only after it boots.
+ * process closes its connections immediately. A machine that lost power resets them only after it boots. A
+ * replica that has lost touch with its cluster may be partitioned, and then notices the exit late.
  */
 const linkClosedByExit = (history: LogHistory, { subject: primary, node, atMs }: LogEvent): LogEvent | undefined => {
   const lost = history
@@ -71,9 +72,12 @@ const linkClosedByExit = (history: LogHistory, { subject: primary, node, atMs }:
     .findLast(({ subject, text }) => subject === primary && text !== 'timeout');
   if (lost === undefined || history.between('starting', lost.atMs - PING_MS, lost.atMs + BOOT_MS, primary).length > 0)
     return undefined;
-  return history.states.writeBlockers(lost.node, lost.atMs).some(({ reason }) => reason === 'cluster')
-    ? undefined
-    : lost;
+  const mayBeLate =
+    history.states.writeBlockers(node, lost.atMs).some(({ reason }) => reason === 'cluster') ||
+    within(history.of(node), lost.atMs - ELECTION_MS, lost.atMs + SLACK_MS).some(
+      ({ entry }) => entry.name === 'possiblyFailing',
+    );
+  return mayBeLate ? undefined : lost;
 };
 
 const byBlocker = (history: LogHistory, { reason, first, last, end }: WriteBlocker): OutagePeriod => {
