@@ -6,7 +6,7 @@ import { MS_PER_DAY } from '../../../../engine/core/units.ts';
 import { groupBy } from '../../../base/groupBy.ts';
 import { ELECTION_MS, type Episode, LATE_MS, isFirstDemotion, promotionIn } from './episodes.ts';
 import { sentenceOf } from './eventStatements.ts';
-import type { IncidentFindings } from './finding.ts';
+import type { IncidentFindings, LoggedOutage } from './finding.ts';
 import {
   type LogEvent,
   affectedServer,
@@ -135,6 +135,27 @@ const ownersIn = (
   };
 };
 
+const outerBounds = ({ began, ended }: LoggedOutage): readonly [fromMs: number, toMs: number] => [
+  began.earliestMs ?? began.latestMs ?? 0,
+  ended?.latestMs ?? ended?.earliestMs ?? Infinity,
+];
+
+/**
+ * Withholds the outage of a lesser incident if it may overlap that of its server's failure as a primary. The same time
+ * would otherwise count twice, and a wrong clock may have separated the two.
+ */
+const withoutOverlap = (incident: IncidentFindings, primaries: readonly PrimaryIncident[]): IncidentFindings => {
+  const { outage, ...rest } = incident;
+  if (outage === undefined) return incident;
+  const [fromMs, toMs] = outerBounds(outage);
+  const isOverlapping = primaries.some(({ incident: { node, successor, outage: other } }) => {
+    if (other === undefined || (node !== incident.node && successor !== incident.node)) return false;
+    const [otherFromMs, otherToMs] = outerBounds(other);
+    return fromMs < otherToMs && otherFromMs < toMs;
+  });
+  return isOverlapping ? { ...rest, statements: rest.statements.filter(({ kind }) => kind !== 'outage') } : incident;
+};
+
 export interface AllIncidents {
   readonly primaries: readonly PrimaryIncident[];
   readonly others: readonly IncidentFindings[];
@@ -158,11 +179,9 @@ export const allIncidents = (history: LogHistory, episodes: readonly Episode[], 
       episode.previous,
       own.length === 0 ? (nextMs.get(episode) ?? Infinity) : earliestOutageStart(episode, own),
     );
-  return {
-    primaries: [...stretches].map(([episode, own]) =>
-      primaryIncident(history, episode, owned.get(episode) ?? episode.events, own, nextMs.get(episode) ?? Infinity),
-    ),
-    others: [...lesserIncidents(history, owned.get(undefined) ?? []), ...minReplicasIncidents(history)],
-    told: new Set(events),
-  };
+  const primaries = [...stretches].map(([episode, own]) =>
+    primaryIncident(history, episode, owned.get(episode) ?? episode.events, own, nextMs.get(episode) ?? Infinity),
+  );
+  const others = [...lesserIncidents(history, owned.get(undefined) ?? []), ...minReplicasIncidents(history)];
+  return { primaries, others: others.map((incident) => withoutOverlap(incident, primaries)), told: new Set(events) };
 };

@@ -90,3 +90,19 @@ test('a scenario generated from logs gives its extra nodes names that no logged 
   const { file } = failureScenario(analysis, analysis.primaries[0] ?? expect.fail('no incident'), 'x') ?? {};
   expect(new Set(JSON.stringify(file).match(/"name":"(?:node|server)-\d+"/g)).size).toBe(6);
 });
+
+test("two outages of one server do not overlap, even if its clock puts an earlier one inside the other's bounds", () => {
+  const { incidents } = analysed({
+    'a.log': log(
+      `00 M Node configuration loaded, I'm ${A}`,
+      '00 M Ready to accept connections',
+      '02 M Cluster state changed: ok',
+      '30 M Cluster state changed: fail',
+      '33 M Cluster state changed: ok',
+    ),
+    'b.log': log(`40 S FAIL message received from ${C} about ${A}`, '41 S Failover election won'),
+    'redis.conf': 'cluster-node-timeout 5000',
+  }).report;
+  expect(incidents.filter(({ outage }) => outage !== undefined)).toMatchObject([{ node: 'a', successor: 'b' }]);
+  expect(JSON.stringify(incidents)).toContain('a found the cluster down');
+});
