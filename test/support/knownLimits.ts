@@ -4,9 +4,9 @@
  * the variation between seeds.
  */
 const CEILINGS = {
-  'runs with an error of explain in whole logs': 0.04,
-  'runs with an error of explain in damaged logs': 0.04,
-  'runs with an error of explain in an excerpt': 0.04,
+  'runs with an error of explain in whole logs': 0.02,
+  'runs with an error of explain in damaged logs': 0.02,
+  'runs with an error of explain in an excerpt': 0.02,
   'passes of the default check that fail with --seeds 30': 0.03,
   'deployments in which the default check misses a rare harm': 0.2,
   'dead loops that pass without --progress': 0.5,

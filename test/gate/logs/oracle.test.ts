@@ -11,7 +11,7 @@ import { falseAllClears, problemsOf } from './problems.ts';
 import { type Mention, outageMentions, totalLossMentions } from './recall.ts';
 import { type Recording, recorded } from './recording.ts';
 import { REGRESSIONS } from './regressions.ts';
-import { FIRST_SEED, fixedRuns, healthyRun, nameOf, randomRun } from './runs.ts';
+import { FIRST_SEED, fixedRuns, healthyRun, nameOf, randomRun, splitVoteRun } from './runs.ts';
 import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';
 
 const TIMEOUT = { timeout: 900_000 };
@@ -134,6 +134,15 @@ const oracle = (): void => {
     const judge = new Judge(run(), {}, name);
     expect(JSON.stringify(judge.report)).toContain('full syncs then emptied');
     expect(falseAllClears(judge)).toEqual([]);
+  });
+
+  test('the wait that explain names after a split vote is true, and a longer one would be false', () => {
+    const judge = new Judge(splitVoteRun(), {}, '');
+    const wait = judge.claims().find(({ statement }) => statement.kind === 'electionWait') ?? expect.fail('no wait');
+    expect(wait.incident.summary.text).toMatch(/spent 2\d\.\d s of the outage waiting after a lost election/);
+    expect(judge.verdictOf(wait)).toBe('true');
+    expect(judge.verdictOf({ ...wait, text: wait.text.replace('spent 2', 'spent 3') })).toBe('false');
+    expect(errorsIn(judge.truth.run, 'split vote', 0)).toEqual([]);
   });
 
   describe('fixed plans', () => {

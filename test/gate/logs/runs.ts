@@ -1,10 +1,12 @@
 /** The runs that produce logs for the tests of `explain`, on real binaries of seven versions. */
 import type { VersionName } from '../../../engine/versions.ts';
+import { at, kill, partition } from '../../../scenarios/authoring/plan.ts';
 import { withVersions } from '../../../scenarios/authoring/topologies.ts';
+import { clientsOf, sentinelDeployment } from '../../../scenarios/catalog/sentinel/deployment.ts';
 import { scenarios } from '../../../scenarios/index.ts';
 import { unsupportedIn } from '../../../scenarios/node/binary/unsupported.ts';
 import { type ResolvedScenario, expandScenario } from '../../../sim/index.ts';
-import { resolvedScenario } from '../../simulation/resolvedScenario.ts';
+import { resolvedScenario, withPlan } from '../../simulation/resolvedScenario.ts';
 import { SEED } from '../../support/seed.ts';
 import { DEFECTS } from '../causes/defects.ts';
 import { withDefect } from '../causes/healthy.ts';
@@ -46,6 +48,14 @@ export const randomRun = (seed: number): Recording => recorded(drawn(seed).scena
 /** Records a run with the same deployment and clients as `randomRun`, but with an empty plan. */
 export const healthyRun = (seed: number): Recording =>
   recorded({ ...expandScenario(drawn(seed).scenario, seed), plan: [] }, seed, drawn(seed).version);
+
+/** Records a split vote: the primary dies while the sentinels are partitioned, so each of them votes for itself. */
+export const splitVoteRun = (): Recording => {
+  const topology = sentinelDeployment({ replicas: 1, sentinels: 3, quorum: 1, placement: 'apart' });
+  const plan = [partition(at(5000), [['s1'], ['s2'], ['s3']], 8000), kill(at(5000), 'n1')];
+  const scenario = withPlan('sentinel/primary-killed', plan, 50_000, 10_000);
+  return recorded({ ...scenario, topology, workload: clientsOf(topology) }, 1, 'redis-7.0');
+};
 
 /**
  * Returns whether a fixed scenario can run on a single real binary, which rules out upgrades and engine-only settings.
