@@ -117,4 +117,5 @@ export const REGRESSIONS: readonly Regression[] = [
     version: 'redis-7.4',
     seed: 270105126,
   },
+  { file: 'shared-ports', name: 'incidents/redis-6771', version: 'valkey-8', seed: 1 },
 ];

@@ -138,6 +138,10 @@ const claimByName = (aliases: Aliases, nodes: readonly LoggedNode[], all: readon
   const mentions = all.filter(({ entry, address }) => address.includes(':') && ADDRESS_MESSAGES.includes(entry.name));
   const addresses = groupBy(mentions, ({ address }) => address).slice(0, ADDRESSES_MAX);
   const ports = groupBy(addresses, ([{ address }]) => split(address)[1]);
+  // If data nodes on several hosts share one port, they may share others too, so no port identifies a server.
+  const arePortsShared = ports.some(
+    (ofPort) => ofPort.filter(([{ entry }]) => sentinelEventOf(entry)?.instance !== 'sentinel').length > 1,
+  );
   const facts = nodes.map((node) => {
     const host = (node.name.split('/')[0] ?? '').toLowerCase();
     return { node, port: portOf(node), hosts: [host, host.replace(/[-_]1$/, '')] };
@@ -149,7 +153,7 @@ const claimByName = (aliases: Aliases, nodes: readonly LoggedNode[], all: readon
       const [host, port] = split(address.toLowerCase());
       const by = new Set(same.map((one) => one.node));
       const fitting = facts.filter(({ node, port: own }) => node.isSentinel === isSentinel && (own ?? port) === port);
-      const isTelling = ofPort.length === 1 && ports.length > 1 && !DEFAULT_PORTS.includes(port);
+      const isTelling = !arePortsShared && ofPort.length === 1 && ports.length > 1 && !DEFAULT_PORTS.includes(port);
       const [found, ...others] =
         [
           fitting.filter(({ hosts }) => hosts[0] === host || hosts[0] === host.split('.')[0]),
@@ -255,8 +259,9 @@ const equateInCluster = (aliases: Aliases, { name: node, entries }: LoggedNode):
       // In an excerpt, only the next connection attempt may give that primary's address.
       const [only, ...others] = [...failed].filter(([, sinceMs]) => ms - sinceMs < EXCHANGE_MS);
       if (only === undefined || others.length > 0 || isManual) continue;
-      if (primary === '') next = only[0];
-      else aliases.equate(only[0], primary);
+      if (primary !== '') aliases.equate(only[0], primary);
+      // An excerpt that has only just begun may lack the line in which the true primary failed.
+      else if (ms - (entries[0]?.ms ?? ms) >= EXCHANGE_MS) next = only[0];
     }
   }
 };

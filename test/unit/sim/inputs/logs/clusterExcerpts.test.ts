@@ -27,6 +27,19 @@ test('when two nodes fail, a promotion is attributed to the failure that trigger
   expect(text).not.toContain('no end');
 });
 
+test.each([
+  [['1 S Cluster state changed: ok'], '10.0.0.1:6379'],
+  [[], 'aaaaaaaa'],
+])('after the lines %j, the node whose FAIL precedes an election is called %s', (earlier, name) => {
+  const { text } = reportOf(
+    ...earlier,
+    `30 S FAIL message received from ${C} about ${A}`,
+    '30 S Start of election delayed for 700 milliseconds (rank #0, offset 14).',
+    '31 S Connecting to MASTER 10.0.0.1:6379',
+  );
+  expect(text).toContain(`marked ${name} as failed`);
+});
+
 const REFUSED = [
   '10 S Connection with master lost.',
   '11 S Connecting to MASTER 10.0.0.1:6379',
