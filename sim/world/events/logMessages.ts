@@ -19,7 +19,8 @@ const PATTERNS = {
   event: '([-+][a-z][-a-z]+) (.*)',
   sentinelId: 'Sentinel (?:ID|runid) is (\\w+)',
   failoverRequested: "Executing user requested FAILOVER of '(.*)'",
-  voteSeen: '(\\w{40}) voted for (\\w{40}) (\\d+)',
+  // Older sentinels name the voter by its address.
+  voteSeen: '(\\w{40}|\\S+:\\d+) voted for (\\w{40}) (\\d+)',
   failoverDelayed: 'Next failover delay: I will not start a failover before \\w+ \\w+ +\\d+ ([\\d:]+)',
   unresolved: "Failed to resolve hostname '(.*)'",
   fileUnsaved: 'WARNING: Sentinel was not able to save the new configuration',
@@ -104,6 +105,7 @@ const PATTERNS = {
   clusterId: "(Node configuration loaded|No cluster configuration found), I'm (\\w{40})",
   ownAddress: 'IP address for this node updated to (\\S+)',
   addressUpdated: 'Address updated for node <node>, now (\\S+)',
+  possiblyFailing: 'NODE <node> possibly failing',
   failed: 'Marking node <node> as failing',
   toldFailed: 'FAIL message received from <node> about <node>',
   failCleared: 'Clear FAIL state for node <node>: ?(.*)',

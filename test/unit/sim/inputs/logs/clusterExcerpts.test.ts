@@ -27,6 +27,19 @@ test('when two nodes fail, a promotion is attributed to the failure that trigger
   expect(text).not.toContain('no end');
 });
 
+test.each([
+  [['1 S Cluster state changed: ok'], '10.0.0.1:6379'],
+  [[], 'aaaaaaaa'],
+])('after the lines %j, the node whose FAIL precedes an election is called %s', (earlier, name) => {
+  const { text } = reportOf(
+    ...earlier,
+    `30 S FAIL message received from ${C} about ${A}`,
+    '30 S Start of election delayed for 700 milliseconds (rank #0, offset 14).',
+    '31 S Connecting to MASTER 10.0.0.1:6379',
+  );
+  expect(text).toContain(`marked ${name} as failed`);
+});
+
 const REFUSED = [
   '10 S Connection with master lost.',
   '11 S Connecting to MASTER 10.0.0.1:6379',
@@ -89,4 +102,20 @@ test('a scenario generated from logs gives its extra nodes names that no logged 
   });
   const { file } = failureScenario(analysis, analysis.primaries[0] ?? expect.fail('no incident'), 'x') ?? {};
   expect(new Set(JSON.stringify(file).match(/"name":"(?:node|server)-\d+"/g)).size).toBe(6);
+});
+
+test("two outages of one server do not overlap, even if its clock puts an earlier one inside the other's bounds", () => {
+  const { incidents } = analysed({
+    'a.log': log(
+      `00 M Node configuration loaded, I'm ${A}`,
+      '00 M Ready to accept connections',
+      '02 M Cluster state changed: ok',
+      '30 M Cluster state changed: fail',
+      '33 M Cluster state changed: ok',
+    ),
+    'b.log': log(`40 S FAIL message received from ${C} about ${A}`, '41 S Failover election won'),
+    'redis.conf': 'cluster-node-timeout 5000',
+  }).report;
+  expect(incidents.filter(({ outage }) => outage !== undefined)).toMatchObject([{ node: 'a', successor: 'b' }]);
+  expect(JSON.stringify(incidents)).toContain('a found the cluster down');
 });
