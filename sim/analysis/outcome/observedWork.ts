@@ -13,6 +13,7 @@ import { patternLike, patternOf } from '../../world/client/commands/commandPatte
 import type { AppWait } from '../app/appWaits.ts';
 import { GAP_MS, type WorkRecord } from '../app/workRecord.ts';
 import { isPassive } from '../app/workTracker.ts';
+import { bytesText } from '../../base/text/bytesText.ts';
 import { quoteArgument } from '../../base/text/command.ts';
 import { type Phrase, phrase } from '../../base/text/phrase.ts';
 import { instant } from '../../base/text/formatValues.ts';
@@ -212,7 +213,7 @@ export class ObservedWork {
     const [wait] = this.dropped;
     if (wait !== undefined) {
       const key = wait.command?.keys[0] ?? wait.subject.slice(wait.subject.indexOf(' ') + 1);
-      const reason = phrase('unmeasured.takingEnded', { app, key, at: instant(wait.toMs ?? 0) });
+      const reason = phrase('unmeasured.takingEnded', { app, key: bytesText(key), at: instant(wait.toMs ?? 0) });
       return withSuggestedPatterns(reason, patternLike(wait.command?.name ?? 'subscribe', key));
     }
     const operations = sources.length === 0 ? [] : this.ended.world.history.operations;
@@ -222,12 +223,12 @@ export class ObservedWork {
       if (outage === undefined) continue;
       if (lastMs < endOf(outage) && (lastServedMs ?? 0) - endOf(outage) > GAP_MS)
         return withSuggestedPatterns(
-          phrase('unmeasured.takingEnded', { app, key, at: instant(outage.fromMs) }),
+          phrase('unmeasured.takingEnded', { app, key: bytesText(key), at: instant(outage.fromMs) }),
           patternLike(name, key),
         );
       if ((filledMs.get(key) ?? 0) - Math.max(lastMs, endOf(outage)) > IDLE_MS)
         return withSuggestedPatterns(
-          phrase('unmeasured.queueUnread', { app, key, at: instant(lastMs) }),
+          phrase('unmeasured.queueUnread', { app, key: bytesText(key), at: instant(lastMs) }),
           patternLike(name, key),
         );
     }
