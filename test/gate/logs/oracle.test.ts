@@ -106,8 +106,7 @@ const oracle = (): void => {
             "outages": "2 reported, 0 listed, 1 missed",
             "verdicts": {
               "advice true": 5,
-              "inferred conditional": 1,
-              "inferred true": 22,
+              "inferred true": 23,
               "unknown true": 5,
             },
           }
