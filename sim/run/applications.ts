@@ -60,6 +60,13 @@ const loggedRunOf = (world: World): LoggedRun => ({
     const [view, write] = [world.views.find(({ name }) => name === server), ledger.write(operation)];
     return view !== undefined && view.id !== null && write !== undefined && !ledger.holds(view, write);
   },
+  hasExpired: (operation) => world.observers.ledger.expiries.of(operation) < world.kernel.now,
+  hasKey: (server, database, key) => {
+    const process = world.process(server ?? '');
+    const expiry = process?.server?.expiryOf?.(database, key);
+    const nowMicros = process?.machine.clock.wallMicros(world.kernel.now) ?? Infinity;
+    return expiry !== undefined && (expiry.atMs ?? Infinity) * MICROS_PER_MS >= nowMicros;
+  },
 });
 
 export class Applications {

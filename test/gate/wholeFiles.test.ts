@@ -78,7 +78,9 @@ describe('a cache and a queue in one file', () => {
   test('are checked in turn, and either can fail the check', async () => {
     const { status, text } = await checkFiles(files, `c.yaml ${GATED}`);
     expect(status).toBe(1);
-    expect(text).toMatch(/^== queue PASSED.* == cache FAILED.* --group cache --show cache\/kill/);
+    expect(text).toMatch(
+      /^== queue PASSED.* == cache FAILED.* --group cache --show cache\/kill.* FAILED: cache \(1 of 2 groups/,
+    );
   });
 
   test('can be checked alone', async () => {
@@ -153,6 +155,7 @@ describe('a cache and a queue in one file', () => {
     expect(JSON.parse((await run(files, '--json')).stdout)).toMatchObject({
       ok: false,
       requirement: { ok: false },
+      failures: [expect.stringMatching(/^cache: lost<=0% is not met/)],
       groups: [
         { group: 'queue', ok: true },
         { group: 'cache', ok: false },

@@ -68,6 +68,29 @@ test.each([
   expect(rows.filter(({ marks }) => marks.includes('stale')).map(({ text }) => text)).toEqual(differing);
 });
 
+test.each([
+  ...['SET new v PX 500', 'SET s other PX 500', 'SET new v PX 5000', 'PEXPIRE s 500', 'PEXPIRE s 5000', 'DEL brief'],
+  ...['SET brief other PX 500', 'RENAME brief new', 'HSETEX h PX 500 FIELDS 1 f v'],
+])('a second after %s, a read is marked as stale only if an expiry does not explain it', async (line) => {
+  const differing: string[] = [];
+  const { rows } = await listOf(
+    async (sim) => {
+      const [primary, replica] = ['n1', 'n2'].map((name) => new Redis(sim.node(name).url).on('error', ignore));
+      differing.length = 0;
+      for (const one of ['SET s v', 'SET brief v PX 700', 'HSET h kept v']) await send(primary as Redis, one);
+      await sim.sleep(100);
+      await sim.partition('n1', { from: ['n2'] });
+      await send(primary as Redis, line);
+      await sim.sleep(1000);
+      for (const read of ['PEXPIRETIME s', 'GET new', 'GET brief', 'HGETALL h'])
+        if (String(await send(primary as Redis, read)) !== String(await send(replica as Redis, read)))
+          differing.push(read);
+    },
+    { deployment: 'replication', version: 'redis-8.8' },
+  );
+  expect(rows.filter(({ marks }) => marks.includes('stale')).map(({ text }) => text)).toEqual(differing);
+});
+
 /** Sends inline commands on one connection. Returns the list, and the bytes that came back. */
 const pipelined = async (lines: readonly string[], options?: SimulateOptions) => {
   let received = '';

@@ -209,8 +209,8 @@ describe('the end of the call', () => {
       const result = await sim.everyFault(() => redis.incr('n'), LOST);
       results.push(result.status === 'fulfilled' ? `${result.value}` : result.reason.code);
     });
-    // The first and third are dry runs.
-    expect(results).toEqual(['undefined', '1', '1', 'ECONNRESET']);
+    // The first two and the fourth are dry runs.
+    expect(results).toEqual(['undefined', undefined, '1', '1', 'ECONNRESET']);
     expect(printed()).toContain('the function rejected with 1 of them (read ECONNRESET)');
   });
 });

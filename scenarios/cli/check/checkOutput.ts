@@ -12,7 +12,7 @@ import { type CheckedGroup, failedFirst, writeReports } from '../ci/checkReports
 import { gateJson } from '../ci/gate.ts';
 import { gateText } from '../ci/gateText.ts';
 import type { CheckOptions } from '../options/checkOptions.ts';
-import { printGroupHeading } from '../output/groupHeading.ts';
+import { printFailedGroups, printGroupHeading } from '../output/groupHeading.ts';
 import { withCheck } from '../output/singlePage.ts';
 import { type Detail, checkJson, checkText } from './checkText.ts';
 
@@ -97,6 +97,7 @@ export class CheckOutput {
     }
     const annotations = writeReports(checked, options, outputs);
     if (options.json) process.stdout.write(`${JSON.stringify(jsonOf(checked), null, 2)}\n`);
+    else printFailedGroups(checked.map(({ group, gate }) => ({ group, ok: gate.ok })));
     // With `--json`, print the GitHub annotations to stderr, so that stdout contains only JSON.
     for (const line of annotations) (options.json ? process.stderr : process.stdout).write(`${line}\n`);
     return outputs.finish(checked.every(({ gate }) => gate.ok) ? 0 : 1);

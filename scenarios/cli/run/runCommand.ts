@@ -9,7 +9,7 @@ import { type Sentence, said } from '../../../engine/core/said.ts';
 import { Tapes } from '../../../sim/analysis/app/appRecorder.ts';
 import { scenarioForSeed } from '../../../sim/fault/expandPlan.ts';
 import { expandScenario, verifyScenario } from '../../../sim/index.ts';
-import type { Wording } from '../../../sim/base/text/phrase.ts';
+import { type Wording, renderMessage } from '../../../sim/base/text/phrase.ts';
 import { causeLines } from '../output/causesText.ts';
 import type { RunReport } from '../../../sim/model/report.ts';
 import { SHOWN_EVENTS_MAX } from '../../../sim/base/time/traceEvent.ts';
@@ -51,7 +51,7 @@ import { runWatched } from './watchedRun.ts';
 import { binariesOf } from '../options/binaryFlags.ts';
 import { openServerLogs } from './serverLogs.ts';
 import { PageTrace, tooManyEvents } from '../output/pageTrace.ts';
-import { printGroupHeading } from '../output/groupHeading.ts';
+import { printFailedGroups, printGroupHeading } from '../output/groupHeading.ts';
 import { groupBy } from '../../../sim/base/groupBy.ts';
 import { print } from '../output/terminal.ts';
 
@@ -148,21 +148,25 @@ export const runInputs = async (inputs: readonly Input[], options: RunOptions): 
   if (options.json) {
     const documents = documentsOf(inputs, outcomes);
     print(JSON.stringify(documents.length === 1 ? documents[0] : documents, null, 2));
-  }
+  } else printFailedGroups(outcomes.map(({ ok }, index) => ({ group: inputs[index]?.group, ok })));
   return outputs.finish(outcomes.every((outcome) => outcome.ok) ? 0 : 1);
 };
 
 /**
- * Returns the JSON of each target. If it has several groups of servers, the fields that say whether it passed are those of
- * the first group that failed, and the others describe the main group.
+ * Returns the JSON of each target. If it has several groups of servers, the fields that say whether it passed cover
+ * all of them, and the others describe the main group.
  */
 const documentsOf = (inputs: readonly Input[], outcomes: readonly Outcome[]): readonly unknown[] =>
   groupBy([...inputs.entries()], ([index, { group, deployment }]) => (group === undefined ? index : deployment)).map(
     (own) => {
       const groups = own.map(([index, { group }]) => ({ group, ...(outcomes[index]?.json as Partial<RunReport>) }));
       if (groups.length === 1) return groups[0];
-      const { ok, failures, failurePhrases, requirement } = groups.find((one) => !one.ok) ?? groups[0] ?? {};
-      return { ...groups[0], ok, failures, failurePhrases, requirement, groups };
+      const { ok, requirement } = groups.find((one) => !one.ok) ?? groups[0] ?? {};
+      const failurePhrases = groups.flatMap(({ group = '', failures = [], failurePhrases: all = failures }) =>
+        all.map((failure) => said`${group}: ${failure}`),
+      );
+      const failures = failurePhrases.map((failure) => renderMessage(failure));
+      return { ...groups[0], ok, ...(failures.length > 0 && { failures, failurePhrases }), requirement, groups };
     },
   );
 

@@ -70,6 +70,7 @@ export const ciKorean: Readonly<Record<string, string>> = {
     '--no-findings는 --fail-on {0}에 필요한 문제점 찾기를 건너뜀. 문제점을 무시하려면 --fail-on none',
   'the time ran out before all faults were compared; increase --budget':
     '시간이 모자라 모든 장애를 비교하지 못함. --budget을 늘리세요',
+  'FAILED: {0} ({1} of {2} groups of servers)': '실패: {0}(서버 그룹 {2}개 중 {1}개)',
   'the baseline has no result for these servers; write a new baseline':
     '기준 보고서에 이 서버들의 결과가 없음. 기준 보고서를 새로 작성하세요',
   '{0} is not checked; run this command once for each group, as with --group {1}':

@@ -200,7 +200,7 @@ export class AppRun {
     ];
   }
 
-  get works(): Pick<WorkTracker, 'shapes' | 'patternFor'> {
+  get works(): Pick<WorkTracker, 'shapes' | 'patternFor' | 'declaredShapes'> {
     return this.traffic.health.works;
   }
 

@@ -72,6 +72,12 @@ export class WorkTracker {
     return [...this.byShape.values()].sort((left, right) => right.successes.length - left.successes.length);
   }
 
+  /** Those of `shapes` that a `--progress` pattern matches. */
+  get declaredShapes(): readonly KeyShapeWork[] {
+    const patterns = [...this.declared.values()];
+    return this.shapes.filter(({ name, keys }) => patterns.some((one) => matchedKey(one, name, keys) !== undefined));
+  }
+
   /**
    * Returns a `--progress` pattern that matches this group of commands and no other, or undefined if there is none. For
    * example, a queue's producer and worker scripts share most keys, but must not count as each other's progress.

@@ -194,6 +194,7 @@ export const appService = (ended: FinishedRun, app: AppRun): AppService => {
     ...finished(service, declared.find(({ doubt }) => doubt !== null)?.doubt ?? null),
     sources: sourcesOf(service, failures, [], reachability),
     otherWork: isEndless(service) ? null : observed.trouble(seen.outages),
+    unresumed: observed.unresumedDeclared(unionOf([...service.outages, ...seen.outages])),
     progress: declared.map(({ work, spans, doubt }) => {
       const own = servedBy(ended, app, spans, operationsOf(work));
       const { unmeasured } = finished(own, doubt);

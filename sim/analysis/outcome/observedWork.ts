@@ -235,14 +235,22 @@ export class ObservedWork {
     return null;
   }
 
-  private whyOverdue(outages: readonly Span[]): Phrase | null {
+  /** Names a regular kind of command that a pattern of `--progress` covers, and that stopped while others continued. */
+  unresumedDeclared(outages: readonly Span[]): Phrase | null {
+    return this.whyOverdue(outages, this.app.works.declaredShapes, ({ resumedMs }) => resumedMs === null);
+  }
+
+  private whyOverdue(
+    outages: readonly Span[],
+    kinds: readonly WorkRecord[] = [...this.app.works.shapes, ...this.activity.commands],
+    counts: (overdue: Overdue) => boolean = () => true,
+  ): Phrase | null {
     const { app, circumstances } = this;
-    const { commands, unheardMs, lastServedMs, isLastLate } = this.activity;
+    const { unheardMs, lastServedMs, isLastLate } = this.activity;
     const troubles = unionOf([...outages, ...unheardMs.map((atMs) => ({ fromMs: atMs, toMs: atMs }))]);
     // A client outside the simulation, such as a test, may go idle, so expect no work after its last success. A late
     // reply does not count as such a success, since the client may have given up waiting for it.
     const untilMs = app.isOutside && !isLastLate ? (lastServedMs ?? 0) : circumstances.endMs;
-    const { works } = app;
     // Expect the operation that succeeded last to be repeated until the client disconnects. Its last success does not
     // prove recovery: it may have been a queued call that the client had already given up on.
     const stayedMs = Math.max(untilMs, Math.min(app.leftMs, circumstances.endMs));
@@ -257,9 +265,9 @@ export class ObservedWork {
       indexesByShard(this.ended, slots)
         .map((indexes) => overdueIn(indexes.map((index) => successes[index] ?? 0)))
         .find((candidate) => candidate?.resumedMs === null);
-    const overdue = [...works.shapes, ...commands].flatMap((work) => {
+    const overdue = kinds.flatMap((work) => {
       const found = isPassive(work) ? undefined : (overdueIn(work.successes) ?? abandoned(work));
-      return found === undefined ? [] : [{ work, ...found }];
+      return found === undefined || !counts(found) ? [] : [{ work, ...found }];
     });
     return this.describeStopped(overdue, untilMs, ({ outageMs, resumedMs }, command) => {
       const values = { app: app.name, command, at: instant(outageMs) };

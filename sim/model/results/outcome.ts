@@ -72,7 +72,7 @@ export type Downtime =
       readonly recovery: 'uninterrupted' | 'recovered';
       readonly totalMs: number;
       /**
-       * Names a kind of command that an application without `--progress` did not send again after its recovery. A loop
+       * Names a kind of command that an application did not send again after its recovery. A loop
        * may have died, so this downtime meets no bound.
        */
       readonly unresumed?: Statement;

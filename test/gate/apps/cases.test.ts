@@ -57,6 +57,15 @@ test('such a command also fails the matcher, a bound of the scenario, and the rt
   });
 });
 
+test('a pattern of --progress does not hide one of its regular loops that has died', async () => {
+  const gated = (pattern: string) => run('failover', 'two-regions', '--require', 'rto<=15s', '--progress', pattern);
+  expect(await gated('RPUSH mail:*')).toMatchObject({
+    status: 1,
+    text: expect.stringContaining('two-regions sent RPUSH mail:us regularly until the outage at 10.1 s, and stopped'),
+  });
+  expect((await gated('RPUSH mail:eu')).status).toBe(0);
+});
+
 test('check claims no recovery of an application that has exited', async () => {
   const flags = ['--only', 'redis/power', '--seeds', '1', '--no-findings'];
   const { text } = await command('check', 'durable.yaml', '--app', 'shop=exits-at-close.cjs', ...flags);

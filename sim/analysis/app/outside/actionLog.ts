@@ -65,6 +65,9 @@ export interface LoggedRun {
   groupOf(server: string | null): string;
   /** Whether the server is running with its data loaded, and does not have this write. */
   lacks(server: string | null, write: Operation): boolean;
+  hasExpired(write: Operation): boolean;
+  /** Whether the server is known to have this key, and the key has not expired. */
+  hasKey(server: string | null, database: number, key: Bytes): boolean;
 }
 
 /** The commands that look like a library's own, but that only a test would send. */
@@ -72,6 +75,9 @@ const ORDER = /^(?:client (?:kill|(?:un)?pause)|(?:cluster|sentinel) (?:failover
 
 /** The error replies that depend on the data, unlike those of a server that cannot serve the command. */
 const DATA_ERROR = /^(?:\(error\) )?(?:ERR|WRONGTYPE|(?:NO|BUSY)GROUP|BUSYKEY)\b/;
+
+/** Matches the commands after which a key can outlive what they wrote: those of hashes, scripts and transactions. */
+const FIELD_WRITE = /^(?:h|eval|fcall|exec)/;
 
 /** Whether the log lists a command with this lower-case name, if it goes to a data node or else to a sentinel. */
 export const isListed = (name: string, subcommand: string | undefined, isData: boolean = true): boolean =>
@@ -118,7 +124,7 @@ export class ActionLog {
       if (part.name === 'select' || part.name === 'reset') after = part.argv[1] ?? '0';
       for (const key of PUB_SUB.test(part.name) ? [] : this.keys.keysOf(part.argv)) {
         const { entry = null } = this.lastWritesIn(connection, Number(after)).get(key) ?? {};
-        if (lacked === null && this.lacks(command, entry)) lacked = entry;
+        if (lacked === null && this.misses(command, entry, Number(after), key)) lacked = entry;
       }
     }
     if (after !== before) this.databases.set(connection, after);
@@ -254,6 +260,14 @@ export class ActionLog {
   private lacks({ connection }: SentCommand, write: TrackedWrite | null): boolean {
     const { operation = null } = write?.command ?? {};
     return operation !== null && this.run.lacks(connection.server, operation);
+  }
+
+  /** Whether a read of the key misses the write. After the write has expired, only an older value of the key shows that. */
+  private misses(reader: SentCommand, write: CommandEntry | null, database: number, key: Bytes): boolean {
+    const { operation = null, name = '' } = write?.command ?? {};
+    if (operation === null || !this.lacks(reader, write)) return false;
+    if (!this.run.hasExpired(operation)) return true;
+    return !FIELD_WRITE.test(name) && this.run.hasKey(reader.connection.server, database, key);
   }
 
   private placeOf(connection: AppConnectionTraffic, key: Bytes): string {
