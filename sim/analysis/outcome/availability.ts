@@ -264,9 +264,14 @@ const mainSide = (groups: readonly SidedGroup[], voters: readonly SidedGroup[]):
 const isStranded = ({ hasMetReplica, hasOwnAddress = false, outages }: ClientService): boolean =>
   hasMetReplica && hasOwnAddress && outages.at(-1)?.toMs === null;
 
-/** Whether a client that has stopped would still fail at the end: at its fixed address, or as its zone's probes do. */
+/**
+ * Whether a client that has stopped would still be unserved at the end: as the probes of its zone are, or because its
+ * fixed address leads to a server that refuses or discards its writes.
+ */
 const isStillUnserved = (client: ClientService, zone: SidedGroup | undefined): boolean =>
-  isStranded(client) || zone?.outages.at(-1)?.toMs === null;
+  zone?.outages.at(-1)?.toMs === null ||
+  isStranded(client) ||
+  (client.hasOwnAddress === true && client.discarded.some((span) => endOf(span) >= client.toMs));
 
 /** Whether a client had no more downtime than the availability probes in its zone, within its measuring precision. */
 const matchesZone = (client: ClientService, zone: SidedGroup | undefined): boolean => {
