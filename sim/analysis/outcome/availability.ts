@@ -132,7 +132,7 @@ export const availabilityOf = ({
           group('client', client.name, [withEstimatedEnd(client, zoneOf(client), partitions)]),
           client,
           repairMs,
-          endMs <= repairMs || (probes.length > 0 && isStillUnserved(client, zoneOf(client))),
+          endMs <= repairMs || (probes.length > 0 && !mayHaveRecovered(client, zones)),
         ),
       ),
   ];
@@ -264,14 +264,10 @@ const mainSide = (groups: readonly SidedGroup[], voters: readonly SidedGroup[]):
 const isStranded = ({ hasMetReplica, hasOwnAddress = false, outages }: ClientService): boolean =>
   hasMetReplica && hasOwnAddress && outages.at(-1)?.toMs === null;
 
-/**
- * Whether a client that has stopped would still be unserved at the end: as the probes of its zone are, or because its
- * fixed address leads to a server that refuses or discards its writes.
- */
-const isStillUnserved = (client: ClientService, zone: SidedGroup | undefined): boolean =>
-  zone?.outages.at(-1)?.toMs === null ||
-  isStranded(client) ||
-  (client.hasOwnAddress === true && client.discarded.some((span) => endOf(span) >= client.toMs));
+/** Whether the service returned only after a client's last write, so that the client may have recovered with it. */
+const mayHaveRecovered = (client: ClientService, zones: readonly SidedGroup[]): boolean =>
+  !isStranded(client) &&
+  zones.some(({ outages }) => outages.some((span) => span.toMs !== null && covers(span, client.toMs)));
 
 /** Whether a client had no more downtime than the availability probes in its zone, within its measuring precision. */
 const matchesZone = (client: ClientService, zone: SidedGroup | undefined): boolean => {
