@@ -147,7 +147,7 @@ test('check reads the progress pattern from faultline.yaml', { tags: 'nightly' }
   };
   expect(await check('SET heartbeat')).toMatchObject({ status: 0 });
   expect(await check('SET order:*')).toMatchObject({ status: 1 });
-  expect(await check('SET')).toMatchObject({ status: 0 });
+  expect(await check('SET')).toMatchObject({ status: 1, text: expect.stringContaining('SET order:*') });
   expect(await check('GET a')).toMatchObject({ status: 2, text: expect.stringContaining('matched no command') });
   expect(await check('a b c')).toMatchObject({ status: 2, text: expect.stringContaining('faultline.yaml:1') });
 });
