@@ -5,7 +5,7 @@
  * Invariant: the headline claims that no data is lost only if every selected fault was run and measured.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { downtimeSeverity, lossSeverity, worstOf } from '../../../sim/analysis/outcome/severity.ts';
+import { downtimeSeverity, lossSeverity, unresumedIn, worstOf } from '../../../sim/analysis/outcome/severity.ts';
 import type { Topology } from '../../../sim/model/topology/topology.ts';
 import type { Finding } from '../findings/finding.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
@@ -21,7 +21,7 @@ export const headlineOf = (report: CheckReport, topology: Topology, findings: re
   const ranked = rankedRows(report);
   const [lead] = ranked;
   const isOpen = outcome.coverage.notRun.length + outcome.coverage.partlyRun.length > 0;
-  const unknown = faults.find(isUnmeasured) ?? faults.find(({ app }) => app?.downtime.measured === false);
+  const unknown = faults.find(isUnmeasured) ?? faults.find(isAppUnknown);
   const doubts = [
     ...(isOpen ? [said`Time ran out, so the worst loss and downtime are not known.`] : []),
     ...(unknown === undefined || isOpen ? [] : [unknownOf(unknown)]),
@@ -66,9 +66,9 @@ const beyondTable = (findings: readonly Finding[], hasOutages: boolean): readonl
   return down === undefined ? [] : [said`The finding ${down.id} shows a longer outage.`];
 };
 
-/** Whether the applications, if there are any, are known to work again after the fault. */
-const isAppBack = ({ app }: CheckRow): boolean =>
-  app === undefined || (app.downtime.measured && app.downtime.value.recovery !== 'never');
+/** Whether the runs leave open if an application, or one of its loops, works again after the fault. */
+const isAppUnknown = ({ app }: CheckRow): boolean =>
+  app !== undefined && (!app.downtime.measured || unresumedIn(app.downtime) !== undefined);
 
 const sentenceOf = (row: CheckRow, { isCache }: CheckReport, topology: Topology): Said => {
   const { data, downtime, lossCause, downtimeCause } = row.outcome;
@@ -76,9 +76,10 @@ const sentenceOf = (row: CheckRow, { isCache }: CheckReport, topology: Topology)
   // A serious loss is reported without its downtime, which includes the period of the lost writes.
   const isBrief = downtimeHarm(row) < HARM.endless && lossHarm(row) > HARM.small && loss !== null;
   const during = isBrief ? null : downtimeClause(row, topology);
+  const isAppEndless = row.app?.downtime.measured === true && row.app.downtime.value.recovery === 'never';
   const fails =
     during &&
-    (downtime.measured && downtime.value.recovery === 'afterRepair' && isAppBack(row)
+    (downtime.measured && downtime.value.recovery === 'afterRepair' && !isAppUnknown(row) && !isAppEndless
       ? said`${during}, then resume by themselves`
       : during);
   const both = loss !== null && fails !== null ? said`${loss}, and ${fails}` : (loss ?? fails ?? said`writes are lost`);

@@ -66,6 +66,12 @@ test('a pattern of --progress does not hide one of its regular loops that has di
   expect((await gated('RPUSH mail:eu')).status).toBe(0);
 });
 
+test('check states no bound on downtime if a loop of the application may have died', async () => {
+  const flags = ['--only', 'redis/kill', '--seeds', '1', '--no-findings'];
+  const { text } = await command('check', 'durable.yaml', '--app', 'shop=rare-loop.cjs', ...flags);
+  expect(text).toMatch(/^Whether the application recovers from redis\/kill could not be measured\./);
+});
+
 test('check claims no recovery of an application that has exited', async () => {
   const flags = ['--only', 'redis/power', '--seeds', '1', '--no-findings'];
   const { text } = await command('check', 'durable.yaml', '--app', 'shop=exits-at-close.cjs', ...flags);
