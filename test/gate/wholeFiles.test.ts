@@ -91,7 +91,8 @@ describe('a cache and a queue in one file', () => {
 
   test('are both in the JSON, whose verdict covers both', async () => {
     const { status, stdout } = await checkFiles(files, `c.yaml ${GATED} --json`);
-    const { ok, required, gate, faults, groups } = JSON.parse(stdout);
+    const { ok, required, gate, opening, faults, groups } = JSON.parse(stdout);
+    expect(opening[0].text).toMatch(/^FAILED.* cache /);
     expect([status, ok, required.ok, faults[0].cell]).toEqual([1, false, false, 'queue/kill']);
     expect(gate.reasons).toMatchObject([{ text: 'cache: the requirements are not met' }]);
     expect(groups).toMatchObject([

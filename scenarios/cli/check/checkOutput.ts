@@ -12,7 +12,7 @@ import { type CheckedGroup, failedFirst, writeReports } from '../ci/checkReports
 import { gateJson } from '../ci/gate.ts';
 import { gateText } from '../ci/gateText.ts';
 import type { CheckOptions } from '../options/checkOptions.ts';
-import { printFailedGroups, printGroupHeading } from '../output/groupHeading.ts';
+import { printFailedGroups, printGroupHeading } from '../output/groupLines.ts';
 import { withCheck } from '../output/singlePage.ts';
 import { type Detail, checkJson, checkText } from './checkText.ts';
 
@@ -39,6 +39,7 @@ const jsonOf = (checked: readonly [CheckedGroup, ...CheckedGroup[]]): object => 
   const gates = groups.map(({ gate }) => gate);
   return {
     ...first,
+    opening: (groups.find(({ ok }) => !ok) ?? first).opening,
     required: groups.find(({ required }) => required?.ok === false)?.required ?? first.required,
     gate: {
       ...first.gate,

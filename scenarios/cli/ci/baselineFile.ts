@@ -188,8 +188,9 @@ type BaselineDocument = CheckReport &
   Partial<Pick<Baseline, 'required' | 'inputs'>> & { readonly findings: readonly Finding[] };
 
 /**
- * Reads the baseline file for `topology`, the group of servers being checked. Returns null if the file has only other
- * groups. A file with one is not that of a group after the largest (`isFurther`). Throws `ConfigError` or `ScenarioError`.
+ * Reads the baseline file for `topology`, the group of servers being checked. Returns null if it has no result for
+ * them. A file without `groups` belongs to the largest group, so it has none if `isFurther`. Throws `ConfigError` or
+ * `ScenarioError`.
  */
 export const readBaseline = (file: string, topology: Topology, isFurther: boolean = false): Baseline | null => {
   const found = existsSync(file) ? readTextFile(file).trim() : null;

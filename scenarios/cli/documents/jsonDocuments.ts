@@ -97,7 +97,7 @@ export interface GateResults {
   /** The name of the [group of servers](inputs.md#independent-servers), if the files have several. */
   readonly group?: string;
   /**
-   * A whole document of `check` for each group, if the files have several. `ok`, `gate` and `required` of the outer
+   * A whole document of `check` for each group, if the files have several. `ok`, `gate`, `opening` and `required` of the outer
    * document then cover all of them, and its other fields describe the first.
    */
   readonly groups?: readonly object[];

@@ -51,7 +51,7 @@ import { runWatched } from './watchedRun.ts';
 import { binariesOf } from '../options/binaryFlags.ts';
 import { openServerLogs } from './serverLogs.ts';
 import { PageTrace, tooManyEvents } from '../output/pageTrace.ts';
-import { printFailedGroups, printGroupHeading } from '../output/groupHeading.ts';
+import { printFailedGroups, printGroupHeading } from '../output/groupLines.ts';
 import { groupBy } from '../../../sim/base/groupBy.ts';
 import { print } from '../output/terminal.ts';
 
