@@ -4,7 +4,8 @@
  * the application recovered, the reason is reported instead.
  *
  * Invariant: an outage is endless only if a request still fails or waits at the end. Indirect signs, such as a regular
- * command that stopped, can mark the downtime as not measured, but never change its value.
+ * command that stopped, can mark the downtime as not measured, or keep it from meeting a bound, but never change its
+ * value.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { AppRun } from '../app/appRun.ts';
