@@ -12,6 +12,8 @@ import { causeTable } from '../../sim/base/text/causeWords.ts';
 import { type Phrase, type PhraseTable, type Wording, renderMessage } from '../../sim/base/text/phrase.ts';
 import { boardEnglish } from './boardEnglish.ts';
 import { boardKorean } from './boardKorean.ts';
+import { checkEnglish } from './checkEnglish.ts';
+import { checkKorean } from './checkKorean.ts';
 import { english } from './english.ts';
 import { korean } from './korean.ts';
 import type { Language } from './language.ts';
@@ -19,6 +21,8 @@ import { courseEnglish } from './courseEnglish.ts';
 import { courseKorean } from './courseKorean.ts';
 import { storyEnglish } from './storyEnglish.ts';
 import { storyKorean } from './storyKorean.ts';
+import { teachingEnglish } from './teachingEnglish.ts';
+import { teachingKorean } from './teachingKorean.ts';
 import { timelineEnglish } from './timelineEnglish.ts';
 import { timelineKorean } from './timelineKorean.ts';
 import { toolsEnglish } from './toolsEnglish.ts';
@@ -27,6 +31,8 @@ import { toolsKorean } from './toolsKorean.ts';
 export type TextKey =
   | keyof typeof english
   | keyof typeof courseEnglish
+  | keyof typeof checkEnglish
+  | keyof typeof teachingEnglish
   | keyof typeof toolsEnglish
   | keyof typeof timelineEnglish
   | keyof typeof storyEnglish
@@ -39,8 +45,26 @@ export const LANGUAGES: readonly (readonly [Language, string])[] = [
 ];
 
 export const TABLES: Readonly<Record<Language, Readonly<Record<TextKey, string>>>> = {
-  en: { ...english, ...courseEnglish, ...toolsEnglish, ...storyEnglish, ...boardEnglish, ...timelineEnglish },
-  ko: { ...korean, ...courseKorean, ...toolsKorean, ...storyKorean, ...boardKorean, ...timelineKorean },
+  en: {
+    ...english,
+    ...courseEnglish,
+    ...toolsEnglish,
+    ...storyEnglish,
+    ...boardEnglish,
+    ...timelineEnglish,
+    ...checkEnglish,
+    ...teachingEnglish,
+  },
+  ko: {
+    ...korean,
+    ...courseKorean,
+    ...toolsKorean,
+    ...storyKorean,
+    ...boardKorean,
+    ...timelineKorean,
+    ...checkKorean,
+    ...teachingKorean,
+  },
 };
 
 const STORAGE_KEY = 'faultline.language';

@@ -19,6 +19,9 @@ import { teachesKorean } from '../../../../scenarios/locale/ko/teaches.ts';
 import { english as sandboxEnglish } from '../../../../viz/sandbox/texts/english.ts';
 import { korean as sandboxKorean } from '../../../../viz/sandbox/texts/korean.ts';
 import { boardEnglish } from '../../../../viz/texts/boardEnglish.ts';
+import { checkEnglish } from '../../../../viz/texts/checkEnglish.ts';
+import { teachingEnglish } from '../../../../viz/texts/teachingEnglish.ts';
+import { timelineEnglish } from '../../../../viz/texts/timelineEnglish.ts';
 import { english } from '../../../../viz/texts/english.ts';
 import { LESSON_EXHIBITS } from '../../../../scenarios/catalog/lessons/exhibits.ts';
 import { lessonsEnglish } from '../../../../viz/texts/lessonsEnglish.ts';
@@ -49,9 +52,17 @@ describe("the web UI's translation tables", () => {
   });
 
   test('no key appears in two text tables, where one would hide the other', () => {
-    const keys = [english, courseEnglish, lessonsEnglish, toolsEnglish, storyEnglish, boardEnglish].flatMap((table) =>
-      Object.keys(table),
-    );
+    const keys = [
+      english,
+      courseEnglish,
+      lessonsEnglish,
+      toolsEnglish,
+      storyEnglish,
+      boardEnglish,
+      timelineEnglish,
+      checkEnglish,
+      teachingEnglish,
+    ].flatMap((table) => Object.keys(table));
     expect(keys.filter((key, index) => keys.indexOf(key) !== index)).toEqual([]);
   });
 
