@@ -51,7 +51,8 @@ translatePage();
 prepareSheets();
 const client = new RunStoreClient();
 setUpStopButton(find('stop', HTMLButtonElement), client);
-client.opening = new LoadingView(find('loading', HTMLElement));
+const loading = new LoadingView(find('loading', HTMLElement));
+client.opening = loading;
 const session = new Session(client);
 const dock = new Dock(find('dock', HTMLElement));
 const lessonRoot = element('section', { id: 'lesson', hidden: '', 'aria-label': text('lessons.title') });
@@ -79,7 +80,7 @@ const showWelcome = (recorded: BoardSource): void => {
 };
 
 const picker = new ScenarioPicker(client);
-const controller = new AppController({ stage, session, choice: picker });
+const controller = new AppController({ stage, session, choice: picker, loading });
 stage.listener = controller;
 
 /** Shows the button that leads back to the page from which a run is being opened, if any. */

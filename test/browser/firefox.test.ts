@@ -10,12 +10,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { FIREFOX, FIREFOX_PREFERENCES } from '../support/firefox.ts';
 import { hashOnNode } from '../support/hashOnNode.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
 import { COMMAND } from '../support/programs.ts';
 import { requireTool } from '../support/requireTool.ts';
 
-const FIREFOX = '/usr/bin/firefox-esr';
 const DEADLINE_MS = 150_000;
 const SINGLE = { name: 'lessons/two-sentinels', seed: 3 } as const;
 
@@ -56,20 +56,6 @@ interface Told {
   readonly error?: string;
 }
 
-/** Preferences that stop a new Firefox profile from making network requests of its own. */
-const PREFERENCES: readonly string[] = [
-  'user_pref("browser.shell.checkDefaultBrowser", false);',
-  'user_pref("datareporting.policy.dataSubmissionEnabled", false);',
-  'user_pref("toolkit.telemetry.reportingpolicy.firstRun", false);',
-  'user_pref("app.normandy.enabled", false);',
-  'user_pref("network.captive-portal-service.enabled", false);',
-  'user_pref("network.connectivity-service.enabled", false);',
-  'user_pref("extensions.update.enabled", false);',
-  'user_pref("browser.startup.homepage_override.mstone", "ignore");',
-  'user_pref("services.settings.server", "http://127.0.0.1:9/");',
-  'user_pref("browser.safebrowsing.update.enabled", false);',
-];
-
 describe('determinism in Firefox', () =>
   requireTool('firefox-esr', () => {
     let server: PageServer;
@@ -79,7 +65,12 @@ describe('determinism in Firefox', () =>
     const profile = mkdtempSync(join(tmpdir(), 'faultline-firefox-'));
 
     beforeAll(async () => {
-      writeFileSync(join(profile, 'user.js'), PREFERENCES.join('\n'));
+      writeFileSync(
+        join(profile, 'user.js'),
+        Object.entries(FIREFOX_PREFERENCES)
+          .map(([name, value]) => `user_pref("${name}", ${JSON.stringify(value)});\n`)
+          .join(''),
+      );
       const heard = new Map<string, (body: Told) => void>();
       const answerAt = (path: string): Promise<Told> =>
         new Promise((resolve) => {

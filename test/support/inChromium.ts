@@ -3,8 +3,8 @@ import { type Browser, chromium } from 'playwright-core';
 import { describe } from 'vitest';
 import { requireTool } from './requireTool.ts';
 
-const CHROMIUM = '/usr/bin/chromium';
-const FLAGS: readonly string[] = [
+export const CHROMIUM = '/usr/bin/chromium';
+export const CHROMIUM_FLAGS: readonly string[] = [
   '--headless',
   '--no-sandbox',
   '--disable-gpu',
@@ -15,7 +15,8 @@ const FLAGS: readonly string[] = [
   '--disable-sync',
 ];
 
-export const launchChromium = (): Promise<Browser> => chromium.launch({ executablePath: CHROMIUM, args: [...FLAGS] });
+export const launchChromium = (): Promise<Browser> =>
+  chromium.launch({ executablePath: CHROMIUM, args: [...CHROMIUM_FLAGS] });
 
 export const describeInChromium = (name: string, body: () => void): void => {
   describe(name, () => requireTool('chromium', body));

@@ -1,71 +1,109 @@
 /**
- * Keeps the URL and the web UI in sync. When the UI is idle, the current run, its forks and the view are written to the
- * URL; a run in the URL is opened. The trace hash shows whether a link reproduced its run exactly.
+ * Keeps the URL and the web UI in sync. The displayed run, its forks and the view are written to the URL; a run in the
+ * URL is opened. The trace hash shows whether a link reproduced its run exactly.
+ *
+ * Invariant: an entry of the browser's history is overwritten only with the run that is displayed for it.
  */
 import { GENERATOR_VERSION } from '../../sim/fault/random/generatorVersion.ts';
 import {
-  type LinkFork,
-  type LinkView,
+  type LinkPlace,
   type RunLink,
   addressOf,
   bareAddress,
   hasLesson,
   parseLink,
-  parseView,
+  parsePlace,
+  withForks,
   withView,
 } from './link.ts';
-import type { ForkController } from './forkController.ts';
-import type { ForkChange } from '../model/runStore.ts';
-import type { RootRunSource, Session } from './session.ts';
+import type { Computation, RootRunSource, Session } from './session.ts';
 import type { RunBranch } from '../panels/forkTree.ts';
 import { type Stage, messageOf } from './stage.ts';
 import { text } from '../texts/text.ts';
-import type { Filter } from '../model/window/filter.ts';
-import { currentPage, ownsAddress, pageAddress, visit, withPage } from '../ui/pages.ts';
+import { currentPage, ownsAddress, pageAddress, visit, watchVisits, withPage } from '../ui/pages.ts';
+import { ReplacedError, type Router } from './router.ts';
+import type { ViewKeeper } from './viewKeeper.ts';
+import type { LoadingView } from './loadingView.ts';
 
-const DEBOUNCE_MS = 300;
+/** How long the URL may lag behind the view. Browsers limit how often it changes, and log each change. */
+const [LAG_MS, LAG_PLAYING_MS] = [300, 1000];
 
 export interface AddressBarDependencies {
   readonly stage: Stage;
   readonly session: Session;
-  readonly forking: ForkController;
-  /** Returns the current filter for the messages on the timeline. */
-  filter(): Filter;
-  refilter(filter: Filter): void;
+  readonly router: Router;
+  readonly view: ViewKeeper;
+  readonly loading: LoadingView;
 }
+
+/** The URL of a run and its forks, without the view. */
+interface RunAddress {
+  readonly href: string;
+  /** Whether the URL holds the root run too. If not, it cannot be shared. */
+  readonly isWhole: boolean;
+}
+
+const hidesRun = (page: string | null): boolean => page === 'check' || ownsAddress(page);
 
 export class AddressBar {
   private readonly deps: AddressBarDependencies;
-  private debounceTimer = 0;
-  /** The number of runs being opened. While it is above zero, the URL may name a run that is not displayed yet. */
-  private openings = 0;
-  /** The URL of the displayed run, without any overlay page. */
-  private written = withPage(null);
-  /**
-   * The original run, without forks, in the saved run format. It is cached for building links, and not needed for a
-   * built-in scenario.
-   */
+  private timer: number | null = null;
+  /** The URL of what is displayed, without any overlay page. Null while the first run is being opened. */
+  private written: string | null = withPage(null);
+  /** The key of the history entry that has the displayed run, if the browser has the Navigation API. */
+  private entry: string | undefined;
+  /** Whether the browser is on its way back to `entry`. */
+  private isReturning = false;
+  /** The file that was supplied to the web UI. A reload opens it again, so the URL need not hold it. */
+  private given: RootRunSource | null = null;
+  /** The encoding of the displayed run. `encoded` is its result, and null until that is ready. */
+  private encoding: Promise<RunAddress> | null = null;
+  private encoded: RunAddress | null = null;
+  /** The root run in the saved run format, which is not needed for a built-in scenario. */
   private rootText: { readonly root: RunBranch; readonly text: Promise<string> } | null = null;
 
   constructor(deps: AddressBarDependencies) {
     this.deps = deps;
-    addEventListener('popstate', () => void this.onPopState());
+    addEventListener('popstate', () => this.onPopState());
+    watchVisits(() => this.moved());
   }
 
-  /** Called when the view changes. Updates the URL once the changes stop. */
+  /** Called when the view changes. */
   moved(): void {
-    clearTimeout(this.debounceTimer);
-    this.debounceTimer = window.setTimeout(() => void this.write(), DEBOUNCE_MS);
+    this.timer ??= window.setTimeout(
+      () => {
+        this.timer = null;
+        this.write();
+      },
+      this.deps.stage.player.isPlaying ? LAG_PLAYING_MS : LAG_MS,
+    );
+  }
+
+  /** Called when another run or branch is shown. It enters the URL immediately. */
+  runShown(): void {
+    const encoding = this.encode();
+    this.encoding = encoding;
+    this.encoded = null;
+    void encoding.then((encoded) => {
+      if (this.encoding !== encoding) return;
+      const { session, stage } = this.deps;
+      this.encoded = encoded;
+      this.write();
+      if (session.forks.length > 0 && !encoded.isWhole && !new URL(encoded.href).searchParams.has('shown'))
+        stage.say(text('files.forksNotKept'));
+    });
   }
 
   /** Opens the run in the URL, or else the file supplied to the web UI. Lessons are opened elsewhere. */
   async start(given: RootRunSource | null = null): Promise<void> {
-    const { searchParams } = new URL(location.href);
-    if (searchParams.has('lesson')) return;
-    await this.opening(async () => {
-      const link = await parseLink(location.href);
-      if (link !== null) await this.openLink(link);
-      else if (given !== null) await this.show(given).then(() => this.restore(parseView(searchParams)));
+    const { href } = location;
+    if (new URL(href).searchParams.has('lesson')) return;
+    this.given = given;
+    this.written = null;
+    await this.opening(async (computation) => {
+      if (given !== null) return this.show(given, await parsePlace(href), computation);
+      const link = await parseLink(href);
+      if (link !== null) await this.openLink(link, computation);
     });
   }
 
@@ -78,166 +116,148 @@ export class AddressBar {
       if (opened.scenario.endsWith('/random')) address.searchParams.set('generator', String(GENERATOR_VERSION));
       if (hasLesson(location.href)) return location.assign(address);
     }
-    const before = location.href;
-    this.deps.stage.client.stop();
+    this.write();
+    const before = (this.deps.router.isOpening ? this.written : null) ?? location.href;
     visit(address.href);
     try {
-      await this.opening(() => this.show(opened));
+      await this.opening((computation) => this.show(opened, { forks: [], shown: 0, view: null }, computation));
     } catch (error) {
-      if (this.openings === 0 && location.href === address.href) visit(before, 'replace');
+      if (!(error instanceof ReplacedError) && location.href === address.href) visit(before, 'replace');
       throw error;
     }
   }
 
-  private async opening(work: () => Promise<void>): Promise<void> {
-    this.openings++;
-    await work().finally(() => this.openings--);
-    this.written = withPage(null);
-    if (this.deps.session.current !== null) await this.write();
+  /** Returns an up-to-date URL for the displayed run and playback time, or null if no link can encode the run. */
+  async address(): Promise<string | null> {
+    const encoded = await this.encoding;
+    this.write();
+    return encoded?.isWhole === true ? withView(encoded.href, this.deps.view.read()) : null;
   }
 
-  private async show(opened: RootRunSource): Promise<void> {
-    const { session, stage } = this.deps;
+  private write(): void {
+    const { router, view } = this.deps;
+    const page = currentPage();
+    if (this.encoded === null || router.isOpening || this.isReturning || hidesRun(page) || hasLesson(location.href))
+      return;
+    const address = new URL(withView(this.encoded.href, view.read()));
+    if (page !== null) address.searchParams.set('page', page);
+    history.replaceState(null, '', address);
+    this.noteEntry();
+  }
+
+  private noteEntry(): void {
+    this.written = withPage(null);
+    this.entry = window.navigation?.currentEntry?.key;
+  }
+
+  private async opening(work: (computation: Required<Computation>) => Promise<void>): Promise<void> {
+    await this.deps.router.navigate('open', work);
+    this.noteEntry();
+    this.write();
+  }
+
+  private async show(source: RootRunSource, place: LinkPlace, computation: Required<Computation>): Promise<void> {
+    const { session, stage, view, loading } = this.deps;
+    const { signal } = computation;
+    signal.throwIfAborted();
     stage.player.pause();
     stage.say('');
-    stage.show(await session.open(opened));
+    const run = await loading.stayDuring(session.open(source, place, computation));
+    signal.throwIfAborted();
+    stage.say('');
+    stage.show(run);
+    this.noteEntry();
+    await view.restore(place.view, signal);
   }
 
-  /** Returns an up-to-date URL for the displayed run and playback time, or null if no link can encode the run. */
-  address(): Promise<string | null> {
-    return this.link()
-      .then((link) => (link === null ? null : addressOf(link, location.href)))
-      .catch(() => null);
-  }
-
-  /**
-   * Writes the displayed run's URL to the address bar. If no link can encode the run, writes only the view and returns
-   * null.
-   */
-  async write(): Promise<string | null> {
-    const before = location.href;
-    const isOurs = (): boolean =>
-      this.openings === 0 && location.href === before && !hasLesson(before) && currentPage() === null;
-    if (!isOurs() || this.deps.session.current === null) return before;
-    const address = await this.address();
-    if (!isOurs()) return address;
-    history.replaceState(null, '', address ?? withView(bareAddress(before), this.view()));
-    this.written = withPage(null);
-    return address;
-  }
-
-  private view(): LinkView {
-    const { timeline, player, mode, slots, isFull } = this.deps.stage;
-    return {
-      ...(isFull && { isFull }),
-      ...(timeline.evidence && { evidence: timeline.evidence.key }),
-      ...timeline.range,
-      mode,
-      now: player.now,
-      row: timeline.selected?.row ?? null,
-      slot: slots.slot,
-      filter: this.deps.filter(),
-    };
-  }
-
-  private async restore(view: LinkView | null): Promise<void> {
+  private async openLink(link: RunLink, computation: Required<Computation>): Promise<void> {
+    const { source, seed, isAligned = false, hasLinkedOverlaps = false, generator = 1, traceHash } = link;
     const { stage } = this.deps;
-    const { timeline, selection, player } = stage;
-    if (view === null) return;
-    timeline.showAll();
-    stage.mode = view.mode;
-    if (view.slot !== stage.slots.slot) stage.selectSlot(view.slot);
-    this.deps.refilter(view.filter);
-    if (view.evidence !== undefined) await selection.openEvidence(view.evidence);
-    stage.isFull = view.isFull === true;
-    if (view.row !== null && view.row < (stage.current()?.records ?? 0)) {
-      stage.dock.show('story');
-      await selection.openRecord(view.row, 'seek');
-    }
-    if (view.now !== null) player.seek(view.now);
-    timeline.lookAt(view.from, view.to);
+    await this.show(
+      'scenario' in source
+        ? { kind: 'named', scenario: source.scenario, seed, isAligned, hasLinkedOverlaps, generator }
+        : { kind: 'text', name: source.name ?? 'link', text: source.run, seed, isLinked: true },
+      link,
+      computation,
+    );
+    const got = stage.current()?.report.traceHash ?? '';
+    if (traceHash !== null)
+      stage.say(got === traceHash ? text('link.same') : text('link.mismatch', { wanted: traceHash, got }));
   }
 
-  private async link(): Promise<RunLink | null> {
-    const { current, branches, source } = this.deps.session;
+  /** Encodes the displayed run. If it is too large, the URL has only the forks of a supplied file, or else nothing. */
+  private async encode(): Promise<RunAddress> {
+    const { current, branches, source, forks } = this.deps.session;
     const [root] = branches;
-    if (current === null || source === null || root === undefined || root.view.origin.kind === 'traceAlone')
-      return null;
-    const forks = branches
-      .slice(1)
-      .map(({ parent, change }): LinkFork => ({
-        parent: parent === null ? 0 : branches.indexOf(parent),
-        change: change as ForkChange,
-      }));
-    return {
-      source: source.kind === 'named' ? { scenario: source.scenario } : { run: await this.savedRoot(root) },
-      seed: root.view.report.seed,
-      isAligned: root.view.report.timers === 'aligned',
-      hasLinkedOverlaps: root.view.report.overlaps === 'linked',
-      generator: root.view.report.drawnByVersion,
-      forks,
-      shown: branches.indexOf(current),
-      traceHash: current.view.report.traceHash,
-      view: this.view(),
-    };
+    const base = bareAddress(location.href);
+    if (current === null || source === null || root === undefined) return { href: base, isWhole: false };
+    const place = { forks, shown: branches.indexOf(current), view: null };
+    const { seed, timers, overlaps, drawnByVersion } = root.view.report;
+    try {
+      const link: RunLink = {
+        ...place,
+        source:
+          source.kind === 'named'
+            ? { scenario: source.scenario }
+            : { run: await this.savedRoot(root), name: source.name },
+        seed,
+        isAligned: timers === 'aligned',
+        hasLinkedOverlaps: overlaps === 'linked',
+        generator: drawnByVersion,
+        traceHash: current.view.report.traceHash,
+      };
+      return { href: await addressOf(link, base), isWhole: true };
+    } catch {
+      // The run is too large for a link, or is only a trace.
+      return { href: source === this.given ? await withForks(base, place) : base, isWhole: false };
+    }
   }
 
   private savedRoot(root: RunBranch): Promise<string> {
-    if (this.rootText?.root !== root) {
-      const {
-        session,
-        stage: { client },
-      } = this.deps;
-      const saved = session.idOf(root).then((run) => client.ask('export', { run, format: 'run', from: 0, to: 0 }));
-      this.rootText = { root, text: saved };
-    }
-    return this.rootText?.text ?? Promise.resolve('');
+    const { session, stage } = this.deps;
+    if (this.rootText?.root === root) return this.rootText.text;
+    const saved = session.idOf(root).then((run) => stage.client.ask('export', { run, format: 'run', from: 0, to: 0 }));
+    this.rootText = { root, text: saved };
+    return saved;
   }
 
   /**
    * Handles Back, Forward and fragment changes. A URL that names no run, such as the start screen, reloads the page.
    */
-  private async onPopState(): Promise<void> {
-    const { stage } = this.deps;
-    if (this.openings > 0) stage.client.stop();
-    const isLesson = hasLesson(location.href);
-    const hidesRun = currentPage() === 'check' || ownsAddress(currentPage());
-    if (hidesRun || withPage(null) === this.written || (isLesson && hasLesson(this.written))) return;
-    try {
-      if (isLesson || (await parseLink(location.href)) === null) location.reload();
-      else await this.start();
-    } catch (error) {
-      stage.say(await messageOf(error));
+  private onPopState(): void {
+    const { stage, router } = this.deps;
+    const { href } = location;
+    const isLesson = hasLesson(href);
+    this.isReturning = false;
+    const isDisplayed = isLesson ? this.written !== null && hasLesson(this.written) : withPage(null) === this.written;
+    if (isDisplayed || hidesRun(currentPage())) {
+      router.cancel();
+      this.write();
+      return;
     }
+    this.opening(async (computation) => {
+      const link = isLesson ? null : await parseLink(href);
+      computation.signal.throwIfAborted();
+      if (link !== null) return this.openLink(link, computation);
+      location.reload();
+      // Stay in the navigation, so that nothing is written to the URL before the page is unloaded.
+      return new Promise<never>(() => undefined);
+    }).catch(async (error: unknown) => {
+      if (error instanceof ReplacedError) return;
+      this.returnToRun();
+      stage.say(await messageOf(error));
+    });
   }
 
-  private async openLink(link: RunLink): Promise<void> {
-    const {
-      source,
-      seed,
-      isAligned = false,
-      hasLinkedOverlaps = false,
-      generator = 1,
-      forks,
-      shown,
-      traceHash,
-      view,
-    } = link;
-    const { session, forking, stage } = this.deps;
-    const running = (virtualMs: number): void => stage.showProgress(virtualMs);
-    await this.show(
-      'scenario' in source
-        ? { kind: 'named', scenario: source.scenario, seed, isAligned, hasLinkedOverlaps, generator }
-        : { kind: 'text', name: 'link', text: source.run, seed },
-    );
-    for (const { parent, change } of forks) await session.fork(change, session.branches[parent] ?? null, running);
-    const branch = session.branches[shown];
-    if (branch === undefined) return;
-    if (shown > 0) await forking.showBranch(branch);
-    stage.say('');
-    await this.restore(view);
-    const got = branch.view.report.traceHash;
-    if (traceHash !== null)
-      stage.say(got === traceHash ? text('link.same') : text('link.mismatch', { wanted: traceHash, got }));
+  /** Leaves a history entry that did not open, without overwriting it, for the entry of the displayed run. */
+  private returnToRun(): void {
+    const { navigation } = window;
+    if (this.deps.session.current === null || this.written === null) return;
+    if (this.entry === undefined || !navigation.entries().some(({ key }) => key === this.entry)) {
+      visit(this.written);
+      return;
+    }
+    this.isReturning = true;
+    navigation.traverseTo(this.entry);
   }
 }

@@ -4,6 +4,9 @@
  */
 import { AddressBar } from './addressBar.ts';
 import { showAdvice } from './showAdvice.ts';
+import { ReplacedError, Router } from './router.ts';
+import { ViewKeeper } from './viewKeeper.ts';
+import type { LoadingView } from './loadingView.ts';
 import type { ScenarioPicker } from './scenarioPicker.ts';
 import type { Dock, PanelName } from './dock.ts';
 import { element, find } from '../ui/dom.ts';
@@ -47,6 +50,7 @@ export interface AppControllerDependencies {
   readonly stage: Stage;
   readonly session: Session;
   readonly choice: ScenarioPicker;
+  readonly loading: LoadingView;
 }
 
 const PAN_STEP = 0.2;
@@ -72,7 +76,7 @@ export class AppController {
   logs: (DropTarget & { wants(transfer: DataTransfer): boolean }) | null = null;
   claims: ClaimsLoader | null = null;
 
-  constructor({ stage, session, choice }: AppControllerDependencies) {
+  constructor({ stage, session, choice, loading }: AppControllerDependencies) {
     const { client, timeline, player, dock } = stage;
     this.client = client;
     this.timeline = timeline;
@@ -107,7 +111,10 @@ export class AppController {
         tree,
         element('details', { class: 'setting' }, element('summary', {}, text('tool.setting')), this.setting),
       );
-    dock.opened = (name) => this.fill(name);
+    dock.opened = (name) => {
+      this.fill(name);
+      this.moved();
+    };
     stage.range.onFilterOpened = () => void this.fillFilters();
     acceptDrops(
       (transfer) =>
@@ -118,9 +125,11 @@ export class AppController {
     );
     find('tools', HTMLElement).prepend(...(isOneFile() ? [] : [this.shareButton()]), this.more());
     document.querySelector('.stage')?.setAttribute('aria-label', text('key.picture'));
+    const router = new Router(stage);
     this.forking = new ForkController({
       stage,
       session,
+      router,
       tree,
       setting: this.setting,
       reveal: () => dock.show(document.body.hasAttribute('data-task') ? 'story' : 'forks'),
@@ -128,23 +137,19 @@ export class AppController {
     this.console = new NodeConsole(stage, session, this.forking);
     dock.panel('node').prepend(this.console.root);
     stage.onInspected = (node) => this.console.use(node);
-    this.address = new AddressBar({
-      stage,
-      session,
-      forking: this.forking,
-      filter: () => timeline.filter,
-      refilter: (filter) => {
-        this.apply(filter);
-        void this.fillFilters();
-      },
+    const view = new ViewKeeper(stage, this.forking, (filter) => {
+      this.apply(filter);
+      void this.fillFilters();
     });
+    this.address = new AddressBar({ stage, session, router, view, loading });
   }
 
   onRunShown(run: RunView): void {
-    this.session.note(run);
-    const isForked = this.session.branches.length > 1;
-    this.dock.keepTab('forks', isForked);
-    if (!isForked) {
+    const earlier = this.session.branches;
+    const branch = this.session.note(run);
+    const { branches } = this.session;
+    this.dock.keepTab('forks', branches.length > 1);
+    if (!earlier.includes(branch)) {
       this.console.clear();
       this.dock.keepTab('node', false);
     }
@@ -157,7 +162,7 @@ export class AppController {
     void this.fillRemedy(run);
     const notice = noticeOf(run.origin, run);
     if (notice !== '') this.stage.say(notice);
-    this.moved();
+    this.address.runShown();
   }
 
   /** Called when the playback time, the visible range or the selection changes. */
@@ -389,7 +394,7 @@ export class AppController {
   }
 
   private readonly files = {
-    link: (): Promise<string | null> => this.address.write(),
+    link: (): Promise<string | null> => this.address.address(),
     open: (name: string, content: string): void => void this.openFile(name, content),
     save: (format: SaveFormat): void => void this.save(format).catch((error: unknown) => this.showError(error)),
     say: (message: string): void => this.stage.say(message),
@@ -448,6 +453,7 @@ export class AppController {
   }
 
   showError(error: unknown): void {
+    if (error instanceof ReplacedError) return;
     void messageOf(error).then((message) => {
       this.stage.say(message);
       if (!(error instanceof StoppedError)) showAlert(message);

@@ -22,9 +22,8 @@ import { type Commands, EARLIER_MAX } from '../model/console/connectionState.ts'
  */
 export const PACKED_LENGTH_MAX = 100_000;
 export const UNPACKED_LENGTH_MAX = 2_000_000;
-export const LINK_FORKS_MAX = 32;
-const TEXT_MAX = 400;
-const COMMAND_LENGTH_MAX = 2000;
+export const LINK_FORKS_MAX = 63;
+const FILE_NAME_LENGTH_MAX = 255;
 const NAME = /^[\w./-]{1,120}$/;
 const HASH = /^[0-9a-f]{1,64}$/;
 const MODES: readonly TimeMode[] = ['real', 'warped', 'steps'];
@@ -46,6 +45,10 @@ export interface LinkView {
   readonly isFull?: true;
   /** The key of the invariant violation or lost write that the timeline is zoomed to, such as `loss-0`. */
   readonly evidence?: string;
+  /** The index of the selected action of a failed test. */
+  readonly action?: number;
+  /** The indexes of the two runs whose comparison is in view. */
+  readonly compared?: readonly [number, number];
   readonly mode: TimeMode;
   /** The start of the visible time range, in virtual microseconds. `to` is its end. */
   readonly from: number;
@@ -58,9 +61,17 @@ export interface LinkView {
   readonly filter: Filter;
 }
 
-export interface RunLink {
-  /** The name of a built-in scenario, or the text of a saved run. */
-  readonly source: { readonly scenario: string } | { readonly run: string };
+/** What the user has added to a run: its forks, and the view. */
+export interface LinkPlace {
+  readonly forks: readonly LinkFork[];
+  /** The index of the displayed run: 0 is the original run, 1 its first fork, and so on. */
+  readonly shown: number;
+  readonly view: LinkView | null;
+}
+
+export interface RunLink extends LinkPlace {
+  /** The name of a built-in scenario, or the text of a saved run and the name of the file that it came from. */
+  readonly source: { readonly scenario: string } | { readonly run: string; readonly name?: string };
   readonly seed: number;
   /**
    * Whether the built-in scenario ran with `timers=aligned`: each server's timer first fires 100 ms after its start.
@@ -74,12 +85,8 @@ export interface RunLink {
   readonly hasLinkedOverlaps?: boolean;
   /** The version of the `random` generator that produced the run. Absent for version 1. */
   readonly generator?: number | undefined;
-  readonly forks: readonly LinkFork[];
-  /** The index of the displayed run: 0 is the original run, 1 its first fork, and so on. */
-  readonly shown: number;
   /** The trace hash of the displayed run, or null if the link has none. */
   readonly traceHash: string | null;
-  readonly view: LinkView | null;
 }
 
 /** The query parameters that this module manages. Others, such as the language and the lesson, are preserved. */
@@ -99,6 +106,8 @@ const LINK_PARAMETERS: readonly string[] = [
   'slot',
   'lanes',
   'evidence',
+  'action',
+  'compare',
   'page',
   'hide',
   'hideWord',
@@ -142,15 +151,13 @@ export const bareAddress = (base: string): string => {
  */
 export const addressOf = async (link: RunLink, base: string): Promise<string> => {
   const address = new URL(bareAddress(base));
-  const { source, seed, forks, shown, traceHash, view } = link;
+  const { source, seed, traceHash, view } = link;
   const fragment = new URLSearchParams();
   if ('scenario' in source) address.searchParams.set('scenario', source.scenario);
   else fragment.set('run', await pack(source.run));
+  // The name is in the fragment, so that no server sees it.
+  if ('name' in source) fragment.set('name', source.name.slice(-FILE_NAME_LENGTH_MAX));
   address.searchParams.set('seed', String(seed));
-  if (forks.length > 0) {
-    fragment.set('forks', await pack(JSON.stringify(forks)));
-    address.searchParams.set('shown', String(shown));
-  }
   if (traceHash !== null) address.searchParams.set('hash', traceHash);
   if ('scenario' in source) address.searchParams.set('timers', link.isAligned === true ? 'aligned' : 'spread');
   if ('scenario' in source)
@@ -158,13 +165,37 @@ export const addressOf = async (link: RunLink, base: string): Promise<string> =>
   if ('scenario' in source && link.generator !== undefined)
     address.searchParams.set('generator', String(link.generator));
   address.hash = fragment.toString();
-  return view === null ? address.href : withView(address.href, view);
+  const forked = await withForks(address.href, link);
+  return view === null ? forked : withView(forked, view);
+};
+
+/** Adds forks to a URL that has none. */
+export const withForks = async (href: string, { forks, shown }: LinkPlace): Promise<string> => {
+  if (forks.length === 0) return href;
+  const address = new URL(href);
+  const fragment = new URLSearchParams(address.hash.slice(1));
+  fragment.set('forks', await pack(JSON.stringify(forks)));
+  address.searchParams.set('shown', String(shown));
+  address.hash = fragment.toString();
+  return address.href;
+};
+
+/** Rejects with `ScenarioError` unless a link with these forks could be written and read again. */
+export const checkForksFit = async (forks: readonly LinkFork[]): Promise<void> => {
+  if (forks.length > LINK_FORKS_MAX) throw new ScenarioError(said`a run can have at most ${LINK_FORKS_MAX} forks`);
+  const json = JSON.stringify(forks);
+  readForks(json);
+  await pack(json).catch(() => {
+    throw new ScenarioError(
+      said`a link could not hold this fork: save the run as a file, open that file, and fork it there`,
+    );
+  });
 };
 
 /** Adds view parameters to a URL that has none. */
 export const withView = (href: string, view: LinkView): string => {
   const address = new URL(href);
-  const { isFull, evidence = null, mode, from, to, now, row, slot, filter } = view;
+  const { isFull, evidence = null, action = null, compared, mode, from, to, now, row, slot, filter } = view;
   const values = {
     mode,
     from: Math.floor(from),
@@ -174,6 +205,8 @@ export const withView = (href: string, view: LinkView): string => {
     slot: slot === 0 ? null : slot,
     lanes: isFull ? FULL : null,
     evidence,
+    action,
+    compare: compared?.join('-') ?? null,
   };
   for (const [name, value] of Object.entries(values))
     if (value !== null) address.searchParams.set(name, typeof value === 'number' ? String(Math.round(value)) : value);
@@ -183,13 +216,26 @@ export const withView = (href: string, view: LinkView): string => {
   return address.href;
 };
 
+const parametersOf = (href: string): Record<'searchParams' | 'fragment', URLSearchParams> => {
+  // Some applications encode `#` as `%23`, which makes the fragment part of the query.
+  const { searchParams, hash } = new URL(href.replace(/%23(?=(?:run|forks|lesson)=)/i, '#'));
+  return { searchParams, fragment: new URLSearchParams(hash.slice(1)) };
+};
+
+/** Parses the forks and the view in a URL. Rejects with a one-line `ScenarioError` if they are invalid. */
+export const parsePlace = async (href: string): Promise<LinkPlace> => {
+  const { searchParams, fragment } = parametersOf(href);
+  const packed = fragment.get('forks');
+  const forks = packed === null ? [] : readForks(await unpack(packed));
+  return { forks, shown: integerIn(searchParams, 'shown', forks.length) ?? 0, view: parseView(searchParams) };
+};
+
 /**
  * Parses the run in a URL, or returns null if there is none. Rejects with a one-line `ScenarioError` if it is invalid.
  */
 export const parseLink = async (href: string): Promise<RunLink | null> => {
-  // Some applications encode `#` as `%23`, which makes the fragment part of the query.
-  const { searchParams, hash } = new URL(href.replace(/%23(?=(?:run|forks|lesson)=)/i, '#'));
-  const fragment = new URLSearchParams(hash.slice(1));
+  const { searchParams, fragment } = parametersOf(href);
+  const name = fragment.get('name')?.slice(-FILE_NAME_LENGTH_MAX);
   const packed = fragment.get('run');
   const scenario = searchParams.get('scenario');
   if (
@@ -203,7 +249,7 @@ export const parseLink = async (href: string): Promise<RunLink | null> => {
   if (packed === null && scenario === null) return null;
   if (packed === null && !NAME.test(scenario ?? ''))
     throw new ScenarioError(said`the link has an invalid scenario name`);
-  const forks = readForks(fragment.get('forks') === null ? '[]' : await unpack(fragment.get('forks') as string));
+  const place = await parsePlace(href);
   const traceHash = searchParams.get('hash');
   if (traceHash !== null && !HASH.test(traceHash)) throw new ScenarioError(said`the link has an invalid hash`);
   const timers = searchParams.get('timers') ?? (traceHash === null ? 'spread' : 'aligned');
@@ -215,17 +261,18 @@ export const parseLink = async (href: string): Promise<RunLink | null> => {
     ...(generator !== null && { generator }),
     ...(packed === null && timers === 'aligned' && { isAligned: true }),
     ...(packed === null && overlaps === 'linked' && { hasLinkedOverlaps: true }),
-    source: packed === null ? { scenario: scenario ?? '' } : { run: await unpack(packed) },
+    source:
+      packed === null
+        ? { scenario: scenario ?? '' }
+        : { run: await unpack(packed), ...(name !== undefined && { name }) },
     seed: integerIn(searchParams, 'seed', Number.MAX_SAFE_INTEGER) ?? 1,
-    forks,
-    shown: integerIn(searchParams, 'shown', forks.length) ?? 0,
     traceHash,
-    view: parseView(searchParams),
+    ...place,
   };
 };
 
 /** Parses the view parameters, or returns null if there are none. Throws `ScenarioError` if they are invalid. */
-export const parseView = (searchParams: URLSearchParams): LinkView | null => {
+const parseView = (searchParams: URLSearchParams): LinkView | null => {
   const [from, to] = [
     integerIn(searchParams, 'from', Number.MAX_SAFE_INTEGER, -Number.MAX_SAFE_INTEGER),
     integerIn(searchParams, 'to', Number.MAX_SAFE_INTEGER),
@@ -234,9 +281,13 @@ export const parseView = (searchParams: URLSearchParams): LinkView | null => {
   if (to <= from) throw new ScenarioError(said`link: 'to' must be after 'from'`);
   const mode = MODES.find((candidate) => candidate === searchParams.get('mode')) ?? 'real';
   const evidence = searchParams.get('evidence');
+  const action = integerIn(searchParams, 'action', Number.MAX_SAFE_INTEGER);
+  const compared = /^(\d{1,2})-(\d{1,2})$/.exec(searchParams.get('compare') ?? '');
   return {
     ...(searchParams.get('lanes') === FULL && { isFull: true }),
     ...(evidence !== null && { evidence }),
+    ...(action !== null && { action }),
+    ...(compared !== null && { compared: [Number(compared[1]), Number(compared[2])] as const }),
     mode,
     from,
     to,
@@ -295,10 +346,7 @@ const readForks = (json: string): readonly LinkFork[] => {
 };
 
 const isCommand = (argv: unknown): argv is readonly string[] =>
-  Array.isArray(argv) &&
-  argv.length > 0 &&
-  argv.every((word) => typeof word === 'string') &&
-  argv.join(' ').length <= COMMAND_LENGTH_MAX;
+  Array.isArray(argv) && argv.length > 0 && argv.every((word) => typeof word === 'string');
 
 const areCommands = (value: unknown): value is Commands =>
   Array.isArray(value) && value.length <= EARLIER_MAX && value.every(isCommand);
@@ -315,7 +363,7 @@ const readChange = (value: unknown, index: number): ForkChange => {
     argv,
     earlier = [],
   } = (value ?? {}) as { readonly [name: string]: unknown };
-  const isText = (one: unknown): one is string => typeof one === 'string' && one.length <= TEXT_MAX;
+  const isText = (one: unknown): one is string => typeof one === 'string';
   // The plan steps are validated later, as part of the resulting scenario.
   if (kind === 'plan' && Array.isArray(entries)) return { kind, entries };
   if (kind === 'console' && isText(node) && Number.isSafeInteger(at) && isCommand(argv) && areCommands(earlier))
@@ -327,14 +375,15 @@ const readChange = (value: unknown, index: number): ForkChange => {
 
 /** Compresses text with deflate and encodes it as URL-safe base64. */
 export const pack = async (text: string): Promise<string> => {
+  const plain = new Blob([text]);
   const packed = new Uint8Array(
-    await new Response(new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'))).arrayBuffer(),
+    await new Response(plain.stream().pipeThrough(new CompressionStream('deflate-raw'))).arrayBuffer(),
   );
   const encoded = btoa(Array.from(packed, (byte) => String.fromCharCode(byte)).join(''))
     .replace(/\+/g, '-')
     .replace(/\//g, '_')
     .replace(/=+$/, '');
-  if (encoded.length > PACKED_LENGTH_MAX)
+  if (encoded.length > PACKED_LENGTH_MAX || plain.size > UNPACKED_LENGTH_MAX)
     throw new ScenarioError(said`the run is too large for a link: save it as a file instead`);
   return encoded;
 };

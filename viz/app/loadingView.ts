@@ -12,6 +12,8 @@ export class LoadingView implements OpeningListener {
   private readonly zones = element('div', { class: 'zones' });
   private readonly bar = element('progress', { 'aria-label': text('page.running') });
   private readonly statusText = element('p', { class: 'quiet' });
+  /** The number of unfinished calls of `stayDuring`. */
+  private holds = 0;
 
   constructor(root: HTMLElement) {
     this.root = root;
@@ -56,7 +58,16 @@ export class LoadingView implements OpeningListener {
   }
 
   end(): void {
-    this.root.hidden = true;
+    if (this.holds === 0) this.root.hidden = true;
+  }
+
+  /** Keeps the screen up until `work` has settled, although the run that it describes has been computed. */
+  stayDuring<Result>(work: Promise<Result>): Promise<Result> {
+    this.holds++;
+    return work.finally(() => {
+      this.holds--;
+      this.end();
+    });
   }
 }
 

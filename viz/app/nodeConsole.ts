@@ -99,10 +99,7 @@ export class NodeConsole {
       return;
     }
     const change: ConsoleChange = { kind: 'console', node, at, argv, ...(earlier.length > 0 && { earlier }) };
-    const branch = await session
-      .fork(change, session.current, (ms) => stage.showProgress(ms))
-      .finally(() => stage.say(''));
-    await this.forking.showBranch(branch, at + AFTER_MICROS);
+    await this.forking.createFork(change, at + AFTER_MICROS);
     await stage.ask(node, at + AFTER_MICROS);
     const result = await session.ask((run) => client.ask('consoleResult', { run, change }));
     reply.textContent = result.reply ?? text('prompt.noReply');
@@ -120,7 +117,7 @@ export class NodeConsole {
     const { write, lostRow } = loss;
     const lostAt = Math.max(write.acknowledgedMs, ...write.chain.map(({ atMs }) => atMs)) * 1000;
     const follow = async (): Promise<void> => {
-      await forking.showBranch(branch, write.acknowledgedMs * 1000);
+      await forking.select(branch, write.acknowledgedMs * 1000);
       stage.player.playTo(
         lostAt,
         FOLLOW_SECONDS,

@@ -207,6 +207,19 @@ export class Selection {
     this.openRow(name === undefined ? '.failure button' : `[data-marks~=${name}]`);
   }
 
+  /** Selects an action in the list of a failed test, revealing it if it is hidden. */
+  openAction(index: number): void {
+    const selector = `[data-index="${index}"]`;
+    while (this.evidence.querySelector(selector) === null) {
+      const rows = [...this.evidence.querySelectorAll<HTMLElement>('[data-index]')];
+      const next = rows.find(({ dataset }) => Number(dataset['index']) > index);
+      const gap = next?.parentElement?.previousElementSibling?.querySelector<HTMLElement>('button:not([data-index])');
+      if (!gap) return;
+      gap.click();
+    }
+    this.openRow(selector);
+  }
+
   private openRow(selector: string): void {
     const row = this.evidence.querySelector<HTMLElement>(selector);
     row?.click();

@@ -2,15 +2,15 @@
  * The web UI's runs as a tree: the root that was opened, and its forks. Each run's source and changes are kept, so a
  * run that the worker has evicted can be recomputed on demand.
  *
- * Invariant: a parent precedes its branches in the list, and the same changes to the same root produce the same runs.
+ * Invariants: a parent precedes its branches in the list, the same changes to the same root produce the same runs, and
+ * a link can hold all the forks.
  */
-import { ScenarioError } from '../../engine/core/errors.ts';
-import { said } from '../../engine/core/said.ts';
 import type { WorkerRequests } from '../worker/messages.ts';
 import type { Difference } from '../model/difference.ts';
 import type { ForkChange, RunView } from '../model/runStore.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import type { RunBranch } from '../panels/forkTree.ts';
+import { type LinkFork, checkForksFit } from './link.ts';
 
 /** The source of a root run: a built-in scenario or the text of a file. */
 export type RootRunSource =
@@ -22,20 +22,33 @@ export type RootRunSource =
       readonly hasLinkedOverlaps?: boolean;
       readonly generator?: number;
     }
-  | { readonly kind: 'text'; readonly name: string; readonly text: string; readonly seed: number };
+  | {
+      readonly kind: 'text';
+      readonly name: string;
+      readonly text: string;
+      readonly seed: number;
+      /** Set if the text is the saved run of a link, whatever format the file `name` had. */
+      readonly isLinked?: true;
+    };
 
-/** The maximum number of runs in the tree. A link with more is not opened. */
-const BRANCHES_MAX = 64;
+/** What accompanies a computation of runs. */
+export interface Computation {
+  readonly onProgress?: (virtualMs: number) => void;
+  /** Once this is aborted, the computation rejects and leaves the session unchanged. */
+  readonly signal?: AbortSignal;
+}
 
-export type Progress = (virtualMs: number) => void;
+interface Tree {
+  readonly source: RootRunSource;
+  readonly branches: RunBranch[];
+}
 
 export class Session {
   private readonly client: RunStoreClient;
-  private opened: RootRunSource | null = null;
-  private tree: RunBranch[] = [];
+  private tree: Tree | null = null;
   private shown: RunBranch | null = null;
-  /** The run that has been opened but not shown yet. */
-  private pending: { readonly view: RunView; readonly opened: RootRunSource } | null = null;
+  /** The tree that has been opened but not shown yet. */
+  private pending: Tree | null = null;
 
   constructor(client: RunStoreClient) {
     this.client = client;
@@ -43,7 +56,7 @@ export class Session {
 
   /** The root first, then forks in the order in which they were made. */
   get branches(): readonly RunBranch[] {
-    return this.tree;
+    return this.tree?.branches ?? [];
   }
 
   get current(): RunBranch | null {
@@ -51,55 +64,68 @@ export class Session {
   }
 
   get source(): RootRunSource | null {
-    return this.opened;
+    return this.tree?.source ?? null;
+  }
+
+  /** The forks as a link stores them. */
+  get forks(): readonly LinkFork[] {
+    const { branches } = this;
+    return branches.flatMap(({ parent, change }) =>
+      parent === null || change === null ? [] : [{ parent: branches.indexOf(parent), change }],
+    );
+  }
+
+  /** Must be called for every run that is shown. A run that is not in the tree replaces the tree. */
+  note(view: RunView): RunBranch {
+    const branchIn = (tree: Tree | null): RunBranch | undefined =>
+      tree?.branches.find((branch) => branch.view.id === view.id);
+    const known = branchIn(this.tree);
+    if (known !== undefined) return (this.shown = known);
+    const { scenario, seed } = view.report;
+    const opened = branchIn(this.pending);
+    this.shown = opened ?? { parent: null, change: null, view };
+    this.tree =
+      opened === undefined ? { source: { kind: 'named', scenario, seed }, branches: [this.shown] } : this.pending;
+    this.pending = null;
+    return this.shown;
   }
 
   /**
-   * Must be called for every run that is shown. A fork of a known run joins the tree; any other run starts a new tree.
+   * Computes a root run and its forks, and returns the branch with the index `shown`. The tree is replaced only when
+   * that run is passed to `note`. Rejects with a one-line error.
    */
-  note(view: RunView): RunBranch {
-    const known = this.tree.find((branch) => branch.view.id === view.id);
-    if (known !== undefined) return (this.shown = known);
-    const parent = view.fork === null ? undefined : this.tree.find((branch) => branch.view.id === view.fork?.parent);
-    if (view.fork !== null && parent !== undefined) {
-      return (this.shown = this.add({ parent, change: view.fork.change, view }));
-    }
-    const { scenario, seed } = view.report;
-    this.opened = this.pending?.view === view ? this.pending.opened : { kind: 'named', scenario, seed };
-    this.pending = null;
-    this.tree = [];
-    return (this.shown = this.add({ parent: null, change: null, view }));
+  async open(
+    source: RootRunSource,
+    { forks, shown }: { readonly forks: readonly LinkFork[]; readonly shown: number } = { forks: [], shown: 0 },
+    computation: Computation = {},
+  ): Promise<RunView> {
+    const tree: Tree = { source, branches: [{ parent: null, change: null, view: await this.run(source) }] };
+    for (const { parent, change } of forks) await this.grow(tree, tree.branches[parent], change, computation);
+    const branch = tree.branches[shown] as RunBranch;
+    await this.restore(tree, branch, computation);
+    this.pending = tree;
+    return branch.view;
   }
 
-  /** Computes a root run without showing it. The code that shows it must call `note`. Rejects with a one-line error. */
-  async open(opened: RootRunSource, onProgress?: Progress): Promise<RunView> {
-    const view = await this.run(opened, onProgress);
-    this.pending = { view, opened };
-    return view;
-  }
-
-  /** Forks `parent`, by default the displayed run. The fork is added to the tree but not shown. */
-  async fork(change: ForkChange, parent: RunBranch | null = this.shown, onProgress?: Progress): Promise<RunBranch> {
-    if (parent === null) throw new Error('no run to fork from');
-    if (this.tree.length >= BRANCHES_MAX)
-      throw new ScenarioError(said`a run can have at most ${BRANCHES_MAX - 1} forks`);
-    const id = await this.idOf(parent, onProgress);
-    const view = await this.client.ask('fork', { parent: id, change }, onProgress);
-    return this.add({ parent, change, view });
+  /**
+   * Forks `parent`, by default the displayed run. The fork is added to the tree but not shown. Rejects with
+   * `ScenarioError` if a link could not hold it.
+   */
+  async fork(
+    change: ForkChange,
+    parent: RunBranch | null = this.shown,
+    computation: Computation = {},
+  ): Promise<RunBranch> {
+    const { tree } = this;
+    if (parent === null || tree === null) throw new Error('no run to fork from');
+    await checkForksFit([...this.forks, { parent: tree.branches.indexOf(parent), change }]);
+    return this.grow(tree, parent, change, computation);
   }
 
   /** Returns the worker's ID for the branch's run, recomputing the run if it was evicted. */
-  async idOf(branch: RunBranch, onProgress?: Progress): Promise<number> {
-    const open = await this.client.ask('openRuns', {});
-    if (open.includes(branch.view.id)) return branch.view.id;
-    if (branch.parent === null || branch.change === null) {
-      if (this.opened === null) throw new Error('the run is no longer open');
-      branch.view = await this.run(this.opened, onProgress);
-    } else {
-      const parent = await this.idOf(branch.parent, onProgress);
-      branch.view = await this.client.ask('fork', { parent, change: branch.change }, onProgress);
-    }
-    return branch.view.id;
+  async idOf(branch: RunBranch, computation: Computation = {}): Promise<number> {
+    if (this.tree?.branches.includes(branch) !== true) throw new Error('the run is no longer open');
+    return this.restore(this.tree, branch, computation);
   }
 
   /** Sends the worker a request about the displayed run. */
@@ -115,24 +141,42 @@ export class Session {
     return this.client.ask('difference', { left: await this.idOf(left), right: right.view.id });
   }
 
-  private add(branch: RunBranch): RunBranch {
-    this.tree = [...this.tree, branch];
+  private async grow(
+    tree: Tree,
+    parent: RunBranch | undefined,
+    change: ForkChange,
+    computation: Computation,
+  ): Promise<RunBranch> {
+    if (parent === undefined) throw new Error('no run to fork from');
+    const branch = { parent, change, view: await this.runFork(tree, parent, change, computation) };
+    computation.signal?.throwIfAborted();
+    tree.branches.push(branch);
     return branch;
   }
 
-  private run(opened: RootRunSource, onProgress?: Progress): Promise<WorkerRequests['open']['answer']> {
-    return opened.kind === 'named'
-      ? this.client.ask(
-          'open',
-          {
-            scenario: opened.scenario,
-            seed: opened.seed,
-            isAligned: opened.isAligned === true,
-            hasLinkedOverlaps: opened.hasLinkedOverlaps === true,
-            generator: opened.generator,
-          },
-          onProgress,
-        )
-      : this.client.ask('openText', { text: opened.text, name: opened.name, seed: opened.seed }, onProgress);
+  private async restore(tree: Tree, branch: RunBranch, computation: Computation): Promise<number> {
+    const { parent, change } = branch;
+    const open = await this.client.ask('openRuns', {});
+    computation.signal?.throwIfAborted();
+    if (open.includes(branch.view.id)) return branch.view.id;
+    branch.view = await (parent === null || change === null
+      ? this.run(tree.source, computation)
+      : this.runFork(tree, parent, change, computation));
+    computation.signal?.throwIfAborted();
+    return branch.view.id;
+  }
+
+  private async runFork(tree: Tree, parent: RunBranch, change: ForkChange, computation: Computation): Promise<RunView> {
+    const id = await this.restore(tree, parent, computation);
+    return this.client.ask('fork', { parent: id, change }, computation.onProgress);
+  }
+
+  private run(source: RootRunSource, { onProgress }: Computation = {}): Promise<WorkerRequests['open']['answer']> {
+    if (source.kind === 'text') {
+      const { text, name, seed, isLinked } = source;
+      return this.client.ask('openText', { text, name: isLinked ? 'link' : name, seed }, onProgress);
+    }
+    const { scenario, seed, isAligned = false, hasLinkedOverlaps = false, generator } = source;
+    return this.client.ask('open', { scenario, seed, isAligned, hasLinkedOverlaps, generator }, onProgress);
   }
 }

@@ -1,9 +1,16 @@
 /** Compares the metrics and verdicts of two runs, to show the effect of one change. */
 import { METRICS } from '../../sim/analysis/outcome/metrics.ts';
 import { groupBy } from '../../sim/base/groupBy.ts';
-import { DOWNTIME_PARTS, type DowntimePart, downtimeParts } from '../../sim/analysis/outcome/downtimeParts.ts';
-import type { Downtime } from '../../sim/model/results/outcome.ts';
+import {
+  DOWNTIME_PARTS,
+  type DowntimePart,
+  downtimeParts,
+  partSpans,
+} from '../../sim/analysis/outcome/downtimeParts.ts';
+import type { ClientGroup, Downtime } from '../../sim/model/results/outcome.ts';
 import type { RunReport } from '../../sim/model/report.ts';
+import type { PlanEntry } from '../../sim/model/scenario.ts';
+import { findKind } from '../../sim/fault/kinds.ts';
 import type { Wording } from '../../sim/base/text/phrase.ts';
 import { type Cohort, type Grouped, cohortsOf, membersPhrase, recoveryOf } from './cohorts.ts';
 
@@ -28,7 +35,8 @@ export interface VerdictPair {
 
 /**
  * One kind of downtime in one run: the time in which writes failed, or the time in which they were acknowledged but
- * later discarded. It is counted up to the end of the run. `recovery` is null if downtime was not measured.
+ * later discarded. It is counted up to the end of the run. `recovery` says how this kind ended, and is null if
+ * downtime was not measured.
  */
 export interface DowntimePartMetric {
   readonly ms: number;
@@ -52,6 +60,8 @@ export interface Comparison {
   readonly downtimes: readonly DowntimePair[];
   readonly figures: readonly MetricPair[];
   readonly verdicts: readonly VerdictPair[];
+  /** The faults that hit only one of the runs. If there are any, the runs are not ranked. */
+  readonly unshared: Readonly<Record<'left' | 'right', readonly PlanEntry[]>>;
 }
 
 /** Compares two run reports, omitting metrics that neither run has. */
@@ -69,7 +79,29 @@ export const compareReports = (left: RunReport, right: RunReport): Comparison =>
   const verdicts = names
     .map((name): VerdictPair => ({ name, left: verdictOf(left, name), right: verdictOf(right, name) }))
     .filter((pair) => pair.left !== pair.right);
-  return { downtimes: compareDowntime(left, right), figures, verdicts };
+  const unshared = { left: faultsOnlyIn(left, right), right: faultsOnlyIn(right, left) };
+  const ranked = <Pair extends Pick<MetricPair, 'better'>>(pairs: readonly Pair[]): readonly Pair[] =>
+    unshared.left.length + unshared.right.length === 0 ? pairs : pairs.map((pair) => ({ ...pair, better: null }));
+  return { downtimes: ranked(compareDowntime(left, right)), figures: ranked(figures), verdicts, unshared };
+};
+
+/** Returns the faults of a run's plan that were injected. */
+const injectedFaults = ({ strikes }: RunReport): readonly PlanEntry[] =>
+  strikes
+    .filter(({ entry, resolved, refused }) => resolved !== null && !refused && findKind(entry.do)?.isFault !== false)
+    .map(({ entry }) => entry);
+
+/** Identifies a step in both runs. It ignores a partition's groups, to which a fork adds its console. */
+const stepKey = (entry: PlanEntry): string =>
+  JSON.stringify([entry.do, entry.when, entry.target, entry.forMs, { ...entry.with, groups: undefined }]);
+
+const faultsOnlyIn = (run: RunReport, other: RunReport): readonly PlanEntry[] => {
+  const unmatched = injectedFaults(other).map(stepKey);
+  return injectedFaults(run).filter((entry) => {
+    const index = unmatched.indexOf(stepKey(entry));
+    if (index >= 0) unmatched.splice(index, 1);
+    return index < 0;
+  });
 };
 
 /**
@@ -90,10 +122,10 @@ export const compareDowntime = (left: Grouped, right: Grouped): readonly Downtim
         const group = cohorts.flat().find((candidate) => candidate.members.some((member) => members.includes(member)));
         if (group === undefined) return null;
         const ms = downtimeParts(group, 0, outcome?.availability.endMs ?? 0)[part];
-        return { ms, recovery: ms === 0 && group.downtime.measured ? 'uninterrupted' : recoveryOf(group) };
+        return { ms, recovery: recoveryOfPart(group, part) };
       };
       const [metric, other] = [figureIn(left, before), figureIn(right, after)];
-      return { clients, part, left: metric, right: other, better: betterOf(rankOf(metric), rankOf(other), true) };
+      return { clients, part, left: metric, right: other, better: shorterOf(metric, other) };
     });
     return pairs.filter((pair) => pair.part === 'down' || (pair.left?.ms ?? 0) + (pair.right?.ms ?? 0) > 0);
   });
@@ -102,10 +134,24 @@ export const compareDowntime = (left: Grouped, right: Grouped): readonly Downtim
 /** The precision with which downtime is displayed and ranked: a tenth of a second. */
 const SHOWN_MS = 100;
 
-const rankOf = (figure: DowntimePartMetric | null): number | null => {
-  if (figure === null || figure.recovery === null) return null;
-  if (figure.recovery === 'never') return Infinity;
-  return figure.recovery === 'afterRepair' ? Number.MAX_VALUE : Math.round(figure.ms / SHOWN_MS);
+/** Returns how one part of a group's downtime ended. Only the part that was the last to end can be unrecovered or
+ * unmeasured. */
+const recoveryOfPart = (group: ClientGroup, part: DowntimePart): DowntimePartMetric['recovery'] => {
+  const recovery = recoveryOf(group);
+  const own = partSpans(group)[part].at(-1);
+  if (own === undefined) return recovery && 'uninterrupted';
+  return own.toMs === group.outages.at(-1)?.toMs ? recovery : 'recovered';
+};
+
+/**
+ * Returns the run with the shorter downtime. Downtime that did not end on its own is only a lower bound, so it is never
+ * the shorter.
+ */
+const shorterOf = (left: DowntimePartMetric | null, right: DowntimePartMetric | null): MetricPair['better'] => {
+  if (!left?.recovery || !right?.recovery) return null;
+  const side = betterOf(Math.round(left.ms / SHOWN_MS), Math.round(right.ms / SHOWN_MS), true);
+  const { recovery } = side === 'left' ? left : right;
+  return recovery === 'never' || recovery === 'afterRepair' ? null : side;
 };
 
 const betterOf = (left: number | null, right: number | null, isBad: boolean | null): MetricPair['better'] => {

@@ -175,6 +175,8 @@ export class RunStore {
   /** The paused simulations along the most recently inspected run. Only one run has them, to save memory. */
   private checkpoints: { readonly run: number; readonly worlds: ReplayCheckpoints } | null = null;
   private opened = 0;
+  /** The run that the timeline drew last. It is never evicted, since it stays displayed if an opening is cancelled. */
+  private drawn = 0;
   private sentences: PhraseTable = SENTENCES.en;
   /** Called when a run other than a fork starts. */
   onBegin: (outline: RunOutline) => void = () => undefined;
@@ -229,6 +231,7 @@ export class RunStore {
     const opened = this.run(run);
     const { recording } = opened.played;
     const { words, laneOf, talkers } = request;
+    this.drawn = run;
     if (opened.messages?.isFor(words, laneOf, talkers) !== true)
       opened.messages = new MessageIndex(recording, words, laneOf, talkers);
     return {
@@ -441,7 +444,7 @@ export class RunStore {
   private evictIfFull(): void {
     if (this.runs.size <= RUNS_MAX) return;
     const parents = new Set([...this.runs.values()].map(({ fork }) => fork?.parent));
-    const oldest = [...this.runs.keys()].find((id) => !parents.has(id) && id !== this.opened);
+    const oldest = [...this.runs.keys()].find((id) => !parents.has(id) && id !== this.opened && id !== this.drawn);
     if (oldest === undefined) return;
     this.runs.delete(oldest);
     if (this.checkpoints?.run === oldest) this.checkpoints = null;

@@ -10,6 +10,9 @@ import { metricText } from '../texts/metricTexts.ts';
 import { downtimeCells } from '../ui/downtimeWords.ts';
 import { number, text, textOf } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
+import { listPhrase } from '../../sim/base/text/formatValues.ts';
+import type { PlanEntry } from '../../sim/model/scenario.ts';
+import { entryText } from './forkTree.ts';
 
 export interface ComparisonSide {
   /** The run's letter in the fork tree. `name` describes what the fork changed. */
@@ -31,12 +34,17 @@ export const comparePanel = (
 ): readonly HTMLElement[] => {
   const both = element('button', { type: 'button', class: 'primary' }, text('stages.watch'));
   both.addEventListener('click', watch);
-  const { downtimes, figures, verdicts } = compareReports(left.view.report, right.view.report);
+  const { downtimes, figures, verdicts, unshared } = compareReports(left.view.report, right.view.report);
   const head = (first: string): HTMLElement =>
     element(
       'thead',
       {},
-      element('tr', {}, ...[first, left.letter, right.letter].map((name) => element('th', { scope: 'col' }, name))),
+      element(
+        'tr',
+        {},
+        element('th', { scope: 'col' }, first),
+        ...[left, right].map(({ letter }) => element('th', { scope: 'col', class: 'number' }, letter)),
+      ),
     );
   const silent = [left, right].flatMap(
     ({
@@ -60,6 +68,7 @@ export const comparePanel = (
   return [
     both,
     ...silent,
+    ...unsharedNote([left.letter, unshared.left], [right.letter, unshared.right]),
     element(
       'div',
       { class: 'scroll', tabindex: '0' },
@@ -100,6 +109,20 @@ export const comparePanel = (
   ];
 };
 
+/** The most faults that the note about unequal runs names for each run. */
+const FAULTS_NAMED_MAX = 3;
+
+const unsharedNote = (...sides: readonly (readonly [string, readonly PlanEntry[]])[]): readonly HTMLElement[] => {
+  const sentences = sides
+    .filter(([, faults]) => faults.length > 0)
+    .map(([letter, faults]) =>
+      text('fork.onlyIn', { letter, faults: listPhrase(faults.map(entryText), FAULTS_NAMED_MAX) }),
+    );
+  return sentences.length === 0
+    ? []
+    : [element('p', { class: 'note' }, [text('fork.otherFaults'), ...sentences].join(' '))];
+};
+
 const verdictClass = (verdict: string): Readonly<Record<string, string>> =>
   verdict === 'violated' ? { class: 'bad' } : {};
 
@@ -111,7 +134,7 @@ const pairRow = (name: string, left: string, right: string, better: MetricPair['
     element(
       'td',
       { class: isBetter ? 'number good' : 'number' },
-      isBetter ? `${shown} ✓` : shown,
+      isBetter ? `${shown}\u00a0✓` : shown,
       ...(isBetter ? [element('span', { class: 'unseen' }, ` ${text('pair.better')}`)] : []),
     );
   return element('tr', {}, element('td', {}, name), cell(left, better === 'left'), cell(right, better === 'right'));

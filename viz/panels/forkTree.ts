@@ -18,16 +18,18 @@ export interface RunBranch {
   view: RunView;
 }
 
+export type BranchPair = readonly [left: RunBranch, right: RunBranch];
+
 export interface ForkTreeEvents {
   show(branch: RunBranch): void;
-  compare(left: RunBranch, right: RunBranch): void;
+  compare(pair: BranchPair): void;
 }
 
-/** Renders the fork tree. `comparison` holds the latest comparison, shown below the tree. */
+/** Renders the fork tree, and below it the choice of the two compared runs. */
 export const forkTree = (
   branches: readonly RunBranch[],
   current: RunBranch | null,
-  comparison: HTMLElement,
+  compared: BranchPair | null,
   events: ForkTreeEvents,
 ): readonly HTMLElement[] => {
   const [root] = branches;
@@ -44,10 +46,7 @@ export const forkTree = (
   return [
     element('h2', {}, text('fork.title')),
     element('ul', { class: 'forks' }, below(root)),
-    ...(branches.length < 2
-      ? [element('p', { class: 'quiet' }, text('fork.none'))]
-      : [choice(branches, current, events)]),
-    comparison,
+    compared === null ? element('p', { class: 'quiet' }, text('fork.none')) : choice(branches, compared, events),
   ];
 };
 
@@ -93,7 +92,7 @@ export const changeText = (change: ForkChange | null): string => {
   return text('fork.setting', { process, directive: change.directive, value: change.value });
 };
 
-const entryText = (entry: PlanEntry): string => {
+export const entryText = (entry: PlanEntry): string => {
   const what = `${entry.do} ${targetText(entry)}`.trim();
   const { when } = entry;
   if ('after' in when) return what;
@@ -101,43 +100,23 @@ const entryText = (entry: PlanEntry): string => {
   return text('fork.at', { what, seconds: microsAsSeconds(micros, 6) });
 };
 
-const choice = (
-  branches: readonly RunBranch[],
-  current: RunBranch | null,
-  { compare }: ForkTreeEvents,
-): HTMLElement => {
-  const select = (chosen: number, label: string): HTMLSelectElement =>
+const choice = (branches: readonly RunBranch[], compared: BranchPair, { compare }: ForkTreeEvents): HTMLElement => {
+  const selects = compared.map((chosen) =>
     element(
       'select',
-      { 'aria-label': label },
-      ...branches.map(({ change }, index) => {
-        const option = new Option(
-          `${letterOf(index)} ${changeText(change)}`,
-          String(index),
-          index === chosen,
-          index === chosen,
-        );
-        return option;
-      }),
-    );
-  const right = current === null || current.parent === null ? branches.length - 1 : branches.indexOf(current);
-  const left = branches[right]?.parent;
-  const [first, second] = [
-    select(left === undefined || left === null ? 0 : branches.indexOf(left), text('fork.compare')),
-    select(right, text('fork.with')),
-  ];
-  const form = element(
-    'form',
-    { class: 'row' },
-    first,
-    element('span', {}, text('fork.with')),
-    second,
-    element('button', { type: 'submit' }, text('fork.compare')),
+      {},
+      ...branches.map(
+        (branch, index) => new Option(`${letterOf(index)} ${changeText(branch.change)}`, '', false, branch === chosen),
+      ),
+    ),
   );
-  form.addEventListener('submit', (event) => {
-    event.preventDefault();
-    const [branch, other] = [branches[Number(first.value)], branches[Number(second.value)]];
-    if (branch !== undefined && other !== undefined) compare(branch, other);
+  const labels = selects.map((select, side) =>
+    element('label', {}, text(side === 0 ? 'fork.compare' : 'fork.with'), select),
+  );
+  const form = element('form', { class: 'compared' }, ...labels);
+  form.addEventListener('change', () => {
+    const [left, right] = selects.map(({ selectedIndex }) => branches[selectedIndex]);
+    if (left !== undefined && right !== undefined) compare([left, right]);
   });
   return form;
 };

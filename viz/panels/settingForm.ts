@@ -8,10 +8,11 @@ import type { ForkChange } from '../model/runStore.ts';
 import { text } from '../texts/text.ts';
 
 /**
- * Renders the form. `servers` are the process names to offer. `run` receives the change, and its error is shown in the
+ * Renders the form for the run `letter`. `servers` are the process names to offer. `run` receives the change, and its error is shown in the
  * form.
  */
 export const settingForm = (
+  letter: string,
   presets: readonly Preset[],
   servers: readonly string[],
   run: (change: ForkChange) => Promise<void>,
@@ -59,7 +60,7 @@ export const settingForm = (
     event.preventDefault();
     const one = chosen();
     if (one !== undefined && one.value === value.value.trim() && one.process === process.value) {
-      error.textContent = text('setting.same');
+      error.textContent = text('setting.same', { letter });
       return;
     }
     submit.disabled = true;
@@ -77,5 +78,5 @@ export const settingForm = (
         submit.disabled = false;
       });
   });
-  return [element('p', { class: 'quiet' }, text('setting.hint')), form, error];
+  return [element('p', { class: 'quiet' }, text('setting.hint', { letter })), form, error];
 };

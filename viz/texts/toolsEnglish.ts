@@ -62,6 +62,9 @@ export const toolsEnglish = {
   'fork.compare': 'Compare',
   'fork.with': 'with',
   'fork.comparing': 'Comparing…',
+  'fork.cancelled': 'An unfinished fork was cancelled.',
+  'fork.otherFaults': 'No run is marked as better, because the two did not get the same faults.',
+  'fork.onlyIn': 'Only {letter} got {faults}.',
   'fork.none': 'No forks yet. Right-click a lane, a message or a point in time, press m, or change a setting.',
   'fork.difference': 'The runs are identical until {seconds} s and diverge at #{number}.',
   'fork.same': 'The two runs are identical.',
@@ -82,9 +85,9 @@ export const toolsEnglish = {
   'setting.sentinels': 'all sentinels',
   'setting.directive': 'directive',
   'setting.value': 'value',
-  'setting.run': 'Run B with the same seed',
-  'setting.hint': 'A is the current run; B is the same run with this one change.',
-  'setting.same': 'A already has this value.',
+  'setting.run': 'Run with the same seed',
+  'setting.hint': 'Repeats run {letter} with this one change.',
+  'setting.same': 'Run {letter} already has this value.',
 
   'search.label': 'Search the whole run',
   'search.hint':
@@ -105,6 +108,8 @@ export const toolsEnglish = {
   'files.copied': 'Link copied to the clipboard.',
   'files.notCopied': 'The browser blocked clipboard access: copy the link from the address bar.',
   'files.noLink': 'This cannot be shared as a link: save it as a file instead.',
+  'files.forksNotKept':
+    'This run is too large for the address, so a reload loses its forks. Save a fork as a file to keep it.',
   'files.linkHint': 'The address bar always links to this run, its forks and this view.',
   'files.load': 'Open a file',
   'files.loadHint':

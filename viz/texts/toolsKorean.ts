@@ -61,9 +61,12 @@ export const toolsKorean: Readonly<Record<keyof typeof toolsEnglish, string>> = 
   'fork.title': '실행들',
   'fork.original': '처음 연 그대로',
   'fork.shown': '보고 있음',
-  'fork.compare': '비교',
-  'fork.with': '상대',
+  'fork.compare': '비교 기준',
+  'fork.with': '비교 대상',
   'fork.comparing': '비교하는 중…',
+  'fork.cancelled': '계산 중이던 분기를 취소했습니다.',
+  'fork.otherFaults': '두 실행에 주입된 장애가 달라서 어느 쪽이 나은지 표시하지 않습니다.',
+  'fork.onlyIn': '{letter}에만 주입된 장애: {faults}.',
   'fork.none':
     '아직 분기가 없습니다. 레인, 메시지, 시각에서 오른쪽 버튼을 누르거나 m을 누르세요. 설정을 바꿔도 됩니다.',
   'fork.difference': '두 실행은 {seconds}초까지 기록 하나하나 같고, #{number}에서 갈라집니다.',
@@ -85,9 +88,9 @@ export const toolsKorean: Readonly<Record<keyof typeof toolsEnglish, string>> = 
   'setting.sentinels': '모든 센티널',
   'setting.directive': '설정 항목',
   'setting.value': '값',
-  'setting.run': '같은 시드로 B 실행',
-  'setting.hint': 'A는 지금 보는 실행이고, B는 이것 하나만 바꾼 실행입니다.',
-  'setting.same': 'A가 이미 그 값입니다.',
+  'setting.run': '같은 시드로 실행',
+  'setting.hint': '실행 {letter}에서 이것 하나만 바꿔 다시 실행합니다.',
+  'setting.same': '실행 {letter}의 값과 같습니다.',
 
   'search.label': '실행 전체에서 검색',
   'search.hint':
@@ -108,6 +111,8 @@ export const toolsKorean: Readonly<Record<keyof typeof toolsEnglish, string>> = 
   'files.copied': '링크를 클립보드에 넣었습니다.',
   'files.notCopied': '브라우저가 클립보드를 내주지 않습니다. 링크는 주소창에 있습니다.',
   'files.noLink': '링크에 담을 수 없습니다. 파일로 저장하세요.',
+  'files.forksNotKept':
+    '이 실행은 주소에 담기에 너무 커서 새로 고치면 분기가 사라집니다. 분기를 남기려면 파일로 저장하세요.',
   'files.linkHint': '주소창에는 항상 이 실행과 분기, 지금 화면이 들어 있습니다.',
   'files.load': '파일 열기',
   'files.loadHint':

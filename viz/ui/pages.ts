@@ -44,6 +44,9 @@ export const openPage = (page: string | null): void => {
   if (currentPage() !== page) visit(withPage(page));
 };
 
+/** Calls `listener` after each `visit`. */
+export const watchVisits = (listener: () => void): void => addEventListener(VISITED, listener);
+
 /** Calls `listener` with whether the URL names this page: immediately, and after each `visit`, Back and Forward. */
 export const watchPage = (page: string, listener: (isOpen: boolean) => void): void => {
   const notify = (): void => listener(currentPage() === page);

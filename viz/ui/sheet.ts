@@ -30,7 +30,9 @@ export const prepareSheets = (): void => {
       if (target === made) made.close();
     });
     made.addEventListener('close', () => {
-      if (currentPage() === name && !made.open) visit(returnAddress ?? withPage(null));
+      if (currentPage() !== name || made.open) return;
+      // After Back, a new entry would erase the later entries and their runs.
+      visit(returnAddress ?? withPage(null), returnAddress === null ? 'replace' : 'push');
     });
     watchPage(name, (isOpen) => {
       if (!isOpen) made.close();

@@ -42,6 +42,8 @@ export const pagesKorean: Readonly<Record<string, string>> = {
     '실행의 이벤트가 {0,}개를 넘어 이 페이지에서 볼 수 없습니다',
 
   'a run can have at most {0} forks': '여기서 실행 하나의 분기는 {0}개까지입니다',
+  'a link could not hold this fork: save the run as a file, open that file, and fork it there':
+    '이 분기는 링크에 담을 수 없습니다. 실행을 파일로 저장하고 그 파일을 열어서 분기하세요',
 
   // Errors in custom lessons.
   lesson: '학습',

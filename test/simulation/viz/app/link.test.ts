@@ -1,3 +1,4 @@
+import { deflateRawSync } from 'node:zlib';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { GENERATOR_VERSION } from '../../../../sim/fault/random/generatorVersion.ts';
@@ -37,6 +38,8 @@ const FORKED: RunLink = {
   view: {
     isFull: true,
     evidence: 'loss-3',
+    action: 4,
+    compared: [0, 2],
     mode: 'warped',
     from: -5,
     to: 1_000_000,
@@ -55,7 +58,7 @@ describe('links', () => {
   test.each([
     ['a named run', NAMED],
     ['forks and a view', FORKED],
-    ['an embedded run', { ...FORKED, source: { run: '{"faultline":1,"ü":"𝄞"}' } }],
+    ['an embedded run', { ...FORKED, source: { run: '{"faultline":1,"ü":"𝄞"}', name: '실패 #1.json' } }],
   ])('a link with %s survives a round trip through its URL', async (_name, link) => {
     const address = await addressOf(link, BASE);
     expect(await parseLink(address)).toEqual(link);
@@ -91,7 +94,9 @@ describe('links', () => {
     ));
 
   test('unpack rejects input that is too long or that expands beyond the limit', async () => {
-    const packed = await pack(' '.repeat(UNPACKED_LENGTH_MAX + 1));
+    const long = ' '.repeat(UNPACKED_LENGTH_MAX + 1);
+    await expect(pack(long)).rejects.toThrow('too large for a link');
+    const packed = deflateRawSync(long).toString('base64url');
     expect(packed.length).toBeLessThan(10_000);
     await expect(unpack(packed)).rejects.toThrow(`exceeds ${UNPACKED_LENGTH_MAX}`);
     await expect(unpack('A'.repeat(PACKED_LENGTH_MAX + 1))).rejects.toThrow('too long');

@@ -2,6 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { compareReports } from '../../../../viz/model/comparison.ts';
 import { renderMessage } from '../../../../sim/base/text/phrase.ts';
 import { cachedRun } from '../../../support/cachedRun.ts';
+import { finished } from '../../../support/finished.ts';
+import { fewerInCi } from '../../../support/tiers.ts';
+import { RunStore } from '../../../../viz/model/runStore.ts';
+import { resolvedScenario } from '../../resolvedScenario.ts';
 
 describe('compareReports', () => {
   const { report } = cachedRun('sentinel/primary-killed');
@@ -62,5 +66,45 @@ describe('compareReports', () => {
     const { figures, verdicts } = compareReports(report, report);
     expect(figures.every(({ better, left, right }) => better === null && left === right)).toBe(true);
     expect(verdicts).toEqual([]);
+  });
+});
+
+describe('the ranking of forks', () => {
+  const setting = { kind: 'setting', process: 'data', directive: 'min-replicas-to-write', value: '1' } as const;
+  const ranked = ({ downtimes, figures }: ReturnType<typeof compareReports>) =>
+    [...downtimes, ...figures].filter(({ better }) => better !== null);
+
+  test.each(fewerInCi([26_200_001, 5e6, 19e6, 21e6, 24e6, 31e6, 45e6, 58e6], 2))(
+    'after a kill at %i µs, each tick is on the smaller value, and the original run is not ranked',
+    (atMicros) => {
+      const store = new RunStore();
+      const original = finished(store.open(resolvedScenario('sentinel/primary-isolated'), 1));
+      const kill = { when: { atMicros }, do: 'kill', target: 'redis-replica-1' };
+      const killed = finished(store.fork(original.id, { kind: 'plan', entries: [kill] }));
+      const changed = finished(store.fork(killed.id, setting));
+      const { downtimes, unshared } = compareReports(killed.report, changed.report);
+      expect(unshared).toEqual({ left: [], right: [] });
+      for (const { left, right, better } of downtimes.filter((row) => row.better !== null))
+        expect(better).toBe(Number(left?.ms) < Number(right?.ms) ? 'left' : 'right');
+      // The isolated primary stops acknowledging writes after 10 s, whatever happens to its clients afterwards.
+      expect(downtimes.filter(({ part }) => part === 'lost')).toContainEqual(
+        expect.objectContaining({ right: expect.objectContaining({ recovery: 'recovered' }), better: 'right' }),
+      );
+      const unequal = compareReports(original.report, changed.report);
+      expect([ranked(unequal), unequal.unshared]).toEqual([[], { left: [], right: [kill] }]);
+    },
+  );
+
+  test('a setting gets no credit if it keeps a fault from being injected', () => {
+    const scenario = resolvedScenario('sentinel/primary-killed');
+    const store = new RunStore();
+    const later = { when: { after: { kind: 'note.leader' } }, do: 'kill', target: 'the sentinel leader' };
+    const original = finished(
+      store.open({ ...scenario, plan: [...(scenario.plan as []), later] } as typeof scenario, 1),
+    );
+    const patient = { process: 'sentinels', directive: 'sentinel down-after-milliseconds mymain', value: '900000' };
+    const changed = finished(store.fork(original.id, { kind: 'setting', ...patient }));
+    const comparison = compareReports(original.report, changed.report);
+    expect([ranked(comparison), comparison.unshared]).toMatchObject([[], { left: [later], right: [] }]);
   });
 });

@@ -108,4 +108,14 @@ describe('RunStore', () => {
     const next = finished(first.open(tiny, RUNS_MAX + 1)).id;
     expect(first.openRuns()).toEqual([...ids.slice(3), ids[1], next]);
   });
+
+  test('RunStore keeps the run that the timeline draws, however many others are opened', () => {
+    const tiny = { ...cut, plan: [], durationMs: 100, settlingMs: 0 };
+    const store = new RunStore();
+    const { id, words, nodes } = finished(store.open(tiny, 1));
+    const edges = Float64Array.of(0, 1000);
+    store.slice(id, { edges, words: new Uint8Array(words.length), laneOf: new Int16Array(nodes.length), lanes: 1 });
+    for (let seed = 0; seed < RUNS_MAX; seed++) finished(store.open(tiny, seed));
+    expect([store.openRuns().length, store.openRuns()[0]]).toEqual([RUNS_MAX, id]);
+  });
 });

@@ -1,8 +1,10 @@
+import { randomBytes } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import replicationCompose from '../../../../scenarios/seeds/replication.compose.yaml?raw';
 import { type ForkChange, RUNS_MAX, RunStore } from '../../../../viz/model/runStore.ts';
 import { namedScenario, readSource } from '../../../../viz/model/files/source.ts';
 import { Session } from '../../../../viz/app/session.ts';
+import { LINK_FORKS_MAX, PACKED_LENGTH_MAX, parsePlace, withForks } from '../../../../viz/app/link.ts';
 import type { RunBranch } from '../../../../viz/panels/forkTree.ts';
 import type { RunStoreClient } from '../../../../viz/worker/runStoreClient.ts';
 import { finished } from '../../../support/finished.ts';
@@ -68,6 +70,28 @@ describe('Session', () => {
     expect(session.note(second.view)).toBe(second);
     expect((await session.difference(first, second))?.at).toBe(20_001);
     expect(await session.difference(first, first)).toBeNull();
+  });
+
+  test('a session accepts as many forks as a link can hold, and no more', async () => {
+    const session = await opened();
+    const noise = randomBytes(PACKED_LENGTH_MAX).toString('base64');
+    const large = { kind: 'console', node: 'redis-main', at: 1, argv: ['SET', 'k', noise] } as const;
+    await expect(session.fork(large)).rejects.toThrow('a link could not hold this fork');
+    await session.fork({ ...large, argv: ['SET', 'k', noise.slice(0, 5000)] });
+    for (let count = 1; count < LINK_FORKS_MAX; count++) await session.fork(killAt(count));
+    await expect(session.fork(killAt(1))).rejects.toThrow(`at most ${LINK_FORKS_MAX} forks`);
+    const place = await parsePlace(await withForks('http://page/', { forks: session.forks, shown: 1, view: null }));
+    expect(place.forks).toEqual(session.forks);
+  });
+
+  test('an aborted computation leaves the tree as it was', async () => {
+    const session = await opened();
+    const signal = AbortSignal.abort(new Error('replaced'));
+    const place = { forks: [{ parent: 0, change: killAt(1) }], shown: 1 };
+    const source = { kind: 'text', name: 'tiny.json', text: tiny, seed: 4 } as const;
+    await expect(session.fork(killAt(1), session.current, { signal })).rejects.toThrow('replaced');
+    await expect(session.open(source, place, { signal })).rejects.toThrow('replaced');
+    expect([session.branches.length, session.source?.seed]).toEqual([1, 3]);
   });
 
   test('opening an unrelated run starts a new tree of forks', async () => {
