@@ -6,6 +6,7 @@
  */
 import type { FaultSpan } from '../model/faults.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
+import { shortNames } from '../ui/shortNames.ts';
 import { type SideMembers, attachedSentinels, sideMembersOf } from './boardSides.ts';
 import {
   type CardDetail,
@@ -60,12 +61,15 @@ const NARROW = 480;
 const [SIDE_GAP, SIDE_GAP_NARROW] = [36, 16];
 /** The card widths for each kind. A card is widened to `good` before the gaps beside it grow. */
 const WIDTHS = {
-  data: { min: 71, good: 124, max: 176 },
+  data: { min: 71, readable: 100, good: 124, max: 176 },
   sentinel: { min: 58, good: 104, max: 132 },
   proxy: { min: 56, good: 130, max: 190 },
   client: { min: 44, good: 72, max: 124 },
 } as const;
-const [GAP_X_MIN, GAP_X_GOOD] = [6, 56];
+/** The gaps between cards in a row. A link is visible in one of `GAP_X_LINK`. */
+const [GAP_X_MIN, GAP_X_LINK, GAP_X_GOOD] = [6, 22, 56];
+/** The width of a sentinel's card, apart from its name. */
+const SENTINEL_FRAME = 34;
 const [GAP_MIN, GAP_GOOD, GAP_MAX] = [12, 28, 110];
 const LETTER = 9;
 const ROWS_MAX = 64;
@@ -74,10 +78,12 @@ interface Widths {
   readonly min: number;
   readonly good: number;
   readonly max: number;
+  /** The width above which the gap grows to `GAP_X_LINK` before the card grows. */
+  readonly readable?: number;
 }
 
-const widthIn = (cell: number, { good, max }: Widths): number =>
-  Math.min(max, Math.max(cell - GAP_X_GOOD, Math.min(cell - GAP_X_MIN, good)));
+const widthIn = (cell: number, { good, max, readable = good }: Widths): number =>
+  Math.min(max, Math.max(cell - GAP_X_GOOD, Math.min(cell - GAP_X_LINK, good), Math.min(cell - GAP_X_MIN, readable)));
 
 /** Node names arranged in columns. The first name of a column is at the bottom, nearest to the clients. */
 type Grid = readonly (readonly string[])[];
@@ -151,6 +157,8 @@ interface Arrangement {
 function* arrangements(casts: readonly SideMembers[], width: number): Generator<Arrangement> {
   const longest = Math.max(0, ...casts.flatMap(({ clients }) => clients.map(({ length }) => length))) * LETTER + 12;
   const good = Math.min(WIDTHS.data.good, Math.max(WIDTHS.client.good, longest));
+  const sentinelNames = [...shortNames(casts.flatMap(({ sentinels }) => sentinels)).values()];
+  const named = Math.max(WIDTHS.sentinel.good, ...sentinelNames.map(({ length }) => length * LETTER + SENTINEL_FRAME));
   const arranged = (grids: readonly Grid[]): Arrangement => {
     const sides = sidesOf(casts, grids, width);
     const of = (kind: 'sentinels' | 'proxies' | 'clients', widths: Widths): Band =>
@@ -161,7 +169,7 @@ function* arrangements(casts: readonly SideMembers[], width: number): Generator<
       );
     return {
       sides,
-      sentinels: of('sentinels', WIDTHS.sentinel),
+      sentinels: of('sentinels', { ...WIDTHS.sentinel, good: named }),
       data: bandOf(grids, sides, WIDTHS.data),
       proxies: of('proxies', WIDTHS.proxy),
       clients: of('clients', { ...WIDTHS.client, good, max: Math.max(good, WIDTHS.client.max) }),
@@ -234,7 +242,7 @@ const choose = (all: readonly HeightAllocation[], details: readonly CardDetail[]
     all.filter(({ arrangement }) => arrangement.data.width >= width);
   const fits = (level: number) => (allocation: HeightAllocation) =>
     allocation.spare > -1 && details.indexOf(allocation.detail) >= level;
-  const [good, least] = [wide(WIDTHS.data.good - 24), wide(WIDTHS.data.min)];
+  const [good, least] = [wide(WIDTHS.data.readable), wide(WIDTHS.data.min)];
   return (
     good.find(fits(2)) ??
     good.find(fits(1)) ??

@@ -52,6 +52,16 @@ test.each([...runs])('the cards of %s fit on the board without overlap at any si
   await fc.assert(holds, { seed: 74, numRuns: 60 });
 });
 
+test('in the half width of a comparison, a link fits between the cards, and a sentinel has room for its name', () => {
+  const run = finished(new RunStore().open(scenarioWithFile('sentinel/primary-killed'), 1));
+  const { cards } = layOutBoard(run, null, 374, 500);
+  const [main, replica, sentinel] = ['redis-main', 'redis-replica-1', 'redis-sentinel-1'].map(
+    (name) => cards.get(name) as CardBox,
+  ) as [CardBox, CardBox, CardBox];
+  expect(Math.abs(replica.x - main.x) - main.width).toBeGreaterThan(20);
+  expect(sentinel.width).toBeGreaterThan(115);
+});
+
 test('shortNames removes a common prefix or suffix if the rest of each name starts with a letter', () => {
   expect([...shortNames(['redis-main', 'redis-replica-1']).values()]).toEqual(['main', 'replica-1']);
   expect([...shortNames(['n1-sentinel', 'n2-sentinel']).values()]).toEqual(['n1', 'n2']);
