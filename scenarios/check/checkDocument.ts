@@ -3,6 +3,7 @@
  * fault case. It is untrusted, so its topology is validated, and the rest is read only as far as it is displayed.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
+import type { Phrase } from '../../engine/core/message.ts';
 import { said } from '../../engine/core/said.ts';
 import { validateTopology } from '../../sim/model/topology/validateTopology.ts';
 import type { Topology } from '../../sim/model/topology/topology.ts';
@@ -30,6 +31,11 @@ export interface CheckDocument {
   /** The name of the group of servers, if the files have several. `others` has the documents of the rest. */
   readonly group?: string;
   readonly others?: readonly CheckDocument[];
+  /**
+   * Present in the outer document if the web UI made the check. Its messages say what a stop left undone, which files
+   * were not read, and what was assumed about the others.
+   */
+  readonly inBrowser?: Readonly<Record<'stopped' | 'leftOut' | 'assumed', readonly Phrase[]>>;
 }
 
 /** Names what was checked: the files, and the group of servers if they have several. */
@@ -52,9 +58,24 @@ export const readCheckDocument = (text: string): CheckDocument | null => {
   } catch {
     throw new ScenarioError(said`the check report is truncated`);
   }
-  const { others } = value as Partial<CheckDocument>;
-  return { ...readGroup(value), ...(Array.isArray(others) && { others: others.map(readGroup) }) };
+  const { others, inBrowser } = value as Partial<CheckDocument>;
+  return {
+    ...readGroup(value),
+    ...(Array.isArray(others) && { others: others.map(readGroup) }),
+    ...(inBrowser && {
+      inBrowser: {
+        stopped: phrasesIn(inBrowser.stopped),
+        leftOut: phrasesIn(inBrowser.leftOut),
+        assumed: phrasesIn(inBrowser.assumed),
+      },
+    }),
+  };
 };
+
+const phrasesIn = (list: unknown): readonly Phrase[] =>
+  Array.isArray(list)
+    ? (list as readonly (Phrase | null)[]).filter((one): one is Phrase => typeof one?.code === 'string' && !!one.values)
+    : [];
 
 const readGroup = (value: unknown): CheckDocument => {
   const { faultlineCheck, topology, report, findings, mended, opening, group } = Object(

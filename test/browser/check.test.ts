@@ -108,7 +108,7 @@ describeInChromium('the report of a check', () => {
         );
         await page.setInputFiles('#deployment', [compose, mounted]);
         await page.waitForSelector('#check .finding', { timeout: 120_000 });
-        expect(await page.textContent('.check-progress')).toContain('conf/redis.conf: assumed to be redis.conf');
+        expect(await page.textContent('.check-lead')).toContain('conf/redis.conf: assumed to be redis.conf');
         const { faults, findings } = JSON.parse(faultline('check', compose, '--seeds', '3', '--json')) as {
           readonly faults: readonly {
             readonly cell: string;

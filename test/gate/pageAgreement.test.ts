@@ -50,7 +50,12 @@ interface GroupAnswer {
 }
 
 const answerOf = (groups: readonly GroupAnswer[]): unknown => ({
-  topologies: topologies.splice(0),
+  // The two word a missing file differently, so warnings are counted and omissions are compared by name.
+  topologies: topologies.splice(0).map(({ phrases: _phrases, warnings, omissions = [], ...topology }) => ({
+    ...topology,
+    warnings: warnings.length,
+    omissions: omissions.map(({ name }) => name),
+  })),
   groups: Object.fromEntries(
     groups.map(({ group = '', opening, faults, findings }) => [
       group,
@@ -124,6 +129,10 @@ const chosenTogether = multiFile
 
 const CASES: readonly Case[] = [
   ...chosenTogether,
+  ...chosenTogether.flatMap(([title, files]): Case[] =>
+    // The command takes the order of Helm values from its arguments, and ignores COMPOSE_FILE beside them, as Docker does.
+    /Helm|COMPOSE_FILE|two override/.test(title) ? [] : [[`${title}, all named`, files, Object.keys(files).sort()]],
+  ),
   ...multiFile.map(([title, { files }]): Case => [`a folder with ${title}`, inFolder(files), ['shop']]),
   ...SAMPLES.map((path): Case => [path, { [basename(path)]: readFileSync(path, 'utf8') }, [basename(path)]]),
   ...[...new Set(SAMPLES.map((path) => dirname(path)))].map((path): Case => [path, inFolder(textsIn(path)), ['shop']]),

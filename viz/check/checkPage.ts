@@ -9,11 +9,18 @@ import type { BrowserCheck, CheckState } from './browserCheck.ts';
 import { FileEditor } from './fileEditor.ts';
 import { SizeForm } from './sizeForm.ts';
 import { hasLesson } from '../app/link.ts';
-import { showAlert } from '../ui/alert.ts';
+import { clearAlert, showAlert } from '../ui/alert.ts';
 import { earlierResults, keepResults } from './keptResults.ts';
-import { resultsBar } from './resultsBar.ts';
+import { ResultsBar } from './resultsBar.ts';
 import { element, find } from '../ui/dom.ts';
-import { readDroppedFiles, readSelectedFiles } from './suppliedFiles.ts';
+import {
+  type SuppliedFile,
+  type SuppliedText,
+  collectDroppedFiles,
+  documentText,
+  readSuppliedFiles,
+  selectedFiles,
+} from './suppliedFiles.ts';
 import { type Localize, errorText, inEnglish, loadLocalizer } from '../texts/localizer.ts';
 import { language, text } from '../texts/text.ts';
 import { openSheet, sheet } from '../ui/sheet.ts';
@@ -42,6 +49,11 @@ export class CheckPage {
   private readonly size = new SizeForm();
   private readonly editor = new FileEditor((files) => void this.check(files));
   private readonly earlier = earlierResults();
+  private readonly bar = new ResultsBar({
+    again: () => openSheet('test'),
+    stop: () => this.checking?.stop(),
+    fix: (group) => void this.checking?.fix(group).catch((error: unknown) => this.report(error)),
+  });
   private checking: BrowserCheck | null = null;
   private state: CheckState | null = null;
   private redrawTimer = 0;
@@ -75,7 +87,7 @@ export class CheckPage {
     this.view = view;
     this.localize = await loadLocalizer(language);
     this.state = null;
-    this.changed({ document, cells: [], phase: 'done', runs: 0, wanted: 0, assumed: [] });
+    this.changed({ document, cells: [], phase: 'done', runs: 0, wanted: 0 });
     if (isInView) visit(withPage(PAGE), 'replace');
     else this.reveal();
   }
@@ -87,40 +99,59 @@ export class CheckPage {
   }
 
   async drop(transfer: DataTransfer): Promise<void> {
-    await this.take(readDroppedFiles(transfer));
+    await this.take(collectDroppedFiles(transfer));
   }
 
   /**
    * Checks the supplied files. A single file that is not a deployment file is opened as a report, run or scenario
    * instead.
    */
-  private async take(coming: Promise<readonly DeploymentFile[]>): Promise<void> {
-    const files = await coming;
-    const [first, second] = files;
-    if (first === undefined) return;
-    if (second === undefined && !/\.(?:ya?ml|conf)$/i.test(first.file)) {
-      if (isCheckDocument(first.text)) await this.show(first.text);
-      else this.events.openFile(first);
-      return;
+  private async take(coming: Promise<readonly SuppliedFile[]> | readonly SuppliedFile[]): Promise<void> {
+    this.problem.textContent = '';
+    try {
+      const files = await coming;
+      const [first, second] = files;
+      if (first === undefined) return await this.report(text('test.none'));
+      const json = second === undefined ? await documentText(first) : null;
+      if (json === null) await this.check(await readSuppliedFiles(files));
+      else if (isCheckDocument(json)) await this.show(json);
+      else this.events.openFile({ file: first.path, text: json });
+    } catch (error) {
+      await this.report(error);
     }
-    await this.check(files);
   }
 
-  async check(files: readonly DeploymentFile[]): Promise<void> {
-    this.checking?.stop();
+  async check(files: readonly SuppliedText[]): Promise<void> {
+    this.problem.textContent = '';
+    clearAlert();
     this.editor.show(files);
     try {
-      const { BrowserCheck: Made } = await import('./browserCheck.ts');
-      this.view = (await import('./checkView.ts')).checkView;
-      this.localize = await loadLocalizer(language);
-      this.checking = new Made(files, (state) => this.changed(state), this.size.sizing);
+      const [{ BrowserCheck: Made }, { checkView: view }, localize] = await Promise.all([
+        import('./browserCheck.ts'),
+        import('./checkView.ts'),
+        loadLocalizer(language),
+      ]);
+      const checking = new Made(files, (state) => this.changed(state), this.size.sizing);
+      this.checking?.stop();
+      this.checking = checking;
+      this.view = view;
+      this.localize = localize;
+      this.state = null;
       visit(pageAddress(`?page=${PAGE}`));
-      await this.checking.run();
+      await checking.run();
     } catch (error) {
-      const said = errorText(error, this.localize);
-      if (sheet('test').open) this.problem.textContent = said;
-      else showAlert(said);
+      await this.report(error);
     }
+  }
+
+  private async report(error: unknown): Promise<void> {
+    const [{ withoutFlags }, localize] = await Promise.all([
+      import('../texts/browserWording.ts'),
+      loadLocalizer(language),
+    ]);
+    const said = errorText(error, withoutFlags(localize, language));
+    if (sheet('test').open) this.problem.textContent = said;
+    else showAlert(said);
   }
 
   /** Says whether the run that is being opened belongs to the results. Only then does a button lead back to them. */
@@ -150,18 +181,11 @@ export class CheckPage {
     const { state, section, view } = this;
     if (state === null || view === null) return;
     const top = section.scrollTop;
-    const { checking } = this;
-    const bar = resultsBar(state, {
-      again: () => openSheet('test'),
-      stop: () => checking?.stop(),
-      fix:
-        checking &&
-        (() => void checking.run(true).catch((error: unknown) => showAlert(errorText(error, this.localize)))),
-    });
-    section.replaceChildren(
-      bar,
-      ...view(state.document, this.events.open, this.localize, state.cells, state.fixed?.rollout ?? null),
-    );
+    const { root } = this.bar;
+    if (root.parentNode !== section) section.replaceChildren(root);
+    while (root.nextSibling !== null) root.nextSibling.remove();
+    this.bar.update(state);
+    section.append(...view(state, this.events.open, this.localize));
     section.scrollTop = top;
   }
 
@@ -170,9 +194,8 @@ export class CheckPage {
       const made = element('input', { type: 'file', multiple: '', ...attributes });
       made.addEventListener('change', () => {
         const chosen = [...(made.files ?? [])];
-        const files = readSelectedFiles(chosen);
         made.value = '';
-        if (chosen.length > 0) this.take(files).catch((error: unknown) => showAlert(errorText(error, this.localize)));
+        if (chosen.length > 0) void this.take(selectedFiles(chosen));
       });
       return element('label', { class: 'choose' }, said, made);
     };

@@ -15,7 +15,9 @@ import { type Finding, type Rollout, inReadingOrder } from '../../scenarios/chec
 import { type CheckRow, shownNameOf } from '../../scenarios/check/table.ts';
 import { element } from '../ui/dom.ts';
 import type { Localize } from '../texts/localizer.ts';
-import { text } from '../texts/text.ts';
+import { language, messageText, text } from '../texts/text.ts';
+import { withoutFlags } from '../texts/browserWording.ts';
+import type { CheckState } from './browserCheck.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import { checkMaps } from './checkMaps.ts';
 import { faultList } from './faultList.ts';
@@ -28,19 +30,51 @@ import { caseProof } from '../../scenarios/check/findings/proofs.ts';
 /** Opens the run of a fault case, given its scenario as JSON. */
 export type OpenRun = (name: string, scenario: string, seed: number) => void;
 
-/**
- * Renders a check report. `localize` localises the messages of importers and findings. `cells` lists the planned fault
- * cases while the check runs, and is empty for a complete report. `rollout` describes how to apply the fixed files.
- */
+/** Renders a check, finished or not. `localizer` localises the messages of importers and findings. */
 export const checkView = (
-  document: CheckDocument,
+  { document, cells, phase, fixed }: CheckState,
   open: OpenRun,
-  localize: Localize,
-  cells: readonly FaultCase[] = [],
-  rollout: Rollout | null = null,
-): readonly Node[] =>
-  [document, ...(document.others ?? [])].flatMap((group) => groupView(group, open, localize, cells, rollout));
+  localizer: Localize,
+): readonly Node[] => {
+  const localize = document.inBrowser === undefined ? localizer : withoutFlags(localizer, language);
+  const groups = [document, ...(document.others ?? [])];
+  return [
+    ...leadView(document, phase === 'table' || phase === 'findings' ? [] : groups, localize),
+    ...groups.flatMap((group) =>
+      groupView(
+        group,
+        open,
+        localize,
+        group === document ? cells : [],
+        group.group === fixed?.group ? (fixed?.rollout ?? null) : null,
+      ),
+    ),
+  ];
+};
 
+/** Renders what precedes any verdict: what was stopped or left out, and then the verdicts of several groups together. */
+const leadView = (
+  { inBrowser }: CheckDocument,
+  groups: readonly CheckDocument[],
+  localize: Localize,
+): readonly Node[] => {
+  const { stopped = [], leftOut = [], assumed = [] } = inBrowser ?? {};
+  const verdicts = groups.flatMap((one) =>
+    (one.opening ?? openingOf(one))
+      .filter(({ topic }) => topic === 'verdict')
+      .map((line) => ({ ...line, phrase: { code: '{0}: {1}', values: { 0: one.group ?? '', 1: line.phrase } } })),
+  );
+  const lines = [
+    ...[...stopped, ...leftOut].map((message) => element('p', { class: 'warn' }, messageText(message))),
+    ...assumed.map((message) => element('p', { class: 'quiet' }, messageText(message))),
+    ...(groups.length < 2
+      ? []
+      : [element('p', {}, text('check.groups', { count: groups.length })), summaryView(verdicts, localize)]),
+  ];
+  return lines.length === 0 ? [] : [element('div', { class: 'check-lead' }, ...lines)];
+};
+
+/** `cells` lists the planned fault cases while the group is being checked. `rollout` is that of its fixed files. */
 const groupView = (
   document: CheckDocument,
   open: OpenRun,

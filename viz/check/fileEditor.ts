@@ -64,6 +64,6 @@ export class FileEditor {
     const chosen = this.names.selectedIndex;
     this.files = this.isPasted
       ? [{ file: nameOf(value), text: value }]
-      : this.files.map((file, index) => (index === chosen ? { ...file, text: value } : file));
+      : this.files.map((file, index) => (index === chosen ? { file: file.file, text: value } : file));
   }
 }

@@ -1,52 +1,82 @@
-/** The bar above the results of a check, with its progress and action buttons. */
-import type { CheckState } from './browserCheck.ts';
+/**
+ * The bar above the results of a check, with its progress and action buttons. Its elements outlast updates, so that the
+ * keyboard's focus and a click in progress do too.
+ */
+import type { CheckDocument } from '../../scenarios/check/checkDocument.ts';
+import type { CheckState, Group } from './browserCheck.ts';
 import { isOneFile } from '../ui/pages.ts';
 import { copyLink, saveFile } from '../panels/filesPanel.ts';
-import { number, text } from '../texts/text.ts';
+import { type TextKey, number, text } from '../texts/text.ts';
 import { button, element } from '../ui/dom.ts';
 import { resultsAddress } from './keptResults.ts';
 
 export interface BarEvents {
   again(): void;
   stop(): void;
-  /** Applies the fixes, or null if the deployment's files are unavailable, for example after a reload. */
-  readonly fix: (() => void) | null;
+  fix(group: Group): void;
 }
 
 const action = (label: string, pressed: () => void): HTMLElement => button(label, label, pressed);
 
-export const resultsBar = (state: CheckState, events: BarEvents): HTMLElement => {
-  const { phase, runs, wanted, assumed } = state;
-  const said =
-    phase !== 'table'
-      ? text(`test.${phase}`)
-      : text(wanted === 0 ? 'test.starting' : 'test.running', { runs: number(runs), wanted: number(wanted) });
-  const status = element('p', { role: 'status' }, said);
-  const progress = element('progress', {
-    max: String(wanted),
-    'aria-label': said,
-    ...(phase === 'table' ? { value: String(runs) } : {}),
-  });
-  return element(
-    'div',
-    { class: 'check-progress', 'data-phase': phase },
-    status,
-    ...(phase === 'done' ? actions(state, events, status) : [progress, action(text('page.stop'), events.stop)]),
-    ...(assumed.length === 0
-      ? []
-      : [
-          element(
-            'ul',
-            { class: 'quiet' },
-            ...assumed.map(([asked, taken]) => element('li', {}, text('test.assumed', { asked, taken }))),
-          ),
-        ]),
-  );
+/** Returns the status of a check that has ended. It is "Done" only if all groups were checked in full. */
+const endingOf = (document: CheckDocument): TextKey => {
+  const reports = [document, ...(document.others ?? [])].map(({ report }) => report);
+  const { stopped = [], leftOut = [] } = document.inBrowser ?? {};
+  const open = reports.flatMap(({ outcome: { coverage } }) => [
+    ...coverage.notRun,
+    ...coverage.partlyRun,
+    ...coverage.unfinishedFindings,
+  ]);
+  if (stopped.length > 0) return 'test.stopped';
+  if (reports.every(({ unserved }) => unserved !== undefined)) return 'test.unchecked';
+  if (open.length > 0 || reports.some(({ unserved }) => unserved !== undefined)) return 'test.incomplete';
+  return leftOut.length > 0 ? 'test.doneInPart' : 'test.done';
 };
 
+const statusOf = ({ document, phase, runs, wanted }: CheckState): string => {
+  if (phase === 'done') return text(endingOf(document));
+  if (phase === 'fixing') return text('test.fixing');
+  const step =
+    phase === 'findings'
+      ? text('test.findings')
+      : text(wanted === 0 ? 'test.starting' : 'test.running', { runs: number(runs), wanted: number(wanted) });
+  return document.group === undefined ? step : `${document.group}: ${step}`;
+};
+
+export class ResultsBar {
+  private readonly events: BarEvents;
+  private readonly status = element('p', { role: 'status', tabindex: '-1' });
+  private readonly progress = element('progress');
+  private readonly stop: HTMLElement;
+  readonly root: HTMLElement = element('div', { class: 'check-progress' }, this.status);
+
+  constructor(events: BarEvents) {
+    this.events = events;
+    this.stop = action(text('page.stop'), () => events.stop());
+  }
+
+  update(state: CheckState): void {
+    const { root, status, progress, stop } = this;
+    const { phase, runs, wanted } = state;
+    status.textContent = statusOf(state);
+    // A screen reader should announce each phase, but not each run.
+    status.setAttribute('aria-busy', String(phase === 'table'));
+    root.dataset['phase'] = phase;
+    progress.setAttribute('aria-label', status.textContent);
+    progress.setAttribute('max', String(wanted));
+    if (phase === 'table') progress.setAttribute('value', String(runs));
+    else progress.removeAttribute('value');
+    if (phase !== 'done' && root.contains(stop)) return;
+    const hadFocus = root.contains(document.activeElement);
+    while (status.nextSibling !== null) status.nextSibling.remove();
+    root.append(...(phase === 'done' ? actions(state, this.events, status) : [progress, stop]));
+    if (hadFocus) (phase === 'done' ? status : stop).focus({ preventScroll: true });
+  }
+}
+
 const actions = (
-  { document, fixed }: CheckState,
-  { again, fix }: BarEvents,
+  { document, fixable, fixed }: CheckState,
+  events: BarEvents,
   status: HTMLElement,
 ): readonly HTMLElement[] => {
   const say = (message: string): void => {
@@ -60,12 +90,16 @@ const actions = (
   };
   const save = (name: string, content: string): void =>
     saveFile(name, new Blob([content], { type: 'application/octet-stream' }));
-  const canFix = fixed === undefined && document.findings.some(({ mend }) => mend?.verified === true);
   return [
     ...(isOneFile() ? [] : [action(text('files.copy'), () => void copyLink({ link, say }))]),
     action(text('test.save'), () => save('faultline-check.json', JSON.stringify(document))),
-    ...(canFix && fix !== null ? [action(text('test.fix'), fix)] : []),
-    action(text(fix === null ? 'test.again' : 'test.edit'), again),
+    ...(fixable ?? [])
+      .filter((group) => fixed === undefined || group !== fixed.group)
+      .map((group) =>
+        action(group === undefined ? text('test.fix') : text('test.fixGroup', { group }), () => events.fix(group)),
+      ),
+    // Results from a link or an earlier visit come without their files.
+    action(text(fixable === undefined ? 'test.again' : 'test.edit'), () => events.again()),
     ...(fixed === undefined
       ? []
       : [

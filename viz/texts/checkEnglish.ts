@@ -6,6 +6,7 @@ export const checkEnglish = {
   'check.explainsAsNeeded':
     'Each fault lasts {seconds} s and is run with up to {runs} seeds, or more if a restart races a failover, while clients write. A cell shows the worst data loss and downtime of its runs. Click it to see the worst run.',
   'check.sameAs': '{failure} (run as {other})',
+  'check.groups': 'These {count} groups of servers are independent, so each has its own results below.',
   'check.summary': 'Full summary',
   'check.lost': 'Data lost',
   'check.fail': 'Writes fail',
@@ -37,6 +38,25 @@ export const checkEnglish = {
   'test.starting': 'Reading the deployment…',
   'test.findings': 'All faults have run. Looking for problems and fixes…',
   'test.done': 'Done. Click a fault to watch its worst run.',
+  'test.doneInPart': 'Checked without some of the files.',
+  'test.stopped': 'Stopped. These results are incomplete.',
+  'test.incomplete': 'These results are incomplete.',
+  'test.unchecked': 'Not checked. No fault was run.',
+  'test.stoppedFaults':
+    'The check of {name} was stopped before all faults had run. Worse results may be missing, and so are all findings.',
+  'test.stoppedFindings':
+    'The check of {name} was stopped while it looked for problems and fixes. None are listed, although there may be some.',
+  'test.stoppedGroups': 'Not checked at all: {names}.',
+  'test.unused': 'Not read, because the checked files do not refer to them: {files}.',
+  'test.unreadOverride': 'Not read, although docker compose reads it: {files}.',
+  'test.skipped.size': 'Not read, because the limit for a file is 1 MB: {files}.',
+  'test.skipped.count': 'Only 2,000 files were read, which leaves out {files} and any after it.',
+  'test.tooLarge': '{file}: is too large to open in a browser',
+  'test.settings': 'Not read, because only the command applies its settings: {files}.',
+  'test.merged': 'Merged in this order, so that a later file overrides an earlier one: {files}.',
+  'test.projects':
+    'Read as separate Compose projects: {files}. To merge two, name them compose.yaml and compose.override.yaml.',
+  'test.fixGroup': 'Build corrected files for {group}',
   'test.again': 'Test another',
   'test.back': '‹ Back to results',
   'test.none':

@@ -8,6 +8,7 @@ export const checkKorean: Readonly<Record<keyof typeof checkEnglish, string>> = 
   'check.explainsAsNeeded':
     '각 장애는 {seconds}초 동안 지속되며 클라이언트가 쓰는 동안 최대 {runs}개의 시드로 실행합니다(재시작과 페일오버가 경합하면 더 많이). 칸에는 가장 나쁜 데이터 유실과 중단 시간이 나옵니다. 누르면 가장 나쁜 실행을 볼 수 있습니다.',
   'check.sameAs': '{failure} ({other} 실행으로 대신함)',
+  'check.groups': '서버 그룹 {count}개는 서로 독립되어 있어 아래에 결과가 따로 있습니다.',
   'check.summary': '전체 요약',
   'check.lost': '데이터 유실',
   'check.fail': '쓰기 실패',
@@ -39,6 +40,25 @@ export const checkKorean: Readonly<Record<keyof typeof checkEnglish, string>> = 
   'test.starting': '배포를 읽는 중…',
   'test.findings': '표가 완성됐습니다. 무엇이 잘못됐고 어떻게 고치는지 찾는 중…',
   'test.done': '끝났습니다. 장애를 클릭하면 가장 나쁜 실행이 열립니다.',
+  'test.doneInPart': '일부 파일을 빼고 검사했습니다.',
+  'test.stopped': '중지했습니다. 결과가 완전하지 않습니다.',
+  'test.incomplete': '결과가 완전하지 않습니다.',
+  'test.unchecked': '검사하지 못했습니다. 장애를 실행하지 않았습니다.',
+  'test.stoppedFaults':
+    '모든 장애를 실행하기 전에 {name} 검사를 중지했습니다. 더 나쁜 결과가 빠졌을 수 있고, 문제점은 찾지 않았습니다.',
+  'test.stoppedFindings':
+    '문제점과 수정 방법을 찾는 도중에 {name} 검사를 중지했습니다. 표시된 문제점이 없어도 문제가 있을 수 있습니다.',
+  'test.stoppedGroups': '전혀 검사하지 않은 그룹: {names}.',
+  'test.unused': '검사한 파일이 참조하지 않아 읽지 않은 파일: {files}.',
+  'test.unreadOverride': 'docker compose는 읽지만 여기서는 읽지 않은 파일: {files}.',
+  'test.skipped.size': '파일 크기 한도인 1 MB를 넘어 읽지 않은 파일: {files}.',
+  'test.skipped.count': '파일을 2,000개까지만 읽었습니다. {files}부터는 읽지 않았습니다.',
+  'test.tooLarge': '{file}: 너무 커서 브라우저에서 열 수 없습니다',
+  'test.settings': '명령줄에서만 적용되는 설정이라 읽지 않은 파일: {files}.',
+  'test.merged': '다음 순서로 병합했으며, 뒤의 파일이 앞의 파일을 덮어씁니다: {files}.',
+  'test.projects':
+    '별개의 Compose 프로젝트로 읽은 파일: {files}. 두 파일을 병합하려면 이름을 compose.yaml과 compose.override.yaml로 바꾸세요.',
+  'test.fixGroup': '{group}의 수정된 파일 만들기',
   'test.again': '다른 배포 검사하기',
   'test.back': '‹ 검사 결과로',
   'test.none':

@@ -20,14 +20,15 @@ export class RunPool {
   }
 
   /**
-   * Runs the jobs and calls `done` with each outcome. Starts no more jobs once the pool is closed. Rejects if a run
-   * throws.
+   * Runs the jobs and calls `done` with each outcome. Rejects if a run throws, and never settles once the pool is
+   * closed.
    */
   async run(jobs: readonly PoolJob[], done: (index: number, outcome: CaseOutcome) => void): Promise<void> {
+    if (this.isClosed) return new Promise(() => {});
     let next = 0;
     await Promise.all(
       this.clients.map(async (client) => {
-        while (next < jobs.length && !this.isClosed) {
+        while (next < jobs.length) {
           const index = next++;
           done(index, await client.ask('outcome', jobs[index] as PoolJob));
         }

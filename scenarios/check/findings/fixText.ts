@@ -26,6 +26,10 @@ export const phraseLookup =
 export const isUsable = (mend: Finding['mend']): mend is NonNullable<Finding['mend']> & { readonly verified: true } =>
   mend !== null && mend.verified && mend.decision?.kind !== 'rejected';
 
+/** Whether a finding's fix can be written to the files, and be rolled out without a migration. */
+export const isWritable = ({ mend }: Finding): boolean =>
+  isUsable(mend) && mend.isManual !== true && mend.rollout !== undefined && mend.rollout.safety !== 'migration';
+
 export const fixWords = (finding: Finding): FixText => {
   const { paragraphs, steps } = remedyText(finding);
   const margins = {

@@ -44,6 +44,10 @@ export interface OpeningFacts {
   readonly otherwise?: Said | undefined;
 }
 
+/** Says why a check fails although the user set no pass condition. `cells` are the names of the faults. */
+export const violationPhrase = (cells: readonly string[]): Said =>
+  said`an invariant is violated in ${listPhrase(cells)}`;
+
 const line = (topic: OpeningLine['topic'], tone: OpeningLine['tone'], message: Phrase): OpeningLine => ({
   topic,
   tone,

@@ -2,7 +2,7 @@
  * `faultline check`: reads files and flags, and calls `checkDeployment` for each group of servers. The exit status
  * is 1 if the check fails, which `../ci/gate.ts` decides.
  */
-import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
+import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { SourceTexts } from '../../../sim/inputs/importers/secrets/sourceTexts.ts';
 import type { Topology } from '../../../sim/model/topology/topology.ts';
@@ -15,7 +15,7 @@ import {
   groupNamesOf,
   loadDeployment,
 } from '../../check/checkDeployment.ts';
-import { type PlacedApp, singleFailures } from '../../check/failures.ts';
+import type { PlacedApp } from '../../check/failures.ts';
 import type { DeploymentFile } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
 import { appsOf, assignAppZones, servicesIn } from '../options/appFlags.ts';
 import { type AppSpec, instanceNames } from '../../node/runtime/appSpec.ts';
@@ -47,7 +47,9 @@ import { customModuleFlags } from '../../node/runner/savedModules.ts';
 import { readSinglePage } from '../output/singlePage.ts';
 import { upgradeCommand } from './upgradeCommand.ts';
 import { NOTHING_WRITTEN, fixTargets, writeFixed } from './fixedFiles.ts';
-import { unreadOverride } from '../ci/findDeployment.ts';
+import { unreadOverride } from '../../check/inputs/findDeployment.ts';
+import { groupsToCheck } from '../../check/inputs/groupsToCheck.ts';
+import { DISK } from '../ci/diskTree.ts';
 import { binariesOf } from '../options/binaryFlags.ts';
 import { checkBinaryNames } from '../../node/binary/binaries.ts';
 import { type CustomModules, NO_CUSTOM_MODULES } from '../../node/runner/customModules.ts';
@@ -63,10 +65,12 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   const options = parseCheckFlags(settings.flags);
   if (settings.chosen !== null) process.stderr.write(`faultline: ${settings.chosen}\n`);
   const files = await readDeployment(settings.paths);
-  const groups = groupsToCheck(files, settings, options);
+  const groups = concernsOneGroup(settings.flags)
+    ? [undefined]
+    : groupsToCheck(files, { ...choiceOf(settings.flags), read: readerBeside('.') }, options.asked.only);
   const page = options.html === null || settings.flags.show !== undefined ? null : readSinglePage();
-  const reports = new CheckOutput(options, page, Math.max(1, groups.length));
-  for (const group of groups.length === 0 ? [undefined] : groups) {
+  const reports = new CheckOutput(options, page, groups.length);
+  for (const group of groups) {
     reports.begin(group);
     const checked = await checkGroup(files, settings, group === undefined ? given : { ...given, group }, options);
     if (typeof checked === 'number') return checked;
@@ -75,30 +79,8 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   return reports.finish();
 };
 
-/**
- * Returns the independent groups of servers to check in turn. There are none if the files have only one, or if a flag
- * concerns one group.
- */
-const groupsToCheck = (
-  files: readonly DeploymentFile[],
-  { flags: { group, show, upgradeTo, fix, app }, flags }: CheckSettings,
-  { asked }: CheckOptions,
-): readonly string[] => {
-  if ([group, show, upgradeTo, fix, app?.length].some(Boolean)) return [];
-  try {
-    const loading = { ...choiceOf(flags), read: readerBeside('.') };
-    const names = groupNamesOf(files, loading);
-    const isSelected = (name: string): boolean =>
-      singleFailures(loadDeployment({ files, place: null }, { ...loading, group: name })).some((fault) =>
-        fault.name.includes(asked.only ?? ''),
-      );
-    return names.length < 2 ? [] : names.some(isSelected) ? names.filter(isSelected) : names;
-  } catch (error) {
-    // The check itself reports files that cannot be read or cannot start.
-    if (error instanceof ScenarioError) return [];
-    throw error;
-  }
-};
+const concernsOneGroup = ({ group, show, upgradeTo, fix, app }: CheckFlags): boolean =>
+  [group, show, upgradeTo, fix, app?.length].some(Boolean);
 
 /** Returns the groups of servers that a check leaves out although the user chose none. */
 const uncheckedGroups = (
@@ -231,7 +213,7 @@ const environmentOf = ({ flags, paths }: CheckSettings): LoadOptions => ({
   spread: flags.spread === true,
   supervised: flags.supervised === true,
   dns: dnsOf(flags),
-  unreadOverride: unreadOverride(paths),
+  unreadOverride: unreadOverride(paths, DISK),
   unreadFiles: paths.below ?? [],
 });
 

@@ -2,7 +2,7 @@
  * Resolves the settings of `check` from its flags and `faultline.yaml`, and locates the deployment files. A flag
  * overrides the value in the file; `--env` overrides a single variable.
  */
-import { existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -15,7 +15,9 @@ import { deploymentFiles } from '../options/deploymentFlags.ts';
 import { sizeChoiceOf } from '../options/sizeFlags.ts';
 import type { SizeChoice } from '../../../sim/inputs/importers/deployment/applySize.ts';
 import { type ConfigFile, findConfigFile, pathIn, readConfig } from './configFile.ts';
-import { type DeploymentPaths, findDeployment, pathArguments, unreadOverride } from './findDeployment.ts';
+import { type DeploymentPaths, pathArguments, unreadOverride } from '../../check/inputs/findDeployment.ts';
+import { selectDeployment } from '../../check/inputs/selectDeployment.ts';
+import { DISK } from './diskTree.ts';
 import { STDIN_ARGUMENT, STDIN_NAME, readStandardInput } from './standardInput.ts';
 import type { LoadOptions } from '../../check/checkDeployment.ts';
 
@@ -34,7 +36,7 @@ export const checkSettings = (named: readonly string[], given: CheckFlags): Chec
   const file = given.config === false ? null : (given.config ?? findConfigFile());
   const config = file === null ? null : readConfig(file);
   const typed = { files: named, overrides: given.file ?? [] };
-  const paths = withFoldersSearched(named.length + typed.overrides.length > 0 ? typed : pathsOf(config));
+  const paths = deploymentOnDisk(named.length + typed.overrides.length > 0 ? typed : pathsOf(config));
   const flags = { ...(config === null ? {} : flagsOf(config, given)), ...given };
   const env = [...Object.entries(config?.values.env ?? {}).map((pair) => pair.join('=')), ...(given.env ?? [])];
   if (flags.fix === true && [...paths.files, ...paths.overrides].includes(STDIN_ARGUMENT))
@@ -46,7 +48,7 @@ export const checkSettings = (named: readonly string[], given: CheckFlags): Chec
       : words === pathArguments(typed)
         ? null
         : translate`checking ${words}`;
-  const unread = unreadOverride(paths);
+  const unread = unreadOverride(paths, DISK);
   const notice =
     unread === undefined
       ? chosen
@@ -54,23 +56,14 @@ export const checkSettings = (named: readonly string[], given: CheckFlags): Chec
   return { config, paths, flags: { ...flags, env }, chosen: notice === null ? null : escapeControls(notice) };
 };
 
-/** Replaces each folder among the paths with the deployment files found in that folder. Throws `ConfigError`. */
-export const withFoldersSearched = ({ files, overrides }: DeploymentPaths): DeploymentPaths => {
-  const found = files.map((path): DeploymentPaths =>
-    isFolder(path) ? findDeployment(path) : { files: [path], overrides: [] },
-  );
-  const early = found.slice(0, -1).find((paths) => paths.overrides.length > 0);
-  // Compose override files apply only to the last project, so a folder that has one must be the last argument.
-  if (early !== undefined)
-    throw new ConfigError(said`${pathArguments(early)}: a folder with an override file must be the last argument`);
-  return {
-    files: found.flatMap((paths) => paths.files),
-    overrides: [...found.flatMap((paths) => paths.overrides), ...overrides],
-    below: found.flatMap((paths) => paths.below ?? []),
-  };
+/**
+ * Returns the deployment among the named files and folders. If it has no use for one of the files, they stay as they
+ * were named, so that the importer says what is wrong with that file. Throws `ConfigError`.
+ */
+export const deploymentOnDisk = (named: DeploymentPaths): DeploymentPaths => {
+  const { unused = [], ...paths } = selectDeployment(named, DISK);
+  return { below: [], ...(unused.length === 0 ? paths : named) };
 };
-
-const isFolder = (path: string): boolean => path !== STDIN_ARGUMENT && existsSync(path) && statSync(path).isDirectory();
 
 /** Resolves a path given in the configuration file. Throws `ConfigError` if the path does not exist. */
 const existingPath = (config: ConfigFile, key: string, path: string): string => {

@@ -12,6 +12,7 @@ import { listPhrase } from '../../../sim/base/text/formatValues.ts';
 import type { CheckDeploymentOptions, DeploymentCheck } from '../../check/checkDeployment.ts';
 import { type Finding, type FindingSeverity, urgencyOf } from '../../check/findings/finding.ts';
 import { FINDING_RULES, isAdvisory } from '../../check/findings/findingRules.ts';
+import { violationPhrase } from '../../check/summary/opening.ts';
 import { type Baseline, inputsOf } from './baselineFile.ts';
 import type { BaselineComparison, CheckInputs } from '../documents/baselineDocument.ts';
 import { compareChecks } from './compareChecks.ts';
@@ -114,7 +115,7 @@ export const judgeCheck = (result: DeploymentCheck, asked: CheckDeploymentOption
     ...(regressions === 0 ? [] : [said`${regressions} {0|regression|regressions}`]),
     ...(failsRequirements ? [said`the requirements are not met`] : []),
     ...(failing.length === 0 ? [] : [said`findings that are not accepted: ${failing.join(', ')}`]),
-    ...(violating.length === 0 ? [] : [said`an invariant is violated in ${listPhrase(violating)}`]),
+    ...(violating.length === 0 ? [] : [violationPhrase(violating)]),
     ...missing,
   ];
   return {

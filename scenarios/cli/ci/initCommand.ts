@@ -11,9 +11,9 @@ import { FAULTLINE } from '../../../sim/base/text/command.ts';
 import { pathFrom, readTextFile, shownPath } from '../../node/io/files.ts';
 import { escapeControls, translate } from '../../node/io/language.ts';
 import { checkOutput, checkOutputDirectory, writeTextFiles } from '../../node/io/outputs.ts';
-import { withFoldersSearched } from './checkSettings.ts';
+import { deploymentOnDisk } from './checkSettings.ts';
 import { CONFIG_NAMES, findConfigFile } from './configFile.ts';
-import { pathArguments } from './findDeployment.ts';
+import { pathArguments } from '../../check/inputs/findDeployment.ts';
 import { configText, workflowText } from './initTexts.ts';
 import { type InstallSource, installSource } from './installSource.ts';
 import { foldersAbove, repositoryRoot } from './repository.ts';
@@ -35,7 +35,7 @@ export const initCommand = (named: readonly string[], { file = [], workflow, for
   const [files, overrides] = named.length > 0 ? [named, file] : [[file[0] ?? '.'], file.slice(1)];
   if ([...files, ...overrides].includes(STDIN_ARGUMENT))
     throw new ConfigError(said`init: requires files, because the workflow has no standard input`);
-  const found = withFoldersSearched({ files, overrides });
+  const found = deploymentOnDisk({ files, overrides });
   for (const path of [...found.files, ...found.overrides]) readTextFile(path);
   const paths = { files: found.files.map(shownPath), overrides: found.overrides.map(shownPath) };
   const root = repositoryRoot();

@@ -1,6 +1,6 @@
 /** The files that `faultline init` writes. */
 import { FAULTLINE } from '../../../sim/base/text/command.ts';
-import type { DeploymentPaths } from './findDeployment.ts';
+import type { DeploymentPaths } from '../../check/inputs/findDeployment.ts';
 import { type InstallSource, LOCK_FILE_KEY } from './installSource.ts';
 
 /**

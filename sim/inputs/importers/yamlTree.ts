@@ -10,7 +10,7 @@
  *
  * Source: YAML 1.2 core schema, as Docker Compose reads it; merge keys of yaml.org/type/merge.html.
  */
-import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments, parseDocument } from 'yaml';
+import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments, parseDocument, visit } from 'yaml';
 import type { Document, Node, Pair, YAMLMap } from 'yaml';
 import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
@@ -177,11 +177,27 @@ const boundText = (text: string, file: string): void => {
   refuseNonBreakingSpaces(text, file);
 };
 
-const refuseBroken = ({ errors: [problem] }: Document.Parsed, lines: LineCounter, file: string): void => {
+const refuseBroken = (document: Document.Parsed, lines: LineCounter, file: string): void => {
+  const [problem] = document.errors;
   if (problem === undefined) return;
-  const { line } = lines.linePos(problem.pos[0]);
+  const { line } = lines.linePos(openingOf(document, problem) ?? problem.pos[0]);
   const message = problem.code === 'MULTIPLE_DOCS' ? 'more than one document' : firstLine(problem.message);
   throw yamlError(file, Math.max(line, 1), 'YAML', message);
+};
+
+/** Returns where a quotation that is never closed begins. The library reports where it stopped looking for the end. */
+const openingOf = (
+  document: Document.Parsed,
+  { code, pos: [at] }: Document.Parsed['errors'][number],
+): number | null => {
+  let start: number | null = null;
+  if (code === 'MISSING_CHAR')
+    visit(document, {
+      Scalar: (_key, { type, range }) => {
+        if (type?.startsWith('QUOTE') === true && range && range[0] < at && at <= range[1]) [start] = range;
+      },
+    });
+  return start;
 };
 
 /**

@@ -173,7 +173,7 @@ const isCompose = ({ file, text }: DeploymentFile): boolean => {
 };
 
 /** Whether a Compose file is an override file: it has a service without `image`, `build` or `extends`. */
-const isOverrideFile = ({ file, text }: DeploymentFile): boolean => {
+export const isOverrideFile = ({ file, text }: DeploymentFile): boolean => {
   const tree = readYaml(text, file);
   const services = tree.kind === 'map' ? tree.entries.get('services')?.value : undefined;
   return (

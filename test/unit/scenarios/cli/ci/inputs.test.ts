@@ -8,7 +8,8 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { checkSettings, readPlacement } from '../../../../../scenarios/cli/ci/checkSettings.ts';
 import { readConfig } from '../../../../../scenarios/cli/ci/configFile.ts';
-import { findDeployment, pathArguments } from '../../../../../scenarios/cli/ci/findDeployment.ts';
+import { findDeployment, pathArguments } from '../../../../../scenarios/check/inputs/findDeployment.ts';
+import { DISK } from '../../../../../scenarios/cli/ci/diskTree.ts';
 import { configText } from '../../../../../scenarios/cli/ci/initTexts.ts';
 import { readStandardInput } from '../../../../../scenarios/cli/ci/standardInput.ts';
 import { sizeChoiceOf } from '../../../../../scenarios/cli/options/sizeFlags.ts';
@@ -133,7 +134,7 @@ describe('discovery of the deployment in a folder', () => {
   const MANIFEST = 'apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: redis}\n';
   const found = (files: Readonly<Record<string, string>>): string => {
     const folder = folderWith(files);
-    return pathArguments(findDeployment(folder)).replaceAll(`${folder}/`, '');
+    return pathArguments(findDeployment(folder, DISK)).replaceAll(`${folder}/`, '');
   };
 
   test.each<readonly [Readonly<Record<string, string>>, string]>([

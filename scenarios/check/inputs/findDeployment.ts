@@ -5,17 +5,15 @@
  * Invariant: if the folder has several deployments, none is chosen. The copies that `--fix` writes are ignored.
  * Source: compose-go, the default names of a project's file and of its override file, in order of preference.
  */
-import { existsSync, readdirSync } from 'node:fs';
-import { basename, dirname, join, resolve, sep } from 'node:path';
-import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
+import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
 import { isHelmValues } from '../../../sim/inputs/importers/helm/helm.ts';
 import { isKustomization } from '../../../sim/inputs/importers/kubernetes/kustomize.ts';
 import { isManifest } from '../../../sim/inputs/importers/kubernetes/manifests.ts';
-import { readTextFile, reasonOf } from '../../node/io/files.ts';
 import { quoteArgument } from '../../../sim/base/text/command.ts';
 import { composeFilesOf } from './composeFileVariable.ts';
+import { type FileTree, baseName, orElse } from './fileTree.ts';
 
 /** The paths of one deployment. `overrides` are merged into `files`, as with `-f`. */
 export interface DeploymentPaths {
@@ -32,13 +30,18 @@ interface Candidate {
   readonly isLikely: boolean;
 }
 
-const COMPOSE_NAMES = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'] as const;
-const OVERRIDE_NAMES = [
+export const COMPOSE_NAMES: readonly string[] = [
+  'compose.yaml',
+  'compose.yml',
+  'docker-compose.yml',
+  'docker-compose.yaml',
+];
+export const OVERRIDE_NAMES: readonly string[] = [
   'compose.override.yml',
   'compose.override.yaml',
   'docker-compose.override.yml',
   'docker-compose.override.yaml',
-] as const;
+];
 
 const CONSIDERED = /^[^.].*\.(?:ya?ml|conf)$|^Kustomization$|^haproxy\.cfg$/i;
 const FIXED_COPY = /\.mended\./;
@@ -57,21 +60,23 @@ export const pathArguments = ({ files, overrides }: DeploymentPaths): string =>
  * Returns a file that `docker compose` would read, but that is not in `files` or `overrides`. That is a file listed in
  * `COMPOSE_FILE`, or a default override file such as `compose.override.yaml`.
  */
-export const unreadOverride = ({ files, overrides }: DeploymentPaths): string | undefined => {
+export const unreadOverride = ({ files, overrides }: DeploymentPaths, tree: FileTree): string | undefined => {
   const [file = '', ...others] = [...files, ...overrides];
-  const given = [file, ...others].map((path) => resolve(path));
-  const named = composeFilesOf(dirname(file));
-  if (named.some((path) => given.includes(resolve(path)))) return named.find((path) => !given.includes(resolve(path)));
-  if (others.length > 0 || !COMPOSE_NAMES.some((name) => name === basename(file))) return undefined;
-  return OVERRIDE_NAMES.map((name) => join(dirname(file), name).split(sep).join('/')).find((path) => existsSync(path));
+  const given = [file, ...others].map((path) => tree.identify(path));
+  const isGiven = (path: string): boolean => given.includes(tree.identify(path));
+  const folder = tree.join(file, '..');
+  const named = composeFilesOf(folder, tree);
+  if (named.some(isGiven)) return named.find((path) => !isGiven(path));
+  if (others.length > 0 || !COMPOSE_NAMES.includes(baseName(file))) return undefined;
+  return OVERRIDE_NAMES.map((name) => tree.join(folder, name)).find((path) => tree.kindOf(path) !== null);
 };
 
 /** Returns the paths of the deployment in `folder`. Throws `ConfigError` if there is none, or more than one. */
-export const findDeployment = (folder: string): DeploymentPaths => {
-  const [base, ...changes] = composeFilesOf(folder);
+export const findDeployment = (folder: string, tree: FileTree): DeploymentPaths => {
+  const [base, ...changes] = composeFilesOf(folder, tree);
   if (base !== undefined) return { files: [base], overrides: changes };
-  const all = candidatesIn(filesIn(folder));
-  const below = filesBelow(folder);
+  const all = candidatesIn(filesIn(folder, tree));
+  const below = filesBelow(folder, tree);
   const likely = all.filter(({ isLikely }) => isLikely);
   const found = (likely.length > 0 ? likely : all).map(({ files, overrides = [] }) => ({
     files: files.map(({ file }) => file),
@@ -94,68 +99,55 @@ export const findDeployment = (folder: string): DeploymentPaths => {
   );
 };
 
-const filesIn = (folder: string): readonly DeploymentFile[] => {
-  let names: readonly string[];
-  try {
-    names = readdirSync(folder, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? [] : [entry.name]));
-  } catch (error) {
-    throw new ConfigError(said`${folder}: ${reasonOf(error)}`);
-  }
-  return names
-    .filter((name) => CONSIDERED.test(name) && !FIXED_COPY.test(name))
+const isConsidered = (name: string): boolean => CONSIDERED.test(name) && !FIXED_COPY.test(name);
+
+const filesIn = (folder: string, tree: FileTree): readonly DeploymentFile[] =>
+  tree
+    .list(folder)
+    .files.filter(isConsidered)
     .sort()
-    .map((name) => join(folder, name).split(sep).join('/'))
-    .map((file) => ({ file, text: orElse('', () => readTextFile(file)) }));
-};
+    .map((name) => tree.join(folder, name))
+    .map((file) => ({ file, text: orElse('', () => tree.read(file)) }));
 
 const DEPTH_MAX = 3;
 const FOLDERS_MAX = 200;
 const NOT_SEARCHED = /^(?:\..*|node_modules|vendor|venv|target|dist)$/;
 
 /** Lists the files in subfolders of `top` that appear to describe Redis, shallowest first. */
-const filesBelow = (top: string): readonly string[] => {
+const filesBelow = (top: string, tree: FileTree): readonly string[] => {
   const folders = [{ path: top, depth: 0 }];
   const found: string[] = [];
   for (const { path, depth } of folders) {
     try {
-      const names = readdirSync(path, { withFileTypes: true })
-        .filter((one) => one.isDirectory())
-        .map(({ name }) => name);
-      for (const name of names.sort())
+      for (const name of tree.list(path).folders.toSorted())
         if (depth < DEPTH_MAX && folders.length < FOLDERS_MAX && !NOT_SEARCHED.test(name))
-          folders.push({ path: join(path, name), depth: depth + 1 });
+          folders.push({ path: tree.join(path, name), depth: depth + 1 });
       if (depth > 0)
         found.push(
-          ...filesIn(path)
+          ...filesIn(path, tree)
             .filter(describesRedis)
             .map(({ file }) => file),
         );
     } catch (error) {
       // Skip unreadable folders. They usually hold data, such as a mounted volume.
-      if (!(error instanceof ConfigError) && !(error instanceof Error && 'code' in error)) throw error;
+      if (!(error instanceof ConfigError)) throw error;
     }
   }
   return found;
 };
 
 const isRedisConf = ({ file, text }: DeploymentFile): boolean =>
-  /\.conf$/i.test(file) && (CONF_NAME.test(basename(file)) || CONF_LINE.test(text));
+  /\.conf$/i.test(file) && (CONF_NAME.test(baseName(file)) || CONF_LINE.test(text));
 
 const describesRedis = (file: DeploymentFile): boolean =>
   isRedisConf(file) || /^\s*(?:- )?(?:image|chart|kind):.*(?:redis|valkey)/im.test(file.text);
 
-/**
- * Returns `otherwise` if `read` throws a `ScenarioError`, so that an unrelated broken file does not stop the search.
- * The chosen files are read again later, and their errors are reported then.
- */
-const orElse = <Value>(otherwise: Value, read: () => Value): Value => {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof ScenarioError) return otherwise;
-    throw error;
-  }
-};
+export const hasServices = ({ text }: DeploymentFile): boolean => /^\uFEFF?services\s*:/m.test(text);
+
+/** Whether a file may describe Redis, or override a file that does. */
+export const mayDescribeRedis = (file: DeploymentFile): boolean =>
+  isConsidered(baseName(file.file)) &&
+  (describesRedis(file) || hasServices(file) || isKustomization(file) || NAMED_VALUES.test(baseName(file.file)));
 
 const candidatesIn = (all: readonly DeploymentFile[]): readonly Candidate[] => {
   const yaml = all.filter(({ file }) => !/\.(?:conf|cfg)$/i.test(file));
@@ -167,12 +159,12 @@ const candidatesIn = (all: readonly DeploymentFile[]): readonly Candidate[] => {
   // Configuration files that a deployment mounts, or builds into an image, are a part of it.
   const areUsed = described
     .flatMap(({ files, overrides = [], isLikely }) => (isLikely ? [...files, ...overrides] : []))
-    .some(({ text }) => /^\s+build\s*:/m.test(text) || confs.some(({ file }) => text.includes(basename(file))));
+    .some(({ text }) => /^\s+build\s*:/m.test(text) || confs.some(({ file }) => text.includes(baseName(file))));
   return confs.length === 0 || areUsed ? described : [...described, { files: [...confs, ...proxies], isLikely: true }];
 };
 
 const firstNamed = (files: readonly DeploymentFile[], names: readonly string[]): readonly DeploymentFile[] =>
-  names.flatMap((name) => files.filter(({ file }) => basename(file) === name)).slice(0, 1);
+  names.flatMap((name) => files.filter(({ file }) => baseName(file) === name)).slice(0, 1);
 
 const mentionsRedis = (files: readonly DeploymentFile[]): boolean => files.some(({ text }) => REDIS.test(text));
 
@@ -191,7 +183,7 @@ const composeIn = (all: readonly DeploymentFile[]): readonly Candidate[] => {
   if (named.some(({ isLikely }) => isLikely)) return named;
   // Consider files such as `compose.prod.yaml` only if no file with a standard Compose name appears to run Redis.
   const others = all.filter(
-    (file) => /^services\s*:/m.test(file.text) && mentionsRedis([file]) && orElse(true, () => !isHelmValues([file])),
+    (file) => hasServices(file) && mentionsRedis([file]) && orElse(true, () => !isHelmValues([file])),
   );
   return [...named, ...others.map((file) => ({ files: [file], isLikely: true }))];
 };
@@ -202,7 +194,7 @@ const composeIn = (all: readonly DeploymentFile[]): readonly Candidate[] => {
  */
 const valuesIn = (all: readonly DeploymentFile[]): readonly Candidate[] =>
   all
-    .filter(({ file }) => NAMED_VALUES.test(basename(file)))
+    .filter(({ file }) => NAMED_VALUES.test(baseName(file)))
     .map((file) => ({ files: [file], isLikely: orElse(mentionsRedis([file]), () => isHelmValues([file])) }));
 
 const kubernetesIn = (all: readonly DeploymentFile[], manifests: readonly DeploymentFile[]): readonly Candidate[] => {
