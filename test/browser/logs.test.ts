@@ -58,10 +58,34 @@ describeInChromium('logs', () => {
     expect(await page.textContent('.incident summary')).toContain('redis-a was likely paused or cut off');
     expect(await labelProblemsAtAllSizes(page)).toEqual([]);
     await page.click('.incident summary:has-text("At most 256,348 bytes")');
-    expect(await page.textContent('.incident details[open] pre')).toContain('redis-a.log.gz:34  Trying a partial');
+    expect(await page.textContent('.incident details[open] pre')).toMatch(
+      /redis-a\.log\.gz:34  \d\d:\d\d:\d\d\.\d  Trying a partial/,
+    );
     expect(await page.locator('#log-report > .log-timeline thead th').count()).toBe(7);
     expect(await accessibilityViolations(page)).toEqual([]);
     expect(requests.filter((one) => !one.startsWith(`GET ${server.address}`) || one.includes('mymaster'))).toEqual([]);
+  });
+
+  test('logs with the same name are cited separately, and each quoted line has its time', async () => {
+    const [server, page] = [await servePage(), await newPage()];
+    onTestFinished(() => server.close());
+    const logs = Object.entries(outageFiles('paused')).flatMap(([name, text]) =>
+      /^redis.*log$/.test(name) ? text : [],
+    );
+    await page.goto(server.address);
+    await page.click('.way[data-way=logs]');
+    await page.setInputFiles(
+      '#log-files',
+      logs.map((text) => ({ name: 'redis.log', mimeType: 'text/plain', buffer: Buffer.from(text) })),
+    );
+    await page.waitForSelector('.incident');
+    const quoted = (await page.locator('.incident pre').allTextContents()).flatMap((text) => text.match(/.+/g) ?? []);
+    expect(new Set(quoted.map((line) => line.split(':')[0])).size).toBeGreaterThan(1);
+    for (const line of quoted) {
+      const [, file, number, time = ''] = /^(\d)\/redis\.log:(\d+)  (\d\d:\d\d:\d\d\.\d)  /.exec(line) ?? [];
+      expect(logs[Number(file) - 1]?.split('\n')[Number(number) - 1], line).toContain(time);
+    }
+    expect(await page.textContent('#log-report')).toContain('Several files are named redis.log');
   });
 
   test('the report of explain --html escapes HTML in log lines', async () => {

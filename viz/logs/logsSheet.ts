@@ -53,9 +53,13 @@ export class LogsSheet {
     if (isShown) this.pasted.focus();
   }
 
-  private async show(report: LogReport): Promise<void> {
-    const [{ logsView }, localize] = await Promise.all([import('./logsView.ts'), loadLocalizer(language)]);
-    this.result.replaceChildren(...logsView(report, localize));
+  private async show(report: LogReport, isMadeHere: boolean = false): Promise<void> {
+    const [{ logsView }, { withoutFlags }, localize] = await Promise.all([
+      import('./logsView.ts'),
+      import('../texts/browserWording.ts'),
+      loadLocalizer(language),
+    ]);
+    this.result.replaceChildren(...logsView(report, isMadeHere ? withoutFlags(localize, language) : localize));
     openSheet('logs');
   }
 
@@ -67,6 +71,7 @@ export class LogsSheet {
       const [files, { readLogFiles }] = await Promise.all([coming, import('./readLogFiles.ts')]);
       await this.show(
         await readLogFiles(files, (megabytes) => (this.status.textContent = text('logs.reading', { megabytes }))),
+        true,
       );
       this.showForm(false);
       this.result.querySelector('h3')?.focus();

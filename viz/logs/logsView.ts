@@ -3,7 +3,7 @@
  * its log lines, and the timeline has a column per server.
  */
 import { said } from '../../engine/core/said.ts';
-import type { LogIncident, LogStatement } from '../../sim/inputs/logs/incidents/finding.ts';
+import type { Citation, LogIncident, LogStatement } from '../../sim/inputs/logs/incidents/finding.ts';
 import {
   bySeverity,
   eventsOf,
@@ -34,6 +34,9 @@ const ROWS_MAX = 2000;
 const EVENTS_MAX = 5;
 const MESSAGES_MAX = 3;
 
+const quotation = ({ file, line, atMs, text: message }: Citation): string =>
+  [`${file}:${line}`, ...(atMs === undefined ? [] : [clockText(atMs)]), message || '…'].join('  ');
+
 /**
  * Renders a statement that expands to its log lines. An inferred statement is labelled, and also shows its assumption.
  */
@@ -47,7 +50,7 @@ const statementView = (statement: LogStatement, localize: Localize): HTMLElement
     ...(assumption === undefined
       ? []
       : [element('p', { class: 'quiet' }, localize(said`inferred if ${assumption.phrase}`))]),
-    element('pre', {}, lines.map(({ file, line, text: message }) => `${file}:${line}  ${message || '…'}`).join('\n')),
+    element('pre', {}, lines.map(quotation).join('\n')),
   );
 };
 

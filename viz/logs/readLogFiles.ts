@@ -10,14 +10,29 @@ import type { SuppliedFile } from '../check/suppliedFiles.ts';
 /** The number of bytes after which reading yields to the browser's event loop. */
 const PAUSE_BYTES = 4 * BYTES_PER_MIB;
 
+/**
+ * Numbers the files that share a path, as in `2/redis.log`, since a file picker drops their folders. The number takes
+ * the place of the folder, so that the files count as logs of different servers, and each citation names one.
+ */
+const withDistinctPaths = (files: readonly SuppliedFile[]): readonly SuppliedFile[] =>
+  files.map((one) => {
+    const same = files.filter(({ path }) => path === one.path);
+    return same.length === 1 ? one : { ...one, path: `${same.indexOf(one) + 1}/${one.path}` };
+  });
+
 /** Reads and analyses log files. Rejects with `ConfigError` if no file contains a server log line. */
 export const readLogFiles = async (
   files: readonly SuppliedFile[],
   onProgress: (megabytes: number) => void,
 ): Promise<LogReport> => {
   const collector = new LogCollector();
+  const shared = new Set(files.map(({ path }) => path).filter((path, index, all) => all.indexOf(path) !== index));
+  for (const path of shared)
+    collector.notes.push(
+      said`Several files are named ${path}, so they are numbered in the order that they were given.`,
+    );
   let [readBytes, shownBytes] = [0, 0];
-  for (const { path, file } of files) {
+  for (const { path, file } of withDistinctPaths(files)) {
     const isPacked = contentOf(new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer())) === 'gzip';
     const reader = (isPacked ? file.stream().pipeThrough(new DecompressionStream('gzip')) : file.stream()).getReader();
     const next = (): Promise<Uint8Array | undefined> =>

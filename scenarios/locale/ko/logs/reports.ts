@@ -11,6 +11,8 @@ export const logsKorean: Readonly<Record<string, string>> = {
   '{0}: more than {1} files; name fewer': '{0}: 파일이 {1}개를 넘습니다. 더 적게 지정하세요',
   'standard input is a terminal; pipe the logs into the command, as in: docker compose logs | {0} explain -':
     '표준 입력이 터미널입니다. 로그를 파이프로 넘기세요. 예: docker compose logs | {0} explain -',
+  'Several files are named {0}, so they are numbered in the order that they were given.':
+    '이름이 {0}인 파일이 여러 개라서 받은 순서대로 번호를 붙였습니다.',
   '{0} is damaged, and was read only in part.': '{0:이} 손상되어 일부만 읽었습니다.',
   'Skipped {0}': '건너뜀: {0}',
   '--scenario: these logs show nothing that a scenario could repeat: no failure of a primary with its consequences, and no output buffer that filled during a full sync':

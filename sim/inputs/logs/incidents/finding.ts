@@ -19,6 +19,8 @@ export interface Citation extends LogLocation {
    * that its server was running.
    */
   readonly text: string;
+  /** The time of the line, after any correction of its server's clock. A setting has none. */
+  readonly atMs?: number;
 }
 
 /** A sentence with its evidence. */
@@ -149,6 +151,7 @@ const citationsOf = (evidence: LogEvidence): readonly Citation[] => {
         file: place.file,
         line: place.line,
         text: 'entry' in one ? one.entry.message : `${one.name} ${one.value}`,
+        ...('entry' in one && { atMs: one.entry.ms }),
       };
     });
 };
