@@ -126,7 +126,8 @@ export class BrowserCheck {
     for (const group of this.groups.filter((one) => !this.finished.has(one))) {
       const result = await this.check(group, {
         onProgress: ({ topology, report, cells, phase, runs, planned }) => {
-          this.current = { ...checkDocument(topology, report(), [], null), ...(group !== undefined && { group }) };
+          const soFar = { ...report(), files: this.deployment.files.length };
+          this.current = { ...checkDocument(topology, soFar, [], null), ...(group !== undefined && { group }) };
           const document = this.combined([this.current, ...this.finished.values()], []);
           this.show({ document, cells, phase: phase === 'findings' ? 'findings' : 'table', runs, wanted: planned });
         },

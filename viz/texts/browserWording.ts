@@ -1,6 +1,6 @@
 /**
  * Rewords the messages that advise a flag of the command, for results that were made in the web UI. Each row has a
- * message's code, and its English and Korean templates there. `test/unit/viz/texts/browserWording.test.ts` finds the
+ * message's code, and its English and Korean templates there. `test/gate/page/checkWording.test.ts` finds the
  * messages that need a row.
  */
 import type { Phrase, Wording } from '../../engine/core/message.ts';

@@ -8,7 +8,6 @@
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { type Statement, statement } from '../../../sim/model/results/outcome.ts';
-import { listPhrase } from '../../../sim/base/text/formatValues.ts';
 import type { CheckDeploymentOptions, DeploymentCheck } from '../../check/checkDeployment.ts';
 import { type Finding, type FindingSeverity, urgencyOf } from '../../check/findings/finding.ts';
 import { FINDING_RULES, isAdvisory } from '../../check/findings/findingRules.ts';

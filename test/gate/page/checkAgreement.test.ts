@@ -7,18 +7,18 @@ import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { runFaultCase } from '../../scenarios/check/caseRun.ts';
-import type { CheckDocument } from '../../scenarios/check/checkDocument.ts';
-import { FaultTable } from '../../scenarios/check/faultTable.ts';
-import { Runs } from '../../scenarios/check/runs.ts';
-import { openingOf } from '../../scenarios/check/summary/opening.ts';
-import type { Topology } from '../../sim/model/topology/topology.ts';
-import { BrowserCheck, type CheckState } from '../../viz/check/browserCheck.ts';
-import { RunPool } from '../../viz/worker/runPool.ts';
-import type { Texts } from '../support/deploymentTexts.ts';
-import { faultlineAt } from '../support/inProcess.ts';
-import { MULTI_FILE_CASES } from '../support/multiFileCases.ts';
-import { fewerInCi } from '../support/tiers.ts';
+import { runFaultCase } from '../../../scenarios/check/caseRun.ts';
+import type { CheckDocument } from '../../../scenarios/check/checkDocument.ts';
+import { FaultTable } from '../../../scenarios/check/faultTable.ts';
+import { Runs } from '../../../scenarios/check/runs.ts';
+import { openingOf } from '../../../scenarios/check/summary/opening.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
+import { BrowserCheck, type CheckState } from '../../../viz/check/browserCheck.ts';
+import { RunPool } from '../../../viz/worker/runPool.ts';
+import type { Texts } from '../../support/deploymentTexts.ts';
+import { faultlineAt } from '../../support/inProcess.ts';
+import { MULTI_FILE_CASES } from '../../support/multiFileCases.ts';
+import { fewerInCi } from '../../support/tiers.ts';
 
 /** The topologies whose faults were run since the last answer. */
 const topologies: Topology[] = [];
@@ -51,11 +51,13 @@ interface GroupAnswer {
 
 const answerOf = (groups: readonly GroupAnswer[]): unknown => ({
   // The two word a missing file differently, so warnings are counted and omissions are compared by name.
-  topologies: topologies.splice(0).map(({ phrases: _phrases, warnings, omissions = [], ...topology }) => ({
-    ...topology,
-    warnings: warnings.length,
-    omissions: omissions.map(({ name }) => name),
-  })),
+  topologies: topologies
+    .splice(0)
+    .map(({ phrases: _phrases, warnings, omissions = [], ...topology }) => ({
+      ...topology,
+      warnings: warnings.length,
+      omissions: omissions.map(({ name }) => name),
+    })),
   groups: Object.fromEntries(
     groups.map(({ group = '', opening, faults, findings }) => [
       group,

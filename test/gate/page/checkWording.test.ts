@@ -1,10 +1,10 @@
 /** Tests that the web UI rewords every message of a check or of logs that advises a flag of the command. */
 import { expect, test } from 'vitest';
-import { said } from '../../../../engine/core/said.ts';
-import { ENGLISH } from '../../../../sim/base/text/phrase.ts';
-import { WITHOUT_FLAGS, withoutFlags } from '../../../../viz/texts/browserWording.ts';
-import { inEnglish } from '../../../../viz/texts/localizer.ts';
-import { messagesInSources } from '../../../support/messagesInSources.ts';
+import { said } from '../../../engine/core/said.ts';
+import { ENGLISH } from '../../../sim/base/text/phrase.ts';
+import { WITHOUT_FLAGS, withoutFlags } from '../../../viz/texts/browserWording.ts';
+import { inEnglish } from '../../../viz/texts/localizer.ts';
+import { messagesInSources } from '../../support/messagesInSources.ts';
 
 const FLAG =
   / -f$|(?<!redis-check-aof )--(?:accept|as|binary|budget|cache|chart|data|dns-ttl|env|fix|group|info|migrate|only|pairs|place|profile|require|seeds|show|since|slow-dns|speeds|spread|supervised|until|verbose|within|write-rate)\b/;
