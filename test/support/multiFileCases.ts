@@ -116,7 +116,10 @@ export const MULTI_FILE_CASES: Readonly<Record<string, MultiFileCase>> = {
     words: 'compose.yaml',
   },
   'an extended file': {
-    files: { 'compose.yaml': redis('extends: { file: common.yaml, service: redis }'), 'common.yaml': COMPLETE_OVERRIDE },
+    files: {
+      'compose.yaml': redis('extends: { file: common.yaml, service: redis }'),
+      'common.yaml': COMPLETE_OVERRIDE,
+    },
     words: 'compose.yaml',
   },
   'an included file': {
