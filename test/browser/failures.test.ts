@@ -133,6 +133,13 @@ describeInChromium('the first view of a failure', () => {
     return status;
   };
 
+  const openPlanted = async (name: (typeof PLANTED)[number], folder: string) => {
+    const { body, options } = plantedScript(name, 4);
+    const saveTo = join(dirname(file), folder);
+    await expect(simulate({ ...options, saveTo }, body)).rejects.toThrow('an unrelated failure');
+    await openReport('replay', join(saveTo, readdirSync(saveTo)[0] ?? ''));
+  };
+
   test.each(PLANTED)(
     'the anomaly "%s" is on the first screen, with its lanes, and its badge leads to it',
     async (name) => {
@@ -166,10 +173,7 @@ describeInChromium('the first view of a failure', () => {
   );
 
   test('a failed test has one tab and lists its own traffic, and other panels appear when they are used', async () => {
-    const { body, options } = plantedScript('a stale read', 4);
-    const saveTo = join(dirname(file), 'controls');
-    await expect(simulate({ ...options, saveTo }, body)).rejects.toThrow('an unrelated failure');
-    await openReport('replay', join(saveTo, readdirSync(saveTo)[0] ?? ''));
+    await openPlanted('a stale read', 'controls');
     const messages = page().locator('[data-list=messages] li');
     await messages.first().waitFor();
     expect(await page().locator('[role=tab]:visible').allTextContents()).toEqual(['Explanation']);
@@ -189,6 +193,42 @@ describeInChromium('the first view of a failure', () => {
     await page().click('#tab-story');
     expect(await page().locator('[role=tab]:visible').allTextContents()).toEqual(['Explanation', 'Inspect']);
     expect(errors).toEqual([]);
+  });
+
+  test('a lost reply is marked in the list, in its details, on the lanes and in a search', async () => {
+    await openPlanted('a retry', 'marks');
+    const marked = page().locator('[data-list=messages] li:has(.miss)');
+    await marked.waitFor();
+    expect(await marked.allTextContents()).toEqual([expect.stringMatching(/main ✕ test \(integer\) 4 not received$/)]);
+    expect(await page().innerText('#timeline')).not.toContain('replyLost');
+    await marked.locator('button').click();
+    await page().waitForSelector('.labels .message:text-is("✕ (integer) 4")');
+    expect(await page().textContent('p.why')).toMatch(
+      /^\(integer\) 4 from main was never received by test; it was sent/,
+    );
+    expect(await page().innerText('#dock')).not.toMatch(/undefined|matched no target/);
+    await page().fill('[type=search][list]', 'never received by test');
+    await page().keyboard.press('Enter');
+    await page().waitForSelector('[data-list=matches] li:has-text("(integer) 4")');
+    expect(errors).toEqual([]);
+  });
+
+  test("an HTML report is titled with its test's name, and its logo leads back to the report", async ({ task }) => {
+    await openPlanted('a lost reply', 'title');
+    await Promise.all([page().waitForEvent('load'), page().click('#home')]);
+    await page().waitForSelector('.actions li.failure');
+    expect(new URL(page().url()).pathname).toMatch(/report\.html$/);
+    expect(await page().textContent('#sentence')).toContain(task.name);
+  });
+
+  test("on a phone, the row of the failure does not cover a test's other actions", async () => {
+    await openPlanted('a lost write', 'phone');
+    await page().setViewportSize({ width: 390, height: 720 });
+    const [before, failure] = await page()
+      .locator('.actions ol li:nth-last-child(-n+2)')
+      .evaluateAll((rows) => rows.map((row) => row.getBoundingClientRect().toJSON() as DOMRect));
+    expect(failure?.top).toBeGreaterThanOrEqual((before?.bottom ?? Infinity) - 1);
+    expect(await page().locator('#play').isVisible()).toBe(false);
   });
 
   const scenarioFile = (name: string, more: object): string => {

@@ -6,7 +6,7 @@ import { UNKNOWN, visibleAppMetrics } from '../../sim/analysis/outcome/appMetric
 import { phrase } from '../../sim/base/text/phrase.ts';
 import type { RunReport } from '../../sim/model/report.ts';
 import { FAULTLINE, quoteArgument } from '../../sim/base/text/command.ts';
-import { targetText } from '../ui/actionTexts.ts';
+import { stepName, targetText } from '../ui/actionTexts.ts';
 import { metricText } from '../texts/metricTexts.ts';
 import { messageText, number, text } from '../texts/text.ts';
 import { summaryView } from '../panels/summary.ts';
@@ -37,7 +37,7 @@ export const showReport = (section: HTMLElement, report: RunReport, isNamed: boo
       [text('report.at'), text('report.do'), text('report.target'), text('report.was'), text('report.outcome')],
       report.strikes.map((step) => [
         step.atMs === null ? text('report.never') : seconds(step.atMs),
-        step.entry.do,
+        stepName(step.entry),
         targetText(step.entry),
         step.resolved ?? '',
         messageText(step.phrase, step.outcome),

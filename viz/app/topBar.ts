@@ -1,5 +1,7 @@
 /** The top bar: the scenario's description, the run's name and seed, and its verdict. */
 import { find } from '../ui/dom.ts';
+import { isOneFile, pageAddress } from '../ui/pages.ts';
+import { quorumTitle } from '../ui/quorumTitle.ts';
 import { scenarios } from '../../scenarios/index.ts';
 import type { RunReport } from '../../sim/model/report.ts';
 import { scenarioDescription, text } from '../texts/text.ts';
@@ -32,11 +34,17 @@ export class TopBar {
   /** The lesson's title. It replaces the scenario's description, which would give away the answer. */
   title: string | null = null;
 
+  constructor() {
+    // An HTML report has no start screen, and its folder is no page of Faultline.
+    if (isOneFile()) find('home', HTMLAnchorElement).href = pageAddress(location.pathname);
+  }
+
   show({ report, file, test, changes, planted, forkTitle = changes, open }: ShownRun): void {
-    this.say(this.title ?? (changes === '' ? (test ?? sentenceOf(report, file)) : forkTitle));
+    const cell = quorumTitle(report.scenario);
+    this.say(this.title ?? (changes === '' ? (test ?? cell ?? sentenceOf(report, file)) : forkTitle));
     document.title = test === undefined ? this.pageTitle : `Faultline: ${test}`;
     const named = text('top.source', {
-      name: file === null || file === '' ? report.scenario : file,
+      name: cell === null ? file || report.scenario : text('quorum.title'),
       seed: report.seed,
     });
     const run = planted.length === 0 ? named : text('top.planted', { run: named, bugs: planted.join(', ') });

@@ -8,6 +8,7 @@ import type { BoardSource, BoardState } from '../model/story/boardState.ts';
 import type { Flight } from '../model/story/flights.ts';
 import { firstNot } from '../model/sorted.ts';
 import { text } from '../texts/text.ts';
+import { withMiss } from '../ui/missWords.ts';
 import { flightText } from '../ui/symbols.ts';
 import { set, svg } from '../ui/svg.ts';
 import type { BoardLayout, BoardPoint } from './boardLayout.ts';
@@ -162,6 +163,7 @@ export const newDot = (): SVGGElement =>
     svg('title'),
     svg('circle', { class: 'reach', r: REACH }),
     svg('circle', { r: RADIUS }),
+    svg('path', { class: 'cross', d: 'M-6 -6L6 6M6 -6L-6 6' }),
     svg('text'),
   );
 
@@ -194,15 +196,16 @@ const shortened = (said: string, lengthMax: number): string =>
 
 export const updateDot = (group: SVGGElement, dot: Dot, isLabelled: boolean, labels: Labels): void => {
   const { x, y, key, flight, middle, hasArrived, isFeatured, isFailing } = dot;
-  const { kind, from, to } = flight;
+  const { kind, from, to, miss } = flight;
   const said = labelOf(flight);
+  const sign = miss === undefined ? '' : '✕ ';
   set(group, {
     transform: `translate(${x.toFixed(1)},${y.toFixed(1)})`,
-    class: hasArrived ? 'message arrived' : 'message',
+    class: `message${hasArrived ? ' arrived' : ''}${miss === undefined ? '' : ' missed'}`,
     'data-message': key,
   });
   set(group.children[2] as Element, { class: isFailing ? `${kind} failing` : kind });
-  setTitle(group, text('message.label', { said, kind: text(flightText(kind)), from, to }).trim());
+  setTitle(group, withMiss(text('message.label', { said, kind: text(flightText(kind)), from, to }).trim(), miss));
   labels.reserve(boxAround(dot, RADIUS, RADIUS));
   labels.add({
     element: group.lastElementChild as SVGElement,
@@ -212,7 +215,7 @@ export const updateDot = (group: SVGGElement, dot: Dot, isLabelled: boolean, lab
           shortened(said, isFeatured ? FEATURED_LENGTH_MAX : LABEL_LENGTH_MAX),
           shortened(said, LABEL_LENGTH_MAX),
           kind === 'vote' ? '' : (said.split(' ')[0] ?? ''),
-        ]
+        ].map((label) => label && sign + label)
       : [],
     spots: [
       // Clients are below their servers, so the space beside their line is free.

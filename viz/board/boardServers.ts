@@ -2,9 +2,9 @@
  * The card of a data node: its name, its role and its data, always in that order. The name of a primary is on a filled
  * row. A badge beside the name repeats a state that needs attention, or shows the readiness of a pod.
  */
-import type { FaultName } from '../../sim/base/text/stepKindName.ts';
+import { stepLabel } from '../ui/actionTexts.ts';
 import type { BoardServer } from '../model/story/boardState.ts';
-import { TABLES, text } from '../texts/text.ts';
+import { text } from '../texts/text.ts';
 import { set, svg } from '../ui/svg.ts';
 import type { CardBox } from './boardLayout.ts';
 import { drawCountdown, drawFrame, joined, nameWordings, newCard, part, setTitle, texts, writeRow } from './card.ts';
@@ -44,16 +44,6 @@ export const newServer = (): SVGGElement =>
 const newBadge = (): SVGElement => svg('g', { class: 'badge' }, svg('circle', { r: BADGE_RADIUS }), svg('path'));
 
 export const podText = ({ pod }: BoardServer): string => (pod === undefined ? '' : text(`pod.${pod}`));
-
-/** The text keys of the faults that need a label. The excluded faults are shown graphically. */
-type TroubleKey = `trouble.${Exclude<FaultName, 'power' | 'kill' | 'pause' | 'partition' | 'atCommand'>}`;
-
-const isTroubleKey = (key: string): key is TroubleKey => Object.hasOwn(TABLES.en, key);
-
-const troubleText = (kind: string): string => {
-  const key = `trouble.${kind}`;
-  return isTroubleKey(key) ? text(key) : text('board.trouble', { what: kind });
-};
 
 /**
  * Returns the alternative texts for a node's role, longest first. A broken replication link is shown on the link, not
@@ -96,7 +86,7 @@ const troublesOf = (server: BoardServer): readonly string[] => {
   const { troubles, priority, state, pod } = server;
   return [
     ...(pod === undefined || pod === 'ready' ? [] : [podText(server)]),
-    ...troubles.filter((trouble) => !SHOWN_AS_STATE.includes(trouble)).map(troubleText),
+    ...troubles.filter((trouble) => !SHOWN_AS_STATE.includes(trouble)).map(stepLabel),
     ...(priority === undefined || state === 'dead' || isPrimary(server) ? [] : [text('board.priority', { priority })]),
   ];
 };

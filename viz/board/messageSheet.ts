@@ -1,7 +1,9 @@
 /** The pop-up for a message on the whiteboard: its sender, receiver, content and timing, and the available actions. */
-import type { Flight } from '../model/story/flights.ts';
+import { type Flight, isMissed } from '../model/story/flights.ts';
+import { routeText } from '../model/story/messageText.ts';
 import { number, text } from '../texts/text.ts';
 import { button, element } from '../ui/dom.ts';
+import { withMiss } from '../ui/missWords.ts';
 import { flightText } from '../ui/symbols.ts';
 import { labelOf } from './boardMessages.ts';
 
@@ -26,9 +28,10 @@ export class MessageSheet {
 
   /** Opens the pop-up for a message. `now` is the playback time, in simulated microseconds. */
   open(flight: Flight, now: number, actions: readonly MessageAction[]): void {
-    const { from, to, kind, sentAt, at } = flight;
+    const { kind, sentAt, at, miss } = flight;
     const label = labelOf(flight);
     const times = { sent: number(sentAt / 1e6, 3), ms: number((at - sentAt) / 1000, 1) };
+    const timing = isMissed(flight) ? 'message.sent' : at <= now ? 'message.arrived' : 'message.travels';
     const choice = ({ label: said, act }: MessageAction): HTMLElement =>
       button(said, said, () => {
         this.close();
@@ -36,9 +39,13 @@ export class MessageSheet {
       });
     this.back = document.activeElement;
     this.root.replaceChildren(
-      element('b', {}, `${from} → ${to}: ${label === flight.text ? text(flightText(kind)) : label}`),
+      element(
+        'b',
+        {},
+        withMiss(`${routeText(flight)}: ${label === flight.text ? text(flightText(kind)) : label}`, miss),
+      ),
       ...(flight.text === '' ? [] : [element('code', {}, flight.text)]),
-      element('p', { class: 'quiet' }, text(at <= now ? 'message.arrived' : 'message.travels', times)),
+      element('p', { class: 'quiet' }, text(timing, times)),
       element(
         'div',
         { class: 'row' },

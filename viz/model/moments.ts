@@ -4,6 +4,7 @@
  *
  * Invariant: moments are sorted by time.
  */
+import { MARKS } from '../../engine/core/marks.ts';
 import type { ClusterNote, Note } from '../../engine/core/notes.ts';
 import type { DomainEvent } from '../../sim/world/events/domainEvent.ts';
 import { noteDetail } from '../../sim/verify/causes/noteDetails.ts';
@@ -78,7 +79,8 @@ export const buildMoments = (recording: Recording, report: RunReport): readonly 
   }
   for (const [row, detail] of recording.detailed()) {
     const note = detail['note'] as Note | undefined;
-    if (note?.kind === 'mark') moments.push(momentAt(recording, row, { kind: 'mark', said: note.name }));
+    if (note?.kind === 'mark')
+      moments.push(momentAt(recording, row, { kind: 'mark', said: MARKS[note.name]?.means ?? note.name }));
     else if (note?.kind === 'epoch') {
       const said = phrase('moment.epoch', { current: note.current, config: note.config });
       moments.push(momentAt(recording, row, { kind: 'epoch', said }));

@@ -14,7 +14,8 @@ import type { Note } from '../../engine/core/notes.ts';
 import type { MessageDecoder } from '../../sim/world/trace/messageDecoder.ts';
 import { Contents } from './mechanism/contents.ts';
 import { Gauges } from './mechanism/gauges.ts';
-import type { Message } from './story/flights.ts';
+import { type ReceivedStream, ReceivedStreams } from './receivedStreams.ts';
+import type { Message, Miss } from './story/flights.ts';
 import {
   type DataGauge,
   type Gauge,
@@ -69,8 +70,8 @@ export interface MessageColumns {
   connection: Int32Array;
   /** The index of each message's decoded text. */
   text: Int32Array;
-  /** 1 for each message that reached its machine but was not delivered. */
-  isDropped: Uint8Array;
+  /** The position of each accepted message's end in its receiver's stream. */
+  end: Float64Array;
 }
 
 export interface RowColumns {
@@ -108,7 +109,7 @@ export class Recording implements TraceSink {
     bytes: new Int32Array(MESSAGES_FIRST),
     connection: new Int32Array(MESSAGES_FIRST),
     text: new Int32Array(MESSAGES_FIRST),
-    isDropped: new Uint8Array(MESSAGES_FIRST),
+    end: new Float64Array(MESSAGES_FIRST),
   };
   readonly gauges: Gauges = new Gauges();
   readonly contents: Contents = new Contents();
@@ -122,6 +123,9 @@ export class Recording implements TraceSink {
   private readonly payloads: Map<number, string> = new Map();
   private readonly texts: string[] = [];
   private readonly textIndex: Map<string, number> = new Map();
+  protected readonly streams: ReceivedStreams = new ReceivedStreams();
+  /** The stream that accepted each message, or null if the message was dropped. */
+  private readonly streamOfMessage: (ReceivedStream | null)[] = [];
   private readonly decoder: MessageDecoder | null;
   /** Process names by address and by ID, used by `withNames`. */
   names: ReadonlyMap<string, string> = new Map();
@@ -142,6 +146,7 @@ export class Recording implements TraceSink {
     if (row === this.rows.at.length) this.rows = grown(this.rows);
     this.count++;
     this.sample(record);
+    const stream = this.streams.follow(record);
     const { rows } = this;
     rows.at[row] = at;
     rows.parent[row] = parent;
@@ -152,7 +157,7 @@ export class Recording implements TraceSink {
     rows.message[row] = NONE;
     let word = '';
     if (detail !== null) {
-      if (kind === 'segment') word = this.addMessage(row, detail, payload);
+      if (kind === 'segment') word = this.addMessage(row, detail, payload, stream);
       else if (kind === 'note') word = (detail['note'] as { readonly kind: string }).kind;
       if (kind === 'log') this.details.set(row, { ...detail, message: withoutAnsi(String(detail['message'] ?? '')) });
       else if (!isPlain(kind, word)) this.details.set(row, detail);
@@ -194,6 +199,7 @@ export class Recording implements TraceSink {
   message(index: number): Message {
     const { messages, rows, nodes } = this;
     const row = messages.row[index] as number;
+    const miss = this.miss(index);
     return {
       sentAt: messages.sentAt[index] as number,
       at: rows.at[row] as number,
@@ -201,7 +207,17 @@ export class Recording implements TraceSink {
       to: this.nodeName(row),
       word: this.word(row),
       payload: this.payload(index),
+      ...(miss !== undefined && { miss }),
     };
+  }
+
+  /** Returns how a message missed its receiver, or undefined if the receiver got all of it. */
+  miss(index: number): Miss | undefined {
+    const stream = this.streamOfMessage[index] as ReceivedStream | null;
+    if (stream === null) return 'dropped';
+    const bytes = this.messages.bytes[index] as number;
+    const unread = (this.messages.end[index] as number) - stream.unreadFrom;
+    return bytes > 0 && unread > 0 ? (unread >= bytes ? 'unread' : 'partlyRead') : undefined;
   }
 
   /** Returns a record's details beyond its columns, or null if it has none or they were not kept. */
@@ -266,7 +282,7 @@ export class Recording implements TraceSink {
     return interned(word, this.words, this.wordIndex);
   }
 
-  private addMessage(row: number, detail: TraceDetail, payload: string): string {
+  private addMessage(row: number, detail: TraceDetail, payload: string, stream: ReceivedStream | null): string {
     const at = this.messageCount;
     if (at === this.messages.row.length) this.messages = grown(this.messages);
     this.messageCount++;
@@ -281,7 +297,8 @@ export class Recording implements TraceSink {
     const text = this.decoder?.decode(detail, payload) ?? String(detail['text'] ?? word);
     // Copy the text, since a substring would keep the whole payload in memory.
     messages.text[at] = this.textIndex.get(text) ?? interned(detach(text as Bytes), this.texts, this.textIndex);
-    messages.isDropped[at] = Number(detail['dropped'] !== undefined);
+    messages.end[at] = stream?.accepted ?? 0;
+    this.streamOfMessage.push(stream);
     if (!ROUTINE.has(word) && this.payloads.size < PAYLOADS_MAX) this.payloads.set(at, payloadKept(word, payload));
     return word;
   }

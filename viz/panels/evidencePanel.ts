@@ -7,6 +7,7 @@ import type { RunView } from '../model/runStore.ts';
 import { evidenceTitle, secondsText } from '../ui/evidenceWords.ts';
 import { language, messageText, text } from '../texts/text.ts';
 import { element, linkButton } from '../ui/dom.ts';
+import { withMiss } from '../ui/missWords.ts';
 import { oneTabStop } from '../ui/oneTabStop.ts';
 import { operationText } from '../../sim/world/client/operationText.ts';
 
@@ -52,7 +53,8 @@ const itemText = ({ at, what, arrow }: EvidenceItem, hasMessage: boolean): HTMLE
   const made = element('span', {}, element('b', {}, secondsText(at, 3)), ' ', messageText(what));
   if (arrow !== null && hasMessage) {
     const times = { sent: secondsText(arrow.sentAt, 4), arrived: secondsText(arrow.at, 4) };
-    made.append(element('small', {}, text('evidence.message', { from: arrow.from, text: arrow.text, ...times })));
+    const said = text('evidence.message', { from: arrow.from, text: arrow.text, ...times });
+    made.append(element('small', {}, withMiss(said, arrow.miss)));
   }
   return made;
 };

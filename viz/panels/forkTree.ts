@@ -6,7 +6,7 @@ import type { PlanEntry } from '../../sim/model/scenario.ts';
 import { element } from '../ui/dom.ts';
 import { verdictOf } from '../model/story/verdict.ts';
 import type { ForkChange, RunView } from '../model/runStore.ts';
-import { targetText } from '../ui/actionTexts.ts';
+import { stepName, targetText } from '../ui/actionTexts.ts';
 import { commandText } from '../../sim/world/trace/commandText.ts';
 import { messageText, text } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
@@ -94,7 +94,7 @@ export const changeText = (change: ForkChange | null): string => {
 };
 
 const entryText = (entry: PlanEntry): string => {
-  const what = `${entry.do} ${targetText(entry)}`.trim();
+  const what = `${stepName(entry)} ${targetText(entry)}`.trim();
   const { when } = entry;
   if ('after' in when) return what;
   const micros = 'atMicros' in when ? when.atMicros : when.atMs * 1000;

@@ -11,13 +11,13 @@ import { oneTabStop } from '../ui/oneTabStop.ts';
 import { type TextKey, messageText, number, text } from '../texts/text.ts';
 import { msAsSeconds } from '../../engine/core/units.ts';
 
-/** The maximum number of lost writes listed for one cause. */
-const SHOWN_MAX = 100;
+/** How many lost writes of one cause are listed at first, and the most that one click adds. */
+const [SHOWN_FIRST, ADDED_MAX] = [100, 1000];
 
 const lossTable = (found: readonly Loss[], go: (loss: Loss) => void): HTMLElement => {
   const timeOf = (ms: number | undefined): string =>
     ms === undefined ? '–' : text('report.seconds', { seconds: msAsSeconds(ms, 3) });
-  const rows = found.slice(0, SHOWN_MAX).map((loss) => {
+  const rows = found.map((loss) => {
     const { acknowledgedMs, client, operation, chain } = loss.write;
     // Show no time earlier than the acknowledgement. A write to a primary that was already replaced is lost because of
     // an earlier event.
@@ -46,6 +46,25 @@ const lossTable = (found: readonly Loss[], go: (loss: Loss) => void): HTMLElemen
     ),
     oneTabStop(element('tbody', {}, ...rows)),
   );
+};
+
+/** Lists the first `shown` losses, with a button that lists more. */
+const lossList = (found: readonly Loss[], shown: number, go: (loss: Loss) => void): HTMLElement => {
+  const list = element(
+    'div',
+    {},
+    element('div', { class: 'scroll', tabindex: '0' }, lossTable(found.slice(0, shown), go)),
+  );
+  const left = found.length - shown;
+  if (left <= 0) return list;
+  const count = Math.min(left, ADDED_MAX);
+  const more = linkButton(text(count < left ? 'ledger.more' : 'ledger.rest', { count, left }), () => {
+    const longer = lossList(found, shown + count, go);
+    list.replaceWith(longer);
+    longer.querySelectorAll<HTMLElement>('tbody button')[shown]?.focus();
+  });
+  list.append(element('p', {}, more));
+  return list;
 };
 
 export const ledgerPanel = (
@@ -90,10 +109,7 @@ export const ledgerPanel = (
         'details',
         { class: 'losses', ...(index === 0 ? { open: '' } : {}) },
         element('summary', {}, element('b', { class: 'bad' }, number(found.length)), ` ${cause}`),
-        element('div', { class: 'scroll', tabindex: '0' }, lossTable(found, go)),
-        ...(found.length > SHOWN_MAX
-          ? [element('p', { class: 'quiet' }, text('ledger.more', { count: number(found.length - SHOWN_MAX) }))]
-          : []),
+        lossList(found, SHOWN_FIRST, go),
       );
     });
   return [title, head, ...groups];

@@ -7,6 +7,7 @@ import type { RangeLine, RangeList, RangeRequest, RangeView } from '../model/win
 import { secondsText } from '../ui/evidenceWords.ts';
 import { number, text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
+import { missText } from '../ui/missWords.ts';
 import { oneTabStop } from '../ui/oneTabStop.ts';
 import { SearchField } from './searchField.ts';
 
@@ -101,7 +102,7 @@ export class RangePanel {
     note: string,
     { around, marked }: { readonly around: number; readonly marked: readonly number[] },
   ): void {
-    const items = lines.map(({ row, at, who = '', text: said }, index) => {
+    const items = lines.map(({ row, at, who = '', text: said, miss }, index) => {
       const attributes = { type: 'button', class: marked.includes(row) ? 'marked' : '' };
       const made = element(
         'button',
@@ -110,6 +111,7 @@ export class RangePanel {
         ' ',
         element('b', {}, who),
         ` ${said}`,
+        ...(miss === undefined ? [] : [' ', element('span', { class: 'miss' }, missText(miss))]),
       );
       made.addEventListener('click', () => (name === 'matches' ? this.field.choose(index) : this.events.go(row)));
       return element('li', {}, made);

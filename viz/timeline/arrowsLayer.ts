@@ -1,6 +1,8 @@
 /** Draws each message as an arrow from its sending to its arrival, labelled with its text if there is space. */
 import type { Arrow } from '../model/window/slice.ts';
 import { familyOf } from '../model/window/filter.ts';
+import { routeText } from '../model/story/messageText.ts';
+import { withMiss } from '../ui/missWords.ts';
 import type { Drawing, LabelAnchor } from './drawing.ts';
 import { middleOf } from './layout.ts';
 import { type TimelineScene, detailOf, isKnown, xOf } from './scene.ts';
@@ -32,13 +34,13 @@ export const drawArrow = (
   colour: string,
   weight: 'faint' | 'plain' | 'strong',
 ): void => {
-  const { row, at, from, to, text, isDropped } = arrow;
+  const { row, at, from, to, text, miss } = arrow;
   const [sender, receiver] = [scene.layout.nodeRows.get(from), scene.layout.nodeRows.get(to)];
   if (sender === undefined || receiver === undefined || !isKnown(scene, at)) return;
   const [x, y] = [xOf(scene, arrow.sentAt), middleOf(sender)];
   // The arrowhead stops at the edge of the receiver's bar, so that it stays visible.
   const [width, height] = [xOf(scene, at) - x, middleOf(receiver) - y - 9 * Math.sign(receiver.top - sender.top)];
-  const end = isDropped ? 'm-4 -4l8 8m0 -8l-8 8' : weight === 'faint' ? '' : headOf(width, height);
+  const end = miss !== undefined ? 'm-4 -4l8 8m0 -8l-8 8' : weight === 'faint' ? '' : headOf(width, height);
   drawing.shapes.push({
     path: `M${x.toFixed(1)} ${y}l${width.toFixed(1)} ${height}${end}`,
     colour,
@@ -50,11 +52,12 @@ export const drawArrow = (
     width,
     height,
     isLine: true,
-    hit: () => ({ row, at, arrow, text: `${from} → ${to}: ${text}` }),
+    hit: () => ({ row, at, arrow, text: withMiss(`${routeText(arrow)}: ${text}`, miss) }),
   });
   if (weight === 'faint' || text === '') return;
   const shorten = (length: number): string =>
     text.length > length ? `${text.slice(0, length).replace(/ \S*$/, '')} …` : text;
+  const sign = miss === undefined ? '' : '✕ ';
   const { rows } = scene.layout;
   const isOnBar = (share: number): number =>
     Number(rows.some((lane) => lane.kind !== 'heading' && Math.abs(middleOf(lane) - y - share * height) < BAR_REACH));
@@ -64,7 +67,7 @@ export const drawArrow = (
     .map((share): LabelAnchor => [x + share * width, y + share * height])
     .filter(([middle]) => middle >= 0 && middle <= scene.width);
   drawing.label(
-    [...new Set(LABEL_LENGTHS.map(shorten))],
+    [...new Set(LABEL_LENGTHS.map((length) => sign + shorten(length)))],
     { colour, ground: scene.palette.ground, kind: 'message' },
     (length) =>
       middles.map(([middle, down]) => [Math.max(0, Math.min(scene.width - length, middle - length / 2)), down]),

@@ -2,14 +2,16 @@
  * The labels of the action menu. English labels come from the table of fault kinds, and this file has the Korean. A
  * label without a translation falls back to English, so a new fault kind is usable immediately.
  */
-import { describeTarget } from '../../scenarios/authoring/describeTarget.ts';
 import { targetsKorean } from '../../scenarios/locale/ko/targets.ts';
 import { targetPhrase } from '../../sim/fault/targetPhrase.ts';
 import { renderMessage } from '../../sim/base/text/phrase.ts';
 import type { PlanEntry } from '../../sim/model/scenario.ts';
 import type { Action, ActionField } from '../model/actions.ts';
-import type { ActionName, CommandFault } from '../../sim/base/text/stepKindName.ts';
-import { TABLES, language, text } from '../texts/text.ts';
+import { commandText } from '../../sim/base/schema/commandWords.ts';
+import type { PlanValue } from '../../sim/base/schema/parameters.ts';
+import { commandFaultOf } from '../../sim/fault/commandKind.ts';
+import { STEP_NAMES } from '../texts/stepNames.ts';
+import { TABLES, language, text, textOf } from '../texts/text.ts';
 
 const KOREAN_ACTIONS: Readonly<Record<string, string>> = {
   kill: '프로세스 강제 종료하기',
@@ -53,46 +55,11 @@ const KOREAN_FIELDS: Readonly<Record<string, string>> = {
   bytesPerSecond: '초당 바이트',
 };
 
-/** The short names of the plan steps that have no `trouble.KIND` text. English uses the names of the scenario files. */
-const KOREAN_STEPS: Readonly<Record<ActionName | CommandFault | 'power' | 'kill' | 'pause' | 'partition', string>> = {
-  power: '전원 차단',
-  kill: '강제 종료',
-  pause: '일시 정지',
-  partition: '네트워크 단절',
-  boot: '부팅',
-  start: '시작',
-  stop: '중지',
-  upgrade: '업그레이드',
-  command: '명령',
-  promote: '승격',
-  follow: '복제 시작',
-  point: 'DNS 변경',
-  heal: '네트워크 복구',
-  repair: '복구',
-  deletePod: '파드 삭제',
-  rollingUpdate: '롤링 업데이트',
-  drain: '드레인',
-  scale: '파드 수 변경',
-  moveSlots: '슬롯 이동',
-  fixSlots: '슬롯 복구',
-  addNode: '노드 추가',
-  moveReplica: '복제본 이동',
-  removeNode: '노드 제거',
-  requestLost: '요청 유실',
-  replyLost: '응답 유실',
-  delayed: '지연',
-  paused: '앱 일시 정지',
-  killed: '앱 강제 종료',
-  killedBefore: '전송 전 앱 강제 종료',
-  primaryLost: '프라이머리 다운',
-};
-
 /** Returns the label of a fault or an action on the timeline. */
-export const stepLabel = (kind: string): string => {
-  if (language !== 'ko') return kind;
-  const [steps, texts]: readonly Readonly<Record<string, string>>[] = [KOREAN_STEPS, TABLES.ko];
-  return steps?.[kind] ?? texts?.[`trouble.${kind}`] ?? kind;
-};
+export const stepLabel = (kind: string): string => STEP_NAMES[language][kind] ?? kind;
+
+/** Returns the name of a plan step. A fault at a command is named after what happens to the command. */
+export const stepName = (entry: PlanEntry): string => stepLabel(commandFaultOf(entry) ?? entry.do);
 
 /** Returns an action's menu label, with an ellipsis if it opens a form. */
 export const actionText = ({ name, label, fields }: Action): string =>
@@ -101,14 +68,29 @@ export const actionText = ({ name, label, fields }: Action): string =>
 export const fieldText = ({ name, label }: ActionField): string =>
   language === 'ko' ? (KOREAN_FIELDS[name] ?? label) : label;
 
-/** Describes a plan step's target and parameters. */
-export const targetText = (entry: PlanEntry): string =>
-  describeTarget(
-    entry,
-    (seconds) => text('report.lasting', { seconds }),
-    (target) => {
-      const role = language === 'ko' ? targetPhrase(target) : null;
-      return role === null ? target : renderMessage(role, targetsKorean);
-    },
-    (count) => text('report.groups', { count }),
-  );
+const roleText = (target: string): string => {
+  const role = language === 'ko' ? targetPhrase(target) : null;
+  return role === null ? target : renderMessage(role, targetsKorean);
+};
+
+const valueText = (value: PlanValue): string => {
+  if (typeof value !== 'object') return typeof value === 'number' ? String(value) : roleText(String(value));
+  if (!value.some((item) => Array.isArray(item))) return commandText(value);
+  return value.map((side) => [side].flat().map(String).map(roleText).join(' + ')).join(' | ');
+};
+
+/** The parameters that the step's name already states, or that only serve a replay. */
+const UNSHOWN: readonly string[] = ['fault', 'untilMicros'];
+
+/** Describes a plan step's target and parameters. A parameter without a text `parameter.NAME` shows only its value. */
+export const targetText = ({ target, with: parameters = {}, forMs }: PlanEntry): string =>
+  [
+    ...(target === undefined ? [] : [roleText(target)]),
+    ...Object.entries(parameters)
+      .filter(([name, value]) => value !== false && !UNSHOWN.includes(name))
+      .map(([name, given]) => {
+        const [key, value] = [`parameter.${name}`, valueText(given)];
+        return Object.hasOwn(TABLES.en, key) ? textOf(key, { value }) : value;
+      }),
+    ...(forMs === undefined ? [] : [text('report.lasting', { seconds: forMs / 1000 })]),
+  ].join(', ');

@@ -22,7 +22,7 @@ import { assert } from '../../../engine/core/errors.ts';
 import { type Lanes, lanesHex, mix32, rollText } from '../../../engine/core/hash.ts';
 import { type CauseId, type Micros, NO_CAUSE, causeId, micros, MICROS_PER_SECOND } from '../../../engine/core/units.ts';
 import { RandomStreams } from '../random/streams.ts';
-import type { DataGauge, Gauge, TraceDetail, TraceRecord, TraceSink } from './traceEvent.ts';
+import type { DataGauge, Gauge, TraceDetail, TraceRecord, TraceSink, UnreadData } from './traceEvent.ts';
 import { EventQueue } from './eventQueue.ts';
 import { KIND_COUNT, KIND_NAMES, type TraceKindName } from './kinds.ts';
 import type { SimEvent } from './simEvent.ts';
@@ -67,6 +67,7 @@ export class Kernel {
   tracing = false;
   private sink: TraceSink | null = null;
   private current: CauseId = NO_CAUSE;
+  private unread: UnreadData[] | null = null;
   private sequence = 0;
   private readonly queue: EventQueue = new EventQueue();
   private readonly nodeNames: string[] = ['world'];
@@ -194,6 +195,11 @@ export class Kernel {
     return id;
   }
 
+  /** Reports discarded data with the next trace record. A record of its own would change the trace hash. */
+  observeUnread(connection: number, node: number, bytes: number): void {
+    if (this.tracing && bytes > 0) (this.unread ??= []).push({ connection, node: this.nodeName(node), bytes });
+  }
+
   /** The rolling hash of all records so far, as 16 hex digits. */
   get hash(): string {
     return lanesHex(this.lanes);
@@ -268,7 +274,7 @@ export class Kernel {
     b: number,
     detail: TraceDetail | null,
   ): TraceRecord {
-    return {
+    const record = {
       id,
       at: this.now,
       parent,
@@ -278,5 +284,8 @@ export class Kernel {
       b,
       detail,
     };
+    const { unread } = this;
+    this.unread = null;
+    return unread === null ? record : { ...record, unread };
   }
 }

@@ -22,6 +22,13 @@ export interface TraceHeader {
   readonly seed: number;
 }
 
+/** The last `bytes` that arrived for a process on a connection, and that its program will never get. */
+export interface UnreadData {
+  readonly connection: number;
+  readonly node: string;
+  readonly bytes: number;
+}
+
 export interface TraceRecord {
   readonly id: number;
   /** The simulated time, in microseconds. */
@@ -37,6 +44,8 @@ export interface TraceRecord {
   readonly detail: TraceDetail | null;
   /** The bytes of a segment. They may contain passwords, and are not written to trace files. */
   readonly payload?: string;
+  /** The data that was discarded since the previous record. It is not part of the trace hash. */
+  readonly unread?: readonly UnreadData[];
 }
 
 /** A polled view of state that no trace record reports. Reading it does not affect the simulation. */

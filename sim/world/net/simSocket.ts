@@ -207,7 +207,10 @@ export class SimSocket implements Connection, TurnWork {
   /** Handles incoming data or flags. */
   receive(chunk: Bytes, flags: number): void {
     this.lastHeardAt = this.stack.kernel.now;
-    if ((flags & ACCEPT) !== 0 && this.listener !== null && !this.listener.enqueue(this)) this.retire();
+    if ((flags & ACCEPT) !== 0 && this.listener !== null && !this.listener.enqueue(this)) {
+      if (!this.rejectsData()) this.observeUnread(chunk.length);
+      this.retire();
+    }
     if (this.rejectsData()) {
       if (chunk.length > 0 || (flags & ACCEPT) !== 0) this.in?.answerReset();
       return;
@@ -353,7 +356,13 @@ export class SimSocket implements Connection, TurnWork {
     this.forgetReceived();
   }
 
+  /** Reports to the trace that the program never gets the last `bytes` that this socket has accepted. */
+  observeUnread(bytes: number): void {
+    this.stack.kernel.observeUnread(this.id, this.node, bytes);
+  }
+
   private forgetReceived(): void {
+    this.observeUnread(this.receivedBytes);
     this.received = EMPTY;
     this.receivedBehind = null;
     this.receivedBytes = 0;

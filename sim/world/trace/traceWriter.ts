@@ -11,7 +11,7 @@ import {
   type TraceSink,
 } from '../../base/time/traceEvent.ts';
 
-const FIXED_FIELDS: ReadonlySet<string> = new Set(['id', 'at', 'parent', 'kind', 'node', 'a', 'b']);
+const FIXED_FIELDS: ReadonlySet<string> = new Set(['id', 'at', 'parent', 'kind', 'node', 'a', 'b', 'unread']);
 
 export class TraceWriter implements TraceSink {
   private readonly write: (line: string) => void;
@@ -27,14 +27,14 @@ export class TraceWriter implements TraceSink {
   record(record: TraceRecord): void {
     if (record.id <= this.lastId) throw new InvariantError('trace records out of order');
     this.lastId = record.id;
-    const { id, at, parent, kind, node, a, b, detail } = record;
+    const { id, at, parent, kind, node, a, b, unread, detail } = record;
     if (detail === null) {
-      this.write(JSON.stringify({ id, at, parent, kind, node, a, b }));
+      this.write(JSON.stringify({ id, at, parent, kind, node, a, b, unread }));
       return;
     }
     for (const field of Object.keys(detail)) {
       if (FIXED_FIELDS.has(field)) throw new InvariantError(`trace detail reuses the field ${field}`);
     }
-    this.write(JSON.stringify({ id, at, parent, kind, node, a, b, ...detail }));
+    this.write(JSON.stringify({ id, at, parent, kind, node, a, b, unread, ...detail }));
   }
 }

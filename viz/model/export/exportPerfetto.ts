@@ -10,6 +10,7 @@ import type { Lane } from '../lanes.ts';
 import type { Moment } from '../moments.ts';
 import type { PlayedRun } from '../play.ts';
 import type { Recording } from '../recording.ts';
+import { isMissed } from '../story/flights.ts';
 
 /** The maximum number of exported messages. The rest are omitted and counted in `otherData`. */
 const FLOWS_MAX = 200_000;
@@ -112,7 +113,9 @@ const addFlows = (
       continue;
     }
     flows++;
-    const flow = { cat: 'message', name: recording.word(row) === '' ? 'segment' : recording.word(row), id: row + 1 };
+    const [word, miss] = [recording.word(row) || 'segment', recording.miss(index)];
+    const name = miss === undefined ? word : `${word} (${isMissed({ miss }) ? 'not received' : 'received in part'})`;
+    const flow = { cat: 'message', name, id: row + 1 };
     add({ ph: 's', ...flow, ts: messages.sentAt[index] as number, ...from });
     add({ ph: 'f', bp: 'e', ...flow, ts: rows.at[row] as number, ...to });
   }

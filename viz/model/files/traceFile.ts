@@ -16,7 +16,7 @@ import { readField } from '../../../sim/base/schema/readField.ts';
 import { like } from '../../../sim/base/schema/stored.ts';
 import { KIND, type TraceKindName } from '../../../sim/base/time/kinds.ts';
 import type { ProcessSpec } from '../../../sim/model/topology/topology.ts';
-import { TRACE_VERSION, type TraceRecord } from '../../../sim/base/time/traceEvent.ts';
+import { TRACE_VERSION, type TraceRecord, type UnreadData } from '../../../sim/base/time/traceEvent.ts';
 import { REPORT } from '../../../sim/run/validate/reportFields.ts';
 import { validateSaved } from '../../../sim/run/validate/validateScenario.ts';
 import type { PlayedRun } from '../play.ts';
@@ -57,7 +57,7 @@ const readRun = (value: unknown, path: string): TraceFile['run'] => {
   return Array.isArray(run.scenario.plan) ? run : { ...run, scenario: { ...run.scenario, plan: run.report.plan } };
 };
 
-const FIXED: readonly string[] = ['id', 'at', 'parent', 'kind', 'node', 'a', 'b'];
+const FIXED: readonly string[] = ['id', 'at', 'parent', 'kind', 'node', 'a', 'b', 'unread'];
 
 /**
  * Parses a trace's header. Returns null if the text is not a trace, and throws `ScenarioError` for an unsupported
@@ -164,7 +164,7 @@ const parseLine = (
 };
 
 const recordIn = (fields: Readonly<Record<string, unknown>>, where: Said): TraceRecord => {
-  const { kind, node } = fields;
+  const { kind, node, unread } = fields;
   const integer = (name: string): number => {
     const value = fields[name];
     if (typeof value !== 'number' || !Number.isFinite(value))
@@ -179,7 +179,9 @@ const recordIn = (fields: Readonly<Record<string, unknown>>, where: Said): Trace
   const rest = Object.entries(fields).filter(([name]) => !FIXED.includes(name));
   const detail = rest.length === 0 ? null : Object.fromEntries(rest);
   checkDetail(kind as TraceKindName, detail, where);
-  return { id, at, parent, kind: kind as TraceKindName, node, a: integer('a'), b: integer('b'), detail };
+  const record = { id, at, parent, kind: kind as TraceKindName, node, a: integer('a'), b: integer('b'), detail };
+  // An entry with wrong fields matches no message, so `Recording` ignores it.
+  return Array.isArray(unread) ? { ...record, unread: unread.filter(Boolean) as UnreadData[] } : record;
 };
 
 /** Validates the detail fields that `Recording` uses without checking. */

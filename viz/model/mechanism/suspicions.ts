@@ -86,7 +86,7 @@ const withVotesOnArrival = (
   const { messages, messageCount, rows } = recording;
   const replies: (Message & { readonly event: number })[] = [];
   for (let index = 0; index < messageCount; index++)
-    if (messages.isDropped[index] === 0 && recording.text(index).includes(VOTE_TEXT))
+    if (recording.miss(index) === undefined && recording.text(index).includes(VOTE_TEXT))
       replies.push({ ...recording.message(index), event: (messages.row[index] as number) + 1 });
   // An imported trace file has only the names of messages, so its votes cannot be matched.
   if (replies.length === 0 && recording.contents.all().length === 0) return events;

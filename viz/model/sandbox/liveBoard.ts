@@ -62,7 +62,10 @@ export class BoardRecording extends Recording {
     const isVote = this.kinds.get(record.node) === 'sentinel' && VOTE_REPLY.test(record.payload ?? '');
     const detail = isVote ? { ...record.detail, text: VOTE_TEXT } : record.detail;
     if (isVote || this.isDrawn(record)) super.record({ ...record, detail, id: this.count + 1, parent: 0 });
-    else this.sample(record);
+    else {
+      this.sample(record);
+      this.streams.follow(record);
+    }
   }
 
   private isDrawn({ kind, node, detail, payload = '' }: TraceRecord): boolean {

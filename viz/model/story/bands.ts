@@ -51,10 +51,52 @@ export const buildBands = (source: BandsSource, until: number = Infinity): reado
   const groups = source.report?.outcome?.availability.groups.filter(({ downtime }) => downtime.measured) ?? [];
   const clients = board.told
     .filter(({ client }) => isClient(source, client) && !groups.some(({ members }) => members.includes(client)))
-    .map((told) => ({ name: told.client, spans: untilSilent(source, told.client, outcomeSpans(told, endAt)) }));
+    .map((told) => ({ name: told.client, spans: untilSilent(source, told.client, ownSpans(source, told)) }));
   const known =
     until === Infinity ? clients : clients.map(({ name, spans }) => ({ name, spans: knownSpans(spans, until) }));
-  return [...groupBands(source, groups, until), ...grouped(known, endAt)];
+  return [...groupBands(source, groups, until), ...grouped(known, endAt)].map((band) => withErrors(source, band));
+};
+
+/**
+ * Shows the errors of a row's clients where the row would otherwise say that they were served. Errors need not count as
+ * downtime: they may precede the first measurement, or be the errors of reads.
+ */
+const withErrors = ({ board }: BoardSource, band: ServiceBand): ServiceBand => {
+  const errors = board.told
+    .flatMap((told) => (band.names.includes(told.client) && band.zone === undefined ? (told.errors ?? []) : []))
+    .sort((left, right) => left.from - right.from);
+  return { ...band, spans: overlaid(band.spans, 'acknowledged', 'failed', errors) };
+};
+
+/** Gives the kind `what` to the parts of the spans of kind `under` that lie in `periods`, which are sorted by start. */
+const overlaid = (
+  spans: readonly BandSpan[],
+  under: string,
+  what: string,
+  periods: readonly Pick<BandSpan, 'from' | 'to'>[],
+): readonly BandSpan[] => {
+  const split = (span: BandSpan): readonly BandSpan[] => {
+    const parts: BandSpan[] = [];
+    let { from } = span;
+    for (const period of span.what === under ? periods : []) {
+      const [start, end] = [Math.max(from, period.from), Math.min(span.to, period.to)];
+      if (start >= end) continue;
+      if (start > from) parts.push({ ...span, from, to: start });
+      parts.push({ what, from: start, to: end });
+      from = end;
+    }
+    return from < span.to ? [...parts, { ...span, from }] : parts;
+  };
+  return merged(spans.flatMap(split), 0, 0);
+};
+
+/**
+ * Returns the spans of a client whose downtime was not measured. A built-in client that sends nothing does not fail. An
+ * application that sends nothing may be waiting.
+ */
+const ownSpans = ({ board, endAt }: BoardSource, told: ClientOutcomes): readonly BandSpan[] => {
+  const isApp = board.apps.some(({ name }) => name === told.client);
+  return overlaid(outcomeSpans(told, endAt), 'failed', 'silent', isApp ? [] : idleSpans([told], endAt));
 };
 
 const isClient = ({ lanes }: BoardSource, client: string): boolean =>

@@ -3,7 +3,7 @@
  * worst outcome in each is kept. Both the diagram and the timeline show these outcomes.
  */
 import { OPERATION_RESULTS, type OperationColumns, type OperationResult, worstByColumn } from '../operations.ts';
-import type { Flight } from './flights.ts';
+import { type Flight, isMissed } from './flights.ts';
 import type { Recording } from '../recording.ts';
 import { firstNot } from '../sorted.ts';
 
@@ -14,7 +14,23 @@ export interface ClientOutcomes {
    * 0 if the interval has no outcome.
    */
   readonly strip: ArrayLike<number>;
+  /** The exact periods in which the client's latest outcome was an error or a timeout, in order. */
+  readonly errors?: readonly ErrorPeriod[];
 }
+
+/** A period in simulated microseconds. */
+export interface ErrorPeriod {
+  readonly from: number;
+  to: number;
+}
+
+/** Adds a client's next outcome. An error lasts from `sentAt` until the next success, or until it is no longer recent. */
+const addOutcome = (errors: ErrorPeriod[], isError: boolean, at: number, sentAt: number = at): void => {
+  const last = errors.at(-1);
+  if (last !== undefined && last.to >= (isError ? sentAt : at))
+    last.to = isError ? at + RECENT_REPLY_MICROS : Math.max(at, last.from + 1);
+  else if (isError) errors.push({ from: sentAt, to: at + RECENT_REPLY_MICROS });
+};
 
 export const OUTCOME_COLUMNS = 1024;
 /** How long a reply continues to count as a client's latest reply. */
@@ -30,15 +46,18 @@ export const buildClientOutcomes = (recording: Recording, columns: OperationColu
     worstByColumn(columns, node, edges, (operation, column) => {
       strip[column] = (columns.fate[operation] as number) + 1;
     });
+    const errors: ErrorPeriod[] = [];
     // Show a slow request as unanswered from the time it was sent, not only once it has timed out.
     for (let operation = first; operation < end; operation++) {
       const at = columns.at[operation] as number;
       const sentAt = Number(recording.detail(columns.row[operation] as number)?.['invokedAt'] ?? at);
+      const fate = (columns.fate[operation] as number) + 1;
+      addOutcome(errors, fate === FAILED || fate === UNANSWERED, at, operation === first ? 0 : sentAt);
       if (at - sentAt < WAITING_MICROS) continue;
       for (let column = columnAt(sentAt, endAt); column < columnAt(at, endAt); column++)
         if (strip[column] === 0) strip[column] = UNANSWERED;
     }
-    return [{ client, strip }];
+    return [{ client, strip, errors }];
   });
 };
 
@@ -49,10 +68,9 @@ const WAITING_MICROS = 400_000;
  * Derives an application's outcomes from its network messages: whether its commands got replies, and whether those were
  * errors.
  */
-export const appOutcomes = (
-  { nodes, endAt, rows, messages, messageCount, words }: Recording,
-  client: string,
-): ClientOutcomes => {
+export const appOutcomes = (recording: Recording, client: string): ClientOutcomes => {
+  const { nodes, endAt, rows, messages, messageCount, words } = recording;
+  const errors: ErrorPeriod[] = [];
   const strip = new Uint8Array(OUTCOME_COLUMNS);
   const own = nodes.indexOf(client);
   for (let message = 0; message < messageCount; message++) {
@@ -60,13 +78,18 @@ export const appOutcomes = (
     const word = words[rows.word[row] as number] as string;
     const isAnswer = rows.node[row] === own;
     if (word === '' || (!isAnswer && messages.from[message] !== own)) continue;
+    if (isAnswer && isMissed({ miss: recording.miss(message) })) continue;
     const column = columnAt(rows.at[row] as number, endAt);
     const fate = !isAnswer ? UNANSWERED : word.startsWith('-') || word === 'error' ? FAILED : OK;
+    if (isAnswer) addOutcome(errors, fate === FAILED && !REDIRECTS.includes(word), rows.at[row] as number);
     // Within one time interval, a reply overrides an unanswered request, and an error overrides both.
     if (strip[column] === 0 || strip[column] === UNANSWERED || fate === FAILED) strip[column] = fate;
   }
-  return { client, strip };
+  return { client, strip, errors };
 };
+
+/** The error replies that only send a client to another node. */
+const REDIRECTS: readonly string[] = ['-MOVED', '-ASK'];
 
 /** The outcome codes stored in `ClientOutcomes.strip`: indexes in `OPERATION_RESULTS` plus 1. */
 const [OK, FAILED, UNANSWERED] = [1, 2, 3];
@@ -97,6 +120,8 @@ export const clientOutcomeAt = (
   const next = firstNot(exchanges, ({ at }) => at <= time);
   const last = exchanges[next - 1];
   if (told !== undefined && (exchanges[next]?.sentAt ?? Infinity) <= time) return { fate: 'unknown' };
+  if (told !== undefined && last !== undefined && isMissed(last) && last.at > time - RECENT_REPLY_MICROS)
+    return { fate: 'unknown' };
   if (last?.isError === true && last.at > time - RECENT_REPLY_MICROS)
     return { fate: 'failed', error: last.text.split(' ')[0] };
   if (told === undefined) return { fate: null };

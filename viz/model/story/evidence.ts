@@ -10,6 +10,7 @@ import { lossEvidence } from '../../../sim/verify/evidence/lossEvidence.ts';
 import type { PlayedRun } from '../play.ts';
 import type { Recording } from '../recording.ts';
 import { type Arrow, arrowAt } from '../window/slice.ts';
+import { isMissed } from './flights.ts';
 import { brokenLimit, evidenceOfUnmet } from './unmet.ts';
 import { shortId } from '../../../sim/verify/evidence/observations.ts';
 
@@ -63,7 +64,7 @@ const handledMessage = (recording: Recording, row: number, node: string, at: num
     const arrival = messages.row[message] as number;
     if (message > first && (rows.at[arrival] as number) >= at) break;
     const isOwn = messages.connection[message] === messages.connection[first] && rows.node[arrival] === rows.node[row];
-    if (isOwn && messages.bytes[message] !== 0) read.push(arrival);
+    if (isOwn && messages.bytes[message] !== 0 && !isMissed({ miss: recording.miss(message) })) read.push(arrival);
   }
   return read.length === 1 ? arrowAt(recording, read[0] as number) : null;
 };
@@ -135,7 +136,7 @@ const copiesOf = (
   const items: EvidenceItem[] = [];
   for (let row = recording.firstAt(executedAt), end = recording.firstAt(endAt); row < end && awaited.size > 0; row++) {
     const arrow = awaited.has(recording.nodeName(row)) ? arrowAt(recording, row) : null;
-    if (arrow === null || arrow.isDropped || arrow.sentAt < executedAt || !holders.has(arrow.from)) continue;
+    if (arrow === null || isMissed(arrow) || arrow.sentAt < executedAt || !holders.has(arrow.from)) continue;
     if (!arrow.text.toLowerCase().split('; ').includes(command)) continue;
     awaited.delete(arrow.to);
     holders.add(arrow.to);

@@ -16,6 +16,16 @@ import { SNAPSHOT_TEXT } from '../../../sim/world/trace/messageDecoder.ts';
 export const FLIGHT_KINDS = ['ask', 'reply', 'copy', 'vote', 'order', 'protocol'] as const;
 export type FlightKind = (typeof FLIGHT_KINDS)[number];
 
+/**
+ * How a message missed its receiver. `dropped` means that the network or a closed socket refused it. `unread` means
+ * that it was discarded before the program got it, and `partlyRead` that this happened to its end.
+ */
+export type Miss = 'dropped' | 'unread' | 'partlyRead';
+
+/** Returns whether the receiver got nothing of a message. */
+export const isMissed = ({ miss }: { readonly miss?: Miss | undefined }): boolean =>
+  miss === 'dropped' || miss === 'unread';
+
 export interface Flight {
   /** When the message was sent, in simulated microseconds. `at` is its arrival. */
   readonly sentAt: number;
@@ -26,6 +36,7 @@ export interface Flight {
   /** The message's commands or reply, or only their name if the payload was not kept. */
   readonly text: string;
   readonly isError?: true;
+  readonly miss?: Miss;
 }
 
 /** A message from the trace. `payload` is its first bytes, or empty if they were not kept. */
@@ -105,12 +116,13 @@ export const buildFlights = (
   const isBusy = [...alike.values()].reduce((sum, { indexes }) => sum + indexes.length, 0) > 2 * SAMPLES_MAX;
   const distance = Math.max(DISTANCE_MICROS, recording.endAt / SAMPLES_MAX);
   const flightOf = (kind: FlightKind, message: Message): Flight => {
-    const { sentAt, at, from, to } = message;
+    const { sentAt, at, from, to, miss } = message;
+    const route = { sentAt, at, from, to, ...(miss !== undefined && { miss }) };
     const text = textOf(kind, message);
     // A migrating key does not use a replication link. Its value is binary, so only the command and key are shown.
     const [moved] = /^RESTORE-ASKING \S+/.exec(text) ?? [];
-    if (moved !== undefined) return { sentAt, at, from, to, kind: 'protocol', text: moved };
-    return { sentAt, at, from, to, kind, text, ...(message.payload.startsWith('-') && { isError: true }) };
+    if (moved !== undefined) return { ...route, kind: 'protocol', text: moved };
+    return { ...route, kind, text, ...(message.payload.startsWith('-') && { isError: true }) };
   };
   const arrived = [...alike.values()].flatMap(({ kind, indexes }) => {
     let lastAt = -Infinity;

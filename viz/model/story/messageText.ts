@@ -37,3 +37,7 @@ export const replyLine = (payload: string): string => {
   if (first.startsWith('$')) return commandText([second]);
   return /^[-+:]/.test(first) ? bytesText(first.slice(1)) : '';
 };
+
+/** Returns a message's sender and receiver. A cross replaces the arrow if the message missed its receiver. */
+export const routeText = ({ from, to, miss }: Record<'from' | 'to', string> & { readonly miss?: string }): string =>
+  `${from} ${miss === undefined ? '→' : '✕'} ${to}`;

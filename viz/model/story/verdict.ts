@@ -134,22 +134,31 @@ const downtimeOf = ({ availability: { downtime, endMs } }: RunOutcome, report: V
   if (stranded.length === cohorts.length) return [pill('outage', 'verdict.down')];
   const pillsOf = (cohort: Cohort): readonly Pill[] => {
     const [[first], clients, isEveryone] = [cohort, namesOf([cohort]), cohorts.length === 1];
-    if (recoveryOf(first) === 'afterRepair')
-      return [pill('outage', isEveryone ? 'verdict.untilRepaired' : 'verdict.cutOffUntilRepaired', { clients })];
-    if (recoveryOf(first) !== 'recovered') return [];
+    const recovery = recoveryOf(first);
+    if (recovery !== 'recovered' && recovery !== 'afterRepair') return [];
     const parts = downtimeParts(first, 0, endMs);
     // Downtime has a badge for failed writes and one for discarded writes. To save space, omit the shorter if it is
     // under a second.
     const msMin = Math.min(LATE_MS, Math.max(1, parts.down, parts.lost));
-    return DOWNTIME_PARTS.filter((part) => parts[part] >= msMin).map((part) => {
-      const values = { part: { code: `bands.${part}`, values: {} }, time: duration(parts[part]) };
+    return DOWNTIME_PARTS.filter((part) => parts[part] >= msMin).map((part, index) => {
+      const length = duration(parts[part]);
+      const time =
+        recovery === 'afterRepair' && index === 0 ? { code: 'pair.afterRepair', values: { time: length } } : length;
+      const values = { part: { code: `bands.${part}`, values: {} }, time };
       const own = pill(part === 'lost' ? 'loss' : 'outage', 'verdict.part', values);
       return isEveryone ? own : pill(own.tone, 'verdict.of', { clients, what: own.phrase });
     });
   };
   const cutOff = cohorts.find(([first]) => first.isCutOff && first.downtime.measured);
+  // A client that stopped during an outage never saw whether it would have been served again.
+  const stopped =
+    report.outcome?.availability.groups.filter(({ kind, downtime: own }) => kind === 'client' && !own.measured) ?? [];
+  const what = { code: 'verdict.downtimeUnknown', values: {} };
   return [
     ...(stranded.length === 0 ? [] : [pill('outage', 'verdict.stranded', { clients: namesOf(stranded) })]),
     ...cohorts.filter((cohort, index) => index === 0 || cohort === cutOff).flatMap(pillsOf),
+    ...(stopped.length === 0
+      ? []
+      : [pill('outage', 'verdict.of', { clients: namesOf(stopped.map((one) => [one])), what })]),
   ];
 };

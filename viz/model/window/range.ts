@@ -3,8 +3,10 @@ import { isHandshake } from '../../../sim/world/client/commands/appCommands.ts';
 import { KIND } from '../../../sim/base/time/kinds.ts';
 import type { PlayedRun } from '../play.ts';
 import { NONE, type Recording } from '../recording.ts';
+import { routeText } from '../story/messageText.ts';
 import { arrowAt } from './slice.ts';
 import { type Filter, NO_FILTER, familyOf } from './filter.ts';
+import type { Miss } from '../story/flights.ts';
 import { firstNot } from '../sorted.ts';
 
 export interface RangeRequest {
@@ -29,6 +31,7 @@ export interface RangeLine {
   /** The node, or both ends of a message. */
   readonly who: string;
   readonly text: string;
+  readonly miss?: Miss | undefined;
 }
 
 export interface RangeList {
@@ -99,8 +102,7 @@ const actionFilter = (recording: Recording): ((message: number, isRequest: boole
 
 const lineOf = (recording: Recording, row: number): RangeLine => {
   const [at, arrow] = [recording.rows.at[row] as number, arrowAt(recording, row)];
-  if (arrow !== null)
-    return { row, at, who: `${arrow.from} ${arrow.isDropped ? '✕' : '→'} ${arrow.to}`, text: arrow.text };
+  if (arrow !== null) return { row, at, who: routeText(arrow), text: arrow.text, miss: arrow.miss };
   return {
     row,
     at,

@@ -6,6 +6,7 @@
 import type { MessageIndex } from './messageIndex.ts';
 import { type OperationColumns, worstByColumn } from '../operations.ts';
 import { NONE, type Recording } from '../recording.ts';
+import type { Miss } from '../story/flights.ts';
 import { firstAtLeast } from '../sorted.ts';
 
 /** The maximum number of message arrows in a time range. If there are more, none is drawn. */
@@ -40,16 +41,16 @@ export interface Arrow {
   /** The message's name in the trace. `text` is its decoded content. */
   readonly word: string;
   readonly text: string;
-  readonly isDropped: boolean;
+  readonly miss?: Miss;
 }
 
 /** Returns the arrow for a trace record, or null if the record is not a message. */
 export const arrowAt = (recording: Recording, row: number): Arrow | null => {
   const message = row < recording.count ? (recording.rows.message[row] ?? NONE) : NONE;
   if (message === NONE) return null;
-  const { sentAt, at, from, to, word } = recording.message(message);
+  const { sentAt, at, from, to, word, miss } = recording.message(message);
   const text = recording.withNames(recording.text(message));
-  return { row, sentAt, at, from, to, word, text, isDropped: recording.messages.isDropped[message] === 1 };
+  return { row, sentAt, at, from, to, word, text, ...(miss !== undefined && { miss }) };
 };
 
 /**

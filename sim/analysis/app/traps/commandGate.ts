@@ -41,8 +41,8 @@ export class CommandGate {
   private readonly log: AppConnectionTraffic;
   private localPort = 0;
   private hasWritten = false;
-  /** Whether a reply has been lost, and with it all later ones. */
-  private isDeaf = false;
+  /** The socket on which a reply has been lost, and with it all later ones. Null until then. */
+  private deafSocket: SimSocket | null = null;
   /** What is waiting for a reply. The end of the connection also ends the wait. */
   private readonly waiters: Set<Waiter> = new Set();
 
@@ -85,22 +85,34 @@ export class CommandGate {
   }
 
   receive(chunk: Bytes, deliver: (chunk: Bytes) => void): void {
-    if (this.isDeaf) return;
+    if (this.deafSocket !== null) return this.deafSocket.observeUnread(chunk.length);
     const { traps, name, isOutside } = this.owner;
     let isPaused = false;
     const passes = (about: SentCommand | Bytes, reply: Reply): boolean => {
       const passage = typeof about === 'string' ? traps.messageOf(name, about, reply) : traps.passageOf(about, reply);
       const trap = passage === null ? undefined : traps.pass(passage);
       if (passage === null || trap === undefined) return true;
-      trap.caught(this.caught(passage));
-      isPaused ||= trap.fault === 'paused';
-      this.isDeaf = trap.fault !== 'paused';
-      return !this.isDeaf;
+      const caught = this.caught(passage);
+      trap.caught(caught);
+      if (trap.fault === 'paused') isPaused = true;
+      else this.deafSocket = caught.socket;
+      return trap.fault === 'paused';
     };
     const passed = this.log.received(chunk, passes);
+    (this.deafSocket as SimSocket | null)?.observeUnread(chunk.length - passed.length);
     for (const waiter of this.waiters) if (waiter.isDue()) this.wake(waiter);
-    if (isPaused && !isOutside) this.sender.submitNow(() => deliver(passed));
+    if (isPaused && !isOutside) this.deliverOnResume(passed, deliver);
     else if (passed !== '') deliver(passed);
+  }
+
+  private deliverOnResume(chunk: Bytes, deliver: (chunk: Bytes) => void): void {
+    const { sender, socket } = this;
+    let held = chunk.length;
+    sender.whenEnded(() => socket?.observeUnread(held));
+    sender.submitNow(() => {
+      held = 0;
+      deliver(chunk);
+    });
   }
 
   private get sender(): SimProcess {

@@ -1,9 +1,11 @@
 /** Tests that the web UI's header, captions, table and advice give each client group the downtime of its drawn bar. */
 import { expect, test } from 'vitest';
 import { scenarios } from '../../../../scenarios/index.ts';
+import type { PlanEntry } from '../../../../sim/index.ts';
 import { compareDowntime } from '../../../../viz/model/comparison.ts';
 import { downtimeCells, downtimeChange } from '../../../../viz/ui/downtimeWords.ts';
 import { type RunView, RunStore } from '../../../../viz/model/runStore.ts';
+import { arrowAt } from '../../../../viz/model/window/slice.ts';
 import { type ServiceBand, buildBands } from '../../../../viz/model/story/bands.ts';
 import { verdictOf } from '../../../../viz/model/story/verdict.ts';
 import { storyWords } from '../../../../viz/ui/storyWords.ts';
@@ -64,7 +66,7 @@ const checkHeader = ({ report }: RunView, rows: readonly ServiceBand[]): void =>
   if (rows.some((row) => drawnMs(row, 'down') > 0))
     expect
       .soft(pills.map(({ words }) => words).join())
-      .toMatch(/writes fail|but lost|never recovered|down until|downtime (?:outlasts|not)/);
+      .toMatch(/writes fail|but lost|never recovered|down until|downtime not/);
 };
 
 const checkCaptions = ({ report, board: { story } }: RunView, rows: readonly ServiceBand[]): void => {
@@ -105,4 +107,51 @@ test.each(NAMES)('all parts of the web UI show the same downtimes for %s', (name
   checkHeader(run, rows);
   checkCaptions(run, rows);
   checkComparison(run, rows);
+});
+
+const spanAt = (rows: readonly ServiceBand[], client: string, at: number): string | undefined =>
+  rows.find(({ names }) => names.includes(client))?.spans.find(({ from, to }) => from <= at && at < to)?.what;
+
+/** Opens a scenario with a setting that makes its primaries reject writes until they have a replica. */
+const withMinReplicas = (name: string, entries: readonly PlanEntry[] = []) => {
+  const store = new RunStore();
+  const { id } = finished(store.fork(finished(store.open(scenarioWithFile(name), 1)).id, { kind: 'plan', entries }));
+  const run = finished(
+    store.fork(id, { kind: 'setting', process: 'data', directive: 'min-replicas-to-write', value: '1' }),
+  );
+  return { run, rows: buildBands(run), recording: store.recording(run.id) };
+};
+
+test.each(['sentinel/primary-isolated', ...IN_CI])(
+  'no client of %s is drawn as served while it gets an error',
+  (name) => {
+    const { run, rows, recording } = withMinReplicas(name);
+    const errors = [...recording.messages.row.subarray(0, recording.messageCount)]
+      .flatMap((row) => arrowAt(recording, row) ?? [])
+      .filter(({ word, miss, at }) => /^-(?!MOVED|ASK)/.test(word) && miss === undefined && at < run.endAt)
+      .flatMap(({ to, at, word }) =>
+        spanAt(rows, to, at) === undefined ? [] : `${spanAt(rows, to, at)}: ${to} ${at} ${word}`,
+      );
+    expect(errors.length).toBeGreaterThan(0);
+    expect(errors.filter((line) => line.startsWith('acknowledged'))).toEqual([]);
+  },
+);
+
+test('a client that stops sending during an outage is not said to fail afterwards, or never to recover', () => {
+  const kill = { when: { atMs: 26_200 }, do: 'kill', target: 'redis-replica-1' };
+  const { run, rows } = withMinReplicas('sentinel/primary-isolated', [kill]);
+  expect([50e6, 70e6, 100e6].map((at) => spanAt(rows, 'C1', at))).toEqual(['failed', 'silent', 'silent']);
+  expect(verdictOf(run.report, true).map(({ phrase }) => messageText(phrase))).toEqual([
+    '100 acknowledged writes lost',
+    'C2, C3: writes fail for 41.1 s (into the recovery phase)',
+    'C1: downtime not measured',
+    '1 of 2 replicas in sync',
+  ]);
+  expect(run.report.outcome?.summary.map(({ phrase }) => messageText(phrase)).join()).toContain(
+    'from 20.0 s to 61.1 s, into the recovery phase (clients in zone-a); not measured: C1',
+  );
+  const caption = (run.board.story.at(-1)?.headline ?? []).map((line) => messageText(line)).join(' ');
+  expect(caption).toMatch(/2 other clients failed for 41\.1 s.*Downtime was not measured: C1/);
+  expect(caption).not.toMatch(/never|repair/);
+  checkHeader(run, rows);
 });
