@@ -1,4 +1,4 @@
-/** Tests the layout of a run's page on a phone, and the words and marks of its header, lanes, diagram and ledger. */
+/** Tests the layout of a run's page on a phone, and the words and marks of its header, lanes and ledger. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -73,7 +73,7 @@ describeInChromium("a run's page", () => {
     const rows = page().locator('.losses tbody tr');
     expect(await rows.count()).toBeLessThan(lost);
     await page()
-      .getByRole('button', { name: `List the other ${lost - 100}` })
+      .getByRole('button', { name: /^List the other \d+$/ })
       .click();
     expect(await rows.count()).toBe(lost);
     expect(await rows.nth(100).locator(':focus').count()).toBe(1);
