@@ -40,7 +40,10 @@ describe.each(RUNS)('the Korean translation of %s', (name) => {
   const { recording, report } = run;
 
   test('every message of the report is translated into Korean', () => {
-    const marks = buildMoments(recording, report).map((one) => ({ english: one.label, said: one.phrase ?? one.label }));
+    // Coverage points have no marker on the lanes. Only the exports, which are in English, use their labels.
+    const marks = buildMoments(recording, report)
+      .filter(({ kind }) => kind !== 'mark')
+      .map((one) => ({ english: one.label, said: one.phrase ?? one.label }));
     const all = [...saidIn(report), ...marks];
     expect(all.filter(({ english, said }) => renderMessage(said).trim() !== english)).toEqual([]);
     const korean = all.map(({ said }) => renderMessage(said, phrasesKorean));
