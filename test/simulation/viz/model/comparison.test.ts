@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { compareReports } from '../../../../viz/model/comparison.ts';
 import { renderMessage } from '../../../../sim/base/text/phrase.ts';
@@ -5,6 +6,7 @@ import { cachedRun } from '../../../support/cachedRun.ts';
 import { finished } from '../../../support/finished.ts';
 import { fewerInCi } from '../../../support/tiers.ts';
 import { RunStore } from '../../../../viz/model/runStore.ts';
+import { readSource } from '../../../../viz/model/files/source.ts';
 import { resolvedScenario } from '../../resolvedScenario.ts';
 
 describe('compareReports', () => {
@@ -94,6 +96,16 @@ describe('the ranking of forks', () => {
       expect([ranked(unequal), unequal.unshared]).toEqual([[], { left: [], right: [kill] }]);
     },
   );
+
+  test('a setting gets no credit if a recorded test then never sends the command of its fault', () => {
+    const file = new URL('../../../compat/v9/recordings/traps/sentinel-seed-2.json', import.meta.url);
+    const store = new RunStore();
+    const original = finished(store.openSource(readSource(readFileSync(file, 'utf8'), 'saved.json', 1, () => '')));
+    const changed = finished(store.fork(original.id, { ...setting, value: '3' }));
+    const comparison = compareReports(original.report, changed.report);
+    expect(ranked(comparison)).toEqual([]);
+    expect(comparison.unshared.left.map((entry) => entry.with?.['fault'])).toContain('primaryLost');
+  });
 
   test('a setting gets no credit if it keeps a fault from being injected', () => {
     const scenario = resolvedScenario('sentinel/primary-killed');
