@@ -52,6 +52,22 @@ describeInChromium('true or false', () => {
     }
   });
 
+  test('a statement of the quiz links to a table of its own size, and to a run that shows the same statement', async () => {
+    await open('page=claims&statement=15');
+    await guess(15, true);
+    await sees('#statement-15 .pill');
+    expect(await texts('#statement-15 li a')).toEqual([3, 4].map((size) => `Open the table for ${size} primaries`));
+    expect(await page().getAttribute('#statement-15 li a', 'href')).toContain('primaries=3');
+    await guess(16, false);
+    await page().click('#statement-16 li a', { timeout: 0 });
+    await sees('#tested-claims .pill');
+    expect(await texts('#tested-claims :is(summary, details > p > b, .pill)')).toEqual([
+      'This run tests statement 16 of the quiz',
+      expect.stringMatching(/^By default, the other shards/),
+      'False',
+    ]);
+  });
+
   test('the browser\'s Back button restores the true-or-false quiz and its score, and "Start again" clears it', async () => {
     await open('');
     await choose(page(), 'claims');

@@ -10,7 +10,7 @@ import { asSentences } from './asSentences.ts';
 import { caseLinks, lessonLinks } from './links.ts';
 import type { Measurement } from './measurements.ts';
 import { claimText } from './claimText.ts';
-import { type QuizStatement, agrees, isTrue } from './quiz.ts';
+import { QUIZ, type QuizStatement, agrees, isTrue } from './quiz.ts';
 import { language } from '../texts/text.ts';
 
 const TONES: Readonly<Record<ClaimVerdict, string>> = { holds: 'good', 'holds if': 'outage', refuted: 'loss' };
@@ -20,7 +20,7 @@ interface ClaimPart {
   /** The cases that use the run being displayed. They are shown without links. */
   readonly onStage?: readonly ClaimCase[];
   /** The quiz statement that takes the place of the claim's own, with its cases. */
-  readonly statement?: QuizStatement;
+  readonly statement?: QuizStatement | undefined;
 }
 
 export class ClaimView {
@@ -70,6 +70,7 @@ export class ClaimView {
       headline.append(
         claimText(guess === (verdict === 'holds') ? 'right' : 'wrong', { guess: claimText(`guess.${guess}`) }),
       );
+    const ordinal = statement === undefined ? null : QUIZ.indexOf(statement) + 1;
     const items = cases.flatMap(({ holds, evidence }, index) => {
       const one = this.claim.cases[index];
       if (one === undefined || onStage?.includes(one) === false || statement?.cases.includes(index) === false)
@@ -80,7 +81,7 @@ export class ClaimView {
         {},
         ...(isAgreeing ? [] : [element('b', {}, claimText('counterexample')), ' ']),
         element('span', { class: 'claim-evidence' }, asSentences(translated(evidence))),
-        ...(onStage === undefined ? caseLinks(one).flatMap((link) => [' ', link]) : []),
+        ...(onStage === undefined ? caseLinks(one, ordinal).flatMap((link) => [' ', link]) : []),
       );
     });
     return [

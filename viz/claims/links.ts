@@ -16,25 +16,29 @@ export const statementAddress = (ordinal: number): string => pageAddress(`?page=
 
 /**
  * Returns links to the runs behind one test case of a claim. If the case uses results from the quorum tables, links to
- * the table of its largest deployment instead.
+ * the table of each of its clusters, or of its largest group of sentinels. `ordinal` is the statement of the quiz that
+ * the runs are to show, or null for the claim itself.
  */
-export const caseLinks = (one: ClaimCase): readonly HTMLElement[] => {
+export const caseLinks = (one: ClaimCase, ordinal: number | null): readonly HTMLElement[] => {
   if (one.sentinelCells !== undefined) {
     const { sentinels, quorum } = one.sentinelCells.reduce((most, cell) =>
       cell.sentinels > most.sentinels ? cell : most,
     );
-    return [link(`page=quorum&mode=sentinel&sentinels=${sentinels}&quorum=${quorum}`, claimText('link.quorum'))];
+    const label = claimText('link.sentinels', { sentinels, quorum });
+    return [link(`page=quorum&mode=sentinel&sentinels=${sentinels}&quorum=${quorum}`, label)];
   }
-  if (one.clusterCells !== undefined) {
-    const primaries = Math.max(...one.clusterCells.map((cell) => cell.primaries));
-    return [link(`page=quorum&mode=cluster&primaries=${primaries}`, claimText('link.quorum'))];
-  }
+  if (one.clusterCells !== undefined)
+    return [...new Set(one.clusterCells.map(({ primaries }) => primaries))].map((primaries) =>
+      link(`page=quorum&mode=cluster&primaries=${primaries}`, claimText('link.primaries', { primaries })),
+    );
   const { scenario, against, seeds = 1 } = one;
+  const run = (name: string, seed: number, label: string): HTMLElement =>
+    link(`scenario=${name}&seed=${seed}${ordinal === null ? '' : `&statement=${ordinal}`}`, label);
   return [
     ...Array.from({ length: seeds }, (_, index) => CLAIM_SEED + index).map((seed) =>
-      link(`scenario=${scenario.name}&seed=${seed}`, claimText(seeds === 1 ? 'link.run' : 'link.seed', { seed })),
+      run(scenario.name, seed, claimText(seeds === 1 ? 'link.run' : 'link.seed', { seed })),
     ),
-    ...(against === undefined ? [] : [link(`scenario=${against.name}&seed=${CLAIM_SEED}`, claimText('link.against'))]),
+    ...(against === undefined ? [] : [run(against.name, CLAIM_SEED, claimText('link.against'))]),
   ];
 };
 

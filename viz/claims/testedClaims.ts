@@ -2,13 +2,14 @@
  * Shows, above the explanation of a `claims/…` scenario's run, the claims about Redis that it tests, with their
  * verdicts and evidence.
  */
-import { CLAIM_SEED } from '../../scenarios/catalog/claims/claim.ts';
+import { CLAIM_SEED, type ClaimCase } from '../../scenarios/catalog/claims/claim.ts';
 import { claims } from '../../scenarios/catalog/claims/index.ts';
 import type { Localize } from '../texts/localizer.ts';
 import { element } from '../ui/dom.ts';
 import { ClaimView } from './claimView.ts';
-import { claimAddress } from './links.ts';
+import { claimAddress, statementAddress } from './links.ts';
 import { Measurements } from './measurements.ts';
+import { QUIZ } from './quiz.ts';
 import { claimText } from './claimText.ts';
 
 export class TestedClaims {
@@ -31,29 +32,39 @@ export class TestedClaims {
   }
 
   /**
-   * Shows the claims that a scenario tests. `isMeasuredRun` means that the measurements come from the displayed run.
+   * Shows the claims that a scenario tests, or only the statement of the quiz from which the reader came.
+   * `isMeasuredRun` means that the measurements come from the displayed run.
    */
   show(scenario: string, isMeasuredRun: boolean): void {
     this.clear();
-    for (const claim of claims) {
+    const isOnStage = (one: ClaimCase): boolean =>
+      one.scenario !== undefined && [one.scenario.name, one.against?.name].includes(scenario);
+    const ordinal = Number(new URLSearchParams(location.search).get('statement'));
+    const asked = QUIZ[ordinal - 1];
+    const source = claims.find(
+      ({ n, cases }) => n === asked?.claim && cases.some((one, index) => asked.cases.includes(index) && isOnStage(one)),
+    );
+    const statement = source === undefined ? undefined : asked;
+    for (const claim of source === undefined ? claims : [source]) {
       const { n } = claim;
-      const cases = claim.cases.filter(
-        (candidate) =>
-          candidate.scenario !== undefined && [candidate.scenario.name, candidate.against?.name].includes(scenario),
-      );
+      const cases = claim.cases.filter(isOnStage);
       if (cases.length === 0) continue;
-      const view = new ClaimView(claim, this.localize, { onStage: cases });
+      const [title, address] =
+        statement === undefined
+          ? [claimText('tested', { n }), claimAddress(n)]
+          : [claimText('testedStatement', { n: ordinal }), statementAddress(ordinal)];
+      const view = new ClaimView(claim, this.localize, { onStage: cases, statement });
       view.show(this.measurements.of(n));
       this.views.set(n, view);
       this.root.append(
         element(
           'details',
           { class: 'claim', open: '' },
-          element('summary', {}, claimText('tested', { n })),
+          element('summary', {}, title),
           element('p', {}, element('b', {}, ...view.statement)),
           view.result,
           ...(isMeasuredRun ? [] : [element('p', { class: 'quiet' }, claimText('otherRun', { seed: CLAIM_SEED }))]),
-          element('p', {}, element('a', { href: claimAddress(n) }, claimText('link.page'))),
+          element('p', {}, element('a', { href: address }, claimText('link.page'))),
         ),
       );
     }
