@@ -118,7 +118,8 @@ export class Prompt {
   }
 
   private key(event: KeyboardEvent): void {
-    if (event.isComposing) return;
+    // The keys of a composition belong to the input method. Its Enter must not submit an unfinished syllable.
+    if (event.isComposing) return event.key === 'Enter' ? event.preventDefault() : undefined;
     const [first] = this.completions;
     if (event.key === 'ArrowUp' || event.key === 'ArrowDown') this.recall(event.key === 'ArrowUp' ? 1 : -1);
     else if (event.key === 'Tab' && !event.shiftKey && first !== undefined && !this.input.value.endsWith(' '))
