@@ -14,8 +14,6 @@ import { button, element } from '../ui/dom.ts';
 import { sandboxText } from './sandboxText.ts';
 
 export interface BuilderEvents {
-  /** Starts a new session with another kind of deployment. */
-  start(setup: Setup): void;
   /** Replays the current session on a changed deployment. */
   change(setup: Setup): void;
 }
@@ -39,10 +37,7 @@ export class Builder {
       (name) => new Option(sandboxText(`start.${name}`), name),
     );
     const start = element('select', { 'aria-label': sandboxText('start') }, ...starts);
-    start.addEventListener('change', () => {
-      this.show(SETUP_PRESETS[start.value as SetupPreset], false);
-      events.start(this.setup);
-    });
+    start.addEventListener('change', () => this.change(SETUP_PRESETS[start.value as SetupPreset]));
     const syncs = PERSISTENCES.map((name) => new Option(name === 'none' ? sandboxText('noAof') : name, name));
     const persistence = element('select', {}, ...syncs);
     persistence.addEventListener('change', () =>

@@ -2,8 +2,8 @@
  * The sandbox's console: the choice of client and node, the commands with their replies, and which nodes have each
  * write.
  */
-import { isLost } from '../model/sandbox/copies.ts';
 import type { ExchangeView, SandboxScene } from '../model/sandbox/frame.ts';
+import type { SandboxOutcome, WriteFate } from '../model/sandbox/outcome.ts';
 import type { ConsoleCommand } from '../model/sandbox/script.ts';
 import { CONSOLES } from '../model/sandbox/setup.ts';
 import { commandText } from '../../sim/world/trace/commandText.ts';
@@ -16,9 +16,6 @@ import { action, sandboxText } from './sandboxText.ts';
 const FOLLOW_MARGIN = 40;
 const STARTERS: readonly string[] = ['SET x 5', 'GET x', 'INCR n', 'KEYS *', 'ROLE'];
 
-export const isLostWrite = ({ state, copies }: ExchangeView): boolean =>
-  state === 'ok' && copies !== null && isLost(copies);
-
 const replyOf = ({ state, reply, sentAt, problem }: ExchangeView): string => {
   if (state === 'waiting') return sandboxText(sentAt === null ? 'connecting' : 'waiting');
   if (state !== 'closed') return reply;
@@ -28,20 +25,23 @@ const replyOf = ({ state, reply, sentAt, problem }: ExchangeView): string => {
   return sandboxText(sentAt === null ? 'notSent' : 'closed', { problem: why });
 };
 
-const fateOf = ({ state, copies }: ExchangeView): readonly [tone: string, said: string] | null => {
+/** Says where a write is now. Only the outcome, whose verdict is `fate`, calls it lost. */
+const fateOf = ({ state, copies }: ExchangeView, fate?: WriteFate): readonly [tone: string, said: string] | null => {
+  const [holders, unknown] = [copies?.holders.join(', ') ?? '', copies?.unknown.join(', ') ?? ''];
+  if (fate === 'lost' && holders === '') return ['bad', sandboxText('lost')];
   if (copies === null) return null;
+  if (fate === 'expired') return ['quiet', sandboxText('expired')];
+  if (holders === '' && unknown !== '') return ['warn', sandboxText('missing', { unknown })];
+  if (holders === '') return ['quiet', sandboxText(state === 'ok' ? 'absent' : 'gone')];
   const { rival } = copies;
-  const [holders, unknown] = [copies.holders.join(', '), copies.unknown.join(', ')];
-  if (isLost(copies)) return state === 'ok' ? ['bad', sandboxText('lost')] : ['quiet', sandboxText('gone')];
-  if (holders === '') return ['warn', sandboxText('missing', { unknown })];
-  return rival === null
-    ? ['good', sandboxText('held', { holders })]
-    : ['warn', sandboxText('doomed', { holders, rival })];
+  const where = rival === null ? sandboxText('held', { holders }) : sandboxText('doomed', { holders, rival });
+  if (fate === 'lost') return ['bad', `${where} ${sandboxText('lostAtEnd')}`];
+  return [rival === null ? 'good' : 'warn', where];
 };
 
-const linesOf = (exchange: ExchangeView): readonly HTMLElement[] => {
+const linesOf = (exchange: ExchangeView, verdict?: WriteFate): readonly HTMLElement[] => {
   const { client, node, argv, redirects, slot = '', state } = exchange;
-  const fate = fateOf(exchange);
+  const fate = fateOf(exchange, verdict);
   return [
     element('p', { class: 'typed' }, `${client} → ${node}> ${commandText(argv)}`),
     ...redirects.map((owner) => element('p', { class: 'quiet' }, sandboxText('redirected', { node: owner, slot }))),
@@ -115,7 +115,7 @@ export class ConsoleView {
     this.prompt.focus();
   }
 
-  show(scene: SandboxScene): void {
+  show(scene: SandboxScene, outcome: SandboxOutcome | null): void {
     const { node, log } = this;
     if (this.prompt.isDisabled) this.prompt.isDisabled = false;
     this.scene = scene;
@@ -131,11 +131,13 @@ export class ConsoleView {
     }
     this.update();
     const isFollowing = log.scrollHeight - log.scrollTop - log.clientHeight < FOLLOW_MARGIN;
-    const shown = scene.exchanges.map((exchange) => JSON.stringify(exchange));
+    const shown = scene.exchanges.map((exchange, index) => JSON.stringify([exchange, outcome?.fates.get(index)]));
     for (const surplus of [...log.children].slice(shown.length)) surplus.remove();
     for (const [index, exchange] of scene.exchanges.entries()) {
       if (shown[index] === this.shown[index]) continue;
-      (log.children[index] ?? log.appendChild(element('div'))).replaceChildren(...linesOf(exchange));
+      (log.children[index] ?? log.appendChild(element('div'))).replaceChildren(
+        ...linesOf(exchange, outcome?.fates.get(index)),
+      );
     }
     if (isFollowing && shown.join() !== this.shown.join()) log.scrollTo(0, log.scrollHeight);
     // Scroll the transcript into view, since on a phone it is below the fold.

@@ -57,7 +57,13 @@ export const showLive = async (speak: Promise<Localize>): Promise<void> => {
     pause: () => undefined,
     say: showStatus,
   });
-  const report = new ReportPanel({ client, speak, now: () => now, attempt: alertOnError });
+  const renew = async (at: number): Promise<void> => report.show(await client.ask('report', null), at, await speak);
+  const report: ReportPanel = new ReportPanel({
+    client,
+    renew: () => alertOnError(renew(now)),
+    reached: () => now,
+    attempt: alertOnError,
+  });
   const tabs = new Tabs(
     [
       ['report', report.root],

@@ -68,9 +68,10 @@ const linesOf = (
 
 export interface ReportPanelDependencies {
   readonly client: SandboxClient;
-  readonly speak: Promise<Localize>;
-  /** The simulated time that is shown. */
-  now(): number;
+  /** Computes the report at the present time, and passes it to `show`. */
+  renew(): void;
+  /** The latest simulated time that has been shown. */
+  reached(): number;
   /** Returns whether the hidden client that measures availability connects to a fixed address. */
   isFixed?(): boolean;
   /** Lets `work` continue in the background, and shows an alert if it fails. */
@@ -90,32 +91,34 @@ export class ReportPanel {
   }
 
   update(): void {
-    const { client, speak, now, isFixed, attempt } = this.deps;
-    const about = (): string =>
-      `${sandboxText('reportAbout', { seconds: number(now() / 1e6, 1) })} ${isFixed?.() === true ? sandboxText('reportFixed') : ''}`;
-    this.lines.replaceChildren(element('p', { class: 'quiet' }, sandboxText('loading')));
-    const report = client.ask('report', null);
-    report.catch(() => this.lines.replaceChildren());
-    attempt(report.then(async (made) => this.lines.replaceChildren(...linesOf(made, about(), await speak))));
+    this.wait();
+    this.deps.renew();
   }
 
-  /** Clears the report when the session that it describes is replaced. */
-  clear(): void {
-    this.lines.replaceChildren();
+  /** Removes the report until `show` is called. */
+  wait(): void {
+    this.lines.replaceChildren(element('p', { class: 'quiet' }, sandboxText('loading')));
+  }
+
+  /** Shows the report of a run that was ended at `at`, in simulated microseconds. */
+  show(report: RunReport, at: number, localize: Localize): void {
+    const fixed = this.deps.isFixed?.() === true ? sandboxText('reportFixed') : '';
+    const about = `${sandboxText('reportAbout', { seconds: number(at / 1e6, 1) })} ${fixed}`;
+    this.lines.replaceChildren(...linesOf(report, about, localize));
   }
 
   save(): void {
-    const { client, attempt } = this.deps;
+    const { client, reached, attempt } = this.deps;
     const saved = (text: string): void => saveFile('sandbox.json', new Blob([text], { type: 'application/json' }));
-    attempt(client.ask('scenario', null).then(({ text }) => saved(text)));
+    attempt(client.ask('scenario', reached()).then(({ text }) => saved(text)));
   }
 
   openAsStory(): void {
-    const { client, attempt } = this.deps;
+    const { client, reached, attempt } = this.deps;
     const rest = { forks: [], shown: 0, traceHash: null, view: null };
     attempt(
       client
-        .ask('scenario', null)
+        .ask('scenario', reached())
         .then(({ text, seed }) => addressOf({ source: { run: text }, seed, ...rest }, pageAddress('./index.html')))
         .then((address) => location.assign(address)),
     );

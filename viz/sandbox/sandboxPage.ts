@@ -1,5 +1,12 @@
-/** The sandbox page: connects a session in the worker to its views and to the URL. */
+/**
+ * The sandbox page: connects a session in the worker to its views and to the URL.
+ *
+ * Invariant: before a control removes any of the user's actions, the session is kept in the browser's history, and the
+ * status line says so.
+ */
 import type { Challenge } from '../model/sandbox/challenges.ts';
+import type { SandboxScene } from '../model/sandbox/frame.ts';
+import type { SandboxOutcome } from '../model/sandbox/outcome.ts';
 import {
   END_MICROS,
   START_MICROS,
@@ -8,7 +15,7 @@ import {
   adaptToSetup,
   newScript,
 } from '../model/sandbox/script.ts';
-import { SETUP_PRESETS } from '../model/sandbox/setup.ts';
+import { SETUP_PRESETS, type Setup } from '../model/sandbox/setup.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
 import { copyLink } from '../panels/filesPanel.ts';
 import { legend } from '../panels/legend.ts';
@@ -23,8 +30,9 @@ import { ChallengeView } from './challengeView.ts';
 import { alertOnError, fillTop, showError, showStatus } from './chrome.ts';
 import { SandboxClient } from './client.ts';
 import { ClockBar } from './clockBar.ts';
-import { ConsoleView, isLostWrite } from './consoleView.ts';
+import { ConsoleView } from './consoleView.ts';
 import { Forecaster } from './forecaster.ts';
+import { OutcomeTracker } from './outcomeTracker.ts';
 import { ReportPanel } from './reportPanel.ts';
 import { SceneView } from './sceneView.ts';
 import { Tabs } from './tabs.ts';
@@ -55,23 +63,25 @@ export class SandboxPage {
       })),
   });
   private readonly forecaster: Forecaster;
+  private readonly outcomes: OutcomeTracker;
   private readonly clock = new ClockBar({
     preview: (at) => void (this.furthest !== null && this.scene.draw(this.furthest.board, at, this.clock.speed)),
     goTo: (at) => this.goTo(at),
     pass: (micros) => alertOnError(this.client.ask('pass', micros).then((shown) => this.show(shown))),
     toggled: () => (this.frameAt = performance.now()),
   });
-  private readonly builder = new Builder({
-    start: (setup) => alertOnError(this.open((this.script = newScript(setup)), true)),
-    change: (setup) => alertOnError(this.open(adaptToSetup(this.script, setup), this.clock.isPlaying)),
-  });
+  private readonly builder = new Builder({ change: (setup) => this.rebuild(setup) });
   private readonly challenges = new ChallengeView({
     choose: (challenge) => this.choose(challenge),
     check: (challenge) =>
       alertOnError(this.client.ask('grade', challenge).then((grade) => this.challenges.showGrade(challenge, grade))),
-    watch: (trial) => alertOnError(this.open({ ...trial, now: START_MICROS }, true)),
+    watch: (trial) => this.replace({ ...trial, now: START_MICROS }, true),
   });
   private script: Script = newScript(SETUP_PRESETS.sentinel);
+  private shownScene: SandboxScene | null = null;
+  private outcome: SandboxOutcome | null = null;
+  /** Says how many actions the latest control has removed. It stays until the user acts again. */
+  private notice = '';
   private traceHash: string | null = null;
   private challenge: Challenge | null = null;
   /**
@@ -85,14 +95,24 @@ export class SandboxPage {
   /** The target time of the seek in progress, or null. */
   private seekTarget: number | null = null;
   private isAddressStale = false;
+  /** Whether the URL has a session that is not displayed yet. It must not be overwritten meanwhile. */
+  private isFollowing = false;
+  /** The latest write to the address bar. Writes are chained, because compressing a session is asynchronous. */
+  private written: Promise<unknown> = Promise.resolve();
 
   constructor(speak: Promise<Localize>) {
     this.forecaster = new Forecaster(speak, this.scene.narrator);
     this.client = new SandboxClient(speak);
+    this.outcomes = new OutcomeTracker(speak, (outcome) => {
+      this.outcome = outcome;
+      this.showOutcome();
+      if (outcome === null) this.report.wait();
+      else alertOnError(speak.then((localize) => this.report.show(outcome.report, outcome.at, localize)));
+    });
     this.report = new ReportPanel({
       client: this.client,
-      speak,
-      now: () => this.script.now,
+      renew: () => this.outcomes.renew(),
+      reached: () => this.furthest?.at ?? this.script.now,
       isFixed: () => !this.script.setup.isCluster && this.script.setup.sentinels === 0,
       attempt: alertOnError,
     });
@@ -104,7 +124,10 @@ export class SandboxPage {
         ['report', this.report.root],
         ['legend', ...legend()],
       ],
-      (name) => void (name === 'report' && this.report.update()),
+      (name) => {
+        this.outcomes.watch(name === 'report');
+        if (name === 'report') this.report.update();
+      },
     );
     find('scene', HTMLElement).prepend(this.builder.bar);
     find('side', HTMLElement).prepend(this.challenges.card);
@@ -116,11 +139,7 @@ export class SandboxPage {
     fillTop(sandboxText('title'), [
       { name: 'export', said: sandboxText('export'), chosen: () => this.report.save() },
       { name: 'story', said: sandboxText('story'), chosen: () => this.report.openAsStory() },
-      {
-        name: 'over',
-        said: sandboxText('over'),
-        chosen: () => alertOnError(this.open(newScript(this.script.setup), true)),
-      },
+      { name: 'over', said: sandboxText('over'), chosen: () => this.replace(newScript(this.script.setup), true) },
     ]);
   }
 
@@ -136,7 +155,8 @@ export class SandboxPage {
 
   /** Opens the session in the URL, paused, or else starts a new session. */
   private async follow(): Promise<void> {
-    this.isAddressStale = false;
+    this.isFollowing = true;
+    this.notice = '';
     this.clock.play(false);
     try {
       const { script, traceHash, challenge } = await sandboxLinkIn(location.href);
@@ -150,7 +170,30 @@ export class SandboxPage {
       this.showChallenge(null);
       await this.open(newScript(SETUP_PRESETS.sentinel), true);
       await showError(error);
+    } finally {
+      this.isFollowing = false;
     }
+  }
+
+  /** Replays the session on another deployment, without the actions on servers that it lacks. */
+  private rebuild(setup: Setup): void {
+    const script = adaptToSetup(this.script, setup);
+    this.replace(script, this.clock.isPlaying, this.script.moves.length - script.moves.length);
+  }
+
+  /** Opens another session, which lacks `removed` of the user's actions. */
+  private replace(script: Script, isPlaying: boolean, removed: number = this.script.moves.length): void {
+    this.setAside(removed);
+    this.open(script, isPlaying).catch((error: unknown) => {
+      this.builder.show(this.script.setup, this.challenge?.kind === 'play');
+      return showError(error);
+    });
+  }
+
+  /** If `count` actions are about to be removed, keeps the session as an entry of the browser's history. */
+  private setAside(count: number): void {
+    this.notice = count === 0 ? '' : sandboxText('removed', { count });
+    if (count > 0) this.written = this.writeAddress().then(() => history.pushState(null, ''));
   }
 
   /** Opens a session. `script` may come from an untrusted link, so the worker validates it. */
@@ -161,19 +204,20 @@ export class SandboxPage {
     if (ordinal !== this.opened) return;
     clearAlert();
     this.furthest = null;
-    this.report.clear();
+    this.outcomes.forget();
     this.forecaster.change(shown.script);
-    this.show(shown);
+    this.show(shown, true);
     this.builder.show(shown.script.setup, this.challenge?.kind === 'play');
     this.clock.play(isPlaying);
+    void this.writeAddress();
   }
 
   private choose(challenge: Challenge | null): void {
+    if (challenge !== null) this.replace(newScript(challenge.setup), true);
     this.showChallenge(challenge);
     if (challenge === null) return this.builder.show(this.script.setup, false);
     this.tabs.show(challenge.kind === 'play' ? 'console' : 'settings');
     this.challenges.card.scrollIntoView({ block: 'nearest' });
-    alertOnError(this.open(newScript(challenge.setup), true));
   }
 
   private showChallenge(challenge: Challenge | null): void {
@@ -189,11 +233,12 @@ export class SandboxPage {
   private change(coming: Promise<SandboxSnapshot>): void {
     alertOnError(
       coming.then((shown) => {
+        this.setAside(this.script.moves.length + 1 - shown.script.moves.length);
         this.furthest = null;
         this.challenges.forgetGrade();
         this.forecaster.change(shown.script);
-        showStatus('');
-        this.show(shown);
+        this.show(shown, true);
+        void this.writeAddress();
       }),
     );
   }
@@ -227,7 +272,8 @@ export class SandboxPage {
     );
   }
 
-  private show({ frame, script }: SandboxSnapshot): void {
+  /** `isNew` means that the user has just changed or replaced the session. */
+  private show({ frame, script }: SandboxSnapshot, isNew = false): void {
     const { now, scene, traceHash } = frame;
     const hadLater = this.script.moves.some(({ at }) => at >= this.script.now);
     this.script = script;
@@ -239,29 +285,45 @@ export class SandboxPage {
     this.clock.show(now, [START_MICROS, this.furthest?.at ?? now]);
     this.scene.show(frame, this.clock.speed);
     const count = script.moves.filter(({ at }) => at >= now).length;
-    if (count > 0 || hadLater) showStatus(count === 0 ? '' : sandboxText('ahead', { count }));
+    if (count > 0 || hadLater || isNew)
+      showStatus([this.notice, count === 0 ? '' : sandboxText('ahead', { count })].join(' ').trim());
     if (now >= END_MICROS) {
       this.clock.play(false);
       showStatus(sandboxText('ended'));
     }
-    if (scene === null) return;
-    this.console.show(scene);
-    this.showLosses(scene.exchanges.filter((exchange) => isLostWrite(exchange)).length);
+    this.shownScene = scene ?? this.shownScene;
+    this.outcomes.follow(script, scene);
+    if (scene !== null) this.showOutcome();
   }
 
-  private showLosses(count: number): void {
+  /** Shows the outcome in the console and in the header. */
+  private showOutcome(): void {
+    const { shownScene: scene, outcome } = this;
+    if (scene === null) return;
+    this.console.show(scene, outcome);
+    const count = outcome?.report.ledger.lost ?? 0;
+    const isHeld = scene.exchanges.some(
+      ({ copies }, index) => outcome?.fates.get(index) === 'lost' && (copies?.holders.length ?? 0) > 0,
+    );
     const verdict = find('verdict', HTMLElement);
-    const said = count === 0 ? '' : sandboxText('lostCount', { count });
+    const said = count === 0 ? '' : sandboxText(isHeld ? 'lostCountAtEnd' : 'lostCount', { count });
     if (verdict.textContent === said) return;
     verdict.replaceChildren(...(count === 0 ? [] : [element('span', { class: 'pill loss' }, said)]));
   }
 
   /** Writes the session to the address bar and returns the URL, or null if the session is too large for a link. */
-  private async writeAddress(): Promise<string | null> {
-    const { script, traceHash, challenge } = this;
-    this.isAddressStale = false;
-    const address = await sandboxAddress({ script, traceHash, challenge }, location.href).catch(() => null);
-    history.replaceState(null, '', address ?? location.pathname + location.search);
+  private writeAddress(): Promise<string | null> {
+    const { script, traceHash, challenge, isFollowing } = this;
+    this.isAddressStale = isFollowing;
+    const write = async (): Promise<string | null> => {
+      const address = await sandboxAddress({ script, traceHash, challenge }, location.href).catch(() => null);
+      if (!isFollowing && !this.isFollowing)
+        history.replaceState(null, '', address ?? location.pathname + location.search);
+      return address;
+    };
+    // A browser may refuse frequent writes. The next one makes up for that.
+    const address = this.written.catch(() => null).then(write);
+    this.written = address;
     return address;
   }
 }

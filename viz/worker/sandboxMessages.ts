@@ -8,6 +8,7 @@ import type { Flight } from '../model/story/flights.ts';
 import type { Frame } from '../model/sandbox/frame.ts';
 import type { Condition } from '../model/sandbox/grade.ts';
 import type { MirrorState } from '../model/sandbox/mirror.ts';
+import type { SandboxOutcome } from '../model/sandbox/outcome.ts';
 import type { SandboxAction, Script } from '../model/sandbox/script.ts';
 
 export interface SandboxSnapshot {
@@ -28,13 +29,15 @@ export interface SandboxRequests {
    * open.
    */
   forecast(script: Script): Forecast;
+  /** Ends a copy of the given session. No session needs to be open. */
+  outcome(script: Script): SandboxOutcome;
   grade(challenge: Challenge): readonly Condition[];
   /** Catches up with the live deployment whose control API is at this address. */
   follow(url: string): { readonly frame: Frame; readonly state: MirrorState };
-  /** The report that the run would have if it ended now. */
+  /** The report that the live deployment's run would have if it ended now. */
   report(nothing: null): RunReport;
-  /** The run so far as a scenario file, and its seed. */
-  scenario(nothing: null): { readonly text: string; readonly seed: number };
+  /** The run with all its actions as a scenario file, and its seed. `reached` is the latest time that was shown. */
+  scenario(reached: number): { readonly text: string; readonly seed: number };
 }
 
 export interface SandboxRequest {

@@ -4,11 +4,13 @@
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { RecordingPart } from '../../sim/run/live/increments.ts';
+import type { InteractiveRun } from '../../sim/run/live/interactiveRun.ts';
 import { runScenario } from '../../sim/run/run.ts';
 import type { ExpandedScenario } from '../../sim/model/scenario.ts';
 import { forecast } from '../model/sandbox/forecast.ts';
 import { grade } from '../model/sandbox/grade.ts';
 import { Mirror } from '../model/sandbox/mirror.ts';
+import { outcomeOf } from '../model/sandbox/outcome.ts';
 import { Sandbox } from '../model/sandbox/sandbox.ts';
 import { readScript } from '../model/sandbox/script.ts';
 import { loadLua } from './lua.ts';
@@ -32,10 +34,10 @@ const snapshotAfter = (change: (session: Sandbox) => void): SandboxSnapshot => {
   return { frame: sandbox().frames.next(), script: sandbox().script };
 };
 
-const recorded = (): { readonly scenario: ExpandedScenario; readonly seed: number } => {
-  const scenario = current?.run.recording() ?? null;
-  if (current === null || scenario === null) throw new ScenarioError(said`the session is too large to be saved`);
-  return { scenario, seed: current.run.world.kernel.seed };
+const recorded = (run: InteractiveRun | undefined): { readonly scenario: ExpandedScenario; readonly seed: number } => {
+  const scenario = run?.recording() ?? null;
+  if (run === undefined || scenario === null) throw new ScenarioError(said`the session is too large to be saved`);
+  return { scenario, seed: run.world.kernel.seed };
 };
 
 const handlers: Handlers = {
@@ -48,6 +50,7 @@ const handlers: Handlers = {
   act: (deed) => snapshotAfter((session) => session.act(deed)),
   hinder: ({ flight, how }) => snapshotAfter((session) => session.disruptMessage(flight, how)),
   forecast,
+  outcome: outcomeOf,
   grade: (challenge) => grade(challenge, sandbox().script),
   follow: async (url) => {
     const query = current instanceof Mirror ? `?run=${current.number}&after=${current.run.nowMicros}` : '';
@@ -57,11 +60,11 @@ const handlers: Handlers = {
     return { state, frame: (current as Mirror).frames.next() };
   },
   report: () => {
-    const { scenario, seed } = recorded();
+    const { scenario, seed } = recorded(current?.run);
     return runScenario(scenario, seed);
   },
-  scenario: () => {
-    const { scenario, seed } = recorded();
+  scenario: (reached) => {
+    const { scenario, seed } = recorded(current instanceof Sandbox ? current.wholeRun(reached) : current?.run);
     return { text: `${JSON.stringify(scenario, null, 1)}\n`, seed };
   },
 };

@@ -16,24 +16,22 @@ export interface WriteCopies {
   readonly unknown: readonly string[];
 }
 
-/** Returns whether no node has the write and none can restore it. */
-export const isLost = ({ holders, unknown }: WriteCopies): boolean => holders.length + unknown.length === 0;
-
 /**
- * Maps each write command typed in a console to the operation that the run recorded for it. They are matched by time:
- * an operation begins microseconds after its command is sent.
+ * Pairs each operation that the run recorded with the console command that made it. They are matched by time: an
+ * operation begins microseconds after its command is sent.
  */
-export const operationsOf = ({ history }: World, exchanges: readonly Exchange[]): ReadonlyMap<Exchange, Operation> => {
+export const operationsOf = (
+  { history }: World,
+  exchanges: readonly Exchange[],
+): readonly (readonly [Exchange, Operation])[] => {
   const sent = exchanges.toSorted((left, right) => (left.sentAt ?? 0) - (right.sentAt ?? 0));
-  return new Map(
-    history.operations.flatMap((operation) => {
-      const { client, invokedAt } = operation;
-      const exchange = sent.findLast(
-        (candidate) => candidate.client === client && (candidate.sentAt ?? Infinity) <= invokedAt,
-      );
-      return exchange === undefined ? [] : [[exchange, operation] as const];
-    }),
-  );
+  return history.operations.flatMap((operation) => {
+    const { client, invokedAt } = operation;
+    const exchange = sent.findLast(
+      (candidate) => candidate.client === client && (candidate.sentAt ?? Infinity) <= invokedAt,
+    );
+    return exchange === undefined ? [] : [[exchange, operation] as const];
+  });
 };
 
 /** Returns which nodes have a write, or null if no node has executed it. */

@@ -67,7 +67,7 @@ export class Frames {
   scene(): SandboxScene {
     const { run, recording, exchanges } = this;
     const { world } = run;
-    const operations = exchanges === null ? null : operationsOf(world, exchanges);
+    const operations = exchanges === null ? null : new Map(operationsOf(world, exchanges));
     const active = world.plan.active();
     const strikes = world.plan.reports();
     // Skip the events of the warm-up, such as the deployment's initial syncs.

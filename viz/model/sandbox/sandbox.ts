@@ -16,7 +16,7 @@ import { idleScenario, openScenario } from '../../../sim/run/live/openScenario.t
 import { type Step, entryOf } from '../../../sim/run/live/steps.ts';
 import { Problems } from '../../../sim/base/schema/problems.ts';
 import type { Flight } from '../story/flights.ts';
-import { Consoles } from './consoles.ts';
+import { Consoles, type Exchange } from './consoles.ts';
 import { Frames } from './frame.ts';
 import { BoardRecording } from './liveBoard.ts';
 import {
@@ -28,6 +28,7 @@ import {
   type SandboxAction,
   type Script,
   checkConsoleCommand,
+  isWithinLimits,
 } from './script.ts';
 import { CONSOLES } from './setup.ts';
 import { topologyFor } from './topology.ts';
@@ -100,8 +101,22 @@ export class Sandbox {
     return this.parts.frames;
   }
 
+  get exchanges(): readonly Exchange[] {
+    return this.parts.consoles.exchanges;
+  }
+
   get script(): Script {
     return { ...this.opened, moves: this.moves, now: this.run.nowMicros };
+  }
+
+  /**
+   * Returns a run that has all recorded actions, including those that a rewind has left in the future. Such a run lasts
+   * at least until `reached`, the latest time that the user has seen.
+   */
+  wholeRun(reached: number): InteractiveRun {
+    const last = this.moves.at(-1);
+    if (last === undefined || this.parts.made === this.moves.length) return this.run;
+    return new Sandbox({ ...this.script, now: Math.max(reached, last.at + MOVE_MICROS) }).run;
   }
 
   goTo(micros: number): void {
@@ -122,14 +137,16 @@ export class Sandbox {
   act(deed: SandboxAction): void {
     const { made } = this.parts;
     const at = this.run.nowMicros;
-    if (made >= MOVES_MAX || at + MOVE_MICROS > END_MICROS) throw limitReached();
+    if (at + MOVE_MICROS > END_MICROS) throw limitReached();
     const move: Move =
       'step' in deed
         ? { at, step: deed.step }
         : { at, ...deed, argv: mapCommand(deed.argv, (password) => this.placeholders.for(password)) };
     if (!('step' in move)) checkConsoleCommand(move, this.opened.setup, 'command');
+    const moves = [...this.moves.slice(0, made), move];
+    if (!isWithinLimits(moves)) throw limitReached();
     this.make(move);
-    this.moves = [...this.moves.slice(0, made), move];
+    this.moves = moves;
     this.goTo(at + MOVE_MICROS);
   }
 
@@ -147,8 +164,9 @@ export class Sandbox {
     // Keep this fault at least 2 µs from the user's other actions, since injecting a fault takes a microsecond.
     for (const move of this.moves.toReversed()) if (Math.abs(move.at - when) < 2) when = move.at - 2;
     when = Math.max(when, START_MICROS + 2);
-    if (this.moves.length >= MOVES_MAX) throw limitReached();
-    this.moves = [...this.moves, { at: when, step }].sort((one, other) => one.at - other.at);
+    const moves = [...this.moves, { at: when, step }].sort((one, other) => one.at - other.at);
+    if (!isWithinLimits(moves)) throw limitReached();
+    this.moves = moves;
     this.parts = begin(this.opened);
     this.goTo(now);
   }

@@ -4,7 +4,7 @@
  *
  * Invariant: a script that `readScript` returns is bounded in time, in size and in its deployment.
  */
-import { isBytes } from '../../../engine/core/bytes.ts';
+import { isBytes, utf8 } from '../../../engine/core/bytes.ts';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { Step } from '../../../sim/run/live/steps.ts';
@@ -48,7 +48,16 @@ export const SEED = 1;
 export const START_MICROS = 15_000_000;
 export const END_MICROS = 600_000_000;
 export const MOVES_MAX = 500;
+/**
+ * The most bytes that the JSON of a session's actions may have. A link holds that much even if it cannot be compressed.
+ * Links of earlier releases may have more, so only new actions are refused.
+ */
+const MOVES_BYTES_MAX = 60_000;
 const COMMAND_LENGTH_MAX = 2000;
+
+/** Returns whether a session may grow to these actions. */
+export const isWithinLimits = (moves: readonly Move[]): boolean =>
+  moves.length <= MOVES_MAX && utf8(JSON.stringify(moves)).length <= MOVES_BYTES_MAX;
 
 export const newScript = (setup: Setup): Script => ({
   setup,
