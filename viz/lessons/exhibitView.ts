@@ -1,12 +1,13 @@
 /** Shows a lesson's exhibit below the diagram: a part of a file, or the reply of a server in the lesson's run. */
 import type { Exhibit } from '../../scenarios/catalog/lessons/exhibits.ts';
 import { excerptOf, markedParts } from '../model/exhibitText.ts';
-import { element, find } from '../ui/dom.ts';
+import { type Child, element, find } from '../ui/dom.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import { readExhibitFile } from './exhibitFiles.ts';
 
-/** An exhibit with more lines is set in two columns, so that the diagram keeps its space. */
-const COLUMN_LINES_MAX = 9;
+/** Returns text with a possible line break after each comma, since a line of INFO has no spaces. */
+const breakable = (text: string): readonly Child[] =>
+  text.split(/(?<=,)/).flatMap((part) => (part.endsWith(',') ? [part, element('wbr')] : [part]));
 
 export class ExhibitView {
   private readonly root = element('figure', { id: 'exhibit', hidden: '' });
@@ -38,14 +39,24 @@ export class ExhibitView {
         element(
           'span',
           {},
-          ...markedParts(line, exhibit.marks).map((part, index) =>
-            index % 2 === 0 ? part : element('mark', {}, part),
+          ...markedParts(line, exhibit.marks).flatMap((part, index) =>
+            index % 2 === 1 ? element('mark', {}, part) : isFile ? part : breakable(part),
           ),
         ),
       );
     root.querySelector('pre')?.remove();
-    const pre = element('pre', { tabindex: '0', class: lines.length > COLUMN_LINES_MAX ? 'long' : '' }, ...lines);
+    const pre = element('pre', { tabindex: '0', class: isFile ? 'file' : 'reply' }, ...lines);
     root.append(pre);
-    pre.scrollTop = pre.querySelector('mark')?.offsetTop ?? 0;
+    scrollToMarks(pre);
   }
 }
+
+/** Shows as many marks as fit, and scrolls no further, so that the lines above them show how they are nested. */
+const scrollToMarks = (pre: HTMLElement): void => {
+  const marks = [...pre.querySelectorAll('mark')];
+  const endOf = (mark: HTMLElement): number => mark.offsetTop + mark.offsetHeight;
+  const seenFrom = (top: number): number =>
+    marks.filter((mark) => mark.offsetTop >= top && endOf(mark) <= top + pre.clientHeight).length;
+  const tops = marks.map((mark) => Math.max(0, endOf(mark) - pre.clientHeight));
+  pre.scrollTop = tops.reduce((best, top) => (seenFrom(top) > seenFrom(best) ? top : best), 0);
+};
