@@ -118,7 +118,7 @@ describeInChromium('the stage of a lesson', () => {
     await page.getByRole('menuitem', { name: 'Run a command…' }).click();
     await page.keyboard.type('MSET c 1 {c}1 1 {c}2 1\n');
     await page.waitForSelector('.fate.good');
-    expect(await page.isVisible('[data-grade=solved]')).toBe(true);
+    await page.waitForSelector('[data-grade=solved]');
   });
 
   test('in the resharding lesson, ASKING lets the next SET succeed, and "Watch the result" shows the moved slot', async () => {
@@ -151,6 +151,25 @@ describeInChromium('the stage of a lesson', () => {
     await page.waitForSelector('#exhibit mark:text-is("bitnami/redis:7.2")');
   });
 
+  test.each([1280, 390])('at %i px, an exhibit breaks no value and keeps the lines of a file', async (width) => {
+    const before = page.viewportSize() ?? { width, height: 720 };
+    await page.setViewportSize({ width, height: 800 });
+    for (const query of ['compose-file&step=2', 'compose-file&step=3', 'pods', 'lost-reply&step=8']) {
+      await page.goto(`${server.address}?lesson=${query}`);
+      await page.waitForSelector('#exhibit mark');
+      const broken = await page.$$eval('#exhibit :is(mark, pre:not(.reply) span)', (all) =>
+        all.flatMap((one) => {
+          const { left, height } = one.getBoundingClientRect();
+          const isBeside =
+            one.tagName === 'SPAN' && left !== one.parentElement?.children[0]?.getBoundingClientRect().left;
+          return isBeside || height > 1.5 * parseFloat(getComputedStyle(one).lineHeight) ? [one.textContent] : [];
+        }),
+      );
+      expect(broken).toEqual([]);
+    }
+    await page.setViewportSize(before);
+  });
+
   test('a node that refuses requests still shows its role', async () => {
     await page.goto(`${server.address}?lesson=cluster-failover&step=6`);
     await page.waitForSelector('#whiteboard [data-name=n3] text:has-text("CLUSTERDOWN")');
@@ -167,7 +186,8 @@ describeInChromium('the stage of a lesson', () => {
     await page.getByRole('menuitem', { name: 'Run a command…' }).click();
     await page.keyboard.type('RPUSH orders 7\nRPUSH orders 7\n');
     await page.waitForSelector('.narration .differs:has-text("counted twice")');
-    expect(await page.locator('.narration .differs td').allTextContents()).toEqual(['1', '0']);
+    await page.waitForSelector('.narration .differs:has-text("copies")');
+    expect(await page.locator('.narration .differs td').allTextContents()).toEqual(['1', '0', '2', '1']);
     expect(await page.textContent('.narration .hint')).toContain('which type');
     await page.click('.moves .primary');
     await page.waitForSelector('#exhibit mark:text-is("sim.everyFault")');

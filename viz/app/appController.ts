@@ -88,7 +88,7 @@ export class AppController {
         return row === null ? null : () => void stage.selection.openRecord(row);
       },
       inspect: (node, at) => {
-        void stage.ask(node, at);
+        void stage.ask(node, stage.taskTime === null ? at : player.now);
         this.console.prompt.focus();
       },
       nodes: () => this.session.current?.view.lanes.map(({ name }) => name) ?? [],
@@ -187,7 +187,7 @@ export class AppController {
     if (scene === null || this.isCovered) return;
     this.hit = hit;
     this.player.pause();
-    this.menu.open(menuTargetOf(hit, scene), x, y);
+    this.menu.open(menuTargetOf({ ...hit, at: this.stage.taskTime ?? hit.at }, scene), x, y);
   }
 
   private shareButton(): HTMLElement {

@@ -82,8 +82,10 @@ export class ForkController {
 
   /** Forks the run with these plan steps added, and resumes playback from the last of them. */
   async inject(entries: readonly PlanEntry[]): Promise<void> {
-    const { player } = this.deps.stage;
+    const { stage } = this.deps;
+    const { player } = stage;
     await this.fork({ kind: 'plan', entries }, () => {
+      if (stage.taskTime !== null) return stage.pauseAt(stage.taskTime);
       player.seek(Math.max(player.now, ...entries.map(({ when }) => ('atMicros' in when ? when.atMicros : 0))));
       if (!prefersReducedMotion()) player.play();
     });

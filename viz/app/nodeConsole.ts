@@ -13,6 +13,7 @@ import type { ForkController } from './forkController.ts';
 import type { Session } from './session.ts';
 import { type Stage, messageOf } from './stage.ts';
 import {
+  AFTER_COMMAND_MICROS,
   type Commands,
   EARLIER_MAX,
   executedBy,
@@ -20,8 +21,6 @@ import {
   stateAfter,
 } from '../model/console/connectionState.ts';
 
-/** How far playback advances after a command, so that the next command sees its effect. */
-const AFTER_MICROS = 5000;
 const FOLLOW_SECONDS = 4;
 const EXCHANGES_MAX = 50;
 
@@ -89,21 +88,21 @@ export class NodeConsole {
     const { stage, session } = this;
     const { client, player } = stage;
     player.pause();
-    const at = Math.floor(player.now);
     const { categoriesOf } = await import('../model/console/commandWords.ts');
     if (executedBy(earlier, argv).flatMap(categoriesOf).length === 0) {
       const answers = await session.ask((run) =>
-        client.ask('console', { run, at, node, commands: [...earlier, argv] }),
+        client.ask('console', { run, at: Math.floor(player.now), node, commands: [...earlier, argv] }),
       );
       reply.textContent = answers.at(-1) ?? '';
       return;
     }
+    const at = stage.taskTime ?? Math.floor(player.now);
     const change: ConsoleChange = { kind: 'console', node, at, argv, ...(earlier.length > 0 && { earlier }) };
     const branch = await session
       .fork(change, session.current, (ms) => stage.showProgress(ms))
       .finally(() => stage.say(''));
-    await this.forking.showBranch(branch, at + AFTER_MICROS);
-    await stage.ask(node, at + AFTER_MICROS);
+    await this.forking.showBranch(branch, at + AFTER_COMMAND_MICROS);
+    await stage.ask(node, at + AFTER_COMMAND_MICROS);
     const result = await session.ask((run) => client.ask('consoleResult', { run, change }));
     reply.textContent = result.reply ?? text('prompt.noReply');
     reply.after(...this.fateOf(result));

@@ -65,6 +65,8 @@ export class Stage {
   listener: StageListener = NO_LISTENER;
   /** Called for each run that is shown, with all the changes that forks have made to it. */
   onShown: (run: RunView, changes: readonly ForkChange[]) => void = () => undefined;
+  /** While a lesson's task waits for the student, the time of the next action, whatever time is displayed. */
+  taskTime: number | null = null;
   /** Called just before a node is shown in the node panel. */
   onInspected: (name: string) => void = () => undefined;
   private readonly session: Session;

@@ -4,6 +4,7 @@ import type { CustomLesson } from '../model/customLesson.ts';
 import type { Stage } from '../app/stage.ts';
 import { number, text } from '../texts/text.ts';
 import { gradedAnswer } from './lessonPanel.ts';
+import { recalled, remember } from './lessonMemory.ts';
 import { listenToRemote, selectedAnswer } from './remote.ts';
 import { prefersReducedMotion } from '../app/playbackBar.ts';
 
@@ -36,8 +37,12 @@ export class CustomLessonPlayer {
   start(): void {
     document.body.dataset['lesson'] = 'open';
     this.root.hidden = false;
+    const { answer, at } = recalled();
+    this.answer = answer === null ? null : Number(answer);
     this.cover();
-    this.go(0);
+    // A question has no time of its own, so its step is shown first.
+    if (this.screens[at]?.kind === 'question') this.go(at - 1);
+    this.go(at);
     listenToRemote((by) => {
       if (by === 1 && this.screens[this.at]?.kind === 'question' && this.answer === null) this.submitAnswer();
       else this.go(this.at + by);
@@ -46,6 +51,7 @@ export class CustomLessonPlayer {
 
   private submitAnswer(): void {
     this.answer = Number(selectedAnswer(this.root) ?? REVEALED);
+    remember({ answer: String(this.answer) });
     this.cover();
     this.draw();
   }
@@ -70,6 +76,7 @@ export class CustomLessonPlayer {
     const place = this.screens[at];
     if (place === undefined || at > this.furthest) return;
     this.at = at;
+    remember({ at });
     if (place.kind === 'step')
       this.stage.player.playTo(
         this.lesson.steps[place.index]?.at ?? 0,

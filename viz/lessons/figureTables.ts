@@ -4,7 +4,7 @@ import type { TaskClaim } from '../../scenarios/catalog/lessons/tasks.ts';
 import { loadTimeText } from '../board/statusRows.ts';
 import { compareDowntime } from '../model/comparison.ts';
 import { lessonMetricOf } from '../model/lessonMetrics.ts';
-import { claimHolds, taskValueOf } from '../model/lessonTask.ts';
+import type { MeasuredGoal } from '../model/lessonTask.ts';
 import type { RunView } from '../model/runStore.ts';
 import { number, text, textOf } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
@@ -61,21 +61,22 @@ export const comparisonTable = ({ comparisons }: Lesson, a: RunView, b: RunView)
 
 const goalText = (claim: TaskClaim): string => {
   const { figure, min, max, is } = { min: undefined, max: undefined, is: undefined, ...claim };
+  if (min !== undefined && min === max) return valueText(figure, min);
   if (min !== undefined) return text('task.atLeast', { value: valueText(figure, min) });
   if (max !== undefined) return max === 0 ? '0' : text('task.atMost', { value: valueText(figure, max) });
   return is ?? '–';
 };
 
 /** Renders what an attempt at a task achieved, beside the goal. The missed goals are stressed. */
-export const attemptTable = (goal: readonly TaskClaim[], run: RunView): HTMLElement =>
+export const attemptTable = (goals: readonly MeasuredGoal[]): HTMLElement =>
   table(
     [text('task.measured'), text('task.goal')],
-    goal.map((claim) => ({
+    goals.map(({ claim, value, isMet }) => ({
       cells: [
         textOf(`figure.${claim.figure}`, claim.figure === 'keys' ? { node: claim.on } : {}),
-        valueText(claim.figure, taskValueOf(run, claim)),
+        valueText(claim.figure, value),
         goalText(claim),
       ],
-      isStressed: !claimHolds(run, claim),
+      isStressed: !isMet,
     })),
   );

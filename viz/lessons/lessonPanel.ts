@@ -7,14 +7,13 @@ import type { Lesson } from '../../scenarios/catalog/lessons/lesson.ts';
 import { button, element, linkButton } from '../ui/dom.ts';
 import type { FoundAnchor } from '../model/anchors.ts';
 import type { Flight } from '../model/story/flights.ts';
-import type { TaskGrade } from '../model/lessonTask.ts';
+import type { TaskResult } from '../model/lessonTask.ts';
 import type { RunView } from '../model/runStore.ts';
 import { lessonsEnglish } from '../texts/lessonsEnglish.ts';
 import { lessonsKorean } from '../texts/lessonsKorean.ts';
 import { language, number, text } from '../texts/text.ts';
 import { lessonAddress, lessonTitle } from './lessonList.ts';
 import { unbroken } from '../board/statusRows.ts';
-import { LESSON_TASKS } from '../../scenarios/catalog/lessons/tasks.ts';
 import { attemptTable, comparisonTable } from './figureTables.ts';
 
 /** A screen of a lesson. Screens appear in this order, except that the question follows one of the steps. */
@@ -26,10 +25,10 @@ export type LessonScreen =
   | { readonly kind: 'task' }
   | { readonly kind: 'closing' };
 
-/** The run that the student's actions in a task have produced, with its grade. */
-export interface Attempt {
-  readonly run: RunView;
-  readonly grade: TaskGrade;
+/** What the student is told about an attempt at the task. */
+export interface TaskFeedback extends TaskResult {
+  /** Whether the attempt must be undone before the hint can work, or null while that is not known. */
+  readonly isBlocking: boolean | null;
 }
 
 export interface PanelState {
@@ -48,8 +47,8 @@ export interface PanelState {
   readonly a: RunView | null;
   /** The run with the lesson's one change, or null until it has been computed. */
   readonly b: RunView | null;
-  /** Null if the task's run is not displayed. */
-  readonly attempt: Attempt | null;
+  /** Null until the task's run has been graded. */
+  readonly feedback: TaskFeedback | null;
   /** Whether the timeline and the tabs are shown beside the diagram. */
   readonly isFullView: boolean;
 }
@@ -61,6 +60,8 @@ export interface PanelEvents {
   open(): void;
   /** Plays the task's run to its end. */
   watch(): void;
+  /** Undoes the student's actions in the task. */
+  restart(): void;
   toggleFullView(): void;
 }
 
@@ -230,22 +231,31 @@ const compareBody = ({ lesson, a, b }: PanelState): readonly HTMLElement[] => [
 
 const GRADE_TONES = { open: 'quiet', missed: 'warn', otherMeans: 'warn', solved: 'good' } as const;
 
-const taskBody = ({ lesson, attempt, at }: PanelState, events: PanelEvents): readonly HTMLElement[] => {
+const hintOf = (lesson: Lesson, isBlocking: boolean | null): HTMLElement =>
+  isBlocking === null
+    ? element('p', { role: 'status' }, text('page.running'))
+    : element(
+        'p',
+        { class: 'hint' },
+        text(isBlocking ? 'task.hintAfresh' : 'task.hint', { hint: say(lesson, 'hint') }),
+      );
+
+const taskBody = ({ lesson, feedback }: PanelState, events: PanelEvents): readonly HTMLElement[] => {
   const task = element('p', {}, say(lesson, 'task'));
-  if (attempt === null) return [task, element('p', { role: 'status' }, text('page.running'))];
-  const { grade, run } = attempt;
+  if (feedback === null) return [task, element('p', { role: 'status' }, text('page.running'))];
+  const { grade, goals, isBlocking } = feedback;
   const graded = element('p', { class: `grade ${GRADE_TONES[grade]}`, 'data-grade': grade }, text(`task.${grade}`));
   if (grade === 'open') return [task, graded];
   return [
     task,
     graded,
-    ...(grade === 'missed' ? [attemptTable(LESSON_TASKS[lesson.name]?.goal ?? [], run)] : []),
-    ...(grade === 'solved' ? [] : [element('p', { class: 'hint' }, text('task.hint', { hint: say(lesson, 'hint') }))]),
+    ...(grade === 'missed' ? [attemptTable(goals)] : []),
+    ...(grade === 'solved' ? [] : [hintOf(lesson, isBlocking)]),
     element(
       'p',
       { class: 'row' },
       button(text('task.watch'), text('task.watch'), () => events.watch()),
-      button(text('task.again'), text('task.again'), () => events.go(at)),
+      button(text('task.again'), text('task.again'), () => events.restart()),
     ),
   ];
 };

@@ -3,7 +3,8 @@
  * until the student answers. It then shows run B (the same seed with one change) and the student's task. Some
  * lessons have a closing screen after that.
  *
- * Invariant: nothing after the question's event is shown, played or opened until the student has answered.
+ * Invariants: nothing after the question's event is shown, played or opened until the student has answered. In the
+ * task, time passes only when the student plays the run, and every action happens at the task's own time.
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { LESSON_EXHIBITS } from '../../scenarios/catalog/lessons/exhibits.ts';
@@ -16,11 +17,13 @@ import { shuffled } from './shuffled.ts';
 import type { LessonProgress } from './lessonProgress.ts';
 import type { FoundAnchor } from '../model/anchors.ts';
 import type { ForkChange, RunView } from '../model/runStore.ts';
-import { type Attempt, type LessonScreen, type PanelEvents, lessonPanel, say } from './lessonPanel.ts';
-import { LESSON_TASKS } from '../../scenarios/catalog/lessons/tasks.ts';
+import { type LessonScreen, type PanelEvents, type TaskFeedback, lessonPanel, say } from './lessonPanel.ts';
+import { LESSON_TASKS, type LessonTask } from '../../scenarios/catalog/lessons/tasks.ts';
 import type { Stage } from '../app/stage.ts';
 import type { Session } from '../app/session.ts';
-import { gradeTask, taskScenario } from '../model/lessonTask.ts';
+import { type Attempt, blocksHint, gradeTask, nextActionAt, taskScenario } from '../model/lessonTask.ts';
+import { recalled, remember } from './lessonMemory.ts';
+import { type TaskSource, TaskTrials } from './taskTrials.ts';
 import { text } from '../texts/text.ts';
 import { type PlaybackSegment, playbackSegments } from './playbackSegments.ts';
 import { prefersReducedMotion } from '../app/playbackBar.ts';
@@ -44,7 +47,10 @@ export class LessonPlayer {
   private anchors: readonly (FoundAnchor | null)[] = [];
   private b: RunView | null = null;
   private answer: string | null = null;
+  /** The attempt that is displayed, or null outside the task. */
   private attempt: Attempt | null = null;
+  private feedback: TaskFeedback | null = null;
+  private trials: TaskTrials | null = null;
   private isFullView = new URLSearchParams(location.search).has('full');
   private at = 0;
 
@@ -84,7 +90,7 @@ export class LessonPlayer {
       : this.openScenario(staged));
     this.anchors = await client.ask('anchors', { run: a.id, anchors: steps.map(({ when }) => when) });
     this.a = a;
-    this.stage.onShown = (run, changes) => this.judge(run, changes);
+    this.stage.onShown = (run, changes) => this.judge({ run, changes });
     const at = this.readAddress();
     this.cover();
     this.show(a);
@@ -102,22 +108,18 @@ export class LessonPlayer {
   private readAddress(): number {
     const step = Number(new URLSearchParams(location.search).get('step'));
     const at = this.screens[step] === undefined ? 0 : step;
-    const kept: unknown = history.state;
-    this.answer = typeof kept === 'string' ? kept : at > this.furthest ? '' : null;
+    this.answer = recalled().answer ?? (at > this.furthest ? '' : null);
     return at;
   }
 
-  /**
-   * Writes the current step to the URL. The answer goes in the history state, so that a shared link does not contain
-   * it.
-   */
+  /** Writes the current step to the URL, and remembers the answer. */
   private writeAddress(): void {
     const address = new URL(location.href);
     if (this.at === 0) address.searchParams.delete('step');
     else address.searchParams.set('step', String(this.at));
     if (this.isFullView) address.searchParams.set('full', '1');
     else address.searchParams.delete('full');
-    history.replaceState(this.answer, '', address);
+    remember({ answer: this.answer }, address);
   }
 
   /**
@@ -160,11 +162,14 @@ export class LessonPlayer {
     this.stage.cover(this.answer === null ? last + 1 : null);
   }
 
-  private go(at: number): void {
+  /** Shows a screen. If it is the task, it continues after `changes`, by default the student's actions so far. */
+  private go(at: number, changes: readonly ForkChange[] = recalled().changes): void {
     const place = this.screens[at];
     if (this.a === null || place === undefined || at > this.furthest) return;
     this.at = at;
     this.attempt = null;
+    this.feedback = null;
+    this.stage.taskTime = null;
     this.writeAddress();
     if (this.stage.timeline.evidence !== null) this.stage.isFull = false;
     this.stage.timeline.showWhole();
@@ -173,7 +178,7 @@ export class LessonPlayer {
     this.stage.compare([]);
     if (document.body.hasAttribute('data-task')) this.stage.dock.show('story');
     document.body.toggleAttribute('data-task', place.kind === 'task');
-    const report = (error: unknown): void => this.stage.say(error instanceof Error ? error.message : String(error));
+    const { report } = this;
     const step = told?.kind === 'step' ? this.lesson.steps[told.index]?.key : undefined;
     const exhibit = LESSON_EXHIBITS[this.lesson.name]?.[step ?? place.kind];
     this.exhibit.show(exhibit, this.a.id, this.timeOf(step ?? '')).catch(report);
@@ -182,7 +187,7 @@ export class LessonPlayer {
     if (place.kind === 'step') this.playTo(place.index);
     else if (place.kind === 'question') this.stage.pauseAt(this.timeOf(this.lesson.prediction.after));
     else if (place.kind === 'compare') this.compare().catch(report);
-    else if (place.kind === 'task') this.beginTask().catch(report);
+    else if (place.kind === 'task') this.beginTask(changes).catch(report);
     else {
       this.stage.timeline.highlight([]);
       this.stage.pauseAt(Math.max(0, (this.anchors[0]?.at ?? 0) - INTRO_MICROS));
@@ -194,23 +199,49 @@ export class LessonPlayer {
     return this.anchors[this.lesson.steps.findIndex((step) => step.key === key)]?.at ?? 0;
   }
 
-  private async beginTask(): Promise<void> {
-    const { lesson, at } = this;
+  private readonly report = (error: unknown): void =>
+    this.stage.say(error instanceof Error ? error.message : String(error));
+
+  private async beginTask(changes: readonly ForkChange[]): Promise<void> {
+    const { lesson, at, session, stage } = this;
     const task = LESSON_TASKS[lesson.name];
     if (task === undefined) return;
     const scenario = taskScenario(lesson, task);
-    const { name } = scenario;
-    const run = await this.session.open({ kind: 'text', name, text: JSON.stringify(scenario), seed: lesson.seed });
+    const source: TaskSource = { kind: 'text', name: scenario.name, text: JSON.stringify(scenario), seed: lesson.seed };
+    this.trials ??= new TaskTrials(source);
+    let run = await session.open(source);
+    for (const change of changes) {
+      if (this.at !== at) return;
+      run = (await session.fork(change, session.note(run))).view;
+    }
     if (this.at !== at) return;
-    this.stage.show(run);
-    this.stage.pauseAt(this.timeOf(task.from));
+    stage.show(run);
+    stage.pauseAt(nextActionAt(this.timeOf(task.from), changes));
   }
 
-  private judge(run: RunView, changes: readonly ForkChange[]): void {
+  private judge(attempt: Attempt): void {
     const task = LESSON_TASKS[this.lesson.name];
-    if (task === undefined || this.screens[this.at]?.kind !== 'task') return;
-    this.attempt = { run, grade: gradeTask(task, run, changes) };
+    if (task === undefined || this.trials === null || this.screens[this.at]?.kind !== 'task') return;
+    this.attempt = attempt;
+    this.stage.taskTime = nextActionAt(this.timeOf(task.from), attempt.changes);
+    remember({ changes: attempt.changes });
+    this.tell(attempt, null);
+    this.assess(task, attempt, this.trials).catch(this.report);
+  }
+
+  /** Shows the grade, and then the hint once it is known whether the attempt is in its way. */
+  private async assess(task: LessonTask, attempt: Attempt, trials: TaskTrials): Promise<void> {
+    const result = await gradeTask(task, attempt, trials);
+    this.tell(attempt, { ...result, isBlocking: null });
+    if (attempt !== this.attempt || result.grade === 'open' || result.grade === 'solved') return;
+    this.tell(attempt, { ...result, isBlocking: await blocksHint(task, attempt, this.timeOf(task.from), trials) });
+  }
+
+  private tell(attempt: Attempt, feedback: TaskFeedback | null): void {
+    if (attempt !== this.attempt) return;
+    this.feedback = feedback;
     this.draw();
+    this.root.querySelector('.hint, [data-grade=solved]')?.scrollIntoView({ block: 'nearest' });
   }
 
   private watch(): void {
@@ -273,7 +304,7 @@ export class LessonPlayer {
   }
 
   private draw(): void {
-    const { a, lesson, options, screens: places, at, furthest, answer, b, attempt, isFullView, root } = this;
+    const { a, lesson, options, screens: places, at, furthest, answer, b, feedback, isFullView, root } = this;
     document.body.toggleAttribute('data-plain', !isFullView);
     const place = places[at];
     const anchor = place?.kind === 'step' ? this.anchors[place.index] : null;
@@ -283,11 +314,12 @@ export class LessonPlayer {
       answered: (option) => this.submitAnswer(option),
       open: () => this.open(true),
       watch: () => this.watch(),
+      restart: () => this.go(at, []),
       toggleFullView: () => this.toggleFullView(),
     };
     root.replaceChildren(
       ...lessonPanel(
-        { lesson, options, places, at, furthest, anchor: anchor ?? null, answer, a, b, attempt, isFullView },
+        { lesson, options, places, at, furthest, anchor: anchor ?? null, answer, a, b, feedback, isFullView },
         events,
       ),
     );

@@ -138,7 +138,9 @@ export const setLanguage = (chosen: string): void => {
   }
   const address = new URL(location.href);
   address.searchParams.set('lang', chosen);
-  location.assign(address);
+  // Reload the same history entry, whose state has a lesson's answer.
+  history.replaceState(history.state, '', address);
+  location.reload();
 };
 
 /** Creates the language selector. */

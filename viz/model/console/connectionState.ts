@@ -17,6 +17,9 @@ const UNREPEATABLE: readonly string[] = ['watch', 'wait', 'waitaof'];
 
 export const EARLIER_MAX = 100;
 
+/** How far time advances after a command, so that the next command sees its effect. */
+export const AFTER_COMMAND_MICROS = 5000;
+
 const nameOf = ([name = '']: readonly string[]): string => name.toLowerCase();
 
 export const needsOwnConnection = (argv: readonly string[]): boolean => UNREPEATABLE.includes(nameOf(argv));
