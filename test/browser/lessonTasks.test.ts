@@ -83,7 +83,7 @@ describeInChromium("a lesson's task", () => {
   };
   const grade = (): Promise<string | null> => page.getAttribute('[data-grade]', 'data-grade');
   const runId = (): Promise<number> => page.evaluate<number>('faultline.current.id');
-  const item = (name: string) => page.getByRole('menuitem', { name, exact: true });
+  const item = (name: string) => page.getByRole('menuitem', { name: new RegExp(`^${name}…?$`) });
 
   /** Does one action and reads the result. An action that the menu does not offer has been done already. */
   const act = async (line: string): Promise<void> => {

@@ -111,9 +111,11 @@ describeInChromium('the sandbox', () => {
 
       const session = async (one: Page) => {
         await sees(one, '#events', 'discards 1 acknowledged write');
+        await sees(one, '#verdict', '1 acknowledged write lost');
         await one.locator('#events li', { hasText: 'still being computed' }).waitFor({ state: 'detached' });
         const shown = await Promise.all(['.transcript', '#events', '#clock'].map((part) => one.textContent(part)));
         await one.click('#tab-report');
+        await sees(one, '#outcome', `If the run ended at ${shown.at(-1)}`);
         await sees(one, '#outcome li', /set mine hello from cli1/i);
         return [...shown, await one.textContent('#outcome')];
       };
