@@ -150,7 +150,8 @@ export class LessonPlayer {
   }
 
   private show(run: RunView): void {
-    if (this.stage.current()?.id !== run.id) this.stage.show(run);
+    // The session is ahead of the stage while an attempt is being restored.
+    if (this.stage.current()?.id !== run.id || this.session.current?.view.id !== run.id) this.stage.show(run);
   }
 
   private cover(): void {

@@ -4,8 +4,7 @@ import type { english } from './english.ts';
 export const korean: Readonly<Record<keyof typeof english, string>> = {
   title: '샌드박스',
   titleLive: '실행 중인 배포',
-  guide:
-    '노드를 클릭하면 강제 종료, 일시 정지, 재시작할 수 있습니다. 화면을 가로질러 드래그하면 네트워크가 단절됩니다.',
+  guide: '노드를 클릭해 강제 종료, 일시 정지, 재시작하세요. 화면을 드래그하면 네트워크가 단절됩니다.',
   stage: '무대',
   panels: '패널',
   loading: '시뮬레이션 중…',
