@@ -140,7 +140,8 @@ export class AddressBar {
     if (this.encoded === null || router.isOpening || this.isReturning || hidesRun(page) || hasLesson(location.href))
       return;
     const address = new URL(withView(this.encoded.href, view.read()));
-    if (page !== null) address.searchParams.set('page', page);
+    for (const [name, value] of new URLSearchParams(location.search))
+      if (name === 'page' || name === 'lang') address.searchParams.set(name, value);
     history.replaceState(null, '', address);
     this.noteEntry();
   }
