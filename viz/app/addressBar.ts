@@ -47,7 +47,7 @@ const hidesRun = (page: string | null): boolean => page === 'check' || ownsAddre
 
 export class AddressBar {
   private readonly deps: AddressBarDependencies;
-  private timer: number | null = null;
+  private isWriteDue = false;
   /** The URL of what is displayed, without any overlay page. Null while the first run is being opened. */
   private written: string | null = withPage(null);
   /** The key of the history entry that has the displayed run, if the browser has the Navigation API. */
@@ -70,9 +70,11 @@ export class AddressBar {
 
   /** Called when the view changes. */
   moved(): void {
-    this.timer ??= window.setTimeout(
+    if (this.isWriteDue) return;
+    this.isWriteDue = true;
+    setTimeout(
       () => {
-        this.timer = null;
+        this.isWriteDue = false;
         this.write();
       },
       this.deps.stage.player.isPlaying ? LAG_PLAYING_MS : LAG_MS,
