@@ -45,7 +45,7 @@ export const suppliedDeployment = (supplied: readonly SuppliedText[]): SuppliedD
     ...paths.overrides.map((file): DeploymentFile => ({ file, text: tree.read(file), isChange: true })),
   ];
   matches.clear();
-  const read = filesReadBy(paths, tree);
+  const { read, isWhole } = filesReadBy(paths, tree);
   const unread = supplied.filter(({ file }) => !read.has(tree.identify(file)));
   const isNamed = (file: SuppliedText): boolean => !isInFolders && loose.includes(file);
   const settings = unread.filter(({ file }) => /^faultline\.ya?ml$/.test(baseName(file)));
@@ -61,8 +61,8 @@ export const suppliedDeployment = (supplied: readonly SuppliedText[]): SuppliedD
     files,
     loading: { read: tree.read, unreadOverride: override, unreadFiles: paths.below ?? [] },
     leftOut: [
-      ...about('test.unused', unused),
-      ...(override === undefined || unused.some(({ file }) => file === override)
+      ...about('test.unused', isWhole ? unused : []),
+      ...(override === undefined || (isWhole && unused.some(({ file }) => file === override))
         ? []
         : about('test.unreadOverride', [{ file: override, text: '' }])),
       ...about('test.skipped.size', large),

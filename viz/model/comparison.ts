@@ -72,7 +72,9 @@ export const compareReports = (left: RunReport, right: RunReport): Comparison =>
       const known = (run: RunReport): number | null =>
         name === 'lost' && run.outcome?.data.measured === false ? null : of(run);
       const [one, other] = [known(left), known(right)];
-      return { name, what, left: one, right: other, isMs, better: betterOf(one, other, isBad) };
+      // More acknowledged writes are no gain if some of them are lost.
+      const isRanked = name !== 'acknowledged' || left.ledger.lost + right.ledger.lost === 0;
+      return { name, what, left: one, right: other, isMs, better: isRanked ? betterOf(one, other, isBad) : null };
     })
     .filter((pair) => pair.left !== null || pair.right !== null);
   const names = [...new Set([...left.verdicts, ...right.verdicts].map(({ name }) => name))];

@@ -53,8 +53,14 @@ export const selectDeployment = (named: DeploymentPaths, tree: FileTree, isOrder
   };
 };
 
-/** Returns the identities of a deployment's files, and of all that its import reads before it ends or fails. */
-export const filesReadBy = ({ files, overrides }: DeploymentPaths, tree: FileTree): ReadonlySet<string> => {
+/**
+ * Returns the identities of a deployment's files, and of all that its import reads. If the import fails, `isWhole` is
+ * false, and the deployment may refer to further files.
+ */
+export const filesReadBy = (
+  { files, overrides }: DeploymentPaths,
+  tree: FileTree,
+): { readonly read: ReadonlySet<string>; readonly isWhole: boolean } => {
   const read = new Set([...files, ...overrides].map((path) => tree.identify(path)));
   const given = [
     ...files.map((path) => fileAt(path, tree)),
@@ -65,8 +71,7 @@ export const filesReadBy = ({ files, overrides }: DeploymentPaths, tree: FileTre
     read.add(tree.identify(path));
     return tree.read(path);
   };
-  orElse(null, () => importDeployment(given, reading, [], { variables }));
-  return read;
+  return { read, isWhole: orElse(null, () => importDeployment(given, reading, [], { variables })) !== null };
 };
 
 const fileAt = (file: string, tree: FileTree): DeploymentFile => ({ file, text: orElse('', () => tree.read(file)) });
@@ -86,8 +91,8 @@ const amongFiles = (all: readonly DeploymentFile[], tree: FileTree, isOrdered: b
   const paths = (isOrdered ? null : listedInVariable(documents, tree)) ?? inMergeOrder(documents, tree);
   const others = all.filter((file) => !documents.includes(file)).map(({ file }) => file);
   if (others.length === 0) return paths;
-  const read = filesReadBy(paths, tree);
-  return { ...paths, unused: others.filter((path) => !read.has(tree.identify(path))) };
+  const { read, isWhole } = filesReadBy(paths, tree);
+  return { ...paths, unused: others.filter((path) => isWhole && !read.has(tree.identify(path))) };
 };
 
 const isKubernetes = (file: DeploymentFile): boolean => isKustomization(file) || orElse(false, () => isManifest(file));
@@ -125,7 +130,7 @@ const documentsAmong = (all: readonly DeploymentFile[]): readonly DeploymentFile
 const withoutParts = (documents: readonly DeploymentFile[], tree: FileTree): readonly DeploymentFile[] => {
   const roots = documents.filter((file) => isBase(file.file) || isKustomization(file));
   if (roots.length === documents.length) return documents;
-  const parts = new Set(roots.flatMap(({ file }) => [...filesReadBy({ files: [file], overrides: [] }, tree)]));
+  const parts = new Set(roots.flatMap(({ file }) => [...filesReadBy({ files: [file], overrides: [] }, tree).read]));
   return documents.filter((file) => roots.includes(file) || !parts.has(tree.identify(file.file)));
 };
 

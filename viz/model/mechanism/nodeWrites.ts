@@ -80,9 +80,12 @@ export const nodeWritesAt = (
       // Compare slots too: a replica that moved to another shard and was promoted may still have its old shard's
       // writes.
       const slots = all.find((one) => one.name === holds)?.slots;
+      const isOfShard = (primary: (typeof all)[number]): boolean =>
+        root !== undefined && primary.path[0]?.branch === root && primary.slots === slots;
+      // A primary on an earlier branch has been replaced, even if its successor is dead.
       const newest = primaries.find(
         (primary) =>
-          primary.name === holds || (root !== undefined && primary.path[0]?.branch === root && primary.slots === slots),
+          primary.name === holds || (isOfShard(primary) && (holds === name || primary.memory.branch >= memory.branch)),
       );
       const count = countOf(memory);
       const shared = countOf(sharedPosition(branches, memory, newest?.memory ?? memory));

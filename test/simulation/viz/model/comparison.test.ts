@@ -84,7 +84,9 @@ describe('the ranking of forks', () => {
       const kill = { when: { atMicros }, do: 'kill', target: 'redis-replica-1' };
       const killed = finished(store.fork(original.id, { kind: 'plan', entries: [kill] }));
       const changed = finished(store.fork(killed.id, setting));
-      const { downtimes, unshared } = compareReports(killed.report, changed.report);
+      const { downtimes, figures, unshared } = compareReports(killed.report, changed.report);
+      // Some of these writes were lost, so more of them is no gain.
+      expect(figures.find(({ name }) => name === 'acknowledged')?.better).toBeNull();
       expect(unshared).toEqual({ left: [], right: [] });
       for (const { left, right, better } of downtimes.filter((row) => row.better !== null))
         expect(better).toBe(Number(left?.ms) < Number(right?.ms) ? 'left' : 'right');

@@ -31,6 +31,12 @@ test('a folder that comes with a Compose file holds the files that it refers to'
   expect([files.map(({ file }) => file), leftOut]).toEqual([['compose.yaml'], []]);
 });
 
+test('no file is called unused if the import fails before it could read that file', () => {
+  const replica = COMPOSE.replace('services:\n', '').replaceAll(/redis(?=:\n|\.conf:)/g, 'replica');
+  const files = { 'compose.yaml': COMPOSE + replica, 'replica.conf': 'appendonly yes\n' };
+  expect(deploymentOf({ ...files, 'redis.conf': 'include /etc/extra.conf\n' }).leftOut).toEqual([]);
+});
+
 test('faultline.yaml and a missing file of COMPOSE_FILE are reported as not read', () => {
   const { leftOut } = deploymentOf({
     'compose.yaml': 'services:\n  redis:\n    image: redis:7.2\n',

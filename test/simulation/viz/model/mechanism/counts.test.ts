@@ -67,3 +67,13 @@ test("during a split brain, the diagram counts the old primary's writes that wil
   for (const ms of [19_203, 40_003, 85_003])
     expect(holdingAt(run, 'n1', ms)?.diverged).toBe(lostWrites.filter(({ invokedMs }) => invokedMs < ms).length);
 });
+
+test('when the new primary of a split brain dies, its replica is not said to diverge from the old one', () => {
+  const store = new RunStore();
+  const { id } = finished(store.open(resolvedScenario('lessons/split-brain'), 1));
+  const run = finished(
+    store.fork(id, { kind: 'plan', entries: [{ when: { atMicros: 17e6 }, do: 'kill', target: 'n2' }] }),
+  );
+  expect(holdingAt(run, 'n1', 16_900)?.diverged).toBeGreaterThan(0);
+  expect(holdingAt(run, 'n3', 18_000)).toMatchObject({ diverged: 0, newest: null });
+});
