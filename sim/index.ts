@@ -8,7 +8,7 @@
 import type { History as RunHistory } from './world/client/history.ts';
 
 export * from './run/customCode.ts';
-export type { AppWorkload } from './analysis/app/appHost.ts';
+export type { AppWorkload } from './applications/appHost.ts';
 export { type AnyProperty, PROPERTY_CHECK, type Property, type PropertyResult, withProperty } from './run/property.ts';
 export type {
   Availability,

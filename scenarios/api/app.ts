@@ -1,7 +1,7 @@
 /** Lets a test run the user's application as a workload. */
 import { said } from '../../engine/core/said.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
-import { PROGRESS } from '../../sim/analysis/app/progress.ts';
+import { PROGRESS } from '../../sim/applications/progress.ts';
 import { type Field, generated } from '../../sim/base/schema/field.ts';
 import { readAs } from '../../sim/base/schema/readField.ts';
 import { FREE_TEXT } from '../../sim/base/schema/stored.ts';

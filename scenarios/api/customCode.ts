@@ -7,12 +7,8 @@ import type { Field, FieldDescriptions } from '../../sim/base/schema/field.ts';
 import { FREE_TEXT, listOf } from '../../sim/base/schema/stored.ts';
 import { oneOfNames, predicateField } from '../authoring/checkOptions.ts';
 import { loadApp } from '../node/app/loadApp.ts';
-import {
-  type CustomModules,
-  type LoadedCustomModules,
-  NO_CUSTOM_MODULES,
-  loadCustomModules,
-} from '../node/runner/customModules.ts';
+import { type LoadedCustomModules, loadCustomModules } from '../node/runner/loadCustomModules.ts';
+import { type CustomModules, NO_CUSTOM_MODULES } from '../node/replay/customModules.ts';
 import { App } from './app.ts';
 import { type FilePath, isPath, urlOf } from '../node/io/paths.ts';
 import { realServers } from '../node/binary/realServers.ts';

@@ -32,9 +32,10 @@ import { FUNCTION, checkArgument, checkOptions, integer, predicateField } from '
 import { withSecretNames } from '../node/runtime/appSecrets.ts';
 import { withFittedPlan } from '../node/runner/fittedPlan.ts';
 import { evaluateProperty } from '../node/runner/evaluateProperty.ts';
-import { NO_CUSTOM_MODULES, loadCustomModules } from '../node/runner/customModules.ts';
-import { withOrigin } from '../node/runner/resultOrigin.ts';
-import { appFlags } from '../node/runner/savedModules.ts';
+import { loadCustomModules } from '../node/runner/loadCustomModules.ts';
+import { NO_CUSTOM_MODULES } from '../node/replay/customModules.ts';
+import { withOrigin } from '../node/replay/resultOrigin.ts';
+import { appFlags } from '../node/replay/savedModules.ts';
 import { seedPool } from '../node/runner/seedPool.ts';
 import { type SeedResult, runSeed } from '../node/runner/seedResult.ts';
 import { CODE, CUSTOM_CODE, type CustomCode, type LoadedCode, isFunction, loadCode } from './customCode.ts';

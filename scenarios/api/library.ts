@@ -39,7 +39,7 @@ export type { ClientAccess, DeploymentState, LiveDeployment } from '../node/live
 export type { LiveResult } from '../node/live/liveResults.ts';
 export type { TlsFiles } from '../node/live/serverTls.ts';
 export type { UpOptions } from '../node/live/upOptions.ts';
-export type { WaitOptions, WaitedFor } from '../node/live/waits.ts';
+export type { WaitOptions, WaitedFor } from '../node/session/waits.ts';
 export type { FilePath } from '../node/io/paths.ts';
 export type { SingleRunOptions } from './runScenario.ts';
 export type { ScenarioSource } from './scenarioOf.ts';

@@ -14,7 +14,7 @@ import {
 import type { CheckJob, CheckRunner } from '../check/runs.ts';
 import { readTextFile, readerBeside } from '../node/io/files.ts';
 import { CheckRuns } from '../node/runner/checkRuns.ts';
-import { type ResultOrigin, withOrigin } from '../node/runner/resultOrigin.ts';
+import { type ResultOrigin, withOrigin } from '../node/replay/resultOrigin.ts';
 import { BINARY_OPTIONS, type BinaryOptions, type LoadedCode, loadCode } from './customCode.ts';
 import { SAVE_DIRECTORY_DEFAULT, commandFor } from './librarySave.ts';
 import { type FilePath, isPath, pathOf } from '../node/io/paths.ts';

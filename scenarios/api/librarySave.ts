@@ -13,7 +13,7 @@ import { recordLoadedApps } from '../node/runner/recordApps.ts';
 import { type LoadedCode, isFunction, moduleUrlsOf } from './customCode.ts';
 import { isPath, pathOf } from '../node/io/paths.ts';
 import { savedBinaries } from '../node/binary/binaries.ts';
-import { customModuleFlags } from '../node/runner/savedModules.ts';
+import { customModuleFlags } from '../node/replay/savedModules.ts';
 
 /** Where runs are saved by default. */
 export const SAVE_DIRECTORY_DEFAULT = 'faultline-failures';

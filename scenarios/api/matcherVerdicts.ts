@@ -12,7 +12,7 @@ import { checkArgument, predicateField } from '../authoring/checkOptions.ts';
 import type { DeploymentCheck } from '../check/checkDeployment.ts';
 import { testedDowntime } from '../check/runRequirements.ts';
 import { quotedAccount } from '../node/io/accountText.ts';
-import { originOf } from '../node/runner/resultOrigin.ts';
+import { originOf } from '../node/replay/resultOrigin.ts';
 import type { Exploration } from './explore.ts';
 import { failureText } from './libraryFailure.ts';
 

@@ -37,8 +37,8 @@ import {
 import { withSecretNames } from '../node/runtime/appSecrets.ts';
 import { withFittedPlan } from '../node/runner/fittedPlan.ts';
 import { replayLine } from '../node/io/replayLine.ts';
-import { withOrigin } from '../node/runner/resultOrigin.ts';
-import { customModuleFlags } from '../node/runner/savedModules.ts';
+import { withOrigin } from '../node/replay/resultOrigin.ts';
+import { customModuleFlags } from '../node/replay/savedModules.ts';
 import {
   BINARY_OPTIONS,
   type BinaryOptions,

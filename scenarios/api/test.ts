@@ -38,10 +38,10 @@ import { PATTERNS } from './app.ts';
 export { type PostgresOptions, postgres } from '../node/script/database/postgres.ts';
 export type { Settings } from '../authoring/settings.ts';
 export type { CommandFault } from '../../sim/base/text/stepKindName.ts';
-export type { Outage } from '../node/live/sweep/outages.ts';
-export type { AcceptedFailure, EveryFaultOptions, SweepFault } from '../node/live/sweep/sweepPlan.ts';
+export type { Outage } from '../node/session/sweep/outages.ts';
+export type { AcceptedFailure, EveryFaultOptions, SweepFault } from '../node/session/sweep/sweepPlan.ts';
 export type { SimulateError, TestFailure } from '../node/script/failures/failureData.ts';
-export type { AtCommandOptions, DnsFault, Fault, FaultOptions, FaultTarget, Faults } from '../node/live/faults.ts';
+export type { AtCommandOptions, DnsFault, Fault, FaultOptions, FaultTarget, Faults } from '../node/session/faults.ts';
 export type {
   ChaosKind,
   ChaosOptions,

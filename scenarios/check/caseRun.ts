@@ -3,7 +3,7 @@
  */
 import { said } from '../../engine/core/said.ts';
 import { assert } from '../../engine/core/errors.ts';
-import { lastErrorOf } from '../../sim/analysis/app/crashes.ts';
+import { lastErrorOf } from '../../sim/applications/crashes.ts';
 import { SERVED_CHECK, SERVICE_CHECK } from '../../sim/run/judge.ts';
 import type { OwnParts, RunReport } from '../../sim/index.ts';
 import { type RunOptions, runScenario } from '../../sim/run/run.ts';
@@ -25,7 +25,7 @@ import { type Phrase, type Wording, phrase } from '../../sim/base/text/phrase.ts
 import { statusOf } from '../../sim/base/text/planPhrases.ts';
 import type { ResolvedScenario } from '../../sim/model/scenario.ts';
 import { listPhrase } from '../../sim/base/text/formatValues.ts';
-import { APPS_CHECK, ASSERTIONS_CHECK } from '../../sim/analysis/app/appsServed.ts';
+import { APPS_CHECK, ASSERTIONS_CHECK } from '../../sim/applications/appsServed.ts';
 import { failuresOf } from '../../sim/run/failures.ts';
 import type { Statement } from '../../sim/model/results/outcome.ts';
 import { lengthWithin } from '../../sim/analysis/outcome/spans.ts';

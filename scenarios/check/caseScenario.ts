@@ -4,7 +4,7 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { APPS_CHECK } from '../../sim/analysis/app/appsServed.ts';
+import { APPS_CHECK } from '../../sim/applications/appsServed.ts';
 import { POD_START_MS } from '../../sim/world/machine/pods.ts';
 import { SERVICE_CHECK } from '../../sim/run/judge.ts';
 import type { ResolvedScenario } from '../../sim/model/scenario.ts';

@@ -1,5 +1,5 @@
 /**
- * The step `atCommand`: a fault that begins at a command of users' code, rather than at a time. `sim/analysis/app/traps` finds the
+ * The step `atCommand`: a fault that begins at a command of users' code, rather than at a time. `sim/applications/traps` finds the
  * command and holds it, or its reply. This file does the rest.
  *
  * Invariant: a client observes only what a real network or crash could cause. No reply is forged or changed.

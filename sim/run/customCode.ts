@@ -25,7 +25,7 @@
  * seed no longer reproduces the run. `Check` documents when each of its methods is called.
  */
 import type { Bytes, Host } from '../../engine/index.ts';
-import type { AppWorkload } from '../analysis/app/appHost.ts';
+import type { AppWorkload } from '../applications/appHost.ts';
 import type { Check } from '../verify/check.ts';
 import type { Statements } from '../verify/assertionRecorder.ts';
 import type { HistoryTree } from '../verify/views/historyTree.ts';

@@ -7,7 +7,7 @@ import { overlapsOf } from '../fault/holds.ts';
 import { drawnByVersionOf } from '../fault/random/generatorVersion.ts';
 import { ScenarioError } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import { type TapeDifference, Tapes } from '../analysis/app/appRecorder.ts';
+import { type TapeDifference, Tapes } from '../applications/appRecorder.ts';
 import type { FinalReadResult } from '../verify/ledger/finalRead.ts';
 import type { History } from '../world/client/history.ts';
 import type { ProbeRecord } from '../world/client/probe.ts';

@@ -2,7 +2,7 @@
 import { type Bytes, bytes } from '../../engine/index.ts';
 import type { Operation } from '../world/client/history.ts';
 import { type CheckResult, type FinalState, resultOf } from '../verify/check.ts';
-import { APPS_CHECK, ASSERTIONS_CHECK, appsServed, failedAssertions } from '../analysis/app/appsServed.ts';
+import { APPS_CHECK, ASSERTIONS_CHECK, appsServed, failedAssertions } from '../applications/appsServed.ts';
 import { clientsServed } from '../verify/evidence/clientsServed.ts';
 import { whyPermanentlyDown } from '../verify/excuses/whyPermanentlyDown.ts';
 import { type NamedResult, withExcuses } from '../verify/excuses/excuses.ts';

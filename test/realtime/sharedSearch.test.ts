@@ -12,7 +12,7 @@ import { createServer } from 'node:tls';
 import { QueueEvents } from 'bullmq';
 import { Redis } from 'ioredis';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { NO_CUSTOM_MODULES } from '../../scenarios/node/runner/customModules.ts';
+import { NO_CUSTOM_MODULES } from '../../scenarios/node/replay/customModules.ts';
 import { connectTo, parseRedisAddress } from '../../scenarios/cli/explore/queue/redisConnection.ts';
 import {
   PREFIX,

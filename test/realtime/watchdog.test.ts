@@ -11,7 +11,7 @@ import { packageRoot } from '../../engine/node/packageRoot.ts';
 import { app, explore } from '../../scenarios/api/library.ts';
 import { appsOf } from '../../scenarios/cli/options/appFlags.ts';
 import { liveBytes } from '../../scenarios/node/runtime/watchdog/memory.ts';
-import { ApplicationError } from '../../sim/analysis/app/applicationError.ts';
+import { ApplicationError } from '../../sim/applications/applicationError.ts';
 import { createAppDirectory, linesOf, scenario } from '../support/appRun.ts';
 import { faultline } from '../support/programs.ts';
 import { fewerInCi } from '../support/tiers.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { scenarioPage } from '../tools/reference/scenarioPage.ts';
 import { readerIn } from '../../scenarios/node/io/files.ts';
 import { readScenario } from '../../scenarios/index.ts';
-import { scriptedClient } from '../../sim/analysis/app/outside/scriptedClient.ts';
+import { scriptedClient } from '../../sim/applications/outside/scriptedClient.ts';
 import { KINDS } from '../../sim/fault/kinds.ts';
 import { runScenario } from '../../sim/index.ts';
 

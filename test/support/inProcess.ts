@@ -12,7 +12,7 @@ import { checkDeployment as checkOnWorkers } from '../../scenarios/api/libraryCh
 import { runCommandLine } from '../../scenarios/cli/commandLine.ts';
 import { setLanguage } from '../../scenarios/node/io/language.ts';
 import { type PoolOptions, WorkerPool } from '../../scenarios/node/io/workerPool.ts';
-import { loadCustomModules } from '../../scenarios/node/runner/customModules.ts';
+import { loadCustomModules } from '../../scenarios/node/runner/loadCustomModules.ts';
 import { type SeedTask, runSeedJob } from '../../scenarios/node/runner/seedJobs.ts';
 import type { SeedSetup } from '../../scenarios/node/runner/seedPool.ts';
 import { COMMAND, type CliResult } from './programs.ts';

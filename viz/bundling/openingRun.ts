@@ -4,7 +4,7 @@
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { at, kill, partition, promote } from '../../scenarios/authoring/plan.ts';
-import { scriptedClient } from '../../sim/analysis/app/outside/scriptedClient.ts';
+import { scriptedClient } from '../../sim/applications/outside/scriptedClient.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import type { ResolvedScenario } from '../../sim/model/scenario.ts';
 import type { BoardSource } from '../model/story/boardState.ts';

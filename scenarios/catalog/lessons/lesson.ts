@@ -6,7 +6,7 @@
  * Invariant: each narrated event occurs in the run, in order; the run's metrics confirm the quiz answer; and the
  * change has the stated effect. `test/simulation/lessons.test.ts` verifies this.
  */
-import { type ScriptedCommand, scriptedClient } from '../../../sim/analysis/app/outside/scriptedClient.ts';
+import { type ScriptedCommand, scriptedClient } from '../../../sim/applications/outside/scriptedClient.ts';
 import type { Topology } from '../../../sim/model/topology/topology.ts';
 import type { EventPattern, PlanEntry, Scenario } from '../../../sim/model/scenario.ts';
 

@@ -3,7 +3,7 @@ import type { DeploymentFile } from '../../../sim/inputs/importers/deployment/im
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import type { CheckFlags } from '../options/checkOptions.ts';
 import { parseRunFlags } from '../options/options.ts';
-import type { CustomModules } from '../../node/runner/customModules.ts';
+import type { CustomModules } from '../../node/replay/customModules.ts';
 import { runInputs } from '../run/runCommand.ts';
 
 /** Runs and reports one scenario for `check --show`. `repeatCommand` is the command line without `--show`. */

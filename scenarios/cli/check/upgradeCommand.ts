@@ -21,7 +21,7 @@ import { type Style, indent, plural, styleFor, table, wrap } from '../../node/io
 import { versionNamed } from '../options/versionFlag.ts';
 import { Runs } from '../../check/runs.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';
-import type { CustomModules } from '../../node/runner/customModules.ts';
+import type { CustomModules } from '../../node/replay/customModules.ts';
 import { CheckDisplay } from './checkDisplay.ts';
 
 /**

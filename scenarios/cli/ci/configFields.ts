@@ -5,7 +5,7 @@
 import { VERSION_NAMES } from '../../../engine/index.ts';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { PATTERNS_MAX, patternProblem } from '../../../sim/analysis/app/progress.ts';
+import { PATTERNS_MAX, patternProblem } from '../../../sim/applications/progress.ts';
 import {
   type Field,
   type ObjectField,

@@ -16,7 +16,7 @@ import { searchStarts } from './resumeSearch.ts';
 import { loadInputs } from '../options/inputs.ts';
 import { translate } from '../../node/io/language.ts';
 import { checkOutput, checkOutputDirectory } from '../../node/io/outputs.ts';
-import { resolveCustomModules } from '../../node/runner/customModules.ts';
+import { resolveCustomModules } from '../../node/runner/loadCustomModules.ts';
 import { ExploreProgress } from '../output/progress.ts';
 import { baseOf } from '../options/againstFlags.ts';
 import { binariesOf } from '../options/binaryFlags.ts';

@@ -15,7 +15,7 @@ import { escapeControls, isEnglish, localize, markText, translate } from '../../
 import { HISTOGRAM_RUNS_MIN, fewRunsText } from '../output/fewRunsText.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import { shrinkLine } from '../../node/io/replayLine.ts';
-import { appFlags } from '../../node/runner/savedModules.ts';
+import { appFlags } from '../../node/replay/savedModules.ts';
 import { type Style, grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 import { groupBy } from '../../../sim/base/groupBy.ts';
 import { duration } from '../../../sim/base/text/formatValues.ts';

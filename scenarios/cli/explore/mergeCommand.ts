@@ -19,7 +19,7 @@ import {
   customCodeHashes,
   differentBinaries,
 } from '../../node/runner/customCodeHashes.ts';
-import { resolveCustomModules } from '../../node/runner/customModules.ts';
+import { resolveCustomModules } from '../../node/runner/loadCustomModules.ts';
 import { ExploreProgress } from '../output/progress.ts';
 import { hasRuns } from '../run/runsPart.ts';
 import { readShardPart } from './shardPart.ts';

@@ -30,7 +30,7 @@ import { readTextFile } from '../../node/io/files.ts';
 import { escapeControls, translate } from '../../node/io/language.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
 import { baseHashes } from '../../node/runner/customCodeHashes.ts';
-import { appFlags } from '../../node/runner/savedModules.ts';
+import { appFlags } from '../../node/replay/savedModules.ts';
 import { type DeploymentFlags, choiceOf } from '../options/deploymentFlags.ts';
 import type { Search } from '../options/exploreOptions.ts';
 import { type Input, checkInput } from '../options/inputs.ts';

@@ -27,7 +27,7 @@ import { loadInputs } from '../options/inputs.ts';
 import { isEnglish, localize, targetText, translate } from '../../node/io/language.ts';
 import { parseCount, parseSeed } from '../options/options.ts';
 import { Outputs, checkOutputDirectory } from '../../node/io/outputs.ts';
-import { resolveCustomModules } from '../../node/runner/customModules.ts';
+import { resolveCustomModules } from '../../node/runner/loadCustomModules.ts';
 import { type Runner, runnerFor } from '../../node/runner/runner.ts';
 import { seconds, styleFor, table } from '../../node/io/tables.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';

@@ -7,7 +7,7 @@ import { said } from '../../../engine/core/said.ts';
 import { type Binaries, readBinaries } from '../../node/binary/binaries.ts';
 import { testedBinaries } from '../../node/binary/selfTest.ts';
 import { localize } from '../../node/io/language.ts';
-import type { CustomModules } from '../../node/runner/customModules.ts';
+import type { CustomModules } from '../../node/replay/customModules.ts';
 import type { BinaryFlags } from './binaryFlags.ts';
 
 export interface AgainstFlags {

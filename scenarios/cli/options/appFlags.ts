@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { checkedPatterns } from '../../../sim/analysis/app/progress.ts';
+import { checkedPatterns } from '../../../sim/applications/progress.ts';
 import { importApplication } from '../../../sim/inputs/importers/deployment/importApplication.ts';
 import type { DeploymentChoice, DeploymentFile } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
 import type { ReadText, Topology } from '../../../sim/model/topology/topology.ts';

@@ -2,7 +2,7 @@
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { testedBinaries } from '../../node/binary/selfTest.ts';
-import type { CustomModules } from '../../node/runner/customModules.ts';
+import type { CustomModules } from '../../node/replay/customModules.ts';
 
 export interface BinaryFlags {
   readonly binary?: readonly string[];

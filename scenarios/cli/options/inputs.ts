@@ -36,8 +36,9 @@ import {
   versionChoice,
 } from './deploymentFlags.ts';
 import { readTextFile, readerBeside, readerIn, recordingReader, shownPath } from '../../node/io/files.ts';
-import { type CustomModules, NO_CUSTOM_MODULES, loadCustomModules } from '../../node/runner/customModules.ts';
-import { customModuleFlags, modulesForSavedRun, notEvaluatedWarning } from '../../node/runner/savedModules.ts';
+import { loadCustomModules } from '../../node/runner/loadCustomModules.ts';
+import { type CustomModules, NO_CUSTOM_MODULES } from '../../node/replay/customModules.ts';
+import { customModuleFlags, modulesForSavedRun, notEvaluatedWarning } from '../../node/replay/savedModules.ts';
 import { withDelay } from './delayFlag.ts';
 import { type SizeFlags, sizeArguments, sizeChoiceOf } from './sizeFlags.ts';
 import { applySize } from '../../../sim/inputs/importers/deployment/applySize.ts';

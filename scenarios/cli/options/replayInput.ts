@@ -1,8 +1,9 @@
 /** Loads a saved run for a replay, with the modules and binaries that the command line names. */
 import type { Said } from '../../../engine/core/said.ts';
 import type { SavedRun } from '../../index.ts';
-import { type CustomModules, resolveCustomModules } from '../../node/runner/customModules.ts';
-import { binaryMismatchWarning } from '../../node/runner/savedModules.ts';
+import { resolveCustomModules } from '../../node/runner/loadCustomModules.ts';
+import type { CustomModules } from '../../node/replay/customModules.ts';
+import { binaryMismatchWarning } from '../../node/replay/savedModules.ts';
 import { type BinaryFlags, binariesOf } from './binaryFlags.ts';
 import { type Input, checkInput, loadSavedRun, savedInput } from './inputs.ts';
 

@@ -5,7 +5,7 @@ import { msAsSeconds } from '../../../engine/core/units.ts';
 import type { AppLine } from '../../../sim/model/report.ts';
 import { escapeControls } from '../../node/io/language.ts';
 import { FileWriter, checkOutput } from '../../node/io/outputs.ts';
-import { NO_CUSTOM_MODULES } from '../../node/runner/customModules.ts';
+import { NO_CUSTOM_MODULES } from '../../node/replay/customModules.ts';
 import type { Input } from '../options/inputs.ts';
 
 export interface AppLog {

@@ -17,7 +17,7 @@ import { loadReplay } from '../options/replayInput.ts';
 import { isEnglish, localize, translate } from '../../node/io/language.ts';
 import { Outputs, checkOutput } from '../../node/io/outputs.ts';
 import { type RunFlags, parseRunFlags } from '../options/options.ts';
-import { NO_CUSTOM_MODULES } from '../../node/runner/customModules.ts';
+import { NO_CUSTOM_MODULES } from '../../node/replay/customModules.ts';
 import { messageWithLocation } from '../../node/runtime/userFrames.ts';
 import { type Outcome, runInputs, runOnce } from './runCommand.ts';
 import { runnerFor } from '../../node/runner/runner.ts';

@@ -6,7 +6,7 @@ import { dirname } from 'node:path';
 import { plainFailures } from '../../../sim/run/failures.ts';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { Tapes } from '../../../sim/analysis/app/appRecorder.ts';
+import { Tapes } from '../../../sim/applications/appRecorder.ts';
 import { scenarioForSeed } from '../../../sim/fault/expandPlan.ts';
 import { expandScenario, verifyScenario } from '../../../sim/index.ts';
 import { type Wording, renderMessage } from '../../../sim/base/text/phrase.ts';
@@ -33,10 +33,10 @@ import { evaluateProperty } from '../../node/runner/evaluateProperty.ts';
 import { withRecordings } from '../../node/runner/recordApps.ts';
 import {
   type LoadedCustomModules,
-  NO_CUSTOM_MODULES,
   loadCustomModules,
   resolveCustomModules,
-} from '../../node/runner/customModules.ts';
+} from '../../node/runner/loadCustomModules.ts';
+import { NO_CUSTOM_MODULES } from '../../node/replay/customModules.ts';
 import { FileWriter, Outputs, checkOutput } from '../../node/io/outputs.ts';
 import { progressBar } from '../output/progress.ts';
 import { replayLine } from '../../node/io/replayLine.ts';
@@ -44,7 +44,7 @@ import { harmOf } from '../output/runEnding.ts';
 import { closingText, openingText, reportStyle } from '../output/runReport.ts';
 import { lineCount } from '../../node/io/accountText.ts';
 import { runsPart } from './runsPart.ts';
-import { customModuleFlags, savedModuleNames } from '../../node/runner/savedModules.ts';
+import { customModuleFlags, savedModuleNames } from '../../node/replay/savedModules.ts';
 import { readSinglePage, withRun, withTrace } from '../output/singlePage.ts';
 import { describeDifference } from '../../node/runner/verify.ts';
 import { runWatched } from './watchedRun.ts';

@@ -1,6 +1,6 @@
 /** `--server-logs`: writes one log file for each server, covering all its restarts. */
 import { join } from 'node:path';
-import { makeDirectory } from '../../node/runner/failureFiles.ts';
+import { makeDirectory } from '../../node/io/files.ts';
 import { FileWriter } from '../../node/io/outputs.ts';
 
 export interface ServerLogWriter {

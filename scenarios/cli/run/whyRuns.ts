@@ -2,7 +2,7 @@
 import type { RunReport } from '../../../sim/model/report.ts';
 import { searchCauses } from '../../../sim/search/why/causes.ts';
 import type { Causes } from '../../../sim/model/results/experiments.ts';
-import { NO_CUSTOM_MODULES } from '../../node/runner/customModules.ts';
+import { NO_CUSTOM_MODULES } from '../../node/replay/customModules.ts';
 import { runTrials } from '../../node/runner/trials.ts';
 import type { Input } from '../options/inputs.ts';
 import type { RunOptions } from '../options/options.ts';

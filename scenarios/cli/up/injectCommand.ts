@@ -10,7 +10,7 @@ import { unknownName } from '../../../sim/base/text/nearest.ts';
 import type { Phrase } from '../../../sim/base/text/phrase.ts';
 import { FAULTLINE } from '../../../sim/base/text/command.ts';
 import { escapeControls, localize, translate } from '../../node/io/language.ts';
-import { AWAITED } from '../../node/live/waits.ts';
+import { AWAITED } from '../../node/session/waits.ts';
 import { durationMsOf } from '../options/options.ts';
 import { seconds } from '../../node/io/tables.ts';
 import { registered } from './registry.ts';

@@ -2,7 +2,7 @@
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { type ResolvedScenario, idleScenario } from '../../../sim/index.ts';
-import { checkedPatterns } from '../../../sim/analysis/app/progress.ts';
+import { checkedPatterns } from '../../../sim/applications/progress.ts';
 import { nearest, unknownName } from '../../../sim/base/text/nearest.ts';
 import { parseAmount } from '../../../sim/model/topology/sizeFields.ts';
 import { SHAPES, isShape, shapeTopology } from '../../authoring/shapes.ts';
@@ -13,7 +13,7 @@ import { withDelay } from '../options/delayFlag.ts';
 import { type Input, loadInput, loadMergedFiles } from '../options/inputs.ts';
 import { parseAccepted, parseSeed } from '../options/options.ts';
 import { parsePort } from '../view/viewCommand.ts';
-import { NO_CUSTOM_MODULES } from '../../node/runner/customModules.ts';
+import { NO_CUSTOM_MODULES } from '../../node/replay/customModules.ts';
 import { existsSync } from 'node:fs';
 
 /** The raw flags of `up`, as parsed by commander. */

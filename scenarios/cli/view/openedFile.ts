@@ -12,8 +12,8 @@ import { FAULTLINE } from '../../../sim/base/text/command.ts';
 import { isSavedRun, readSavedRun, readScenario, scenarioFor } from '../../index.ts';
 import { readTextFile, readerBeside, readerIn } from '../../node/io/files.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
-import { binaryMismatchWarning, modulesForSavedRun } from '../../node/runner/savedModules.ts';
-import { NO_CUSTOM_MODULES } from '../../node/runner/customModules.ts';
+import { binaryMismatchWarning, modulesForSavedRun } from '../../node/replay/savedModules.ts';
+import { NO_CUSTOM_MODULES } from '../../node/replay/customModules.ts';
 
 export interface OpenedFile {
   /** The file name without its directory. The extension determines the kind of file. */

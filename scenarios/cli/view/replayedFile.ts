@@ -4,7 +4,7 @@
  */
 import { basename } from 'node:path';
 import { localize, translate } from '../../node/io/language.ts';
-import { loadCustomModules } from '../../node/runner/customModules.ts';
+import { loadCustomModules } from '../../node/runner/loadCustomModules.ts';
 import { type ReplayFlags, loadReplay } from '../options/replayInput.ts';
 import { PageTrace } from '../output/pageTrace.ts';
 import { runWatched } from '../run/watchedRun.ts';

@@ -3,7 +3,7 @@
  * before a run.
  */
 import { type Timer, micros, unixMs } from '../../../engine/index.ts';
-import type { AppHost } from '../../../sim/analysis/app/appHost.ts';
+import type { AppHost } from '../../../sim/applications/appHost.ts';
 
 const nothing = (): void => {};
 

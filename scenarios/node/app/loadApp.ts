@@ -9,7 +9,7 @@ import { basename, dirname, extname, isAbsolute, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
-import { checkedPatterns } from '../../../sim/analysis/app/progress.ts';
+import { checkedPatterns } from '../../../sim/applications/progress.ts';
 import type { AppModule, AppSpec } from '../runtime/appSpec.ts';
 import { isDebugged } from '../runtime/modules/scriptNames.ts';
 import { nodeRequire } from '../runtime/modules/nodeRequire.ts';

@@ -5,7 +5,7 @@ import { type Software } from '../../../sim/world/machine/simProcess.ts';
 import type { BinaryRun, ServerStart } from '../../../sim/world/machine/serverProgram.ts';
 import type { ExpandedScenario } from '../../../sim/model/scenario.ts';
 import { VERSION_DEFAULT } from '../../../sim/model/topology/topology.ts';
-import { ApplicationError } from '../../../sim/analysis/app/applicationError.ts';
+import { ApplicationError } from '../../../sim/applications/applicationError.ts';
 import { Guest } from './kernel/guest.ts';
 import type { Channel } from './kernel/wire.ts';
 import type { KernelObserver } from './kernel/kernelObserver.ts';

@@ -1,5 +1,5 @@
 /** Reads the user's files and the files bundled with the package. */
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
@@ -102,4 +102,12 @@ export const recordingReader = (
     return text;
   };
   return { read, found };
+};
+
+export const makeDirectory = (directory: string): void => {
+  try {
+    mkdirSync(directory, { recursive: true });
+  } catch (error) {
+    throw new ScenarioError(said`${directory}: not a writable directory (${codeOf(error)})`);
+  }
 };

@@ -5,7 +5,7 @@
  * on demand and are reused, so their loaded and compiled code survives between rounds.
  */
 import { Worker } from 'node:worker_threads';
-import { revivedError } from '../../../sim/analysis/app/applicationError.ts';
+import { revivedError } from '../../../sim/applications/applicationError.ts';
 
 /**
  * The size of the young generation in each worker's heap. Most objects die young, so this larger size makes runs about

@@ -17,7 +17,7 @@ import type { LiveDeployment } from './liveDeployment.ts';
 import { openApi } from './openApi.ts';
 import { LOOPBACK, listenOn } from './realPort.ts';
 import { type ControlRoute, ROUTES } from './routes.ts';
-import { LiveError } from './waits.ts';
+import { LiveError } from '../session/waits.ts';
 
 const TOKEN_BYTES = 16;
 const BODY_BYTES_MAX = 64 * 1024;

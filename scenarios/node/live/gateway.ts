@@ -4,10 +4,10 @@
  */
 import type { Socket } from 'node:net';
 import { bytes } from '../../../engine/index.ts';
-import type { AppConnectionTraffic } from '../../../sim/analysis/app/appConnection.ts';
+import type { AppConnectionTraffic } from '../../../sim/applications/appConnection.ts';
 import { parseServerName } from '../../../sim/world/client/redisClient.ts';
 import type { InteractiveRun } from '../../../sim/index.ts';
-import { type Endpoint, endpointAt, simulatedAddressOf } from './endpoints.ts';
+import { type Endpoint, endpointAt, simulatedAddressOf } from '../session/endpoints.ts';
 import { InputOrder } from './inputOrder.ts';
 import { LOOPBACK, RealPort } from './realPort.ts';
 import { Relay } from './relay.ts';

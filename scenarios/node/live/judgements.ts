@@ -3,7 +3,7 @@ import { said } from '../../../engine/core/said.ts';
 import type { Downtime, Measurement, OmissionName, RunReport } from '../../../sim/index.ts';
 import type { Judgement } from '../../check/requirements.ts';
 import { type RunEvidence, evidenceOf, judgeRuns, parseRunRequirements } from '../../check/runRequirements.ts';
-import { LiveError } from './waits.ts';
+import { LiveError } from '../session/waits.ts';
 
 const KEPT_MAX = 100;
 

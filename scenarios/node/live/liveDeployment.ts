@@ -27,7 +27,7 @@ import { mainGroupOf } from '../../../sim/model/topology/serverGroups.ts';
 import { serviceEnv } from '../runtime/serviceEnv.ts';
 import { fullHeapMb } from '../io/heap.ts';
 import { ControlServer } from './controlServer.ts';
-import { endpointsOf } from './endpoints.ts';
+import { endpointsOf } from '../session/endpoints.ts';
 import { Judgements } from './judgements.ts';
 import type { WorkResult } from '../../../sim/model/results/recordings.ts';
 import { Gateway } from './gateway.ts';
@@ -38,11 +38,12 @@ import { LOOPBACK } from './realPort.ts';
 import { LiveSweep } from './sweep/liveSweep.ts';
 import { LIVE_FAULTS } from './sweep/roundRequests.ts';
 import { ServerTls } from './serverTls.ts';
-import { LiveError, type WaitOptions, type WaitedFor, Waits } from './waits.ts';
-import { warmRun } from './warmRun.ts';
-import { PROGRESS_FIELDS, SKIPPED, WAIT_OPTIONS } from './routes.ts';
+import { LiveError, type WaitOptions, type WaitedFor, Waits } from '../session/waits.ts';
+import { warmRun } from '../session/warmRun.ts';
+import { PROGRESS_FIELDS, SKIPPED } from './routes.ts';
+import { WAIT_OPTIONS } from '../session/waits.ts';
 import { checkArgument, checkOptions, isObject } from '../../authoring/checkOptions.ts';
-import { Faults, type NamedStep, withCurrentPrimary } from './faults.ts';
+import { Faults, type NamedStep, withCurrentPrimary } from '../session/faults.ts';
 
 /** How an outside client reaches the deployment. */
 export interface ClientAccess {

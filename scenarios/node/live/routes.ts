@@ -1,6 +1,5 @@
 /** The requests of the control API. The server and the OpenAPI description are both made from this table. */
-import { MS_PER_MINUTE } from '../../../engine/core/units.ts';
-import { WORK_NAME } from '../../../sim/analysis/app/outside/arrivals.ts';
+import { WORK_NAME } from '../../../sim/applications/outside/arrivals.ts';
 import { WORK_RESULTS, type WorkResult } from '../../../sim/model/results/recordings.ts';
 import type { Step } from '../../../sim/index.ts';
 import { type SchemaFields, needed } from '../../../sim/base/schema/field.ts';
@@ -8,7 +7,7 @@ import { name, target, text, whole } from '../../../sim/base/schema/parameters.t
 import { quotedAccount } from '../io/accountText.ts';
 import type { LiveDeployment } from './liveDeployment.ts';
 import { ROUND_END_FIELDS, ROUND_FIELDS, type RoundEndRequest, type RoundRequest } from './sweep/roundRequests.ts';
-import { AWAITED, type WaitOptions, type WaitedFor } from './waits.ts';
+import { AFTER, AWAITED, HOUR_MS, WAIT_OPTIONS, type WaitOptions, type WaitedFor } from '../session/waits.ts';
 
 export interface ControlRoute {
   readonly method: 'GET' | 'POST';
@@ -34,14 +33,6 @@ export interface ControlRoute {
   handle(live: LiveDeployment, given: never): unknown;
 }
 
-const HOUR_MS = 60 * MS_PER_MINUTE;
-const AFTER = whole('', 'only events with a greater id count', { max: Number.MAX_SAFE_INTEGER });
-
-export const WAIT_OPTIONS: SchemaFields = {
-  node: name('only events about this server count'),
-  after: AFTER,
-  timeoutMs: whole('ms', 'the real time after which the request fails (default: 60000)', { max: HOUR_MS }),
-};
 export const SKIPPED: SchemaFields[string] = whole('ms', 'the simulated time to skip', { max: HOUR_MS });
 
 export const PROGRESS_FIELDS: SchemaFields = {

@@ -5,7 +5,7 @@
  * Invariant: keys, values and messages of data nodes pass unchanged, whatever they contain.
  */
 import { type Bytes, INSTANCE_WORD, bytes } from '../../../engine/index.ts';
-import { requestRewriter } from '../../../sim/analysis/app/requestRewriter.ts';
+import { requestRewriter } from '../../../sim/applications/requestRewriter.ts';
 import { type PortOf, type Translation, translateEvent, translateRedirection, translationOf } from './announcements.ts';
 import { FrameScanner, type RespFrame, encodeFrame, parseFrame } from './frames.ts';
 import { LOOPBACK } from './realPort.ts';

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { AppOutput } from '../../../sim/analysis/app/appOutput.ts';
+import { AppOutput } from '../../../sim/applications/appOutput.ts';
 import { withoutAnsi } from '../../../sim/base/text/withoutAnsi.ts';
 import type { AppLine } from '../../../sim/model/report.ts';
 import type { ExpandedScenario } from '../../../sim/model/scenario.ts';

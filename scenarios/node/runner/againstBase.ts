@@ -4,7 +4,7 @@
  */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { rethrowApplicationError } from '../../../sim/analysis/app/applicationError.ts';
+import { rethrowApplicationError } from '../../../sim/applications/applicationError.ts';
 import {
   BASE_SEEDS,
   type BaseComparison,

@@ -2,7 +2,7 @@
  * One run of a campaign (a scenario run with many seeds), reduced to its metrics and failures. A run that throws counts
  * as failed, except that an `ApplicationError` is rethrown.
  */
-import { rethrowApplicationError } from '../../../sim/analysis/app/applicationError.ts';
+import { rethrowApplicationError } from '../../../sim/applications/applicationError.ts';
 import { sometimesOf } from '../../../sim/search/explore/coverage.ts';
 import { type Excuse, excusesOf } from '../../../sim/search/explore/campaignRecord.ts';
 import { METRICS } from '../../../sim/analysis/outcome/metrics.ts';

@@ -1,7 +1,7 @@
 /** Executes the runs of `check` on worker threads, within a time budget. */
 import type { CheckPhase, CheckRunner } from '../../check/runs.ts';
 import { Budget } from '../io/budget.ts';
-import { type CustomModules, NO_CUSTOM_MODULES } from './customModules.ts';
+import { type CustomModules, NO_CUSTOM_MODULES } from '../replay/customModules.ts';
 import { type ScenarioPool, scenarioPool } from './scenarioPool.ts';
 
 export interface RunsProgress {

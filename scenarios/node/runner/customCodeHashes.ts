@@ -11,9 +11,9 @@ import { type Said, said } from '../../../engine/index.ts';
 import type { AppModule, AppSpec } from '../runtime/appSpec.ts';
 import { type Binaries, binaryFlags } from '../binary/binaries.ts';
 import { shownPath } from '../io/files.ts';
-import type { CustomModules } from './customModules.ts';
+import type { CustomModules } from '../replay/customModules.ts';
 import { quoteArgument } from '../../../sim/base/text/command.ts';
-import { appFlags } from './savedModules.ts';
+import { appFlags } from '../replay/savedModules.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { redactedEnv } from '../runtime/appSecrets.ts';
 

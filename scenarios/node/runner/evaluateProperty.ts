@@ -8,7 +8,7 @@ import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { RunReport } from '../../../sim/model/report.ts';
 import { type AnyProperty, thrownText, withProperty } from '../../../sim/run/property.ts';
 import { userFrames } from '../runtime/userFrames.ts';
-import { withOrigin } from './resultOrigin.ts';
+import { withOrigin } from '../replay/resultOrigin.ts';
 import { isThenable } from '../../../sim/world/client/synchronous.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** The jobs of `faultline explore`: run a candidate (a seed and a plan) and return its summary, or shrink a failure. */
 import { said } from '../../../engine/core/said.ts';
-import { rethrowApplicationError } from '../../../sim/analysis/app/applicationError.ts';
+import { rethrowApplicationError } from '../../../sim/applications/applicationError.ts';
 import { type BaseComparison, comparisonOf } from '../../../sim/search/explore/baseComparison.ts';
 import { type Candidate, expandedOf, scenarioOf } from '../../../sim/search/explore/candidate.ts';
 import { type Consequence, consequencesOf } from '../../../sim/search/explore/consequences.ts';

@@ -3,23 +3,21 @@
  * names derive from the scenario, seed and invariant, so the same search writes the same files.
  */
 import { createHash } from 'node:crypto';
-import { linkSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { linkSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { ScenarioError } from '../../../engine/core/errors.ts';
-import { said } from '../../../engine/core/said.ts';
 import type { FailureClass } from '../../../sim/search/explore/failureClass.ts';
 import { PROPERTY_CHECK } from '../../../sim/run/property.ts';
 import type { ExpandedScenario } from '../../../sim/model/scenario.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/base/text/command.ts';
 import { type SavedRun, saveRun, savedRunText } from '../../authoring/savedRun.ts';
 import { regressionTestText } from '../../authoring/regressionTest.ts';
-import { codeOf, pathFrom } from '../io/files.ts';
-import { type CustomModules, NO_CUSTOM_MODULES } from './customModules.ts';
+import { pathFrom, makeDirectory } from '../io/files.ts';
+import { type CustomModules, NO_CUSTOM_MODULES } from '../replay/customModules.ts';
 import { redactedEnv } from '../runtime/appSecrets.ts';
 import { recordApps } from './recordApps.ts';
 import { type Outputs, writeTextFile, writeTextFiles } from '../io/outputs.ts';
 import type { RunnerSetup } from './runner.ts';
-import { customModuleFlags, savedModuleNames } from './savedModules.ts';
+import { customModuleFlags, savedModuleNames } from '../replay/savedModules.ts';
 import { binaryArgument } from '../binary/binaries.ts';
 
 export interface SavedFailure extends FailureClass {
@@ -118,14 +116,6 @@ export const writeInteresting = async (
  */
 export const replayCommandFor = (file: string, own: CustomModules = NO_CUSTOM_MODULES): string =>
   [`${FAULTLINE} replay`, quoteArgument(file), ...customModuleFlags({ ...own, apps: [] })].join(' ');
-
-export const makeDirectory = (directory: string): void => {
-  try {
-    mkdirSync(directory, { recursive: true });
-  } catch (error) {
-    throw new ScenarioError(said`${directory}: not a writable directory (${codeOf(error)})`);
-  }
-};
 
 const hasText = (file: string, text: string): boolean => {
   try {

@@ -3,7 +3,7 @@ import { withAppTargets } from '../../../sim/fault/expandPlan.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { instanceNames } from '../runtime/appSpec.ts';
 import { withBinaryVersions } from '../binary/binaryVersions.ts';
-import type { CustomModules } from './customModules.ts';
+import type { CustomModules } from '../replay/customModules.ts';
 
 /** Returns the scenario with a plan that uses the binaries' versions and can target the application instances. */
 export const withFittedPlan = (

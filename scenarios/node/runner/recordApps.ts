@@ -2,11 +2,11 @@
  * Adds recordings of applications to a scenario before it is saved, so that the run can be replayed without the
  * applications.
  */
-import { rethrowApplicationError } from '../../../sim/analysis/app/applicationError.ts';
-import { Tapes } from '../../../sim/analysis/app/appRecorder.ts';
+import { rethrowApplicationError } from '../../../sim/applications/applicationError.ts';
+import { Tapes } from '../../../sim/applications/appRecorder.ts';
 import { type OwnParts, runScenario } from '../../../sim/index.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../../../sim/model/scenario.ts';
-import { loadCustomModules } from './customModules.ts';
+import { loadCustomModules } from './loadCustomModules.ts';
 import type { RunnerSetup } from './runner.ts';
 
 export const withRecordings = <Kind extends ResolvedScenario>(scenario: Kind, { all }: Tapes): Kind =>

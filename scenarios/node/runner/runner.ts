@@ -7,7 +7,8 @@ import { runScenario, runUntilConverged } from '../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import type { TraceSink } from '../../../sim/base/time/traceEvent.ts';
 import { evaluateProperty } from './evaluateProperty.ts';
-import { type CustomModules, type LoadedCustomModules, loadCustomModules } from './customModules.ts';
+import { type LoadedCustomModules, loadCustomModules } from './loadCustomModules.ts';
+import type { CustomModules } from '../replay/customModules.ts';
 
 /** The injected bugs and custom modules of a run, as plain data that can be sent to workers. */
 export interface RunnerSetup {

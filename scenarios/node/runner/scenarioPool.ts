@@ -8,7 +8,7 @@
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import type { JobPool } from '../io/workerPool.ts';
 import { storedPool } from '../store/storedPool.ts';
-import type { CustomModules } from './customModules.ts';
+import type { CustomModules } from '../replay/customModules.ts';
 import type { RunnerSetup } from './runner.ts';
 import { type SeedTasks, seedPool } from './seedPool.ts';
 

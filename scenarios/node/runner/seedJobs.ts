@@ -5,7 +5,7 @@ import { runFaultCase } from '../../check/caseRun.ts';
 import { applyGate } from '../../check/runRequirements.ts';
 import { campaignRun } from './campaignRun.ts';
 import { runExploreJob } from './exploreJob.ts';
-import type { LoadedCustomModules } from './customModules.ts';
+import type { LoadedCustomModules } from './loadCustomModules.ts';
 import { runnerOf } from './runner.ts';
 import type { SeedSetup, SeedTasks } from './seedPool.ts';
 import { runSeed } from './seedResult.ts';

@@ -4,7 +4,7 @@
  * Invariant: an error in a run becomes that run's failure and does not end the search. Only an `ApplicationError` ends
  * it.
  */
-import { rethrowApplicationError } from '../../../sim/analysis/app/applicationError.ts';
+import { rethrowApplicationError } from '../../../sim/applications/applicationError.ts';
 import type { OwnParts, RunReport } from '../../../sim/index.ts';
 import { runScenario } from '../../../sim/run/run.ts';
 import { messageOf } from '../../../sim/search/explore/failureClass.ts';

@@ -1,6 +1,6 @@
 /** A thread of `seedPool.ts`. It loads the user's modules once, then replies to each job with its result. */
 import { parentPort, workerData } from 'node:worker_threads';
-import { loadCustomModules } from './customModules.ts';
+import { loadCustomModules } from './loadCustomModules.ts';
 import { type SeedTask, runSeedJob } from './seedJobs.ts';
 import type { SeedSetup } from './seedPool.ts';
 

@@ -1,6 +1,6 @@
 /** Executes the trial runs of a search for causes (`--why`). */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
-import { rethrowApplicationError } from '../../../sim/analysis/app/applicationError.ts';
+import { rethrowApplicationError } from '../../../sim/applications/applicationError.ts';
 import type { AsyncRun } from '../../../sim/search/explore/shrink.ts';
 import type { ExperimentRun, Trials } from '../../../sim/search/why/experimentRunner.ts';
 import { observe } from '../../../sim/search/why/observation.ts';

@@ -22,7 +22,7 @@ import { filesOf } from './disk/appFiles.ts';
 import type { AppDisk } from './disk/appDisk.ts';
 import { dnsOf, netOf, recordsOf, withOneResult } from './appNet.ts';
 import type { SocketDependencies } from './appSocket.ts';
-import type { AppHost } from '../../../sim/analysis/app/appHost.ts';
+import type { AppHost } from '../../../sim/applications/appHost.ts';
 import type { Realm } from './realm.ts';
 import { mockAdviceFor } from './unsupportedError.ts';
 

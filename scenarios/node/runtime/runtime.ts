@@ -1,6 +1,6 @@
 /** The interfaces that simulated timers, sockets and randomness need from an application process or a script's task. */
 import type { Bytes } from '../../../engine/index.ts';
-import type { AppHost } from '../../../sim/analysis/app/appHost.ts';
+import type { AppHost } from '../../../sim/applications/appHost.ts';
 import type { Realm } from './realm.ts';
 
 export interface RuntimeHost extends Pick<

@@ -6,7 +6,7 @@
  * kinds does not depend on the others, so omitting a fault seldom changes the aim of the rest.
  */
 import { hashText, mix32 } from '../../../engine/core/hash.ts';
-import { type Passage, patternFor } from '../../../sim/analysis/app/traps/passage.ts';
+import { type Passage, patternFor } from '../../../sim/applications/traps/passage.ts';
 import { COMMAND_FAULTS } from '../../../sim/fault/commandKind.ts';
 import type { PlanContext } from '../../../sim/fault/generate/planContext.ts';
 import type { RandomStream } from '../../../sim/base/random/streams.ts';

@@ -16,13 +16,13 @@ import {
   randomDurationMs,
 } from '../../../sim/fault/generate/planContext.ts';
 import { CURRENT_PRIMARY } from '../../../sim/fault/roles.ts';
-import { append } from '../../../sim/analysis/app/observedCommand.ts';
+import { append } from '../../../sim/applications/observedCommand.ts';
 import { COMMAND_FAULTS } from '../../../sim/fault/commandKind.ts';
 import type { PlanEntry, Step, StrikeReport } from '../../../sim/index.ts';
 import { mapTargets } from '../../../sim/run/live/steps.ts';
 import { count as between, listOf } from '../../../sim/base/schema/stored.ts';
 import { FLAG, checkArgument, checkOptions, oneOfNames } from '../../authoring/checkOptions.ts';
-import { atCommandStep } from '../live/faults.ts';
+import { atCommandStep } from '../session/faults.ts';
 import { type Aim, CommandKinds, drawAim } from './aims.ts';
 import { type EventLoop, PHASE } from './eventLoop.ts';
 import type { ChaosKind, ChaosOptions } from './simulation.ts';

@@ -3,17 +3,17 @@
  * the source line of a command, which a client may write long after its call, and shows what a library sent again or
  * rejected by itself. An HTTP request is paired by its machine and the instant at which it is sent.
  */
-import type { SentCommand } from '../../../sim/analysis/app/appTraffic.ts';
+import type { SentCommand } from '../../../sim/applications/appTraffic.ts';
 import {
   type ActionLog,
   type CommandEntry,
   type RequestEntry,
   isListed,
-} from '../../../sim/analysis/app/outside/actionLog.ts';
+} from '../../../sim/applications/outside/actionLog.ts';
 import { groupBy } from '../../../sim/base/groupBy.ts';
 import type { SavedTest } from '../../../sim/model/results/testActions.ts';
 import { patternName } from '../../../sim/world/client/commands/commandPattern.ts';
-import { append } from '../../../sim/analysis/app/observedCommand.ts';
+import { append } from '../../../sim/applications/observedCommand.ts';
 import { isHandshake } from '../../../sim/world/client/commands/appCommands.ts';
 import { withLongStacks } from '../runtime/longStacks.ts';
 import { userFrames } from '../runtime/userFrames.ts';

@@ -14,7 +14,7 @@ import type { InteractiveRun } from '../../../sim/index.ts';
 import { EventQueue } from '../../../sim/base/time/eventQueue.ts';
 import { KIND } from '../../../sim/base/time/kinds.ts';
 import { ClosureEvent, type SimEvent } from '../../../sim/base/time/simEvent.ts';
-import type { ActionLog } from '../../../sim/analysis/app/outside/actionLog.ts';
+import type { ActionLog } from '../../../sim/applications/outside/actionLog.ts';
 import { CommandOrigins } from './commandOrigins.ts';
 import { isClientCode } from './context.ts';
 import { Drain, isFailedCheck } from './drain.ts';

@@ -2,9 +2,9 @@
 import type { FaultName } from '../../../sim/base/text/stepKindName.ts';
 import type { LiveEvent, LiveState, RunReport, StrikeReport } from '../../../sim/index.ts';
 import type { Strike } from '../../../sim/run/validate/planInput.ts';
-import type { FaultTarget, Faults } from '../live/faults.ts';
-import type { EveryFaultOptions } from '../live/sweep/sweepPlan.ts';
-import type { WaitOptions, WaitedFor } from '../live/waits.ts';
+import type { FaultTarget, Faults } from '../session/faults.ts';
+import type { EveryFaultOptions } from '../session/sweep/sweepPlan.ts';
+import type { WaitOptions, WaitedFor } from '../session/waits.ts';
 
 /** The address at which a server listens. `url` includes the password. */
 export interface NodeAddress {

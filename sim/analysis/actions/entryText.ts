@@ -1,6 +1,6 @@
 /** Formats a command or an HTTP request on one short line. */
-import type { SentCommand } from '../app/appTraffic.ts';
-import type { LogEntry } from '../app/outside/actionLog.ts';
+import type { SentCommand } from '../../applications/appTraffic.ts';
+import type { LogEntry } from '../../applications/outside/actionLog.ts';
 import { wordText } from '../../world/trace/commandText.ts';
 import { type Bytes, upper } from '../../../engine/core/bytes.ts';
 

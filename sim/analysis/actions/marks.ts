@@ -6,12 +6,12 @@
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { Bytes } from '../../../engine/index.ts';
-import type { Route } from '../app/appWaits.ts';
-import { append } from '../app/observedCommand.ts';
-import { type ActionLog, type CommandEntry, type LogEntry, hasNoReply } from '../app/outside/actionLog.ts';
-import { isFoundBy, searchedBy } from '../app/outside/neededWrites.ts';
+import type { Route } from '../../applications/appWaits.ts';
+import { append } from '../../applications/observedCommand.ts';
+import { type ActionLog, type CommandEntry, type LogEntry, hasNoReply } from '../../applications/outside/actionLog.ts';
+import { isFoundBy, searchedBy } from '../../applications/outside/neededWrites.ts';
 import { KeyFinder } from '../../world/client/commands/commandPattern.ts';
-import type { Messages, Subscription } from '../app/uses/messages.ts';
+import type { Messages, Subscription } from '../../applications/uses/messages.ts';
 import { LATE_MICROS, blockMicrosOf } from '../../world/client/commands/appCommands.ts';
 import { type Operation, describeOperation } from '../../world/client/history.ts';
 import { partitionsOf, separates } from '../outcome/partitions.ts';

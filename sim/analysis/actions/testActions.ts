@@ -6,8 +6,8 @@
  */
 import { utf8 } from '../../../engine/core/bytes.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import type { SentCommand } from '../app/appTraffic.ts';
-import { type LogEntry, hasNoReply } from '../app/outside/actionLog.ts';
+import type { SentCommand } from '../../applications/appTraffic.ts';
+import { type LogEntry, hasNoReply } from '../../applications/outside/actionLog.ts';
 import { KeyFinder, patternLike } from '../../world/client/commands/commandPattern.ts';
 import type { StrikeReport } from '../../model/report.ts';
 import { statement } from '../../model/results/outcome.ts';

@@ -3,10 +3,10 @@
  * only those operations count. Otherwise the downtime comes from all of the application's failed or waiting requests.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import type { AppRun } from '../app/appRun.ts';
-import { type AppRequestFailure, commandText, isReplicaWait } from '../app/appRequestFailures.ts';
-import type { AppWait } from '../app/appWaits.ts';
-import type { DeclaredWork } from '../app/workTracker.ts';
+import type { AppRun } from '../../applications/appRun.ts';
+import { type AppRequestFailure, commandText, isReplicaWait } from '../../applications/appRequestFailures.ts';
+import type { AppWait } from '../../applications/appWaits.ts';
+import type { DeclaredWork } from '../../applications/workTracker.ts';
 import type { Operation } from '../../world/client/history.ts';
 import type { OutageSource } from '../../model/report.ts';
 import { type Phrase, phrase } from '../../base/text/phrase.ts';

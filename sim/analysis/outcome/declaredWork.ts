@@ -5,10 +5,10 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import type { AppRun } from '../app/appRun.ts';
-import { ApplicationError } from '../app/applicationError.ts';
-import type { AppRequestFailure } from '../app/appRequestFailures.ts';
-import type { DeclaredWork } from '../app/workTracker.ts';
+import type { AppRun } from '../../applications/appRun.ts';
+import { ApplicationError } from '../../applications/applicationError.ts';
+import type { AppRequestFailure } from '../../applications/appRequestFailures.ts';
+import type { DeclaredWork } from '../../applications/workTracker.ts';
 import { groupBy } from '../../base/groupBy.ts';
 import { type Phrase, phrase } from '../../base/text/phrase.ts';
 import { instant, listPhrase } from '../../base/text/formatValues.ts';

@@ -17,7 +17,7 @@ import type { Ledger } from '../../verify/ledger/ledger.ts';
 import type { ClusterWatch } from '../../verify/watch/clusterWatch.ts';
 import type { SyncCounts } from '../../verify/watch/syncCounts.ts';
 import type { RunReport } from '../../model/report.ts';
-import type { AppRun } from '../app/appRun.ts';
+import type { AppRun } from '../../applications/appRun.ts';
 import type { AppReport } from '../../model/results/appReport.ts';
 import type { NodeHistory, SizeOutcome } from '../../model/results/outcome.ts';
 import type { WriteEvidence } from './services.ts';

@@ -8,12 +8,12 @@
  * value.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import type { AppRun } from '../app/appRun.ts';
-import type { AppActivity } from '../app/appHealth.ts';
+import type { AppRun } from '../../applications/appRun.ts';
+import type { AppActivity } from '../../applications/appHealth.ts';
 import { patternLike, patternOf } from '../../world/client/commands/commandPattern.ts';
-import type { AppWait } from '../app/appWaits.ts';
-import { GAP_MS, type WorkRecord } from '../app/workRecord.ts';
-import { isPassive } from '../app/workTracker.ts';
+import type { AppWait } from '../../applications/appWaits.ts';
+import { GAP_MS, type WorkRecord } from '../../applications/workRecord.ts';
+import { isPassive } from '../../applications/workTracker.ts';
 import { bytesText } from '../../base/text/bytesText.ts';
 import { quoteArgument } from '../../base/text/command.ts';
 import { type Phrase, phrase } from '../../base/text/phrase.ts';

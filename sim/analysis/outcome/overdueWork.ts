@@ -2,7 +2,7 @@
  * Finds operations that an application ran regularly until an outage, but not after it. The traffic does not show
  * whether such an operation broke or was simply finished, so the downtime is only marked as not measured.
  */
-import { GAP_MS } from '../app/workRecord.ts';
+import { GAP_MS } from '../../applications/workRecord.ts';
 import type { Span } from '../../model/results/outcome.ts';
 import { LATE_MS, endOf, lengthWithin, without } from './spans.ts';
 

@@ -1,5 +1,5 @@
 /** Finds the periods in which an application's blocking command or subscription could not receive anything. */
-import type { AppWait, Route } from '../app/appWaits.ts';
+import type { AppWait, Route } from '../../applications/appWaits.ts';
 import type { NodeHistory, Span } from '../../model/results/outcome.ts';
 import { type PartitionSpan, separates } from './partitions.ts';
 import { LATE_MS, endOf } from './spans.ts';

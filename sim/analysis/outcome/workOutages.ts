@@ -1,5 +1,5 @@
 /** Finds the outages of one application operation, from its failed attempts and the gaps between its successes. */
-import { type FailureStreak, GAP_MS, type WorkRecord, mergeFailureStreaks } from '../app/workRecord.ts';
+import { type FailureStreak, GAP_MS, type WorkRecord, mergeFailureStreaks } from '../../applications/workRecord.ts';
 import type { Span } from '../../model/results/outcome.ts';
 import { LATE_MS, endOf, lengthWithin } from './spans.ts';
 

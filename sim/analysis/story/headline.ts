@@ -8,7 +8,7 @@ import { LATE_MS, lengthWithin } from '../outcome/spans.ts';
 import { type Phrase, phrase } from '../../base/text/phrase.ts';
 import { duration, instant } from '../../base/text/formatValues.ts';
 import { extentPhrase } from '../../model/results/outcomeText.ts';
-import { APPS_CHECK, ASSERTIONS_CHECK } from '../app/appsServed.ts';
+import { APPS_CHECK, ASSERTIONS_CHECK } from '../../applications/appsServed.ts';
 import type { RunHistory } from './runHistory.ts';
 import type { RunHarms } from './harms.ts';
 import {

@@ -2,7 +2,7 @@
  * Builds the explanation steps for each client group's outages: what started an outage, what delayed the recovery, and
  * what ended the outage.
  */
-import { isReplicaWait } from '../app/appRequestFailures.ts';
+import { isReplicaWait } from '../../applications/appRequestFailures.ts';
 import { worstGroup } from '../outcome/availability.ts';
 import { type DowntimePart, downtimeParts } from '../outcome/downtimeParts.ts';
 import type { ClientGroup, Span } from '../../model/results/outcome.ts';

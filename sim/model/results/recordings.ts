@@ -1,4 +1,4 @@
-/** The recordings of applications and outside clients. A saved scenario contains them, and `sim/analysis/app` replays them. */
+/** The recordings of applications and outside clients. A saved scenario contains them, and `sim/applications` replays them. */
 import type { RestartPolicy } from '../topology/topology.ts';
 import type { Bytes } from '../../../engine/core/bytes.ts';
 

@@ -1,5 +1,5 @@
 /** Predicts whether a connection of an external client is about to receive data. It does not affect the run. */
-import type { AppConnectionTraffic } from '../../analysis/app/appConnection.ts';
+import type { AppConnectionTraffic } from '../../applications/appConnection.ts';
 import type { Applications } from '../applications.ts';
 
 /** How many of a connection's unanswered commands are looked at. */

@@ -18,10 +18,10 @@ import {
 } from '../../../engine/index.ts';
 import { said } from '../../../engine/core/said.ts';
 import { BYTES_PER_MIB, MICROS_PER_MS } from '../../../engine/core/units.ts';
-import type { AppConnectionTraffic } from '../../analysis/app/appConnection.ts';
-import { ARRIVALS_MAX } from '../../analysis/app/outside/arrivals.ts';
+import type { AppConnectionTraffic } from '../../applications/appConnection.ts';
+import { ARRIVALS_MAX } from '../../applications/outside/arrivals.ts';
 import type { WorkResult } from '../../model/results/recordings.ts';
-import type { OutsideClient } from '../../analysis/app/outside/outsideClient.ts';
+import type { OutsideClient } from '../../applications/outside/outsideClient.ts';
 import { isAddress } from '../../world/net/netStack.ts';
 import { SAMPLE_MS } from '../../analysis/outcome/nodeLog.ts';
 import type { RunReport, StrikeReport } from '../../model/report.ts';

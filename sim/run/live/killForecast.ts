@@ -5,9 +5,9 @@
  * A false alarm only delays the client by those microseconds.
  */
 import { type Bytes, ProtocolError, RequestDecoder } from '../../../engine/index.ts';
-import { nameOf } from '../../analysis/app/observedCommand.ts';
-import type { CommandTraps } from '../../analysis/app/traps/commandTraps.ts';
-import { type Subject, matchesPassage } from '../../analysis/app/traps/passage.ts';
+import { nameOf } from '../../applications/observedCommand.ts';
+import type { CommandTraps } from '../../applications/traps/commandTraps.ts';
+import { type Subject, matchesPassage } from '../../applications/traps/passage.ts';
 import type { Arrival } from '../../model/results/recordings.ts';
 import type { Applications } from '../applications.ts';
 

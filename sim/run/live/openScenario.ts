@@ -1,8 +1,8 @@
 /** Prepares scenarios and deployments for interactive runs. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { OUTSIDE_CLIENTS_MAX } from '../../analysis/app/outside/arrivals.ts';
-import { checkedPatterns } from '../../analysis/app/progress.ts';
+import { OUTSIDE_CLIENTS_MAX } from '../../applications/outside/arrivals.ts';
+import { checkedPatterns } from '../../applications/progress.ts';
 import { probesFor, zonesOf } from '../../world/client/defaultClients.ts';
 import { SERVED_CHECK, SERVICE_CHECK } from '../judge.ts';
 import type { ResolvedScenario } from '../../model/scenario.ts';

@@ -3,10 +3,10 @@
  */
 import type { KeepAliveTiming } from '../../../engine/host.ts';
 import type { Bytes, Connection, ConnectionHandlers } from '../../../engine/index.ts';
-import { connectionEndpointsOf } from '../../analysis/app/appHost.ts';
-import type { ClientSecrets } from '../../analysis/app/clientSecrets.ts';
-import type { OutsideClient } from '../../analysis/app/outside/outsideClient.ts';
-import { redactingConnection, restoringSecrets } from '../../analysis/app/redactingHost.ts';
+import { connectionEndpointsOf } from '../../applications/appHost.ts';
+import type { ClientSecrets } from '../../applications/clientSecrets.ts';
+import type { OutsideClient } from '../../applications/outside/outsideClient.ts';
+import { redactingConnection, restoringSecrets } from '../../applications/redactingHost.ts';
 import type { Arrival } from '../../model/results/recordings.ts';
 
 /** Backpressure starts when this many written bytes are waiting to enter the simulation. */

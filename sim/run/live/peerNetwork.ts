@@ -6,7 +6,7 @@
  */
 import { type Bytes, type Connection, type ConnectionHandlers, bytes } from '../../../engine/index.ts';
 import { ChunkList } from '../../../engine/core/chunkList.ts';
-import type { OutsideClient } from '../../analysis/app/outside/outsideClient.ts';
+import type { OutsideClient } from '../../applications/outside/outsideClient.ts';
 import { LABEL_LENGTH_MAX, OPAQUE_BYTES_MAX } from '../../world/net/opaqueData.ts';
 import type { Arrival } from '../../model/results/recordings.ts';
 import { isLoopback } from '../../model/topology/addresses.ts';

@@ -1,7 +1,7 @@
 /** The schema of workloads: the kinds of clients, the fields of each kind, and how a client connects. */
 import { said } from '../../../engine/core/said.ts';
-import { OUTSIDE, OUTSIDE_CLIENTS_MAX } from '../../analysis/app/outside/arrivals.ts';
-import { APP_RECORDING } from '../../analysis/app/readRecording.ts';
+import { OUTSIDE, OUTSIDE_CLIENTS_MAX } from '../../applications/outside/arrivals.ts';
+import { APP_RECORDING } from '../../applications/readRecording.ts';
 import { readableKeys } from '../../world/client/work/keys.ts';
 import { CLIENT_DEFAULTS } from '../../world/client/defaultClients.ts';
 import { flag, hostPort, name, oneByteText, text, whole } from '../../base/schema/parameters.ts';

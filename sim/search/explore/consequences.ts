@@ -3,7 +3,7 @@
  * that step. Logs are compared because nearly every step immediately changes some TCP segment or timer, which explains
  * nothing.
  */
-import { rethrowApplicationError } from '../../analysis/app/applicationError.ts';
+import { rethrowApplicationError } from '../../applications/applicationError.ts';
 import type { ExpandedScenario, PlanEntry } from '../../model/scenario.ts';
 import { withoutAnsi } from '../../base/text/withoutAnsi.ts';
 import type { TraceRecord, TraceSink } from '../../base/time/traceEvent.ts';

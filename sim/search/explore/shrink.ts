@@ -9,7 +9,7 @@
  * processes or clients than the input, and runs no longer. The same scenario, seed and limit give the same result,
  * because the limit counts runs and not time.
  */
-import { rethrowApplicationError } from '../../analysis/app/applicationError.ts';
+import { rethrowApplicationError } from '../../applications/applicationError.ts';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { expandScenario } from '../../fault/expandPlan.ts';

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { findScenario, resolve } from '../../../scenarios/index.ts';
 import { readerIn } from '../../../scenarios/node/io/files.ts';
-import { NO_CUSTOM_MODULES } from '../../../scenarios/node/runner/customModules.ts';
+import { NO_CUSTOM_MODULES } from '../../../scenarios/node/replay/customModules.ts';
 import type { WorkerPool } from '../../../scenarios/node/io/workerPool.ts';
 import type { BenchRow } from './server.ts';
 import { type ExploreJob, type ExploreResult } from '../../../scenarios/node/runner/exploreJob.ts';

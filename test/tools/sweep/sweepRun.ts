@@ -1,7 +1,7 @@
 /** Runs one scenario on the engine or on a real binary, and reduces the report to the compared metrics. */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { PER_CENT } from '../../../engine/core/units.ts';
-import { ApplicationError } from '../../../sim/analysis/app/applicationError.ts';
+import { ApplicationError } from '../../../sim/applications/applicationError.ts';
 import { runScenario } from '../../../sim/index.ts';
 import { downtimeLengths } from '../../../sim/analysis/outcome/availability.ts';
 import type { NodeHistory } from '../../../sim/model/results/outcome.ts';

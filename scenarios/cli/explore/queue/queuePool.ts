@@ -13,7 +13,7 @@ import { Queue, QueueEvents } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { ConfigError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
-import { ApplicationError } from '../../../../sim/analysis/app/applicationError.ts';
+import { ApplicationError } from '../../../../sim/applications/applicationError.ts';
 import { FAULTLINE } from '../../../../sim/base/text/command.ts';
 import { escapeControls, localize } from '../../../node/io/language.ts';
 import type { ExploreProgress } from '../../output/progress.ts';

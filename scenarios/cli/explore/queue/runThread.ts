@@ -1,8 +1,8 @@
 /** One thread of `faultline worker`. It keeps the setup of one search loaded between runs. */
 import { UnrecoverableError } from 'bullmq';
 import type { Redis } from 'ioredis';
-import { ApplicationError } from '../../../../sim/analysis/app/applicationError.ts';
-import type { CustomModules } from '../../../node/runner/customModules.ts';
+import { ApplicationError } from '../../../../sim/applications/applicationError.ts';
+import type { CustomModules } from '../../../node/replay/customModules.ts';
 import type { QueuedJob } from './queuePool.ts';
 import { APPLICATION_ERROR_PREFIX, fetchSetup } from './sharedSearch.ts';
 import type { ExploreResult } from '../../../node/runner/exploreJob.ts';

@@ -24,7 +24,7 @@ import {
   appSettings,
   customCodeHashes,
 } from '../../../node/runner/customCodeHashes.ts';
-import type { CustomModules } from '../../../node/runner/customModules.ts';
+import type { CustomModules } from '../../../node/replay/customModules.ts';
 import type { SeedSetup } from '../../../node/runner/seedPool.ts';
 import { TEXT, like, listOf, record } from '../../../../sim/base/schema/stored.ts';
 import { readAs } from '../../../../sim/base/schema/readField.ts';

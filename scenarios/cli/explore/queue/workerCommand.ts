@@ -12,7 +12,7 @@ import { binariesOf } from '../../options/binaryFlags.ts';
 import { type ExploreFlags, parseExploreFlags } from '../../options/exploreOptions.ts';
 import { localize, translate } from '../../../node/io/language.ts';
 import { differentBinaries } from '../../../node/runner/customCodeHashes.ts';
-import { resolveCustomModules } from '../../../node/runner/customModules.ts';
+import { resolveCustomModules } from '../../../node/runner/loadCustomModules.ts';
 import { plural } from '../../../node/io/tables.ts';
 import type { QueuedJob } from './queuePool.ts';
 import {

@@ -2,12 +2,12 @@
  * Ends the waits of real clients on the connections that the outage `silent` has left. Without a timeout of their own,
  * they would block their test for ever.
  */
-import type { AppConnectionTraffic } from '../../../../sim/analysis/app/appConnection.ts';
-import type { SentCommand } from '../../../../sim/analysis/app/appTraffic.ts';
-import { patternFor } from '../../../../sim/analysis/app/traps/passage.ts';
+import type { AppConnectionTraffic } from '../../../../sim/applications/appConnection.ts';
+import type { SentCommand } from '../../../../sim/applications/appTraffic.ts';
+import { patternFor } from '../../../../sim/applications/traps/passage.ts';
 import type { World } from '../../../../sim/run/world.ts';
-import { lengthText } from './sweepText.ts';
-import { isLive } from './wire.ts';
+import { lengthText } from '../../session/sweep/sweepText.ts';
+import { isLive } from '../../session/sweep/wire.ts';
 
 /** Closes the real connection that stands behind a simulated one. */
 export type HangUp = (connection: AppConnectionTraffic) => void;

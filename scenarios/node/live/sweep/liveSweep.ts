@@ -8,15 +8,15 @@ import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
 import type { InteractiveRun } from '../../../../sim/index.ts';
 import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
-import { LiveError } from '../waits.ts';
-import { type AcceptedFault, covers, narrowestAt, narrowestFault } from './acceptance.ts';
-import { refusalsIn } from './errorReplies.ts';
+import { LiveError } from '../../session/waits.ts';
+import { type AcceptedFault, covers, narrowestAt, narrowestFault } from '../../session/sweep/acceptance.ts';
+import { refusalsIn } from '../../session/sweep/errorReplies.ts';
 import { type HangUp, HangWatch } from './hangWatch.ts';
-import type { RoundClock } from './outageSteps.ts';
-import type { Outage, PlannedOutage } from './outages.ts';
-import { Round, isOutage } from './round.ts';
+import type { RoundClock } from '../../session/sweep/outageSteps.ts';
+import type { Outage, PlannedOutage } from '../../session/sweep/outages.ts';
+import { Round, isOutage } from '../../session/sweep/round.ts';
 import { LIVE_FAULTS, type RoundEndRequest, type RoundRequest } from './roundRequests.ts';
-import { type PlannedFault, type SweepPlan, type Trial, planSweep } from './sweepPlan.ts';
+import { type PlannedFault, type SweepPlan, type Trial, planSweep } from '../../session/sweep/sweepPlan.ts';
 import {
   commandText,
   faultSentence,
@@ -26,7 +26,7 @@ import {
   repeatsSentence,
   sweptText,
   takenSentence,
-} from './sweepText.ts';
+} from '../../session/sweep/sweepText.ts';
 import { type Background, WireCheck } from './wireCheck.ts';
 
 /** A delay takes real time here, so the default has no long one. */

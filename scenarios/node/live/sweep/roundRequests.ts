@@ -5,9 +5,9 @@ import { type SchemaFields, list, needed, object } from '../../../../sim/base/sc
 import { flag, text, whole } from '../../../../sim/base/schema/parameters.ts';
 import type { CommandFault } from '../../../../sim/base/text/stepKindName.ts';
 import { patternFormProblem } from '../../../../sim/world/client/commands/commandPattern.ts';
-import type { AcceptedFault } from './acceptance.ts';
-import { OUTAGE_NAMES } from './outages.ts';
-import type { EveryFaultOptions, SweepFault } from './sweepPlan.ts';
+import type { AcceptedFault } from '../../session/sweep/acceptance.ts';
+import { OUTAGE_NAMES } from '../../session/sweep/outages.ts';
+import type { EveryFaultOptions, SweepFault } from '../../session/sweep/sweepPlan.ts';
 
 /** The faults at a command that leave the sender's process alone, which is all that can be done to a real one. */
 export const LIVE_FAULTS: readonly CommandFault[] = ['requestLost', 'replyLost', 'delayed', 'primaryLost'];

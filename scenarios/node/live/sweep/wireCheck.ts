@@ -3,13 +3,13 @@
  * only the work that continues by itself, and the errors that the next call would get too.
  */
 import { ErrorReply } from '../../../../engine/index.ts';
-import type { AppConnectionTraffic } from '../../../../sim/analysis/app/appConnection.ts';
-import { type Passage, patternFor } from '../../../../sim/analysis/app/traps/passage.ts';
+import type { AppConnectionTraffic } from '../../../../sim/applications/appConnection.ts';
+import { type Passage, patternFor } from '../../../../sim/applications/traps/passage.ts';
 import type { World } from '../../../../sim/run/world.ts';
-import type { RoundClock } from './outageSteps.ts';
-import { type Round, isOutage } from './round.ts';
-import type { Trial } from './sweepPlan.ts';
-import { lengthText } from './sweepText.ts';
+import type { RoundClock } from '../../session/sweep/outageSteps.ts';
+import { type Round, isOutage } from '../../session/sweep/round.ts';
+import type { Trial } from '../../session/sweep/sweepPlan.ts';
+import { lengthText } from '../../session/sweep/sweepText.ts';
 import {
   ListenerCounts,
   type Listeners,
@@ -18,7 +18,7 @@ import {
   lostListenersText,
   repliesIn,
   usualReplies,
-} from './wire.ts';
+} from '../../session/sweep/wire.ts';
 
 /** A command is periodic if it succeeds in each of these windows after the first round. */
 const WINDOWS = 3;

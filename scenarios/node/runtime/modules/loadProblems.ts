@@ -4,7 +4,7 @@
  */
 import { extname } from 'node:path';
 import { type Sentence, said } from '../../../../engine/core/said.ts';
-import { ApplicationError } from '../../../../sim/analysis/app/applicationError.ts';
+import { ApplicationError } from '../../../../sim/applications/applicationError.ts';
 import { shownPath } from '../../io/files.ts';
 import { withLongStacks } from '../longStacks.ts';
 import { userFrames } from '../userFrames.ts';

@@ -13,7 +13,7 @@ import { performance } from 'node:perf_hooks';
 import { runInNewContext } from 'node:vm';
 import { type Said, said } from '../../../../engine/core/said.ts';
 import { MICROS_PER_MS, MS_PER_SECOND, msAsSeconds } from '../../../../engine/core/units.ts';
-import { ApplicationError } from '../../../../sim/analysis/app/applicationError.ts';
+import { ApplicationError } from '../../../../sim/applications/applicationError.ts';
 import type { EventGuard, GuardedWork } from '../../../../sim/base/time/kernel.ts';
 import type { AppSpec } from '../appSpec.ts';
 import { unwindAsyncContexts } from '../../internals/process.ts';

@@ -3,7 +3,7 @@ import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { MICROS_PER_SECOND, ms } from '../../../../engine/core/units.ts';
 import type { KeepAliveTiming } from '../../../../engine/host.ts';
 import type { Bytes, Connection } from '../../../../engine/index.ts';
-import { passageLabel } from '../../../../sim/analysis/app/traps/passage.ts';
+import { passageLabel } from '../../../../sim/applications/traps/passage.ts';
 import { FREE_TEXT, listOf } from '../../../../sim/base/schema/stored.ts';
 import { isHealthy } from '../../../../sim/run/live/liveState.ts';
 import type { SimProcess } from '../../../../sim/world/machine/simProcess.ts';

@@ -9,7 +9,7 @@ import { readdirSync, unlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { pathFrom, shownPath } from '../../io/files.ts';
 import { writeTextFile } from '../../io/outputs.ts';
-import { makeDirectory } from '../../runner/failureFiles.ts';
+import { makeDirectory } from '../../io/files.ts';
 import type { RunName } from '../testRunner/runName.ts';
 import type { TestName } from '../testRunner/testName.ts';
 

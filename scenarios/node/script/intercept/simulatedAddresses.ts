@@ -4,7 +4,7 @@
  */
 import type { World } from '../../../../sim/run/world.ts';
 import { isLoopback } from '../../../../sim/model/topology/addresses.ts';
-import { endpointsOf } from '../../live/endpoints.ts';
+import { endpointsOf } from '../../session/endpoints.ts';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 
 const portsByHost = new Map<string, Set<number>>();

@@ -1,8 +1,8 @@
 /** Judges failures by the option `accept` of the sweeps of one `simulate` call, and finds the entries that match none. */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { withoutAnsi } from '../../../../sim/base/text/withoutAnsi.ts';
-import { covers, entryText, hasDigest, withDigest } from '../../live/sweep/acceptance.ts';
-import type { AcceptedFailure } from '../../live/sweep/sweepPlan.ts';
+import { covers, entryText, hasDigest, withDigest } from '../../session/sweep/acceptance.ts';
+import type { AcceptedFailure } from '../../session/sweep/sweepPlan.ts';
 import { callPath } from '../callPath.ts';
 import { framesOf, withFrames } from '../callSites.ts';
 import { messageOf } from '../errorText.ts';

@@ -6,8 +6,8 @@
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { MICROS_PER_MS } from '../../../../engine/core/units.ts';
 import { isHealthy } from '../../../../sim/run/live/liveState.ts';
-import { OutageSteps, type RoundClock } from '../../live/sweep/outageSteps.ts';
-import type { ListenerCounts } from '../../live/sweep/wire.ts';
+import { OutageSteps, type RoundClock } from '../../session/sweep/outageSteps.ts';
+import type { ListenerCounts } from '../../session/sweep/wire.ts';
 import { KILLED_OWNER } from '../borrowing.ts';
 import { framesOf, withFrames } from '../callSites.ts';
 import { runOutsideScript } from '../context.ts';

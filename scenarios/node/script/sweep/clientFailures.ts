@@ -4,8 +4,8 @@
  */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { isHandshake } from '../../../../sim/world/client/commands/appCommands.ts';
-import { refusalsIn } from '../../live/sweep/errorReplies.ts';
-import type { Round } from '../../live/sweep/round.ts';
+import { refusalsIn } from '../../session/sweep/errorReplies.ts';
+import type { Round } from '../../session/sweep/round.ts';
 import { currentProcess } from '../context.ts';
 import type { EventLoop } from '../eventLoop.ts';
 import { promiseState } from '../promiseState.ts';

@@ -5,8 +5,8 @@
  */
 import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 import { ErrorReply } from '../../../../engine/index.ts';
-import type { AppConnectionTraffic } from '../../../../sim/analysis/app/appConnection.ts';
-import type { Passage } from '../../../../sim/analysis/app/traps/passage.ts';
+import type { AppConnectionTraffic } from '../../../../sim/applications/appConnection.ts';
+import type { Passage } from '../../../../sim/applications/traps/passage.ts';
 import { blockMicrosOf } from '../../../../sim/world/client/commands/appCommands.ts';
 import { withLongStacks } from '../../runtime/longStacks.ts';
 import { sourceLineOf } from '../commandOrigins.ts';

@@ -4,8 +4,8 @@ import { MICROS_PER_MS } from '../../../../engine/core/units.ts';
 import { isHealthy } from '../../../../sim/run/live/liveState.ts';
 import { armedSteps } from '../../../../sim/run/live/steps.ts';
 import { FUNCTION, checkArgument, checkOptions } from '../../../authoring/checkOptions.ts';
-import type { RoundClock } from '../../live/sweep/outageSteps.ts';
-import { Round, killedMachineOf, recoveryMsMax } from '../../live/sweep/round.ts';
+import type { RoundClock } from '../../session/sweep/outageSteps.ts';
+import { Round, killedMachineOf, recoveryMsMax } from '../../session/sweep/round.ts';
 import {
   type AcceptedFailure,
   EVERY_FAULT_OPTIONS,
@@ -13,8 +13,8 @@ import {
   type SweepPlan,
   type Trial,
   planSweep,
-} from '../../live/sweep/sweepPlan.ts';
-import { KILLING_FAULTS, counted, listText, takenSentence } from '../../live/sweep/sweepText.ts';
+} from '../../session/sweep/sweepPlan.ts';
+import { KILLING_FAULTS, counted, listText, takenSentence } from '../../session/sweep/sweepText.ts';
 import { callPath } from '../callPath.ts';
 import { framesOf, withFrames } from '../callSites.ts';
 import type { CommandOrigins } from '../commandOrigins.ts';

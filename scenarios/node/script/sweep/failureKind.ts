@@ -1,10 +1,10 @@
 /** Takes from a failed run of a sweep what its report needs, so that the run itself need not be kept. */
 import { BYTES_PER_MIB } from '../../../../engine/core/units.ts';
 import type { TestAction } from '../../../../sim/model/results/testActions.ts';
-import { messageShape } from '../../live/sweep/acceptance.ts';
-import { isOutage } from '../../live/sweep/round.ts';
-import type { Trial } from '../../live/sweep/sweepPlan.ts';
-import { reactionSentence } from '../../live/sweep/sweepText.ts';
+import { messageShape } from '../../session/sweep/acceptance.ts';
+import { isOutage } from '../../session/sweep/round.ts';
+import type { Trial } from '../../session/sweep/sweepPlan.ts';
+import { reactionSentence } from '../../session/sweep/sweepText.ts';
 import { callPath } from '../callPath.ts';
 import { sourceLineOf } from '../commandOrigins.ts';
 import { signatureOf } from '../diagnose.ts';

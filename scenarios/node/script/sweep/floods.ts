@@ -1,7 +1,7 @@
 /** Ends a run in which a client sends commands or reconnects without a pause. Simulated time would hardly pass, so it would take hours. */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { MICROS_PER_SECOND } from '../../../../engine/core/units.ts';
-import { counted } from '../../live/sweep/sweepText.ts';
+import { counted } from '../../session/sweep/sweepText.ts';
 import type { EventLoop } from '../eventLoop.ts';
 
 /** The commands in one second that count as a flood: this many, and ten times the most without the fault. */

@@ -3,10 +3,10 @@
  * a run with a fault checks that they do the same.
  */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
-import type { Passage } from '../../../../sim/analysis/app/traps/passage.ts';
+import type { Passage } from '../../../../sim/applications/traps/passage.ts';
 import { bytesText } from '../../../../sim/base/text/bytesText.ts';
-import { expiringKeys } from '../../live/sweep/expiries.ts';
-import type { OutageSteps } from '../../live/sweep/outageSteps.ts';
+import { expiringKeys } from '../../session/sweep/expiries.ts';
+import type { OutageSteps } from '../../session/sweep/outageSteps.ts';
 import {
   ListenerCounts,
   type Listeners,
@@ -16,7 +16,7 @@ import {
   repliesIn,
   usualReplies,
   wireProblem,
-} from '../../live/sweep/wire.ts';
+} from '../../session/sweep/wire.ts';
 import { inexcusableIn, isAssertion } from '../errorKinds.ts';
 import type { ScriptFailure } from '../eventLoop.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';

@@ -1,6 +1,6 @@
 /** Says what has stayed broken after a fault, and why the recovery of a test is checked only in part or not at all. */
-import { messageShape } from '../../live/sweep/acceptance.ts';
-import { lostListenersText } from '../../live/sweep/wire.ts';
+import { messageShape } from '../../session/sweep/acceptance.ts';
+import { lostListenersText } from '../../session/sweep/wire.ts';
 import { summaryOf } from '../failures/failureText.ts';
 import { BODY_MACHINE } from '../tasks.ts';
 import type { UsualRecovery, CallProblem, RecoveryProblem, Unrecovered } from './recoveryCheck.ts';

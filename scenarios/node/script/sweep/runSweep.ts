@@ -1,8 +1,8 @@
 /** Runs a body again for each fault that its run without a fault has planned, and keeps each kind of failure. */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { failuresOf } from '../../../../sim/run/failures.ts';
-import { isOutage } from '../../live/sweep/round.ts';
-import type { SweepPlan, Trial } from '../../live/sweep/sweepPlan.ts';
+import { isOutage } from '../../session/sweep/round.ts';
+import type { SweepPlan, Trial } from '../../session/sweep/sweepPlan.ts';
 import {
   counted,
   outageText,
@@ -10,7 +10,7 @@ import {
   sweptText,
   takenSentence,
   untriedSentence,
-} from '../../live/sweep/sweepText.ts';
+} from '../../session/sweep/sweepText.ts';
 import type { FailureSetup } from '../failure.ts';
 import { failureText, shortened, summaryOf } from '../failures/failureText.ts';
 import { type ScriptResult, invariantFailure, runScript } from '../runScript.ts';

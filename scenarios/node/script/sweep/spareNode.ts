@@ -2,7 +2,7 @@
 import type { ResolvedScenario, Step } from '../../../../sim/index.ts';
 import type { ProcessSpec } from '../../../../sim/model/topology/topology.ts';
 import type { World } from '../../../../sim/run/world.ts';
-import { SPARE_NODE, freeAddressNear } from '../../live/sweep/outages.ts';
+import { SPARE_NODE, freeAddressNear } from '../../session/sweep/outages.ts';
 
 const ORIGIN = 'the spare node of simulate';
 

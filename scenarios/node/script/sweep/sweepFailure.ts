@@ -1,9 +1,15 @@
 /** Builds the error of a test that passes without a fault, but fails with some faults of `sim.everyFault`. */
 import { groupBy } from '../../../../sim/base/groupBy.ts';
 import { actionLines } from '../../io/actionText.ts';
-import { HASH_LENGTH, entryText, messageShape, narrowestError, narrowestFault } from '../../live/sweep/acceptance.ts';
-import { isOutage } from '../../live/sweep/round.ts';
-import type { PlannedFault, Trial } from '../../live/sweep/sweepPlan.ts';
+import {
+  HASH_LENGTH,
+  entryText,
+  messageShape,
+  narrowestError,
+  narrowestFault,
+} from '../../session/sweep/acceptance.ts';
+import { isOutage } from '../../session/sweep/round.ts';
+import type { PlannedFault, Trial } from '../../session/sweep/sweepPlan.ts';
 import {
   atCommands,
   commandText,
@@ -14,7 +20,7 @@ import {
   outageSentence,
   outageText,
   sweptText,
-} from '../../live/sweep/sweepText.ts';
+} from '../../session/sweep/sweepText.ts';
 import { sourceLineOf } from '../commandOrigins.ts';
 import { outlivingLines } from '../diagnose.ts';
 import { withText } from '../errorText.ts';

@@ -7,7 +7,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { type Bytes, bytes, encodeCommand, ms } from '../../../../engine/index.ts';
 import { sentinelTopology } from '../../../../scenarios/authoring/topologies.ts';
 import { PageTrace } from '../../../../scenarios/cli/output/pageTrace.ts';
-import type { AppHost } from '../../../../sim/analysis/app/appHost.ts';
+import type { AppHost } from '../../../../sim/applications/appHost.ts';
 import type { TraceRecord } from '../../../../sim/base/time/traceEvent.ts';
 import { COMMAND_FAULTS, COMMAND_FAULT_NAMES } from '../../../../sim/fault/commandKind.ts';
 import { expandScenario } from '../../../../sim/fault/expandPlan.ts';

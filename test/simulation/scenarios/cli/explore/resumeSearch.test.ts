@@ -15,7 +15,7 @@ import { type ExploreFlags, parseExploreFlags } from '../../../../../scenarios/c
 import { loadInput } from '../../../../../scenarios/cli/options/inputs.ts';
 import type { DeploymentFlags } from '../../../../../scenarios/cli/options/deploymentFlags.ts';
 import { type SavedRun, readSavedRun, scenarios } from '../../../../../scenarios/index.ts';
-import { NO_CUSTOM_MODULES } from '../../../../../scenarios/node/runner/customModules.ts';
+import { NO_CUSTOM_MODULES } from '../../../../../scenarios/node/replay/customModules.ts';
 import type { CampaignFile, SavedCampaign } from '../../../../../sim/search/explore/campaignState.ts';
 import { realPasswords } from '../../../../../sim/model/secrets/placeholders.ts';
 import { runScenario } from '../../../../../sim/index.ts';

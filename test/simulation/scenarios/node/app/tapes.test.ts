@@ -7,7 +7,7 @@ import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
 import { readerIn } from '../../../../../scenarios/node/io/files.ts';
 import { at } from '../../../../../scenarios/authoring/plan.ts';
 import { type PlanEntry, type Scenario, runScenario, validateScenario } from '../../../../../sim/index.ts';
-import { Tapes } from '../../../../../sim/analysis/app/appRecorder.ts';
+import { Tapes } from '../../../../../sim/applications/appRecorder.ts';
 import type { ResolvedScenario } from '../../../../../sim/model/scenario.ts';
 import { fewerInCi } from '../../../../support/tiers.ts';
 

@@ -4,7 +4,7 @@ import { at, power } from '../../../../../scenarios/authoring/plan.ts';
 import { readSavedRun, saveRun, savedRunText } from '../../../../../scenarios/index.ts';
 import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
 import { loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
-import { Tapes } from '../../../../../sim/analysis/app/appRecorder.ts';
+import { Tapes } from '../../../../../sim/applications/appRecorder.ts';
 import { withTls } from '../../../../../sim/inputs/importers/tlsLines.ts';
 import { type ResolvedScenario, runScenario } from '../../../../../sim/index.ts';
 import { createAppDirectory, linesOf, scenario } from '../../../../support/appRun.ts';
