@@ -33,16 +33,7 @@ const ENTRIES: Readonly<Record<string, string>> = {
 };
 
 /** The modules that run inside an application's context. They are loaded by these names (`insidePath`). */
-const INSIDE: readonly string[] = [
-  'calls',
-  'fileStreams',
-  'globals',
-  'http',
-  'promises',
-  'readline',
-  'streams',
-  'transports',
-];
+const INSIDE: readonly string[] = ['calls', 'fileStreams', 'globals', 'timerPromises', 'transports'];
 
 const AS_WRITTEN = { mangle: false, compress: false } as const;
 const WITH_SHORT_LOCALS = {

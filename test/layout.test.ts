@@ -68,12 +68,12 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'scenarios/node/store',
   'scenarios/node/internals',
   'scenarios/node/runtime',
-  'scenarios/node/app',
   'scenarios/node/binary',
   'scenarios/node/replay',
   'scenarios/node/session',
   'scenarios/node/postgres',
   'scenarios/node/script',
+  'scenarios/node/app',
   'scenarios/node/runner',
   'scenarios/node/real',
   'scenarios/node/live',
@@ -196,15 +196,6 @@ describe('the source layout', () => {
     const ofRun = internal.filter(({ from }) => isIn(from, 'sim') && from !== 'sim/index.ts' && !isOutsideRun(from));
     expect(named(ofRun.filter(({ to }) => isOutsideRun(to)))).toEqual([]);
   });
-
-  test('scripts take from applications only the loading of a program', () =>
-    expect(
-      new Set(
-        internal.flatMap(({ from, to }) =>
-          isIn(from, 'scenarios/node/script') && isIn(to, 'scenarios/node/app') ? to : [],
-        ),
-      ),
-    ).toEqual(new Set(['scenarios/node/app/loadApp.ts'])));
 
   test.each(ACYCLIC)('the subfolders of %s have no import cycle', (layer) =>
     expect(named(cyclesIn(layer))).toEqual([]),

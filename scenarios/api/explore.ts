@@ -45,6 +45,7 @@ import { type ReplaySetup, SAVE_DIRECTORY_DEFAULT, canBeSaved, commandFor, saveS
 import { type FilePath, PATH, isPath, pathOf, urlOf } from '../node/io/paths.ts';
 import { SCENARIO, type ScenarioSource, builtInName, scenarioOf } from './scenarioOf.ts';
 import { checkBinaryNames } from '../node/binary/binaries.ts';
+import { recordLoadedApps } from '../node/runner/recordApps.ts';
 
 /** Options for `explore`. Specify exactly one of `scenario` and `topology`. */
 export interface ExploreOptions extends CustomCode {
@@ -149,7 +150,7 @@ export const explore = async (options: ExploreOptions): Promise<Exploration> => 
     if ('report' in result) coverage = addCoverage(coverage, result.report);
     if ('error' in result || result.report.failures.length > 0)
       failed.push({
-        ...failedRun(setup, result, options.property ?? undefined),
+        ...(await failedRun(setup, result, options.property ?? undefined)),
         ...(cause === undefined ? {} : { cause }),
       });
   }
@@ -230,10 +231,8 @@ const runAll = async (
   }
   const results: SeedResult[] = [];
   for (const seed of seeds) {
-    results.push(runSeed(scenario, seed, parts, bugs));
+    results.push(await runSeed(scenario, seed, parts, bugs));
     onProgress(results.length);
-    // Yield to other pending promises.
-    await Promise.resolve();
   }
   return results;
 };
@@ -252,10 +251,17 @@ const withVerdict = async (
   return { result: { ...result, report }, cause };
 };
 
-const failedRun = ({ scenario, code, saveTo }: ReplaySetup, result: SeedResult, property: unknown): FailedRun => {
-  const { checks = [], workloads = [] } = code.given;
+const failedRun = async (
+  { scenario, code, saveTo }: ReplaySetup,
+  result: SeedResult,
+  property: unknown,
+): Promise<FailedRun> => {
+  const { checks = [], workloads = [], bugs = [] } = code.given;
   const { seed } = result;
   const expanded = expandScenario(scenario, seed);
+  const isSaved = saveTo !== null && canBeSaved(code);
+  const hasApps = (code.modules.apps ?? []).length > 0;
+  const recorded = isSaved && hasApps ? await recordLoadedApps(expanded, seed, code.parts, bugs) : expanded;
   return {
     seed,
     plan: expanded.plan,
@@ -268,7 +274,7 @@ const failedRun = ({ scenario, code, saveTo }: ReplaySetup, result: SeedResult, 
           ...(result.report.explanation?.account && { account: result.report.explanation.account }),
         }
       : { failures: [result.error], frames: result.frames }),
-    replay: saveTo === null || !canBeSaved(code) ? null : unguarded(saveSeed(saveTo, expanded, result, code, property)),
+    replay: isSaved ? unguarded(saveSeed(saveTo, recorded, result, code, property)) : null,
     appFlags: appFlags(withSecretNames(code.modules.apps ?? [], [scenario.topology])),
   };
 };

@@ -1,7 +1,7 @@
 /** `findCauses` finds the causes of a run's data loss or downtime by experiment. */
 import { availableParallelism } from 'node:os';
 import { scenarioForSeed } from '../../sim/fault/expandPlan.ts';
-import { redactSecrets, runScenario } from '../../sim/index.ts';
+import { redactSecrets } from '../../sim/index.ts';
 import { type FieldDescriptions, orNull } from '../../sim/base/schema/field.ts';
 import { searchCauses } from '../../sim/search/why/causes.ts';
 import type { Causes } from '../../sim/model/results/experiments.ts';
@@ -13,6 +13,9 @@ import { CUSTOM_CODE, type CustomCode, isFunction, loadCode } from './customCode
 import { SAVE_DIRECTORY_DEFAULT, commandFor } from './librarySave.ts';
 import { type FilePath, PATH, pathOf } from '../node/io/paths.ts';
 import { type ScenarioSource, builtInName, scenarioOf } from './scenarioOf.ts';
+import { runAsync } from '../node/runner/runAsync.ts';
+import { Tapes } from '../../sim/applications/tapes.ts';
+import type { AsyncRun } from '../../sim/search/explore/shrink.ts';
 
 /** Options for `findCauses`. */
 export interface FindCausesOptions extends CustomCode {
@@ -54,10 +57,11 @@ export const findCauses = async (
   const chosen = redactSecrets(scenarioOf('findCauses', source, workloads.length === 0));
   const code = await loadCode(given);
   const scenario = scenarioForSeed(withFittedPlan(chosen, code.modules), seed);
-  const run: typeof runScenario = (one, at) => runScenario(one, at, { ...code.parts, bugs });
-  const report = run(scenario, seed);
+  const run: AsyncRun = (one, at) => runAsync(one, at, { ...code.parts, bugs });
+  const tapes = new Tapes();
+  const report = await runAsync(scenario, seed, { ...code.parts, bugs, tapes });
   const setup = { scenario, builtIn: builtInName(source), code, saveTo: saveTo === null ? null : pathOf(saveTo) };
-  const replay = harmsIn(observe(report)).length === 0 ? null : commandFor(setup, seed);
+  const replay = harmsIn(observe(report)).length === 0 ? null : commandFor(setup, seed, { report, tapes });
   // Run in this thread if an invariant or workload is a function, since functions cannot be sent to a worker.
   const isHere = workers === 1 || [...checks, ...workloads].some(isFunction);
   return runTrials(

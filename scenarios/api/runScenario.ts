@@ -19,7 +19,6 @@ import {
   type RunReport,
   type Verification,
   expandScenario as expandResolved,
-  runScenario as runResolved,
   verifyScenario as verifyResolved,
 } from '../../sim/index.ts';
 import type { FieldDescriptions } from '../../sim/base/schema/field.ts';
@@ -52,6 +51,9 @@ import { SAVE_DIRECTORY_DEFAULT, commandFor } from './librarySave.ts';
 import { isPath, pathOf } from '../node/io/paths.ts';
 import { type ScenarioSource, builtInName, scenarioOf } from './scenarioOf.ts';
 import { checkBinaryNames } from '../node/binary/binaries.ts';
+import { runEachAsync } from '../node/runner/runAsync.ts';
+import { Tapes } from '../../sim/applications/tapes.ts';
+import { type Runs, runEach } from '../../sim/run/run.ts';
 
 /** Options for `runScenario`, including applications and custom code that must be loaded from files. */
 export interface SingleRunOptions extends Omit<RunOptions, keyof CustomCode | 'realServers' | 'test'>, CustomCode {}
@@ -91,23 +93,26 @@ export function runScenario(
   checkOptions('runScenario', options, OPTIONS);
   const given = scenarioOf('runScenario', source, (options.workloads ?? []).length === 0);
   const builtIn = builtInName(source);
-  const run = (code: LoadedCode): RunReport => {
+  function* run(code: LoadedCode): Runs<RunReport> {
     const scenario = withFittedPlan(given, code.modules);
     if (code.modules.binaries !== undefined) checkBinaryNames(code.modules.binaries, scenario);
     const apps = withSecretNames(code.modules.apps ?? [], [scenario.topology]);
     const target = isPath(source) ? pathOf(source) : scenario.name;
     const replay =
       options.replay ?? [replayLine(target, seed), ...customModuleFlags({ ...code.modules, apps })].join(' ');
-    const report = runResolved(scenario, seed, { ...options, ...code.parts, replay });
+    const { tapes = new Tapes() } = options;
+    const report = yield [scenario, seed, { ...options, ...code.parts, replay, tapes }];
     return withOrigin(report, {
       reproduce: () => {
-        const command = options.replay ?? commandFor({ scenario, builtIn, code, saveTo: SAVE_DIRECTORY_DEFAULT }, seed);
+        const command =
+          options.replay ??
+          commandFor({ scenario, builtIn, code, saveTo: SAVE_DIRECTORY_DEFAULT }, seed, { report, tapes });
         return command === null ? [] : [`reproduce: ${command}`];
       },
     });
-  };
+  }
   const code = inlineCode(options);
-  return code === null ? loadCode(options).then(run) : run(code);
+  return code === null ? loadCode(options).then((loaded) => runEachAsync(run(loaded))) : runEach(run(code));
 }
 
 /** Verifies determinism: runs the scenario twice and reports the first event that differs. */

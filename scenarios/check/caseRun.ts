@@ -6,7 +6,7 @@ import { assert } from '../../engine/core/errors.ts';
 import { lastErrorOf } from '../../sim/applications/crashes.ts';
 import { SERVED_CHECK, SERVICE_CHECK } from '../../sim/run/judge.ts';
 import type { OwnParts, RunReport } from '../../sim/index.ts';
-import { type RunOptions, runScenario } from '../../sim/run/run.ts';
+import type { RunOptions } from '../../sim/run/run.ts';
 import type { Operation } from '../../sim/world/client/history.ts';
 import type { ProbeRecord } from '../../sim/world/client/probe.ts';
 import { worstDowntime, worstGroup } from '../../sim/analysis/outcome/availability.ts';
@@ -37,6 +37,7 @@ import { unmodelledOf } from '../../sim/analysis/outcome/unmodelled.ts';
 import { runOmissionsOf } from '../../sim/analysis/outcome/scope.ts';
 import { type ShortRun, runShort } from '../../sim/run/shortRun.ts';
 import type { UnusedSettings } from '../../sim/run/unusedSettings.ts';
+import { type Runs, runEach } from '../../sim/run/run.ts';
 
 export type Availability = DowntimeCategory;
 
@@ -139,13 +140,16 @@ const NO_WRITES: CaseApp['writes'] = { acknowledged: 0, lost: 0 };
  * Runs a fault case with one seed. Custom workloads are treated as applications, whose writes are reported separately
  * so that they do not affect the deployment's write counts.
  */
-export const runFaultCase = (
+export const runFaultCase = (...given: Parameters<typeof faultCase>): CaseOutcome => runEach(faultCase(...given));
+
+/** The run of `runFaultCase`. */
+export function* faultCase(
   scenario: ResolvedScenario,
   seed: number,
   parts: OwnParts = {},
   endsEarly: boolean = false,
   isThinned: boolean = endsEarly,
-): CaseOutcome => {
+): Runs<CaseOutcome> {
   let probes: readonly ProbeRecord[] = [];
   let early: readonly Operation[] = [];
   const onEnd: RunOptions['onEnd'] = (end) => {
@@ -163,7 +167,7 @@ export const runFaultCase = (
     unused,
   }: ShortRun = endsEarly && !hasOwn
     ? runShort(scenario, seed, { onEnd }, isThinned)
-    : { report: runScenario(scenario, seed, { ...parts, endsEarly, onEnd }) };
+    : { report: yield [scenario, seed, { ...parts, endsEarly, onEnd }] };
   const { apps = [], ledger } = report;
   const isOther = ({ client }: { readonly client: string }): boolean => apps.every(({ name }) => name !== client);
   const lostBefore = ledger.lostWrites.filter((write) => write.acknowledgedMs < FAULT_MS && isOther(write)).length;
@@ -194,7 +198,7 @@ export const runFaultCase = (
       said: lastErrorOf(output) ?? '',
     })),
   };
-};
+}
 
 /** Returns the first violated invariant of the simulator, ignoring those about clients and applications. */
 const violatedIn = (report: RunReport): string | undefined =>

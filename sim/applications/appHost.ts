@@ -1,31 +1,23 @@
 /**
- * The subset of `Host` (clocks, timers, network and so on) that an application may use. It is the application's only
- * access to the simulation, so everything it does can be observed, recorded and replayed without it.
+ * The subset of `Host` (clocks, timers, network and so on) through which an application's arrivals or its recording act
+ * on the simulation. Everything that passes it is observed.
  */
 import type { Bytes, Connection, ConnectionHandlers, Host, Ms, NetError } from '../../engine/index.ts';
-import type { EventGuard } from '../base/time/kernel.ts';
 import type { RestartPolicy } from '../model/topology/topology.ts';
 
 /**
- * A program that is unaware of the simulation, such as an application with its own packages. Its activity is observed
+ * An instance of an application from `app()`. It runs outside the kernel, as a program. Its activity is observed
  * on its connections, and the write ledger tracks everything that it writes.
  */
 export interface AppWorkload {
   /** A name that is unique within the simulation. */
   readonly name: string;
   readonly zone: string;
-  readonly restart?: RestartPolicy;
+  readonly restart: RestartPolicy;
   /** Secrets other than the deployment's passwords. They are redacted from what the application prints and sends. */
-  readonly secrets?: readonly string[];
+  readonly secrets: readonly string[];
   /** Patterns such as `SET order:*` for the commands whose success determines the application's downtime. */
   readonly progress?: readonly string[];
-  /** Starts the application on its own machine. Called again after each restart. */
-  readonly start: (host: AppHost) => void;
-  /**
-   * Returns the watchdog, which supervises the run's events and stops an application that hangs. A run has only one:
-   * `other` is the watchdog that an earlier application returned, if any, and can be reused.
-   */
-  readonly guard?: (other: EventGuard | null) => EventGuard;
 }
 
 /**
@@ -76,6 +68,9 @@ export interface AppHost extends Pick<
     isTls?: boolean,
   ): { cancel(): void };
 }
+
+/** The part of the host that an application tells what its connections do not show. */
+export type AppObserver = Pick<AppHost, 'say' | 'call' | 'subscribes'>;
 
 type ConnectionEndpoints = Pick<Connection, 'localAddress' | 'localPort' | 'remoteAddress' | 'remotePort'>;
 

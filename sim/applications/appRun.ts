@@ -1,7 +1,7 @@
 /** One application instance in a run: its starts, its observed traffic, its output and the outcome of its writes. */
 import { type Host, type Bytes } from '../../engine/index.ts';
 import type { Recorder } from '../world/client/work/operationSource.ts';
-import type { AppHost, AppWorkload } from './appHost.ts';
+import type { AppHost } from './appHost.ts';
 import type { AppLine, AppReport, LedgerReport } from '../model/report.ts';
 import { AppCalls } from './appCalls.ts';
 import type { GroupOf } from './observedCommand.ts';
@@ -9,13 +9,10 @@ import { AppOutput } from './appOutput.ts';
 import { withoutAnsi } from '../base/text/withoutAnsi.ts';
 import { type AppActivity, waitingSince } from './appHealth.ts';
 import { AppTraffic } from './appTraffic.ts';
-import type { ClientSecrets } from './clientSecrets.ts';
 import { Crashes, lastErrorOf } from './crashes.ts';
 import type { DeclaredWork, WorkTracker } from './workTracker.ts';
-import { redactingHost } from './redactingHost.ts';
-import type { AppRecording, SkippedPeriod } from '../model/results/recordings.ts';
+import type { TurnRecording, SkippedPeriod } from '../model/results/recordings.ts';
 import { RecordingPlayer } from './recordingPlayer.ts';
-import type { AppRecorder, Tapes } from './appRecorder.ts';
 import { watchedHost } from './watchedHost.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { UsageTrackers } from './uses/usageTrackers.ts';
@@ -42,9 +39,6 @@ export interface AppEnvironment {
   readonly isPrimary: (server: string) => boolean;
   readonly isWritableReplica: (server: string) => boolean;
   readonly groupOf: GroupOf;
-  /** The store for the applications' recordings, or null if they are not recorded. */
-  readonly tapes: Tapes | null;
-  readonly secrets: ClientSecrets;
   /** When a step of the plan last began or ended. */
   readonly changedAt: () => number;
   /** Receives each line of output. */
@@ -76,11 +70,10 @@ export class AppRun {
   readonly crashes: Crashes = new Crashes();
   /** When the application's process exited, or null while it runs. */
   exitedMs: number | null = null;
-  private readonly app: AppWorkload | AppRecording | OutsideClient;
+  private readonly app: TurnRecording | OutsideClient;
   private readonly recorder: Recorder;
   private readonly sentinels: ReadonlySet<string>;
   private readonly uses: UsageTrackers;
-  private readonly secrets: ClientSecrets;
   private readonly calls: AppCalls;
   private readonly output = new AppOutput();
   private readonly world: AppEnvironment;
@@ -88,22 +81,17 @@ export class AppRun {
   /** The state of the process: `finished` after exit status 0, and `crashed` after any other termination. */
   private state: 'running' | 'finished' | 'crashed' = 'running';
   private host: Host | null = null;
-  private readonly tape: AppRecorder | null;
   private silentFromMs: number | null = null;
 
-  /** `app` is a live application, a recording of one, or an external client. */
-  constructor(app: AppWorkload | AppRecording | OutsideClient, recorder: Recorder, world: AppEnvironment) {
-    const { sentinels, uses, serverAt, tapes, secrets } = world;
+  constructor(app: TurnRecording | OutsideClient, recorder: Recorder, world: AppEnvironment) {
+    const { sentinels, uses, serverAt } = world;
     this.world = world;
     this.app = app;
     this.recorder = recorder;
     this.sentinels = sentinels;
     this.uses = uses;
-    this.secrets = secrets;
-    this.isOutside = app instanceof OutsideClient;
-    if ('secrets' in app) for (const secret of app.secrets ?? []) secrets.redactor.add(secret);
+    this.isOutside = app instanceof OutsideClient && !app.isApplication;
     this.calls = new AppCalls(() => recorder.now());
-    this.tape = this.isOutside ? null : (tapes?.recorder(app) ?? null);
     this.traffic = new AppTraffic({
       name: app.name,
       history: recorder.history,
@@ -139,8 +127,7 @@ export class AppRun {
       },
       onTerminate,
     });
-    if (this.tape === null) this.begin(watched);
-    else this.tape.start(watched, (taped) => this.begin(taped));
+    this.begin(watched);
   }
 
   /** Called when the application's process has exited. */
@@ -226,12 +213,12 @@ export class AppRun {
    * False for a scripted client, which connects within the simulation.
    */
   private get hasHiddenAttempts(): boolean {
-    return this.app instanceof OutsideClient && !this.app.isScripted;
+    return this.isOutside && !(this.app as OutsideClient).isScripted;
   }
 
   /** When an external client's last connection ended. `Infinity` while it has one, and for other applications. */
   get leftMs(): number {
-    return this.app instanceof OutsideClient ? this.app.leftMicros / MICROS_PER_MS : Infinity;
+    return this.isOutside ? (this.app as OutsideClient).leftMicros / MICROS_PER_MS : Infinity;
   }
 
   /** The periods of simulated time that were fast-forwarded, and so did not pass for an external client. */
@@ -302,9 +289,7 @@ export class AppRun {
       this.silentFromMs ??= this.recorder.now() / MICROS_PER_MS;
       host.say(RECORDING_DIVERGED);
     };
-    // An external client needs no redacting Host, because its input is redacted before it is recorded.
     if (app instanceof OutsideClient) app.start(host, this.host as Host, onDiverged);
-    else if ('start' in app) app.start(redactingHost(host, this.secrets));
     else new RecordingPlayer(host, app.starts[this.starts - 1] ?? [], onDiverged).start();
   }
 

@@ -11,6 +11,9 @@ const RELATED_MS = 1000;
 /** Matches an assertion failure as printed by `node:assert`, Chai, Jest and `console.assert`. */
 const ASSERTION = /(?:Jest)?AssertionError(?: \[\w+\])?: .*|^Assertion failed.*/;
 
+/** Returns the failed assertion that a line of output or an error's text reports, or null if it reports none. */
+export const failedAssertionIn = (text: string): string | null => ASSERTION.exec(text)?.[0] ?? null;
+
 const isFrame = (line: string): boolean => /^\s+at /.test(line);
 
 /** The last line of an application's output that names an error, or else the last line; null if it printed nothing. */
@@ -31,8 +34,8 @@ export class Crashes {
   }
 
   printed({ atMs, text }: AppLine): void {
-    const [assertion] = ASSERTION.exec(text) ?? [];
-    if (assertion !== undefined) this.assertion ??= { atMs, text: assertion.slice(0, QUOTED_MAX) };
+    const assertion = failedAssertionIn(text);
+    if (assertion !== null) this.assertion ??= { atMs, text: assertion.slice(0, QUOTED_MAX) };
     if (/^(?:Uncaught |\S*Error\b)/.test(text))
       this.error = { atMs, text: text.replace(/^Uncaught (?:\(in a promise\) )?/, '').slice(0, QUOTED_MAX) };
   }

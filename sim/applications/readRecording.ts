@@ -11,6 +11,7 @@ import { ANYTHING, listOf, record } from '../base/schema/stored.ts';
 import { readAs } from '../base/schema/readField.ts';
 import { type Field, generated } from '../base/schema/field.ts';
 import { name, text } from '../base/schema/parameters.ts';
+import { ARRIVALS, HEARD } from './outside/arrivals.ts';
 
 const STARTS_MAX = 10_000;
 const TURNS_MAX = 5_000_000;
@@ -52,23 +53,20 @@ const OPTIONAL: Readonly<Record<string, readonly Kind[]>> = { connect: ['boolean
 const TURNS = listOf(ANYTHING, TURNS_MAX);
 const TURN = listOf(ANYTHING, CALLS_MAX);
 
-/**
- * The schema of an application's recording. For each process start, validation stops at the first invalid callback
- * record, because there may be millions.
- */
-export const APP_RECORDING: Field = record(
-  {
-    name: name(''),
-    zone: name(''),
-    restart: text('', RESTART_POLICIES),
-    starts: listOf(
-      generated('', (turns, path) =>
-        readAs<unknown[]>(TURNS, turns, path).map((turn, index) => readTurn(turn, `${path}[${index}]`)),
-      ),
-      STARTS_MAX,
-    ),
-  },
-  { progress: PROGRESS },
+const INSTANCE = { name: name(''), zone: name(''), restart: text('', RESTART_POLICIES) };
+
+/** For each process start, validation stops at the first invalid callback record, because there may be millions. */
+const STARTS = listOf(
+  generated('', (turns, path) =>
+    readAs<unknown[]>(TURNS, turns, path).map((turn, index) => readTurn(turn, `${path}[${index}]`)),
+  ),
+  STARTS_MAX,
+);
+const OF_TURNS = record({ ...INSTANCE, starts: STARTS }, { progress: PROGRESS });
+const OF_ARRIVALS = record({ ...INSTANCE, arrivals: ARRIVALS, heard: HEARD }, { progress: PROGRESS });
+
+export const APP_RECORDING: Field = generated('', (value, path) =>
+  readAs(Object.hasOwn(Object(value) as object, 'starts') ? OF_TURNS : OF_ARRIVALS, value, path),
 );
 
 const readTurn = (value: unknown, path: string): RecordedTurn => {

@@ -5,51 +5,16 @@
  */
 import { type Bytes, type Connection, type Host, bytes } from '../../engine/index.ts';
 import { withoutAnsi } from '../base/text/withoutAnsi.ts';
-import { type AppHost, connectionEndpointsOf } from './appHost.ts';
+import { connectionEndpointsOf } from './appHost.ts';
 import type { ClientSecrets } from './clientSecrets.ts';
 import { requestRewriter } from './requestRewriter.ts';
-
-/** Wraps an application's Host so that secrets are redacted from its requests and output. */
-export const redactingHost = (host: AppHost, secrets: ClientSecrets): AppHost => {
-  const { redactor } = secrets;
-  return {
-    ...host,
-    say: (line) => host.say(redactedLine(line, secrets)),
-    // If a URL was parsed wrongly, its password may have been mistaken for the hostname.
-    resolve: (name, done) => host.resolve(bytes(redactor.everywhere(name, () => 'redacted')), done),
-    call: (command, role) => {
-      const call = host.call(command, role);
-      return Object.assign((error: string | null) => call(error === null ? null : redactor.text(error)), {
-        retried: (again: string) => call.retried(again),
-        written: () => call.written(),
-        dropped: () => call.dropped(),
-      });
-    },
-    subscribes: (channel, isWanted) => host.subscribes(bytes(redactor.text(channel)), isWanted),
-    connect: (address, port, keepAliveMs, handlers, opened, isTls) => {
-      const onData = (chunk: Bytes): void => handlers.onData(chunk);
-      return host.connect(
-        address,
-        port,
-        keepAliveMs,
-        {
-          onData: restoringSecrets(onData, secrets),
-          onWritable: () => handlers.onWritable(),
-          onClose: (problem) => handlers.onClose(problem),
-        },
-        (result) => opened(typeof result === 'string' ? result : redactingConnection(result, secrets, true)),
-        isTls,
-      );
-    },
-  };
-};
 
 /**
  * Redacts secrets in a line of output. If ANSI colour codes hide a secret from the search, they are removed first. The
  * line is then padded or cut to the length that it had with the codes, because a different length would change the hash
  * of the run's trace.
  */
-const redactedLine = (line: string, { redactor }: ClientSecrets): string => {
+export const redactedLine = (line: string, { redactor }: ClientSecrets): string => {
   const text = redactor.text(line);
   const plain = withoutAnsi(text);
   const redacted = plain === text ? plain : redactor.text(plain);

@@ -12,7 +12,7 @@ import { withGroups } from '../applications/outside/shardGaps.ts';
 import { translatingHost } from '../applications/redactingHost.ts';
 import { CommandTraps, type TrapWorld } from '../applications/traps/commandTraps.ts';
 import type { GroupView } from '../verify/views/groupViews.ts';
-import type { AppRecording } from '../model/results/recordings.ts';
+import type { OutsideSpec, TurnRecording } from '../model/results/recordings.ts';
 import { UsageTrackers } from '../applications/uses/usageTrackers.ts';
 import { customClient, every } from '../world/client/customClient.ts';
 import { recorderOf } from '../world/client/clientPrograms.ts';
@@ -76,6 +76,12 @@ export class Applications {
   readonly told: (() => AppReport)[] = [];
   /** The clients outside the simulation. Only an interactive run has any. */
   readonly outside: OutsideClient[] = [];
+  /** All that act by arrivals: the applications, and the clients outside the simulation. */
+  readonly clients: OutsideClient[] = [];
+  /** The applications that are not recordings. Their event loop must advance the run. */
+  readonly live: { readonly app: AppWorkload; readonly client: OutsideClient }[] = [];
+  /** The time to which that event loop is to advance the run before its next step, or null if it is not to. */
+  dueMicros: number | null = null;
   /** When tracking of outside clients' commands stopped to save memory, or null if it never stopped. */
   untrackedFromMs: number | null = null;
   readonly traps: CommandTraps;
@@ -101,7 +107,7 @@ export class Applications {
     this.log = options.isTest === true ? new ActionLog(loggedRunOf(world)) : null;
     const { apps = [], outside = [] } = world.scenario.workload;
     for (const make of options.workloads ?? []) this.addCustomWorkload(make);
-    for (const tape of apps) this.addApp(tape);
+    for (const tape of apps) this.addApp('starts' in tape ? tape : this.clientOf(tape));
     for (const [index, spec] of outside.entries()) this.addOutside(new OutsideClient(spec, index, this.log));
   }
 
@@ -150,7 +156,7 @@ export class Applications {
 
   private addCustomWorkload(make: WorkloadFactory): void {
     const { world, recorder } = this;
-    const { scenario, kernel } = world;
+    const { scenario } = world;
     const { always, sometimes } = world.assertions;
     const wrote = (key: Bytes, kind: WriteKind): void => void this.ownKeys.set(key, { key, isSet: kind === 'setAdd' });
     const made: OwnWorkload | AppWorkload = withSynchronousMethods(
@@ -167,17 +173,26 @@ export class Applications {
         },
       }),
     );
-    if ('start' in made) {
-      kernel.guard = made.guard?.(kernel.guard) ?? kernel.guard;
-      this.addApp(made);
-      return;
-    }
+    if ('secrets' in made) return this.addLiveApp(made);
     const { program: own } = made;
     const program = (host: Host): void =>
       own(synchronousHost(scenario.topology.redacted === undefined ? host : translatingHost(host, this.secrets)));
     world.addRestarted({ name: made.name, zone: made.zone, program }, made.restart);
     if (made.report !== undefined) this.told.push(made.report);
     for (const key of made.keys ?? []) this.ownKeys.set(key.key, key);
+  }
+
+  private clientOf(spec: OutsideSpec & Pick<AppWorkload, 'restart'>): OutsideClient {
+    return new OutsideClient(spec, this.clients.length);
+  }
+
+  private addLiveApp(app: AppWorkload): void {
+    const { name, zone, restart, progress, secrets } = app;
+    const client = this.clientOf({ name, zone, restart, ...(progress && { progress }), arrivals: [], heard: [] });
+    for (const secret of secrets) this.secrets.redactor.add(secret);
+    this.live.push({ app, client });
+    this.options.tapes?.add(client);
+    this.addApp(client);
   }
 
   private addOutside(client: OutsideClient): void {
@@ -187,10 +202,9 @@ export class Applications {
     if (!client.hasLatency) network.changeLinks(own, others, { latency: OUTSIDE_LATENCY });
     network.changeLinks(others, own, { latency: OUTSIDE_LATENCY });
     this.outside.push(client);
-    client.enter(process);
   }
 
-  private addApp(app: AppWorkload | AppRecording | OutsideClient): SimProcess {
+  private addApp(app: TurnRecording | OutsideClient): SimProcess {
     const { world, options } = this;
     const sentinels = new Set(
       world.sentinels.flatMap(({ process: { machine }, port }) => [
@@ -217,8 +231,6 @@ export class Applications {
         return view?.process.server?.isWritableReplica?.() ?? isConfigured;
       },
       groupOf: this.groupOf,
-      tapes: options.tapes ?? null,
-      secrets: this.secrets,
       changedAt: () => world.plan.changedAt,
       onLine: (line) => options.onAppLine?.(app.name, line),
     });
@@ -226,13 +238,17 @@ export class Applications {
     this.traps.senders.push(app.name);
     const process: SimProcess = world.addRestarted(
       { name: app.name, zone: app.zone, program: (host) => run.start(host, (handler) => process.onTerminate(handler)) },
-      'restart' in app ? app.restart : undefined,
+      app.restart,
     );
     const { onExit } = process;
     process.onExit = (ended, end) => {
       run.exited();
       onExit?.(ended, end);
     };
+    if (app instanceof OutsideClient) {
+      this.clients.push(app);
+      app.enter(process);
+    }
     return process;
   }
 }

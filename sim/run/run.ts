@@ -7,7 +7,7 @@ import { overlapsOf } from '../fault/holds.ts';
 import { drawnByVersionOf } from '../fault/random/generatorVersion.ts';
 import { ScenarioError } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import { type TapeDifference, Tapes } from '../applications/appRecorder.ts';
+import { type TapeDifference, Tapes } from '../applications/tapes.ts';
 import type { FinalReadResult } from '../verify/ledger/finalRead.ts';
 import type { History } from '../world/client/history.ts';
 import type { ProbeRecord } from '../world/client/probe.ts';
@@ -84,13 +84,23 @@ export function* runInSteps(
   seed: number,
   options: RunOptions = {},
 ): Generator<number, RunReport> {
-  const [scenario, { test }] = [expandScenario(resolved, seed), options];
+  return yield* stepsOf(worldOf(resolved, seed, options), options);
+}
+
+/** Builds the world of a run. Throws `ScenarioError` if the scenario cannot be set up. */
+export const worldOf = (resolved: ResolvedScenario, seed: number, options: RunOptions): World => {
+  const scenario = expandScenario(resolved, seed);
   if (options.realServers !== undefined && (options.bugs ?? []).length > 0)
     throw new ScenarioError(said`${scenario.name}: --binary does not support ${said`injected bugs`}`);
-  const world = new World(scenario, seed, injectedBugs(options.bugs ?? []), sinkOf(scenario, seed, options), {
+  return new World(scenario, seed, injectedBugs(options.bugs ?? []), sinkOf(scenario, seed, options), {
     ...options,
-    isTest: test !== undefined,
+    isTest: options.test !== undefined,
   });
+};
+
+/** Starts a world and runs it to its end, in steps. */
+export function* stepsOf(world: World, options: RunOptions): Generator<number, RunReport> {
+  const { test } = options;
   try {
     world.start();
     const report = yield* finishInSteps(world, options);
@@ -104,6 +114,8 @@ export function* runInSteps(
 export function* finishInSteps(world: World, options: RunOptions): Generator<number, RunReport> {
   const { kernel, scenario } = world;
   const end = yield* endInSteps(world, options.endsEarly === true ? 'outcome' : 'nothing');
+  // The applications' event loop ends here, so that its watchdog does not count the time that the report takes.
+  if (world.applications.live.length > 0) yield Math.floor(kernel.now / MICROS_PER_MS);
   options.onEnd?.({ history: world.history, read: end.answers.read, probes: world.probes });
   return reportOf(
     world,
@@ -111,6 +123,16 @@ export function* finishInSteps(world: World, options: RunOptions): Generator<num
     options.replay ?? `${FAULTLINE} run ${quoteArgument(scenario.name)} --seed ${kernel.seed}`,
   );
 }
+
+/** Work that needs runs. It yields the arguments of each, and is resumed with its report. */
+export type Runs<Result> = Generator<readonly [ResolvedScenario, seed: number, RunOptions], Result, RunReport>;
+
+/** Makes the runs that some work needs, and returns its result. */
+export const runEach = <Result>(runs: Runs<Result>): Result => {
+  let step = runs.next();
+  while (step.done !== true) step = runs.next(runScenario(...step.value));
+  return step.value;
+};
 
 export type Verification =
   | { readonly equal: true; readonly traceHash: string }
@@ -132,36 +154,37 @@ export const verifyScenario = (
   seed: number,
   bugs: readonly string[] = [],
   own: OwnParts = {},
-): Verification => {
-  const first = runScenario(scenario, seed, { ...own, bugs }).traceHash;
-  const second = runScenario(scenario, seed, { ...own, bugs }).traceHash;
+): Verification => runEach(verification(scenario, seed, { ...own, bugs }));
+
+/** The runs of `verifyScenario`. */
+export function* verification(scenario: ResolvedScenario, seed: number, options: RunOptions): Runs<Verification> {
+  const first = (yield [scenario, seed, options]).traceHash;
+  const second = (yield [scenario, seed, options]).traceHash;
   if (first === second) return { equal: true, traceHash: first };
   const lines: string[] = [];
-  runScenario(scenario, seed, { ...own, bugs, writeTrace: (line) => lines.push(line) });
+  const tapes = new Tapes();
+  yield [scenario, seed, { ...options, tapes, writeTrace: (line) => lines.push(line) }];
+  const others = new Tapes(tapes.all);
   let index = 0;
   let difference = { event: 0, atMs: 0, first, second };
   let found = false;
-  runScenario(scenario, seed, {
-    ...own,
-    bugs,
-    writeTrace: (line) => {
-      const other = lines[index++] ?? 'the end of the trace';
-      if (found || other === line) return;
-      found = true;
-      const record = JSON.parse(line) as { id?: number; at?: number };
-      difference = { event: record.id ?? 0, atMs: (record.at ?? 0) / MICROS_PER_MS, first: other, second: line };
+  yield [
+    scenario,
+    seed,
+    {
+      ...options,
+      tapes: others,
+      writeTrace: (line) => {
+        const other = lines[index++] ?? 'the end of the trace';
+        if (found || other === line) return;
+        found = true;
+        const record = JSON.parse(line) as { id?: number; at?: number };
+        difference = { event: record.id ?? 0, atMs: (record.at ?? 0) / MICROS_PER_MS, first: other, second: line };
+      },
     },
-  });
-  return { equal: false, firstDifference: difference, appDifference: appDifference(scenario, seed, { ...own, bugs }) };
-};
-
-const appDifference = (scenario: ResolvedScenario, seed: number, options: RunOptions): TapeDifference | null => {
-  const tapes = new Tapes();
-  runScenario(scenario, seed, { ...options, tapes });
-  const others = new Tapes(tapes.all);
-  runScenario(scenario, seed, { ...options, tapes: others });
-  return others.difference;
-};
+  ];
+  return { equal: false, firstDifference: difference, appDifference: others.difference };
+}
 
 const sinkOf = (
   scenario: ExpandedScenario,

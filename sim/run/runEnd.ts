@@ -1,5 +1,5 @@
 /** Runs a started world to the end of its plan, through the recovery phase, and reads the data back. */
-import { micros } from '../../engine/index.ts';
+import { ScenarioError, micros, said } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { SAMPLE_MS } from '../analysis/outcome/nodeLog.ts';
 import type { FinalState } from '../verify/check.ts';
@@ -64,7 +64,7 @@ export function* endInSteps(world: World, endsWith: EndsWith): Generator<number,
   let read = readBack(world);
   const restarted = scenario.restartsIfDown === true && !isAllServed(world, read) ? world.restartServers() : [];
   if (restarted.length > 0) {
-    awaitRestart(world, isJudged);
+    yield* awaitRestart(world, isJudged);
     read = readBack(world);
   }
   const answers = finalQueries(world, read);
@@ -82,13 +82,23 @@ export function* endInSteps(world: World, endsWith: EndsWith): Generator<number,
 }
 
 /** Gives the servers that were started for the final read a recovery phase of their own. */
-const awaitRestart = (world: World, isJudged: boolean): void => {
+function* awaitRestart(world: World, isJudged: boolean): Generator<number, void> {
   const { kernel, scenario } = world;
   const until = kernel.now + scenario.settlingMs * MICROS_PER_MS;
   if (isJudged) completed(advance(world, () => Math.floor(until / MICROS_PER_MS), steadyState(world, [])));
-  else kernel.runUntil(micros(until));
-  while (world.sized?.isBusy === true) kernel.runUntil(micros(kernel.now + scenario.settlingMs * MICROS_PER_MS + 1));
-};
+  else yield* runUntil(world, until);
+  while (world.sized?.isBusy === true) yield* runUntil(world, kernel.now + scenario.settlingMs * MICROS_PER_MS + 1);
+}
+
+/** Advances the simulation, or lets the event loop of its applications do so before the next step. */
+function* runUntil({ kernel, applications }: World, until: number): Generator<number, void> {
+  if (applications.live.length === 0) return kernel.runUntil(micros(until));
+  if (until === kernel.now) return;
+  applications.dueMicros = until;
+  yield Math.floor(kernel.now / MICROS_PER_MS);
+  applications.dueMicros = null;
+  if (kernel.now !== until) throw new ScenarioError(said`a run with app() must be awaited`);
+}
 
 /** Advances the simulation to `untilMs()`. Returns true if it stopped early because `isSteady` returned true. */
 function* advance(world: World, untilMs: () => number, isSteady: () => boolean): Generator<number, boolean> {
@@ -96,8 +106,11 @@ function* advance(world: World, untilMs: () => number, isSteady: () => boolean):
   const until = (): number => untilMs() * MICROS_PER_MS;
   while (kernel.now < until()) {
     const stepEnd = Math.min(until(), kernel.now + PROGRESS_STEP_MS * MICROS_PER_MS);
-    kernel.runSampled(micros(stepEnd), micros(SAMPLE_MS * MICROS_PER_MS), () => world.sample());
-    yield Math.floor(kernel.now / MICROS_PER_MS);
+    while (kernel.now < stepEnd) {
+      yield* runUntil(world, Math.min(stepEnd, kernel.now + SAMPLE_MS * MICROS_PER_MS));
+      world.sample();
+    }
+    if (world.applications.live.length === 0) yield Math.floor(kernel.now / MICROS_PER_MS);
     if (kernel.now < until() && isSteady()) return true;
   }
   return false;

@@ -7,11 +7,12 @@ import { describe, expect, test } from 'vitest';
 import { at } from '../../scenarios/authoring/plan.ts';
 import { appWorkloads } from '../../scenarios/node/app/appWorkload.ts';
 import { loadApp } from '../../scenarios/node/app/loadApp.ts';
-import { type AppReport, type PlanEntry, runScenario } from '../../sim/index.ts';
+import type { AppReport, PlanEntry } from '../../sim/index.ts';
 import { APP_METRICS, UNKNOWN, harmsOf } from '../../sim/analysis/outcome/appMetrics.ts';
 import { scenario } from '../support/appRun.ts';
 import { resolvedScenario } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
+import { runAsync } from '../../scenarios/node/runner/runAsync.ts';
 
 const FILE = fileURLToPath(new URL('../support/apps/ownCount.cjs', import.meta.url));
 const RUNS = fewerInCi(20, 2);
@@ -64,7 +65,7 @@ const holds = (
         TIMES: '1000,9000,14900',
       };
       const plan = [SLOW, ...FAULTS[fault](atMs)];
-      const { apps = [] } = runScenario({ ...scenario, plan, durationMs: 14_000 }, seed, {
+      const { apps = [] } = await runAsync({ ...scenario, plan, durationMs: 14_000 }, seed, {
         workloads: appWorkloads(await loadApp(FILE, { env })),
       });
       const app = apps[0] ?? expect.fail('no report');
@@ -142,7 +143,7 @@ test.each(['bull', 'bullmq'])("the reported jobs of %s match the application's c
 test('a Bull job counts as lost if a restart erases its data after the worker has fetched its ID', async () => {
   const env = { LIBRARY: 'bull', PATTERN: '', PAYLOAD: 'unique', TIMES: '1000,5000,44900' };
   const plan: PlanEntry[] = [{ ...SLOW, with: { ...SLOW.with, delayMs: 8 } }, ...FAULTS.restart(2005)];
-  const { apps = [] } = runScenario({ ...scenario, plan, durationMs: 45_000 }, 1, {
+  const { apps = [] } = await runAsync({ ...scenario, plan, durationMs: 45_000 }, 1, {
     workloads: appWorkloads(await loadApp(FILE, { env })),
   });
   const own = JSON.parse(apps[0]?.output.at(-1)?.text ?? '');
@@ -159,7 +160,7 @@ describe.each(['ioredis', 'redis'])('an outage that outlasts the run, with %s', 
       QUEUE: 'no',
       TIMES: `1000,${untilMs},${durationMs - 100}`,
     };
-    const { apps = [], outcome } = runScenario({ ...scenario, plan: [FOR_GOOD], durationMs, settlingMs: 0 }, 1, {
+    const { apps = [], outcome } = await runAsync({ ...scenario, plan: [FOR_GOOD], durationMs, settlingMs: 0 }, 1, {
       workloads: appWorkloads(await loadApp(FILE, { env })),
     });
     const app = apps[0] ?? expect.fail('no report');
@@ -189,7 +190,7 @@ describe.each(['ioredis', 'redis'])('an outage that outlasts the run, with %s', 
 describe('a paused primary that is replaced', () => {
   const run = async (pattern: string) => {
     const app = await loadApp('test/support/apps/pausedPrimary.cjs', { env: { PATTERN: pattern } });
-    const report = runScenario(resolvedScenario('sentinel/primary-paused'), 1, { workloads: appWorkloads(app) });
+    const report = await runAsync(resolvedScenario('sentinel/primary-paused'), 1, { workloads: appWorkloads(app) });
     const own = report.apps?.[0] ?? expect.fail('no report');
     return { app: own, printed: Number(own.output.at(-1)?.text), data: report.outcome?.data };
   };

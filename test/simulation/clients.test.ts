@@ -23,8 +23,8 @@ import { jobsOf, pageFacts } from '../tools/clients/clientRuns.ts';
 import { clientsPage } from '../tools/clients/clientsPage.ts';
 import { readRecord, recordText } from '../tools/clients/clientsRecord.ts';
 import { isWithin } from '../../scenarios/cli/compare/comparison.ts';
-import { runScenario } from '../../sim/index.ts';
 import { fewerInCi } from '../support/tiers.ts';
+import { runAsync } from '../../scenarios/node/runner/runAsync.ts';
 
 const read = (...place: readonly string[]): string => readFileSync(join(packageRoot(), ...place), 'utf8');
 const RECORD = read('test', 'measurements', 'clients.jsonl');
@@ -87,7 +87,7 @@ test.each(fewerInCi(SHARE))('a new run reproduces the stored client measurement:
   const cell = named(name);
   const [job] = await jobsOf([cell]);
   if (job === undefined) expect.fail('one job for one row');
-  const { apps: [app] = [] } = runScenario(job.scenario, 1, { workloads: appWorkloads(job.app) });
+  const { apps: [app] = [] } = await runAsync(job.scenario, 1, { workloads: appWorkloads(job.app) });
   const again = JSON.parse(app?.output.at(-1)?.text ?? '') as ClientMetrics;
   expect(differencesOf(cellOf('virtual', cell).runs.slice(0, 1), [again])).toEqual([]);
   // The report, which is derived from the application's calls and connections, must agree with its counts.

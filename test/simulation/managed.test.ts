@@ -13,6 +13,7 @@ import { APP_METRICS } from '../../sim/analysis/outcome/appMetrics.ts';
 import { falseSteps } from '../support/stepFacts.ts';
 import { resolvedScenario } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
+import { runAsync } from '../../scenarios/node/runner/runAsync.ts';
 
 const withPlan = (plan: readonly PlanEntry[]) => ({ ...resolvedScenario('managed/closes'), plan, durationMs: 50_000 });
 
@@ -71,7 +72,7 @@ describe('an application on a managed service', () => {
   const run = async (name: string, settings: string) => {
     const app = await loadApp('test/support/endpointWriter.mjs', { watchdogMs: 0 });
     const workloads = appWorkloads({ ...app, env: { SETTINGS: settings } });
-    const { apps = [], outcome } = runScenario(resolvedScenario(`managed/${name}`), 1, { workloads });
+    const { apps = [], outcome } = await runAsync(resolvedScenario(`managed/${name}`), 1, { workloads });
     const line = outcome?.summary.find(({ text }) => text.startsWith('Downtime beyond'))?.text;
     const row = APP_METRICS.find(({ key }) => key === 'beyondDelayMs')?.of(apps[0] ?? expect.fail('no report'));
     return { line, row, beyondMs: apps[0]?.beyondDelayMs ?? NaN, gapMs: Number(apps[0]?.output.at(-1)?.text) };

@@ -6,7 +6,8 @@ import { afterAll } from 'vitest';
 import { type AppOptions, loadApp } from '../../scenarios/node/app/loadApp.ts';
 import { appWorkloads } from '../../scenarios/node/app/appWorkload.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
-import { type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
+import type { ResolvedScenario, RunReport } from '../../sim/index.ts';
+import { runAsync } from '../../scenarios/node/runner/runAsync.ts';
 
 export const scenario: ResolvedScenario = {
   name: 'own/app',
@@ -40,7 +41,7 @@ export const createAppDirectory = (): AppDirectory => {
     write,
     run: async (text, options = {}, plan = []) => {
       const spec = await loadApp(write('app.cjs', text), options);
-      return runScenario({ ...scenario, plan }, 1, { workloads: appWorkloads(spec) });
+      return await runAsync({ ...scenario, plan }, 1, { workloads: appWorkloads(spec) });
     },
   };
 };

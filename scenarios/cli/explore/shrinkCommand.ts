@@ -85,7 +85,7 @@ export const shrinkCommand = async (target: string, flags: ShrinkFlags): Promise
   });
   const outputs = new Outputs();
   const files = await writeFailure(flags.out ?? OUT_DEFAULT, result, runWith, outputs);
-  const consequences = consequencesOf(result.scenario, (one, sink) => trace(one, seed, sink));
+  const consequences = await consequencesOf(result.scenario, (one, sink) => trace(one, seed, sink));
   process.stdout.write(
     `${
       flags.json === true

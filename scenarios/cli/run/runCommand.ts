@@ -6,9 +6,9 @@ import { dirname } from 'node:path';
 import { plainFailures } from '../../../sim/run/failures.ts';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { Tapes } from '../../../sim/applications/appRecorder.ts';
+import { Tapes } from '../../../sim/applications/tapes.ts';
 import { scenarioForSeed } from '../../../sim/fault/expandPlan.ts';
-import { expandScenario, verifyScenario } from '../../../sim/index.ts';
+import { expandScenario } from '../../../sim/index.ts';
 import { type Wording, renderMessage } from '../../../sim/base/text/phrase.ts';
 import { causeLines } from '../output/causesText.ts';
 import type { RunReport } from '../../../sim/model/report.ts';
@@ -54,6 +54,8 @@ import { PageTrace, tooManyEvents } from '../output/pageTrace.ts';
 import { printFailedGroups, printGroupHeading } from '../output/groupLines.ts';
 import { groupBy } from '../../../sim/base/groupBy.ts';
 import { print } from '../output/terminal.ts';
+import { runEachAsync } from '../../node/runner/runAsync.ts';
+import { verification } from '../../../sim/run/run.ts';
 
 export interface Outcome<Json = unknown> {
   readonly ok: boolean;
@@ -198,8 +200,11 @@ export const runOnce = async (
   const { realServers, workloads = [], checks = [] } = own.parts;
   const needsTrace = realServers !== undefined || workloads.length > 0;
   const trace = page !== null && (needsTrace || checks.length > 0) ? new PageTrace(input.scenario, seed) : null;
-  const report = await evaluateProperty(own.property, timedRun(input, seed, options, own, { tapes, trace, outputs }));
-  const differs = options.verify ? verifyFailures(input, seed, report.traceHash, own) : [];
+  const report = await evaluateProperty(
+    own.property,
+    await timedRun(input, seed, options, own, { tapes, trace, outputs }),
+  );
+  const differs = options.verify ? await verifyFailures(input, seed, report.traceHash, own) : [];
   const others = [...differs, ...(input.unjudged === undefined || input.unjudged === null ? [] : [input.unjudged])];
   const required = applyGate(report, options.gate);
   const failures = [...required.failures, ...others.map(String)];
@@ -298,7 +303,7 @@ const savedOf = (
   );
 };
 
-const timedRun = (
+const timedRun = async (
   input: Input,
   seed: number,
   options: RunOptions,
@@ -308,13 +313,13 @@ const timedRun = (
     trace,
     outputs,
   }: { readonly tapes: Tapes | null; readonly trace: PageTrace | null; readonly outputs: Outputs },
-): RunReport => {
+): Promise<RunReport> => {
   const log = options.appLog === null ? null : openAppLog(options.appLog, input);
   const logs = options.serverLogs === null ? null : openServerLogs(options.serverLogs);
   const writer = options.trace === null ? null : new FileWriter(options.trace);
   try {
     const started = performance.now();
-    const report = runWatched(
+    const report = await runWatched(
       input.scenario,
       seed,
       {
@@ -346,13 +351,13 @@ const timedRun = (
   }
 };
 
-const verifyFailures = (
+const verifyFailures = async (
   input: Input,
   seed: number,
   traceHash: string,
   { parts }: LoadedCustomModules,
-): readonly Sentence[] => {
-  const result = verifyScenario(input.scenario, seed, input.planted, parts);
+): Promise<readonly Sentence[]> => {
+  const result = await runEachAsync(verification(input.scenario, seed, { ...parts, bugs: input.planted }));
   if (!result.equal) return [describeDifference(result, input.own?.apps)];
   return result.traceHash === traceHash ? [] : [said`not deterministic: ${traceHash}, then ${result.traceHash}`];
 };

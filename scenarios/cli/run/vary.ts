@@ -5,7 +5,6 @@
  */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { runScenario } from '../../../sim/index.ts';
 import { METRICS } from '../../../sim/analysis/outcome/metrics.ts';
 import { worstDowntime } from '../../../sim/analysis/outcome/availability.ts';
 import type { Downtime, Measurement, RunOutcome } from '../../../sim/model/results/outcome.ts';
@@ -40,6 +39,7 @@ import {
 } from '../../../sim/analysis/outcome/appMetrics.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 import type { VariedRow } from '../documents/campaignDocument.ts';
+import { runAsync } from '../../node/runner/runAsync.ts';
 
 export interface Variation {
   readonly name: string;
@@ -106,7 +106,7 @@ const vary = async (
     const scenario = apply?.(input, value) ?? input.scenario;
     const reports: RunReport[] = [];
     for (const seed of seeds) {
-      reports.push(applyGate(runScenario(scenario, seed, { ...parts, workloads, bugs: input.planted }), gate));
+      reports.push(applyGate(await runAsync(scenario, seed, { ...parts, workloads, bugs: input.planted }), gate));
       progress.update(rows.length * seeds.length + reports.length);
     }
     rows.push({

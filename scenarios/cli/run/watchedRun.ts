@@ -4,35 +4,38 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { RunReport } from '../../../sim/model/report.ts';
-import { type RunOptions, runInSteps } from '../../../sim/run/run.ts';
+import type { RunOptions } from '../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { type Progress, progressBar } from '../output/progress.ts';
 import { fullHeapMb } from '../../node/io/heap.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { runAsync } from '../../node/runner/runAsync.ts';
 
 /** The wall time after which a run starts to show its progress. */
 const SHOWN_AFTER_MS = 2000;
 
 /** Runs a scenario with a progress display. Throws `ScenarioError` if the input is invalid or the heap is full. */
-export const runWatched = (
+export const runWatched = async (
   scenario: ResolvedScenario,
   seed: number,
   options: RunOptions,
   quiet: boolean,
-): RunReport => {
+): Promise<RunReport> => {
   const wholeMs = scenario.durationMs + scenario.settlingMs;
   const startedAt = performance.now();
-  const steps = runInSteps(scenario, seed, options);
-  let progress: Progress | null = null;
+  let progress = null as Progress | null;
+  let shownSeconds = -1;
+  const onStep = (ms: number): void => {
+    const seconds = Math.floor(ms / MS_PER_SECOND);
+    if (seconds === shownSeconds) return;
+    shownSeconds = seconds;
+    if (progress === null && performance.now() - startedAt > SHOWN_AFTER_MS)
+      progress = progressBar(Math.ceil(wholeMs / MS_PER_SECOND), quiet, 'simulated seconds');
+    progress?.update(seconds);
+    checkMemory(ms, wholeMs);
+  };
   try {
-    let step = steps.next();
-    for (; step.done !== true; step = steps.next()) {
-      if (progress === null && performance.now() - startedAt > SHOWN_AFTER_MS)
-        progress = progressBar(Math.ceil(wholeMs / MS_PER_SECOND), quiet, 'simulated seconds');
-      progress?.update(Math.floor(step.value / MS_PER_SECOND));
-      checkMemory(step.value, wholeMs);
-    }
-    return step.value;
+    return await runAsync(scenario, seed, options, onStep);
   } finally {
     progress?.stop();
   }

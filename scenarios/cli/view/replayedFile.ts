@@ -16,7 +16,7 @@ export const replayOpened = async (path: string, flags: ReplayFlags): Promise<Op
   const { parts, property } = await loadCustomModules(input.own ?? given);
   const trace = new PageTrace(input.scenario, saved.seed);
   const options = { ...parts, bugs: input.planted, sink: trace };
-  const report = await evaluateProperty(property, runWatched(input.scenario, saved.seed, options, false));
+  const report = await evaluateProperty(property, await runWatched(input.scenario, saved.seed, options, false));
   if (report.traceHash !== saved.traceHash)
     process.stderr.write(
       `${otherServers === null ? translate`The replay has other events than the saved run.` : localize(otherServers)}\n`,

@@ -63,11 +63,11 @@ const appFiguresOf = (apps: readonly AppReport[]): NonNullable<CampaignRun['apps
 export const campaignRun = async (
   seed: number,
   run: () => Promise<RunReport>,
-  verify: () => readonly Wording[],
+  verify: () => Promise<readonly Wording[]>,
 ): Promise<CampaignRun> => {
   try {
     const report = await run();
-    const differs = verify();
+    const differs = await verify();
     return {
       seed,
       ok: report.ok && differs.length === 0,

@@ -95,7 +95,7 @@ const shrinkFailure = async (
     });
     return {
       ...shrunk,
-      consequences: consequencesOf(shrunk.scenario, (one, sink) => trace(one, shrunk.seed, sink), isOver),
+      consequences: await consequencesOf(shrunk.scenario, (one, sink) => trace(one, shrunk.seed, sink), isOver),
     };
   } catch (error) {
     rethrowApplicationError(error);

@@ -3,11 +3,12 @@
  * applications.
  */
 import { rethrowApplicationError } from '../../../sim/applications/applicationError.ts';
-import { Tapes } from '../../../sim/applications/appRecorder.ts';
-import { type OwnParts, runScenario } from '../../../sim/index.ts';
+import { Tapes } from '../../../sim/applications/tapes.ts';
+import type { OwnParts } from '../../../sim/index.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { loadCustomModules } from './loadCustomModules.ts';
 import type { RunnerSetup } from './runner.ts';
+import { runAsync } from './runAsync.ts';
 
 export const withRecordings = <Kind extends ResolvedScenario>(scenario: Kind, { all }: Tapes): Kind =>
   all.length === 0 ? scenario : { ...scenario, workload: { ...scenario.workload, apps: all } };
@@ -29,15 +30,15 @@ export const recordApps = async (
     : recordLoadedApps(scenario, seed, (await loadCustomModules(own)).parts, planted);
 
 /** Like `recordApps`, but with custom code that is already loaded. */
-export const recordLoadedApps = (
+export const recordLoadedApps = async (
   scenario: ExpandedScenario,
   seed: number,
   parts: OwnParts,
   bugs: readonly string[],
-): ExpandedScenario => {
+): Promise<ExpandedScenario> => {
   const tapes = new Tapes();
   try {
-    runScenario(scenario, seed, { ...parts, bugs, tapes });
+    await runAsync(scenario, seed, { ...parts, bugs, tapes });
   } catch (error) {
     rethrowApplicationError(error);
     // Ignore any other error: it may be the very failure that is being saved, and the recordings made so far hold the

@@ -3,12 +3,13 @@
  * and a property. The main thread and all workers use the same inputs.
  */
 import type { RunReport } from '../../../sim/model/report.ts';
-import { runScenario, runUntilConverged } from '../../../sim/run/run.ts';
+import { runUntilConverged } from '../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import type { TraceSink } from '../../../sim/base/time/traceEvent.ts';
 import { evaluateProperty } from './evaluateProperty.ts';
 import { type LoadedCustomModules, loadCustomModules } from './loadCustomModules.ts';
 import type { CustomModules } from '../replay/customModules.ts';
+import { runAsync } from './runAsync.ts';
 
 /** The injected bugs and custom modules of a run, as plain data that can be sent to workers. */
 export interface RunnerSetup {
@@ -26,20 +27,20 @@ export interface Runner {
    */
   readonly runEarly: ((scenario: ResolvedScenario, seed: number) => RunReport) | null;
   /** Runs a scenario without evaluating the property, and sends the trace to `sink`. */
-  readonly trace: (scenario: ResolvedScenario, seed: number, sink: TraceSink) => RunReport;
+  readonly trace: (scenario: ResolvedScenario, seed: number, sink: TraceSink) => Promise<RunReport>;
   /** The runner that uses the baseline binaries of `--against`, or null without that flag. */
   readonly base: Runner | null;
 }
 
 export const runnerOf = ({ parts, property, base }: LoadedCustomModules, bugs: readonly string[]): Runner => ({
-  run: async (scenario, seed) => evaluateProperty(property, runScenario(scenario, seed, { ...parts, bugs })),
+  run: async (scenario, seed) => evaluateProperty(property, await runAsync(scenario, seed, { ...parts, bugs })),
   runEarly:
     parts.realServers === undefined ||
     property !== null ||
     [parts.checks ?? [], parts.workloads ?? []].flat().length > 0
       ? null
       : (scenario, seed) => runUntilConverged(scenario, seed, { ...parts, bugs }),
-  trace: (scenario, seed, sink) => runScenario(scenario, seed, { ...parts, bugs, sink }),
+  trace: (scenario, seed, sink) => runAsync(scenario, seed, { ...parts, bugs, sink }),
   base: base === undefined ? null : runnerOf({ parts: { ...parts, ...base }, property }, bugs),
 });
 

@@ -1,7 +1,7 @@
 /** Executes the jobs of `seedPool.ts` inside a worker. */
-import { verifyScenario } from '../../../sim/run/run.ts';
+import { verification } from '../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
-import { runFaultCase } from '../../check/caseRun.ts';
+import { faultCase } from '../../check/caseRun.ts';
 import { applyGate } from '../../check/runRequirements.ts';
 import { campaignRun } from './campaignRun.ts';
 import { runExploreJob } from './exploreJob.ts';
@@ -11,6 +11,7 @@ import type { SeedSetup, SeedTasks } from './seedPool.ts';
 import { runSeed } from './seedResult.ts';
 import { observeTrial } from './trials.ts';
 import { describeDifference } from './verify.ts';
+import { runEachAsync } from './runAsync.ts';
 
 export type SeedTask = SeedTasks[keyof SeedTasks];
 
@@ -22,12 +23,14 @@ export const runSeedJob = (
 ): SeedTask['result'] | Promise<SeedTask['result']> => {
   const { parts } = own;
   if (job.kind === 'check')
-    return runFaultCase(
-      job.scenario,
-      job.seed,
-      job.hasApps ? parts : { ...parts, workloads: [] },
-      job.endsEarly,
-      !job.sendsAll,
+    return runEachAsync(
+      faultCase(
+        job.scenario,
+        job.seed,
+        job.hasApps ? parts : { ...parts, workloads: [] },
+        job.endsEarly,
+        !job.sendsAll,
+      ),
     );
   const runner = runnerOf(own, planted);
   if (job.kind === 'trial') return observeTrial(runner.run, job);
@@ -39,8 +42,10 @@ export const runSeedJob = (
       return campaignRun(
         job.seed,
         async () => applyGate(await runner.run(scenario, job.seed), job.gate ?? null),
-        () => {
-          const verified = job.verify ? verifyScenario(scenario, job.seed, planted, parts) : null;
+        async () => {
+          const verified = job.verify
+            ? await runEachAsync(verification(scenario, job.seed, { ...parts, bugs: planted }))
+            : null;
           return verified === null || verified.equal ? [] : [describeDifference(verified, modules.apps)];
         },
       );

@@ -6,10 +6,10 @@
  */
 import { rethrowApplicationError } from '../../../sim/applications/applicationError.ts';
 import type { OwnParts, RunReport } from '../../../sim/index.ts';
-import { runScenario } from '../../../sim/run/run.ts';
 import { messageOf } from '../../../sim/search/explore/failureClass.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { userFrames } from '../runtime/userFrames.ts';
+import { runAsync } from './runAsync.ts';
 
 /** The result of one seed: its report, or the error that prevented a report. */
 export type SeedResult =
@@ -17,16 +17,19 @@ export type SeedResult =
   /** The run threw an error. `frames` holds the stack frames that are in the user's code. */
   | { readonly seed: number; readonly error: string; readonly frames: readonly string[] };
 
+/** Returns the result of a run that has thrown. Throws an `ApplicationError` again. */
+export const failedSeed = (seed: number, failure: unknown): SeedResult => {
+  rethrowApplicationError(failure);
+  return { seed, error: messageOf(failure), frames: userFrames(failure) };
+};
+
 export const runSeed = (
   scenario: ResolvedScenario,
   seed: number,
   own: OwnParts,
   bugs: readonly string[],
-): SeedResult => {
-  try {
-    return { seed, report: runScenario(scenario, seed, { ...own, bugs }) };
-  } catch (failure) {
-    rethrowApplicationError(failure);
-    return { seed, error: messageOf(failure), frames: userFrames(failure) };
-  }
-};
+): Promise<SeedResult> =>
+  runAsync(scenario, seed, { ...own, bugs }).then(
+    (report) => ({ seed, report }),
+    (failure: unknown) => failedSeed(seed, failure),
+  );

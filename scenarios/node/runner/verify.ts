@@ -1,7 +1,7 @@
 /** Describes how two runs with the same seed differed. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { Verification } from '../../../sim/index.ts';
-import type { RecordedHostCall } from '../../../sim/model/results/recordings.ts';
+import type { Arrival } from '../../../sim/model/results/recordings.ts';
 import type { AppSpec } from '../runtime/appSpec.ts';
 import { SourceMaps, modulesOf } from '../runtime/sourceMaps.ts';
 import { userFrames } from '../runtime/userFrames.ts';
@@ -30,5 +30,5 @@ export const describeDifference = (
 
 const seconds = (ms: number): Said => said`${msAsSeconds(ms, 3)} s`;
 
-const callText = (call: RecordedHostCall | null): Said | string =>
-  call === null ? said`nothing` : JSON.stringify(call).slice(0, CALL_SHOWN_MAX);
+const callText = (call: Arrival | null): Said | string =>
+  call === null ? said`nothing` : JSON.stringify(call.slice(1)).slice(0, CALL_SHOWN_MAX);

@@ -67,7 +67,7 @@ export class AppImmediates {
     else delayed.add(immediate);
     this.pending.set(immediate, { depth, call: this.realm.inContext(call), timer: this.arm(immediate) });
     immediate.handle.setActive(true);
-    return this.realm.isUsers ? immediate.unref() : immediate;
+    return this.realm.isInBackground() ? immediate.unref() : immediate;
   }
 
   remove(immediate: Immediate): void {
@@ -94,7 +94,7 @@ export class AppImmediates {
       this.remove(immediate);
       this.last = { depth, atMicros: null };
       try {
-        this.realm.enter(call);
+        call();
       } finally {
         this.last.atMicros = this.host.monotonicMicros();
       }

@@ -70,6 +70,8 @@ export class AppModules {
   private readonly builtin: (name: string) => unknown;
   private readonly modules: Map<string, Module> = new Map();
   private readonly importables: Map<string, Importable> = new Map();
+  /** The packages of each bundle that has started, by its path. */
+  private readonly packages: Map<string, AppModule['packages']> = new Map();
   private transports: ReturnType<Transports> | null = null;
   /** The last native add-on that a module has asked for. */
   private addOn: { readonly path: string; readonly asker: ImportSite } | null = null;
@@ -117,6 +119,7 @@ export class AppModules {
 
   /** Runs an entry module and passes its exports to `done`. With a top-level `await`, `done` is called later. */
   start(entry: AppModule, done: (exports: unknown) => void): void {
+    this.packages.set(entry.file, entry.packages);
     const compiled = this.compile(entry);
     if (compiled.es === null) {
       done(this.run(entry.file, compiled));
@@ -208,6 +211,8 @@ export class AppModules {
   }
 
   private resolve(name: string, asker: ImportSite, by: 'require' | 'import'): string {
+    const packages = this.packages.get(asker.path) ?? {};
+    if (Object.hasOwn(packages, name)) return packages[name] as string;
     try {
       return this.compiled.resolve(dirname(asker.path), name, by);
     } catch (error) {

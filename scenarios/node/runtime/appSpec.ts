@@ -15,6 +15,8 @@ export interface AppModule {
   readonly bundle: string | null;
   /** Whether the bundle is an ES module, as it must be for top-level `await`. Default: it is CommonJS. */
   readonly isEsBundle?: boolean;
+  /** The file of each package that the bundle imports, as its importer finds it. */
+  readonly packages?: Readonly<Record<string, string>>;
 }
 
 /** An application. `file` is its entry point. */

@@ -85,7 +85,7 @@ export class Timeout {
     this.handle.setActive(true);
     this.armed = this.timers.host.setTimer(ms(this.delayMs), () => {
       this.armed = null;
-      this.timers.realm.enter(() => this.fire());
+      this.fire();
     });
   }
 
@@ -118,7 +118,7 @@ export class AppTimers {
 
   set(delay: unknown, call: () => void, repeats = false): Timeout {
     const timer = new Timeout(this, delay, this.realm.inContext(call), repeats);
-    return this.realm.isUsers ? timer.unref() : timer;
+    return this.realm.isInBackground() ? timer.unref() : timer;
   }
 
   clear(timer: unknown): void {

@@ -65,7 +65,11 @@ export class Destinations {
 
   /** Returns the application's `process.env`. With Sentinel or Cluster, it records reads of connection variables. */
   watchedEnv(env: Record<string, string>): Record<string, string> {
-    if (this.spec.service !== undefined || !MULTI_SERVER_VARIABLES.some((name) => name in this.connectionEnv))
+    if (
+      this.spec.isScript === true ||
+      this.spec.service !== undefined ||
+      !MULTI_SERVER_VARIABLES.some((name) => name in this.connectionEnv)
+    )
       return env;
     return new Proxy(env, {
       get: (_, name: string) => {

@@ -1,7 +1,9 @@
-/** The rules by which a Node.js process ends, for applications and for the programs of `sim.start` alike. */
+/** The rules by which a Node.js process ends. */
 import type { EventEmitter } from 'node:events';
 import { SIGNAL_STATUS_BASE, signalNumber } from './processFacts.ts';
-import type { UncaughtErrorOrigin } from './realm.ts';
+
+/** The origin of an uncaught error, as Node passes it to `uncaughtException` listeners. */
+export type UncaughtErrorOrigin = 'uncaughtException' | 'unhandledRejection';
 
 /** Thrown by `process.exit`, so that the code after the call does not run. */
 export class Exited extends Error {}

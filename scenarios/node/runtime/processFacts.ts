@@ -63,3 +63,27 @@ export const processFacts = (): Readonly<Record<string, unknown>> => {
     setSourceMapsEnabled: () => {},
   };
 };
+
+/** Builds the `os` module, which describes the same small machine on every real host. */
+export const osOf = (hostname: string): Readonly<Record<string, unknown>> => ({
+  EOL: '\n',
+  constants: constants,
+  hostname: () => hostname,
+  platform: () => 'linux',
+  type: () => 'Linux',
+  release: () => '',
+  version: () => '',
+  arch: () => 'x64',
+  machine: () => 'x86_64',
+  endianness: () => 'LE',
+  cpus: () => [{ model: '', speed: 0, times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 } }],
+  availableParallelism: () => 1,
+  loadavg: () => [0, 0, 0],
+  totalmem: () => 2 ** 30,
+  freemem: () => 2 ** 29,
+  uptime: () => 0,
+  tmpdir: () => '/tmp',
+  homedir: () => '/root',
+  userInfo: () => ({ username: 'root', uid: 0, gid: 0, shell: null, homedir: '/root' }),
+  networkInterfaces: () => ({}),
+});

@@ -4,6 +4,7 @@ import { runInNewContext } from 'node:vm';
 import { LOADER_FILE } from '../internals/asyncResources.ts';
 import { withPaths } from '../runtime/modules/scriptNames.ts';
 import { isFaultlineFile } from '../runtime/userFrames.ts';
+import { withLongStacks } from '../runtime/longStacks.ts';
 
 type Capture = (below: (...args: never) => unknown, count: number) => readonly NodeJS.CallSite[];
 
@@ -41,3 +42,13 @@ export const framesOf = ({ stack = '' }: Error): readonly string[] =>
   withPaths(stack)
     .split('\n')
     .filter((line) => /^\s+at /.test(line));
+
+/** Matches a frame that has a file, other than one of Node.js. */
+const FRAME_WITH_FILE = /^(?!.*[( ]node:).*[\\/].*:\d+:\d+\)?$/;
+
+/** Returns the stack of the running code, without the frames of Node.js or of a sampler that has interrupted it. */
+export const locatedFrames = (Own: ErrorConstructor): readonly string[] => {
+  const frames = withLongStacks(Own, () => framesOf(new Own()));
+  const sampler = frames.findIndex((frame) => /^\s+at <anonymous>:/.test(frame));
+  return frames.slice(sampler + 1).filter((frame) => FRAME_WITH_FILE.test(frame));
+};

@@ -45,3 +45,10 @@ export const runAsClient = <Result>(client: object, call: () => Result): Result 
 export const currentClient = (): object | undefined => clientCode.getStore();
 
 export const isClientCode = (): boolean => currentClient() !== undefined;
+
+const background = new AsyncLocalStorage<true>();
+
+/** Runs `call`, and the work that it starts, so that its timers do not keep its process alive. */
+export const runInBackground = <Result>(call: () => Result): Result => background.run(true, call);
+
+export const isInBackground = (): boolean => background.getStore() === true;

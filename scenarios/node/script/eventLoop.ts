@@ -19,6 +19,8 @@ import { CommandOrigins } from './commandOrigins.ts';
 import { isClientCode } from './context.ts';
 import { Drain, isFailedCheck } from './drain.ts';
 import type { ClientWatch } from './sweep/clientWatch.ts';
+import type { DrivenRun } from '../../../sim/run/live/drivenRun.ts';
+import { SharedClasses } from './program/sharedClasses.ts';
 
 /** How long, in real time, the script may wait for a module or other real work before it is assumed to hang. */
 const STALL_MS_MAX = 30_000;
@@ -49,8 +51,19 @@ interface Waiter {
   readonly call: () => void;
 }
 
-export class EventLoop {
-  readonly run: InteractiveRun;
+/** What the event loop of a test has, and that of a scenario's applications lacks. */
+export interface TestSettings {
+  /** The simulated time that the body may take. */
+  readonly limitMs: number;
+  readonly isSilent: boolean;
+}
+
+export class EventLoop<Run extends DrivenRun = InteractiveRun> {
+  readonly run: Run;
+  /** Whether it runs a test. Otherwise it runs only applications, which no limit but their watchdog stops. */
+  readonly isTest: boolean;
+  /** The classes of Node.js that programs may have changed. */
+  readonly shared: SharedClasses = new SharedClasses();
   /** The first failure. It is wrapped, because a script can throw `undefined`. */
   failure: ScriptFailure | null = null;
   /**
@@ -114,8 +127,10 @@ export class EventLoop {
   private steps = 0;
   private stalledMs = 0;
 
-  constructor(run: InteractiveRun, limitMs: number, isSilent: boolean) {
+  constructor(run: Run, test: TestSettings | null) {
+    const { limitMs = Infinity, isSilent = false } = test ?? {};
     this.run = run;
+    this.isTest = test !== null;
     this.origins = new CommandOrigins(run.world.applications.log as ActionLog);
     this.limitMs = limitMs;
     this.limitMicros = run.nowMicros + limitMs * MICROS_PER_MS;
@@ -194,7 +209,7 @@ export class EventLoop {
    * the test and returns the error.
    */
   countStep(): Error | null {
-    if (++this.steps <= STEPS_PER_TURN_MAX) return null;
+    if (++this.steps <= STEPS_PER_TURN_MAX || !this.isTest) return null;
     return this.fail(
       new ScenarioError(
         'the body did not finish: a loop never lets simulated time pass; add await sim.sleep(10) to it',
@@ -261,6 +276,7 @@ export class EventLoop {
   private close(): void {
     this.state = 'ended';
     for (const cleanUp of this.cleanups.splice(0)) cleanUp();
+    this.shared.restore();
   }
 
   private *drain(): Generator<void, void> {
@@ -340,12 +356,11 @@ export class EventLoop {
    */
   private advance(untilMicros: number = Infinity): void {
     const { run, queue, waiters } = this;
-    const { nextSampleMicros, world, events } = run;
-    const { lastId } = events;
+    const { nextSampleMicros, world, lastEventId } = run;
     do {
       const stop = Math.min(queue.peek()?.time ?? Infinity, nextSampleMicros, untilMicros);
       if (run.nowMicros >= stop) return;
       run.advance(Math.min(stop, Math.max(run.nowMicros + 1, world.kernel.nextAt() ?? stop)));
-    } while (events.lastId === lastId && !waiters.some(({ isMet }) => isMet()));
+    } while (run.lastEventId === lastEventId && !waiters.some(({ isMet }) => isMet()));
   }
 }

@@ -24,6 +24,8 @@ const usedPorts = new WeakMap<SimProcess, Set<number>>();
 const isAny = (address: string): boolean => address === ANY_ADDRESS || address === '::';
 
 export class Peers {
+  /** Whether this process has opened a port. */
+  hasListened = false;
   private readonly process: ScriptProcess;
   private readonly used: Set<number>;
   private readonly bound: Set<PeerPlace> = new Set();
@@ -36,7 +38,7 @@ export class Peers {
 
   /** Returns the address of the script's machine with this name or address, or undefined if there is none. */
   machineAt(host: string): string | undefined {
-    return this.process.loop.run.world.applications.outside
+    return this.process.loop.run.world.applications.clients
       .map(({ running }) => running.machine)
       .find(({ name, address }) => name.toLowerCase() === host.toLowerCase() || address === host)?.address;
   }
@@ -72,6 +74,7 @@ export class Peers {
     if ([...this.bound].some(overlaps)) return 'inUse';
     const place = { ...wanted, address, port };
     this.bound.add(place);
+    this.hasListened = true;
     this.used.add(port);
     for (const host of [simulated.name, simulated.machine.address]) addSimulatedAddress(host, port);
     const unlisten = runOutsideScript(() =>

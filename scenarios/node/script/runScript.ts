@@ -209,7 +209,7 @@ const checkTracked = (run: InteractiveRun): void => {
 
 const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): Promise<EndedScript> => {
   const { redactor } = run.world.applications.secrets;
-  const loop = new EventLoop(run, setup.limitMs, rerun !== undefined && rerun.isShown !== true);
+  const loop = new EventLoop(run, { limitMs: setup.limitMs, isSilent: rerun !== undefined && rerun.isShown !== true });
   watchSecrets(setup, loop);
   followFetches(loop);
   const [tasks, chaos] = [new Tasks(loop), new Chaos(loop, rerun?.faults ?? null)];

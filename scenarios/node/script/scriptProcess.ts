@@ -16,13 +16,15 @@ import { AppTimers } from '../runtime/appTimers.ts';
 import { unsupportedError } from '../runtime/unsupportedError.ts';
 import type { RuntimeHost, RuntimeRealm } from '../runtime/runtime.ts';
 import { callSites, isInLoader } from './callSites.ts';
-import { runInScript } from './context.ts';
+import { isInBackground, runInScript } from './context.ts';
 import { type EventLoop, PHASE, type Phase } from './eventLoop.ts';
 import { outlivingConnection } from './outlivingConnection.ts';
 import { Peers } from './peers.ts';
 import { ReplyReads } from './replyReads.ts';
 import { ScriptTimers } from './scriptTimers.ts';
 import { addSimulatedAddress } from './intercept/simulatedAddresses.ts';
+import type { DrivenRun } from '../../../sim/run/live/drivenRun.ts';
+import { ApplicationError } from '../../../sim/applications/applicationError.ts';
 
 /** Enough stack frames to reach from a library's `Math.random` call to the module loader that evaluates the library. */
 const FRAMES_MAX = 50;
@@ -32,13 +34,15 @@ export interface ProcessOwner {
   readonly directory: string;
   /** The class of its errors, whose stacks have its source lines. */
   readonly Error: ErrorConstructor;
+  /** Returns the running code's stack frames that have a file, as far as they reach past library code. */
+  frames(): readonly string[];
   /** Receives the error of an unsupported call, before it is thrown. */
   refused(error: Error): void;
   uncaught(error: unknown, origin: 'uncaughtException' | 'unhandledRejection', promise?: unknown): void;
 }
 
 export class ScriptProcess {
-  readonly loop: EventLoop;
+  readonly loop: EventLoop<DrivenRun>;
   readonly simulated: SimProcess;
   readonly host: RuntimeHost;
   readonly realm: RuntimeRealm;
@@ -55,7 +59,14 @@ export class ScriptProcess {
   private cryptoModule: Readonly<Record<string, unknown>> | null = null;
 
   /** Wraps the process `simulated`, which must not be dead. */
-  constructor(loop: EventLoop, simulated: SimProcess) {
+  constructor(
+    loop: EventLoop<DrivenRun>,
+    simulated: SimProcess,
+    destinations: Destinations = new Destinations(
+      { name: simulated.name, env: {}, isScript: true },
+      loop.run.world.scenario.topology,
+    ),
+  ) {
     this.loop = loop;
     this.simulated = simulated;
     this.kills = new KillForecast(loop.run.world.applications);
@@ -63,8 +74,7 @@ export class ScriptProcess {
     this.realm = {
       global: globalThis,
       waiting: 0,
-      isUsers: false,
-      enter: (call) => call(),
+      isInBackground,
       tick: (call) => runInScript(this, () => process.nextTick(call)),
       inContext: (call) => {
         const resource = new AsyncResource('SimulatedCallback');
@@ -72,10 +82,7 @@ export class ScriptProcess {
       },
     };
     this.timers = new AppTimers(this.host, this.realm);
-    this.destinations = new Destinations(
-      { name: simulated.name, env: {}, isScript: true },
-      loop.run.world.scenario.topology,
-    );
+    this.destinations = destinations;
     this.peers = new Peers(this);
     simulated.whenEnded(() => {
       this.isKilled = true;
@@ -101,8 +108,11 @@ export class ScriptProcess {
     });
   }
 
-  /** Fails the test with this message and the current stack. */
-  readonly abort = (problem: Said): void => void this.loop.fail(new ScenarioError(problem));
+  /** Fails the run with this message and the current stack. */
+  readonly abort = (problem: Said): void =>
+    void this.loop.fail(
+      this.program === null ? new ScenarioError(problem) : new ApplicationError(problem, this.program.frames()),
+    );
 
   /**
    * Throws an error about an unsupported feature, which fails the test even if it is caught. A program may catch it, since

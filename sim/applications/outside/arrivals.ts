@@ -12,7 +12,15 @@ import { type Parameter, name, text } from '../../base/schema/parameters.ts';
 import { readAs } from '../../base/schema/readField.ts';
 import { ANYTHING, FLAG, count, listOf, record } from '../../base/schema/stored.ts';
 import { PROGRESS } from '../progress.ts';
-import { type Arrival, type SkippedPeriod, WORK_RESULTS, type WorkResult } from '../../model/results/recordings.ts';
+import {
+  type AppNotice,
+  type Arrival,
+  PLAIN_NOTICES,
+  TEXT_NOTICES,
+  type SkippedPeriod,
+  WORK_RESULTS,
+  type WorkResult,
+} from '../../model/results/recordings.ts';
 
 export const OUTSIDE_CLIENTS_MAX = 16;
 /** The maximum number of recorded socket operations of one external client. */
@@ -29,6 +37,10 @@ const isText = (value: unknown): boolean => typeof value === 'string' && isBytes
 const isLabel = (value: unknown): boolean =>
   typeof value === 'string' && value.length <= LABEL_LENGTH_MAX && /^[ -~]*$/.test(value);
 
+const NOTICES: ReadonlySet<unknown> = new Set([...TEXT_NOTICES, ...PLAIN_NOTICES]);
+
+export const isNotice = (arrival: Arrival): arrival is AppNotice => NOTICES.has(arrival[1]);
+
 const isArrival = (value: unknown): value is Arrival => {
   const [at, what, connection, ...rest]: readonly unknown[] = Array.isArray(value) ? value : [];
   if (!isCount(at) || !isCount(connection, ARRIVALS_MAX)) return false;
@@ -36,6 +48,9 @@ const isArrival = (value: unknown): value is Arrival => {
     const isKnown = (rest.length === 2 && what === 'connect') || (rest.length === 3 && typeof rest[2] === 'boolean');
     return isKnown && isText(rest[0]) && isCount(rest[1], PORT_MAX);
   }
+  if (PLAIN_NOTICES.some((name) => name === what)) return rest.length === 0;
+  if (NOTICES.has(what))
+    return rest.length === 1 && (String(what).endsWith('subscribes') ? isText(rest[0]) : typeof rest[0] === 'string');
   if (what === 'keepAlive') return (rest.length === 1 || rest.length === 3) && rest.every((one) => isCount(one));
   if (what === 'exit') return rest.length === 1 && isCount(rest[0], STATUS_MAX);
   if (what === 'write') return rest.length === 1 && isText(rest[0]);
@@ -80,11 +95,14 @@ const readResults = (value: unknown, path: string): readonly WorkResult[] => {
 
 export const WORK_NAME: Parameter = { ...text('the name of the work, as reports show it'), min: 1 };
 
+export const ARRIVALS: Field = generated('', readArrivals);
+export const HEARD: Field = listOf(count(0, 0xffff_ffff), ARRIVALS_MAX);
+
 export const OUTSIDE: Field = record(
-  { name: name(''), zone: name(''), arrivals: generated('', readArrivals) },
+  { name: name(''), zone: name(''), arrivals: ARRIVALS },
   {
     hasLatency: FLAG,
-    heard: listOf(count(0, 0xffff_ffff), ARRIVALS_MAX),
+    heard: HEARD,
     skipped: generated('', readSkips),
     progress: PROGRESS,
     results: generated('', readResults),

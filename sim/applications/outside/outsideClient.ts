@@ -23,14 +23,16 @@ import { hashText } from '../../../engine/core/hash.ts';
 import type { SimProcess } from '../../world/machine/simProcess.ts';
 import { KIND } from '../../base/time/kinds.ts';
 import { ClosureEvent } from '../../base/time/simEvent.ts';
-import type { AppHost } from '../appHost.ts';
+import type { AppHost, WatchedCall } from '../appHost.ts';
 import { PATTERNS_MAX } from '../progress.ts';
 import { DeclaredWork } from '../workTracker.ts';
 import type { ActionLog } from './actionLog.ts';
-import { ARRIVALS_MAX } from './arrivals.ts';
+import { ARRIVALS_MAX, OUTSIDE_CLIENTS_MAX, isNotice } from './arrivals.ts';
 import { opaqueData } from '../../world/net/opaqueData.ts';
 import { OutsidePorts, isPeerNumber } from './outsidePorts.ts';
 import type { Arrival, OutsideSpec, SkippedPeriod, WorkResult } from '../../model/results/recordings.ts';
+import { deliverNotice } from '../appNotices.ts';
+import type { RestartPolicy } from '../../model/topology/topology.ts';
 
 /** Receives the events of a simulated connection on behalf of the external client. */
 export interface OutsideListener extends ConnectionHandlers {
@@ -46,7 +48,7 @@ export interface OutsideListener extends ConnectionHandlers {
  */
 const SKIP_GAP_MICROS = 100_000;
 
-const isOfProcess = ([, what]: Arrival): boolean => what === 'trap' || what === 'exit';
+const isOfProcess = (arrival: Arrival): boolean => arrival[1] === 'trap' || arrival[1] === 'exit' || isNotice(arrival);
 
 interface Link {
   readonly attempt: { cancel(): void };
@@ -57,12 +59,16 @@ export class OutsideClient {
   readonly name: string;
   readonly zone: string;
   readonly hasLatency: boolean;
+  /** The restart policy of an application. Any other client has none. */
+  readonly restart: RestartPolicy | undefined;
   readonly log: ActionLog | null;
   /** The listener of each connection, by connection number. */
   readonly listeners: Map<number, OutsideListener> = new Map();
   readonly ports: OutsidePorts = new OutsidePorts();
   /** Receives SIGTERM, once the process has trapped it. */
   onTerminate: (() => void) | null = null;
+  /** Receives each arrival, with its index, when it is scheduled. */
+  onArrival: ((arrival: Arrival, index: number) => void) | null = null;
   readonly skipped: SkippedPeriod[];
   readonly progress: readonly string[];
   /** The operations whose successes and failures the external client reports itself, by the name that it gave them. */
@@ -73,6 +79,10 @@ export class OutsideClient {
   private readonly spec: OutsideSpec;
   private readonly clientIndex: number;
   private readonly links: Map<number, Link> = new Map();
+  /** An application's calls to its client library, since its process started. */
+  private readonly calls: Map<number, WatchedCall> = new Map();
+  /** The arrivals of the latest scheduled event. */
+  private batch: Arrival[] = [];
   /** The recording of the client's activity, or null after `forget` has discarded it. */
   private recorded: { readonly arrivals: Arrival[]; readonly heard: number[]; readonly results: WorkResult[] } | null =
     { arrivals: [], heard: [], results: [] };
@@ -89,10 +99,15 @@ export class OutsideClient {
   private performed = 0;
 
   /** `clientIndex` is this client's index among the external clients. */
-  constructor(spec: OutsideSpec, clientIndex: number, log: ActionLog | null = null) {
+  constructor(
+    spec: OutsideSpec & { readonly restart?: RestartPolicy },
+    clientIndex: number,
+    log: ActionLog | null = null,
+  ) {
     this.log = log;
     this.name = spec.name;
     this.zone = spec.zone;
+    this.restart = spec.restart;
     this.hasLatency = spec.hasLatency === true;
     this.spec = spec;
     this.skipped = [...(spec.skipped ?? [])];
@@ -117,9 +132,22 @@ export class OutsideClient {
     this.onDiverged = onDiverged;
   }
 
-  /** The earliest time at which another socket operation can be scheduled. */
+  /** Whether the client is an application of the scenario, which stays until the end of the run. */
+  get isApplication(): boolean {
+    return this.restart !== undefined;
+  }
+
+  /** Whether the process has run its entry point, and has not exited since. */
+  get isStarted(): boolean {
+    return this.host !== null;
+  }
+
+  /**
+   * The earliest time at which another socket operation can be scheduled. What an application does in one instant
+   * arrives together, as one event.
+   */
   get nextMicros(): number {
-    return Math.max(this.lastAt, this.running.kernel.now) + 1;
+    return Math.max(this.lastAt + (this.isApplication ? 0 : 1), this.running.kernel.now + 1);
   }
 
   /** When the client's last connection to a server ended, or `Infinity` while it has one. */
@@ -139,15 +167,24 @@ export class OutsideClient {
   arrive(arrival: Arrival): void {
     const { running } = this;
     const index = this.arrived++;
+    const isJoined = this.isApplication && index > 0 && arrival[0] === this.lastAt;
     [this.lastAt] = arrival;
     if (arrival[1] === 'connect') this.connections = Math.max(this.connections, arrival[2] + 1);
     this.recorded?.arrivals.push(arrival);
     this.recorded?.heard.push(this.hash);
+    this.onArrival?.(arrival, index);
+    if (isJoined) {
+      this.batch.push(arrival);
+      return;
+    }
+    const batch = (this.batch = [arrival]);
     const event = new ClosureEvent(KIND.action, running.node, arrival[2], 0, () => {
-      if (!running.submitNow(() => this.perform(arrival, index)) && !isOfProcess(arrival))
-        this.ended(arrival[2], 'reset');
+      if (running.submitNow(() => batch.forEach((one, offset) => this.perform(one, index + offset)))) return;
+      for (const one of batch) if (!isOfProcess(one)) this.ended(one[2], 'reset');
     });
-    const ordinal = (this.clientIndex + 1) * ARRIVALS_MAX + (index % ARRIVALS_MAX);
+    const ordinal = this.isApplication
+      ? (OUTSIDE_CLIENTS_MAX + 1) * ARRIVALS_MAX + this.clientIndex
+      : (this.clientIndex + 1) * ARRIVALS_MAX + (index % ARRIVALS_MAX);
     running.kernel.schedulePlan(event, micros(arrival[0]), ordinal);
     // The socket operation comes from outside the simulation, so do not record the current event as its cause.
     event.parent = NO_CAUSE;
@@ -226,6 +263,8 @@ export class OutsideClient {
     const listeners = [...this.listeners.values()];
     this.listeners.clear();
     this.ports.forget();
+    this.calls.clear();
+    this.host = null;
     this.performed = this.arrived;
     this.onTerminate = null;
     for (const listener of listeners) listener.onClose('reset');
@@ -240,6 +279,7 @@ export class OutsideClient {
       return;
     }
     if (this.recorded !== null) this.recorded.heard[index] = this.hash;
+    if (isNotice(arrival)) return this.host === null ? undefined : deliverNotice(this.host, this.calls, arrival);
     const number = arrival[2];
     const connection = this.links.get(number)?.connection;
     switch (arrival[1]) {

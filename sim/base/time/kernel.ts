@@ -33,18 +33,7 @@ const PLAN_ENTRIES_MAX = 0x3fffffff;
 /** The default wall-clock time at the start: 2023-11-14 22:13:20 UTC. A random fraction of a second is added. */
 export const START_UNIX_SECONDS = 1_700_000_000;
 
-/** A function that fires events and calls `pauses` after each. Returns `false` if it paused; the next call resumes. */
-export type GuardedWork = (pauses: (() => boolean) | null) => boolean;
-
-/** Supervises the firing of events from outside the simulation. It may throw, but cannot change an event. */
-export interface EventGuard {
-  /** Calls `work` until it returns `true`. */
-  run(work: GuardedWork, now: () => Micros): void;
-}
-
 export class Kernel {
-  /** The watchdog for users' applications, or null if none run in the simulation. */
-  guard: EventGuard | null = null;
   /** Called after each event while a plan step is waiting for a node to reach a state, such as `syncing`. */
   afterEvent: (() => void) | null = null;
   now: Micros = micros(0);
@@ -138,37 +127,12 @@ export class Kernel {
   /** Fires all events up to and including `at`, and sets the time to `at`. */
   runUntil(at: Micros): void {
     assert(at >= this.now, 'time cannot go backwards');
-    this.guarded((pauses) => this.fireUntil(at, pauses));
-  }
-
-  /** Like `runUntil`, and calls `sample` after every `period` and at the end. */
-  runSampled(at: Micros, period: Micros, sample: () => void): void {
-    const following = (): Micros => Math.min(at, this.now + period) as Micros;
-    let next = following();
-    this.guarded((pauses) => {
-      for (; this.fireUntil(next, pauses); next = following()) {
-        sample();
-        if (next === at) return true;
-      }
-      return false;
-    });
-  }
-
-  private guarded(work: GuardedWork): void {
-    if (this.guard === null) work(null);
-    else this.guard.run(work, () => this.now);
-  }
-
-  /** Fires the events up to `at`. Returns `false` if `pauses` stopped it early. */
-  private fireUntil(at: Micros, pauses: (() => boolean) | null): boolean {
     const queue = this.queue;
     for (let event = queue.pop(at); event !== null; event = queue.pop(at)) {
       this.fire(event);
       this.afterEvent?.();
-      if (pauses !== null && pauses()) return false;
     }
     this.now = at;
-    return true;
   }
 
   /** Returns the trace ID of the event that is being processed. */

@@ -31,7 +31,8 @@ export type RecordedHostCall =
 
 export type RecordedTurn = readonly [heard: number, ...calls: readonly RecordedHostCall[]];
 
-export interface AppRecording {
+/** The recording of an application that release 1 saved: its reaction to each callback. */
+export interface TurnRecording {
   readonly name: string;
   readonly zone: string;
   readonly restart: RestartPolicy;
@@ -39,6 +40,33 @@ export interface AppRecording {
   readonly progress?: readonly string[];
   readonly starts: readonly (readonly RecordedTurn[])[];
 }
+
+/** The recording of an application: its arrivals, as of an outside client. */
+export interface ArrivalRecording extends OutsideSpec {
+  readonly restart: RestartPolicy;
+}
+
+export type AppRecording = ArrivalRecording | TurnRecording;
+
+export const TEXT_NOTICES = [
+  'say',
+  'call',
+  'whole',
+  'part',
+  'retried',
+  'settled',
+  'subscribes',
+  'unsubscribes',
+] as const;
+export const PLAIN_NOTICES = ['written', 'dropped'] as const;
+
+/**
+ * A line of an application's output, or a step of a call to its client library, as in `RecordedHostCall`. The calls of
+ * each start are numbered from 0.
+ */
+export type AppNotice =
+  | readonly [atMicros: number, what: (typeof TEXT_NOTICES)[number], call: number, text: string]
+  | readonly [atMicros: number, what: (typeof PLAIN_NOTICES)[number], call: number];
 
 /**
  * A socket operation of an external client on one of its connections, which are numbered from 0. `connect` may end with
@@ -48,6 +76,7 @@ export interface AppRecording {
  * `trap` (the process now handles SIGTERM itself) and `exit` concern its process, and have the connection number 0.
  */
 export type Arrival =
+  | AppNotice
   | readonly [atMicros: number, what: 'connect', connection: number, host: Bytes, port: number]
   | readonly [atMicros: number, what: 'connect', connection: number, host: Bytes, port: number, isTls: boolean]
   | readonly [atMicros: number, what: 'listen' | 'dial', connection: number, host: Bytes, port: number, isTls: boolean]

@@ -8,20 +8,10 @@
  * Invariant: `runScenario(run.recording(), seed)` produces the same trace and report as calling `finish` now would. It
  * does not matter how the time was divided into calls of `advance`.
  */
-import {
-  type Connection,
-  type ConnectionHandlers,
-  ScenarioError,
-  assert,
-  bytes,
-  micros,
-} from '../../../engine/index.ts';
-import { said } from '../../../engine/core/said.ts';
+import { assert, bytes, micros } from '../../../engine/index.ts';
 import { BYTES_PER_MIB, MICROS_PER_MS } from '../../../engine/core/units.ts';
-import type { AppConnectionTraffic } from '../../applications/appConnection.ts';
 import { ARRIVALS_MAX } from '../../applications/outside/arrivals.ts';
 import type { WorkResult } from '../../model/results/recordings.ts';
-import type { OutsideClient } from '../../applications/outside/outsideClient.ts';
 import { isAddress } from '../../world/net/netStack.ts';
 import { SAMPLE_MS } from '../../analysis/outcome/nodeLog.ts';
 import type { RunReport, StrikeReport } from '../../model/report.ts';
@@ -30,15 +20,12 @@ import { completed, endInSteps } from '../runEnd.ts';
 import { type RunJudgement, judgementOf } from '../runReport.ts';
 import { World } from '../world.ts';
 import { DURATION_MS_MAX, type ExpandedScenario, type ResolvedScenario } from '../../model/scenario.ts';
-import { unknownName } from '../../base/text/nearest.ts';
 import type { TraceSink } from '../../base/time/traceEvent.ts';
 import { PLAN_ENTRIES_MAX } from '../validate/planFields.ts';
-import { isDataDue } from './dueData.ts';
 import { LiveEvents } from './liveEvents.ts';
 import { type LiveState, SETTLED_MICROS, isHealthy, liveState } from './liveState.ts';
-import { connectOutside } from './outsideConnection.ts';
-import { PeerNetwork } from './peerNetwork.ts';
 import { type Step, entryOf, isMissed } from './steps.ts';
+import { ARRIVAL_BYTES, DrivenRun } from './drivenRun.ts';
 
 export interface InteractiveOptions extends Pick<RunOptions, 'realServers' | 'bugs'> {
   /** Receives the trace records. */
@@ -64,11 +51,8 @@ export type Reach = 'open' | 'refused' | 'silent';
 export type RecordingLimit = 'bytes' | 'steps' | 'time';
 
 const RECORDING_BYTES_MAX = 256 * BYTES_PER_MIB;
-/** The estimated memory overhead of a recorded socket operation and of a command, measured with `SET` on 64-bit V8. */
-const ARRIVAL_BYTES = 200;
+/** The estimated memory overhead of a command, measured with `SET` on 64-bit V8. */
 const COMMAND_BYTES = 700;
-/** How many times each written byte is stored: in the recording, and in the ledger's description of the command. */
-const TEXT_COPIES = 2;
 
 /**
  * The usual warm-up time. By then, sentinels have discovered all replicas through INFO, and a declared dataset is
@@ -82,15 +66,11 @@ const SAMPLE_MICROS = SAMPLE_MS * MICROS_PER_MS;
  * A run that the caller advances, injects faults into and connects to. The `up` command and the web UI's sandbox are
  * built on it.
  */
-export class InteractiveRun {
-  readonly world: World;
+export class InteractiveRun extends DrivenRun {
   readonly events: LiveEvents;
-  /** Connections between the external clients. */
-  readonly peers: PeerNetwork;
   private readonly recordingBytesMax: number;
   private readonly healthySettlingMs: number | undefined;
   private exceededLimit: RecordingLimit | null = null;
-  private arrivalBytes = 0;
   private isFinished = false;
 
   /**
@@ -100,25 +80,17 @@ export class InteractiveRun {
   constructor(scenario: ResolvedScenario, seed: number, options: InteractiveOptions = {}) {
     assert(scenario.workload.outside !== undefined, 'an interactive run needs an open scenario');
     const { sink = null, bugs = [], realServers, isTest = false } = options;
-    this.world = new World({ ...scenario, durationMs: DURATION_MS_MAX }, seed, injectedBugs(bugs), sink, {
-      realServers,
-      isTest,
-    });
+    super(
+      new World({ ...scenario, durationMs: DURATION_MS_MAX }, seed, injectedBugs(bugs), sink, { realServers, isTest }),
+    );
     this.healthySettlingMs = options.healthySettlingMs;
     this.recordingBytesMax = options.recordingBytesMax ?? RECORDING_BYTES_MAX;
     this.events = new LiveEvents(this.world);
-    this.peers = new PeerNetwork({
-      client: (name) => this.client(name),
-      advance: (toMicros) => void this.advance(toMicros),
-      redact: (text) => this.world.applications.secrets.redactor.text(text),
-      arrived: (length) => void (this.arrivalBytes += ARRIVAL_BYTES + length),
-    });
     this.world.start();
   }
 
-  /** The current simulated time. All events up to and including this time have been processed. */
-  get nowMicros(): number {
-    return this.world.kernel.now;
+  get lastEventId(): number {
+    return this.events.lastId;
   }
 
   /** Returns the current state of the servers and faults. */
@@ -175,49 +147,6 @@ export class InteractiveRun {
     // A step that matched no target is reported to the caller, so it does not fail the run.
     if (isMissed(report)) world.plan.excuseLast();
     return report;
-  }
-
-  /** Makes the process of an external client handle SIGTERM itself, until it ends. `onTerminate` runs during `advance`. */
-  trap(name: string, onTerminate: () => void): void {
-    const client = Object.assign(this.client(name), { onTerminate });
-    client.arrive([client.nextMicros, 'trap', 0]);
-    this.advance(client.nextMicros - 1);
-  }
-
-  /** Makes the process of an external client exit, after its earlier socket operations. */
-  exit(name: string, status: number): void {
-    const client = this.client(name);
-    client.arrive([client.nextMicros, 'exit', 0, status]);
-  }
-
-  /**
-   * Connects an external client to a host of the deployment. On success, `opened` receives the connection. On failure,
-   * `handlers.onClose` receives the reason. Callbacks run during `advance`, and must not call it. Passwords are
-   * replaced with placeholders before they enter the run. Without `isTls`, the connection uses TLS exactly if the
-   * server's port does. `isMoreDue` returns whether more data is about to arrive on the connection.
-   */
-  connect(
-    client: string,
-    { host, port, isTls }: { readonly host: string; readonly port: number; readonly isTls?: boolean | undefined },
-    handlers: ConnectionHandlers,
-    opened: (connection: Connection) => void,
-  ): { cancel(): void; isMoreDue(): boolean } {
-    const { applications } = this.world;
-    let traffic: AppConnectionTraffic | undefined;
-    const { cancel, isWriting } = connectOutside(
-      this.client(client),
-      applications.secrets,
-      isTls === undefined ? [bytes(host), port] : [bytes(host), port, isTls],
-      handlers,
-      (connection) => {
-        traffic = applications.runs.find(({ name }) => name === client)?.traffic.connectionAt(connection.localPort);
-        opened(connection);
-      },
-      (length) => {
-        this.arrivalBytes += ARRIVAL_BYTES + TEXT_COPIES * length;
-      },
-    );
-    return { cancel, isMoreDue: () => traffic !== undefined && isDataDue(applications, client, traffic, isWriting()) };
   }
 
   /**
@@ -316,13 +245,5 @@ export class InteractiveRun {
     this.isFinished = true;
     this.events.close();
     return world;
-  }
-
-  private client(name: string): OutsideClient {
-    const { outside } = this.world.applications;
-    const client = outside.find((candidate) => candidate.name === name);
-    if (client !== undefined) return client;
-    const names = outside.map((one) => one.name);
-    throw new ScenarioError(unknownName(said`client`, name, names));
   }
 }

@@ -48,8 +48,8 @@ export class KillForecast {
 
   /** Returns the commands that a client has yet to send. EXEC also stands for the commands that are already queued. */
   private waitingCommands(client: string): readonly (readonly Subject[])[] {
-    const { outside, runs, traps } = this.applications;
-    const arrivals = outside.find(({ name }) => name === client)?.waitingArrivals(ARRIVALS_AHEAD_MAX) ?? [];
+    const { clients, runs, traps } = this.applications;
+    const arrivals = clients.find(({ name }) => name === client)?.waitingArrivals(ARRIVALS_AHEAD_MAX) ?? [];
     const queued = (): readonly Subject[] =>
       (runs.find(({ name }) => name === client)?.traffic.queued() ?? []).map((sent) => traps.subjectOf(sent));
     return arrivals.flatMap((arrival) => {

@@ -34,15 +34,15 @@ const SAME_WITHIN_MS = 100;
 /**
  * Reruns the scenario without each step in turn. `isOver` is checked before each run, and skips the remaining steps.
  */
-export const consequencesOf = (
+export const consequencesOf = async (
   scenario: ExpandedScenario,
   run: (scenario: ExpandedScenario, sink: TraceSink) => unknown,
   isOver: () => boolean = () => false,
-): readonly Consequence[] => {
-  const logLinesOf = (plan: readonly PlanEntry[]): readonly NodeLogLine[] => {
+): Promise<readonly Consequence[]> => {
+  const logLinesOf = async (plan: readonly PlanEntry[]): Promise<readonly NodeLogLine[]> => {
     const said: NodeLogLine[] = [];
     try {
-      run({ ...scenario, plan }, { record: (record) => said.push(...logOf(record)) });
+      await run({ ...scenario, plan }, { record: (record) => said.push(...logOf(record)) });
     } catch (error) {
       rethrowApplicationError(error);
       // An internal error may be the failure under study, so keep the log lines written before it.
@@ -50,13 +50,13 @@ export const consequencesOf = (
     return said;
   };
   if (scenario.plan.length === 0 || scenario.plan.length > STEPS_MAX || isOver()) return [];
-  const whole = logLinesOf(scenario.plan);
+  const whole = await logLinesOf(scenario.plan);
   const found: Consequence[] = [];
   for (const entry of scenario.plan) {
     if (isOver()) break;
     found.push({
       entry,
-      ...firstDifference(whole, logLinesOf(scenario.plan.filter((candidate) => candidate !== entry))),
+      ...firstDifference(whole, await logLinesOf(scenario.plan.filter((candidate) => candidate !== entry))),
     });
   }
   return found;

@@ -3,7 +3,7 @@ import { shapeTopology } from '../../../scenarios/authoring/shapes.ts';
 import { appWorkloads } from '../../../scenarios/node/app/appWorkload.ts';
 import { loadApp } from '../../../scenarios/node/app/loadApp.ts';
 import { CompiledModules } from '../../../scenarios/node/runtime/modules/compiledModules.ts';
-import { type PlanEntry, idleScenario, runScenario } from '../../../sim/index.ts';
+import { type PlanEntry, idleScenario } from '../../../sim/index.ts';
 import {
   FILE,
   type GeneratedProgram,
@@ -17,6 +17,7 @@ import {
   resultOf,
   truthOf,
 } from './programs.ts';
+import { runAsync } from '../../../scenarios/node/runner/runAsync.ts';
 
 const compiled = new CompiledModules();
 
@@ -27,7 +28,7 @@ export const run = async (program: GeneratedProgram, progress: readonly string[]
   const times = againMs === null || !('forMs' in place.fault) ? [0] : [0, place.fault.forMs + againMs];
   const plan = times.map((ms) => ({ when: { atMs: faultAtMs + ms }, ...place.fault }) as PlanEntry);
   const lines: ProgramLogLine[] = [];
-  const report = runScenario(
+  const report = await runAsync(
     { ...idleScenario(shapeTopology(place.shape)), plan, durationMs: 35_000, settlingMs: 5000 },
     seed,
     { workloads: appWorkloads(app, compiled), onAppLine: (_, { text, atMs }) => lines.push(...lineOf(text, atMs)) },

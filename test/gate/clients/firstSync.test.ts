@@ -4,11 +4,12 @@ import { describe, expect, test } from 'vitest';
 import { topologyOf } from '../../../scenarios/authoring/topologies.ts';
 import { appWorkloads } from '../../../scenarios/node/app/appWorkload.ts';
 import { loadApp } from '../../../scenarios/node/app/loadApp.ts';
-import { type PlanEntry, runScenario } from '../../../sim/index.ts';
+import type { PlanEntry } from '../../../sim/index.ts';
 import type { Span } from '../../../sim/model/results/outcome.ts';
 import { createAppDirectory, scenario } from '../../support/appRun.ts';
 import { fewerInCi } from '../../support/tiers.ts';
 import { step } from '../../support/sim/operatorRuns.ts';
+import { runAsync } from '../../../scenarios/node/runner/runAsync.ts';
 
 const apps = createAppDirectory();
 
@@ -44,7 +45,7 @@ const outagesOf = async (who: string, setup: Setup, plan: readonly PlanEntry[], 
     ${who.endsWith('WAITAOF') ? 'write()' : `setInterval(write, ${1000 / pace.operationsPerSecond})`};`;
   const workloads = who === 'a client' ? [] : appWorkloads(await loadApp(apps.write('app.cjs', text)));
   const workload = { clients: who === 'a client' ? [client] : [], probes: [{ name: 'P', ...place }] };
-  const { outcome } = runScenario({ ...scenario, topology, workload, plan, durationMs: 35_000 }, 1, { workloads });
+  const { outcome } = await runAsync({ ...scenario, topology, workload, plan, durationMs: 35_000 }, 1, { workloads });
   return (outcome?.availability.groups ?? []).flatMap(({ outages }) => outages);
 };
 

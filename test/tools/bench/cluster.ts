@@ -35,15 +35,15 @@ const deployment: Scenario = {
 };
 
 /** Benchmarks a cluster with three clients at 10 operations per second, and a probe for each slot range. */
-export const clusterBench = (onProgress: Progress): ScenarioRow => {
+export const clusterBench = (onProgress: Progress): Promise<ScenarioRow> => {
   const { topology } = resolve(deployment, readerIn(null));
   const { clients, probes } = clusterClients(topology);
   const workload = { clients: clients.slice(0, CLIENTS), probes };
   return measure('cluster 3+3, three clients', { ...deployment, topology, workload }, onProgress);
 };
 
-export const hundredNodesBench = (onProgress: Progress): ScenarioRow => ({
-  ...measure('cluster of a hundred nodes', hundredNodes, onProgress),
+export const hundredNodesBench = async (onProgress: Progress): Promise<ScenarioRow> => ({
+  ...(await measure('cluster of a hundred nodes', hundredNodes, onProgress)),
   target: HUNDRED_TARGET,
 });
 

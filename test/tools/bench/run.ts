@@ -52,11 +52,11 @@ const againstBareHeap = (name: string, target: number, rate: (events: number) =>
 const main = async (): Promise<void> => {
   // Use the same V8 compiler settings as the CLI.
   const scenarios = [
-    replicationBench(progress),
-    sentinelBench(progress),
+    await replicationBench(progress),
+    await sentinelBench(progress),
     await appsBench(progress),
-    clusterBench(progress),
-    hundredNodesBench(progress),
+    await clusterBench(progress),
+    await hundredNodesBench(progress),
   ];
   const rows: BenchRow[] = [
     ...answersBench(progress),

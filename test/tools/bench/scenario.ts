@@ -13,8 +13,9 @@ import { readerIn } from '../../../scenarios/node/io/files.ts';
 import { resolve } from '../../../scenarios/index.ts';
 import { primaryPowerLoss } from '../../../scenarios/catalog/replication/primaryPowerLoss.ts';
 import { primaryKilled } from '../../../scenarios/catalog/sentinel/primaryDies.ts';
-import { type OwnParts, type Scenario, runScenario } from '../../../sim/index.ts';
+import type { OwnParts, Scenario } from '../../../sim/index.ts';
 import type { BenchRow } from './server.ts';
+import { runAsync } from '../../../scenarios/node/runner/runAsync.ts';
 
 const SENTINEL_MS = 60_000;
 const REPETITIONS = 7;
@@ -25,10 +26,10 @@ export interface ScenarioRow extends BenchRow {
   readonly eventsPerVirtualSecond: Readonly<Record<string, number>>;
 }
 
-export const replicationBench = (onProgress: Progress): ScenarioRow =>
+export const replicationBench = (onProgress: Progress): Promise<ScenarioRow> =>
   measure('replication scenario, three clients', primaryPowerLoss, onProgress);
 
-export const sentinelBench = (onProgress: Progress): ScenarioRow =>
+export const sentinelBench = (onProgress: Progress): Promise<ScenarioRow> =>
   measure(
     'sentinel deployment, three clients',
     { ...primaryKilled, plan: [], durationMs: SENTINEL_MS, settlingMs: 0 },
@@ -50,7 +51,12 @@ export const appsBench = async (onProgress: Progress): Promise<ScenarioRow> => {
 
 export type Progress = (line: string) => void;
 
-export const measure = (name: string, unresolved: Scenario, onProgress: Progress, own: OwnParts = {}): ScenarioRow => {
+export const measure = async (
+  name: string,
+  unresolved: Scenario,
+  onProgress: Progress,
+  own: OwnParts = {},
+): Promise<ScenarioRow> => {
   const scenario = resolve(unresolved, readerIn(null));
   const repetitions = [];
   let seed = 1;
@@ -58,14 +64,15 @@ export const measure = (name: string, unresolved: Scenario, onProgress: Progress
   for (let repetition = 0; repetition <= REPETITIONS; repetition++) {
     const started = performance.now();
     let virtualMs = 0;
-    while (performance.now() - started < REPETITION_MS_MIN) virtualMs += runScenario(scenario, seed++, own).virtualMs;
+    while (performance.now() - started < REPETITION_MS_MIN)
+      virtualMs += (await runAsync(scenario, seed++, own)).virtualMs;
     const value = virtualMs / (performance.now() - started);
     if (repetition > 0) repetitions.push({ value, against: 1, ratio: value });
     onProgress(`${name}: ${Math.round(value)} virtual seconds a second`);
   }
   const median = repetitions.sort((left, right) => left.ratio - right.ratio)[Math.floor(REPETITIONS / 2)];
   if (median === undefined) throw new Error('no repetition was measured');
-  const report = runScenario(scenario, 1, own);
+  const report = await runAsync(scenario, 1, own);
   return {
     name,
     unit: 'virtual seconds/second',

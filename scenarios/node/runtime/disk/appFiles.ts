@@ -1,14 +1,19 @@
 /** `fs` of an application: the functions of `FileCalls` in their synchronous, callback, promise and stream forms. */
 import fs from 'node:fs';
+import { Readable, Writable } from 'node:stream';
 import type { NodeCallback } from '../callBackOnTick.ts';
-import type { BuiltinDependencies } from '../appBuiltins.ts';
 import { mockAdviceFor } from '../unsupportedError.ts';
 import type { AppDisk } from './appDisk.ts';
 import { FILE_CALLS, FileCalls, IGNORED_CALLS } from './fileCalls.ts';
+import type { Host } from '../../../../engine/index.ts';
+import type { RuntimeRealm } from '../runtime.ts';
 
-export interface FileDependencies extends Pick<BuiltinDependencies, 'refuse' | 'inside'> {
-  readonly host: Pick<BuiltinDependencies['host'], 'wallMs'>;
-  readonly realm: Pick<BuiltinDependencies['realm'], 'global' | 'tick' | 'inContext'>;
+export interface FileDependencies {
+  readonly refuse: (call: string, what: string, wayOut: string) => never;
+  /** Loads one of the `inside/*.cjs` modules, which run in the program's context. */
+  readonly inside: (name: string) => unknown;
+  readonly host: Pick<Host, 'wallMs'>;
+  readonly realm: Pick<RuntimeRealm, 'global' | 'tick' | 'inContext'>;
   readonly disk: AppDisk;
   readonly say: (text: string) => void;
 }
@@ -16,11 +21,6 @@ export interface FileDependencies extends Pick<BuiltinDependencies, 'refuse' | '
 type Functions = Readonly<Record<string, unknown>>;
 type Sync = (...given: readonly unknown[]) => unknown;
 type Constructor = new (path: unknown, options: unknown) => unknown;
-
-interface Streams {
-  readonly Readable: { from(parts: Iterable<unknown>, options: object): unknown };
-  readonly Writable: unknown;
-}
 
 /**
  * The `fs` functions that return both a byte count and the buffer. Each maps to the name of the count in its promise's
@@ -59,7 +59,6 @@ export const filesOf = (deps: FileDependencies): Functions => {
     };
   const callbacks = Object.fromEntries([...calls].map(([name, call]) => [name, later(name, call)]));
   for (const call of [calls.get('realpath'), callbacks['realpath']]) Object.assign(call as Sync, { native: call });
-  const { Readable, Writable } = inside('streams') as Streams;
   const WriteStream = (inside('fileStreams') as (fs: Functions, base: unknown) => Constructor)(callbacks, Writable);
   function* contents(path: string, options?: BufferEncoding): Generator<unknown> {
     yield files.readFile(path, options);
@@ -103,7 +102,7 @@ const promisesOf = ({ realm }: FileDependencies, callbacks: Functions, WriteStre
 };
 
 /** Wraps a module so that unsupported functions throw only when called, since packages probe for them. */
-const refusing = (module: string, known: Functions, refuse: BuiltinDependencies['refuse']): Functions =>
+const refusing = (module: string, known: Functions, refuse: FileDependencies['refuse']): Functions =>
   new Proxy(known, {
     get: (_, name) =>
       typeof name === 'symbol' || ['__esModule', 'default', 'then'].includes(name) || Object.hasOwn(known, name)

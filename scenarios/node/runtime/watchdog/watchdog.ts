@@ -14,7 +14,6 @@ import { runInNewContext } from 'node:vm';
 import { type Said, said } from '../../../../engine/core/said.ts';
 import { MICROS_PER_MS, MS_PER_SECOND, msAsSeconds } from '../../../../engine/core/units.ts';
 import { ApplicationError } from '../../../../sim/applications/applicationError.ts';
-import type { EventGuard, GuardedWork } from '../../../../sim/base/time/kernel.ts';
 import type { AppSpec } from '../appSpec.ts';
 import { unwindAsyncContexts } from '../../internals/process.ts';
 import { isDebugged } from '../modules/scriptNames.ts';
@@ -36,6 +35,9 @@ const EVENTS_PER_READING = 256;
 /** After a forced garbage collection, memory must grow by this fraction of its limit before another is forced. */
 const HEADROOM = 0.125;
 
+/** Work that calls `pauses` between its steps. Returns `false` if it paused; the next call resumes. */
+type GuardedWork = (pauses: (() => boolean) | null) => boolean;
+
 /** The application process whose code is currently running. */
 export interface WatchedProcess {
   /** Null between two callbacks. */
@@ -45,7 +47,7 @@ export interface WatchedProcess {
 }
 
 /** The watchdog of one run. With several applications, the most generous limits apply. */
-export class Watchdog implements EventGuard {
+export class Watchdog {
   private readonly names: Set<string> = new Set();
   private limitMs = 0;
   private runMb = 0;

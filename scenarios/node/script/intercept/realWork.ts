@@ -21,7 +21,6 @@ import {
 } from '../../internals/asyncResources.ts';
 import { callSites, withFrames } from '../callSites.ts';
 import { currentProcess, resumeInScript, runOutsideScript, wakingProcess } from '../context.ts';
-import type { EventLoop } from '../eventLoop.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { divert, watchImport } from './imports.ts';
 import { adoptTimeout } from './nodeTimeouts.ts';
@@ -52,14 +51,14 @@ const refusal = (name: string, sites: readonly NodeJS.CallSite[], what: string, 
 const workRefusal = (type: string, sites: readonly NodeJS.CallSite[]): Error =>
   refusal(type, sites, 'real asynchronous work', 'use its synchronous form, mock it, or call it before simulate()');
 
-const awaitWork = (loop: EventLoop, resource: object, errorOf: () => Error): void => {
+const awaitWork = (loop: ScriptProcess['loop'], resource: object, errorOf: () => Error): void => {
   loop.realWork.set(resource, errorOf);
   // An add-on may call back again, at a time that nothing waits for.
   completions.set(resource, () => loop.realWork.delete(resource) || (loop.isAsleep && loop.fail(errorOf())));
 };
 
 /** Keeps simulated time still until the real callbacks that are due in Node's next iteration have run. */
-export const awaitNextIteration = (loop: EventLoop): void => {
+export const awaitNextIteration = (loop: ScriptProcess['loop']): void => {
   const key = {};
   loop.realWork.set(key, () => new ScenarioError("Node's event loop did not continue"));
   runOutsideScript(() => timers.setImmediate(() => loop.realWork.delete(key)));
@@ -83,7 +82,7 @@ const onTimer = (process: ScriptProcess, type: string, resource: object, sites: 
 };
 
 /** Refuses a job of `crypto` before simulated time passes, unless it was synchronous. */
-const onJob = (loop: EventLoop, type: string, job: object, sites: readonly NodeJS.CallSite[]): void => {
+const onJob = (loop: ScriptProcess['loop'], type: string, job: object, sites: readonly NodeJS.CallSite[]): void => {
   const fail = (): void => void loop.fail(workRefusal(type, sites));
   completions.set(job, fail);
   if (sites.some((site) => fileOf(site) === WEB_CRYPTO_FILE)) fail();

@@ -50,7 +50,7 @@ export const installing = (install: () => void): void => {
 
 /** Whether nothing has changed a function since the latest call of `installing`. */
 export const isStillInstalled = (): boolean =>
-  installation.every(([owner, name, value]) => Reflect.get(owner, name) === value);
+  installation.length > 0 && installation.every(([owner, name, value]) => Reflect.get(owner, name) === value);
 
 interface Replaced extends AnyFunction {
   readonly [REPLACEMENT]?: Replacement;

@@ -17,6 +17,7 @@ const callIn = ({ loop, simulated, program }: ScriptProcess): ClientCall =>
 
 /** Follows a request of `node:http`. Call it while the request is being created. */
 export const followRequest = (process: ScriptProcess, request: ClientRequest): void => {
+  if (!process.loop.isTest) return;
   const call = callIn(process);
   request.once('socket', (socket) => calls.set(socket, call));
 };

@@ -11,7 +11,7 @@ import { isIP } from 'node:net';
 import timers from 'node:timers';
 import { promisify } from 'node:util';
 import { utf8 } from '../../../../engine/index.ts';
-import { LOOKUP_ERRNOS, dnsOf, withOneResult } from '../../runtime/appNet.ts';
+import { LOOKUP_ERRNOS, dnsOf, withOneResult } from '../../runtime/appDns.ts';
 import { type DnsRequest, requestPrototypes, resolverBinding } from '../../internals/dns.ts';
 import { currentProcess } from '../context.ts';
 import { type AnyFunction, type InterceptedCall, intercept } from './replace.ts';

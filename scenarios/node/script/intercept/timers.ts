@@ -10,8 +10,8 @@ import { type InterceptedCall, intercept, redirect, sourceOf } from './replace.t
 const SETTERS = ['setTimeout', 'setInterval', 'setImmediate'];
 const CLEARERS = ['clearTimeout', 'clearInterval', 'clearImmediate'];
 
-/** The `timers/promises` implementation that applications also use. It is built on the global timers. */
-const { timers: promising } = createRequire(import.meta.url)(insidePath('promises')) as {
+/** The `timers/promises` implementation, which is built on the global timers. */
+const { timers: promising } = createRequire(import.meta.url)(insidePath('timerPromises')) as {
   readonly timers: { readonly scheduler: object };
 };
 

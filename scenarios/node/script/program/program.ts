@@ -1,5 +1,5 @@
 /**
- * One start of a program of `sim.start`: its modules, globals and `process`, until it exits or is killed.
+ * One start of a program, of `sim.start` or of an application: its modules, globals and `process`, until it exits or is killed.
  *
  * Invariant: modules load synchronously and in no simulated time. So a top-level `await` is ordinary code of the process,
  * and a cached compilation cannot be told from a new one.
@@ -12,26 +12,28 @@ import { randomFraction } from '../../runtime/appCrypto.ts';
 import { AppModules, insidePath } from '../../runtime/appModules.ts';
 import type { AppDisk } from '../../runtime/disk/appDisk.ts';
 import { LoadProblems } from '../../runtime/modules/loadProblems.ts';
-import { Exited, signalStatus, uncaughtListeners } from '../../runtime/processEnd.ts';
+import { Exited, type UncaughtErrorOrigin, signalStatus, uncaughtListeners } from '../../runtime/processEnd.ts';
 import { signalNumber } from '../../runtime/processFacts.ts';
 import type { InsideGlobals } from '../../runtime/runtime.ts';
-import { framesOf } from '../callSites.ts';
+import { framesOf, locatedFrames } from '../callSites.ts';
 import { runOutsideScript } from '../context.ts';
-import { guardModule } from '../intercept/clients.ts';
 import type { ProcessOwner, ScriptProcess } from '../scriptProcess.ts';
 import { builtinsOf } from './programBuiltins.ts';
 import type { ProgramCode } from './programCode.ts';
 import { createProcess } from './programProcess.ts';
 import { bridgeClasses, createRealm } from './programRealm.ts';
 import { loadAddOn } from './sqliteFiles.ts';
+import type { AppMocks } from '../../runtime/appMocks.ts';
 
 const STATUS_MASK = 0xff;
 
 /** How a program has ended by itself. */
 export interface ProgramExit {
   readonly status: number;
+  /** The signal that has ended it, for which it had no listener. */
+  readonly signal?: string;
   /** The error that nothing caught. `isFatal` means that the program cannot run in the simulation. */
-  readonly crash?: { readonly error: unknown; readonly isFatal: boolean };
+  readonly crash?: { readonly error: unknown; readonly isFatal: boolean; readonly origin: UncaughtErrorOrigin };
 }
 
 export interface ProgramSetup {
@@ -40,7 +42,12 @@ export interface ProgramSetup {
   readonly args: readonly string[];
   readonly disk: AppDisk;
   readonly say: (text: string, stream: 'stdout' | 'stderr') => void;
-  readonly refused: (error: Error) => void;
+  /** Returns the function that receives the exports of each CommonJS module, in which it finds Redis clients. */
+  readonly watch: (modules: AppModules) => AppModules['loaded'];
+  /** Receives the mocks, once the entry module has begun. */
+  readonly mocked: (mocks: AppMocks) => void;
+  /** Receives the error of an unsupported call, and the frames of its caller. */
+  readonly refused: (error: Error, frames: readonly string[]) => void;
   /** Receives an uncaught error before a handler of the program does. */
   readonly handling: (error: unknown) => void;
   /** Receives the error that has ended the loading of its modules, before a handler of the program does. */
@@ -73,7 +80,6 @@ export class Program implements ProcessOwner {
     this.problems = new LoadProblems(realm, code.sources);
     this.modules = Object.assign(new AppModules(realm, code.compiled, this.problems, builtin), {
       main: code.entry.file,
-      loaded: (path: string, exports: unknown) => guardModule(path, () => exports),
       failed: (error: unknown) => this.failToLoad(error),
       loadAddOn: (path: string) => loadAddOn(script, path),
     });
@@ -94,6 +100,7 @@ export class Program implements ProcessOwner {
     const globals = this.modules.load(insidePath('globals')) as InsideGlobals;
     globals.simulate(Date.now, () => randomFraction(script.host), code.sources.shown);
     bridgeClasses(realm);
+    this.modules.loaded = setup.watch(this.modules);
   }
 
   /** Runs the program's modules. Call it as code of its process. */
@@ -111,11 +118,19 @@ export class Program implements ProcessOwner {
       }
     };
     const { mocks, entry } = setup.code;
-    load(() => modules.installMocks(mocks, () => load(() => modules.start(entry, () => (this.isLoaded = true)))));
+    const begin = (installed: AppMocks): void => {
+      modules.start(entry, () => (this.isLoaded = true));
+      setup.mocked(installed);
+    };
+    load(() => modules.installMocks(mocks, (installed) => load(() => begin(installed))));
   }
 
   refused(error: Error): void {
-    if (!this.script.isKilled) this.setup.refused(error);
+    if (!this.script.isKilled) this.setup.refused(error, this.frames());
+  }
+
+  frames(): readonly string[] {
+    return locatedFrames(this.Error);
   }
 
   /** After a signal, the program exits as soon as nothing keeps it alive. Call it after each turn. */
@@ -130,7 +145,7 @@ export class Program implements ProcessOwner {
     }, 1);
   }
 
-  uncaught(error: unknown, origin: 'uncaughtException' | 'unhandledRejection', promise?: unknown): void {
+  uncaught(error: unknown, origin: UncaughtErrorOrigin, promise?: unknown): void {
     if (error instanceof Exited || this.script.isKilled || this.script.loop.state === 'ended') return;
     const fatal = error instanceof ScenarioError ? error : this.problems.explanationOf(error);
     const notify = uncaughtListeners(this.process, error, origin, promise);
@@ -143,7 +158,7 @@ export class Program implements ProcessOwner {
     } catch (other) {
       last = other;
     }
-    if (!(last instanceof Exited)) this.exit({ status: 1, crash: { error: last, isFatal: fatal !== null } });
+    if (!(last instanceof Exited)) this.exit({ status: 1, crash: { error: last, isFatal: fatal !== null, origin } });
   }
 
   private failToLoad(error: unknown): void {
@@ -153,7 +168,8 @@ export class Program implements ProcessOwner {
 
   private signal(name: string): void {
     this.isSignalled = true;
-    if (!(this.process as EventEmitter).emit(name, name, signalNumber(name))) this.end({ status: signalStatus(name) });
+    if (!(this.process as EventEmitter).emit(name, name, signalNumber(name)))
+      this.end({ status: signalStatus(name), signal: name });
   }
 
   private exit(exit: ProgramExit): void {
@@ -173,7 +189,7 @@ export class Program implements ProcessOwner {
     if (script.isKilled) return;
     const status = exit.status & STATUS_MASK;
     script.isKilled = true;
-    script.loop.run.exit(script.simulated.name, status);
     this.setup.exited({ ...exit, status });
+    script.loop.run.exit(script.simulated.name, status);
   }
 }

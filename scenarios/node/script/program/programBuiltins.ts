@@ -1,13 +1,13 @@
 /**
- * The built-in modules of a program of `sim.start`. They are Node's own, which `simulate` intercepts. Each start gets
- * shallow copies, so that a package that patches a module affects no other program. Classes remain shared.
+ * The built-in modules of a program. They are Node's own, which `simulate` intercepts. Each start gets
+ * shallow copies, so that a package that patches a module affects no other program. Classes remain shared until the run ends.
  */
 import { Console } from 'node:console';
 import { EventEmitter } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { type Context, createContext, runInContext } from 'node:vm';
 import type { UnixMs } from '../../../../engine/core/units.ts';
-import { osOf } from '../../runtime/appBuiltins.ts';
+import { osOf } from '../../runtime/processFacts.ts';
 import { type AppModules, insidePath } from '../../runtime/appModules.ts';
 import type { AppDisk } from '../../runtime/disk/appDisk.ts';
 import { filesOf } from '../../runtime/disk/appFiles.ts';
@@ -89,7 +89,7 @@ const fileSystemOf = ({ script, realm, modules, disk, say }: ProgramParts): Memb
     host: { wallMs: () => Date.now() as UnixMs },
     realm: { ...script.realm, global: realm.global },
     refuse: script.refuse,
-    inside: (name) => (name === 'streams' ? real('stream') : modules.load(insidePath(name))),
+    inside: (name) => modules.load(insidePath(name)),
     disk,
     say,
   });
@@ -124,7 +124,10 @@ const MAKERS: Readonly<Record<string, (parts: ProgramParts, builtin: (name: stri
 export const builtinsOf = (parts: () => ProgramParts): ((name: string) => unknown) => {
   const known = new Map<string, unknown>();
   const builtin = (name: string): unknown => {
-    if (!known.has(name)) known.set(name, MAKERS[name]?.(parts(), builtin) ?? copyOf(name));
+    if (!known.has(name)) {
+      const given = parts();
+      known.set(name, given.script.loop.shared.share(MAKERS[name]?.(given, builtin) ?? copyOf(name)));
+    }
     return known.get(name);
   };
   return builtin;

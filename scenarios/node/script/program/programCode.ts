@@ -2,13 +2,12 @@
 import { realpathSync, statSync } from 'node:fs';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import type { AppModule } from '../../runtime/appSpec.ts';
-import { loadApp } from '../../app/loadApp.ts';
 import { CompiledModules } from '../../runtime/modules/compiledModules.ts';
 import { needsCompiling } from '../../runtime/modules/moduleKind.ts';
 import { SourceMaps, modulesOf } from '../../runtime/sourceMaps.ts';
 import { type FilePath, pathOf } from '../../io/paths.ts';
-import { realProcess } from '../../internals/process.ts';
 import { SourceFiles } from './sourceFiles.ts';
+import { bundleProgram } from '../../runtime/modules/bundleProgram.ts';
 
 export interface ProgramCode {
   readonly entry: AppModule;
@@ -25,25 +24,10 @@ const fileOf = (given: FilePath): string => {
   throw new ScenarioError(`sim.start: there is no file ${path}; give a URL, or a path from ${process.cwd()}`);
 };
 
-const bundle = async (
-  file: string,
-  mocks: string | undefined,
-  { add }: SourceFiles,
-): Promise<AppModule & { standIns?: AppModule }> => {
-  const { env } = realProcess;
-  const isUnset = env['NODE_ENV'] === undefined;
-  try {
-    return await loadApp(file, mocks === undefined ? {} : { standIns: mocks }, add);
-  } finally {
-    // Vite sets it.
-    if (isUnset) delete env['NODE_ENV'];
-  }
-};
-
 /** JavaScript is not bundled, so that each module keeps its own path. */
 const load = async (file: string, mocks: string | undefined, sourceFiles: SourceFiles): Promise<ProgramCode> => {
   const entry = [file, mocks ?? file].some(needsCompiling)
-    ? await bundle(file, mocks, sourceFiles)
+    ? await bundleProgram(file, mocks, sourceFiles.add)
     : { file, bundle: null, ...(mocks !== undefined && { standIns: { file: mocks, bundle: null } }) };
   const compiled = new CompiledModules(null, sourceFiles.add);
   return { entry, mocks: entry.standIns, compiled, sources: new SourceMaps(modulesOf([entry])) };

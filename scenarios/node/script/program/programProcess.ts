@@ -34,7 +34,7 @@ export const createProcess = (script: ScriptProcess, actions: ProcessActions): N
   };
   const variablesOf = (given: object): NodeJS.ProcessEnv =>
     Object.assign(
-      watched({}, (name, value) => noteVariable(script.loop, name, value)),
+      watched(script.destinations.watchedEnv({}), (name, value) => noteVariable(script.loop, name, value)),
       given,
     );
   let variables = variablesOf(env);
@@ -59,7 +59,8 @@ export const createProcess = (script: ScriptProcess, actions: ProcessActions): N
     getBuiltinModule: (name: string) => (isBuiltin(name) ? builtin(plainName(name)) : undefined),
     emitWarning: (warning: unknown) => say(`Warning: ${String(warning)}\n`, 'stderr'),
     kill: (target: number, name: string | number = 'SIGTERM') => {
-      if (target !== pid) script.refuse('process.kill', 'signalling other processes', 'use sim.kill or sim.terminate');
+      if (target !== pid)
+        script.refuse('process.kill', 'signalling other processes', 'use the faults kill or terminate');
       if (name !== 0) script.post(() => signal(String(name)));
       return true;
     },

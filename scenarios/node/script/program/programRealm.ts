@@ -1,5 +1,5 @@
 /**
- * The globals of a program of `sim.start`: a `vm` context that shares Node's microtask queue, unlike that of `--app`.
+ * The globals of a program: a `vm` context that shares Node's microtask queue.
  * Node's own modules therefore work in it, while `globalThis` and the prototypes of its literals are the program's.
  */
 import { Script, constants, createContext, runInThisContext } from 'node:vm';
@@ -54,7 +54,8 @@ export const createRealm = (process: ScriptProcess): LoaderRealm => {
   for (const name of sharedNamesOf(global)) {
     const set = (value: unknown): unknown =>
       Object.defineProperty(global, name, { value, writable: true, configurable: true })[name];
-    const get = (): unknown => set((INTERCEPTED.includes(name) && Reflect.get(globalThis, name)) || nodeGlobal[name]);
+    const get = (): unknown =>
+      set(process.loop.shared.share((INTERCEPTED.includes(name) && Reflect.get(globalThis, name)) || nodeGlobal[name]));
     Object.defineProperty(global, name, { get, set, configurable: true });
   }
   return { context, global, run, tick: process.realm.tick };

@@ -55,7 +55,10 @@ export class ScriptPrograms {
     const simulated = tasks.reserve('sim.start', machine, 'program');
     checkArgument('sim.start', 'file', file, PATH);
     checkOptions('sim.start', options, OPTIONS);
-    (this.watchdog ??= watchTurns(loop)).add({ ...options, name: machine });
+    (this.watchdog ??= watchTurns(loop, `To repeat it, set FAULTLINE_SEED=${loop.run.world.kernel.seed}.`)).add({
+      ...options,
+      name: machine,
+    });
     const supervisor = new Supervisor(loop, tasks, simulated, options, this.log.open(machine));
     this.supervisors.set(machine, supervisor);
     const env = {

@@ -14,6 +14,8 @@ import type { Tasks } from '../tasks.ts';
 import { redactText } from '../testSteps.ts';
 import { Program, type ProgramExit, type ProgramSetup } from './program.ts';
 import type { MachineLog } from './programLog.ts';
+import { guardModule } from '../intercept/clients.ts';
+import { failedAssertionIn } from '../../../../sim/applications/crashes.ts';
 
 const RESTART_MICROS = MICROS_PER_SECOND;
 const READY_SECONDS = 60;
@@ -71,7 +73,12 @@ export class Supervisor {
       disk: new AppDisk(),
       say: (text, stream) => this.say(text, stream),
       refused: (error) => this.log.refused(error.message.replace(MOCK_OPTIONS, MOCK_OPTION), framesOf(error)),
-      handling: (error) => (this.handled = { error }),
+      watch: () => (path, exports) => guardModule(path, () => exports),
+      mocked: () => {},
+      handling: (error) => {
+        this.handled = { error };
+        this.checkAssertion(namedMessageOf(error), { error });
+      },
       failedToLoad: (error) => (this.loadFailure = { error }),
       exited: (exit) => this.exited(exit),
     };
@@ -182,5 +189,13 @@ export class Supervisor {
     for (const line of `${start}${text}`.replace(/\n$/, '').split('\n').slice(-LINES_KEPT))
       output.push(withoutAnsi(line.slice(0, LINE_LENGTH_MAX)));
     output.splice(0, output.length - LINES_KEPT);
+    for (const line of text.split('\n')) this.checkAssertion(withoutAnsi(line));
+  }
+
+  /** As in an application, a failed assertion counts even if the program only prints it, or starts again. */
+  private checkAssertion(text: string, cause?: Thrown): void {
+    const assertion = failedAssertionIn(text);
+    if (assertion !== null)
+      this.fail(`failed an assertion: ${assertion.slice(0, SHOWN_LENGTH_MAX)}`, cause, 'uncaught');
   }
 }

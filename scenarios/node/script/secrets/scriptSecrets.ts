@@ -90,7 +90,7 @@ export const watchSecrets = (setup: ScriptSetup, loop: EventLoop): void => {
 };
 
 /** Notes a variable of a program of `sim.start`. */
-export const noteVariable = ({ origins }: EventLoop, name: string, value: string): void =>
+export const noteVariable = ({ origins }: Pick<EventLoop, 'origins'>, name: string, value: string): void =>
   byRun.get(origins)?.note(name, value);
 
 const endingOf = ({ failure }: ScriptResult): string =>

@@ -6,7 +6,6 @@
  * undone. So that this holds for concurrent tests too, runs take turns. Nothing is undone once a test has ended, and a
  * runner's errors and verdicts are never changed.
  */
-import timers from 'node:timers/promises';
 import { isScriptCode, wakingProcess } from '../context.ts';
 import { withText } from '../errorText.ts';
 import { hasFakeTimers } from '../intercept/timers.ts';
@@ -21,12 +20,8 @@ import { type TestRunner, currentRunner, mayRecordFailures } from './runners.ts'
 import type { CallingTest } from './testContext.ts';
 import { type TestName, nameCall } from './testName.ts';
 import { isVitest, runningVitestTests } from './vitestTests.ts';
+import { takeTurn } from '../turns.ts';
 
-/** Kept from the start, since a test may enable fake timers. */
-const { setImmediate: nextIteration } = timers;
-
-/** Settles when the run that is last in line has ended. */
-let lastRun: Promise<unknown> = Promise.resolve();
 /** Undoes the latest run of any test, if its `simulate` is still running. */
 let undoLastRun = (): void => {};
 
@@ -87,7 +82,7 @@ export class RunnerState {
 
   /** Calls `run` with the runner's state restored. Rejects if the test has ended. */
   isolate<Result>(run: () => Promise<Result>): Promise<readonly [Result, RunnerView]> {
-    const result = lastRun.then(async () => {
+    return takeTurn(async () => {
       this.checkTest();
       liftGuards();
       undoLastRun();
@@ -113,9 +108,6 @@ export class RunnerState {
         { softErrors, hasRecorded: hasFailed || softErrors.length > 0, hasSkippedSnapshot: hasSkipped },
       ] as const;
     });
-    // Let a test whose last run this is make its own assertions first.
-    lastRun = result.catch(() => {}).then(() => nextIteration());
-    return result;
   }
 
   /** Keeps the failures and snapshots of the rest of the current run from the runner, as far as `canShelter` says. */

@@ -4,15 +4,14 @@
  */
 import seedrandom from 'seedrandom';
 import { afterEach, expect, test, vi } from 'vitest';
-import { type Bytes, bytes, encodeCommand, ms } from '../../../../engine/index.ts';
+import { type Bytes, type Connection, bytes, encodeCommand } from '../../../../engine/index.ts';
 import { sentinelTopology } from '../../../../scenarios/authoring/topologies.ts';
 import { PageTrace } from '../../../../scenarios/cli/output/pageTrace.ts';
-import type { AppHost } from '../../../../sim/applications/appHost.ts';
 import type { TraceRecord } from '../../../../sim/base/time/traceEvent.ts';
 import { COMMAND_FAULTS, COMMAND_FAULT_NAMES } from '../../../../sim/fault/commandKind.ts';
 import { expandScenario } from '../../../../sim/fault/expandPlan.ts';
 import { LINK_KINDS } from '../../../../sim/fault/linkKinds.ts';
-import { type PlanEntry, type ResolvedScenario, runScenario } from '../../../../sim/index.ts';
+import type { PlanEntry, ResolvedScenario } from '../../../../sim/index.ts';
 import { SimSocket } from '../../../../sim/world/net/simSocket.ts';
 import { MessageDecoder } from '../../../../sim/world/trace/messageDecoder.ts';
 import { perfettoText } from '../../../../viz/model/export/exportPerfetto.ts';
@@ -26,6 +25,7 @@ import { readRange } from '../../../../viz/model/window/range.ts';
 import { arrowAt } from '../../../../viz/model/window/slice.ts';
 import { scenario as base } from '../../../support/appRun.ts';
 import { fewerInCi } from '../../../support/tiers.ts';
+import { ScenarioRun } from '../../../../sim/run/live/scenarioRun.ts';
 
 type Step = Omit<PlanEntry, 'when'>;
 
@@ -68,22 +68,26 @@ const planOf = (fault: string, below: (count: number) => number): readonly PlanE
 const INCR = encodeCommand([bytes('INCR'), bytes('n')]);
 
 /** Sends pipelines of up to four commands, and reconnects. `got` is called with all that its connections deliver. */
-const application = (address: Bytes, below: (count: number) => number, got: (port: number, chunk: Bytes) => void) => {
-  const start = (host: AppHost): void => {
+const drive = (run: ScenarioRun, below: (count: number) => number, got: (port: number, chunk: Bytes) => void) => {
+  const host = run.world.scenario.topology.machines[0]?.address ?? '';
+  let link = null as Connection | 'opening' | null;
+  for (; !run.isOver; run.advance(run.nowMicros + 1000 * (40 + below(80)))) {
+    if (run.world.process('app')?.state !== 'running' || run.nowMicros > 9e6 || link === 'opening') continue;
+    if (link !== null) {
+      link.write(bytes(INCR.repeat(1 + below(4))));
+      continue;
+    }
     let port = 0;
-    const again = (): void => void host.setTimer(ms(50), () => start(host));
-    const handlers = { onData: (chunk: Bytes) => got(port, chunk), onWritable: () => {}, onClose: again };
-    host.connect(address, 6379, ms(0), handlers, (connection) => {
-      if (typeof connection === 'string') return again();
-      port = connection.localPort;
-      const send = (): void => {
-        connection.write(bytes(INCR.repeat(1 + below(4))));
-        if (host.monotonicMicros() < 9e6) host.setTimer(ms(40 + below(80)), send);
-      };
-      send();
-    });
-  };
-  return () => ({ name: 'app', zone: 'a', start });
+    const handlers = { onData: (chunk: Bytes) => got(port, chunk), onWritable: () => {}, onClose: () => (link = null) };
+    link = 'opening';
+    run.connect(
+      'app',
+      { host, port: 6379 },
+      handlers,
+      (connection) => ([link, port] = [connection, connection.localPort]),
+    );
+  }
+  return run.finish();
 };
 
 const generatedRun = (fault: string, seed: number) => {
@@ -111,9 +115,9 @@ const generatedRun = (fault: string, seed: number) => {
     for (const sink of [recording, live, trace]) sink.record(one);
     if (one.kind === 'segment') payloads.push(one.payload ?? '');
   };
-  const address = bytes(topology.machines[0]?.address ?? '');
-  const app = application(address, below, (port, chunk) => add(appConnections.get(port) ?? '', chunk));
-  const report = runScenario(scenario, seed, { sink: { record }, workloads: [app] });
+  const app = () => ({ name: 'app', zone: 'a', restart: 'no', secrets: [] }) as const;
+  const run = new ScenarioRun(scenario, seed, { sink: { record }, workloads: [app] }, () => {});
+  const report = drive(run, below, (port, chunk) => add(appConnections.get(port) ?? '', chunk));
   vi.restoreAllMocks();
   const expanded = expandScenario(scenario, seed);
   const outside = [{ name: 'app', zone: 'a', arrivals: [] }];

@@ -7,13 +7,14 @@ import { findScenario, resolve } from '../../../../../scenarios/index.ts';
 import { type AppOptions, loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
 import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
 import { readerIn } from '../../../../../scenarios/node/io/files.ts';
-import { type RunReport, type Scenario, runScenario } from '../../../../../sim/index.ts';
+import type { RunReport, Scenario } from '../../../../../sim/index.ts';
+import { runAsync } from '../../../../../scenarios/node/runner/runAsync.ts';
 
 const scenario = resolve(findScenario('sentinel/primary-killed') as Scenario, readerIn(null));
 const path = (file: string): string => fileURLToPath(new URL(`../../../../support/apps/${file}`, import.meta.url));
 
 const run = async (file: string, options: AppOptions = {}): Promise<RunReport> =>
-  runScenario(scenario, 1, { workloads: appWorkloads(await loadApp(path(file), options)) });
+  await runAsync(scenario, 1, { workloads: appWorkloads(await loadApp(path(file), options)) });
 
 const toldBy = ({ apps = [] }: RunReport, index = 0): Readonly<Record<string, unknown>> =>
   JSON.parse(apps[index]?.output.at(-1)?.text ?? 'null') as Readonly<Record<string, unknown>>;
@@ -43,7 +44,7 @@ describe('an application in the simulation', () => {
     async (KIND) => {
       const cluster = resolve(findScenario('cluster/primary-killed') as Scenario, readerIn(null));
       const workloads = appWorkloads(await loadApp(path('clusterBatches.cjs'), { env: { KIND } }));
-      const report = runScenario(cluster, 1, { workloads });
+      const report = await runAsync(cluster, 1, { workloads });
       const { failed, longest } = toldBy(report) as { failed: number; longest: number };
       expect([failed, report.apps?.[0]?.calls?.errors]).toEqual([0, {}]);
       expect(longest).toBeGreaterThan(100);

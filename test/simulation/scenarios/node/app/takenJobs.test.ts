@@ -5,8 +5,9 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
 import { loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
-import { type PlanEntry, runScenario } from '../../../../../sim/index.ts';
+import type { PlanEntry } from '../../../../../sim/index.ts';
 import { linesOf, scenario } from '../../../../support/appRun.ts';
+import { runAsync } from '../../../../../scenarios/node/runner/runAsync.ts';
 
 const FILE = fileURLToPath(new URL('../../../../support/apps/taker.cjs', import.meta.url));
 /** A plan that keeps some replies in flight, and resets the connections repeatedly. */
@@ -29,7 +30,7 @@ test.each([
   'blmove jobs busy LEFT LEFT 0',
 ])('the reported lost and completed jobs match those of a worker that uses %s', async (TAKE) => {
   const workloads = appWorkloads(await loadApp(FILE, { env: { TAKE } }));
-  const report = runScenario({ ...scenario, plan, durationMs: 10_000 }, 1, { workloads });
+  const report = await runAsync({ ...scenario, plan, durationMs: 10_000 }, 1, { workloads });
   const said = linesOf(report).join('\n');
   expect(said).toMatch(/^\{.*\}$/);
   const told = JSON.parse(said) as { readonly lost: number; readonly run: number };

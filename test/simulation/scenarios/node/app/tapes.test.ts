@@ -7,9 +7,10 @@ import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
 import { readerIn } from '../../../../../scenarios/node/io/files.ts';
 import { at } from '../../../../../scenarios/authoring/plan.ts';
 import { type PlanEntry, type Scenario, runScenario, validateScenario } from '../../../../../sim/index.ts';
-import { Tapes } from '../../../../../sim/applications/appRecorder.ts';
+import { Tapes } from '../../../../../sim/applications/tapes.ts';
 import type { ResolvedScenario } from '../../../../../sim/model/scenario.ts';
 import { fewerInCi } from '../../../../support/tiers.ts';
+import { runAsync } from '../../../../../scenarios/node/runner/runAsync.ts';
 
 const SLOW_MS = 120_000;
 
@@ -30,7 +31,7 @@ const taped = (scenario: ResolvedScenario, tapes: Tapes): ResolvedScenario => {
 
 const recorded = async (file: string, scenario: ResolvedScenario) => {
   const tapes = new Tapes();
-  const report = runScenario(scenario, 1, { workloads: appWorkloads(await app(file)), tapes });
+  const report = await runAsync(scenario, 1, { workloads: appWorkloads(await app(file)), tapes });
   return { report, again: taped(scenario, tapes) };
 };
 

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import { loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
 import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
 import { withBreakOnStart } from '../../../../../scenarios/cli/run/inspect.ts';
-import { runScenario } from '../../../../../sim/index.ts';
 import { createAppDirectory, linesOf, scenario } from '../../../../support/appRun.ts';
+import { runAsync } from '../../../../../scenarios/node/runner/runAsync.ts';
 
 const { write } = createAppDirectory();
 
@@ -34,7 +34,7 @@ test("--inspect pauses on the application's first line, with a source map, but n
   );
   session.post('Debugger.enable');
   try {
-    const report = runScenario(scenario, 1, { workloads: appWorkloads(app as NonNullable<typeof app>) });
+    const report = await runAsync(scenario, 1, { workloads: appWorkloads(app as NonNullable<typeof app>) });
     expect(linesOf(report).filter((line) => line === 'worker').length).toBeGreaterThan(2);
   } finally {
     session.disconnect();

@@ -12,7 +12,7 @@ import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
 import { loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
 import { threeAndThree } from '../../../../../scenarios/catalog/cluster/deployment.ts';
 import { at, command } from '../../../../../scenarios/authoring/plan.ts';
-import { runScenario } from '../../../../../sim/index.ts';
+import { runAsync } from '../../../../../scenarios/node/runner/runAsync.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'faultline-cluster-app-'));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -32,7 +32,7 @@ test("an application's writes to a cluster survive a manual failover", async () 
     failures,
     ledger,
     apps: [app] = [],
-  } = runScenario(
+  } = await runAsync(
     {
       name: 'own/cluster-app',
       teaches: 'An application alone on a cluster.',

@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import { loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
 import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
 import { at } from '../../../../../scenarios/authoring/plan.ts';
-import { runScenario } from '../../../../../sim/index.ts';
 import { createAppDirectory, linesOf, scenario } from '../../../../support/appRun.ts';
+import { runAsync } from '../../../../../scenarios/node/runner/runAsync.ts';
 
 const { run, write } = createAppDirectory();
 const support = (file: string): string => fileURLToPath(new URL(`../../../../support/apps/${file}`, import.meta.url));
@@ -48,7 +48,7 @@ test('a mock also replaces a package that would otherwise be bundled', async () 
   write('node_modules/esm-only/package.json', '{ "type": "module", "exports": "./index.js" }');
   write('node_modules/esm-only/index.js', 'export const pay = () => "real";');
   const said = async (standIns: object): Promise<readonly string[]> =>
-    linesOf(runScenario(scenario, 1, { workloads: appWorkloads(await loadApp(file, standIns)) }));
+    linesOf(await runAsync(scenario, 1, { workloads: appWorkloads(await loadApp(file, standIns)) }));
   expect(await said({})).toEqual(['real']);
   expect(
     await said({ standIns: write('fake.cjs', 'exports.modules = { "esm-only": { pay: () => "fake" } };') }),
@@ -88,7 +88,7 @@ test('a web service serves its mock users, and returns 503 while Redis is paused
     env: { COMMAND_TIMEOUT: '500' },
   });
   const plan = [{ when: at(3000), do: 'pause', target: 'redis', forMs: 3000 }] as const;
-  const report = runScenario({ ...scenario, durationMs: 11_000, plan }, 1, { workloads: appWorkloads(spec) });
+  const report = await runAsync({ ...scenario, durationMs: 11_000, plan }, 1, { workloads: appWorkloads(spec) });
   const counts = JSON.parse(linesOf(report).at(-1) ?? '{}') as Readonly<Record<string, number>>;
   expect(counts['201']).toBeGreaterThan(60);
   expect(counts['503']).toBeGreaterThan(20);

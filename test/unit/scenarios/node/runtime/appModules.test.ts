@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
 import { type AppOptions, loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
-import { runScenario } from '../../../../../sim/index.ts';
 import { createAppDirectory, linesOf, scenario } from '../../../../support/appRun.ts';
+import { runAsync } from '../../../../../scenarios/node/runner/runAsync.ts';
 
 const { write } = createAppDirectory();
 let count = 0;
@@ -16,7 +16,7 @@ const printed = async (
   count++;
   const [entry = ''] = Object.entries(files).map(([name, text]) => write(`${count}/${name}`, text));
   const workloads = appWorkloads(await loadApp(entry, { restart: 'no', ...options }));
-  return linesOf(runScenario(scenario, 1, { workloads }));
+  return linesOf(await runAsync(scenario, 1, { workloads }));
 };
 
 const SLEEP = 'await new Promise((done) => setTimeout(done, 700));';

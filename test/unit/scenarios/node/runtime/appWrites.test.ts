@@ -7,12 +7,13 @@ import { findScenario, resolve } from '../../../../../scenarios/index.ts';
 import { loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
 import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
 import { readerIn } from '../../../../../scenarios/node/io/files.ts';
-import { type Scenario, runScenario } from '../../../../../sim/index.ts';
+import type { Scenario } from '../../../../../sim/index.ts';
+import { runAsync } from '../../../../../scenarios/node/runner/runAsync.ts';
 
 test('the reported number of lost writes equals the INCRs that an application lost on an isolated primary', async () => {
   const scenario = resolve(findScenario('sentinel/primary-isolated') as Scenario, readerIn(null));
   const app = await loadApp(fileURLToPath(new URL('../../../../support/apps/increments.cjs', import.meta.url)));
-  const report = runScenario(scenario, 1, { workloads: appWorkloads(app) });
+  const report = await runAsync(scenario, 1, { workloads: appWorkloads(app) });
   const [{ writes, output } = { writes: undefined, output: [] }] = report.apps ?? [];
   const { done, counter } = JSON.parse(output.at(-1)?.text ?? 'null') as {
     readonly done: number;

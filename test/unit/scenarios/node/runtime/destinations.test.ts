@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import type { AppSpec } from '../../../../../scenarios/node/runtime/appSpec.ts';
 import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
 import { loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
-import { runScenario } from '../../../../../sim/index.ts';
 import { resolvedScenario } from '../../../../simulation/resolvedScenario.ts';
 import { createAppDirectory, linesOf, scenario } from '../../../../support/appRun.ts';
+import { runAsync } from '../../../../../scenarios/node/runner/runAsync.ts';
 
 const { write } = createAppDirectory();
 const COMPOSE = 'replication/primary-power-loss';
@@ -18,7 +18,7 @@ const role = (place: string): string => `
 const printed = async (name: string, text: string, more: Partial<AppSpec> = {}): Promise<readonly string[]> => {
   const workloads = appWorkloads({ ...(await loadApp(write('app.cjs', text))), ...more });
   const topology = name === '' ? scenario.topology : resolvedScenario(name).topology;
-  return linesOf(runScenario({ ...scenario, topology }, 1, { workloads }));
+  return linesOf(await runAsync({ ...scenario, topology }, 1, { workloads }));
 };
 
 test.each([

@@ -4,17 +4,18 @@ import { at, power } from '../../../../../scenarios/authoring/plan.ts';
 import { readSavedRun, saveRun, savedRunText } from '../../../../../scenarios/index.ts';
 import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
 import { loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
-import { Tapes } from '../../../../../sim/applications/appRecorder.ts';
+import { Tapes } from '../../../../../sim/applications/tapes.ts';
 import { withTls } from '../../../../../sim/inputs/importers/tlsLines.ts';
 import { type ResolvedScenario, runScenario } from '../../../../../sim/index.ts';
 import { createAppDirectory, linesOf, scenario } from '../../../../support/appRun.ts';
+import { runAsync } from '../../../../../scenarios/node/runner/runAsync.ts';
 
 const { write } = createAppDirectory();
 
 /** Returns what the program prints, and asserts that a replay of its saved run has the same trace. */
 const printed = async (program: string, changes: Partial<ResolvedScenario> = {}): Promise<readonly string[]> => {
   const [changed, tapes] = [{ ...scenario, ...changes }, new Tapes()];
-  const report = runScenario(changed, 1, {
+  const report = await runAsync(changed, 1, {
     workloads: appWorkloads(await loadApp(write('app.cjs', program), {})),
     tapes,
   });

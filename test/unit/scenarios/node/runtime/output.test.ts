@@ -8,7 +8,8 @@ import { expect, test } from 'vitest';
 import { loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
 import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
 import { describeDifference } from '../../../../../scenarios/node/runner/verify.ts';
-import { runScenario, verifyScenario } from '../../../../../sim/index.ts';
+import { runAsync, runEachAsync } from '../../../../../scenarios/node/runner/runAsync.ts';
+import { verification } from '../../../../../sim/run/run.ts';
 import { createAppDirectory, linesOf, scenario } from '../../../../support/appRun.ts';
 
 const { run, write } = createAppDirectory();
@@ -32,7 +33,9 @@ setTimeout(() => {
   setTimeout(() => work({ id: 2 }), 100);
 }, 100);`,
   );
-  const lines = linesOf(runScenario(scenario, 1, { workloads: appWorkloads(await loadApp(file, { restart: 'no' })) }));
+  const lines = linesOf(
+    await runAsync(scenario, 1, { workloads: appWorkloads(await loadApp(file, { restart: 'no' })) }),
+  );
   const places = (first: string): readonly string[] => [
     `    at fail (${failing}:5:9)`,
     `    at work (${file}:3:38)`,
@@ -61,7 +64,7 @@ const socket = connect(6379, 'redis');
 const tell = ({ text }: Secret): void => void socket.write('SET key ' + text + '\\r\\n');
 setTimeout(() => tell({ text: generateKeySync('hmac', { length: 64 }).export().toString('hex') }), 500);`,
   );
-  const verified = verifyScenario(scenario, 1, [], { workloads: appWorkloads(await loadApp(file)) });
+  const verified = await runEachAsync(verification(scenario, 1, { workloads: appWorkloads(await loadApp(file)) }));
   expect(verified.equal ? '' : String(describeDifference(verified, [await loadApp(file)]))).toMatch(
     /^not deterministic: chance behaved differently in two runs[^]*at tell \(.*chance\.ts:5:\d+\)\n.*chance\.ts:6:\d+\)\n/,
   );

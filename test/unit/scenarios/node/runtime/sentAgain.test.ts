@@ -8,7 +8,8 @@ import { loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
 import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
 import { at } from '../../../../../scenarios/authoring/plan.ts';
 import { topologyOf } from '../../../../../scenarios/authoring/topologies.ts';
-import { type PlanEntry, type RunReport, runScenario } from '../../../../../sim/index.ts';
+import type { PlanEntry, RunReport } from '../../../../../sim/index.ts';
+import { runAsync } from '../../../../../scenarios/node/runner/runAsync.ts';
 
 const FILE = fileURLToPath(new URL('../../../../support/apps/parcels.cjs', import.meta.url));
 /**
@@ -26,7 +27,7 @@ const plan: readonly PlanEntry[] = [
 const shop = async (
   env: Readonly<Record<string, string>>,
 ): Promise<{ readonly report: RunReport; readonly told: Readonly<Record<string, number>> }> => {
-  const report = runScenario(
+  const report = await runAsync(
     {
       name: 'own/shop',
       teaches: 'A shop.',

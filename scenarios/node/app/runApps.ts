@@ -1,0 +1,33 @@
+/** Runs the applications of a scenario's run as programs, on the event loop that also runs the bodies of tests. */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import type { ScenarioRun } from '../../../sim/run/live/scenarioRun.ts';
+import { currentProcess, runOutsideScript } from '../script/context.ts';
+import { EventLoop } from '../script/eventLoop.ts';
+import { interceptNode } from '../script/intercept/interceptNode.ts';
+import { watchRealWork } from '../script/intercept/realWork.ts';
+import { hasFakeTimers } from '../script/intercept/timers.ts';
+import { watchTurns } from '../script/program/programWatchdog.ts';
+import { takeTurn } from '../script/turns.ts';
+import { AppInstance } from './appInstance.ts';
+import type { NodeApp } from './appWorkload.ts';
+
+/** Resolves when the run `isOver`. Rejects with `ApplicationError` if an application cannot run in the simulation. */
+export const runApps = async (run: ScenarioRun): Promise<void> => {
+  if (currentProcess() !== undefined)
+    throw new ScenarioError(said`app() cannot run inside the body of simulate(); use sim.start there`);
+  if (hasFakeTimers())
+    throw new ScenarioError(said`app() cannot run while fake timers are active; restore the real timers first`);
+  await takeTurn(async () => {
+    interceptNode(true);
+    const loop = new EventLoop(run, null);
+    const watchdog = watchTurns(loop, null);
+    loop.isCancelled = () => run.isOver || loop.failure !== null;
+    for (const { app, client } of run.world.applications.live) {
+      watchdog.add((app as NodeApp).spec);
+      new AppInstance(loop, app as NodeApp, client).awaitStart();
+    }
+    await runOutsideScript(() => watchRealWork(() => loop.complete()));
+    if (loop.failure !== null) throw loop.failure.error;
+  });
+};
