@@ -68,7 +68,7 @@ test('explore runs the application, and shrinking its failure requires --app', (
 test('--verify names the source line at which a non-deterministic application diverged', () => {
   write(
     'chance.cjs',
-    `const { generateKeySync } = require('crypto');\n${APP}\nfunction secret() {\n  socket.write('SET key ' + generateKeySync('hmac', { length: 64 }).export().toString('hex') + '\\r\\n');\n}\nsetTimeout(secret, 700);`,
+    `const { generateKeyPairSync } = require('crypto');\n${APP}\nfunction secret() {\n  socket.write('SET key ' + generateKeyPairSync('ed25519').publicKey.export({ format: 'jwk' }).x + '\\r\\n');\n}\nsetTimeout(secret, 700);`,
   );
   const { status, out } = faultline('run small.json --app chance.cjs --verify --quiet');
   expect(status).toBe(1);

@@ -1,5 +1,6 @@
 /**
- * Runs each program of `test/support/twin` on real Node.js with a real server, and as the body of `simulate`. Both must
+ * Runs each program of `test/support/twin` on real Node.js with a real server, as the body of `simulate`, and as an
+ * application. All must
  * observe the same events, in the same order, with the same error fields.
  */
 import { execFile } from 'node:child_process';
@@ -13,16 +14,23 @@ import { IS_NIGHTLY, fewerInCi } from '../support/tiers.ts';
 const COUNT = fewerInCi(1000, 150);
 
 requireRedis(() => {
-  test(`sockets, servers, timers and clocks behave in a body as they do in Node.js`, { timeout: 1_800_000 }, () =>
-    withServers([startServerProcess('redis')], async ({ port }) => {
-      const words = [port, await freePort(), SEED, COUNT, ...(IS_NIGHTLY ? ['nightly'] : [])].map(String);
-      const observed = async (side: string): Promise<Record<string, string[]>> => {
-        const argv = ['test/support/twin/main.mjs', side, ...words];
-        return JSON.parse((await promisify(execFile)(process.execPath, argv, { maxBuffer: Infinity })).stdout);
-      };
-      const [real, simulated] = [await observed('real'), await observed('simulated')];
-      expect(Object.keys(real).length).toBeGreaterThan(COUNT);
-      for (const [title, lines] of Object.entries(real)) expect.soft(simulated[title], title).toEqual(lines);
-    }),
+  test(
+    `sockets, servers, timers and clocks behave in a body and in an application as they do in Node.js`,
+    { timeout: 1_800_000 },
+    () =>
+      withServers([startServerProcess('redis')], async ({ port }) => {
+        const words = [port, await freePort(), SEED, COUNT, ...(IS_NIGHTLY ? ['nightly'] : [])].map(String);
+        const observed = async (side: string): Promise<Record<string, string[]>> => {
+          const argv = ['test/support/twin/main.mjs', side, ...words];
+          return JSON.parse((await promisify(execFile)(process.execPath, argv, { maxBuffer: Infinity })).stdout);
+        };
+        const real = await observed('real');
+        expect(Object.keys(real).length).toBeGreaterThan(COUNT);
+        for (const side of ['simulated', 'app']) {
+          const simulated = await observed(side);
+          for (const [title, lines] of Object.entries(real))
+            expect.soft(simulated[title], `${side}: ${title}`).toEqual(lines);
+        }
+      }),
   );
 });

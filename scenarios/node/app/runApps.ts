@@ -8,7 +8,7 @@ import { interceptNode } from '../script/intercept/interceptNode.ts';
 import { watchRealWork } from '../script/intercept/realWork.ts';
 import { hasFakeTimers } from '../script/intercept/timers.ts';
 import { watchTurns } from '../script/program/programWatchdog.ts';
-import { takeTurn } from '../script/turns.ts';
+import { takeTurn } from '../script/intercept/turns.ts';
 import { AppInstance } from './appInstance.ts';
 import type { NodeApp } from './appWorkload.ts';
 

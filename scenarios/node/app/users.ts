@@ -1,6 +1,6 @@
 /**
  * Runs the `users` function of an application's mocks. It shares the application's process, and sends real HTTP requests
- * to its servers, but it does not keep that process alive.
+ * to its servers, but only a request in progress keeps that process alive.
  */
 import http from 'node:http';
 import https from 'node:https';
@@ -25,7 +25,7 @@ interface UserResponse {
   readonly body: string;
 }
 
-const send = (request: UserRequest, places: readonly PeerPlace[], agents: Agents): Promise<UserResponse> =>
+const send = (request: UserRequest, places: readonly PeerPlace[]): Promise<UserResponse> =>
   new Promise((resolve, reject) => {
     const { url = '/', headers, body, timeoutMs, method = body === undefined ? 'GET' : 'POST' } = request;
     const { host, port, pathname, search } = new URL(url, 'http://localhost');
@@ -36,7 +36,8 @@ const send = (request: UserRequest, places: readonly PeerPlace[], agents: Agents
     const path = pathname + search;
     const sent = (place.isTls ? https : http).request({
       ...{ host: place.address === '0.0.0.0' ? '127.0.0.1' : place.address, port: place.port, method, path },
-      agent: place.isTls ? agents.https : agents.http,
+      // A connection that was kept open would keep a server from closing.
+      agent: false,
       headers: {
         host,
         ...(!isData && { 'content-type': 'application/json' }),
@@ -50,7 +51,6 @@ const send = (request: UserRequest, places: readonly PeerPlace[], agents: Agents
       sent.destroy();
     };
     const timer = timeoutMs === undefined ? undefined : setTimeout(giveUp, timeoutMs);
-    sent.on('socket', (socket) => socket.unref());
     sent.on('error', reject).on('close', () => clearTimeout(timer));
     sent.on('response', (response) =>
       text(response).then(
@@ -61,19 +61,15 @@ const send = (request: UserRequest, places: readonly PeerPlace[], agents: Agents
     sent.end(content);
   });
 
-type Agents = Readonly<Record<'http' | 'https', http.Agent>>;
-
 /** Calls `users`. Its requests wait until the application first listens. */
 export const startUsers = (process: ScriptProcess, users: NonNullable<AppMocks['users']>): void => {
   const { loop, peers } = process;
-  const agents = { http: new http.Agent({ keepAlive: true }), https: new https.Agent({ keepAlive: true }) };
   const listening = new Promise<void>((resolve) =>
     loop.when(
       () => peers.hasListened || process.isKilled,
       () => process.enter(resolve),
     ),
   );
-  const request = (given: UserRequest = {}): Promise<UserResponse> =>
-    listening.then(() => send(given, peers.places, agents));
+  const request = (given: UserRequest = {}): Promise<UserResponse> => listening.then(() => send(given, peers.places));
   runInBackground(() => users({ request }));
 };

@@ -15,6 +15,7 @@ import type { LoaderRealm } from './runtime.ts';
 import { shownPath } from '../io/files.ts';
 import { type AppMocks, NO_MOCKS, mocksOf, plainName } from './appMocks.ts';
 import { unsupportedError } from './unsupportedError.ts';
+import { nodeRequire } from './modules/nodeRequire.ts';
 
 interface Module {
   exports: unknown;
@@ -60,6 +61,9 @@ const THREAD_MODULE_USERS: ReadonlyMap<string, readonly string[]> = new Map([
 /** Matches the name of a native add-on, or of a platform-specific package that contains one. */
 const ADD_ON = /\.node$|-linux-x64/;
 
+/** Whether a module belongs to a Redis client. Native code of such a package would use the real network. */
+const isOfClient = ({ path }: ImportSite): boolean => /redis|valkey/.test(packageOf(path) ?? '');
+
 /** Matches the entry files of the package `esm`, which would bypass the mocks and the simulated disk. */
 const ESM_PACKAGE = /[\\/]node_modules[\\/]esm[\\/](?:esm|index)\.js$/;
 
@@ -73,14 +77,14 @@ export class AppModules {
   /** The packages of each bundle that has started, by its path. */
   private readonly packages: Map<string, AppModule['packages']> = new Map();
   private transports: ReturnType<Transports> | null = null;
-  /** The last native add-on that a module has asked for. */
-  private addOn: { readonly path: string; readonly asker: ImportSite } | null = null;
+  /** The last module of a native Redis client that has asked for its add-on. */
+  private addOn: ImportSite | null = null;
   /** The user's mocks of built-in modules and packages, by module name. */
   private standIns: ReadonlyMap<string, unknown> = new Map();
   /** Called with the exports of each CommonJS module as soon as it has loaded. */
   loaded: (path: string, exports: unknown) => void = () => {};
-  /** Loads a native add-on. Without it, add-ons are refused. */
-  loadAddOn: ((path: string) => unknown) | null = null;
+  /** Loads a native add-on. */
+  loadAddOn: (path: string) => unknown = nodeRequire;
   /** Called in a tick with the error of an entry module whose top-level `await` has failed. */
   failed: (error: unknown) => void = (error) => {
     throw error;
@@ -162,9 +166,9 @@ export class AppModules {
       return exports;
     }
     if (extname(path) === '.node') {
-      if (this.loadAddOn !== null) return this.loadAddOn(path);
-      this.addOn = { path, asker };
-      throw this.problems.native(path, asker);
+      if (!isOfClient(asker)) return this.loadAddOn(path);
+      this.addOn = asker;
+      throw this.problems.native(asker);
     }
     const module = this.importable(path, asker);
     if (!(module instanceof EsModule)) return this.run(path, this.compile({ file: path, bundle: null }), asker.path);
@@ -182,7 +186,7 @@ export class AppModules {
     };
     const paths = (name: string): string[] | null => createRequire(path).resolve.paths(name);
     const require = (name: string): unknown => {
-      if (this.loadAddOn === null && ADD_ON.test(name)) this.addOn = { path: name, asker };
+      if (ADD_ON.test(name) && isOfClient(asker)) this.addOn = asker;
       const provided = this.provided(name, path);
       return provided === null ? this.load(resolve(name), asker) : provided();
     };
@@ -239,10 +243,7 @@ export class AppModules {
     } catch (error) {
       this.modules.delete(path);
       // Add-on loaders try several files and then throw their own error, so report the unsupported add-on instead.
-      const { addOn } = this;
-      throw addOn?.asker.path === path && packageOf(path) !== null
-        ? this.problems.native(addOn.path, addOn.asker, error)
-        : error;
+      throw this.addOn?.path === path ? this.problems.native(this.addOn, error) : error;
     }
     module.loaded = true;
     this.loaded(path, module.exports);

@@ -35,5 +35,6 @@ export interface InsideGlobals {
     now: () => number,
     random: () => number,
     shown: (path: string, line: number, column: number) => string | null,
+    isCut: boolean,
   ): void;
 }

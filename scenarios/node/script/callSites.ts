@@ -46,9 +46,9 @@ export const framesOf = ({ stack = '' }: Error): readonly string[] =>
 /** Matches a frame that has a file, other than one of Node.js. */
 const FRAME_WITH_FILE = /^(?!.*[( ]node:).*[\\/].*:\d+:\d+\)?$/;
 
-/** Returns the stack of the running code, without the frames of Node.js or of a sampler that has interrupted it. */
-export const locatedFrames = (Own: ErrorConstructor): readonly string[] => {
+/** Returns the stack of the running code, without the frames of Node.js, or of the sampler if that `isInterrupting`. */
+export const locatedFrames = (Own: ErrorConstructor, isInterrupting: boolean = false): readonly string[] => {
   const frames = withLongStacks(Own, () => framesOf(new Own()));
-  const sampler = frames.findIndex((frame) => /^\s+at <anonymous>:/.test(frame));
+  const sampler = isInterrupting ? frames.findIndex((frame) => /^\s+at <anonymous>:/.test(frame)) : -1;
   return frames.slice(sampler + 1).filter((frame) => FRAME_WITH_FILE.test(frame));
 };

@@ -5,7 +5,7 @@
  * Invariant: callbacks are delayed while the process is paused or about to be killed, and are never called once it has been killed.
  */
 import { AsyncResource } from 'node:async_hooks';
-import type { Said } from '../../../engine/core/said.ts';
+import type { Sentence } from '../../../engine/core/said.ts';
 import { type Bytes, ScenarioError } from '../../../engine/index.ts';
 import type { SimProcess } from '../../../sim/world/machine/simProcess.ts';
 import { KillForecast } from '../../../sim/run/live/killForecast.ts';
@@ -109,7 +109,7 @@ export class ScriptProcess {
   }
 
   /** Fails the run with this message and the current stack. */
-  readonly abort = (problem: Said): void =>
+  readonly abort = (problem: Sentence): void =>
     void this.loop.fail(
       this.program === null ? new ScenarioError(problem) : new ApplicationError(problem, this.program.frames()),
     );
@@ -244,7 +244,8 @@ export class ScriptProcess {
    * in the first run, so a shared stream would give the test different values in a rerun.
    */
   private entropy(count: number): Bytes {
-    const name = this.program === null && this.isLoading() ? 'script modules' : `script/${this.simulated.name}`;
+    const own = `${this.loop.isTest ? 'script' : 'entropy'}/${this.simulated.name}`;
+    const name = this.program === null && this.isLoading() ? 'script modules' : own;
     return this.loop.run.world.kernel.streams.named(name).bytes(count);
   }
 }

@@ -10,19 +10,24 @@
  * @typedef {(path: string, line: number, column: number) => string | null} Shown
  */
 
-/** @type {(now: () => number, random: () => number, shown: Shown) => void} */
-exports.simulate = (now, random, shown) => {
+/** @type {(now: () => number, random: () => number, shown: Shown, isCut: boolean) => void} */
+exports.simulate = (now, random, shown, isCut) => {
   globalThis.Date = ownDate(now);
   Math.random = random;
-  Reflect.set(Error, 'prepareStackTrace', stacksWith(shown));
+  Reflect.set(Error, 'prepareStackTrace', stacksWith(shown, isCut));
 };
 
+/** Matches the files of Node.js through which Faultline calls a program. */
+const CALLER = /^node:(?:internal\/(?:async_local_storage\/|process\/task_queues)|async_hooks)/;
+
 /**
- * Builds a stack formatter that shows source lines, and omits Faultline's own frames.
- * @type {(shown: Shown) => (error: unknown, sites: readonly NodeJS.CallSite[]) => string}
+ * Builds a stack formatter that shows source lines, and omits Faultline's own frames. With `isCut`, a stack ends where
+ * Faultline calls the program. An application's output is part of its run, and what follows differs between threads.
+ * @type {(shown: Shown, isCut: boolean) => (error: unknown, sites: readonly NodeJS.CallSite[]) => string}
  */
-const stacksWith = (shown) => (error, sites) => {
-  const frames = sites.flatMap((site) => {
+const stacksWith = (shown, isCut) => (error, sites) => {
+  const outermost = isCut ? sites.findIndex((site) => CALLER.test(site.getFileName() ?? '')) : -1;
+  const frames = sites.slice(0, outermost < 0 ? undefined : outermost).flatMap((site) => {
     const path = site.getFileName();
     const line = site.getLineNumber();
     const column = site.getColumnNumber();

@@ -89,20 +89,16 @@ export class LoadProblems {
   }
 
   /**
-   * Creates the error for loading a native add-on, which the simulation cannot run. If a package has already thrown its
-   * own error about the add-on, pass that as `error`.
+   * Creates the error for loading the add-on of a native Redis client. If its package has already thrown its own error
+   * about the add-on, pass that as `error`.
    */
   native(
-    path: string,
-    importSite: ImportSite,
-    error: unknown = this.error('Error', `Cannot load ${path}`, 'ERR_DLOPEN_FAILED'),
+    { path }: ImportSite,
+    error: unknown = this.error('Error', 'Cannot load the add-on', 'ERR_DLOPEN_FAILED'),
   ): unknown {
-    const name = packageOf(importSite.path) ?? packageOf(path) ?? shownPath(path);
     return this.explained(
       error,
-      /redis|valkey/.test(name)
-        ? said`${name}: a native client cannot use the simulated network; use ioredis, iovalkey or node-redis, or run on real Redis with --world real`
-        : said`${name}: native add-ons cannot run in the simulation; provide a mock (--mocks FILE, or the standIns option of app()), or run on real Redis with --world real`,
+      said`${packageOf(path) ?? ''}: a native client cannot use the simulated network; use ioredis, iovalkey or node-redis, or run on real Redis with --world real`,
     );
   }
 

@@ -16,6 +16,7 @@ import { type DnsRequest, requestPrototypes, resolverBinding } from '../../inter
 import { currentProcess } from '../context.ts';
 import { type AnyFunction, type InterceptedCall, intercept } from './replace.ts';
 import { isSimulatedAddress, onlySimulated } from './simulatedAddresses.ts';
+import { unsupportedError } from '../../runtime/unsupportedError.ts';
 
 /** Guards DNS requests with a setter for `hostname`, which Node.js sets on each request before sending it. */
 const guardRequests = (name: string, prototype: object): void => {
@@ -30,7 +31,10 @@ const guardRequests = (name: string, prototype: object): void => {
       const wayOut = isLookup
         ? "import 'faultline/test' before the library that calls it"
         : 'use dns.lookup, or mock it';
-      currentProcess()?.refuse(call, 'real DNS', wayOut);
+      const process = currentProcess();
+      // A client would catch the error, as it does for a service that is down, and retry for ever.
+      if (process?.program) process.abort(unsupportedError(call, 'real DNS', wayOut).message);
+      process?.refuse(call, 'real DNS', wayOut);
       if (isSimulatedAddress(value)) throw onlySimulated(call, value);
     },
   });

@@ -79,9 +79,11 @@ export const interceptTimers = (): void => {
   redirect(timerPromises.scheduler, ['wait', 'yield'], () => promising.scheduler);
   intercept(AbortSignal, 'timeout', (process, { args: [delayMs] }) => {
     const controller = new AbortController();
-    process.timers.set(delayMs, () =>
-      controller.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError')),
-    );
+    process.timers
+      .set(delayMs, () =>
+        controller.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError')),
+      )
+      .unref();
     return controller.signal;
   });
 };

@@ -24,8 +24,13 @@ import { createProcess } from './programProcess.ts';
 import { bridgeClasses, createRealm } from './programRealm.ts';
 import { loadAddOn } from './sqliteFiles.ts';
 import type { AppMocks } from '../../runtime/appMocks.ts';
+import { shownPath } from '../../io/files.ts';
+import { userFrames } from '../../runtime/userFrames.ts';
 
 const STATUS_MASK = 0xff;
+
+const mocksError = (file: string, error: unknown): ScenarioError =>
+  new ScenarioError([`${shownPath(file)}: ${String(error)}`, ...userFrames(error).slice(0, 1)].join(', at '));
 
 /** How a program has ended by itself. */
 export interface ProgramExit {
@@ -65,6 +70,8 @@ export class Program implements ProcessOwner {
   private readonly process: NodeJS.Process;
   private readonly modules: AppModules;
   private readonly problems: LoadProblems;
+  /** Whether its mocks, if any, have loaded. */
+  private hasMocks = false;
   private isSignalled = false;
   private isExiting = false;
 
@@ -98,7 +105,7 @@ export class Program implements ProcessOwner {
     const console = consoleOf({ stdout, stderr, nowMs: () => performance.now(), stack });
     Object.assign(realm.global, { global: realm.global, process: this.process, console });
     const globals = this.modules.load(insidePath('globals')) as InsideGlobals;
-    globals.simulate(Date.now, () => randomFraction(script.host), code.sources.shown);
+    globals.simulate(Date.now, () => randomFraction(script.host), code.sources.shown, !script.loop.isTest);
     bridgeClasses(realm);
     this.modules.loaded = setup.watch(this.modules);
   }
@@ -119,6 +126,7 @@ export class Program implements ProcessOwner {
     };
     const { mocks, entry } = setup.code;
     const begin = (installed: AppMocks): void => {
+      this.hasMocks = true;
       modules.start(entry, () => (this.isLoaded = true));
       setup.mocked(installed);
     };
@@ -161,7 +169,10 @@ export class Program implements ProcessOwner {
     if (!(last instanceof Exited)) this.exit({ status: 1, crash: { error: last, isFatal: fatal !== null, origin } });
   }
 
-  private failToLoad(error: unknown): void {
+  private failToLoad(thrown: unknown): void {
+    const { mocks } = this.setup.code;
+    const isOfMocks = mocks !== undefined && !this.hasMocks && !(thrown instanceof ScenarioError);
+    const error = isOfMocks ? (this.problems.explanationOf(thrown) ?? mocksError(mocks.file, thrown)) : thrown;
     if (!(error instanceof Exited) && !this.script.isKilled) this.setup.failedToLoad(error);
     this.uncaught(error, 'uncaughtException');
   }

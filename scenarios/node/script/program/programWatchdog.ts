@@ -26,7 +26,7 @@ export const watchTurns = (loop: EventLoop<DrivenRun>, advice: string | null): W
     get name(): string | null {
       return currentProcess()?.simulated.name ?? null;
     },
-    frames: () => locatedFrames(currentProcess()?.program?.Error ?? Error),
+    frames: () => locatedFrames(currentProcess()?.program?.Error ?? Error, true),
   };
   const run = (step: () => void, canGoOn: () => boolean): void => {
     const work = (shouldPause: (() => boolean) | null): true => {

@@ -20,7 +20,7 @@ import { type TestRunner, currentRunner, mayRecordFailures } from './runners.ts'
 import type { CallingTest } from './testContext.ts';
 import { type TestName, nameCall } from './testName.ts';
 import { isVitest, runningVitestTests } from './vitestTests.ts';
-import { takeTurn } from '../turns.ts';
+import { takeTurn } from '../intercept/turns.ts';
 
 /** Undoes the latest run of any test, if its `simulate` is still running. */
 let undoLastRun = (): void => {};

@@ -55,6 +55,25 @@ test('a mock also replaces a package that would otherwise be bundled', async () 
   ).toEqual(['fake']);
 });
 
+test('a package stays outside the bundle of an application with mocks, also if only its importer finds it', async () => {
+  write('mono/lib/node_modules/inner/package.json', '{ "type": "module", "exports": { "import": "./index.js" } }');
+  write('mono/lib/node_modules/inner/index.js', 'export default "real"; export const named = 1;');
+  write(
+    'mono/lib/pay.ts',
+    'import inner, { named } from "inner"; export const pay = (): string => `${inner} ${named}`;',
+  );
+  const file = write(
+    'mono/app.ts',
+    'import { pay } from "./lib/pay.ts"; import absent from "absent"; console.log(pay(), absent.size);',
+  );
+  const printed = async (more: string) => {
+    const standIns = write('mono/mocks.cjs', `exports.modules = { absent: new Blob(['ab']), ${more} };`);
+    return linesOf(await runAsync(scenario, 1, { workloads: appWorkloads(await loadApp(file, { standIns })) }));
+  };
+  expect(await printed('')).toEqual(['real 1 2']);
+  expect(await printed('inner: { __esModule: true, default: "fake", named: 2 }')).toEqual(['fake 2 2']);
+});
+
 test.each([
   ['', /bad\.cjs: has no exports; mocks must be exported as modules, globals or users/],
   ['exports.fs = {};', /bad\.cjs: unexpected export 'fs'; mocks must be exported as/],
@@ -62,7 +81,7 @@ test.each([
   ['exports.users = 1;', /bad\.cjs: users must be a function/],
   ['exports.modules = { "./pay.js": {} };', /bad\.cjs: modules\['\.\/pay\.js'\]: only packages and built-in modules/],
   ['\nnone();', /bad\.cjs: ReferenceError: none is not defined, at .*bad\.cjs:2:1/],
-])('an invalid mocks file is rejected before the run: %s', async (text, message) => {
+])('an invalid mocks file ends the run: %s', async (text, message) => {
   await expect(run('', { standIns: write('bad.cjs', text) })).rejects.toThrow(message);
 });
 
@@ -76,9 +95,7 @@ test('an unsupported call is reported once, even if the application catches the 
     const child = require('child_process');
     for (let times = 0; times < 2; times++) try { child.execSync('ls'); } catch { console.log('goes on'); }`),
   );
-  expect(told).toMatch(
-    /^\[child_process\.execSync: the simulation does not support child processes; provide a mock for child_process/,
-  );
+  expect(told).toMatch(/^\[child_process\.execSync: the simulation does not support child processes; mock the call/);
   expect(rest).toEqual(['goes on', 'goes on']);
 });
 
@@ -100,7 +117,8 @@ test('requests of mock users reach an HTTP handler, time out or are refused as i
     'asks.cjs',
     `
     exports.users = async ({ request }) => {
-      console.log(JSON.stringify(await request({ url: '/orders?a=1', body: { item: 3 }, headers: { 'X-User': 'Ann' } })));
+      const { status, headers, body } = await request({ url: '/orders?a=1', body: { item: 3 }, headers: { 'X-User': 'Ann' } });
+      console.log(status, headers['x-method'], body);
       console.log((await request({ url: '/hangs', timeoutMs: 100 }).catch((error) => error)).message);
       console.log((await request({ url: 'http://localhost:4000/' }).catch((error) => error)).message);
       console.log((await request({ url: '/close' })).body, (await request({ url: '/' }).catch((error) => error)).message);
@@ -126,7 +144,7 @@ test('requests of mock users reach an HTTP handler, time out or are refused as i
       ),
     ),
   ).toEqual([
-    '{"status":202,"headers":{"x-method":"POST"},"body":"{\\"item\\":3}Ann"}',
+    '202 POST {"item":3}Ann',
     'no answer to GET /hangs within 100 ms',
     'connect ECONNREFUSED localhost:4000',
     'closed',

@@ -45,11 +45,12 @@ describe('top-level await', () => {
     ]);
   });
 
-  test('top-level await works in a mocks file, unless it waits for a timer', async () => {
+  test('top-level await works in a mocks file, also if it waits for a timer', async () => {
     const files = { 'app.mjs': 'import pay from "pay"; console.log(await pay);' };
     const standIns = write('mocks.mjs', 'export const modules = { pay: await 5 };');
     expect(await printed(files, { standIns })).toEqual(['5']);
-    await expect(printed(files, { standIns: write('late.mjs', SLEEP) })).rejects.toThrow(/cannot wait for timers/);
+    const late = write('late.mjs', `${SLEEP} export const modules = { pay: 6 };`);
+    expect(await printed(files, { standIns: late })).toEqual(['6']);
   });
 });
 

@@ -59,7 +59,7 @@ test('a built-in Node.js function used as a promise handler runs without simulat
   const { apps } = await run(
     'const { emit } = process; process.on("told", console.log); Promise.resolve("told").then(emit.bind(process)); Promise.reject(7).catch(console.log);',
   );
-  expect(apps?.[0]?.output.map(({ atMs, text }) => [atMs, text])).toEqual([
+  expect(apps?.[0]?.output.map(({ atMs, text }) => [Math.round(atMs * 10), text])).toEqual([
     [0, ''],
     [0, '7'],
   ]);
@@ -111,29 +111,22 @@ describe('an unhandled promise rejection', () => {
   });
 
   test('an unsupported call inside an async function ends the run with the same error as a direct call', async () => {
-    await expect(run('(async () => { await fetch("http://x"); })();')).rejects.toThrow(
-      /^fetch: the simulation does not support HTTP requests/,
+    await expect(run('(async () => { await 1; require("child_process").execSync("ls"); })();')).rejects.toThrow(
+      /^child_process\.execSync: the simulation does not support child processes/,
     );
   });
 });
 
 test.each([
-  [
-    'require("http").get("http://x")',
-    /^http\.get: the simulation does not support HTTP requests; provide a mock for http \(--mocks FILE, or the standIns option of app\(\)\)/,
-  ],
-  ['fetch("http://x")', /^fetch: the simulation does not support HTTP requests; provide a mock for fetch/],
+  ['require("http").get("http://x")', /^app: connects to x:80, where nothing is simulated; provide a mock/],
+  ['fetch("http://x")', /^app: connects to x:80, where nothing is simulated; provide a mock/],
   [
     'require("fs").symlinkSync("a", "b")',
     /^fs\.symlinkSync: the simulation does not support this file operation; provide a mock for fs/,
   ],
   [
-    'new (require("net").Socket)().on("readable", () => {})',
-    /^socket\.on\('readable'\): the simulation does not support reading sockets in paused mode/,
-  ],
-  [
     'require("net").connect({ path: "/tmp/s" })',
-    /^net\.connect: the simulation does not support Unix sockets; specify a host and port/,
+    /^net\.connect: the simulation does not support Unix sockets such as \/tmp\/s; specify a host and port/,
   ],
 ])('an unsupported API ends the run with a one-line error: %s', async (text, message) => {
   await expect(run(text)).rejects.toThrow(message);

@@ -42,7 +42,11 @@ test.each([
   [SENTINELS, role('6379'), /but no server of the deployment publishes that port; use the sentinels at /],
   [SENTINELS, role('6379, process.env.REDIS_HOST'), /^app: reads REDIS_HOST, which is not set behind sentinels/],
   [SENTINELS, 'new URL(process.env.REDIS_URL)', /^app: reads REDIS_URL, .*\(TypeError.*Invalid URL\)$/],
-  ['', 'require("dns").promises.resolveSrv("a").catch(() => {})', /^dns\.resolveSrv: the simulation has no DNS/],
+  [
+    '',
+    'require("dns").promises.resolveSrv("a").catch(() => {})',
+    /^dns\.resolve: the simulation does not support real DNS/,
+  ],
 ])(
   'an unreachable destination ends the run with an explanatory error: scenario %s, code %s',
   async (name, text, message) => {

@@ -57,12 +57,12 @@ setTimeout(() => {
 test('non-determinism in a bundled application is reported with the original source line', async () => {
   const file = write(
     'chance.ts',
-    `import { generateKeySync } from 'node:crypto';
+    `import { generateKeyPairSync } from 'node:crypto';
 import { connect } from 'node:net';
 interface Secret { readonly text: string }
 const socket = connect(6379, 'redis');
 const tell = ({ text }: Secret): void => void socket.write('SET key ' + text + '\\r\\n');
-setTimeout(() => tell({ text: generateKeySync('hmac', { length: 64 }).export().toString('hex') }), 500);`,
+setTimeout(() => tell({ text: generateKeyPairSync('ed25519').publicKey.export({ format: 'jwk' }).x }), 500);`,
   );
   const verified = await runEachAsync(verification(scenario, 1, { workloads: appWorkloads(await loadApp(file)) }));
   expect(verified.equal ? '' : String(describeDifference(verified, [await loadApp(file)]))).toMatch(
@@ -102,9 +102,7 @@ test('a caught unsupported call is reported if the application made it, but not 
   write('node_modules/probing/index.js', attempt);
   expect(linesOf(await run(`require('probing'); console.log('on');`))).toEqual(['on']);
   expect(linesOf(await run(`${attempt} ${attempt} console.log('on');`))).toEqual([
-    expect.stringMatching(
-      /^\[child_process\.execSync: the simulation does not support child processes; provide a mock/,
-    ),
+    expect.stringMatching(/^\[child_process\.execSync: the simulation does not support child processes; mock the call/),
     'on',
   ]);
 });
