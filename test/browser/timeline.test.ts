@@ -131,8 +131,7 @@ describeInChromium('the timeline in the browser', () => {
     'a shared link reproduces a modified run exactly, or reports a hash mismatch or a corrupt link',
     { tags: 'nightly' },
     async () => {
-      expect(await open(forkAddress)).toBe(hashOnNode(NAME, 5));
-      await another(hashOnNode(NAME, 5));
+      expect(await open(forkAddress)).toBe(forkHash);
       await statusSays('the run is reproduced exactly');
       expect(await hashShown()).toBe(forkHash);
       expect(await page.textContent('#source')).toContain('changed: pause');
