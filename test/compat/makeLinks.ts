@@ -67,7 +67,7 @@ const withPage = async <Result>(use: (page: Page) => Promise<Result>): Promise<R
   try {
     return await use({
       ...(await server.ssrLoadModule('/viz/app/link.ts')),
-      ...(await server.ssrLoadModule('/viz/model/customLesson.ts')),
+      ...(await server.ssrLoadModule('/viz/model/lessons/customLesson.ts')),
       ...(await server.ssrLoadModule('/viz/sandbox/address.ts')),
     } as Page);
   } finally {

@@ -2,7 +2,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { LessonProgress } from '../../viz/lessons/lessonProgress.ts';
 import { addressOf, parseLesson, parseLink } from '../../viz/app/link.ts';
-import { readCustomLessonFile } from '../../viz/model/customLesson.ts';
+import { readCustomLessonFile } from '../../viz/model/lessons/customLesson.ts';
 import { Sandbox } from '../../viz/model/sandbox/sandbox.ts';
 import { readScript } from '../../viz/model/sandbox/script.ts';
 import { namedScenario, readSource } from '../../viz/model/files/source.ts';

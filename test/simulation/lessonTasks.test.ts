@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { LESSON_TASKS, type LessonTask } from '../../scenarios/catalog/lessons/tasks.ts';
 import { type Lesson, findLesson, lessons, readScenario } from '../../scenarios/index.ts';
-import { type TaskRuns, blocksHint, continued, gradeTask, taskScenario } from '../../viz/model/lessonTask.ts';
+import { type TaskRuns, blocksHint, continued, gradeTask, taskScenario } from '../../viz/model/lessons/lessonTask.ts';
 import type { ForkChange, RunView } from '../../viz/model/runStore.ts';
 import { finished } from '../support/finished.ts';
 import { lessonRuns, readSeedFile } from '../support/lessonRuns.ts';

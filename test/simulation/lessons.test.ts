@@ -5,12 +5,12 @@
 import { describe, expect, test } from 'vitest';
 import { lessons } from '../../scenarios/index.ts';
 import { compareDowntime } from '../../viz/model/comparison.ts';
-import { lessonMetricOf } from '../../viz/model/lessonMetrics.ts';
+import { lessonMetricOf } from '../../viz/model/lessons/lessonMetrics.ts';
 import type { RunView } from '../../viz/model/runStore.ts';
 import { safetyProblems } from './resolvedScenario.ts';
 import { storyFlaws } from '../support/storyFlaws.ts';
 import { lessonRuns } from '../support/lessonRuns.ts';
-import { claimHolds } from '../../viz/model/lessonTask.ts';
+import { claimHolds } from '../../viz/model/lessons/lessonTask.ts';
 
 test('there are 26 lessons with unique names, and each scenario is named after its lesson', () => {
   expect(new Set(lessons.map(({ name }) => name)).size).toBe(26);

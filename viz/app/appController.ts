@@ -14,7 +14,7 @@ import { ForkController } from './forkController.ts';
 import { bareAddress, withLesson } from './link.ts';
 import { type ActionTarget, targetStatusAt } from '../model/actions.ts';
 import { NodeConsole } from './nodeConsole.ts';
-import { type CustomLesson, customLessonText, readCustomLessonFile } from '../model/customLesson.ts';
+import { type CustomLesson, customLessonText, readCustomLessonFile } from '../model/lessons/customLesson.ts';
 import { NONE } from '../model/recording.ts';
 import type { RunOrigin, RunView } from '../model/runStore.ts';
 import type { Session } from './session.ts';

@@ -11,7 +11,7 @@
 import { GENERATOR_VERSION } from '../../sim/fault/random/generatorVersion.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { type CustomLesson, readCustomLesson } from '../model/customLesson.ts';
+import { type CustomLesson, readCustomLesson } from '../model/lessons/customLesson.ts';
 import type { ForkChange } from '../model/runStore.ts';
 import { type Filter, MESSAGE_FAMILIES } from '../model/window/filter.ts';
 import type { TimeMode } from '../timeline/timeMap.ts';

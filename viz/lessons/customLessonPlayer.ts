@@ -1,6 +1,6 @@
 /** Plays a custom lesson step by step, hiding everything after its question until the student answers. */
 import { button, element } from '../ui/dom.ts';
-import type { CustomLesson } from '../model/customLesson.ts';
+import type { CustomLesson } from '../model/lessons/customLesson.ts';
 import type { Stage } from '../app/stage.ts';
 import { number, text } from '../texts/text.ts';
 import { gradedAnswer } from './lessonPanel.ts';

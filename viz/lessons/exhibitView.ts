@@ -1,6 +1,6 @@
 /** Shows a lesson's exhibit below the diagram: a part of a file, or the reply of a server in the lesson's run. */
 import type { Exhibit } from '../../scenarios/catalog/lessons/exhibits.ts';
-import { excerptOf, markedParts } from '../model/exhibitText.ts';
+import { excerptOf, markedParts } from '../model/lessons/exhibitText.ts';
 import { type Child, element, find } from '../ui/dom.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import { readExhibitFile } from './exhibitFiles.ts';

@@ -7,7 +7,7 @@ import type { Lesson } from '../../scenarios/catalog/lessons/lesson.ts';
 import { button, element, linkButton } from '../ui/dom.ts';
 import type { FoundAnchor } from '../model/anchors.ts';
 import type { Flight } from '../model/story/flights.ts';
-import type { TaskResult } from '../model/lessonTask.ts';
+import type { TaskResult } from '../model/lessons/lessonTask.ts';
 import type { RunView } from '../model/runStore.ts';
 import { lessonsEnglish } from '../texts/lessonsEnglish.ts';
 import { lessonsKorean } from '../texts/lessonsKorean.ts';

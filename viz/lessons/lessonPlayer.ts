@@ -21,7 +21,7 @@ import { type LessonScreen, type PanelEvents, type TaskFeedback, lessonPanel, sa
 import { LESSON_TASKS, type LessonTask } from '../../scenarios/catalog/lessons/tasks.ts';
 import type { Stage } from '../app/stage.ts';
 import type { Session } from '../app/session.ts';
-import { type Attempt, blocksHint, gradeTask, nextActionAt, taskScenario } from '../model/lessonTask.ts';
+import { type Attempt, blocksHint, gradeTask, nextActionAt, taskScenario } from '../model/lessons/lessonTask.ts';
 import { recalled, remember } from './lessonMemory.ts';
 import { type TaskSource, TaskTrials } from './taskTrials.ts';
 import { text } from '../texts/text.ts';

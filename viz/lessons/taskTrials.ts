@@ -4,7 +4,7 @@
  */
 import type { RootRunSource } from '../app/session.ts';
 import type { Commands } from '../model/console/connectionState.ts';
-import type { TaskRuns } from '../model/lessonTask.ts';
+import type { TaskRuns } from '../model/lessons/lessonTask.ts';
 import type { ForkChange, RunView } from '../model/runStore.ts';
 import { RunStoreClient } from '../worker/runStoreClient.ts';
 

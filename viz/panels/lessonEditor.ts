@@ -1,7 +1,13 @@
 /** The editor for custom lessons: annotated moments of the displayed run, and a question. */
 import { isOneFile } from '../ui/pages.ts';
 import { button, element } from '../ui/dom.ts';
-import { type CustomLesson, type CustomLessonStep, OPTIONS_MAX, STEPS_MAX, TEXT_MAX } from '../model/customLesson.ts';
+import {
+  type CustomLesson,
+  type CustomLessonStep,
+  OPTIONS_MAX,
+  STEPS_MAX,
+  TEXT_MAX,
+} from '../model/lessons/customLesson.ts';
 import { number, text } from '../texts/text.ts';
 
 export interface EditorEvents {

@@ -5,7 +5,7 @@ import { LESSON_EXHIBITS } from '../../../../scenarios/catalog/lessons/exhibits.
 import { importDeployment } from '../../../../sim/inputs/importers/deployment/importDeployment.ts';
 import type { Topology } from '../../../../sim/model/topology/topology.ts';
 import { readExhibitFile } from '../../../../viz/lessons/exhibitFiles.ts';
-import { excerptOf } from '../../../../viz/model/exhibitText.ts';
+import { excerptOf } from '../../../../viz/model/lessons/exhibitText.ts';
 import { lessonRuns } from '../../../support/lessonRuns.ts';
 
 test.each(Object.entries(LESSON_EXHIBITS))('the exhibits of the lesson %s have what they mark', (name, exhibits) => {

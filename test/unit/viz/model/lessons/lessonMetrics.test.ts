@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { lessonMetricOf } from '../../../../viz/model/lessonMetrics.ts';
-import { RunStore } from '../../../../viz/model/runStore.ts';
-import { resolvedScenario } from '../../../simulation/resolvedScenario.ts';
-import { finished } from '../../../support/finished.ts';
-import { claimHolds } from '../../../../viz/model/lessonTask.ts';
+import { lessonMetricOf } from '../../../../../viz/model/lessons/lessonMetrics.ts';
+import { RunStore } from '../../../../../viz/model/runStore.ts';
+import { resolvedScenario } from '../../../../simulation/resolvedScenario.ts';
+import { finished } from '../../../../support/finished.ts';
+import { claimHolds } from '../../../../../viz/model/lessons/lessonTask.ts';
 
 const view = finished(new RunStore().open(resolvedScenario('lessons/which-replica'), 1));
 

@@ -5,7 +5,7 @@ import {
   customLessonText,
   readCustomLesson,
   readCustomLessonFile,
-} from '../../../../viz/model/customLesson.ts';
+} from '../../../../../viz/model/lessons/customLesson.ts';
 
 const LESSON: CustomLesson = {
   title: 'Who may say OK?',

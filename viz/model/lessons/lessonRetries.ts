@@ -1,7 +1,7 @@
 /** Measures a student's retries of a write, by reading its key before and after each command. */
-import type { AddedItem, RetryClaim } from '../../scenarios/catalog/lessons/tasks.ts';
-import { AFTER_COMMAND_MICROS, type Commands, executedBy } from './console/connectionState.ts';
-import type { ForkChange } from './runStore.ts';
+import type { AddedItem, RetryClaim } from '../../../scenarios/catalog/lessons/tasks.ts';
+import { AFTER_COMMAND_MICROS, type Commands, executedBy } from '../console/connectionState.ts';
+import type { ForkChange } from '../runStore.ts';
 
 /** The commands that read a key of each type, with their arguments after the key. Those of other types get an error. */
 const READS: Commands = [

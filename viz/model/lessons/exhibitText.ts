@@ -1,5 +1,5 @@
 /** Produces the text of a lesson's exhibit. */
-import type { Exhibit } from '../../scenarios/catalog/lessons/exhibits.ts';
+import type { Exhibit } from '../../../scenarios/catalog/lessons/exhibits.ts';
 
 /** Returns the paragraphs of a file that an exhibit shows, without the indentation of the first. */
 export const excerptOf = (file: string, { paragraphs }: Extract<Exhibit, { file: string }>): string => {

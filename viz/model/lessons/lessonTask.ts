@@ -3,15 +3,15 @@
  *
  * Invariant: a grade depends only on the student's actions and their order, never on how long the student took.
  */
-import { COMMAND_REPLICAOF, COMMAND_SLAVEOF } from '../../engine/protocol/wireNames.ts';
-import { type Lesson, stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
-import type { LessonTask, RetryClaim, TaskClaim } from '../../scenarios/catalog/lessons/tasks.ts';
-import { actionsAt, planStepsFor, targetStatusAt } from './actions.ts';
-import { AFTER_COMMAND_MICROS, type Commands } from './console/connectionState.ts';
+import { COMMAND_REPLICAOF, COMMAND_SLAVEOF } from '../../../engine/protocol/wireNames.ts';
+import { type Lesson, stagedScenario } from '../../../scenarios/catalog/lessons/lesson.ts';
+import type { LessonTask, RetryClaim, TaskClaim } from '../../../scenarios/catalog/lessons/tasks.ts';
+import { actionsAt, planStepsFor, targetStatusAt } from '../actions.ts';
+import { AFTER_COMMAND_MICROS, type Commands } from '../console/connectionState.ts';
 import { errorsOf, lastState, lessonMetricOf } from './lessonMetrics.ts';
 import { retriesOf } from './lessonRetries.ts';
-import type { ForkChange, RunView } from './runStore.ts';
-import { Board, type BoardServer } from './story/boardState.ts';
+import type { ForkChange, RunView } from '../runStore.ts';
+import { Board, type BoardServer } from '../story/boardState.ts';
 
 /**
  * The grade of a task. `otherMeans` means that the student reached the goal only with an action that the lesson is not

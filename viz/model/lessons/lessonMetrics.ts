@@ -1,9 +1,9 @@
 /** Computes the metrics that lessons refer to, from the web UI's view of a run. */
-import type { LessonFigure } from '../../scenarios/catalog/lessons/lesson.ts';
-import { refusedMsOf } from '../../sim/analysis/outcome/releasedMetrics.ts';
-import type { StoredFile } from './mechanism/cards.ts';
-import type { RunView } from './runStore.ts';
-import { Board, type BoardState } from './story/boardState.ts';
+import type { LessonFigure } from '../../../scenarios/catalog/lessons/lesson.ts';
+import { refusedMsOf } from '../../../sim/analysis/outcome/releasedMetrics.ts';
+import type { StoredFile } from '../mechanism/cards.ts';
+import type { RunView } from '../runStore.ts';
+import { Board, type BoardState } from '../story/boardState.ts';
 
 /** The outcomes of a completed failover: see `FailoverReport` and `ClusterFailoverReport`. */
 const SUCCEEDED: readonly string[] = ['switched', 'serves'];

@@ -2,8 +2,8 @@
  * A custom lesson: annotated moments of a run, with a question after one of them. It is shared in the run's link, or in
  * a file that contains the link. Both are untrusted, so all input is validated and limited in size.
  */
-import { ScenarioError } from '../../engine/core/errors.ts';
-import { type Said, said } from '../../engine/core/said.ts';
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { type Said, said } from '../../../engine/core/said.ts';
 
 export interface CustomLessonStep {
   /** The simulated time, in microseconds. */
