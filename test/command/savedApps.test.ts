@@ -65,6 +65,19 @@ test('explore runs the application, and shrinking its failure requires --app', (
   );
 });
 
+test('a seed with an application has the same hash on one worker, on two, and without the watchdog', () => {
+  write(
+    'stacks.cjs',
+    `${APP}\nsetInterval(async () => console.log(await 1, new Error(String(Math.random())).stack), 700);`,
+  );
+  const hashesOf = (flags: string) => {
+    faultline(`run small.json --app stacks.cjs --seeds 4 --csv runs.csv ${flags}`);
+    return readFileSync(join(project.directory, 'runs.csv'), 'utf8').match(/\b[0-9a-f]{16}\b/g);
+  };
+  const [one, ...others] = ['--workers 1', '--workers 2', '--workers 2 --watchdog 0'].map(hashesOf);
+  expect([new Set(one).size, ...others]).toEqual([4, one, one]);
+});
+
 test('--verify names the source line at which a non-deterministic application diverged', () => {
   write(
     'chance.cjs',

@@ -11,7 +11,7 @@ import { blocksOf } from '../support/manualPages.ts';
 import { INSTALL_MS, installLocked, runNode } from './scriptRunners.ts';
 
 const PROJECT = join(inject('fromTarball'), '../services');
-const [RECIPE] = blocksOf('docs/reference/programs.md');
+const RECIPE = blocksOf('docs/reference/app-runtime.md').find((block) => JSON.stringify(block).includes('node:sqlite'));
 
 const START_RECIPE = `require('faultline/test').simulate({ deployment: 'standalone', machines: ['a'], seeds: 2 },
   async (sim) => console.log(...(await sim.start('a', 'recipe.mjs')).output));`;

@@ -5,7 +5,7 @@ import type { Detail, FailureClass } from '../../../sim/search/explore/failureCl
 import type { Distribution } from '../../../sim/search/explore/histogram.ts';
 import type { Objective, RunImpact } from '../../../sim/search/explore/objectives.ts';
 import type { ShrinkStep } from '../../../sim/search/explore/shrink.ts';
-import type { Consequence } from '../../../sim/search/explore/consequences.ts';
+import type { Consequence } from '../../node/runner/consequences.ts';
 import type { CampaignState, ExcuseGroup } from '../../../sim/search/explore/campaignState.ts';
 import type { ShardHeader, SometimesRow } from './campaignDocument.ts';
 import type { Caveat } from '../../../sim/analysis/outcome/caveats.ts';

@@ -1,6 +1,6 @@
 /** What each command prints with `--json`. These types and their comments generate `docs/reference/json.md`. */
 import type { CheckRow as InvariantRow } from '../../../sim/verify/checkRows.ts';
-import type { Consequence } from '../../../sim/search/explore/consequences.ts';
+import type { Consequence } from '../../node/runner/consequences.ts';
 import type { FailureClass } from '../../../sim/search/explore/failureClass.ts';
 import type { Shrunk } from '../../../sim/search/explore/shrink.ts';
 import type { LogReport } from '../../../sim/inputs/logs/logReport.ts';

@@ -1,5 +1,5 @@
 /** Describes the effect of each step of a shrunk plan. */
-import type { Consequence, NodeLogLine } from '../../../sim/search/explore/consequences.ts';
+import type { Consequence, NodeLogLine } from '../../node/runner/consequences.ts';
 import { targetText, translate } from '../../node/io/language.ts';
 import { seconds } from '../../node/io/tables.ts';
 

@@ -5,7 +5,7 @@
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { type AppFlags, appsOf, deploymentIn } from '../options/appFlags.ts';
-import { type Consequence, consequencesOf } from '../../../sim/search/explore/consequences.ts';
+import { type Consequence, consequencesOf } from '../../node/runner/consequences.ts';
 import { type FailureClass, labelsOf, pickFailureClass } from '../../../sim/search/explore/failureClass.ts';
 import {
   SHRINK_PARTS,

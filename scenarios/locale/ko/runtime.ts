@@ -12,12 +12,13 @@ export const runtimeKorean: Readonly<Record<string, string>> = {
     '{0}: {1} 파일은 컴파일해야 합니다. TypeScript나 .mjs 진입 파일에서 import하거나, 컴파일된 JavaScript를 지정하세요',
   '{0}: a native client cannot use the simulated network; use ioredis, iovalkey or node-redis, or run on real Redis with --world real':
     '{0}: 네이티브 클라이언트는 시뮬레이션 네트워크를 쓸 수 없습니다. ioredis, iovalkey, node-redis 중 하나를 쓰거나 --world real로 실제 Redis에서 실행하세요',
-  '{0}: native add-ons cannot run in the simulation; provide a mock (--mocks FILE, or the standIns option of app()), or run on real Redis with --world real':
-    '{0}: 네이티브 애드온은 시뮬레이션에서 실행할 수 없습니다. 목을 제공하거나(--mocks FILE 또는 app()의 standIns 옵션) --world real로 실제 Redis에서 실행하세요',
   '{0}: TypeScript requires Vite, which is not installed; run npm install --save-dev vite':
     '{0}: TypeScript에는 Vite가 필요하지만 설치되어 있지 않습니다. npm install --save-dev vite를 실행하세요',
-  '{0}: a top-level await in mocks cannot wait for timers or connections':
-    '{0}: 목의 최상위 await는 타이머나 연결을 기다릴 수 없습니다',
+  'app() cannot run inside the body of simulate(); use sim.start there':
+    'simulate()의 본문 안에서는 app()을 실행할 수 없습니다. sim.start를 사용하세요',
+  'app() cannot run while fake timers are active; restore the real timers first':
+    '가짜 타이머가 켜져 있으면 app()을 실행할 수 없습니다. 먼저 실제 타이머를 복원하세요',
+  'a run with app() must be awaited': 'app()이 있는 실행은 await해야 합니다',
   '{0}: connects to {1}, but no server of the deployment publishes that port; {2}':
     '{0}: {1}에 연결하지만 그 포트를 게시한 서버가 배포에 없습니다. {2}',
   '{0}: connects to {1}, which is its own container; {2}': '{0}: {1}에 연결하지만 이는 자신의 컨테이너입니다. {2}',
@@ -29,8 +30,6 @@ export const runtimeKorean: Readonly<Record<string, string>> = {
     '{0}: {1} 변수를 읽지만 클러스터에서는 설정되지 않습니다. REDIS_NODES와 클러스터 클라이언트를 쓰거나 --env로 변수를 설정하세요',
   '{0}: reads {1}, which is not set behind sentinels because the primary changes; use REDIS_SENTINELS and REDIS_SENTINEL_NAME, or set the variable with --env':
     '{0}: {1} 변수를 읽지만 센티널 구성에서는 프라이머리가 바뀌므로 설정되지 않습니다. REDIS_SENTINELS와 REDIS_SENTINEL_NAME을 쓰거나 --env로 변수를 설정하세요',
-  'dns.{0}: the simulation has no DNS records of other services; provide a mock for that client (--mocks FILE, or the standIns option of app())':
-    'dns.{0}: 시뮬레이션에는 다른 서비스의 DNS 레코드가 없습니다. 해당 클라이언트의 목을 제공하세요(--mocks FILE 또는 app()의 standIns 옵션)',
   'use the sentinels at {0}': '{0}의 센티널을 쓰세요',
   'use the cluster nodes at {0}': '{0}의 클러스터 노드를 쓰세요',
   'use the address {0}': '{0} 주소를 쓰세요',

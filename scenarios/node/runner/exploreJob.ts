@@ -3,7 +3,7 @@ import { said } from '../../../engine/core/said.ts';
 import { rethrowApplicationError } from '../../../sim/applications/applicationError.ts';
 import { type BaseComparison, comparisonOf } from '../../../sim/search/explore/baseComparison.ts';
 import { type Candidate, expandedOf, scenarioOf } from '../../../sim/search/explore/candidate.ts';
-import { type Consequence, consequencesOf } from '../../../sim/search/explore/consequences.ts';
+import { type Consequence, consequencesOf } from './consequences.ts';
 import { type FailureClass, dependsOnDeployment } from '../../../sim/search/explore/failureClass.ts';
 import { type RunSummary, summaryOf, summaryOfError } from '../../../sim/search/explore/campaignRecord.ts';
 import { type Shrunk, shrink } from '../../../sim/search/explore/shrink.ts';

@@ -89,6 +89,7 @@ export class InteractiveRun extends DrivenRun {
     this.world.start();
   }
 
+  /** The ID of the latest of `events`. */
   get lastEventId(): number {
     return this.events.lastId;
   }

@@ -1,5 +1,5 @@
 /**
- * Benchmarks four realistic sweeps against 1.0.0, and a program under `sim.start` against the same under `--app`. Each
+ * Benchmarks four realistic sweeps against 1.0.0, and `check --app` against it. Each
  * ratio is `against / value`: higher is better.
  */
 import { execFileSync } from 'node:child_process';
@@ -43,8 +43,8 @@ export const sweepsBench = (progress: Progress): readonly BenchRow[] => [
       cpuMsOf('main.mjs', buildRelease(BASELINE), sweep),
     ]),
   ),
-  rowOf('sim.start: a program, against --app', 1 / 1.5, progress, () => [
-    cpuMsOf('program.mjs', 'start'),
-    cpuMsOf('program.mjs', 'app'),
+  rowOf(`check --app, against ${BASELINE}`, 1 / 1.5, progress, () => [
+    cpuMsOf('program.mjs', packageRoot()),
+    cpuMsOf('program.mjs', buildRelease(BASELINE)),
   ]),
 ];

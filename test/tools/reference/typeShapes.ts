@@ -103,7 +103,13 @@ export const definitionOf = ({ node, module }: Declaration): TypeShape => {
         ...membersOf(node.body.body, module),
       ]);
     case 'ClassDeclaration':
-      return object(membersOf(node.body.body, module));
+      return object([
+        // The base of an interactive run is not exported, so its members are listed with that class.
+        ...(node.superClass !== null && nameOf(node.superClass) === 'DrivenRun'
+          ? fieldsOf(reference(node.superClass as never, 'DrivenRun', module))
+          : []),
+        ...membersOf(node.body.body, module),
+      ]);
     case 'VariableDeclarator': {
       const type = typeOfConstant(node);
       return type === undefined ? UNKNOWN : shapeOf(type, module);

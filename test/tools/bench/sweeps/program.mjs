@@ -1,39 +1,26 @@
 /**
- * Prints the CPU time of ten runs of one program on Sentinel, after five others, as JSON.
+ * Prints the CPU time of `check --app` on the Sentinel example, with two workers, as JSON.
  *
- *     node program.mjs app|start
+ *     node program.mjs PACKAGE_FOLDER
  */
-import { fileURLToPath } from 'node:url';
+import { mkdtempSync, rmSync, writeSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 
-const PROGRAM = fileURLToPath(new URL('../../../support/apps/counter.cjs', import.meta.url));
-const DURATION_MS = 60_000;
+const pathOf = (name) => fileURLToPath(new URL(`../../../../${name}`, import.meta.url));
+const command = join(process.argv[2], 'bin/faultline');
+const cache = mkdtempSync(join(tmpdir(), 'faultline-bench-'));
 
-const KINDS = {
-  async app() {
-    const { app, runScenario, sentinelTopology } = await import('faultline');
-    const scenario = {
-      name: 'idle',
-      topology: sentinelTopology({ replicas: 2, sentinels: 3, quorum: 2, downAfterMs: 3000, failoverTimeoutMs: 5000 }),
-      workload: { clients: [] },
-      plan: [],
-      durationMs: DURATION_MS,
-      settlingMs: 0,
-    };
-    return (seed) => runScenario(scenario, seed, { workloads: [app(PROGRAM)] });
-  },
-  async start() {
-    const { simulate } = await import('faultline/test');
-    return (seed) =>
-      simulate({ deployment: 'sentinel', machines: ['web'], seeds: [seed] }, async (sim) => {
-        await sim.start('web', PROGRAM);
-        await sim.sleep(DURATION_MS);
-      });
-  },
-};
-
-const run = await KINDS[process.argv[2]]();
-for (let seed = 1; seed <= 5; seed++) await run(seed);
-const start = process.cpuUsage();
-for (let seed = 6; seed <= 15; seed++) await run(seed);
-const { user, system } = process.cpuUsage(start);
-process.stdout.write(`${JSON.stringify({ cpuMs: Math.round((user + system) / 1000) })}\n`);
+process.env.XDG_CACHE_HOME = cache;
+process.argv.splice(1, Infinity, command, 'check', pathOf('scenarios/seeds/sentinel.compose.yaml'));
+process.argv.push('--app', pathOf('test/support/apps/counter.cjs'), '--workers', '2');
+process.stdout.write = process.stderr.write.bind(process.stderr);
+process.on('exit', () => {
+  const { user, system } = process.cpuUsage();
+  const failures = Number(process.exitCode) > 1 ? [`status ${process.exitCode}`] : [];
+  rmSync(cache, { recursive: true });
+  writeSync(1, `${JSON.stringify({ cpuMs: Math.round((user + system) / 1000), failures })}\n`);
+  process.exitCode = 0;
+});
+await import(pathToFileURL(command).href);

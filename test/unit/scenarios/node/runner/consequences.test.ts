@@ -1,6 +1,6 @@
 /** Tests finding the first effect of a plan step by comparing the nodes' logs with and without the step. */
 import { expect, test } from 'vitest';
-import { type NodeLogLine, consequencesOf } from '../../../../../sim/search/explore/consequences.ts';
+import { type NodeLogLine, consequencesOf } from '../../../../../scenarios/node/runner/consequences.ts';
 import { expandScenario } from '../../../../../sim/fault/expandPlan.ts';
 import type { ExpandedScenario } from '../../../../../sim/model/scenario.ts';
 import type { TraceRecord, TraceSink } from '../../../../../sim/base/time/traceEvent.ts';
@@ -29,23 +29,23 @@ const run = ({ plan }: ExpandedScenario, sink: TraceSink): void => {
   if (kinds.includes('pause')) throw new Error('which is the failure');
 };
 
-test('consequencesOf gives, for each plan step, the first log line that differs without the step', () => {
-  expect(consequencesOf(expandScenario(scenarioWith([kill, clog, pause]), 1), run)).toEqual([
+test('consequencesOf gives, for each plan step, the first log line that differs without the step', async () => {
+  expect(await consequencesOf(expandScenario(scenarioWith([kill, clog, pause]), 1), run)).toEqual([
     { entry: kill, first: said(1001, 'n2', 'lost n1'), instead: said(2500, 'n3', 'synced') },
     { entry: clog, first: null, instead: null },
     { entry: pause, first: said(2500, 'n3', 'synced'), instead: said(2000, 'n3', 'synced') },
   ]);
 });
 
-test('consequencesOf starts no run if the time is up, or the plan is empty or too long', () => {
+test('consequencesOf starts no run if the time is up, or the plan is empty or too long', async () => {
   const five = [kill, clog, pause, kill, clog];
-  expect(consequencesOf(expandScenario(scenarioWith(five), 1), () => expect.fail('a run'))).toEqual([]);
+  expect(await consequencesOf(expandScenario(scenarioWith(five), 1), () => expect.fail('a run'))).toEqual([]);
   expect(
-    consequencesOf(
+    await consequencesOf(
       expandScenario(scenarioWith([kill]), 1),
       () => expect.fail('a run'),
       () => true,
     ),
   ).toEqual([]);
-  expect(consequencesOf(expandScenario(scenarioWith([]), 1), () => expect.fail('a run'))).toEqual([]);
+  expect(await consequencesOf(expandScenario(scenarioWith([]), 1), () => expect.fail('a run'))).toEqual([]);
 });

@@ -3,10 +3,10 @@
  * that step. Logs are compared because nearly every step immediately changes some TCP segment or timer, which explains
  * nothing.
  */
-import { rethrowApplicationError } from '../../applications/applicationError.ts';
-import type { ExpandedScenario, PlanEntry } from '../../model/scenario.ts';
-import { withoutAnsi } from '../../base/text/withoutAnsi.ts';
-import type { TraceRecord, TraceSink } from '../../base/time/traceEvent.ts';
+import { rethrowApplicationError } from '../../../sim/applications/applicationError.ts';
+import type { ExpandedScenario, PlanEntry } from '../../../sim/model/scenario.ts';
+import { withoutAnsi } from '../../../sim/base/text/withoutAnsi.ts';
+import type { TraceRecord, TraceSink } from '../../../sim/base/time/traceEvent.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /** The effect of one step: how the logs differ from those of the same run without it. */
