@@ -48,7 +48,7 @@ const NULL_DEVICE = '/dev/null';
 
 const pathOf = (path: Path): string => resolve(path instanceof URL ? fileURLToPath(path) : String(path));
 
-/** The working directory of Faultline's own process. A program of `sim.start` can change only its own. */
+/** The working directory of Faultline's own process. A program can change only its own. */
 const REAL_DIRECTORY = process.cwd();
 
 const onDisk = (path: Path): Path => (resolve() === REAL_DIRECTORY ? path : pathOf(path));

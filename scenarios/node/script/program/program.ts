@@ -1,5 +1,5 @@
 /**
- * One start of a program, of `sim.start` or of an application: its modules, globals and `process`, until it exits or is killed.
+ * One start of a program of `sim.start`, or of an application: its modules, globals and `process`, until it ends.
  *
  * Invariant: modules load synchronously and in no simulated time. So a top-level `await` is ordinary code of the process,
  * and a cached compilation cannot be told from a new one.

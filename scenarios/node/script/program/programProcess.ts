@@ -1,4 +1,4 @@
-/** The `process` object of a program of `sim.start`. */
+/** The `process` object of a program. */
 import { EventEmitter } from 'node:events';
 import { isBuiltin } from 'node:module';
 import { Readable, Writable } from 'node:stream';

@@ -1,5 +1,5 @@
 /**
- * Keeps a program of `sim.start` from opening a file with SQLite, whose native code would bypass the program's disk and
+ * Keeps a program from opening a file with SQLite, whose native code would bypass the program's disk and
  * change the real one. A database in memory works.
  *
  * Invariant: each function of a binding that takes a file or SQL is guarded, or the binding is refused as a whole.
