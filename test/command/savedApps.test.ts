@@ -78,6 +78,23 @@ test('a seed with an application has the same hash on one worker, on two, and wi
   expect([new Set(one).size, ...others]).toEqual([4, one, one]);
 });
 
+test("errors that Node.js makes are printed with the application's own source lines, and without Faultline's", () => {
+  write(
+    'errors.ts',
+    `import assert from 'node:assert';
+import { connect } from 'node:net';
+try { assert.ok(false as boolean, 'wrong'); } catch (error) { console.error(error); }
+connect(6379, 'redis').end().write('late', console.error);
+connect(26379, 'errors').on('error', console.error);
+process.on('uncaughtException', () => {});`,
+  );
+  faultline('run small.json --app errors.ts --app-log errors.log');
+  const log = readFileSync(join(project.directory, 'errors.log'), 'utf8');
+  expect(log).toMatch(/AssertionError \[ERR_ASSERTION\]: wrong\n.* at .*errors\.ts:3:14/);
+  expect(log).toMatch(/ERR_STREAM_WRITE_AFTER_END\]: [^]*ECONNREFUSED/);
+  expect(log).not.toMatch(/dist\/lib|FILE:|async_local_storage|task_queues/);
+});
+
 test('--verify names the source line at which a non-deterministic application diverged', () => {
   write(
     'chance.cjs',
@@ -88,5 +105,6 @@ test('--verify names the source line at which a non-deterministic application di
   expect(out).toMatch(
     /not deterministic: chance behaved differently in two runs\. At 0\.70\d s: first \["write",0,"SET key /,
   );
+  expect(out).toMatch(/reproduce: .* --verify/);
   expect(out).toMatch(/at Timeout\.secret \(chance\.cjs:8:\d+\)/);
 });

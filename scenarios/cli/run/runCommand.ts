@@ -339,7 +339,12 @@ const timedRun = async (
     return {
       ...report,
       wallMs,
-      replay: [replayOf(input, seed), ...requirementArguments(options), ...changeArguments(options)].join(' '),
+      replay: [
+        replayOf(input, seed),
+        ...requirementArguments(options),
+        ...changeArguments(options),
+        ...(options.verify ? ['--verify'] : []),
+      ].join(' '),
     };
   } catch (error) {
     writer?.abandon();

@@ -312,8 +312,8 @@ export const errorsKorean: Readonly<Record<string, string>> = {
     '결정적이지 않음: {1}의 이벤트 {0:이} 다릅니다. 처음에는 {2}, 다음에는 {3}',
   'not deterministic: {0} behaved differently in two runs. At {1}: first {2}, then {3}':
     '결정적이지 않음: {0:이} 두 번째에는 다르게 동작했습니다. {1}에 처음에는 {2}, 다음에는 {3}',
-  'The application depends on something other than clocks, timers, randomness and connections. Thread pools and garbage collection are the usual causes.':
-    '시계, 타이머, 난수, 연결 말고 다른 것에 좌우되는 부분이 있습니다. 흔한 원인은 스레드 풀과 가비지 컬렉션입니다.',
+  'The application depends on something other than clocks, timers, seeded randomness and connections. Key pairs, signatures, native add-ons and garbage collection are the usual causes.':
+    '시계, 타이머, 시드로 만든 난수, 연결 말고 다른 것에 좌우되는 부분이 있습니다. 흔한 원인은 키 쌍, 서명, 네이티브 애드온, 가비지 컬렉션입니다.',
 
   // Runs on real Redis processes.
   "--world: must be virtual or real, not '{0}'": "--world: '{0}'{:은} virtual도 real도 아닙니다",

@@ -12,6 +12,20 @@ import { takeTurn } from '../script/intercept/turns.ts';
 import { AppInstance } from './appInstance.ts';
 import type { NodeApp } from './appWorkload.ts';
 
+/**
+ * Gives the errors that Node.js makes for an application the stacks of its own errors. What it prints is part of the
+ * run, and Faultline's frames would differ between threads and installations. Returns a function that ends this.
+ */
+const shareStackFormat = (): (() => void) => {
+  const original = Error.prepareStackTrace;
+  Error.prepareStackTrace = (error, sites): unknown => {
+    const Own = currentProcess()?.program?.Error;
+    if (Own === undefined) return original(error, sites);
+    return `${String(original(error, []))}${String(Own.prepareStackTrace(new Own(), sites)).replace(/^.*/, '')}`;
+  };
+  return () => void (Error.prepareStackTrace = original);
+};
+
 /** Resolves when the run `isOver`. Rejects with `ApplicationError` if an application cannot run in the simulation. */
 export const runApps = async (run: ScenarioRun): Promise<void> => {
   if (currentProcess() !== undefined)
@@ -27,6 +41,7 @@ export const runApps = async (run: ScenarioRun): Promise<void> => {
       watchdog.add((app as NodeApp).spec);
       new AppInstance(loop, app as NodeApp, client).awaitStart();
     }
+    loop.cleanups.push(shareStackFormat());
     await runOutsideScript(() => watchRealWork(() => loop.complete()));
     if (loop.failure !== null) throw loop.failure.error;
   });

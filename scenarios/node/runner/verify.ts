@@ -24,7 +24,7 @@ export const describeDifference = (
     .map((frame) => `\n    at ${frame}`)
     .join('');
   const calls = said`not deterministic: ${app} behaved differently in two runs. At ${seconds(appDifference.atMs)}: first ${callText(appDifference.first)}, then ${callText(appDifference.second)}`;
-  const hint = said`The application depends on something other than clocks, timers, randomness and connections. Thread pools and garbage collection are the usual causes.`;
+  const hint = said`The application depends on something other than clocks, timers, seeded randomness and connections. Key pairs, signatures, native add-ons and garbage collection are the usual causes.`;
   return said`${calls}${place}\n  ${hint}`;
 };
 
