@@ -1,5 +1,7 @@
 /** Korean for messages that were removed from the source, but still occur in older saved runs and check reports. */
 export const retiredKorean: Readonly<Record<string, string>> = {
+  'The application depends on something other than clocks, timers, randomness and connections. Thread pools and garbage collection are the usual causes.':
+    '시계, 타이머, 난수, 연결 말고 다른 것에 좌우되는 부분이 있습니다. 흔한 원인은 스레드 풀과 가비지 컬렉션입니다.',
   '{0}: has {1} primaries that know nothing of each other; this run is of {2}. Give {3} in a file of its own':
     '{0}: 서로 모르는 프라이머리가 {1}개 있습니다. 이 실행은 {2}만 다룹니다. {3:은} 따로 파일로 주세요',
   '{0}: has {1} primaries that know nothing of each other; this run is of {2}. Give {3} in a file of their own':

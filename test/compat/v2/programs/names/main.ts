@@ -46,7 +46,7 @@ export type Fields = [
   Has<AppOptions, 'name' | 'instances' | 'env' | 'zone' | 'restart' | 'standIns'>,
   Has<AppReport, 'name' | 'starts' | 'writes' | 'executedTwice' | 'calls' | 'jobs' | 'silentFromMs' | 'output' | 'linesLeftOut'>,
   Has<AppTrafficReport, 'commands' | 'answered' | 'errors' | 'unanswered' | 'sentAgain' | 'outageMs'>,
-  Has<AppWorkload, 'name' | 'zone' | 'restart' | 'start'>,
+  Has<AppWorkload, 'name' | 'zone' | 'restart'>,
   Has<AskSentinels, 'primaryName' | 'sentinels' | 'password' | 'tries' | 'pauseMs' | 'otherwise' | 'mustAnswer' | 'service'>,
   Has<AskedService, 'timeoutMs' | 'questions'>,
   Has<BoundReport, 'name' | 'what' | 'value' | 'min' | 'max'>,

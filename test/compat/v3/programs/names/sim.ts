@@ -45,7 +45,7 @@ export type Fields = [
   Has<AppReport, 'name' | 'isOutside' | 'starts' | 'isOutageUnmeasured' | 'writes' | 'executedTwice' | 'calls' | 'jobs' | 'streams' | 'messages' | 'locks' | 'silentFromMs' | 'output' | 'linesLeftOut'>,
   Has<AppStreamsReport, 'added' | 'neverProcessed' | 'lost' | 'processed' | 'processedTwice' | 'pending'>,
   Has<AppTrafficReport, 'commands' | 'answered' | 'errors' | 'unanswered' | 'sentAgain' | 'outageMs'>,
-  Has<AppWorkload, 'name' | 'zone' | 'restart' | 'secrets' | 'start' | 'guard'>,
+  Has<AppWorkload, 'name' | 'zone' | 'restart' | 'secrets'>,
   Has<AskSentinels, 'primaryName' | 'sentinels' | 'password' | 'tries' | 'pauseMs' | 'otherwise' | 'mustAnswer' | 'service' | 'servers' | 'keepsRole' | 'failoverWaitMs' | 'forcesFailover'>,
   Has<AskedServers, 'places' | 'waitMs'>,
   Has<AskedService, 'timeoutMs' | 'questions'>,

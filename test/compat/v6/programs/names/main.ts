@@ -67,7 +67,7 @@ export type Fields = [
   Has<AppReport, 'name' | 'isOutside' | 'starts' | 'isOutageUnmeasured' | 'isOutageEndless' | 'progress' | 'otherWork' | 'suggestedProgress' | 'crashes' | 'beyondDelayMs' | 'outageSource' | 'outageSources' | 'writes' | 'executedTwice' | 'calls' | 'jobs' | 'unmeasuredQueues' | 'streams' | 'messages' | 'locks' | 'silentFromMs' | 'output' | 'linesLeftOut'>,
   Has<AppStreamsReport, 'added' | 'neverProcessed' | 'lost' | 'processed' | 'processedTwice' | 'pending'>,
   Has<AppTrafficReport, 'commands' | 'answered' | 'errors' | 'unanswered' | 'sentAgain' | 'outageMs'>,
-  Has<AppWorkload, 'name' | 'zone' | 'restart' | 'secrets' | 'progress' | 'start' | 'guard'>,
+  Has<AppWorkload, 'name' | 'zone' | 'restart' | 'secrets' | 'progress'>,
   Has<AskSentinels, 'primaryName' | 'sentinels' | 'password' | 'tries' | 'pauseMs' | 'otherwise' | 'mustAnswer' | 'service' | 'servers' | 'keepsRole' | 'failoverWaitMs' | 'forcesFailover'>,
   Has<AskedServers, 'places' | 'waitMs'>,
   Has<AskedService, 'timeoutMs' | 'questions'>,
