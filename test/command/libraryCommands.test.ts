@@ -76,13 +76,13 @@ console.log(JSON.stringify(results.map((result) => matchers.toLoseNoWrites.call(
 test("the report shows the application's log lines around the fault and at the end of the run", () => {
   const { out } = faultline('run short.json --app logger.cjs --env EVERY_MS=2');
   expect(out).toMatch(/logger: INFO visit 14\d\d\n.*\[kill redis\]\n {2}3\.00\d s {2}logger: INFO visit/);
-  expect(out).toMatch(/10\.04\d s {2}logger: INFO visit/);
+  expect(out).toMatch(/9\.99\d s {2}logger: INFO visit/);
   expect(out).toContain('--app-log FILE writes all lines');
   expect(out).not.toContain('[32m');
   const skipped = [...out.matchAll(/… ([\d,]+) lines/g)].map(([, count = '']) => Number(count.replace(',', '')));
-  // The application prints a summary after its last visit, which adds one line.
+  expect(out).toMatch(/visit \d+\n.*logger: SUMMARY/);
   const last = Number([...out.matchAll(/visit (\d+)/g)].at(-1)?.[1]);
-  expect(skipped.reduce((sum, count) => sum + count, out.split('INFO visit').length - 1)).toBe(last + 1);
+  expect(skipped.reduce((sum, count) => sum + count, out.split('INFO visit').length - 1)).toBe(last);
 });
 
 test('--app-log has every line of every instance, without secrets, also in a replay', () => {
