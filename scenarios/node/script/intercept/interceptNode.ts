@@ -4,6 +4,7 @@
  */
 import { syncBuiltinESMExports } from 'node:module';
 import { watchRunner } from '../testRunner/runners.ts';
+import { interceptBoundContexts } from './boundContexts.ts';
 import { guardClients, guardLoadedClients } from './clients.ts';
 import { interceptClocks } from './clocks.ts';
 import { interceptNetwork } from './network.ts';
@@ -23,6 +24,7 @@ export const interceptNode = (isRerun: boolean = false): void => {
   if (isRerun && isStillInstalled()) return guardLoadedClients();
   installing(() => {
     interceptTimers();
+    interceptBoundContexts();
     interceptClocks();
     interceptNetwork();
     guardRealConnections();
