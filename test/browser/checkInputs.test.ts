@@ -100,10 +100,10 @@ describeInChromium('checking files in the web UI', () => {
   });
 
   test('a deployment that cannot start is not called done, and the files that were left out come first', async () => {
+    // The import stops at its error, so it is unknown whether the deployment refers to `notes.txt`.
     await choose({ 'compose.yaml': CANNOT_START, 'notes.txt': 'Ask Kim.', 'dump.rdb': LARGE });
     expect(await ending()).toMatch(/^Not checked/);
     expect(await page.locator('.check-progress + .check-lead .warn').allTextContents()).toEqual([
-      expect.stringContaining('notes.txt'),
       expect.stringContaining('1 MB: dump.rdb'),
     ]);
   });

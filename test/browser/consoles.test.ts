@@ -174,4 +174,18 @@ describeInChromium('the consoles', () => {
     await page.waitForSelector('[data-name=s3].dead');
     expect(await texts('.transcript .typed')).toEqual(['cli1 → n1> SET a 1']);
   });
+
+  test('Back restores a session even if the page is slow to hear that the address has changed', async () => {
+    await openSession('n1 SET a 1', 1);
+    await more('over');
+    await page.waitForFunction('navigation.canGoBack && navigation.entries().at(-2).url !== location.href');
+    // The new session is playing, so it writes its address while the event waits.
+    await page.evaluate(`addEventListener('hashchange', (event) => {
+      event.stopImmediatePropagation();
+      navigation.addEventListener('currententrychange', () => dispatchEvent(new Event('hashchange')), { once: true });
+    }, { capture: true, once: true })`);
+    await page.goBack();
+    await sees('#status', 'reproduced exactly');
+    expect(await texts('.transcript .typed')).toEqual(['cli1 → n1> SET a 1']);
+  });
 });

@@ -144,7 +144,8 @@ export class SandboxPage {
   }
 
   start(): void {
-    addEventListener('hashchange', () => void this.follow());
+    // `hashchange` comes a task later, when a pending write may already have replaced the address.
+    addEventListener('popstate', () => void this.follow());
     addEventListener('keydown', (event) => {
       if (event.key === ' ' && event.target === document.body) this.clock.play(!this.clock.isPlaying);
     });
