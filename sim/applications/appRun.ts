@@ -114,6 +114,7 @@ export class AppRun {
     this.starts++;
     this.state = 'running';
     this.exitedMs = null;
+    this.crashes.started(this.recorder.now() / MICROS_PER_MS);
     this.host = host;
     const watched = watchedHost(host, {
       owner: { name: this.name, traps: this.world.traps, isOutside: this.isOutside, isDying: false },

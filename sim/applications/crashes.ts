@@ -1,5 +1,6 @@
 /** The crashes and failed assertions of an application, as its exit statuses and its output show them. */
 import type { AppCrash, AppLine } from '../model/report.ts';
+import type { Span } from '../model/results/outcome.ts';
 
 /** The maximum number of characters that a report quotes from a line of output. */
 const QUOTED_MAX = 200;
@@ -23,7 +24,8 @@ export const lastErrorOf = (output: readonly AppLine[]): string | null => {
 };
 
 export class Crashes {
-  readonly timesMs: number[] = [];
+  /** The periods from each crash to the next start. */
+  readonly spans: Span[] = [];
   /** The first assertion that failed, whether or not the application kept running. */
   assertion: AppLine | null = null;
   private readonly kinds: Map<string, AppCrash> = new Map();
@@ -48,7 +50,12 @@ export class Crashes {
     const error = this.kinds.size < KINDS_MAX || this.kinds.has(keyOf(text)) ? text : null;
     const first = this.kinds.get(keyOf(error)) ?? { atMs, status, error, count: 0 };
     this.kinds.set(keyOf(error), { ...first, count: first.count + 1 });
-    this.timesMs.push(atMs);
+    this.spans.push({ fromMs: atMs, toMs: null });
     this.error = null;
+  }
+
+  started(atMs: number): void {
+    const last = this.spans.at(-1);
+    if (last?.toMs === null) this.spans[this.spans.length - 1] = { ...last, toMs: atMs };
   }
 }

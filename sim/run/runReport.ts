@@ -51,6 +51,7 @@ import { finishedRunOf } from '../analysis/outcome/evidence.ts';
 import { appReports } from './appReports.ts';
 import { violationOf } from './violations.ts';
 import { resultText } from '../verify/evidence/observations.ts';
+import type { RunRecords } from '../analysis/story/runHistory.ts';
 
 /** The verdicts of a run, and whether they pass it. */
 export interface RunJudgement {
@@ -120,7 +121,13 @@ export const reportOf = (
     ...endingFailures(ending, scenario.expects),
   ];
   kernel.observe(KIND.verdict, 0, ledger.acknowledged, ledger.lost, null);
-  return withExplanation(scenario, observers, {
+  const records: RunRecords = {
+    milestones: observers.milestones,
+    copies: observers.copies,
+    readiedMs: observers.readiedMs,
+    crashesOf: (app) => world.applications.runs.find(({ name }) => name === app)?.crashes.spans ?? [],
+  };
+  return withExplanation(scenario, records, {
     scenario: scenario.name,
     seed: kernel.seed,
     ok: failures.length === 0,

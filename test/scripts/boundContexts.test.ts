@@ -6,9 +6,11 @@ import { describe, expect, test } from 'vitest';
 import { ignore } from './clients.ts';
 import { run } from './helpers.ts';
 
+type InContext = (call: () => unknown) => unknown;
+
 /** Each function captures the current context, and returns a function that calls its argument in that context. */
-const BINDERS = {
-  'AsyncResource.bind': () => AsyncResource.bind((call) => call()),
+const BINDERS: Record<string, () => InContext> = {
+  'AsyncResource.bind': () => AsyncResource.bind((call: () => unknown) => call()),
   'AsyncLocalStorage.snapshot': () => AsyncLocalStorage.snapshot(),
   runInAsyncScope: () => {
     const resource = new AsyncResource('Library');
@@ -20,26 +22,26 @@ const BINDERS = {
   },
 };
 
-describe.for(Object.keys(BINDERS))('a context of %s', (name) => {
-  const waitsIn = async (inContext): Promise<void> => {
+describe.for(Object.entries(BINDERS))('a context of %s', ([, capture]) => {
+  const waitsIn = async (inContext: InContext): Promise<void> => {
     const start = Date.now();
     const end: number = await new Promise((resolve) => inContext(() => setTimeout(() => resolve(Date.now()), 5000)));
     expect(end - start).toSatisfy((ms: number) => ms >= 5000 && ms <= 5002);
   };
 
   test('from before the body has the simulated clock', () => {
-    const inContext = BINDERS[name]();
+    const inContext = capture();
     return run(() => waitsIn(inContext), { limitMs: 10_000 });
   });
 
   test('from an earlier run has the clock of the present run', () => {
-    let inContext;
-    return run(() => waitsIn((inContext ??= BINDERS[name]())), { seeds: 2, limitMs: 10_000 });
+    let inContext: InContext;
+    return run(() => waitsIn((inContext ??= capture())), { seeds: 2, limitMs: 10_000 });
   });
 
   test("keeps the values of the user's own storage", () => {
     const storage = new AsyncLocalStorage();
-    const inContext = storage.run('bound', BINDERS[name]);
+    const inContext = storage.run('bound', capture);
     const seen: unknown[] = [];
     return run(() => {
       storage.run('caller', () => inContext(() => seen.push(storage.getStore())));

@@ -51,7 +51,9 @@ const circumstancesOf = ({ world, partitions, firstStepMs, clientsEndMs }: Finis
   const steps = world.plan
     .reports()
     .flatMap(({ atMs, endedMs, resolved }) => (resolved === null ? [] : [atMs, endedMs]));
-  const instants = [...steps, ...app.crashes.timesMs].filter((atMs) => typeof atMs === 'number');
+  const instants = [...steps, ...app.crashes.spans.map(({ fromMs }) => fromMs)].filter(
+    (atMs) => typeof atMs === 'number',
+  );
   const probed = world.probes.flatMap(({ write }) => spansOf(write));
   return {
     firstStepMs,

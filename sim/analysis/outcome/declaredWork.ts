@@ -72,7 +72,13 @@ export const declaredWorkDowntime = (
   reachability: ReachabilityHistory,
 ): DeclaredWorkDowntime => {
   const { successes, setbacks, carriers } = work;
-  const around = { ...circumstances, endMs: work.finishedMs ?? circumstances.endMs };
+  // The waits for a restart must not be learned as the work's pace, so a crash counts like the first fault.
+  const crashMs = app.crashes.spans.find(({ fromMs }) => fromMs >= (successes[0] ?? Infinity))?.fromMs ?? Infinity;
+  const around = {
+    ...circumstances,
+    firstStepMs: Math.min(circumstances.firstStepMs, crashMs),
+    endMs: work.finishedMs ?? circumstances.endMs,
+  };
   const others = sameWorkInAllApps(ended, work)
     .flatMap((other) => (other === work ? [] : other.successes))
     .sort((left, right) => left - right);

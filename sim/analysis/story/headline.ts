@@ -22,7 +22,7 @@ import {
 } from './outageSteps.ts';
 import type { DraftStep } from './step.ts';
 import { namesPhrase, stepPhrases } from './stepWords.ts';
-import type { HeadLine } from '../../model/results/explanation.ts';
+import type { HeadLine, Phase } from '../../model/results/explanation.ts';
 
 /**
  * A headline sentence without its full stop. `isHarm` marks a sentence that reports damage, such as data loss. The
@@ -133,8 +133,9 @@ const serviceClaims = (
       (main === undefined || failedMs(runHistory, outage.group) >= failedMs(runHistory, main.group) + LATE_MS),
   );
   const reported = [main, other].flatMap((outage) => (outage === undefined ? [] : [outageClaim(runHistory, outage)]));
+  const phases = main === undefined ? [] : (downtime?.account.phases ?? []);
   return [
-    ...reported.map((claim, index): HeadlineClause => (index === 0 ? { ...claim, isHarm: true } : claim)),
+    ...reported.map((claim, index) => (index === 0 ? withCause(runHistory, claim, main?.group.name, phases) : claim)),
     ...(unknown?.measured === false
       ? [
           {
@@ -145,6 +146,25 @@ const serviceClaims = (
       : []),
     ...(reported.length === 0 && unknown === undefined ? [of('good', phrase('account.served'))] : []),
   ];
+};
+
+/**
+ * Names an application's crashes as the cause of a downtime that consists mostly of waits for its restart. The faults
+ * are then named only if they came before the first crash.
+ */
+const withCause = (
+  runHistory: RunHistory,
+  clause: HeadlineClause,
+  app: string | undefined,
+  phases: readonly Phase[],
+): HeadlineClause => {
+  const totalMs = phases.reduce((sum, { ms }) => sum + ms, 0);
+  if (app === undefined || !phases.some(({ name, ms }) => name === 'crashed' && 2 * ms > totalMs))
+    return { ...clause, isHarm: true };
+  const firstMs = runHistory.crashesOf(app)[0]?.fromMs ?? 0;
+  const isAfterFault = runHistory.faults.some(({ step }) => step.atMs <= firstMs);
+  const claim = phrase('account.crashes', { claim: clause.claim, app });
+  return { ...clause, claim, ...(isAfterFault && { isHarm: true }) };
 };
 
 const outageClaim = (runHistory: RunHistory, { group, span, step }: ExplainedOutage): HeadlineClause => {

@@ -44,8 +44,11 @@ export const phasesOf = (runHistory: RunHistory, group: ClientGroup): readonly P
     fromMs,
     toMs: toMs ?? Infinity,
   }));
+  const crashed = runHistory
+    .crashesOf(group.name)
+    .map((span): Period => ({ name: 'crashed', fromMs: span.fromMs, toMs: endOf(span) }));
   const pieces = group.outages.flatMap((span) => {
-    const periods = [...discarded, ...known, ...faultPeriods(runHistory, group, span)].filter(
+    const periods = [...discarded, ...known, ...crashed, ...faultPeriods(runHistory, group, span)].filter(
       ({ name, fromMs, toMs }) =>
         fromMs < endOf(span) &&
         toMs > span.fromMs - LATE_MS &&

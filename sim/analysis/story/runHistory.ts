@@ -11,6 +11,7 @@ import type { DomainEvent, EventOf } from '../../world/events/domainEvent.ts';
 import type { MilestoneLog } from './milestones.ts';
 import type { DraftStep } from './step.ts';
 import type { Fault } from './symptoms.ts';
+import type { Span } from '../../model/results/outcome.ts';
 
 /** The observers whose records of a run are used to explain it. */
 export interface RunRecords {
@@ -19,6 +20,8 @@ export interface RunRecords {
   readonly copies?: Copies;
   /** Returns the times at which a data node's pod became ready, in ms. Absent if only a trace is available. */
   readonly readiedMs?: (node: string) => readonly number[];
+  /** Returns the periods from each crash of an application to its next start. Absent if only a trace is available. */
+  readonly crashesOf?: (app: string) => readonly Span[];
 }
 
 /** A step code that also matches every code that extends it. For example, `back` matches `back.empty`. */
@@ -29,6 +32,7 @@ export class RunHistory {
   readonly report: RunReport;
   readonly copies: Copies | undefined;
   readonly readiedMs: (node: string) => readonly number[];
+  readonly crashesOf: (app: string) => readonly Span[];
   readonly dataNodes: readonly string[];
   readonly sentinels: readonly string[];
   readonly proxies: readonly string[];
@@ -56,7 +60,7 @@ export class RunHistory {
 
   constructor(
     scenario: ExpandedScenario,
-    { milestones: log, copies, readiedMs = () => [] }: RunRecords,
+    { milestones: log, copies, readiedMs = () => [], crashesOf = () => [] }: RunRecords,
     report: RunReport,
   ) {
     const named = (kind: string): readonly string[] =>
@@ -67,6 +71,7 @@ export class RunHistory {
     this.groups = probedGroupsOf(scenario.topology, scenario.workload.probes);
     this.copies = copies;
     this.readiedMs = readiedMs;
+    this.crashesOf = crashesOf;
     this.dataNodes = named('redis');
     this.sentinels = named('sentinel');
     this.proxies = (scenario.topology.proxies ?? []).map(({ name }) => name);

@@ -228,6 +228,7 @@ export const PHASE_NAMES = [
   'readiness',
   'replicas',
   'fault',
+  'crashed',
   'client',
   'undetermined',
 ] as const;
