@@ -75,17 +75,23 @@ const withPlainExports = (code: string): string => {
 
 const optimised = (): Plugin => ({
   name: 'optimised',
-  generateBundle: (_options, bundle) => {
+  generateBundle(_options, bundle) {
+    let hasRewritten = false;
     for (const chunk of Object.values(bundle)) {
       if (chunk.type !== 'chunk' || chunk.isEntry) continue;
-      chunk.code = withPlainExports(chunk.code);
+      const plain = withPlainExports(chunk.code);
+      hasRewritten ||= plain !== chunk.code;
+      chunk.code = plain;
       if (!ON_ONE_LINE.includes(chunk.name)) continue;
       // Node reads a file faster if all of it is ASCII, but escapes would double the size of Korean text.
       const codegen = { removeWhitespace: true, asciiOnly: chunk.name !== 'ko' };
       chunk.code = minifySync(chunk.fileName, chunk.code, { ...WITH_SHORT_LOCALS, codegen }).code;
     }
+    if (!hasRewritten) this.error('found no export getter; the bundler may have changed its output');
   },
 });
+
+const STRING_WIDTH = `${ROOT}node_modules/string-width/index.js`.replaceAll('\\', '/');
 
 /**
  * A plugin that compiles string-width's emoji pattern lazily. Parsing it takes 2 % of a single run's time, and ASCII
@@ -93,8 +99,11 @@ const optimised = (): Plugin => ({
  */
 const emojiOnDemand = (): Plugin => ({
   name: 'emoji-on-demand',
+  buildEnd(error) {
+    if (error === undefined && this.getModuleInfo(STRING_WIDTH) === null) this.error(`did not find ${STRING_WIDTH}`);
+  },
   transform(code, id) {
-    if (id !== `${ROOT}node_modules/string-width/index.js`.replaceAll('\\', '/')) return null;
+    if (id !== STRING_WIDTH) return null;
     const [declaration, source] =
       /const emojiPrefixRegex = \/(.*)\/v;/.exec(code) ?? this.error('has no emoji pattern');
     return code

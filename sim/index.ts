@@ -7,7 +7,16 @@
  */
 import type { History as RunHistory } from './world/client/history.ts';
 
-export * from './run/customCode.ts';
+export {
+  type BinaryFactory,
+  type CheckContext,
+  type CheckFactory,
+  type OwnKey,
+  type OwnParts,
+  type OwnWorkload,
+  type WorkloadContext,
+  type WorkloadFactory,
+} from './run/customCode.ts';
 export type { AppWorkload } from './applications/appHost.ts';
 export { type AnyProperty, PROPERTY_CHECK, type Property, type PropertyResult, withProperty } from './run/property.ts';
 export type {
@@ -28,15 +37,130 @@ export type {
   Statement,
   SummaryLine,
 } from './model/results/outcome.ts';
-export * from './model/report.ts';
-export * from './model/scenario.ts';
+export {
+  type BoundReport,
+  type CauseStep,
+  type ClientReport,
+  type ClusterFailoverReport,
+  type CopyFate,
+  type EndpointInterruption,
+  type EvidenceCall,
+  type EvidenceEvent,
+  type ExcusedDefect,
+  type FailoverReport,
+  type LedgerReport,
+  type LockConflict,
+  type LostWrite,
+  type ManagedReport,
+  type NodeReport,
+  type OperatorAction,
+  type OperatorReport,
+  type RunReport,
+  type SentinelReport,
+  type StalenessReport,
+  type StrikeReport,
+  type SyncsReport,
+  type VerdictReport,
+  type ViolationReport,
+  type ZoneOutage,
+  clusterFailovers,
+  sentinelFailovers,
+} from './model/report.ts';
+export {
+  type AwaitedState,
+  type Bounds,
+  CLIENT_LIBRARIES,
+  type ClientExpectation,
+  type ClientLibrary,
+  type ClientSpec,
+  type ClientWork,
+  DURATION_MS_MAX,
+  type EventPattern,
+  type ExpandedScenario,
+  type Expectations,
+  type ExpectedVerdict,
+  type LockSpec,
+  type LogExpectation,
+  type Overlaps,
+  type Plan,
+  type PlanEntry,
+  type PlanGenerator,
+  type PlanTime,
+  type ProbeSpec,
+  type QueueSpec,
+  type RateChange,
+  type ResolvedScenario,
+  type Scenario,
+  type ServerCommand,
+  type Timers,
+  type Tolerance,
+  type Verdict,
+  type WaitSpec,
+  type WorkloadKind,
+  type WorkloadSpec,
+  type WriteKind,
+} from './model/scenario.ts';
+export type {
+  AppCallsReport,
+  AppCrash,
+  AppJobsReport,
+  AppLine,
+  AppLocksReport,
+  AppMessagesReport,
+  AppProgress,
+  AppReport,
+  AppStreamsReport,
+  AppTrafficReport,
+  OutageSource,
+} from './model/results/appReport.ts';
 export type { CommandWord, NodeIdOf } from './base/schema/commandWords.ts';
 export type { PlanValue } from './base/schema/parameters.ts';
 export type { SentinelService } from './model/topology/sentinelService.ts';
 export type { ClusterService, FollowedService, Locator, ServerChoice } from './model/topology/serviceLocator.ts';
 export type { ScenarioFile } from './run/validate/scenarioFile.ts';
 export type { Strike, Target } from './run/validate/planInput.ts';
-export * from './model/topology/topology.ts';
+export {
+  ASSUMED_PASSWORDS,
+  type AskSentinels,
+  type AskedServers,
+  type AskedService,
+  type ClusterPart,
+  type ClusterSetup,
+  type ConfigFileKeeping,
+  type DataDirectory,
+  type Distance,
+  type Entrypoint,
+  type Erasure,
+  LATER_FIELDS,
+  type LeftOut,
+  type MachineSpec,
+  type NodeNames,
+  OMISSION_NAMES,
+  type Omission,
+  type OmissionName,
+  type ProcessKind,
+  type ProcessSpec,
+  type PublishedPort,
+  RESTART_POLICIES,
+  type ReadText,
+  type RestartPolicy,
+  type Revision,
+  type SlotRange,
+  type SubstitutedImage,
+  TOPOLOGY_MACHINES_MAX,
+  TOPOLOGY_PROCESSES_MAX,
+  type Topology,
+  UnreadableFileError,
+  VERSION_DEFAULT,
+  configFileOf,
+  directiveOf,
+  downAfterMsOf,
+  hostOf,
+  isClusterNode,
+  passwordOf,
+  sentinelTimeoutOf,
+  speaksTls,
+} from './model/topology/topology.ts';
 export type {
   HandOver,
   HealthProbe,

@@ -58,6 +58,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'sim/inputs/logs',
   'sim/search/explore',
   'sim/search/why',
+  'sim/stored',
   'sim/index.ts',
   'scenarios/locale',
   'scenarios/authoring',
@@ -116,9 +117,10 @@ const ACYCLIC: readonly string[] = ['engine/server', 'engine/commands', 'sim/ver
 
 /** The packages that the files below a folder may use. */
 const PACKAGES: Readonly<Record<string, readonly string[]>> = {
+  'engine/core': ['@noble/hashes'],
   'engine/scripting': ['fengari'],
   sim: ['diff', 'seedrandom', 'yaml'],
-  'scenarios/node': ['acorn', 'yaml'],
+  'scenarios/node': ['acorn', 'resolve.exports', 'yaml'],
   'scenarios/node/io': ['cli-table3', 'picocolors', 'string-width', 'wrap-ansi'],
   'scenarios/node/postgres': ['@electric-sql/pglite', 'pg-protocol'],
   'scenarios/api': ['fast-check'],
@@ -192,7 +194,8 @@ describe('the source layout', () => {
   });
 
   test('a run depends neither on the inputs nor on the search', () => {
-    const isOutsideRun = (path: string): boolean => isIn(path, 'sim/inputs') || isIn(path, 'sim/search');
+    const isOutsideRun = (path: string): boolean =>
+      ['sim/inputs', 'sim/search', 'sim/stored'].some((one) => isIn(path, one));
     const ofRun = internal.filter(({ from }) => isIn(from, 'sim') && from !== 'sim/index.ts' && !isOutsideRun(from));
     expect(named(ofRun.filter(({ to }) => isOutsideRun(to)))).toEqual([]);
   });

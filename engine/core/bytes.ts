@@ -20,28 +20,12 @@ export const isBytes = (text: string): text is Bytes => {
   return true;
 };
 
-/** Encodes text as UTF-8. Lone surrogates become U+FFFD, as in web browsers. */
-export const utf8 = (text: string): Bytes => {
-  if (isAscii(text)) return bytes(text);
-  let out = '';
-  for (const character of text) {
-    const point = character.codePointAt(0) as number;
-    const code = point >= 0xd800 && point <= 0xdfff ? 0xfffd : point;
-    if (code < 0x80) out += String.fromCharCode(code);
-    else if (code < 0x800) out += String.fromCharCode(0xc0 | (code >> 6), 0x80 | (code & 63));
-    else if (code < 0x10000) {
-      out += String.fromCharCode(0xe0 | (code >> 12), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63));
-    } else {
-      out += String.fromCharCode(
-        0xf0 | (code >> 18),
-        0x80 | ((code >> 12) & 63),
-        0x80 | ((code >> 6) & 63),
-        0x80 | (code & 63),
-      );
-    }
-  }
-  return bytes(out);
-};
+/**
+ * Encodes text as UTF-8. Lone surrogates become U+FFFD, as in web browsers. `TextEncoder` is not used, because Jest's
+ * jsdom environment has none.
+ */
+export const utf8 = (text: string): Bytes =>
+  bytes(isAscii(text) ? text : unescape(encodeURIComponent(text.toWellFormed())));
 
 const isAscii = (text: string): boolean => {
   for (let index = 0; index < text.length; index++) if (text.charCodeAt(index) > 0x7f) return false;

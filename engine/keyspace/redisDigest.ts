@@ -3,7 +3,7 @@
  * Source: computeDatasetDigest and xorObjectDigest in debug.c of Redis 7.0 and 7.4, for behaviour.
  */
 import { type Bytes, bytes, toHex } from '../core/bytes.ts';
-import { sha1 } from '../core/sha1.ts';
+import { sha1 } from '../core/sha.ts';
 import { doubleText, fewestDigits } from '../protocol/decimalText.ts';
 import { ENGINE_DEFAULT_VERSION, type Version } from '../versions.ts';
 import { type Entry, NO_EXPIRY } from './entry.ts';

@@ -4,7 +4,7 @@
  */
 import type { LuaFunction, LuaState } from 'fengari/src/luaTypes.js';
 import { type Bytes, bytes, toHex } from '../core/bytes.ts';
-import { sha1 } from '../core/sha1.ts';
+import { sha1 } from '../core/sha.ts';
 import { ErrorReply } from '../protocol/reply.ts';
 import { SCRIPT_REPL_SLAVE } from '../protocol/wireNames.ts';
 import { commandNumberText } from './luaFormat.ts';

@@ -1,6 +1,5 @@
 /** Lets a test run the user's application as a workload. */
 import { said } from '../../engine/core/said.ts';
-import { ScenarioError } from '../../engine/core/errors.ts';
 import { PROGRESS } from '../../sim/applications/progress.ts';
 import { type Field, generated } from '../../sim/base/schema/field.ts';
 import { readAs } from '../../sim/base/schema/readField.ts';
@@ -11,10 +10,7 @@ import type { AppOptions } from '../node/app/loadApp.ts';
 import { type FilePath, PATH, urlOf } from '../node/io/paths.ts';
 
 /** Options for `app`. */
-export interface TestAppOptions extends AppOptions {
-  /** A module that provides mocks for what the simulation does not support. */
-  readonly mocks?: FilePath;
-}
+export type TestAppOptions = AppOptions;
 
 /** The schema of the `progress` option: one `--progress` pattern or a list of them. */
 export const PATTERNS: Field = generated('', (value, path) => readAs(PROGRESS, [value].flat(), path));
@@ -27,7 +23,6 @@ const OPTIONS: Readonly<Record<keyof TestAppOptions, Field>> = {
   restart: oneOfNames(said`restart policy`, RESTART_POLICIES),
   progress: PATTERNS,
   mocks: PATH,
-  standIns: PATH,
   watchdogMs: integer(0),
   watchdogMemoryMb: integer(1),
 };
@@ -50,9 +45,5 @@ export class App {
 export const app = (file: FilePath, options: TestAppOptions = {}): App => {
   checkArgument('app', 'file', file, PATH);
   checkOptions('app', options, OPTIONS);
-  const { mocks, ...others } = options;
-  if (mocks !== undefined && others.standIns !== undefined)
-    throw new ScenarioError(said`app: specify only one of mocks and standIns`);
-  const standIns = mocks ?? others.standIns;
-  return new App(urlOf(file), standIns === undefined ? others : { ...others, standIns: urlOf(standIns) });
+  return new App(urlOf(file), options.mocks === undefined ? options : { ...options, mocks: urlOf(options.mocks) });
 };

@@ -7,7 +7,6 @@
  *
  * Invariant: results are in the order of their seeds, whatever the number of workers.
  */
-import { guarded, unguarded } from '../../sim/base/text/command.ts';
 import { availableParallelism } from 'node:os';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -169,7 +168,7 @@ export const explore = async (options: ExploreOptions): Promise<Exploration> => 
     {
       reproduce: (seed) => {
         const command = failed.find((run) => run.seed === seed)?.replay ?? commandFor(setup, seed);
-        return [command === null ? `to reproduce in this test: seeds: [${seed}]` : `reproduce: ${guarded(command)}`];
+        return [command === null ? `to reproduce in this test: seeds: [${seed}]` : `reproduce: ${command}`];
       },
     },
   );
@@ -274,7 +273,7 @@ const failedRun = async (
           ...(result.report.explanation?.account && { account: result.report.explanation.account }),
         }
       : { failures: [result.error], frames: result.frames }),
-    replay: isSaved ? unguarded(saveSeed(saveTo, recorded, result, code, property)) : null,
+    replay: isSaved ? saveSeed(saveTo, recorded, result, code, property) : null,
     appFlags: appFlags(withSecretNames(code.modules.apps ?? [], [scenario.topology])),
   };
 };

@@ -48,7 +48,47 @@ export type { ScenarioSource } from './scenarioOf.ts';
 export { clusterTopology, sentinelTopology } from './deployment.ts';
 export { atSize } from './atSize.ts';
 export { topologyOf } from '../authoring/topologies.ts';
-export * from '../authoring/plan.ts';
+export {
+  type ClientOptions,
+  type ClusterToolOptions,
+  type SentinelClientsOptions,
+  addNode,
+  afterStep,
+  at,
+  boot,
+  client,
+  clockJump,
+  clog,
+  command,
+  definePlan,
+  fixSlots,
+  follow,
+  fullDisk,
+  heal,
+  kill,
+  lossy,
+  moveReplica,
+  moveSlots,
+  newAddress,
+  partition,
+  partitionOneWay,
+  pause,
+  point,
+  power,
+  promote,
+  recreate,
+  removeNode,
+  repair,
+  sentinelClients,
+  sentinelPlaces,
+  slow,
+  slowDisk,
+  start,
+  terminate,
+  threeClients,
+  threeClientsAt,
+  upgrade,
+} from '../authoring/plan.ts';
 export { CHAOS } from '../authoring/chaos.ts';
 export { chaosOn } from '../authoring/chaosOn.ts';
 export { clusterHolds, everythingHolds, sentinelsHold } from '../authoring/expectations.ts';

@@ -4,7 +4,6 @@ import type { RunOutcome } from '../../sim/model/results/outcome.ts';
 import type { PlanEntry, PlanTime } from '../../sim/model/scenario.ts';
 import type { RunAccount } from '../../sim/model/results/explanation.ts';
 import { describeTarget } from '../authoring/describeTarget.ts';
-import { guarded } from '../../sim/base/text/command.ts';
 import { quotedAccount } from '../node/io/accountText.ts';
 import { shrinkLine } from '../node/io/replayLine.ts';
 import { MICROS_PER_SECOND, MS_PER_SECOND } from '../../engine/core/units.ts';
@@ -72,9 +71,9 @@ const runLines = ({
   ...(account === undefined ? [] : [indent(quotedAccount(account))]),
   '  plan:',
   ...plan.map((entry) => `    ${planLine(entry)}`),
-  ...(replay === null ? [] : [`  reproduce: ${guarded(replay)}`]),
+  ...(replay === null ? [] : [`  reproduce: ${replay}`]),
   // Offer `shrink` only if the failure does not involve the test's own functions, which that command cannot load.
-  ...(replay === null || hasOwn || frames.length > 0 ? [] : [`  shrink: ${shrinkLine(guarded(replay), appFlags)}`]),
+  ...(replay === null || hasOwn || frames.length > 0 ? [] : [`  shrink: ${shrinkLine(replay, appFlags)}`]),
   ...(hasOwn || replay === null ? [`  to reproduce in this test, with your custom code: seeds: [${seed}]`] : []),
 ];
 

@@ -8,7 +8,6 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { MS_PER_MINUTE, MS_PER_SECOND } from '../../engine/core/units.ts';
 import { downtimeSeverity, lossSeverity } from '../../sim/analysis/outcome/severity.ts';
 import { type DataLoss, measured } from '../../sim/model/results/outcome.ts';
 import { renderMessage } from '../../sim/base/text/phrase.ts';
@@ -16,9 +15,10 @@ import { downtimePhrase, extentPhrase } from '../../sim/model/results/outcomeTex
 import { formatArgument } from '../authoring/checkOptions.ts';
 import { rtoBreach } from '../check/requirements.ts';
 import { type Bound, type Verdict, holds, isWithin, resultOf } from './matcherVerdicts.ts';
+import { parseDuration } from '../../sim/base/text/parseDuration.ts';
 
 /** A length of simulated time, such as `500ms`, `10s` or `2m`. */
-export type Duration = `${number}${'ms' | 's' | 'm'}`;
+export type Duration = `${number}${'ms' | 's' | 'm' | 'h' | 'd'}`;
 
 /** The matchers available on `expect(result)`. Each fails if there were no runs, even under `.not`. */
 export interface FaultlineMatchers<Result = void> {
@@ -51,15 +51,13 @@ export type Matcher = (
   ...expected: readonly unknown[]
 ) => { pass: boolean; message: () => string };
 
-const MS_PER: Readonly<Record<string, number>> = { ms: 1, s: MS_PER_SECOND, m: MS_PER_MINUTE };
-
 const msOf = (matcher: string, duration: unknown): number => {
-  const [, amount, unit = ''] = (typeof duration === 'string' && /^(\d+(?:\.\d+)?)\s*(ms|s|m)$/.exec(duration)) || [];
-  if (amount === undefined)
+  const ms = typeof duration === 'string' ? parseDuration(duration) : null;
+  if (ms === null)
     throw new ScenarioError(
       said`${matcher}: expected a time with its unit, such as '500ms', '10s' or '2m', not ${formatArgument(duration)}`,
     );
-  return Number(amount) * (MS_PER[unit] ?? 1);
+  return ms;
 };
 
 const lossBound = (allows: (loss: DataLoss) => boolean): Bound<DataLoss> => ({

@@ -11,16 +11,17 @@ import type { SavedTest, TestStep } from '../../sim/model/results/testActions.ts
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
 import type { FailureClass } from '../../sim/search/explore/failureClass.ts';
-import { withoutUnusedParameters } from '../../sim/fault/checkEntry.ts';
-import { overlapsOf, withRecordedOverlaps } from '../../sim/fault/holds.ts';
-import type { Overlaps, PlanEntry, ResolvedScenario, Timers } from '../../sim/model/scenario.ts';
-import { timersOf, withRecordedTimers } from '../../sim/world/machine/timers.ts';
+import { overlapsOf } from '../../sim/fault/holds.ts';
+import type { Overlaps, ResolvedScenario, Timers } from '../../sim/model/scenario.ts';
+import { timersOf } from '../../sim/world/machine/timers.ts';
 import { validateSaved } from '../../sim/run/validate/validateScenario.ts';
 import { ANYTHING, FLAG, FREE_TEXT, TEXT, count, listOf, record } from '../../sim/base/schema/stored.ts';
 import { readAs } from '../../sim/base/schema/readField.ts';
 import { readingFile } from '../../sim/base/schema/problems.ts';
 import { text } from '../../sim/base/schema/parameters.ts';
 import { type SchemaFields, orNull } from '../../sim/base/schema/field.ts';
+import { generatorVersionOf } from '../../sim/fault/random/generatorVersion.ts';
+import { isLastingKill, upgradeSaved } from '../../sim/stored/upgradeSaved.ts';
 
 /** Version of the format; raised when an older file could no longer be read. */
 const SAVED_RUN_VERSION: number = 1;
@@ -83,10 +84,7 @@ export interface SavedExtras {
 export interface SavedRun extends SavedExtras {
   /** The version of the file format. */
   readonly faultline: number;
-  /**
-   * Set if a `kill` step's `forMs` keeps the process down for that long. Older files lack this flag, and their `forMs`
-   * on a `kill` is ignored, as it was when they were saved.
-   */
+  /** Set if a `kill` step's `forMs` keeps the process down for that long. Without it, that `forMs` is ignored. */
   readonly killsLast?: true;
   /**
    * Whether the timers of the cluster nodes started at random offsets (`spread`) or in step (`aligned`). Absent means
@@ -131,11 +129,14 @@ export const saveRun = (
   ...(planted.length === 0 ? {} : { planted }),
   ...(Object.keys(own).length === 0 ? {} : { own }),
   ...(test === undefined ? {} : { test }),
-  scenario,
+  scenario: withGeneratorVersion(scenario),
 });
 
-const isLastingKill = ({ do: name, forMs, mayMiss }: PlanEntry): boolean =>
-  name === 'kill' && forMs !== undefined && mayMiss !== true;
+/** Writes the generator's version into a plan that is still to be generated, since its default can change. */
+const withGeneratorVersion = (scenario: ResolvedScenario): ResolvedScenario => {
+  const generatorVersion = generatorVersionOf(scenario.plan);
+  return generatorVersion === null ? scenario : { ...scenario, plan: { ...scenario.plan, generatorVersion } };
+};
 
 /** Serialises a saved run as indented JSON. Each array of an application's recorded activity stays on one line. */
 export const savedRunText = (saved: SavedRun): string => {
@@ -245,19 +246,11 @@ export const readSavedRun = (value: unknown, origin: string): SavedRun =>
         said`was saved by a newer version of Faultline (format ${version}; this version reads format ${SAVED_RUN_VERSION}): upgrade Faultline`,
       );
     const saved = readAs<SavedRun>(SAVED_RUN, value, '');
-    const given = validateSaved(saved.scenario, 'scenario');
-    const scenario = withRecordedOverlaps(withRecordedTimers(given, saved.timers), saved.overlaps);
-    const { topology, plan } = scenario;
+    const scenario = upgradeSaved(validateSaved(saved.scenario, 'scenario'), saved);
+    const { topology } = scenario;
     if ('file' in topology)
       throw new ScenarioError(said`scenario.topology: must be inline in a saved run, not a file reference`);
-    const killsLast = saved.killsLast !== undefined;
-    if (killsLast && saved.killsLast !== true) throw new ScenarioError(said`killsLast: must be true or omitted`);
-    const withoutIgnoredFields = (entry: PlanEntry): PlanEntry => {
-      const { forMs, ...rest } = withoutUnusedParameters(entry);
-      return forMs === undefined || (!killsLast && isLastingKill(entry)) ? rest : { ...rest, forMs };
-    };
-    return {
-      ...saved,
-      scenario: { ...scenario, topology, plan: Array.isArray(plan) ? plan.map(withoutIgnoredFields) : plan },
-    };
+    if (saved.killsLast !== undefined && saved.killsLast !== true)
+      throw new ScenarioError(said`killsLast: must be true or omitted`);
+    return { ...saved, scenario: { ...scenario, topology } };
   });

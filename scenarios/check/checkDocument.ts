@@ -9,7 +9,7 @@ import { validateTopology } from '../../sim/model/topology/validateTopology.ts';
 import type { Topology } from '../../sim/model/topology/topology.ts';
 import type { Finding } from './findings/finding.ts';
 import { isCheckDocument } from './isCheckDocument.ts';
-import { withOutcomes } from './olderReport.ts';
+import { upgradeCheck } from './upgradeCheck.ts';
 import type { OpeningLine } from './summary/opening.ts';
 import type { CheckReport } from './table.ts';
 import { emptyTopology } from './unstartedReport.ts';
@@ -91,9 +91,8 @@ const readGroup = (value: unknown): CheckDocument => {
   return {
     faultlineCheck,
     topology: valid,
-    report: withOutcomes(report, valid, findings),
-    findings,
-    mended: mended === undefined || mended === null ? null : withOutcomes(mended, valid, []),
+    ...upgradeCheck(valid, report, findings),
+    mended: mended === undefined || mended === null ? null : upgradeCheck(valid, mended).report,
     ...(Array.isArray(opening) ? { opening } : {}),
     ...(typeof group === 'string' && { group }),
   };

@@ -40,7 +40,6 @@ export const DEPLOYMENT_OPTIONS: FieldDescriptions<Omit<CheckDeploymentOptions, 
   unreadFiles: listOf(FREE_TEXT),
   unreadOverride: FREE_TEXT,
   migrate: FLAG,
-  newest: VERSION_FIELD,
   only: FREE_TEXT,
   onProgress: FUNCTION,
   pairs: FLAG,
@@ -57,7 +56,6 @@ export const DEPLOYMENT_OPTIONS: FieldDescriptions<Omit<CheckDeploymentOptions, 
   supervised: FLAG,
   variables: VARIABLES,
   withinMs: integer(1),
-  without: listOf(VERSION_FIELD),
 };
 
 /**

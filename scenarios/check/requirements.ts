@@ -28,6 +28,7 @@ import type { FaultCase } from './failures.ts';
 import { type CheckReport, type CheckRow, isSurvived, lostOf, runsIn } from './table.ts';
 import { MS_PER_SECOND, PER_CENT } from '../../engine/core/units.ts';
 import { type AppHarmName, type AppHarms, HARM_NAMES } from '../../sim/analysis/outcome/appMetrics.ts';
+import { parseDuration } from '../../sim/base/text/parseDuration.ts';
 
 export interface Requirements {
   readonly text: string;
@@ -54,8 +55,6 @@ export interface Judgement {
   readonly reasons: readonly Statement[];
 }
 
-const MS_PER: Readonly<Record<string, number>> = { ms: 1, s: MS_PER_SECOND, m: 60_000, h: 3_600_000, d: 86_400_000 };
-
 /** Parses the value of `--require`. Throws a `ConfigError` that names any invalid part. */
 export const parseRequirements = (text: string): Requirements => {
   let survives: Requirements['survives'] = null;
@@ -66,9 +65,9 @@ export const parseRequirements = (text: string): Requirements => {
   for (const part of text.split(',').map((word) => word.trim())) {
     const surviving = /^survives=([12])\s*(set|process|machine|zone|links|failure)e?s?$/.exec(part);
     const lost = /^lost\s*<=\s*(\d+(?:\.\d+)?)\s*%$/.exec(part);
-    const [, timed, amount, unit = ''] =
-      /^(outage|rto|rpo)\s*<=\s*(\d+(?:\.\d+)?)\s*(ms|[smhd])$/.exec(part.toLowerCase()) ?? [];
-    const ms = Number(amount) * (MS_PER[unit] ?? 1);
+    const [, bound, limit = ''] = /^(outage|rto|rpo)\s*<=\s*(.*)$/.exec(part.toLowerCase()) ?? [];
+    const ms = parseDuration(limit);
+    const timed = ms === null ? undefined : bound;
     const [, counted, count] = /^([a-z-]+)\s*<=\s*(\d{1,9})$/.exec(part) ?? [];
     const harm = HARM_NAMES.find((name) => name === counted && !(name in harmsMax));
     if (harm !== undefined) harmsMax[harm] = Number(count);

@@ -22,10 +22,10 @@ import { MS_PER_SECOND } from '../../engine/core/units.ts';
 export const TOLERANCE = { downtimeMs: 2000, verdictMs: 500, lossMs: 1000, share: 0.1 } as const;
 
 /**
- * Old reports store only the fraction of writes lost, which varies with timing. A loss counts as worse only if it
+ * Without a measured loss, only the fraction of writes lost is known, which varies with timing. A loss counts as worse only if it
  * exceeds twice that fraction plus one percentage point.
  */
-const OLDER_LOSS = { factor: 2, more: 0.01 } as const;
+const LOST_SHARE = { factor: 2, more: 0.01 } as const;
 
 /**
  * A change in one quantity, such as downtime. Its direction is `unknown` if the earlier result did not measure that
@@ -40,8 +40,8 @@ export type RowChange = Change & { readonly kind: 'loss' | 'downtime' | 'invaria
 const OUTLASTS = 2;
 
 /**
- * Returns the severity of a row's downtime, like `downtimeSeverity`. It also handles older reports, which record that
- * writes failed for the whole fault, but have no measured downtime.
+ * Returns the severity of a row's downtime, like `downtimeSeverity`. Writes that failed for the whole fault count
+ * also without a measured downtime.
  */
 const downtimeRank = ({ outcome: { downtime }, availability }: CheckRow): Severity =>
   !downtime.measured && availability === 'when repaired' ? [OUTLASTS, 0] : downtimeSeverity(downtime);
@@ -96,8 +96,8 @@ const lossChange = (then: CheckRow, now: CheckRow, name: Wording): Change | null
   if (before.measured && !after.measured)
     return { direction: 'worse', says: said`makes the data loss of ${name} unknown (before: ${from})` };
   if (!before.measured && loses) {
-    // Compare the measured fractions. Counting a lost dataset as 100% would not match what older reports stored.
-    const isWider = lost && now.lostShare.max > then.lostShare.max * OLDER_LOSS.factor + OLDER_LOSS.more;
+    // Compare the measured fractions. Counting a lost dataset as 100% would not match the earlier fraction.
+    const isWider = lost && now.lostShare.max > then.lostShare.max * LOST_SHARE.factor + LOST_SHARE.more;
     return isWider
       ? {
           direction: 'worse',

@@ -130,8 +130,7 @@ export interface AppSpread {
    */
   readonly executedTwice: SeedDistribution;
   /**
-   * The worst count of each application problem, such as lost jobs, in any run. Absent in reports from earlier
-   * versions.
+   * The worst count of each application problem, such as lost jobs, in any run.
    */
   readonly harms?: AppHarms;
 }

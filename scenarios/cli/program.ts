@@ -4,7 +4,7 @@
  * The `server` command is not parsed here: its arguments go straight to the server, as with redis-server.
  */
 import stringWidth from 'string-width';
-import { Command, Option } from 'commander';
+import { Command } from 'commander';
 import { ConfigError } from '../../engine/core/errors.ts';
 import { oneOf, said } from '../../engine/core/said.ts';
 import type { InitFlags } from './ci/initCommand.ts';
@@ -167,7 +167,6 @@ export const buildProgram = (finish: (status: number) => void, argv: readonly st
     .command('server [arguments...]')
     .description(translate`Run the engine on real TCP, with redis-server arguments: [CONF] [--port N …]`);
   program.commandsGroup(translate`Help:`).helpCommand('help [command]', translate`Show help for a command`);
-  program.commands.forEach(acceptOldFlags);
   program.commands.forEach(addSizeOptions);
   for (const command of program.commands)
     if (WITH_BINARIES.includes(command.name())) command.option(...BINARY()).option(...BINARY_MODULE());
@@ -178,25 +177,6 @@ export const buildProgram = (finish: (status: number) => void, argv: readonly st
   for (const [name, text] of Object.entries(SHORT_EXAMPLES()))
     program.commands.find((command) => command.name() === name)?.addHelpText('after', text);
   return program;
-};
-
-/**
- * Maps the name of each renamed flag to its old form, which still works. Commands read the value under the old name:
- * for example, `--inject-bug` arrives as `flags.plant`.
- */
-export const RENAMED_FLAGS: Readonly<Record<string, string>> = {
-  mocks: '--stand-ins <file>',
-  'inject-bug': '--plant <names>',
-};
-
-const acceptOldFlags = (command: Command): void => {
-  for (const [name, earlier] of Object.entries(RENAMED_FLAGS)) {
-    if (!command.options.some((option) => option.name() === name)) continue;
-    const option = new Option(earlier).hideHelp();
-    command
-      .addOption(option)
-      .on(`option:${name}`, (value: string) => command.setOptionValue(option.attributeName(), value));
-  }
 };
 
 const addNew = (program: Command, finish: (status: number) => void): void => {

@@ -2,7 +2,7 @@
  * Tracks one application's Lua scripts: their hashes, and the scripts whose source the application did not send after a
  * NOSCRIPT error.
  */
-import { scriptHashOf } from '../../engine/core/sha1.ts';
+import { scriptHashOf } from '../../engine/core/sha.ts';
 import type { Bytes } from '../../engine/index.ts';
 import { LATE_MICROS, isScriptLoad } from '../world/client/commands/appCommands.ts';
 import type { ObservedCommand } from './observedCommand.ts';

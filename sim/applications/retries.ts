@@ -6,7 +6,7 @@
  * identified.
  */
 import { bytes, toHex } from '../../engine/core/bytes.ts';
-import { sha1 } from '../../engine/core/sha1.ts';
+import { sha1 } from '../../engine/core/sha.ts';
 import type { Operation } from '../world/client/history.ts';
 import type { AppCalls } from './appCalls.ts';
 import { type LogicalRequest, append } from './observedCommand.ts';

@@ -7,15 +7,6 @@ import type { Overlaps, Scenario } from '../model/scenario.ts';
 
 export const overlapsOf = ({ overlaps = 'independent' }: Pick<Scenario, 'overlaps'>): Overlaps => overlaps;
 
-/**
- * Returns the scenario with the meaning of overlapping faults that a saved file or link has `recorded`. If none was
- * recorded, they are `linked`.
- */
-export const withRecordedOverlaps = <Kind extends Pick<Scenario, 'overlaps'>>(
-  scenario: Kind,
-  recorded: unknown,
-): Kind => (recorded === 'independent' ? scenario : { ...scenario, overlaps: 'linked' });
-
 /** One fault's part in an effect. Its value is what the fault asks for, such as a slowdown factor. */
 export interface Hold<Value> {
   /** The values of the holds that were in force when this one was taken, oldest first, followed by its own. */

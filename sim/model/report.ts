@@ -57,8 +57,7 @@ export interface CauseStep {
   readonly phrase?: Phrase;
   readonly rulePhrase?: Phrase;
   /**
-   * What became of this server's copy of the lost write, as a code. `ruleId` is the code of `rule`. Both are absent in
-   * reports of earlier versions.
+   * What became of this server's copy of the lost write, as a code. `ruleId` is the code of `rule`.
    */
   readonly fate?: CopyFate;
   readonly ruleId?: LossRule;
@@ -227,7 +226,7 @@ export interface StrikeReport {
   readonly atMs: number | null;
   /** The concrete target that the plan step's name or role resolved to, or `null` if it matched nothing. */
   readonly resolved: string | null;
-  /** The processes or machines that the step hit. Absent if it matched nothing, and in reports of earlier versions. */
+  /** The processes or machines that the step hit. Absent if it matched nothing. */
   readonly targets?: readonly string[];
   /** The machines in each group of a partition, or at the two ends of the affected links if the step names both. */
   readonly sides?: readonly (readonly string[])[];
@@ -394,9 +393,9 @@ export interface RunReport {
    * happened.
    */
   readonly ok: boolean;
-  /** The data loss and downtime of the run. Absent in reports from real Redis and from earlier versions. */
+  /** The data loss and downtime of the run. Absent in reports from real Redis. */
   readonly outcome?: RunOutcome;
-  /** What happened and why, step by step. Absent in reports from real Redis and from earlier versions. */
+  /** What happened and why, step by step. Absent in reports from real Redis. */
   readonly explanation?: RunExplanation;
   /** The causes of the run's problems, found by experiments. Present only with `--why`. */
   readonly causes?: Causes;

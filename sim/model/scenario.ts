@@ -83,7 +83,7 @@ export interface PlanGenerator {
    * whether it must have an AOF.
    */
   readonly generate: 'chaos' | 'random';
-  /** The version of the `random` generator, 1 or 2. Each version always generates the same runs. Default: 1. */
+  /** The version of the `random` generator, 1 or 2. Each version always generates the same runs. Default: 2. */
   readonly generatorVersion?: number;
   /**
    * The write commands from which `random` builds workloads, from `generatorVersion` 2 on. Default: the commands that

@@ -73,6 +73,13 @@ export const judgementOf = (world: World, { state, answers }: FinalFacts): RunJu
 
 export const isTooEarly = ({ phrase }: Pick<NamedResult, 'phrase'>): boolean => phrase?.code === 'list.tooEarly';
 
+const recordsOf = ({ observers: { milestones, copies, readiedMs }, applications }: World): RunRecords => ({
+  milestones,
+  copies,
+  readiedMs,
+  crashesOf: (app) => applications.runs.find(({ name }) => name === app)?.crashes.spans ?? [],
+});
+
 /** `replay` is the command that repeats the run. */
 export const reportOf = (
   world: World,
@@ -121,13 +128,7 @@ export const reportOf = (
     ...endingFailures(ending, scenario.expects),
   ];
   kernel.observe(KIND.verdict, 0, ledger.acknowledged, ledger.lost, null);
-  const records: RunRecords = {
-    milestones: observers.milestones,
-    copies: observers.copies,
-    readiedMs: observers.readiedMs,
-    crashesOf: (app) => world.applications.runs.find(({ name }) => name === app)?.crashes.spans ?? [],
-  };
-  return withExplanation(scenario, records, {
+  return withExplanation(scenario, recordsOf(world), {
     scenario: scenario.name,
     seed: kernel.seed,
     ok: failures.length === 0,

@@ -277,11 +277,6 @@ export class World {
     return this.pods.isSpare(machine);
   }
 
-  /** @deprecated Use `assertions`. */
-  get statements(): AssertionRecorder {
-    return this.assertions;
-  }
-
   private addMachine(name: string, zone: string, address: Bytes, clockOffsetMs: number = 0): Machine {
     if (this.machines.has(name)) throw new ScenarioError(said`duplicate machine or client name '${name}'`);
     const machine = new Machine(this.kernel, this.network, {

@@ -1,7 +1,7 @@
 /** Compares details of scripts, functions and command introspection with redis-server 7.0, byte by byte. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { bytes, toHex } from '../../engine/core/bytes.ts';
-import { sha1 } from '../../engine/core/sha1.ts';
+import { sha1 } from '../../engine/core/sha.ts';
 import { encodeReply } from '../../engine/protocol/encode.ts';
 import { type Step, converse } from '../support/conversation.ts';
 import { RawClient } from '../support/rawClient.ts';

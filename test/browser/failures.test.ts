@@ -11,8 +11,6 @@ import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { simulate } from '../../scenarios/api/test.ts';
 import { PageTrace } from '../../scenarios/cli/output/pageTrace.ts';
 import { savedRunText } from '../../scenarios/index.ts';
-import { withRecordedOverlaps } from '../../sim/fault/holds.ts';
-import { withRecordedGenerator } from '../../sim/fault/random/generatorVersion.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
 import { resolvedScenario } from '../simulation/resolvedScenario.ts';
 import { useHashPage } from '../support/hashInPage.ts';
@@ -24,6 +22,7 @@ import { shrunkFailure } from '../tools/mutants/shrunkFailure.ts';
 import { MUTANTS } from '../tools/mutants/table.ts';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
 import { faultlineAt } from '../support/inProcess.ts';
+import { withRules } from '../../sim/fault/runRules.ts';
 
 /** Returns the texts of the elements that are fully visible without scrolling. Runs in the browser. */
 const onScreen = (elements: Element[]) =>
@@ -276,7 +275,11 @@ describeInChromium('the first view of a failure', () => {
 
   test('an old link to a run with an invalid cluster election still shows the two vote messages involved', async () => {
     await open('?lang=en&scenario=cluster/random&seed=101386');
-    const scenario = withRecordedOverlaps(withRecordedGenerator(resolvedScenario('cluster/random'), 1), undefined);
+    const scenario = withRules(resolvedScenario('cluster/random'), {
+      timers: 'spread',
+      overlaps: 'linked',
+      generator: 1,
+    });
     await expectViolation(runScenario(scenario, 101_386), 'elected-by-majority');
     expect(await seen('.names .lane')).toEqual(['n1', 'n5', 'n11']);
     expect(await seen('.labels .message')).toEqual(

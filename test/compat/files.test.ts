@@ -2,7 +2,6 @@
 import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Option } from 'commander';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { readCheckDocument } from '../../scenarios/check/checkDocument.ts';
@@ -22,10 +21,11 @@ import { RunStore } from '../../viz/model/runStore.ts';
 import { finished } from '../support/finished.ts';
 import { type RecordedRoutes, brokenRoutes } from './controlApi.ts';
 import { type DeploymentSummary, summarizeDeployments } from './deployments.ts';
-import { CORPUS, GENERATIONS } from './generations.ts';
+import { CORPUS, GENERATIONS, NEWEST } from './generations.ts';
 import { type Flags, flagsOf, printedBy, publicNames } from './names.ts';
 import { outcomesIn } from './outcomes.ts';
 import type { RecordedCommand } from './shape.ts';
+import type { StoredFinding } from '../../scenarios/check/upgradeCheck.ts';
 
 /** A `JSON.parse` reviver that removes `forMs` from kill steps. Older chaos plans set it, but it had no effect. */
 const withoutLastingKills = (_name: string, value: unknown): unknown => {
@@ -116,8 +116,21 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
     });
 
   for (const file of filesIn('checks')) {
-    test(`the web UI still opens ${file}`, () =>
-      expect(readCheckDocument(textOf(file))).toMatchObject(read<object>(file)));
+    test(`the web UI still opens ${file}`, () => {
+      const { findings, ...rest } = read<{ findings: StoredFinding[] }>(file);
+      const expected = findings.map(({ afterMends, id, says, phrases = {}, ...finding }) => ({
+        ...finding,
+        phrases: expect.objectContaining(phrases) as unknown,
+        ...(afterMends === true
+          ? { id: `after-fixes/${id}`, says: `Not in your files, but after the fixes above: ${says}`, isAdvisory: true }
+          : { id, says }),
+      }));
+      const opened = readCheckDocument(textOf(file));
+      expect(opened).toMatchObject(rest);
+      expect(opened?.findings.map((one) => ({ phrases: {}, ...one }))).toMatchObject(expected);
+      expect(opened?.findings.filter(({ mend }) => mend?.verified && !mend.isManual && !mend.diff)).toEqual([]);
+      if (findings.some(({ mend }) => mend)) expect(opened?.findings.filter(({ first }) => first)).toHaveLength(1);
+    });
   }
 
   for (const file of ['project/faultline.yaml', 'project/helm/faultline.yaml'].filter(has)) {
@@ -130,7 +143,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
     test(`the older check report ${file} is still accepted by --baseline`, () => {
       const { faults, findings, inputs } = read<{ faults: CheckRow[]; findings: Finding[]; inputs: object }>(file);
       expect(readBaseline(join(directory, file), topologyOf('any', [{ name: 'n1' }]))).toMatchObject({
-        isOlder: false,
+        hasScope: true,
         inputs,
         findings: findings.map(({ id }) => id),
         report: {
@@ -173,10 +186,6 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
     );
   });
 
-  if (has('routes.json'))
-    test('the control API is compatible with its recorded OpenAPI description', async () =>
-      expect(await brokenRoutes(read<RecordedRoutes>('routes.json'))).toEqual([]));
-
   test('the web UI still reads every record of an older trace', () => {
     const file = 'traces/short.jsonl';
     const view = finished(new RunStore().openSource(readSource(textOf(file), file, 1, readerIn(null))));
@@ -208,14 +217,16 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
       expect(now[sort], sort).toEqual(expect.arrayContaining([...names]));
     }
   });
+});
+
+describe(`the interface of ${NEWEST}`, () => {
+  const read = <Value>(file: string): Value => JSON.parse(readFileSync(join(CORPUS, NEWEST, file), 'utf8')) as Value;
+
+  test('the control API is compatible with its recorded OpenAPI description', async () =>
+    expect(await brokenRoutes(read<RecordedRoutes>('routes.json'))).toEqual([]));
 
   test.each(Object.entries(read<Readonly<Record<string, Flags>>>('flags.json')))(
     'the command %s still accepts all its recorded flags',
-    async (command, before) => {
-      // The earlier name of a renamed flag is accepted, but hidden from the help that `flagsOf` reads.
-      const hiding = vi.spyOn(Option.prototype, 'hideHelp').mockReturnThis();
-      onTestFinished(() => hiding.mockRestore());
-      expect(await flagsOf(command)).toMatchObject(before);
-    },
+    async (command, before) => expect(await flagsOf(command)).toMatchObject(before),
   );
 });

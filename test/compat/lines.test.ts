@@ -1,5 +1,5 @@
 /**
- * Checks that command lines recorded with earlier builds keep their exit status, output structure and output files.
+ * Checks that command lines recorded with earlier builds read their stored files, with the same statuses and results.
  * Each runs in a copy of its generation's folder.
  */
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -35,15 +35,16 @@ describe.each(GENERATIONS)('command lines of %s', (generation) => {
   const lines = JSON.parse(readFileSync(join(folder, 'lines.json'), 'utf8')) as readonly RecordedCommand[];
 
   test.each(lines)(
-    '$line keeps its exit status, output structure and files',
-    async ({ line, status, shape, judged, files }) => {
+    '$line keeps its exit status, results and files',
+    async ({ line, status, shape = {}, hasBaseline, judged, files }) => {
       const said = await faultline(generation, line);
       expect(said.errors.replace(NOTICES, '')).toEqual(status === 2 ? expect.stringMatching(/^faultline: .+\n$/) : '');
       expect(said.status).toBe(status);
-      const document: unknown = shape === null ? null : JSON.parse(said.out);
+      const isJson = argumentsOf(line).includes('--json');
+      const document: unknown = isJson ? JSON.parse(said.out) : null;
       // A real server's run depends on the machine's libraries and processor, and so does what its steps hit.
       const isReal = line.includes('--binary');
-      const changes = shape === null ? [] : breakingChanges(shapeOf(document), shape);
+      const changes = breakingChanges(shapeOf(document), shape);
       expect(changes.filter((change) => !isReal || !/^strikes\[\]\.\w+ is null\b/.test(change))).toEqual([]);
       expect(recordedRunsIn(document)).toEqual(
         judged.map((one) => ({
@@ -54,13 +55,12 @@ describe.each(GENERATIONS)('command lines of %s', (generation) => {
           checks: expect.arrayContaining([...one.checks]) as unknown,
         })),
       );
-      if (line.startsWith('replay failures/') && shape !== null)
+      if (line.startsWith('replay failures/') && isJson)
         expect(document).toMatchObject({ replayed: { failsAsSaved: true } });
       // More than one round shows that the search resumed from its state instead of starting again.
-      if (line.includes('--resume') && shape !== null)
+      if (line.includes('--resume') && isJson)
         expect((document as { readonly rounds: number }).rounds).toBeGreaterThan(1);
-      if (shape?.['baseline'] !== undefined)
-        expect(document).toMatchObject({ baseline: { compared: 1, regressions: [] } });
+      if (hasBaseline === true) expect(document).toMatchObject({ baseline: { compared: 1, regressions: [] } });
       expect(files.filter((name) => !existsSync(join(project, generation, name)))).toEqual([]);
     },
   );

@@ -152,7 +152,8 @@ const recorded = (directory: string, lines: readonly string[]): readonly Recorde
       return {
         line,
         status,
-        shape: document === null ? null : withoutInlineValues(shapeOf(document)),
+        ...(document !== null && { shape: withoutInlineValues(shapeOf(document)) }),
+        ...(shapeOf(document)['baseline'] !== undefined && { hasBaseline: true }),
         judged: recordedRunsIn(document),
         files: listed().filter((name) => !before.has(name) && !NOTABLE.test(name)),
       };

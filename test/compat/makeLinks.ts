@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { createServer } from 'vite';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
-import { GENERATOR_VERSION } from '../../sim/fault/random/generatorVersion.ts';
 import { CHALLENGES } from '../../viz/model/sandbox/challenges.ts';
 import { SETUP_PRESETS } from '../../viz/model/sandbox/setup.ts';
 import { HEAL, isolate, kill, runSandboxScript } from '../support/runSandboxScript.ts';
@@ -88,17 +87,13 @@ const linkTo = (file: string): object => ({
 export const makeLinks = (file: string): Promise<readonly RecordedLink[]> =>
   withPage(({ addressOf, parseLink }) =>
     Promise.all(
-      [{ view: VIEW }, { source: { scenario: 'replication/random' }, generator: GENERATOR_VERSION }].map(
-        async (fields) => {
-          const address = await addressOf({ ...linkTo(file), ...fields }, PAGE);
-          const link: unknown = JSON.parse(
-            JSON.stringify(await parseLink(address), (_, value: unknown) =>
-              value instanceof Set ? [...value] : value,
-            ),
-          );
-          return { address, link };
-        },
-      ),
+      [{ view: VIEW }, { source: { scenario: 'replication/random' } }].map(async (fields) => {
+        const address = await addressOf({ ...linkTo(file), ...fields }, PAGE);
+        const link: unknown = JSON.parse(
+          JSON.stringify(await parseLink(address), (_, value: unknown) => (value instanceof Set ? [...value] : value)),
+        );
+        return { address, link };
+      }),
     ),
   );
 

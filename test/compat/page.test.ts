@@ -41,12 +41,13 @@ const withoutLayout = (link: object) =>
 describe('links and lessons from earlier builds of the web UI', () => {
   test('the compatibility corpus contains links', () => expect(cases.length).toBeGreaterThan(0));
 
-  test.each(cases)('the link %s still opens the same run and view', async (_name, { address, link }) => {
+  test.each(cases)('the link %s still opens the same run and view', async (_name, { address, link: kept }) => {
+    const { generator, ...link } = kept as { readonly generator?: number };
     const opened = await parseLink(address);
     if (opened === null) throw new Error('the link opens nothing');
     expect(
       JSON.parse(JSON.stringify(opened, (_, value: unknown) => (value instanceof Set ? [...value] : value))),
-    ).toMatchObject(withoutLayout(link));
+    ).toMatchObject(withoutLayout(generator === undefined ? link : { ...link, rules: { generator } }));
     const { source, seed, forks, shown } = opened;
     const runStore = new RunStore();
     const root = finished(
@@ -105,22 +106,22 @@ describe('links and lessons from earlier builds of the web UI', () => {
 });
 
 test.each([
-  ['', undefined],
+  ['', false],
   ['&hash=0123456789abcdef', true],
-  ['&hash=0123456789abcdef&timers=spread', undefined],
+  ['&hash=0123456789abcdef&timers=spread', false],
   ['&timers=aligned', true],
 ])('a link that ends in "%s" has aligned timers: %s', async (rest, isAligned) => {
   const link = await parseLink(`http://page/?scenario=cluster/primary-killed&seed=1${rest}`);
-  expect(link?.isAligned).toBe(isAligned);
+  expect(link?.rules?.timers).toBe(isAligned ? 'aligned' : 'spread');
 });
 
 test.each([
-  ['', undefined],
+  ['', false],
   ['&hash=0123456789abcdef&timers=spread', true],
-  ['&hash=0123456789abcdef&overlaps=independent', undefined],
+  ['&hash=0123456789abcdef&overlaps=independent', false],
   ['&overlaps=linked', true],
 ])('a link that ends in "%s" has linked overlaps (%s), also when it is shared again', async (rest, isLinked) => {
   const link = (await parseLink(`http://page/?scenario=sentinel/chaos&seed=1${rest}`)) ?? expect.unreachable();
   const shared = await parseLink(await addressOf({ ...link, traceHash: '0123456789abcdef' }, 'http://page/'));
-  expect([link.hasLinkedOverlaps, shared?.hasLinkedOverlaps]).toEqual([isLinked, isLinked]);
+  expect([link, shared].map((one) => one?.rules?.overlaps === 'linked')).toEqual([isLinked, isLinked]);
 });

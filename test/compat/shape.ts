@@ -72,8 +72,10 @@ export const recordedRunsIn = (document: unknown): readonly RecordedRun[] =>
 export interface RecordedCommand {
   readonly line: string;
   readonly status: number | null;
-  /** The shape of the JSON document that the command printed, or null if it printed none. */
-  readonly shape: DocumentShape | null;
+  /** The shape of the JSON document that the command printed. Only the newest generation keeps it. */
+  readonly shape?: DocumentShape;
+  /** Set if the command compared its result with a baseline. */
+  readonly hasBaseline?: true;
   readonly judged: readonly RecordedRun[];
   /** The names of the files that the command wrote. */
   readonly files: readonly string[];

@@ -1,13 +1,13 @@
 /**
- * Checks that programs written for earlier builds still work with this build installed. The compatibility corpus is
- * copied into the project with the installed package (`npm run test:installed`).
+ * Checks that programs which follow the manual, and the regression tests that users have stored, work with this build
+ * installed. The compatibility corpus is copied into the project with the installed package (`npm run test:installed`).
  */
 import { spawn } from 'node:child_process';
 import { cpSync, readdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, inject, test } from 'vitest';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
-import { CORPUS, GENERATIONS } from '../compat/generations.ts';
+import { CORPUS, GENERATIONS, NEWEST } from '../compat/generations.ts';
 
 const TSC = join(packageRoot(), 'node_modules/typescript/bin/tsc');
 const VITEST = join(packageRoot(), 'node_modules/vitest/vitest.mjs');
@@ -33,14 +33,13 @@ interface Said {
 const project = inject('fromTarball');
 
 beforeAll(() => {
-  for (const generation of GENERATIONS)
-    cpSync(join(CORPUS, generation), join(project, generation), { recursive: true });
-  // These programs were written for fast-check 4, which Faultline must find too.
-  for (const path of filesIn('programs', 'arbitraries.mjs')) {
-    const modules = join(project, path, '../node_modules');
-    cpSync(join(project, 'node_modules/faultline'), join(modules, 'faultline'), { recursive: true });
-    symlinkSync(join(packageRoot(), 'node_modules/fast-check4'), join(modules, 'fast-check'), 'dir');
-  }
+  for (const folder of [...GENERATIONS, 'programs'])
+    cpSync(join(CORPUS, folder), join(project, folder), { recursive: true });
+  // Faultline must also find the oldest fast-check that it supports.
+  const modules = join(project, 'older/node_modules');
+  cpSync(join(CORPUS, 'programs/arbitraries.mjs'), join(project, 'older/arbitraries.mjs'));
+  cpSync(join(project, 'node_modules/faultline'), join(modules, 'faultline'), { recursive: true });
+  symlinkSync(join(packageRoot(), 'node_modules/fast-check4'), join(modules, 'fast-check'), 'dir');
 });
 
 const run = (folder: string, ...words: readonly string[]): Promise<Said> =>
@@ -61,28 +60,28 @@ const run = (folder: string, ...words: readonly string[]): Promise<Said> =>
 
 const FINE = { status: 0, errors: '' };
 
-/** Returns the project-relative paths of the files with this suffix in `folder` of every corpus generation. */
+/** Returns the project-relative paths of the files with this suffix in a folder of the corpus. */
 const filesIn = (folder: string, ending: string): readonly string[] =>
-  GENERATIONS.flatMap((generation) =>
-    readdirSync(join(CORPUS, generation, folder))
-      .filter((name) => name.endsWith(ending))
-      .map((name) => `${generation}/${folder}/${name}`),
-  );
+  readdirSync(join(CORPUS, folder))
+    .filter((name) => name.endsWith(ending))
+    .map((name) => `${folder}/${name}`);
 
-const REGRESSION_TESTS = filesIn('failures', '.test.ts');
+const REGRESSION_TESTS = GENERATIONS.flatMap((generation) => filesIn(`${generation}/failures`, '.test.ts'));
 
 const isForBrowsers = (path: string): boolean => /\/browser\.\w+$/.test(path);
 
-/** Runs a program in the folder of its generation. */
+/** Runs a program among the scenarios and deployments of `v2`, which some of them read. */
 const runProgram = (path: string, folder = ''): Promise<Said> =>
-  run(path.split('/')[0] ?? '', ...(isForBrowsers(path) ? ['--conditions=browser'] : []), join(project, folder, path));
+  run('v2', ...(isForBrowsers(path) ? ['--conditions=browser'] : []), join(project, folder, path));
 
-test.concurrent.each(filesIn('programs', '.mjs'))('the older program %s still runs', async (path) => {
+const PROGRAMS = [...filesIn('programs', '.mjs'), ...filesIn(`${NEWEST}/programs`, '.mjs'), 'older/arbitraries.mjs'];
+
+test.concurrent.each(PROGRAMS)('the program %s runs', async (path) => {
   expect(await runProgram(path)).toMatchObject(FINE);
 });
 
-test.concurrent('older TypeScript programs still compile in strict mode and run', async () => {
-  const all = [...filesIn('programs', 'typed.ts'), ...filesIn('programs/names', '.ts')];
+test.concurrent('TypeScript programs compile in strict mode and run', async () => {
+  const all = ['programs/typed.ts', ...filesIn(`${NEWEST}/programs/names`, '.ts')];
   const sources = all.filter((path) => !isForBrowsers(path));
   const bundled = ['--module', 'esnext', '--moduleResolution', 'bundler'];
   const emitted = ['--rootDir', '.', '--outDir', 'compiled'];

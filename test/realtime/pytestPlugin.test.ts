@@ -1,9 +1,9 @@
 /** Tests the pytest plugin, installed from its wheel, in a folder without Node.js packages. */
 import { join } from 'node:path';
 import { tmpdir } from 'node:os';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
-import { CORPUS, GENERATIONS } from '../compat/generations.ts';
+import { CORPUS, NEWEST } from '../compat/generations.ts';
 import { PYTEST, PYTHON_BIN, hasToolchain, runInCopy } from '../support/examples.ts';
 import { blocksOf } from '../support/manualPages.ts';
 import { reportMissing } from '../support/requireTool.ts';
@@ -62,13 +62,10 @@ if (hasToolchain(PYTEST)) {
       }),
   );
 
-  test.each(GENERATIONS.filter((name) => existsSync(join(CORPUS, name, 'python'))))(
-    'the pytest tests saved for backward compatibility with %s still pass',
-    async (name) => {
-      const result = await runInCopy(join(CORPUS, name, 'python'), ['pytest', '-q'], {}, parent);
-      expect(result).toMatchObject({ status: 0, output: expect.stringMatching(/\d+ passed/) });
-    },
-  );
+  test('the pytest tests of the last release still pass', async () => {
+    const result = await runInCopy(join(CORPUS, NEWEST, 'python'), ['pytest', '-q'], {}, parent);
+    expect(result).toMatchObject({ status: 0, output: expect.stringMatching(/\d+ passed/) });
+  });
 
   test('the pytest plugin explains that Node.js is missing from the PATH', async () => {
     const { status, output } = await run('pytest -q -k mistakes', { PATH: PYTHON_BIN });

@@ -2,17 +2,19 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
-import { GENERATOR_VERSION, withRecordedGenerator } from '../../sim/fault/random/generatorVersion.ts';
+import { GENERATOR_VERSION } from '../../sim/fault/random/generatorVersion.ts';
 import { statePairOf, statePairsOf } from '../../sim/fault/random/stateRows.ts';
 import { runScenario } from '../../sim/run/run.ts';
 import type { ExpandedScenario } from '../../sim/model/scenario.ts';
 import { readSource } from '../../viz/model/files/source.ts';
 import { resolvedScenario } from './resolvedScenario.ts';
+import { withRules } from '../../sim/fault/runRules.ts';
+import { readSavedRun, saveRun } from '../../scenarios/authoring/savedRun.ts';
 
 const FAMILIES = ['replication', 'persistence', 'sentinel', 'cluster'];
 
 const scenarioOf = (family: string, version: number) =>
-  withRecordedGenerator(resolvedScenario(`${family}/random`), version);
+  withRules(resolvedScenario(`${family}/random`), { timers: 'spread', overlaps: 'independent', generator: version });
 
 const drawn = (family: string, version = GENERATOR_VERSION, count = 200) => {
   const scenario = scenarioOf(family, version);
@@ -39,9 +41,14 @@ describe('versions of the random generator', () => {
     ),
   );
 
-  test('a scenario file without a generator version uses version 1', () => {
-    const first = scenarioOf('sentinel', 1);
-    expect(expandScenario({ ...first, plan: { generate: 'random' } }, 5)).toEqual(expandScenario(first, 5));
+  test('a scenario without a generator version uses the newest, and a saved run without one the first', () => {
+    const bare = { ...scenarioOf('sentinel', 1), plan: { generate: 'random' } } as const;
+    const expected = (version: number) => expandScenario(scenarioOf('sentinel', version), 5);
+    const reopened = (saved: object) =>
+      expandScenario(readSavedRun(JSON.parse(JSON.stringify(saved)), 'saved').scenario, 5);
+    expect(expandScenario(bare, 5)).toEqual(expected(GENERATOR_VERSION));
+    expect(reopened(saveRun(bare, 5, '')).plan).toEqual(expected(GENERATOR_VERSION).plan);
+    expect(reopened({ ...saveRun(bare, 5, ''), scenario: bare }).plan).toEqual(expected(1).plan);
   });
 
   test.for([1, 2])(

@@ -24,6 +24,7 @@ import { currentPage, ownsAddress, pageAddress, visit, watchVisits, withPage } f
 import { ReplacedError, type Router } from './router.ts';
 import type { ViewKeeper } from './viewKeeper.ts';
 import type { LoadingView } from './loadingView.ts';
+import { upgradeRun } from '../../sim/stored/upgradeRun.ts';
 
 /** How long the URL may lag behind the view. Browsers limit how often it changes, and log each change. */
 const [LAG_MS, LAG_PLAYING_MS] = [300, 1000];
@@ -174,11 +175,11 @@ export class AddressBar {
   }
 
   private async openLink(link: RunLink, computation: Required<Computation>): Promise<void> {
-    const { source, seed, isAligned = false, hasLinkedOverlaps = false, generator = 1, traceHash } = link;
+    const { source, seed, rules, traceHash } = link;
     const { stage } = this.deps;
     await this.show(
       'scenario' in source
-        ? { kind: 'named', scenario: source.scenario, seed, isAligned, hasLinkedOverlaps, generator }
+        ? { kind: 'named', scenario: source.scenario, seed, rules }
         : { kind: 'text', name: source.name ?? 'link', text: source.run, seed, isLinked: true },
       link,
       computation,
@@ -204,9 +205,7 @@ export class AddressBar {
             ? { scenario: source.scenario }
             : { run: await this.savedRoot(root), name: source.name },
         seed,
-        isAligned: timers === 'aligned',
-        hasLinkedOverlaps: overlaps === 'linked',
-        generator: drawnByVersion,
+        rules: upgradeRun({ timers, overlaps, generator: drawnByVersion }),
         traceHash: current.view.report.traceHash,
       };
       return { href: await addressOf(link, base), isWhole: true };

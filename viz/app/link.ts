@@ -16,6 +16,8 @@ import type { ForkChange } from '../model/runStore.ts';
 import { type Filter, MESSAGE_FAMILIES } from '../model/window/filter.ts';
 import type { TimeMode } from '../timeline/timeMap.ts';
 import { type Commands, EARLIER_MAX } from '../model/console/connectionState.ts';
+import type { RunRules } from '../../sim/fault/runRules.ts';
+import { upgradeLink } from '../../sim/stored/upgradeRun.ts';
 
 /**
  * The maximum length in characters of a compressed part of a link. The next constant limits its decompressed length.
@@ -73,18 +75,8 @@ export interface RunLink extends LinkPlace {
   /** The name of a built-in scenario, or the text of a saved run and the name of the file that it came from. */
   readonly source: { readonly scenario: string } | { readonly run: string; readonly name?: string };
   readonly seed: number;
-  /**
-   * Whether the built-in scenario ran with `timers=aligned`: each server's timer first fires 100 ms after its start.
-   * This is assumed for links that have `hash` but no `timers`.
-   */
-  readonly isAligned?: boolean;
-  /**
-   * Whether the built-in scenario ran with `overlaps=linked`: the first of two overlapping faults to end clears both.
-   * This is assumed for links without `overlaps` that have `hash` or `timers`, or that mean the first generator.
-   */
-  readonly hasLinkedOverlaps?: boolean;
-  /** The version of the `random` generator that produced the run. Absent for version 1. */
-  readonly generator?: number | undefined;
+  /** The rules by which a built-in scenario ran. A saved run has its own. Default: today's. */
+  readonly rules?: RunRules;
   /** The trace hash of the displayed run, or null if the link has none. */
   readonly traceHash: string | null;
 }
@@ -159,11 +151,12 @@ export const addressOf = async (link: RunLink, base: string): Promise<string> =>
   if ('name' in source) fragment.set('name', source.name.slice(-FILE_NAME_LENGTH_MAX));
   address.searchParams.set('seed', String(seed));
   if (traceHash !== null) address.searchParams.set('hash', traceHash);
-  if ('scenario' in source) address.searchParams.set('timers', link.isAligned === true ? 'aligned' : 'spread');
-  if ('scenario' in source)
-    address.searchParams.set('overlaps', link.hasLinkedOverlaps === true ? 'linked' : 'independent');
-  if ('scenario' in source && link.generator !== undefined)
-    address.searchParams.set('generator', String(link.generator));
+  if ('scenario' in source) {
+    const { timers = 'spread', overlaps = 'independent', generator = GENERATOR_VERSION } = link.rules ?? {};
+    address.searchParams.set('timers', timers);
+    address.searchParams.set('overlaps', overlaps);
+    if (generator > 1 && source.scenario.endsWith('/random')) address.searchParams.set('generator', String(generator));
+  }
   address.hash = fragment.toString();
   const forked = await withForks(address.href, link);
   return view === null ? forked : withView(forked, view);
@@ -252,15 +245,9 @@ export const parseLink = async (href: string): Promise<RunLink | null> => {
   const place = await parsePlace(href);
   const traceHash = searchParams.get('hash');
   if (traceHash !== null && !HASH.test(traceHash)) throw new ScenarioError(said`the link has an invalid hash`);
-  const timers = searchParams.get('timers') ?? (traceHash === null ? 'spread' : 'aligned');
   const generator = integerIn(searchParams, 'generator', GENERATOR_VERSION, 1);
-  const isOlder =
-    traceHash !== null || searchParams.has('timers') || (generator === null && scenario?.endsWith('/random') === true);
-  const overlaps = searchParams.get('overlaps') ?? (isOlder ? 'linked' : 'independent');
   return {
-    ...(generator !== null && { generator }),
-    ...(packed === null && timers === 'aligned' && { isAligned: true }),
-    ...(packed === null && overlaps === 'linked' && { hasLinkedOverlaps: true }),
+    ...(packed === null && { rules: upgradeLink(Object.fromEntries(searchParams), generator) }),
     source:
       packed === null
         ? { scenario: scenario ?? '' }

@@ -11,6 +11,7 @@ import type { ForkChange, RunView } from '../model/runStore.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import type { RunBranch } from '../panels/forkTree.ts';
 import { type LinkFork, checkForksFit } from './link.ts';
+import type { RunRules } from '../../sim/fault/runRules.ts';
 
 /** The source of a root run: a built-in scenario or the text of a file. */
 export type RootRunSource =
@@ -18,9 +19,8 @@ export type RootRunSource =
       readonly kind: 'named';
       readonly scenario: string;
       readonly seed: number;
-      readonly isAligned?: boolean;
-      readonly hasLinkedOverlaps?: boolean;
-      readonly generator?: number;
+      /** Default: today's rules. */
+      readonly rules?: RunRules | undefined;
     }
   | {
       readonly kind: 'text';
@@ -176,7 +176,7 @@ export class Session {
       const { text, name, seed, isLinked } = source;
       return this.client.ask('openText', { text, name: isLinked ? 'link' : name, seed }, onProgress);
     }
-    const { scenario, seed, isAligned = false, hasLinkedOverlaps = false, generator } = source;
-    return this.client.ask('open', { scenario, seed, isAligned, hasLinkedOverlaps, generator }, onProgress);
+    const { scenario, seed, rules } = source;
+    return this.client.ask('open', { scenario, seed, rules }, onProgress);
   }
 }

@@ -91,15 +91,10 @@ const groupView = (
       row.seed,
     );
   const ordered = inReadingOrder(findings);
-  const findingsView = (heading: string, some: readonly Finding[]): readonly Node[] =>
-    some.length === 0
-      ? []
-      : [
-          element('h3', {}, heading),
-          ...some.map((finding) =>
-            findingView(finding, finding === ordered[0], localize, evidenceLink(finding, topology, open)),
-          ),
-        ];
+  const findingViews = ordered.flatMap((finding, index) => [
+    ...(index === 0 ? [element('h3', {}, text('check.findings'))] : []),
+    findingView(finding, index === 0, localize, evidenceLink(finding, topology, open)),
+  ]);
   const opening = document.opening ?? openingOf(document);
   const about = (...topics: readonly string[]): HTMLElement =>
     summaryView(
@@ -124,14 +119,7 @@ const groupView = (
     ...(report.headroom?.measured === true
       ? [element('h3', {}, text('headroom.title')), headroomView(report.headroom.value)]
       : []),
-    ...findingsView(
-      text('check.findings'),
-      ordered.filter(({ afterMends }) => afterMends !== true),
-    ),
-    ...findingsView(
-      text('test.afterFixes'),
-      ordered.filter(({ afterMends }) => afterMends === true),
-    ),
+    ...findingViews,
     folded(text('check.summary'), about('loss', 'downtime'), summaryView(report.outcome.summary, localize)),
     folded(
       text('check.assumptions', { count: warnings.length }),
@@ -149,15 +137,15 @@ const groupView = (
 };
 
 /**
- * Returns a button that opens the run that demonstrates a configuration problem. Returns null if that run used the
- * fixed configuration, or if this version no longer detects the problem.
+ * Returns a button that opens the run that demonstrates a configuration problem. Returns null if this version
+ * no longer detects the problem.
  */
 const evidenceLink = (
-  { id, proof, marginal, afterMends, covers }: Finding,
+  { id, proof, marginal, covers }: Finding,
   topology: Topology,
   open: OpenRun,
 ): HTMLElement | null => {
-  const suspect = afterMends === true ? undefined : suspectsOf(topology).find((candidate) => candidate.id === id);
+  const suspect = suspectsOf(topology).find((candidate) => candidate.id === id);
   const own = (marginal === 'slower' ? suspect?.atSpeed?.(SLOWER) : suspect)?.proof;
   const isOfTable = marginal !== 'slower' && covers?.includes(proof.failure) === true;
   const scenario = (isOfTable ? caseProof(...proof.failure.split(' + '))(topology) : own)?.scenario;
@@ -189,12 +177,6 @@ const findingView = (finding: Finding, isOpen: boolean, localize: Localize, link
       ...(link === null ? [] : [' ', link]),
     ),
     ...fixView(fixWords(finding), localize),
-    ...(mend?.verified === true && !mend.isManual
-      ? [element('pre', { tabindex: '0' }, mend.diff ?? editsText(mend.edits))]
-      : []),
+    ...(mend?.verified === true && !mend.isManual ? [element('pre', { tabindex: '0' }, mend.diff ?? '')] : []),
   );
 };
-
-/** Formats a fix's new lines, for reports from earlier versions that have no diff. */
-const editsText = (edits: NonNullable<Finding['mend']>['edits']): string =>
-  edits.map(({ file, line, text: words, indent = 0 }) => `${file}:${line}: ${' '.repeat(indent)}${words}`).join('\n');

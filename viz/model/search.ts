@@ -15,6 +15,7 @@ import { SENTENCES } from '../texts/sentences.ts';
 import { NONE, type Recording } from './recording.ts';
 import { describe } from './story/why.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import { parseDuration } from '../../sim/base/text/parseDuration.ts';
 
 /** The maximum number of matches that a search returns. */
 export const MATCHES_MAX = 10_000;
@@ -49,20 +50,20 @@ export interface Matches {
   readonly undecided: number;
 }
 
-const ABSENT = /^(.*?)\s+not followed by\s+(.*?)\s+within\s+(\d+(?:\.\d+)?)\s*(ms|s)(?:\s+on\s+(the same|any) node)?$/i;
+const ABSENT = /^(.*?)\s+not followed by\s+(.*?)\s+within\s+([\d.]+\s*[a-z]+)(?:\s+on\s+(the same|any) node)?$/i;
 
 /** Parses a search query. Throws a one-line `ScenarioError` if it is invalid. */
 export const parseQuery = (text: string): Query => {
   if (text.length > QUERY_LENGTH_MAX)
     throw new ScenarioError(said`a search query must be at most ${QUERY_LENGTH_MAX} characters`);
   const found = ABSENT.exec(text.trim());
-  if (found === null) {
+  const [, first = '', then = '', limit = '', where = 'any'] = found ?? [];
+  const withinMs = parseDuration(limit);
+  if (withinMs === null) {
     if (/not followed by/i.test(text))
       throw new ScenarioError('specify a time limit: X not followed by Y within 5000 ms');
     return { find: parsePattern(text), absent: null };
   }
-  const [, first = '', then = '', number = '', unit = '', where = 'any'] = found;
-  const withinMs = Number(number) * (unit.toLowerCase() === 's' ? 1000 : 1);
   return {
     find: parsePattern(first),
     absent: { pattern: parsePattern(then), withinMs, isSameNode: where.toLowerCase() === 'the same' },

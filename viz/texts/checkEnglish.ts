@@ -76,7 +76,6 @@ export const checkEnglish = {
   'test.noFix': 'No fix can be applied to a running deployment safely. See each finding for its migration.',
   'test.rollout': 'Rolling out the corrected files',
   'test.evidence': 'Watch this run',
-  'test.afterFixes': 'Not in your files: these would appear after the fixes above',
   'headroom.title': 'Headroom',
   'headroom.rate': 'write rate',
   'headroom.position': 'your deployment',

@@ -78,7 +78,6 @@ export const checkKorean: Readonly<Record<keyof typeof checkEnglish, string>> = 
   'test.noFix': '운영 중인 배포에 안전하게 적용할 수 있는 수정이 없습니다. 각 발견 사항의 마이그레이션 안내를 보세요.',
   'test.rollout': '수정된 파일의 적용 방법',
   'test.evidence': '이 실행 보기',
-  'test.afterFixes': '현재 파일에는 없고, 위의 수정을 적용한 뒤에 생기는 문제',
   'headroom.title': '여유 용량',
   'headroom.rate': '쓰기 속도',
   'headroom.position': '현재 배포',

@@ -17,6 +17,7 @@ import type { Preset } from '../model/settings.ts';
 import type { GridCell, GridResult } from './gridCell.ts';
 import type { Language } from '../texts/language.ts';
 import type { ExportFormat, ForkChange, RecordView, RunOutline, RunView, SearchView } from '../model/runStore.ts';
+import type { RunRules } from '../../sim/fault/runRules.ts';
 
 /** The requests that the worker handles, by name, with their arguments and results. */
 export interface WorkerRequests {
@@ -31,9 +32,8 @@ export interface WorkerRequests {
     readonly ask: {
       readonly scenario: string;
       readonly seed: number;
-      readonly isAligned?: boolean;
-      readonly hasLinkedOverlaps?: boolean;
-      readonly generator?: number | undefined;
+      /** Default: today's rules. */
+      readonly rules?: RunRules | undefined;
     };
     readonly answer: RunView;
   };

@@ -2,7 +2,6 @@
  * The worker that runs simulations, so that the web UI stays responsive. It uses the same modules as Node.js, so trace
  * hashes match.
  */
-import { GENERATOR_VERSION, withRecordedGenerator } from '../../sim/fault/random/generatorVersion.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
@@ -27,6 +26,7 @@ import { SENTENCES } from '../texts/sentences.ts';
 import { errorText, loadLocalizer } from '../texts/localizer.ts';
 import { evidenceOfLoss } from '../model/story/evidence.ts';
 import { readRange } from '../model/window/range.ts';
+import { withRules } from '../../sim/fault/runRules.ts';
 
 type Files = typeof filesModule;
 
@@ -97,14 +97,10 @@ const handlers: Handlers = {
 };
 
 const longHandlers: LongHandlers = {
-  open: ({ scenario, seed, isAligned, hasLinkedOverlaps, generator = GENERATOR_VERSION }) => {
+  open: ({ scenario, seed, rules }) => {
     const source = named(scenario);
-    const recorded = {
-      ...(isAligned === true && { timers: 'aligned' as const }),
-      ...(hasLinkedOverlaps === true && { overlaps: 'linked' as const }),
-    };
     const open = (read: ResolvedScenario): RunInProgress =>
-      runStore.open(withRecordedGenerator({ ...read, ...recorded }, generator), seed);
+      runStore.open(rules === undefined ? read : withRules(read, rules), seed);
     return source instanceof Promise ? source.then(open) : open(source);
   },
   openText: async ({ text, name, seed }) => runStore.openSource((await files()).openedSource(text, name, seed)),

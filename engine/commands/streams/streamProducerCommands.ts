@@ -3,7 +3,7 @@
  * tracked IDs. With IDMPAUTO, the idempotent ID is a hash of the entry's content. Source: replies of Redis 8.8.0.
  */
 import { type Bytes, bytes, join } from '../../core/bytes.ts';
-import { sha1 } from '../../core/sha1.ts';
+import { sha1 } from '../../core/sha.ts';
 import type { Keyspace } from '../../keyspace/keyspace.ts';
 import { StreamProducers } from '../../keyspace/streamProducers.ts';
 import { StreamValue } from '../../keyspace/streamValue.ts';

@@ -3,7 +3,7 @@
  * Source: acl.c of Redis 7.0 (ACLSetUser, ACLDescribeUser, ACLCheckAllUserCommandPerm), for behaviour.
  */
 import { type Bytes, bytes, lower, slice, toHex } from '../../core/bytes.ts';
-import { sha256 } from '../../core/sha256.ts';
+import { sha256 } from '../../core/sha.ts';
 import type { ActingUser, RequestedCommand } from '../../commands/actingUser.ts';
 import { splitArguments } from '../../protocol/splitArguments.ts';
 import { type AclContext, type Denial, type DenialReason, RULE_SYNTAX, Selector } from './aclSelector.ts';

@@ -3,7 +3,7 @@
  * Source: eval.c of Redis 7.0 (evalGenericCommand, scriptCommand), for behaviour and messages.
  */
 import { type Bytes, lower } from '../../core/bytes.ts';
-import { scriptHashOf } from '../../core/sha1.ts';
+import { scriptHashOf } from '../../core/sha.ts';
 import { isKeyword, readInt64 } from '../../commands/arguments.ts';
 import { type Call, type CommandFlag, type CommandRow, type Handler, NO_KEYS } from '../../commands/command.ts';
 import { ErrorReply, OK, type Reply, error } from '../../protocol/reply.ts';

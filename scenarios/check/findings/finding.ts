@@ -142,7 +142,7 @@ export interface Rollout {
 export interface FoldedFinding {
   readonly id: string;
   readonly says: string;
-  /** The severity of the new problem. Absent in reports from earlier versions. */
+  /** The severity of the new problem. */
   readonly severity?: FindingSeverity;
   /** Whether the fix includes a change that prevents this problem. */
   readonly isFixed: boolean;
@@ -163,7 +163,7 @@ export interface FixDecision extends Statement {
 export interface Finding {
   /** The ID of the rule. */
   readonly id: string;
-  /** The finding's severity. Absent in reports from earlier versions. */
+  /** The finding's severity. */
   readonly severity?: FindingSeverity;
   /**
    * Set if the finding relies on an unconfirmed assumption about the environment, and so does not fail the check. An
@@ -178,11 +178,6 @@ export interface Finding {
   readonly covers?: readonly string[];
   /** Set if the problem blocks every failover, even with all sentinels up. */
   readonly neverFailsOver?: true;
-  /**
-   * Set if the problem appeared only after other fixes were applied. Only reports from earlier versions have this
-   * field. Current reports list such a problem in `mend.folded`.
-   */
-  readonly afterMends?: true;
   /** The run that demonstrates the problem. */
   readonly proof: {
     /** The name of the fault or plan. */
@@ -202,8 +197,7 @@ export interface Finding {
   };
   /**
    * What happened in the run that demonstrates the problem: whether acknowledged writes were lost, and whether writes
-   * stayed unavailable while the fault was active. `losesAll` is set if a shard or the dataset was lost. Absent in
-   * reports from earlier versions.
+   * stayed unavailable while the fault was active. `losesAll` is set if a shard or the dataset was lost.
    */
   readonly harm?: { readonly losesData: boolean; readonly staysDown: boolean; readonly losesAll?: true };
   /**
@@ -219,7 +213,7 @@ export interface Finding {
   readonly mend: {
     /** A description of the change. */
     readonly change: string;
-    /** The change phrased as an instruction. Absent in reports from earlier versions, as is `decision`. */
+    /** The change phrased as an instruction. */
     readonly instruction?: string;
     readonly decision?: FixDecision;
     /** Set if the fix was simulated but cannot be written to the files automatically. It then has no edits or diff. */
@@ -229,7 +223,7 @@ export interface Finding {
     /** Whether the run that showed the problem, repeated with the fix, no longer shows it and loses no more data. */
     readonly verified: boolean;
     readonly evidence: string;
-    /** The change as a unified diff, with secrets redacted. Absent in reports from earlier versions, as is `cost`. */
+    /** The change as a unified diff, with secrets redacted. */
     readonly diff?: string;
     /** The trade-off of the fix, or the resources that it needs. */
     readonly cost?: string;

@@ -19,10 +19,7 @@ export const phraseLookup =
   (english: string): Wording =>
     Object.hasOwn(phrases, english) ? (phrases[english] as Phrase) : english;
 
-/**
- * Whether a fix was verified and not rejected. Reports from earlier releases have no `decision`, so any verified fix in
- * them counts.
- */
+/** Whether a fix was verified and not rejected. */
 export const isUsable = (mend: Finding['mend']): mend is NonNullable<Finding['mend']> & { readonly verified: true } =>
   mend !== null && mend.verified && mend.decision?.kind !== 'rejected';
 

@@ -230,15 +230,10 @@ const changeLines = ({
   otherwise,
   wasSearched = findings.length > 0,
 }: OpeningFacts): readonly OpeningLine[] => {
-  // Earlier releases stored no decisions, and proposed the most severe finding.
-  const isOlder = findings.some(({ mend }) => mend !== null && mend.decision === undefined);
-  const first = findings.find((finding) =>
-    isOlder ? finding.isAdvisory !== true && finding.afterMends !== true : finding.first !== undefined,
-  );
+  const first = findings.find((finding) => finding.first !== undefined);
   if (first !== undefined) {
     const [lead] = rankedRows(report);
     const isUnhelped =
-      !isOlder &&
       isUsable(first.mend) &&
       lead !== undefined &&
       harmOf(lead, report) > HARM.outage &&

@@ -17,26 +17,25 @@ import { serverGroupsOf } from '../../../sim/model/topology/serverGroups.ts';
 import { SPEED_NAMES } from '../../../sim/model/topology/size.ts';
 import { LATER_FIELDS, type Topology } from '../../../sim/model/topology/topology.ts';
 import type { CheckDeploymentOptions, DeploymentCheck } from '../../check/checkDeployment.ts';
-import type { Finding } from '../../check/findings/finding.ts';
 import { rulesFor } from '../../check/findings/findingRules.ts';
-import { withOutcomes } from '../../check/olderReport.ts';
+import { type StoredFinding, upgradeCheck } from '../../check/upgradeCheck.ts';
 import type { CheckReport, CheckRow } from '../../check/table.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { quoteArgument } from '../../../sim/base/text/command.ts';
 import { proxiesWithoutOrigins } from '../../../sim/model/topology/proxies.ts';
-import { KNOWN_BEFORE, KNOWN_NOW, isOfEarlierRules } from './knownChecks.ts';
+import { KNOWN_NOW } from './knownChecks.ts';
 import { without } from '../../../sim/model/topology/editProcess.ts';
 import type { CheckInputs } from '../documents/baselineDocument.ts';
+import { mayLackFindings, upgradeInputs } from './upgradeBaseline.ts';
 
 /** The saved result of an earlier check, with which the current check is compared. */
 export interface Baseline {
   readonly file: string;
   readonly report: CheckReport;
-  /**
-   * Whether the report is from a release that had no `outcome` field. Such a release tested fewer kinds of fault, and
-   * did not record whether `--only` was used.
-   */
-  readonly isOlder: boolean;
+  /** Whether the report records which faults were selected, the size of the data and what was not modelled. */
+  readonly hasScope: boolean;
+  /** Whether the report may show data loss or downtime for a fault without a finding for it. */
+  readonly mayLackFindings: boolean;
   /**
    * Whether the deployment is unchanged, but this release simulates details of it that the baseline's release ignored.
    */
@@ -77,7 +76,7 @@ const fingerprintOf = (topology: Topology, ignored: readonly string[] = []): str
  * imports fields that the baseline's release ignored.
  */
 const isRemodelled = ({ inputs, outcome }: BaselineDocument, topology: Topology): boolean => {
-  if (inputs === undefined || !isOfEarlierRules(inputs) || inputs.fingerprint === fingerprintOf(topology)) return false;
+  if (inputs === undefined || !mayLackFindings(inputs) || inputs.fingerprint === fingerprintOf(topology)) return false;
   const { omissions } = outcome.scope;
   const earlier = omissions.length === 0 ? without(topology, 'omissions') : { ...topology, omissions };
   return [topology, earlier].some((candidate) => fingerprintOf(candidate, LATER_FIELDS) === inputs.fingerprint);
@@ -105,22 +104,6 @@ export const inputsOf = (
   };
 };
 
-const words = (all: string): readonly string[] => all.trim().split(/\s+/);
-
-/**
- * The IDs of the findings that early releases could detect. They are listed here because the reports of those releases
- * do not list them. `FIRST_RULES` are from the first release; `SECOND_RULES` came with the release that added the JSON
- * field `gist`.
- */
-const FIRST_RULES = words(`
-  cluster-without-replicas cluster-without-spare-majority down-after-too-long down-after-too-short empty-password
-  min-replicas-needs-every-replica min-replicas-unset no-restart-policy no-sentinels no-volume
-  only-replicas-of-priority-0 primaries-in-one-zone primaries-share-a-machine quorum-too-high quorum-too-low
-  restarts-empty sentinels-share-a-machine single-node too-few-sentinels`);
-const SECOND_RULES = words(`
-  disruption-budget-too-wide failover-timeout-too-long forgotten-sentinels memory-limit-kills pods-may-share-a-node
-  probe-ends-slow-nodes`);
-
 const AMOUNT = number('ms', '', { max: Number.MAX_SAFE_INTEGER });
 const NAMES = listOf(FREE_TEXT);
 const SPREAD = like({}, { max: AMOUNT });
@@ -136,7 +119,7 @@ const measurement = (value: Field): Field => {
 const LOSS = like(
   {},
   {
-    extent: text('', words('none recent isolated snapshot evicted scattered shard dataset')),
+    extent: text('', ['none', 'recent', 'isolated', 'snapshot', 'evicted', 'scattered', 'shard', 'dataset']),
     spanMs: AMOUNT,
     rpoMs: orNull(AMOUNT),
     node: orNull(FREE_TEXT),
@@ -185,7 +168,7 @@ const documentOf = (isOlder: boolean): Field => {
 };
 
 type BaselineDocument = CheckReport &
-  Partial<Pick<Baseline, 'required' | 'inputs'>> & { readonly findings: readonly Finding[] };
+  Partial<Pick<Baseline, 'required' | 'inputs'>> & { readonly findings: readonly StoredFinding[] };
 
 /**
  * Reads the baseline file for `topology`, the group of servers being checked. Returns null if it has no result for
@@ -223,21 +206,20 @@ export const parseBaseline = (
     throw new ConfigError(said`baseline: ${file} is not a report of check --json`);
   const isOlder = !hasField(value, 'outcome');
   const document = readingFile(file, () => readAs<BaselineDocument>(documentOf(isOlder), value, ''));
-  const report = withOutcomes(document, topology, []);
-  const rules = [...FIRST_RULES, ...(hasField(value, 'gist') ? SECOND_RULES : [])].filter(
-    (id) => !report.outcome.coverage.unfinishedFindings.includes(id),
-  );
+  const { report } = upgradeCheck(topology, document);
+  const inputs = upgradeInputs(document.inputs, report, hasField(value, 'gist'));
   return {
     file,
     report: { ...report, faults: report.faults.map(withoutStoredMessages) },
-    isOlder,
+    hasScope: !isOlder,
+    mayLackFindings: mayLackFindings(inputs),
     isRemodelled: !isOlder && isRemodelled(document, topology),
     findings: document.findings.filter(({ afterMends }) => afterMends !== true).map(({ id }) => id),
     hazardous: document.findings
       .filter(({ mend }) => (mend?.rollout?.safety ?? 'direct') !== 'direct')
       .map(({ id }) => id),
     required: document.required ?? null,
-    inputs: { fingerprint: null, firstSeed: 1, rules, known: KNOWN_BEFORE, ...document.inputs },
+    inputs,
   };
 };
 

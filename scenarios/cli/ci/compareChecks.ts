@@ -16,7 +16,7 @@ import type { CheckReport, CheckRow } from '../../check/table.ts';
 import type { Baseline } from './baselineFile.ts';
 import type { BaselineChange, BaselineComparison, CheckInputs, ComparisonGap } from '../documents/baselineDocument.ts';
 import { type EarlierRows, TOLERANCE, faultKindOf, rowChanges, worstRows } from '../../check/rowChanges.ts';
-import { isOfEarlierRules, violatesOnlyUnknown } from './knownChecks.ts';
+import { violatesOnlyUnknown } from './knownChecks.ts';
 import { byHarm } from '../../check/summary/harms.ts';
 
 /** The current check, which is compared with the baseline. */
@@ -112,7 +112,7 @@ const skipReasonOf = ({ outcome, seeds }: CheckReport, { cell, kinds }: CheckRow
 };
 
 const compareFaults = (
-  { report: then, isOlder }: Baseline,
+  { report: then, hasScope }: Baseline,
   now: CheckReport,
 ): PartialComparison & { readonly compared: number } => {
   const earlier = new Map(then.faults.map((row) => [row.cell, row]));
@@ -125,10 +125,10 @@ const compareFaults = (
   const counterpartOf = (row: CheckRow): EarlierRows | null => {
     const same = earlier.get(row.cell);
     if (same !== undefined) return worstRows([same]);
-    // Early releases tested fewer faults, so a fault may be missing from an old baseline although it was possible then.
+    // A baseline without a scope may lack a fault that was possible in its deployment.
     // Such a fault counts as added only if another of the same kind has disappeared, as when a node is renamed.
     const isNew =
-      skipReasonOf(then, row) === null && (!isOlder || (removedKinds.has(faultKindOf(row)) && !row.isSharedHost));
+      skipReasonOf(then, row) === null && (hasScope || (removedKinds.has(faultKindOf(row)) && !row.isSharedHost));
     return isNew ? (worstOfKind.get(faultKindOf(row)) ?? null) : null;
   };
   const rows = now.faults.toSorted(byHarm).map((row) => ({ row, counterpart: counterpartOf(row) }));
@@ -167,7 +167,7 @@ const compareFaults = (
       ),
       ...gap('removed', namesOf(missingFor(null)), said`No longer in the deployment`),
       ...(then.withinMs === now.withinMs ? [] : [lengthGap(then, now)]),
-      ...sizeGaps(isOlder ? undefined : then.outcome.scope.size, now.outcome.scope.size),
+      ...sizeGaps(hasScope ? then.outcome.scope.size : undefined, now.outcome.scope.size),
     ],
   };
 };
@@ -199,14 +199,13 @@ const sizeGaps = (then: Scope['size'], now: Scope['size']): readonly ComparisonG
  */
 const isOldHarm = (
   { covers = [] }: Finding,
-  { report, inputs }: Baseline,
+  { report, mayLackFindings }: Baseline,
   { regressions }: PartialComparison,
 ): boolean => {
-  // Normally the baseline must contain one of the faults that the finding explains. Skip that test for a baseline from
-  // release 0.10 or earlier: those releases could miss a finding, and `--only` may have excluded its faults.
-  const mayOverlook = isOfEarlierRules(inputs);
+  // Normally the baseline must contain one of the faults that the finding explains. Skip that test if it may lack
+  // the finding, since `--only` may have excluded those faults.
   return (
-    covers.some((name) => mayOverlook || report.faults.some(({ cell }) => cell === name)) &&
+    covers.some((name) => mayLackFindings || report.faults.some(({ cell }) => cell === name)) &&
     !regressions.some(({ subject }) => covers.includes(subject))
   );
 };
@@ -274,7 +273,7 @@ const compareRequirements = (baseline: Baseline, { report, required, require }: 
   const known = baseline.report.outcome.scope.omissions.map(({ name }): string => name);
   const omitted = required.reasons
     .flatMap(({ phrase: { code, values } }) => (code === 'require.omitted' ? [values['name'] as string] : []))
-    .filter((name) => wasMet || !(baseline.isOlder || known.includes(name)));
+    .filter((name) => wasMet || (baseline.hasScope && !known.includes(name)));
   const isComplete = baseline.report.faults.every((row) => skipReasonOf(report, row) === null);
   return {
     regressions: [

@@ -191,9 +191,7 @@ const missingEvidence = (
 export const gateJson = ({ findings }: DeploymentCheck, gate: GateDecision): GateResults => ({
   findings: findings.map((finding) => {
     const reason = gate.findings.find((candidate) => candidate.finding === finding)?.accepted ?? null;
-    // `afterMends` is always false, and exists only for JSON compatibility. A problem that appears only after a fix is
-    // listed in that fix's `mend.folded`.
-    return { afterMends: false, ...finding, ...(reason === null ? {} : { accepted: { reason } }) };
+    return { ...finding, ...(reason === null ? {} : { accepted: { reason } }) };
   }),
   inputs: gate.inputs,
   ...(gate.comparison === null ? {} : { baseline: gate.comparison }),

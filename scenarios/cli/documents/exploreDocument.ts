@@ -102,7 +102,7 @@ export interface ExploreReport extends SearchReach {
   /** How long the least affected zone had no write acknowledged. */
   readonly unavailableMs: Distribution;
   /**
-   * The downtime per run. Runs that `--resume` loaded from an earlier release's state file are excluded. Absent if no
+   * The downtime per run. Absent if no
    * run measured its downtime.
    */
   readonly downtimeMs?: Distribution;

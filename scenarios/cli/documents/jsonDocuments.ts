@@ -71,9 +71,7 @@ export interface CheckResults extends Omit<CheckReport, 'faults'> {
 /** The fields of `check --json` that come from the pass or fail decision. */
 export interface GateResults {
   /** The problems in the configuration, most severe first. [findings.md](findings.md) lists their IDs. */
-  readonly findings: readonly (Omit<Finding, 'afterMends'> & {
-    /** Always `false`; kept for readers of earlier reports. */
-    readonly afterMends: boolean;
+  readonly findings: readonly (Finding & {
     /** Set if `faultline.yaml` accepts the finding. */
     readonly accepted?: { readonly reason: string };
   })[];

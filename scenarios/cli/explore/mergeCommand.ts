@@ -48,7 +48,7 @@ export type MergeFlags = Pick<
   | 'app'
   | 'instances'
   | 'env'
-  | 'standIns'
+  | 'mocks'
   | 'binary'
   | 'binaryModule'
   | 'against'

@@ -7,24 +7,24 @@
  *   stores no scenario (version 1)       resumes with the current scenario and a warning, if its seeds and plans fit
  *   anything else                        is rejected
  *
- * Invariant: a resumed search keeps all its counts, seeds and failures, and its recorded `timers` and `overlaps`.
+ * Invariant: a resumed search keeps all its counts, seeds and failures, and its recorded rules (`RunRules`).
  */
 import { existsSync } from 'node:fs';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { type CampaignSetup, ROUND_RUNS } from '../../../sim/search/explore/campaign.ts';
-import { readCampaignFile } from '../../../sim/search/explore/campaignFile.ts';
+import { readCampaignFile } from '../../../sim/stored/campaignFile.ts';
 import {
   NEW_CAMPAIGN,
   type SavedCampaign,
   type SearchSources,
-  matchesSetup,
   setupDigest,
 } from '../../../sim/search/explore/campaignState.ts';
+import { matchesSetup } from '../../../sim/stored/campaignFile.ts';
 import { scenarioOf } from '../../../sim/search/explore/candidate.ts';
-import { overlapsOf, withRecordedOverlaps } from '../../../sim/fault/holds.ts';
+import { overlapsOf } from '../../../sim/fault/holds.ts';
 import { readingFile } from '../../../sim/base/schema/problems.ts';
-import { timersOf, withRecordedTimers } from '../../../sim/world/machine/timers.ts';
+import { timersOf } from '../../../sim/world/machine/timers.ts';
 import { type SavedRun, saveRun } from '../../index.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { escapeControls, translate } from '../../node/io/language.ts';
@@ -38,6 +38,9 @@ import { sizeChoiceOf } from '../options/sizeFlags.ts';
 import { changedSource, sourcesOf } from './searchSources.ts';
 import { readRunInOrder } from './shardPart.ts';
 import { binaryFlags } from '../../node/binary/binaries.ts';
+import { withRules } from '../../../sim/fault/runRules.ts';
+import { upgradeRun } from '../../../sim/stored/upgradeRun.ts';
+import type { PlanGenerator } from '../../../sim/model/scenario.ts';
 
 /** The starting point of a new or resumed search. */
 export interface SearchStart {
@@ -73,7 +76,7 @@ const decisiveFlags = ({
   ...planted,
   ...modules,
   ...(property === null ? [] : [`property ${property}`]),
-  // Use the old name of `--mocks`, so that the digests in saved states still match.
+  // The digests in saved states spell `--mocks` this way.
   ...appFlags(apps).map((flag) => flag.replace(/^--mocks /, '--stand-ins ')),
   ...binaryFlags(binaries).map(({ flag, hash }) => `${flag} ${hash}`),
   ...baseHashes(base).map(({ hash }) => hash),
@@ -145,9 +148,16 @@ const resumeSearch = async (
     throw new ConfigError(said`--resume: ${file} was saved for ${known === '' ? '(none)' : known}, not for ${name}`);
   }
   const { scenario: _name, digest, sources: before, run, ...progress } = saved;
-  const { timers, overlaps } = (run ?? {}) as Partial<SavedRun>;
-  const scenario = withRecordedOverlaps(withRecordedTimers(given.scenario, timers), overlaps);
-  const isSame = timersOf(scenario) === timersOf(given.scenario) && overlapsOf(scenario) === overlapsOf(given.scenario);
+  const { timers, overlaps, scenario: stored } = (run ?? {}) as Partial<SavedRun>;
+  // A version that the files name is one of the search's inputs, so a change of it must be noticed.
+  const generator = [given.scenario.plan, stored?.plan]
+    .map((plan) => (plan as PlanGenerator | undefined)?.generatorVersion)
+    .find((version) => version !== undefined);
+  const scenario = withRules(given.scenario, upgradeRun({ timers, overlaps, generator }));
+  const isSame =
+    timersOf(scenario) === timersOf(given.scenario) &&
+    overlapsOf(scenario) === overlapsOf(given.scenario) &&
+    scenario.plan === given.scenario.plan;
   const input = isSame ? given : { ...given, scenario, isStored: true };
   const setup = setupOf(input.scenario, search);
   let start = startOf(input, search, sources, progress);

@@ -7,8 +7,6 @@
 import { setupDigest } from '../../../sim/search/explore/campaignState.ts';
 import type { CampaignSetup } from '../../../sim/search/explore/campaign.ts';
 import type { ExpandedScenario } from '../../../sim/model/scenario.ts';
-import { withRecordedOverlaps } from '../../../sim/fault/holds.ts';
-import { withRecordedTimers } from '../../../sim/world/machine/timers.ts';
 import { type SavedRun, readSavedRun, saveRun } from '../../index.ts';
 import { buildName } from '../../node/io/buildName.ts';
 import type { Search } from '../options/exploreOptions.ts';
@@ -21,8 +19,10 @@ import { readAs } from '../../../sim/base/schema/readField.ts';
 import { readingFile } from '../../../sim/base/schema/problems.ts';
 import { generated, orNull } from '../../../sim/base/schema/field.ts';
 import { flag } from '../../../sim/base/schema/parameters.ts';
-import { STATE, classLike } from '../../../sim/search/explore/campaignFile.ts';
+import { STATE, classLike } from '../../../sim/stored/campaignFile.ts';
 import type { ShardPart } from '../documents/exploreDocument.ts';
+import { withRules } from '../../../sim/fault/runRules.ts';
+import { upgradeRun } from '../../../sim/stored/upgradeRun.ts';
 
 const OWN_MAX = 1000;
 
@@ -84,7 +84,7 @@ const SHRUNK = classLike({
 const readShrunk = (value: unknown, path: string, { timers, overlaps }: SavedRun): ShrunkFailure => {
   const shrunk = readAs<ShrunkFailure>(SHRUNK, value, path);
   const { scenario } = readSavedRun(
-    saveRun(withRecordedOverlaps(withRecordedTimers(shrunk.scenario, timers), overlaps), shrunk.seed, shrunk.traceHash),
+    saveRun(withRules(shrunk.scenario, upgradeRun({ timers, overlaps })), shrunk.seed, shrunk.traceHash),
     path,
   );
   return { ...shrunk, scenario: inOrderOf(shrunk.scenario, scenario as ExpandedScenario) };

@@ -38,7 +38,7 @@ export interface ShrinkFlags extends AppFlags, BinaryFlags {
   readonly check?: string;
   readonly runs?: string;
   readonly out?: string;
-  readonly plant?: string;
+  readonly injectBug?: string;
   readonly module?: readonly string[];
   readonly property?: string;
   readonly keep?: readonly string[];
@@ -58,7 +58,7 @@ export const shrinkCommand = async (target: string, flags: ShrinkFlags): Promise
   const [input] = await loadInputs([target], own, excusesIn(flags));
   if (input === undefined) throw new ConfigError(said`shrink: specify a saved run or a scenario`);
   const runsMax = flags.runs === undefined ? SHRINK_RUNS_MAX : parseCount(flags.runs, '--runs', RUNS_MAX);
-  const planted = flags.plant === undefined ? input.planted : parseInjectedBugs(flags.plant);
+  const planted = flags.injectBug === undefined ? input.planted : parseInjectedBugs(flags.injectBug);
   if (flags.seed !== undefined && input.seed !== null)
     throw new ConfigError(said`--seed: ${target} is a saved run and already has seed ${input.seed}`);
   const [tape] = input.scenario.workload.apps ?? [];

@@ -19,7 +19,7 @@ export interface AppFlags extends DeploymentFlags {
   readonly app?: readonly string[];
   readonly progress?: readonly string[];
   readonly instances?: string;
-  readonly standIns?: string;
+  readonly mocks?: string;
   readonly watchdog?: string;
   readonly watchdogMemory?: string;
 }
@@ -39,7 +39,7 @@ export interface DeploymentTexts {
  * `ConfigError` or `ScenarioError` that names the flag or the file.
  */
 export const appsOf = async (
-  { app = [], progress = [], instances, env = [], standIns, watchdog, watchdogMemory }: AppFlags,
+  { app = [], progress = [], instances, env = [], mocks, watchdog, watchdogMemory }: AppFlags,
   deployment: () => DeploymentTexts = noDeployment,
   hasDeployment: boolean = false,
 ): Promise<readonly AppSpec[]> => {
@@ -47,7 +47,7 @@ export const appsOf = async (
     if (progress.length > 0) throw new ConfigError(said`--progress: requires --app`);
     if (instances !== undefined) throw new ConfigError(said`--instances: requires --app`);
     if (env.length > 0 && !hasDeployment) throw new ConfigError(said`--env: requires --app or a deployment file`);
-    if (standIns !== undefined) throw new ConfigError(said`--mocks: requires --app`);
+    if (mocks !== undefined) throw new ConfigError(said`--mocks: requires --app`);
     if (watchdog !== undefined || watchdogMemory !== undefined)
       throw new ConfigError(said`${watchdog === undefined ? '--watchdog-memory' : '--watchdog'}: requires --app`);
     return [];
@@ -56,7 +56,7 @@ export const appsOf = async (
     env: Object.fromEntries(env.map(variableOf)),
     progress: checkedPatterns(progress, '--progress'),
     ...(instances === undefined ? {} : { instances: parseCount(instances, '--instances', INSTANCES_MAX) }),
-    ...(standIns === undefined ? {} : { standIns }),
+    ...(mocks === undefined ? {} : { mocks }),
     ...(watchdog === undefined ? {} : { watchdogMs: parseWatchdog(watchdog) }),
     ...(watchdogMemory === undefined
       ? {}
@@ -110,7 +110,7 @@ const splitAppArgument = (text: string): { readonly service: string | null; read
 interface AppOverrides extends Pick<AppOptions, 'progress' | 'watchdogMs' | 'watchdogMemoryMb'> {
   readonly env: Readonly<Record<string, string>>;
   readonly instances?: number;
-  readonly standIns?: string;
+  readonly mocks?: string;
 }
 
 /** Loads an application that replaces a service. Flags take precedence over the service's settings in the file. */

@@ -10,7 +10,7 @@ export interface BinaryFlags {
 }
 
 /** The flags that cannot be combined with `--binary`, keyed by their property names. */
-const EXCLUDED = { plant: '--inject-bug', app: '--app', world: '--world real' } as const;
+const EXCLUDED = { injectBug: '--inject-bug', app: '--app', world: '--world real' } as const;
 
 /** Returns the binaries given with `--binary`, or `{}` if there are none. Throws `ConfigError` if one is unusable. */
 export const binariesOf = (

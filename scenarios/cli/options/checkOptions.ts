@@ -10,7 +10,7 @@ import type { AppFlags } from './appFlags.ts';
 import type { BinaryFlags } from './binaryFlags.ts';
 import type { DnsFlags } from './dnsFlags.ts';
 import { parseBudget } from './exploreOptions.ts';
-import { WORKERS_MAX, parseCount, parseSeed } from './options.ts';
+import { WORKERS_MAX, parseCount, parseSeed, durationMsOf } from './options.ts';
 
 export interface CheckFlags extends AppFlags, BinaryFlags, DnsFlags {
   /** The path of the configuration file, or `false` for `--no-config`. */
@@ -83,7 +83,6 @@ export const FAIL_ON: readonly string[] = [...FINDING_SEVERITIES, 'none'];
 /** The maximum number of seeds per fault. */
 export const SEEDS_MAX = 100_000;
 const WITHIN_MS_MAX = 3_600_000;
-const MS_PER: Readonly<Record<string, number>> = { s: 1000, m: 60_000 };
 
 /** Validates the flags of `check` and converts them to options. Throws a `ConfigError` that names the invalid flag. */
 export const parseCheckFlags = (flags: CheckFlags): CheckOptions => {
@@ -167,8 +166,7 @@ const checkGateFlags = (flags: CheckFlags): void => {
 
 /** Parses the duration of a fault into milliseconds. Throws a `ConfigError` that names `flag`. */
 export const parseTime = (text: string, flag: string): number => {
-  const match = /^(\d{1,6})(s|m)$/.exec(text);
-  const ms = Number(match?.[1] ?? 0) * (MS_PER[match?.[2] ?? ''] ?? 0);
+  const ms = durationMsOf(text);
   if (ms < 1000 || ms > WITHIN_MS_MAX)
     throw new ConfigError(said`${flag}: expected a duration from 1s to 60m, such as 90s, got '${text}'`);
   return ms;

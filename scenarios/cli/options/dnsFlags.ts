@@ -3,6 +3,7 @@ import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { Dns } from '../../../sim/model/topology/dns.ts';
+import { parseDuration } from '../../../sim/base/text/parseDuration.ts';
 
 export interface DnsFlags {
   readonly slowDns?: string;
@@ -13,8 +14,7 @@ const SECONDS_MAX = 600;
 
 /** Parses a duration such as `3s` or `500ms` into milliseconds. Throws a `ConfigError` that names `flag`. */
 export const parseDnsTime = (text: string, flag: string): number => {
-  const [, amount, unit] = /^(\d{1,6})(ms|s)$/.exec(text) ?? [];
-  const ms = Number(amount) * (unit === 's' ? MS_PER_SECOND : 1);
+  const ms = Math.round(parseDuration(text) ?? Infinity);
   if (ms <= SECONDS_MAX * MS_PER_SECOND) return ms;
   throw new ConfigError(
     said`${flag}: expected a duration from 0s to ${SECONDS_MAX}s, such as 3s or 500ms, got '${text}'`,

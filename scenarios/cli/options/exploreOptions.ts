@@ -28,7 +28,7 @@ export interface ExploreFlags extends AppFlags, BinaryFlags, AgainstFlags {
   readonly verbose?: boolean;
   readonly objective?: string;
   readonly out?: string;
-  readonly plant?: string;
+  readonly injectBug?: string;
   readonly module?: readonly string[];
   readonly property?: string;
   /** Whether to shrink failures. False with `--no-shrink`. */
@@ -140,7 +140,7 @@ export const parseExploreFlags = (flags: ExploreFlags): ExploreCommandOptions =>
     verbose: flags.verbose === true,
     objective: flags.objective === undefined ? null : parseObjective(flags.objective),
     out: flags.out ?? OUT_DEFAULT,
-    planted: parseInjectedBugs(flags.plant),
+    planted: parseInjectedBugs(flags.injectBug),
     modules: flags.module ?? [],
     property: flags.property ?? null,
     shrinks: flags.shrink !== false,

@@ -8,6 +8,7 @@ import { type RunGate, parseRunRequirements } from '../../check/runRequirements.
 import type { AppFlags } from './appFlags.ts';
 import type { BinaryFlags } from './binaryFlags.ts';
 import type { Shard } from '../documents/campaignDocument.ts';
+import { parseDuration } from '../../../sim/base/text/parseDuration.ts';
 
 /** The maximum number of runs in a campaign. */
 const RUNS_MAX = 10_000_000;
@@ -168,10 +169,5 @@ export const parseRunFlags = (flags: RunFlags): RunOptions => {
   };
 };
 
-const UNITS_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
-
-/** Reads a duration such as `30s`. Returns 0 for any other text. */
-export const durationMsOf = (text: string): number => {
-  const match = /^(\d{1,9})(ms|s|m|h)$/.exec(text);
-  return Number(match?.[1] ?? 0) * (UNITS_MS[match?.[2] ?? ''] ?? 0);
-};
+/** Reads a duration such as `30s`, in whole milliseconds. Returns 0 for any other text. */
+export const durationMsOf = (text: string): number => Math.round(parseDuration(text) ?? 0);

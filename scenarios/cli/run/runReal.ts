@@ -52,7 +52,7 @@ export const runReal = async (targets: readonly string[], flags: RealFlags): Pro
   if (flags.world !== 'real') throw new ConfigError(said`--world: must be virtual or real, not '${flags.world ?? ''}'`);
   if (targets.length === 0)
     throw new ConfigError(said`run: specify a scenario or a file; run '${FAULTLINE} list' to see the scenarios`);
-  if (flags.standIns !== undefined)
+  if (flags.mocks !== undefined)
     throw new ConfigError(said`--mocks: supported only in the simulation; a real process uses the real modules`);
   const apps = await appsOf(flags, () => deploymentIn(targets, flags));
   const inputs = await loadInputs(targets, { ...NO_CUSTOM_MODULES, apps }, flags, 'real');

@@ -190,6 +190,7 @@ export const checksKorean: Readonly<Record<string, string>> = {
   '{0}, for {1}': '{0}({1})',
   'Worst downtime: {0}.': '최대 중단: {0}.',
   'Change first: {0}.': '가장 먼저 바꿀 것: {0}.',
+  'Not in your files, but after the fixes above: {0}': '현재 파일에는 없고, 위의 수정을 적용한 뒤에 생기는 문제: {0}',
   'INCOMPLETE, {0} of {1} faults {0|was|were} not run in full':
     '미완료, 장애 {1}가지 중 {0}가지를 끝까지 실행하지 못함',
   'not modelled: {0}': '모델링하지 않음: {0}',

@@ -25,7 +25,6 @@ import { scenariosKorean } from './scenarios.ts';
 import { targetsKorean } from './targets.ts';
 import { teachesKorean } from './teaches.ts';
 import { wordsKorean } from './words.ts';
-import { forReleasedCodes } from '../released.ts';
 import { fixesKorean } from './fixes.ts';
 import { platformsKorean } from './platforms.ts';
 import { chartsKorean, operatorsKorean } from './charts.ts';
@@ -76,7 +75,6 @@ export const SENTENCES: readonly Readonly<Record<string, string>>[] = [
 const sentences: Readonly<Record<string, string>> = Object.assign({}, ...SENTENCES);
 
 export const korean: PhraseTable = {
-  ...forReleasedCodes(sentences),
   ...retiredKorean,
   ...phrasesKorean,
   ...gateKorean,

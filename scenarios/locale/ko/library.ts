@@ -14,7 +14,6 @@ export const libraryKorean: Readonly<Record<string, string>> = {
   'restart policy': '재시작 정책',
   '{0}: must be an object that maps names to strings': '{0}: 이름을 문자열에 대응시키는 객체여야 합니다',
   '{0}.{1}: must be a string': '{0}.{1}: 문자열이어야 합니다',
-  'app: specify only one of mocks and standIns': 'app: mocks와 standIns 중 하나만 지정하세요',
   '{0}: takes no arguments': '{0}: 인수를 받지 않습니다',
   "{0}: expected a time with its unit, such as '500ms', '10s' or '2m', not {1}":
     "{0}: '500ms', '10s', '2m'처럼 단위가 붙은 시간이어야 합니다. 받은 값: {1}",

@@ -4,8 +4,8 @@ export const runtimeKorean: Readonly<Record<string, string>> = {
   '{0}: syntax error: {1}': '{0}: 구문 오류: {1}',
   "{0}: cannot load '{1}': {2}": "{0}: '{1}' 모듈을 불러올 수 없습니다: {2}",
   "{0}: cannot find module '{1}'": "{0}: '{1}' 모듈을 찾을 수 없습니다",
-  "{0}: cannot find package '{1}'; install it, or provide a mock (--mocks FILE, or the standIns option of app())":
-    "{0}: '{1}' 패키지를 찾을 수 없습니다. 설치하거나 목을 제공하세요(--mocks FILE 또는 app()의 standIns 옵션)",
+  "{0}: cannot find package '{1}'; install it, or provide a mock (--mocks FILE, or the mocks option of app())":
+    "{0}: '{1}' 패키지를 찾을 수 없습니다. 설치하거나 목을 제공하세요(--mocks FILE 또는 app()의 mocks 옵션)",
   '{0}: cannot require {1}, which uses top-level await; use import()':
     '{0}: {1} 파일은 최상위 await를 쓰므로 require로 불러올 수 없습니다. import()를 쓰세요',
   '{0}: {1} must be compiled; import it from a TypeScript or .mjs entry file, or specify its JavaScript output':
@@ -24,8 +24,8 @@ export const runtimeKorean: Readonly<Record<string, string>> = {
   '{0}: connects to {1}, which is its own container; {2}': '{0}: {1}에 연결하지만 이는 자신의 컨테이너입니다. {2}',
   '{0}: connects to {1}:{2}, but the deployment has no such host; {3}':
     '{0}: {1}:{2}에 연결하지만 배포에 그런 호스트가 없습니다. {3}',
-  '{0}: connects to {1}, where nothing is simulated; provide a mock for that client (--mocks FILE, or the standIns option of app()), or, if it is meant for Redis, {2}':
-    '{0}: {1}에 연결하지만 그곳에는 시뮬레이션되는 것이 없습니다. 해당 클라이언트의 목을 제공하세요(--mocks FILE 또는 app()의 standIns 옵션). Redis에 연결하려던 것이라면 {2}',
+  '{0}: connects to {1}, where nothing is simulated; provide a mock for that client (--mocks FILE, or the mocks option of app()), or, if it is meant for Redis, {2}':
+    '{0}: {1}에 연결하지만 그곳에는 시뮬레이션되는 것이 없습니다. 해당 클라이언트의 목을 제공하세요(--mocks FILE 또는 app()의 mocks 옵션). Redis에 연결하려던 것이라면 {2}',
   '{0}: reads {1}, which is not set for a cluster; use a cluster client with REDIS_NODES, or set the variable with --env':
     '{0}: {1} 변수를 읽지만 클러스터에서는 설정되지 않습니다. REDIS_NODES와 클러스터 클라이언트를 쓰거나 --env로 변수를 설정하세요',
   '{0}: reads {1}, which is not set behind sentinels because the primary changes; use REDIS_SENTINELS and REDIS_SENTINEL_NAME, or set the variable with --env':

@@ -18,7 +18,7 @@ export const appWorkloads = (
   spec: AppSpec,
   compiled: CompiledModules = new CompiledModules(spec.stopsAtFirstLine === true ? spec.file : null),
 ): readonly WorkloadFactory[] => {
-  const { zone, restart, progress, standIns: mocks } = spec;
+  const { zone, restart, progress, mocks } = spec;
   const code = { entry: spec, mocks, compiled, sources: new SourceMaps(modulesOf([spec])) };
   const secrets = secretsOf(spec);
   return instanceNames(spec).map((name) => (): NodeApp => ({

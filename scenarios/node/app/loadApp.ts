@@ -26,11 +26,8 @@ export interface AppOptions {
    * order:*`, or a list of them. Default: only commands that were seen to fail or wait count as downtime.
    */
   readonly progress?: string | readonly string[];
-  /**
-   * A module that provides mocks for what the simulation does not support.
-   * @deprecated Use `mocks` of `app`.
-   */
-  readonly standIns?: URL | string;
+  /** A module that provides mocks for what the simulation does not support. */
+  readonly mocks?: URL | string;
   /**
    * The CPU time for which the application may run without yielding, in milliseconds. 0 turns the watchdog off.
    * Default: 10,000.
@@ -78,7 +75,7 @@ export const loadApp = async (path: string, options: AppOptions = {}): Promise<A
     ...(progress.length > 0 && { progress }),
     ...limitsOf(path, options),
   };
-  const mocks = options.standIns instanceof URL ? fileURLToPath(options.standIns) : options.standIns;
+  const mocks = options.mocks instanceof URL ? fileURLToPath(options.mocks) : options.mocks;
   if (mocks !== undefined) checkFile(mocks, said`specify the module that exports the mocks`);
   return { ...spec, ...(await bundleProgram(path, mocks)) };
 };

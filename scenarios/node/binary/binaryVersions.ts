@@ -5,6 +5,7 @@ import type { Software } from '../../../sim/world/machine/simProcess.ts';
 import type { PlanGenerator, ResolvedScenario } from '../../../sim/model/scenario.ts';
 import type { Binaries } from './binaries.ts';
 import { serverCommandsOf } from './commands/serverCommands.ts';
+import { GENERATOR_VERSION } from '../../../sim/fault/random/generatorVersion.ts';
 
 /** Encodes a version's major and minor numbers as one comparable integer. */
 const lineOf = (number: string): number => {
@@ -31,8 +32,10 @@ export const withBinaryVersions = (scenario: ResolvedScenario, binaries: Binarie
   if (binaries === undefined || !generatesDeployment(scenario)) return scenario;
   const first = binaries.servers.find(({ name }) => name === '')?.version;
   const named = VERSION_NAMES.filter((version) => binaries.servers.some(({ name }) => name === version));
-  const { versions = [...new Set([...(first === undefined ? [] : [first]), ...named])], generatorVersion = 1 } =
-    generator;
+  const {
+    versions = [...new Set([...(first === undefined ? [] : [first]), ...named])],
+    generatorVersion = GENERATOR_VERSION,
+  } = generator;
   if (versions.length === 0) return scenario;
   const usesEngine = first === undefined && versions.some((version) => !named.includes(version));
   const derived = generatorVersion === 1 || usesEngine ? [] : serverCommandsOf(binaries);

@@ -43,7 +43,7 @@ import { warmRun } from '../session/warmRun.ts';
 import { PROGRESS_FIELDS, SKIPPED } from './routes.ts';
 import { WAIT_OPTIONS } from '../session/waits.ts';
 import { checkArgument, checkOptions, isObject } from '../../authoring/checkOptions.ts';
-import { Faults, type NamedStep, withCurrentPrimary } from '../session/faults.ts';
+import { Faults, type NamedStep } from '../session/faults.ts';
 
 /** How an outside client reaches the deployment. */
 export interface ClientAccess {
@@ -110,9 +110,7 @@ export class LiveDeployment extends Faults {
   private resets = 0;
 
   private constructor(scenario: ResolvedScenario, options: UpOptions) {
-    // Faults treat the target `primary` as the current primary. For backward compatibility, `heal` (the step `repair`)
-    // does not.
-    super((step) => this.inject(step.do === 'repair' ? step : withCurrentPrimary(this.run, step)));
+    super((step) => this.inject(step));
     this.options = options;
     this.scenario = openScenario(scenario, { ...options, progress: [options.progress ?? []].flat() });
     this.results = new LiveResults(options, this.scenario.workload.outside?.[0]?.progress ?? []);

@@ -78,9 +78,7 @@ export const appFlags = (apps: readonly AppSpec[]): readonly string[] => {
     ),
     ...[
       ...new Set(
-        apps.flatMap(({ standIns }) =>
-          standIns === undefined ? [] : [`--mocks ${quoteArgument(shownPath(standIns.file))}`],
-        ),
+        apps.flatMap(({ mocks }) => (mocks === undefined ? [] : [`--mocks ${quoteArgument(shownPath(mocks.file))}`])),
       ),
     ],
   ];

@@ -25,8 +25,7 @@ export interface CampaignRun {
   /** Names of the checks that were violated, whether that was expected or not. */
   readonly violated: readonly string[];
   /**
-   * Problems of the run that its metrics do not show, such as a failed recovery. Absent if the run ended in an error,
-   * or was read from a `--shard` report that an earlier version of Faultline wrote.
+   * Problems of the run that its metrics do not show, such as a failed recovery. Absent if the run ended in an error.
    */
   readonly caveats?: readonly Caveat[];
   readonly traceHash: string;

@@ -96,13 +96,13 @@ const codeOf = (flag: string, file: string): CustomCodeHash => ({
  * Returns an application's `--app` flag and the hash of its source files. The bundle that Vite builds is not hashed,
  * because it may contain the path of the application's directory, which differs between machines.
  */
-export const appCodeHash = ({ file, standIns, service }: AppSpec): CustomCodeHash => ({
+export const appCodeHash = ({ file, mocks, service }: AppSpec): CustomCodeHash => ({
   flag: `--app ${service === undefined ? '' : `${service.name}=`}${quoteArgument(shownPath(file))}`,
-  hash: hashOf([...textsFrom(file), ...(standIns === undefined ? [] : textsFrom(standIns.file))]),
+  hash: hashOf([...textsFrom(file), ...(mocks === undefined ? [] : textsFrom(mocks.file))]),
 });
 
 /** An application's settings without its code. They are plain data, so they can be sent to other machines. */
-export type AppSettings = Omit<AppSpec, keyof AppModule | 'standIns'>;
+export type AppSettings = Omit<AppSpec, keyof AppModule | 'mocks'>;
 
 /** Returns an application's settings, with placeholders for its secrets and for those of `scenarios`. */
 export const appSettings = (app: AppSpec, scenarios: readonly ResolvedScenario[] = []): AppSettings => {

@@ -80,7 +80,7 @@ export class AppModules {
   /** The last module of a native Redis client that has asked for its add-on. */
   private addOn: ImportSite | null = null;
   /** The user's mocks of built-in modules and packages, by module name. */
-  private standIns: ReadonlyMap<string, unknown> = new Map();
+  private mocks: ReadonlyMap<string, unknown> = new Map();
   /** Called with the exports of each CommonJS module as soon as it has loaded. */
   loaded: (path: string, exports: unknown) => void = () => {};
   /** Loads a native add-on. */
@@ -148,7 +148,7 @@ export class AppModules {
     if (module === undefined) return done(NO_MOCKS);
     this.start(module, (exports) => {
       const mocks = mocksOf(shownPath(module.file), exports);
-      this.standIns = mocks.modules;
+      this.mocks = mocks.modules;
       Object.assign(this.realm.global, mocks.globals);
       done(mocks);
     });
@@ -204,7 +204,7 @@ export class AppModules {
    */
   private provided(name: string, path: string): (() => unknown) | null {
     const plain = plainName(name);
-    if (this.standIns.has(plain)) return () => this.standIns.get(plain);
+    if (this.mocks.has(plain)) return () => this.mocks.get(plain);
     if (THREAD_MODULE_USERS.get(plain)?.includes(packageOf(path) ?? '') === true) {
       this.transports ??= (this.load(insidePath('transports')) as Transports)((wanted) =>
         isBuiltin(wanted) ? this.builtin(wanted) : this.importFor(path)(wanted),

@@ -36,7 +36,7 @@ export interface AppSpec extends AppModule {
   /** The service definition, if the application is a service in the deployment file. */
   readonly service?: AppService;
   /** A module that provides mocks for what the simulation does not support. */
-  readonly standIns?: AppModule;
+  readonly mocks?: AppModule;
   /** The CPU time that one callback may take. 0 turns the watchdog off. */
   readonly watchdogMs?: number;
   /** The limit on memory growth during a run, in MB. */

@@ -181,7 +181,7 @@ export class Destinations {
   private nothingAt(name: string, port: number): Said {
     if (this.spec.isScript === true)
       return said`net.connect: nothing is simulated at ${this.redacted(`${name}:${port}`)}; mock that client, or start its server inside the body, on localhost or on one of the machines, as sim.startDatabase() does for PostgreSQL; or, if it is meant for Redis, ${this.connectionAdvice()}`;
-    return said`${this.spec.name}: connects to ${this.redacted(`${name}:${port}`)}, where nothing is simulated; provide a mock for that client (--mocks FILE, or the standIns option of app()), or, if it is meant for Redis, ${this.connectionAdvice()}`;
+    return said`${this.spec.name}: connects to ${this.redacted(`${name}:${port}`)}, where nothing is simulated; provide a mock for that client (--mocks FILE, or the mocks option of app()), or, if it is meant for Redis, ${this.connectionAdvice()}`;
   }
 
   private connectionAdvice(): Said {

@@ -51,5 +51,5 @@ export class SourceMaps {
   }
 }
 
-export const modulesOf = (apps: readonly (AppModule & { readonly standIns?: AppModule })[]): readonly AppModule[] =>
-  apps.flatMap((app) => [app, ...(app.standIns === undefined ? [] : [app.standIns])]);
+export const modulesOf = (apps: readonly (AppModule & { readonly mocks?: AppModule })[]): readonly AppModule[] =>
+  apps.flatMap((app) => [app, ...(app.mocks === undefined ? [] : [app.mocks])]);

@@ -8,7 +8,7 @@ import { DURATION_MS_MAX } from '../../../sim/model/scenario.ts';
 import { isMissed } from '../../../sim/run/live/steps.ts';
 import { FREE_TEXT } from '../../../sim/base/schema/stored.ts';
 import { FUNCTION, checkArgument, checkOptions, integer, predicateField } from '../../authoring/checkOptions.ts';
-import { Faults, withCurrentPrimary } from '../session/faults.ts';
+import { Faults } from '../session/faults.ts';
 import { WAIT_OPTIONS } from '../session/waits.ts';
 import { Waits } from '../session/waits.ts';
 import { addressOf, sentinelOf, urlOf } from './access.ts';
@@ -110,7 +110,7 @@ export class Script extends Faults implements Simulation {
       const run = this.#run;
       if (needsSpare(run.world, step)) throw this.#parts.loop.fail(new SpareNeeded());
       this.#waits.mark();
-      const injected = runOutsideScript(() => run.inject(withCurrentPrimary(run, step)));
+      const injected = runOutsideScript(() => run.inject(step));
       const { resolved, entry } = injected;
       if (isMissed(injected))
         throw new ScenarioError(`${entry.do}: nothing matches ${JSON.stringify(entry.target ?? entry.with)} now`);

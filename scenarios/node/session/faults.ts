@@ -2,9 +2,7 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { AT_COMMAND } from '../../../sim/fault/commandKind.ts';
 import type { CommandFault, StepKindName } from '../../../sim/base/text/stepKindName.ts';
-import { CURRENT_PRIMARY } from '../../../sim/fault/roles.ts';
-import type { InteractiveRun, Step, StrikeReport } from '../../../sim/index.ts';
-import { mapTargets } from '../../../sim/run/live/steps.ts';
+import type { Step, StrikeReport } from '../../../sim/index.ts';
 import type { Strike, Target } from '../../../sim/run/validate/planInput.ts';
 import { FREE_TEXT } from '../../../sim/base/schema/stored.ts';
 import { checkArgument, checkOptions, integer, isObject, predicateField } from '../../authoring/checkOptions.ts';
@@ -35,12 +33,6 @@ export type Fault<Name extends StepKindName> = (
 export type DnsFault<Name extends StepKindName> = (
   ...options: OptionalIfEmpty<FaultOptions<Name>>
 ) => Promise<StrikeReport>;
-
-/** Returns the step with the target `primary` mapped to the current primary, unless a server has that name. */
-export const withCurrentPrimary = ({ world }: InteractiveRun, step: Step): Step =>
-  isObject(step) && world.process('primary') === undefined
-    ? mapTargets(step, (target) => (target === 'primary' ? CURRENT_PRIMARY : target))
-    : step;
 
 const stepOf = (name: StepKindName, target: string | undefined, options: unknown = {}): Step => {
   if (!isObject(options)) throw new ScenarioError(`${name}: the options must be an object, such as { forMs: 5000 }`);

@@ -7,14 +7,6 @@
  */
 export const FAULTLINE: string = 'npx --no -- faultline';
 
-const UNGUARDED = 'npx faultline';
-
-/** Converts a command to the plain `npx faultline` form. The library API returns this form, for compatibility. */
-export const unguarded = (command: string): string => command.replace(FAULTLINE, UNGUARDED);
-
-/** Converts a plain `npx faultline` command to the safe `npx --no` form, for printing. */
-export const guarded = (command: string): string => command.replace(UNGUARDED, FAULTLINE);
-
 /** Matches a Windows path. Within double quotes, it means the same to cmd.exe, PowerShell and sh. */
 const WINDOWS_PATH = /^[\w .:-]*(?:\\[\w .-]+)+$/;
 

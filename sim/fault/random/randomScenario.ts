@@ -35,6 +35,7 @@ import { stateRows } from './stateRows.ts';
 import { generateFocusedWork } from './focusedWork.ts';
 import { nearTimeouts } from './boundaries.ts';
 import { generateWorkload } from './workloads.ts';
+import { GENERATOR_VERSION } from './generatorVersion.ts';
 
 /**
  * The earliest time for a fault. By then replicas have synced, a cluster has formed and sentinels know the replicas.
@@ -89,7 +90,7 @@ export const randomScenario = (
   ofSeed: RandomStreams,
 ): ExpandedScenario => {
   const { deployment, hasAof: needsAof } = topologyTraitsOf(given.topology);
-  const { generatorVersion = 1, commands = [], serverCommands = [] } = generator;
+  const { generatorVersion = GENERATOR_VERSION, commands = [], serverCommands = [] } = generator;
   const isFirstVersion = generatorVersion === 1;
   const streams = isFirstVersion ? ofSeed : ofSeed.scoped(`${deployment}${needsAof ? ' with AOF' : ''}`);
   const versions = versionsOf(given, generator);

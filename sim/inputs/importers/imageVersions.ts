@@ -2,8 +2,6 @@
  * Chooses the simulated version of each server: from its image tag, or the version that the user selects for all
  * servers.
  *
- * Invariant: if `redis-7.0` is selected for all servers, the topology is byte-identical to the one from Faultline
- * releases that simulate only that version.
  * Source: the images' tags. A tag with only a major version means its last minor release; `latest` means the newest.
  */
 import { VERSION_NAMES, type VersionName } from '../../../engine/index.ts';
@@ -35,11 +33,11 @@ interface Tag {
 
 /**
  * Maps image tags to the nearest supported version, chosen by RDB compatibility: Redis 8.4 has the format of 8.2, and
- * 8.6 a newer one. The first row that matches and is not excluded applies.
+ * 8.6 a newer one. The first row that matches applies.
  */
 const TAGS: readonly Tag[] = [
   { product: 'redis', tag: /^[2-6](?:\.|$|-)/, version: 'redis-6.2' },
-  { product: 'redis', tag: /^(?:[2-6]|7\.0)(?:\.|$|-)/, version: 'redis-7.0' },
+  { product: 'redis', tag: /^7\.0(?:\.|$|-)/, version: 'redis-7.0' },
   { product: 'redis', tag: /^7\.[12](?:\.|$|-)/, version: 'redis-7.2' },
   { product: 'redis', tag: /^7(?:\.|$|-)/, version: 'redis-7.4' },
   { product: 'redis', tag: /^8\.[0-5](?:\.|$|-)/, version: 'redis-8.2' },
@@ -47,16 +45,13 @@ const TAGS: readonly Tag[] = [
   { product: 'valkey', tag: /^7(?:\.|$|-)/, version: 'redis-7.2' },
   { product: 'valkey', tag: /^8\.0(?:\.|$|-)/, version: 'valkey-8' },
   { product: 'valkey', tag: /^8(?:\.|$|-)/, version: 'valkey-8.1' },
-  { product: 'valkey', tag: /^8(?:\.|$|-)/, version: 'valkey-8' },
   { product: 'valkey', tag: /^(?:9|\d\d)(?:\.|$|-)/, version: 'valkey-9' },
 ];
 
 const NEWEST: Readonly<Record<KnownImage['product'], VersionName>> = { redis: 'redis-8.8', valkey: 'valkey-9' };
 
-const tagOf = ({ product, tag }: TaggedImage, without: readonly VersionName[] = []): Tag | undefined =>
-  TAGS.find(
-    (candidate) => candidate.product === product && candidate.tag.test(tag) && !without.includes(candidate.version),
-  );
+const tagOf = ({ product, tag }: TaggedImage): Tag | undefined =>
+  TAGS.find((candidate) => candidate.product === product && candidate.tag.test(tag));
 
 /** The supported version that is nearest to an image. */
 export const nearestVersion = (image: TaggedImage): VersionName => tagOf(image)?.version ?? NEWEST[image.product];
@@ -66,7 +61,8 @@ export const isFloating = (image: TaggedImage): boolean =>
   tagOf(image) === undefined || (nearestVersion(image) === NEWEST[image.product] && !/^\d+\.\d/.test(image.tag));
 
 /** Whether the tag names a release that is not among the supported versions. */
-const isSubstituted = (image: TaggedImage, version: VersionName = nearestVersion(image)): boolean => {
+const isSubstituted = (image: TaggedImage): boolean => {
+  const version = nearestVersion(image);
   const [, major, minor = '.'] = /^(\d+)(\.\d+)?/.exec(image.tag) ?? [];
   const supported = SIMULATED_AS[TITLES[version]] ?? [TITLES[version]];
   return (
@@ -82,19 +78,12 @@ export const isNewer = (image: TaggedImage): boolean =>
 /** Collects the images of one deployment, and chooses the simulated version for each. */
 export class ImageVersions {
   private readonly as: VersionName | null;
-  private readonly newest: VersionName;
-  private readonly without: readonly VersionName[];
   private readonly images: TaggedImage[] = [];
   private inferred: VersionName = VERSION_DEFAULT;
 
-  /**
-   * `as` forces one server version for all images; if it is null, their tags decide. `newest` caps the Redis version,
-   * and `without` lists versions not to use.
-   */
-  constructor(as: VersionName | null, newest: VersionName = NEWEST.redis, without: readonly VersionName[] = []) {
+  /** `as` forces one server version for all images; if it is null, their tags decide. */
+  constructor(as: VersionName | null) {
     this.as = as;
-    this.newest = newest;
-    this.without = without;
   }
 
   /**
@@ -102,21 +91,14 @@ export class ImageVersions {
    */
   of(image: TaggedImage): Pick<ProcessSpec, 'version'> {
     this.images.push(image);
-    return fieldOf(this.as ?? this.versionOf(image));
-  }
-
-  private versionOf(image: TaggedImage): VersionName {
-    const version = tagOf(image, this.without)?.version ?? NEWEST[image.product];
-    return image.product === 'redis' && VERSION_NAMES.indexOf(version) > VERSION_NAMES.indexOf(this.newest)
-      ? this.newest
-      : version;
+    return fieldOf(this.as ?? nearestVersion(image));
   }
 
   /** Returns the simulated version if it is exactly the image's version, or null if they may differ. */
   exactly(image: TaggedImage): VersionName | null {
-    const version = this.versionOf(image);
-    const isExact = (this.as ?? version) === version && !this.isLegacyImport && !isFloating(image);
-    return isExact && !isSubstituted(image, version) ? version : null;
+    const version = nearestVersion(image);
+    const isExact = (this.as ?? version) === version && !isFloating(image);
+    return isExact && !isSubstituted(image) ? version : null;
   }
 
   /**
@@ -124,7 +106,6 @@ export class ImageVersions {
    * are named after Valkey, its versions come first.
    */
   infer(isValkey: boolean, accepts: (version: VersionName) => boolean): void {
-    if (this.isLegacyImport) return;
     const later = VERSION_NAMES.slice(VERSION_NAMES.indexOf(VERSION_DEFAULT));
     const preferred = later.filter((name) => name.startsWith('valkey') === isValkey);
     this.inferred = [...preferred, ...later].find(accepts) ?? preferred[0] ?? VERSION_DEFAULT;
@@ -135,30 +116,22 @@ export class ImageVersions {
     return fieldOf(this.as ?? this.inferred);
   }
 
-  /**
-   * Whether to import as earlier Faultline releases did: ignore Helm chart versions, and do not report that an image is
-   * simulated as another version.
-   */
-  get isLegacyImport(): boolean {
-    return this.without.length > 0;
-  }
-
   /** The topology's `substitutedImages` field: the images whose tags name an unsupported version. */
   get substituted(): Pick<Topology, 'substitutedImages'> {
     const images = this.images.flatMap((image) => {
       const [release = ''] = /^\d+(?:\.\d+){0,2}/.exec(image.tag) ?? [];
-      const version = this.versionOf(image);
-      return isSubstituted(image, version) ? [{ image: `${image.product} ${release}`, version }] : [];
+      const version = nearestVersion(image);
+      return isSubstituted(image) ? [{ image: `${image.product} ${release}`, version }] : [];
     });
     const distinct = [...new Map(images.map((image) => [image.image, image])).values()];
-    return this.as !== null || this.isLegacyImport || distinct.length === 0 ? {} : { substitutedImages: distinct };
+    return this.as !== null || distinct.length === 0 ? {} : { substitutedImages: distinct };
   }
 
   /** One message for each unsupported release in an image tag, naming the version that is simulated instead. */
   private get nearestNotes(): readonly Said[] {
     const notes = this.images.flatMap((image) => {
       const release = releaseOf(image);
-      const title = TITLES[this.versionOf(image)];
+      const title = TITLES[nearestVersion(image)];
       return release === null || (SIMULATED_AS[title] ?? [title]).includes(release)
         ? []
         : [said`${release} is simulated as ${title}, the nearest supported version`];
@@ -170,7 +143,7 @@ export class ImageVersions {
     const floating = new Map(this.images.filter(isFloating).map((image) => [`${image.product}:${image.tag}`, image]));
     return [...floating.values()].map(
       (image) =>
-        said`${nameOf(image)} may be a newer release than ${TITLES[this.versionOf(image)]}, which is simulated; pin its minor version`,
+        said`${nameOf(image)} may be a newer release than ${TITLES[nearestVersion(image)]}, which is simulated; pin its minor version`,
     );
   }
 
@@ -184,14 +157,15 @@ export class ImageVersions {
       ];
     if (images.length === 0)
       return [said`everything runs as ${TITLES[VERSION_DEFAULT]}: no file specifies a version; use --as to choose one`];
-    const found = VERSION_NAMES.filter((name) => images.some((image) => this.versionOf(image) === name));
+    const found = VERSION_NAMES.filter((name) => images.some((image) => nearestVersion(image) === name));
     const unversioned = images.filter((image) => tagOf(image) === undefined);
     return [
       said`the images correspond to ${found.map((name) => TITLES[name]).join(', ')}`,
       ...[...new Map(unversioned.map((image) => [`${image.product}:${image.tag}`, image])).values()].map(
-        (image) => said`${nameOf(image)} does not identify a version; assuming ${TITLES[this.versionOf(image)]}`,
+        (image) => said`${nameOf(image)} does not identify a version; assuming ${TITLES[nearestVersion(image)]}`,
       ),
-      ...(this.isLegacyImport ? [] : [...this.nearestNotes, ...this.floatingNotes]),
+      ...this.nearestNotes,
+      ...this.floatingNotes,
       ...olderNotes(images, found.includes('redis-6.2')),
     ];
   }

@@ -14,7 +14,7 @@ export interface ChangeReport {
   readonly text: string;
   /** The locations of the setting in the deployment's files, as `file:line`. Empty if unknown. */
   readonly places: readonly string[];
-  /** A short label for tables. Absent in reports of earlier versions. */
+  /** A short label for tables. */
   readonly label?: Wording;
   /** The indexes of the plan steps that the change removes. */
   readonly planIndexes?: readonly number[];
@@ -114,7 +114,7 @@ export interface RunObservation {
    * includes a second or more in which writes were acknowledged and later lost.
    */
   readonly isOneOutage: boolean;
-  /** Whether a replica was promoted. Absent in reports of earlier versions. */
+  /** Whether a replica was promoted. */
   readonly hasFailover?: boolean;
   /** Replicas that are down or out of sync at the end. */
   readonly missingReplicas: number;

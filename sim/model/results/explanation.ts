@@ -139,10 +139,10 @@ export interface RunExplanation {
   /** The indexes in `steps` of the chain of at most seven steps that led to the outcome. */
   readonly why: readonly number[];
   /**
-   * The causes of data loss, downtime and lost redundancy. Absent in older reports, and if only a trace is available.
+   * The causes of data loss, downtime and lost redundancy. Absent if only a trace is available.
    */
   readonly accounts?: Accounts;
-  /** The narrative of the run that reports show. Absent in reports of earlier versions. */
+  /** The narrative of the run that reports show. */
   readonly account?: RunAccount;
 }
 
@@ -198,7 +198,7 @@ export interface DowntimeAccount {
   readonly cause: Statement | null;
   /** The phases of the downtime, whose lengths add up to it. Empty if the downtime never ended. */
   readonly phases: readonly Phase[];
-  /** The recovery blockers of the longest outage, the longest first. Absent in reports of earlier versions. */
+  /** The recovery blockers of the longest outage, the longest first. */
   readonly blockers?: readonly Blocker[];
 }
 

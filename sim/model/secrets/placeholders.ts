@@ -7,7 +7,7 @@
  * threads but becomes `{}` in JSON.
  */
 import { toHex, bytes, isBytes, utf8 } from '../../../engine/core/bytes.ts';
-import { sha256 } from '../../../engine/core/sha256.ts';
+import { sha256 } from '../../../engine/core/sha.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { ASSUMED_PASSWORDS, type Topology } from '../topology/topology.ts';
 import { mapPasswords, passwordsOf } from './mapPasswords.ts';

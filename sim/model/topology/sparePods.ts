@@ -6,7 +6,7 @@
  * Source: Kubernetes, "StatefulSets: ordinal index", "Scale a StatefulSet" and "Deployments: max surge".
  */
 import { toHex, utf8 } from '../../../engine/core/bytes.ts';
-import { sha1 } from '../../../engine/core/sha1.ts';
+import { sha1 } from '../../../engine/core/sha.ts';
 import { addressAt, isAddress } from './addresses.ts';
 import type { Pod } from './platform.ts';
 import type { MachineSpec, ProcessSpec, Topology } from './topology.ts';

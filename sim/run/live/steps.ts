@@ -22,15 +22,6 @@ import { fullRole } from '../../fault/roles.ts';
 export type Step = Pick<PlanEntry, 'do' | 'target' | 'forMs' | 'with'>;
 
 /**
- * Short role names. For compatibility with earlier releases, `primary` means the first primary by name, not `the
- * current primary` as in a plan.
- */
-const ROLES: ReadonlyMap<string, string> = new Map([
-  ['primary', 'the primary'],
-  ['others', THE_OTHERS],
-]);
-
-/**
  * Returns the step with `replace` applied to each target, including targets in its parameters. Invalid values are left
  * unchanged.
  */
@@ -65,7 +56,9 @@ export const entryOf = (world: World, step: Step, atMicros: number): PlanEntry =
   const names = new Set(
     [...allProcesses(world.scenario.topology), ...world.applications.outside].map(({ name }) => name),
   );
-  const spelled = mapTargets(step, (target) => (names.has(target) ? target : (ROLES.get(target) ?? fullRole(target))));
+  const spelled = mapTargets(step, (target) =>
+    names.has(target) ? target : target === 'others' ? THE_OTHERS : fullRole(target),
+  );
   const { argv, groups, command } = spelled.with ?? {};
   const { redactor, commandName } = world.applications.secrets;
   const completed = {

@@ -220,7 +220,7 @@ const GENERATOR: ObjectField = object<PlanGenerator>(
     ),
     generatorVersion: whole(
       '',
-      'the version of the `random` generator; a given version always generates the same run from the same seed (default: 1)',
+      'the version of the `random` generator; a given version always generates the same run from the same seed (default: 2)',
       { min: 1, max: GENERATOR_VERSION },
     ),
     serverCommands: list(

@@ -126,7 +126,7 @@ interface AtMicros {
 export interface ChaosInput {
   /** The generator to use: `chaos` generates only the plan; `random` also generates the deployment, its settings and the clients. */
   readonly generate: 'chaos' | 'random';
-  /** The version of the `random` generator; a given version always generates the same run from the same seed (default: 1). */
+  /** The version of the `random` generator; a given version always generates the same run from the same seed (default: 2). */
   readonly generatorVersion?: number;
   /** The write commands from which the `random` generator builds workloads, from `generatorVersion` 2 on (default: the commands that the real server binaries describe). */
   readonly serverCommands?: readonly ServerCommand[];

@@ -11,7 +11,6 @@ import { type Detail, type FailureClass, sameFailure } from './failureClass.ts';
 import { type BestRuns, type InterestingRun, NO_BEST_RUNS } from './objectives.ts';
 import type { RunSummary } from './campaignRecord.ts';
 import { proxiesWithoutOrigins } from '../../model/topology/proxies.ts';
-import { LATER_FIELDS } from '../../model/topology/topology.ts';
 
 /** The version of the state file. It changes with the format, or when a resumed search would behave differently. */
 export const CAMPAIGN_VERSION: number = 2;
@@ -139,14 +138,14 @@ export const setupDigest = (
   ]);
 };
 
-const textWithout = (setup: unknown, fields: readonly string[]): string =>
+export const textWithout = (setup: unknown, fields: readonly string[]): string =>
   JSON.stringify(setup, (name, value: unknown) => (fields.includes(name) ? undefined : value));
 
 /**
  * Topology fields left out of the hash that identifies a resumable search. They only describe the limits of the model,
  * or what an application reaches at `localhost`.
  */
-const SCOPE_FIELDS: readonly string[] = [
+export const SCOPE_FIELDS: readonly string[] = [
   'omissions',
   'chart',
   'chartVersion',
@@ -158,18 +157,7 @@ const SCOPE_FIELDS: readonly string[] = [
   'exposure',
 ];
 
-const NOT_IN_EARLIER: readonly string[] = [...SCOPE_FIELDS, ...LATER_FIELDS];
-
-/**
- * Returns whether a hash from a state file belongs to this setup. It also accepts the hashes of older file formats (v1
- * and v2), which included descriptive text.
- */
-export const matchesSetup = (digest: string, setup: CampaignSetup, more: readonly string[]): boolean =>
-  digest === setupDigest(setup, more) ||
-  digest === setupDigest(setup, more, NOT_IN_EARLIER) ||
-  digest === digestOf([textWithout(setup, NOT_IN_EARLIER), ...more]);
-
-const digestOf = (texts: readonly string[]): string => {
+export const digestOf = (texts: readonly string[]): string => {
   const lanes: Lanes = { lo: 1, hi: 2 };
   for (const text of texts) rollText(lanes, text);
   return lanesHex(lanes);

@@ -2,20 +2,20 @@
  * Reduces a failure message to its kind of cause, without the names, numbers and addresses of a particular run.
  *
  * Invariant: rewording a message does not change the `code` derived from it. If the message is listed in
- * `releasedTemplates.ts`, its `cause` does not change either.
+ * `causeTemplates.ts`, its `cause` does not change either.
  */
 import { kindOf, plainFinding } from '../../verify/evidence/findings.ts';
 import { lossClass } from '../../verify/ledger/lossExplanation.ts';
 import { type Phrase, type Wording, renderMessage } from '../../base/text/phrase.ts';
 import type { LostWrite, RunReport } from '../../model/report.ts';
-import { RELEASED_TEMPLATES } from '../../base/text/releasedTemplates.ts';
+import { CAUSE_TEMPLATES } from '../../base/text/causeTemplates.ts';
 
 export interface Cause {
   /** An English pattern, such as `* voted in epoch * for * and for *`. Identifies the cause when there is no `code`. */
   readonly cause: string;
   /**
    * Message codes with the values that are the same in every run, such as `election.votedForTwoOf(mymain)`. Absent for
-   * custom invariants and in older files.
+   * custom invariants.
    */
   readonly code?: string;
   /** The pattern in the current wording, for display. Absent if it equals `cause`. */
@@ -86,16 +86,16 @@ export const lossCauseOf = ({ cause, phrase }: LostWrite): Cause => {
 
 /**
  * Returns a key for a lost write's cause that stays the same if the message is reworded. The key is the message's fixed
- * English text from `RELEASED_TEMPLATES`, or its code if it is not listed there.
+ * English text from `CAUSE_TEMPLATES`, or its code if it is not listed there.
  */
 export const lossKeyOf = ({ cause, phrase }: LostWrite): string =>
   phrase === undefined ? cause : releasedText(lossClass(phrase), (later) => codeOf(later, whole, whole));
 
-/** Renders a message in the wording of earlier releases. `later` renders messages that those releases did not have. */
+/** Renders a message with its fixed text. `later` renders messages that have none. */
 const releasedText = (message: Wording | number, later: (message: Phrase) => string = renderMessage): string => {
   if (typeof message !== 'object') return String(message);
   return (
-    RELEASED_TEMPLATES[message.code]?.replace(PLACEHOLDER_PATTERN, (placeholder, name: string) =>
+    CAUSE_TEMPLATES[message.code]?.replace(PLACEHOLDER_PATTERN, (placeholder, name: string) =>
       releasedText(message.values[name] ?? placeholder, later),
     ) ?? later(message)
   );
@@ -104,7 +104,7 @@ const releasedText = (message: Wording | number, later: (message: Phrase) => str
 /**
  * Builds an identifier such as `election.votedForTwoOf(mymain)` from a message's code and values. `mask` removes
  * run-specific names and numbers from each value, and a value with nothing else in it is dropped. If the message is in
- * `RELEASED_TEMPLATES`, `part` selects a part of its template, and only the values in that part are used.
+ * `CAUSE_TEMPLATES`, `part` selects a part of its template, and only the values in that part are used.
  */
 const codeOf = (
   message: Wording | number,
@@ -113,7 +113,7 @@ const codeOf = (
 ): string => {
   if (typeof message === 'number') return '';
   if (typeof message === 'string') return mask(message).replace(/^\*$/, '');
-  const released = RELEASED_TEMPLATES[message.code];
+  const released = CAUSE_TEMPLATES[message.code];
   const template = released === undefined ? null : part(released);
   const names =
     template === null
@@ -126,7 +126,7 @@ const codeOf = (
   // A message that only wraps or joins other messages contributes no code of its own.
   if (template !== null && /^\{\w+\}(?:, \{\w+\})?$/.test(template)) return values;
   // Messages share one code if `part` selects the same text from their templates, such as the same first statement.
-  const code = Object.entries(RELEASED_TEMPLATES).find(([, other]) => part(other) === template)?.[0] ?? message.code;
+  const code = Object.entries(CAUSE_TEMPLATES).find(([, other]) => part(other) === template)?.[0] ?? message.code;
   return values === '' ? code : `${code}(${values})`;
 };
 

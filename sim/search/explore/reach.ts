@@ -6,6 +6,7 @@ import { topologyTraitsOf } from '../../fault/generate/planContext.ts';
 import { statePairsOf } from '../../fault/random/stateRows.ts';
 import type { ResolvedScenario } from '../../model/scenario.ts';
 import type { Coverage } from './coverage.ts';
+import { generatorVersionOf } from '../../fault/random/generatorVersion.ts';
 
 /** The items of a list that a search has covered, and those that it has missed. */
 export interface Reached {
@@ -37,8 +38,8 @@ export const reachOf = (
   { changedData = {}, statePairs = {} }: Coverage,
   { plan, topology }: ResolvedScenario,
 ): SearchReach => {
-  const { generatorVersion = 1, serverCommands = [] } = 'generate' in plan ? plan : {};
-  if (generatorVersion === 1) return {};
+  const { serverCommands = [] } = 'generate' in plan ? plan : {};
+  if ((generatorVersionOf(plan) ?? 1) === 1) return {};
   const namesOf = (isSearched: boolean): readonly string[] =>
     serverCommands.filter(({ forms }) => forms.length > 0 === isSearched).map(({ name }) => name);
   // A recorded name such as `BITOP AND` may end in an option rather than a subcommand, so also count its first word

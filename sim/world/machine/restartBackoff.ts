@@ -35,9 +35,7 @@ export class RestartBackoff {
     this.restarts++;
     const delayMs = nowMicros - this.runsFrom > delays.resetAfterMs * MICROS_PER_MS ? delays.firstMs : this.nextMs;
     this.nextMs = Math.min(delayMs === delays.firstMs ? delays.nextMs : delayMs * 2, delays.maxMs);
-    // For Docker, uptime counts from when the following delay (`nextMs`) would end, not from the end of `delayMs`. This
-    // is kept because changing it would alter the replay of saved runs.
-    this.runsFrom = nowMicros + (delays === DOCKER_DELAYS ? this.nextMs : delayMs) * MICROS_PER_MS;
+    this.runsFrom = nowMicros + delayMs * MICROS_PER_MS;
     return delayMs;
   }
 

@@ -12,13 +12,6 @@ const TICK_MS = 100;
 
 export const timersOf = ({ timers = 'spread' }: Pick<Scenario, 'timers'>): Timers => timers;
 
-/**
- * Returns the scenario with the timer mode that a saved file or link has `recorded`: cron timers start in phase
- * (`aligned`) or at random offsets (`spread`). If no mode was recorded, they are `aligned`.
- */
-export const withRecordedTimers = <Kind extends Pick<Scenario, 'timers'>>(scenario: Kind, recorded: unknown): Kind =>
-  recorded === 'spread' ? scenario : { ...scenario, timers: 'aligned' };
-
 /** Returns the delay of a server's first cron tick in milliseconds, or undefined for the server's default. */
 export const firstTickMsOf = (
   process: SimProcess,

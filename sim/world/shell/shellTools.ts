@@ -6,8 +6,7 @@
  * Source: POSIX, "Utilities"; GNU coreutils and grep for their usual options.
  */
 import { toHex, utf8 } from '../../../engine/core/bytes.ts';
-import { sha1 } from '../../../engine/core/sha1.ts';
-import { sha256 } from '../../../engine/core/sha256.ts';
+import { sha1, sha256 } from '../../../engine/core/sha.ts';
 import { awk } from './awk.ts';
 import { DIALECTS } from './dialects.ts';
 import { FILE_TOOLS } from './fileTools.ts';

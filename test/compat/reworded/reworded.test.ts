@@ -10,7 +10,7 @@ import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import type { CampaignSetup } from '../../../sim/search/explore/campaign.ts';
 import type { CampaignState } from '../../../sim/search/explore/campaignState.ts';
 import type { FailureClass } from '../../../sim/search/explore/failureClass.ts';
-import { RELEASED_TEMPLATES } from '../../../sim/base/text/releasedTemplates.ts';
+import { CAUSE_TEMPLATES } from '../../../sim/base/text/causeTemplates.ts';
 import { ENGLISH } from '../../../sim/base/text/phrase.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { CORPUS, GENERATIONS } from '../generations.ts';
@@ -18,7 +18,7 @@ import { CORPUS, GENERATIONS } from '../generations.ts';
 const load = async () => ({
   ...(await import('../../../sim/search/explore/campaign.ts')),
   ...(await import('../../../sim/search/explore/campaignState.ts')),
-  ...(await import('../../../sim/search/explore/campaignFile.ts')),
+  ...(await import('../../../sim/stored/campaignFile.ts')),
   ...(await import('../../../sim/search/explore/failureClass.ts')),
   ...(await import('../../../sim/search/explore/mergeCampaigns.ts')),
   ...(await import('../../../sim/search/explore/campaignRecord.ts')),
@@ -249,7 +249,7 @@ test('the failure of a cluster that is never created keeps the `cause` text of g
 test('every released message still exists, with the values that its released English needs', () => {
   const english: Readonly<Record<string, string | undefined>> = ENGLISH;
   const placesIn = (template: string): readonly string[] => template.match(/(?<=\{)\w+/g) ?? [];
-  const lacking = Object.entries(RELEASED_TEMPLATES).filter(([code, template]) => {
+  const lacking = Object.entries(CAUSE_TEMPLATES).filter(([code, template]) => {
     const now = english[code];
     // An entry that only passes a value on has no released English.
     if (now === undefined) return !/^\{\w+\}$/.test(template);

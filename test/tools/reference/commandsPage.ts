@@ -2,7 +2,7 @@
 import type { Command, Option } from 'commander';
 import { helpText } from '../../../engine/node/commandLine.ts';
 import { VERSION_NAMES } from '../../../engine/index.ts';
-import { RENAMED_FLAGS, buildProgram } from '../../../scenarios/cli/program.ts';
+import { buildProgram } from '../../../scenarios/cli/program.ts';
 import { block, code, link, page, pageHead, prose, table } from './markdown.ts';
 
 const STATUSES: readonly (readonly string[])[] = [
@@ -106,11 +106,5 @@ export const commandsPage = (): string => {
       VARIABLES.map(([name, meaning]) => [code(name), meaning]),
     ),
     ...program.commands.flatMap(commandSection),
-    '## Earlier flag names',
-    'These still work.',
-    table(
-      ['earlier name', 'current name'],
-      Object.entries(RENAMED_FLAGS).map(([name, earlier]) => [code(earlier.replace(/ .*/, '')), code(`--${name}`)]),
-    ),
   ]);
 };

@@ -11,8 +11,6 @@
  *   a Compose file, Helm values,
  *   a redis.conf, a nodes.conf    the default scenario for that deployment
  */
-import { withRecordedOverlaps } from '../../../sim/fault/holds.ts';
-import { withRecordedGenerator } from '../../../sim/fault/random/generatorVersion.ts';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import {
@@ -27,7 +25,6 @@ import { type SavedExtras, needsBinaries } from '../../../scenarios/authoring/sa
 import { scenarioForSeed } from '../../../sim/fault/expandPlan.ts';
 import type { RunReport } from '../../../sim/model/report.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
-import { withRecordedTimers } from '../../../sim/world/machine/timers.ts';
 import { importDeployment, noOtherFiles } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
 import { redactSecrets } from '../../../sim/model/secrets/placeholders.ts';
 import type { ReadText } from '../../../sim/model/topology/topology.ts';
@@ -35,6 +32,8 @@ import { validateScenario } from '../../../sim/run/validate/validateScenario.ts'
 import { FAULTLINE } from '../../../sim/base/text/command.ts';
 import { SOURCE_LENGTH_MAX } from './sourceLimit.ts';
 import { type TraceFile, readTraceHeader } from './traceFile.ts';
+import { withRules } from '../../../sim/fault/runRules.ts';
+import { upgradeRun } from '../../../sim/stored/upgradeRun.ts';
 
 export interface Source {
   /** The scenario to run, or null for a trace that cannot be rerun from a built-in scenario. */
@@ -135,7 +134,7 @@ const planned = (
 ): ResolvedScenario | null => {
   const known = findScenario(scenario);
   if (known === null) return null;
-  const drawn = scenarioForSeed(withRecordedGenerator(resolve(known, readText), drawnByVersion), seed);
-  const resolved = withRecordedOverlaps(withRecordedTimers(drawn, timers), overlaps);
+  const rules = upgradeRun({ timers, overlaps, generator: drawnByVersion });
+  const resolved = scenarioForSeed(withRules(resolve(known, readText), rules), seed);
   return { ...resolved, plan: validateScenario({ ...resolved, plan }, name).plan };
 };

@@ -10,8 +10,6 @@ import { said } from '../../../engine/core/said.ts';
 import { mapCommand, passwordsOf } from '../../../sim/model/secrets/mapPasswords.ts';
 import { Placeholders } from '../../../sim/model/secrets/placeholders.ts';
 import { InteractiveRun } from '../../../sim/run/live/interactiveRun.ts';
-import { withRecordedOverlaps } from '../../../sim/fault/holds.ts';
-import { withRecordedTimers } from '../../../sim/world/machine/timers.ts';
 import { idleScenario, openScenario } from '../../../sim/run/live/openScenario.ts';
 import { type Step, entryOf } from '../../../sim/run/live/steps.ts';
 import { Problems } from '../../../sim/base/schema/problems.ts';
@@ -32,6 +30,8 @@ import {
 } from './script.ts';
 import { CONSOLES } from './setup.ts';
 import { topologyFor } from './topology.ts';
+import { withRules } from '../../../sim/fault/runRules.ts';
+import { upgradeRun } from '../../../sim/stored/upgradeRun.ts';
 
 /**
  * How far simulated time advances after each user action, so that its reply and first effects appear even while
@@ -61,7 +61,7 @@ interface SandboxRun {
 
 const begin = ({ setup, timers, overlaps }: Script): SandboxRun => {
   const idle = { ...idleScenario(topologyFor(setup)), name: 'sandbox' };
-  const scenario = openScenario(withRecordedOverlaps(withRecordedTimers(idle, timers), overlaps), {
+  const scenario = openScenario(withRules(idle, upgradeRun({ timers, overlaps })), {
     clients: CONSOLES,
     isScripted: true,
   });

@@ -26,12 +26,12 @@ export const bundleProgram = async (
   path: string,
   mocks: string | undefined,
   reading: Reading = () => {},
-): Promise<AppModule & { readonly standIns?: AppModule }> => {
+): Promise<AppModule & { readonly mocks?: AppModule }> => {
   const { env } = realProcess;
   const isUnset = env['NODE_ENV'] === undefined;
   try {
-    const standIns = mocks === undefined ? {} : { standIns: await bundleOf(mocks, reading, false) };
-    return { ...(await bundleOf(path, reading, mocks !== undefined)), ...standIns };
+    const bundled = mocks === undefined ? {} : { mocks: await bundleOf(mocks, reading, false) };
+    return { ...(await bundleOf(path, reading, mocks !== undefined)), ...bundled };
   } finally {
     // Vite sets it.
     if (isUnset) delete env['NODE_ENV'];

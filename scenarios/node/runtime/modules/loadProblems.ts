@@ -28,7 +28,7 @@ export const packageOf = (path: string): string | null => PACKAGE.exec(path)?.[1
 export const notFound = (place: string, name: string): Sentence =>
   /^(?:[./]|file:)/.test(name)
     ? said`${place}: cannot find module '${name}'`
-    : said`${place}: cannot find package '${name}'; install it, or provide a mock (--mocks FILE, or the standIns option of app())`;
+    : said`${place}: cannot find package '${name}'; install it, or provide a mock (--mocks FILE, or the mocks option of app())`;
 
 export class LoadProblems {
   private readonly realm: LoaderRealm;

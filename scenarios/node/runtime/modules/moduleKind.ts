@@ -3,6 +3,7 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { resolve as resolveTarget } from 'resolve.exports';
 
 interface Package {
   readonly name?: string;
@@ -51,7 +52,7 @@ export const resolveCommonJs = (directory: string, name: string): string => {
   if (isCommonJs(place) || /^[./]/.test(name)) return place;
   const owner = findPackage(dirname(place), ({ exports }) => exports !== undefined);
   const path = `.${name.replace(PACKAGE_NAME, '')}`;
-  const target = owner === null ? null : exported(owner.found.exports, path, REQUIRE_CONDITIONS);
+  const target = owner === null ? null : targetOf(owner.found, path, REQUIRE_CONDITIONS);
   return owner === null || target === null ? place : join(owner.directory, target);
 };
 
@@ -60,11 +61,11 @@ export const resolveImport = (directory: string, name: string): string => {
   if (name.startsWith('file:')) return resolveCommonJs(directory, fileURLToPath(name));
   if (name.startsWith('#')) {
     const own = findPackage(directory, () => true);
-    const target = exported(own?.found.imports, name, IMPORT_CONDITIONS);
+    const target = targetOf(own?.found, name);
     return own === null || target === null ? resolveCommonJs(directory, name) : resolveImport(own.directory, target);
   }
   const owner = /^[./]/.test(name) ? null : packageNamed(directory, PACKAGE_NAME.exec(name)?.[0] ?? name);
-  const target = exported(owner?.found.exports, `.${name.replace(PACKAGE_NAME, '')}`, IMPORT_CONDITIONS);
+  const target = targetOf(owner?.found, `.${name.replace(PACKAGE_NAME, '')}`);
   return owner === null || target === null
     ? resolveCommonJs(directory, name)
     : realpathSync(join(owner.directory, target));
@@ -84,31 +85,15 @@ const packageNamed = (directory: string, name: string): ReturnType<typeof findPa
   return null;
 };
 
-const exported = (exports: unknown, path: string, conditions: readonly string[]): string | null => {
-  const isTable =
-    typeof exports === 'object' && exports !== null && Object.keys(exports).some((key) => /^[.#]/.test(key));
-  const table = isTable ? (exports as Readonly<Record<string, unknown>>) : { '.': exports };
-  if (Object.hasOwn(table, path)) return resolveConditions(table[path], conditions);
-  for (const key of Object.keys(table).sort((left, right) => right.length - left.length)) {
-    const [before = '', after] = key.split('*');
-    if (after === undefined || !path.startsWith(before) || !path.endsWith(after)) continue;
-    return (
-      resolveConditions(table[key], conditions)?.replaceAll(
-        '*',
-        path.slice(before.length, path.length - after.length),
-      ) ?? null
-    );
+/** Returns the target of `name` in a package's `exports`, or in its `imports` for `#name`. Null if there is none. */
+const targetOf = (
+  found: object | undefined,
+  name: string,
+  conditions: readonly string[] = IMPORT_CONDITIONS,
+): string | null => {
+  try {
+    return resolveTarget({ ...found, name: '' }, name, { conditions, unsafe: true })?.[0] ?? null;
+  } catch {
+    return null;
   }
-  return null;
-};
-
-/** Resolves a conditional export to the target of the first matching condition that has one. */
-const resolveConditions = (target: unknown, conditions: readonly string[]): string | null => {
-  if (typeof target === 'string') return target;
-  if (typeof target !== 'object' || target === null) return null;
-  for (const [condition, inner] of Object.entries(target)) {
-    const found = Array.isArray(target) || conditions.includes(condition) ? resolveConditions(inner, conditions) : null;
-    if (found !== null) return found;
-  }
-  return null;
 };

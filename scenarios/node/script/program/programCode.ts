@@ -28,9 +28,9 @@ const fileOf = (given: FilePath): string => {
 const load = async (file: string, mocks: string | undefined, sourceFiles: SourceFiles): Promise<ProgramCode> => {
   const entry = [file, mocks ?? file].some(needsCompiling)
     ? await bundleProgram(file, mocks, sourceFiles.add)
-    : { file, bundle: null, ...(mocks !== undefined && { standIns: { file: mocks, bundle: null } }) };
+    : { file, bundle: null, ...(mocks !== undefined && { mocks: { file: mocks, bundle: null } }) };
   const compiled = new CompiledModules(null, sourceFiles.add);
-  return { entry, mocks: entry.standIns, compiled, sources: new SourceMaps(modulesOf([entry])) };
+  return { entry, mocks: entry.mocks, compiled, sources: new SourceMaps(modulesOf([entry])) };
 };
 
 export const codeOf = async (file: FilePath, mocks: FilePath | undefined): Promise<ProgramCode> => {

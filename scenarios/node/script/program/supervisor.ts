@@ -24,7 +24,7 @@ const LINES_SHOWN = 20;
 const LINE_LENGTH_MAX = 10_000;
 const SHOWN_LENGTH_MAX = 500;
 /** The module loader and the disk name the options of `--app` in their advice. */
-const MOCK_OPTIONS = '--mocks FILE, or the standIns option of app()';
+const MOCK_OPTIONS = '--mocks FILE, or the mocks option of app()';
 const MOCK_OPTION = 'the mocks option of sim.start';
 
 /** An error is wrapped, because a program can throw `undefined`. */

@@ -6,7 +6,7 @@
  */
 import { type Sentence, said } from '../../../../engine/core/said.ts';
 import { toHex, utf8 } from '../../../../engine/core/bytes.ts';
-import { sha256 } from '../../../../engine/core/sha256.ts';
+import { sha256 } from '../../../../engine/core/sha.ts';
 import { type LocatedText, formatLocation, locatedError } from '../sourceLocation.ts';
 import { ASSUMED_PASSWORDS, passwordOf } from '../../../model/topology/topology.ts';
 import type { ConfLine } from './redisConf.ts';

@@ -58,8 +58,8 @@ const withoutWarnings = (topology: Topology, texts: Words): Topology => {
   };
 };
 
-/** Removes the directives that each process's version rejects. `as` overrides the version for all processes. */
-export const withKnownDirectives = (topology: Topology, as?: VersionName): Topology => {
+/** Removes the directives that each process's version rejects. */
+export const withKnownDirectives = (topology: Topology): Topology => {
   const configs = new Map<VersionName | undefined, Config>();
   const configOf = (version: VersionName | undefined): Config => {
     const config = configs.get(version) ?? new Config(undefined, versionOf(version));
@@ -88,7 +88,7 @@ export const withKnownDirectives = (topology: Topology, as?: VersionName): Topol
   };
   const processes = topology.processes.map((process): ProcessSpec => ({
     ...process,
-    directives: process.directives.flatMap((words) => fitted(as ?? process.version, words)),
+    directives: process.directives.flatMap((words) => fitted(process.version, words)),
   }));
   const named = topology.warnings.map(nameIn);
   const outdated = topology.warnings.filter(

@@ -26,18 +26,6 @@ export interface DeploymentChoice {
   readonly chart?: string;
   /** Run all servers as this version. Default: the version of each server's image. */
   readonly as?: VersionName;
-  /**
-   * The newest Redis version that an image may run as. Default: the newest supported version.
-   *
-   * @deprecated Use `as` to choose a version.
-   */
-  readonly newest?: VersionName;
-  /**
-   * Versions not to simulate. If listed, `redis-6.2` is replaced by `redis-7.0`, and `valkey-8.1` by `valkey-8`.
-   *
-   * @deprecated Use `as` to choose a version.
-   */
-  readonly without?: readonly VersionName[];
 }
 
 export type DeploymentKind = 'yaml' | 'conf' | 'nodes' | 'proxy';

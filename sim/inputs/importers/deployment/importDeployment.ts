@@ -23,7 +23,7 @@ import { isManifest } from '../kubernetes/manifests.ts';
 import { withPinnedPods } from '../pinnedNode.ts';
 import { asLine, cannotCombineError, formatLocation } from '../sourceLocation.ts';
 import { SourceTexts } from '../secrets/sourceTexts.ts';
-import { type ReadText, type Topology, VERSION_DEFAULT } from '../../../model/topology/topology.ts';
+import type { ReadText, Topology } from '../../../model/topology/topology.ts';
 import { withWarnings } from '../warnings.ts';
 import { YAML_SIZE_MAX, tooLarge, readYaml, readYamlDocuments, repeatedKeys } from '../yamlTree.ts';
 import { isAnsible, refusalOfAnsible } from './ansibleFiles.ts';
@@ -55,9 +55,9 @@ export const importDeployment = (
   // Reject oversized files first, because scanning a large file takes many seconds.
   for (const file of files) refuseLarge(file);
   const texts = new SourceTexts(files, read, choice.variables);
-  const versions = new ImageVersions(choice.as ?? null, choice.newest, choice.without);
+  const versions = new ImageVersions(choice.as ?? null);
   const topology = texts.guarded(() =>
-    withSettings(importOrExplain(files, texts.read, applications, choice, versions), choice),
+    withSettings(importOrExplain(files, texts.read, applications, choice, versions)),
   );
   if (choice.chart !== undefined && topology.chart === undefined)
     throw new ScenarioError(said`--chart: ${topology.name} has no Helm values`);
@@ -71,14 +71,9 @@ const refuseLarge = ({ file, text }: DeploymentFile): void => {
   throw refusalOfOtherFile(head) ?? tooLarge(file);
 };
 
-/**
- * Removes the settings that each server's version rejects. If the deprecated option `without` is given, keeps only
- * Redis 7.0's settings, as earlier Faultline releases did.
- */
-const withSettings = (topology: Topology, { without }: DeploymentChoice): Topology =>
-  without === undefined
-    ? withPinnedPods(withNodesFilesInData(withUnmodelledSettings(withKnownDirectives(topology))))
-    : withKnownDirectives(topology, VERSION_DEFAULT);
+/** Removes the settings that each server's version rejects, and completes those that depend on the whole topology. */
+const withSettings = (topology: Topology): Topology =>
+  withPinnedPods(withNodesFilesInData(withUnmodelledSettings(withKnownDirectives(topology))));
 
 /**
  * Imports the files. If that fails and a file is in an unsupported format, reports the format instead of a misleading

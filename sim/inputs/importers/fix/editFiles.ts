@@ -134,8 +134,7 @@ export interface Edit {
   /** The line number in the edited text. */
   readonly line: number;
   /**
-   * The line without its indentation, which is `indent` columns wide. `indent` is absent in reports from earlier
-   * versions.
+   * The line without its indentation, which is `indent` columns wide.
    */
   readonly text: string;
   readonly indent?: number;

@@ -11,7 +11,7 @@
  */
 import { toHex, utf8 } from '../../../../engine/core/bytes.ts';
 import { said } from '../../../../engine/core/said.ts';
-import { sha256 } from '../../../../engine/core/sha256.ts';
+import { sha256 } from '../../../../engine/core/sha.ts';
 import { addressAt } from '../../../model/topology/addresses.ts';
 import { checkLines } from '../conf/checkLines.ts';
 import { type ConfLine, lineOfWords, readConf } from '../conf/redisConf.ts';

@@ -42,7 +42,7 @@ export const importHelmValues = (
   versions: ImageVersions,
   wanted?: string,
 ): Topology => {
-  const described = versions.isLegacyImport ? null : chartBeside(files, read);
+  const described = chartBeside(files, read);
   const others = files.filter(({ file }) => described === null || !isChartFile(file));
   const values = readValues(others.length > 0 ? others : files);
   const chart = (described && chartOfRelease(values, described, wanted)) ?? chartOf(values, wanted);
@@ -54,7 +54,7 @@ export const importHelmValues = (
  * result.
  */
 export const importChart = (chart: Chart, warnings: readonly Sentence[], versions: ImageVersions): Topology => {
-  const defaults = versions.isLegacyImport ? {} : defaultsOf(knownChart(chart.kind, chart.product), chart.version);
+  const defaults = defaultsOf(knownChart(chart.kind, chart.product), chart.version);
   const reader = new HelmReader(chart.place, defaults);
   for (const warning of warnings) reader.note(warning);
   return withWarningsOnError(
@@ -80,9 +80,9 @@ const deployChart = (reader: HelmReader, chart: Chart, tag: string, versions: Im
   }
   const version = versions.of({ product: chart.product, tag: reader.text('image.tag', '') || tag });
   const secured = reader.boolean('tls.enabled', false) ? processes.map(withTls) : processes;
-  const notes = [...versions.notes, ...(versions.isLegacyImport ? [] : chartNotes(reader, chart))];
+  const notes = [...versions.notes, ...chartNotes(reader, chart)];
   const warn = ({ key }: SourceLocation, message: Sentence): void => reader.warn(key, message);
-  const machines = withOrder(pods.machines, hasOrderedPods(reader, chart) && !versions.isLegacyImport);
+  const machines = withOrder(pods.machines, hasOrderedPods(reader, chart));
   warnOfSharedClaims(reader, chart, processes.filter(({ kind }) => kind === 'redis').length);
   warnOfProbePorts(chart.place.root, secured, warn);
   warnOfMesh(chart.place.root, warn);

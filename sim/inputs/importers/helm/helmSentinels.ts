@@ -11,7 +11,7 @@
  * `start-sentinel.sh` of `templates/scripts-configmap.yaml`, read for their behaviour.
  */
 import { utf8 } from '../../../../engine/core/bytes.ts';
-import { sha1 } from '../../../../engine/core/sha1.ts';
+import { sha1 } from '../../../../engine/core/sha.ts';
 import { addressAt } from '../../../model/topology/addresses.ts';
 import { checkLines } from '../conf/checkLines.ts';
 import { sentinelDirectives } from '../../../model/topology/sentinelDirectives.ts';

@@ -76,7 +76,7 @@ export const importRelease = (
   );
   const { manifest } = first.release;
   const patched =
-    itemsAt(manifest.tree, 'spec', 'postRenderers').length === 0 || versions.isLegacyImport
+    itemsAt(manifest.tree, 'spec', 'postRenderers').length === 0
       ? []
       : [
           omitted(

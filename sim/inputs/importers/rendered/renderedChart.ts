@@ -37,9 +37,7 @@ export const importRendered = (objects: KubernetesObjects, versions: ImageVersio
     const read = chart === null ? null : readerOf(chart.name, set);
     if (chart === null || read === null) continue;
     const values = new RenderedValues(objects, set);
-    // A legacy import, which imitates earlier Faultline releases, reads the image tag only for Bitnami's `redis` and
-    // `valkey` charts.
-    if (!versions.isLegacyImport || read === readBitnamiValues) putTag(values, set);
+    putTag(values, set);
     read(objects, set, values);
     const found = chartOfRelease(values.merged(), chart);
     if (found !== null) return importRenderedChart(objects, set, found, versions);
@@ -67,7 +65,7 @@ export const importRenderedChart = (
   const isOrdered = workloads.some(
     ({ manifest, replicas }) => readOrder(fieldsOf(objects.reader, manifest), manifest.kind, replicas).isOrdered,
   );
-  const machines = withOrder(topology.machines, isOrdered && !versions.isLegacyImport);
+  const machines = withOrder(topology.machines, isOrdered);
   return withWarnings({ ...topology, machines }, objects.reader.warnings);
 };
 

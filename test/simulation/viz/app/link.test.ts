@@ -172,7 +172,10 @@ test('the link to a deployment file that was opened has no password', async () =
 test('a link records the generator version, and a link with a newer version is rejected', async () => {
   const old = 'https://example.com/?scenario=cluster/random&seed=7';
   const link = (await parseLink(old)) ?? expect.fail('no link');
-  expect(link.generator).toBeUndefined();
-  expect(await parseLink(await addressOf({ ...link, generator: 2 }, old))).toMatchObject({ generator: 2 });
+  const rules = link.rules ?? expect.unreachable();
+  expect(rules.generator).toBe(1);
+  expect(await parseLink(await addressOf({ ...link, rules: { ...rules, generator: 2 } }, old))).toMatchObject({
+    rules: { generator: 2 },
+  });
   await expect(parseLink(`${old}&generator=${GENERATOR_VERSION + 1}`)).rejects.toThrow(/generator/);
 });

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Bytes, toHex } from '../../../../engine/core/bytes.ts';
-import { sha1 } from '../../../../engine/core/sha1.ts';
+import { sha1 } from '../../../../engine/core/sha.ts';
 
 test('sha1 matches node:crypto at every length around a block boundary, and for random bytes', async () => {
   for (let length = 0; length < 200; length++) {

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytes, toHex } from '../../../../engine/core/bytes.ts';
-import { sha256 } from '../../../../engine/core/sha256.ts';
+import { sha256 } from '../../../../engine/core/sha.ts';
 
 const theirs = (text: string): string => createHash('sha256').update(Buffer.from(text, 'latin1')).digest('hex');
 

@@ -25,7 +25,6 @@ import { runScenario } from '../../../../sim/index.ts';
 import { ENGLISH } from '../../../../sim/base/text/phrase.ts';
 import { readSeed, resolvedScenario } from '../../../simulation/resolvedScenario.ts';
 import { messagesInSources } from '../../../support/messagesInSources.ts';
-import { RELEASED_ENGLISH, releasedMessage } from '../../../../scenarios/locale/released.ts';
 
 const placesOf = (template: string): readonly string[] =>
   [...new Set([...template.matchAll(/\{(\w+),?(?::[가-힣]+)?\}/g)].map(([, name = '']) => name))].sort();
@@ -67,14 +66,6 @@ describe('the Korean translation tables', () => {
       ...FAULT_SENTENCES,
     ]);
     expect(codes.filter((code) => !said.has(code))).toEqual([]);
-  });
-
-  test('messages stored by earlier releases still have Korean translations', () => {
-    const today = new Set([...sentences.map(({ code }) => code), ...Object.keys(wordsKorean)]);
-    const codes = Object.keys(RELEASED_ENGLISH).filter((code) => korean[code] !== undefined || /[a-z]{2}/.test(code));
-    expect(codes.filter((code) => !today.has(code))).toEqual([]);
-    const stored = codes.map((code) => releasedMessage(code).code);
-    expect(differing(Object.fromEntries(stored.map((code) => [code, code])), korean)).toEqual([]);
   });
 
   test('each Korean message has the same placeholders as its English original', () => {

@@ -66,7 +66,7 @@ export type Fields = [
   Has<AppLine, 'atMs' | 'text' | 'skipped'>,
   Has<AppLocksReport, 'acquired' | 'conflicts' | 'conflictMs' | 'atLeast'>,
   Has<AppMessagesReport, 'published' | 'received' | 'missed' | 'isMissedUnmeasured' | 'disconnected'>,
-  Has<AppOptions, 'name' | 'instances' | 'env' | 'zone' | 'restart' | 'progress' | 'standIns' | 'watchdogMs' | 'watchdogMemoryMb'>,
+  Has<AppOptions, 'name' | 'instances' | 'env' | 'zone' | 'restart' | 'progress' | 'watchdogMs' | 'watchdogMemoryMb'>,
   Has<AppProgress, 'work' | 'successes' | 'downtime'>,
   Has<AppReport, 'name' | 'isOutside' | 'starts' | 'isOutageUnmeasured' | 'isOutageEndless' | 'progress' | 'otherWork' | 'suggestedProgress' | 'crashes' | 'beyondDelayMs' | 'outageSource' | 'outageSources' | 'writes' | 'executedTwice' | 'calls' | 'jobs' | 'unmeasuredQueues' | 'streams' | 'messages' | 'locks' | 'silentFromMs' | 'output' | 'linesLeftOut'>,
   Has<AppStreamsReport, 'added' | 'neverProcessed' | 'lost' | 'processed' | 'processedTwice' | 'pending'>,

@@ -159,7 +159,7 @@ describe.each([
     { machines: '2' },
     { objective: 'loss' },
     { mutate: false },
-    { plant: 'votesTwice' },
+    { injectBug: 'votesTwice' },
     { as: 'valkey-9' },
     { data: '1GB' },
   ])('--resume is refused if the flags change to %o', async (flags) => {
@@ -241,7 +241,7 @@ describe('resuming with another importer', () => {
   // These hashes must not change, because users' state files contain them.
   test('the hashes of the same files and flags never change', async () => {
     vi.stubEnv('CACHE_TAG', '7.4');
-    const { sources } = (await start({ seed: '5', as: 'redis-7.2', plant: 'votesTwice' })).saved;
+    const { sources } = (await start({ seed: '5', as: 'redis-7.2', injectBug: 'votesTwice' })).saved;
     expect({ ...sources, files: sources?.files.filter(({ hash }) => hash !== null) }).toMatchInlineSnapshot(`
       {
         "files": [
@@ -262,7 +262,7 @@ describe('resuming with another importer', () => {
 });
 
 describe('a version 1 state file', () => {
-  const flags = { plant: 'acknowledgedWriteDropped', seed: '4' };
+  const flags = { injectBug: 'acknowledgedWriteDropped', seed: '4' };
   let saved: SavedCampaign;
   beforeAll(async () => {
     setUp();

@@ -185,7 +185,7 @@ describe('comparison of findings and requirements with a baseline', () => {
     expect(texts(against(one, both).comparison?.regressions)).toEqual(['adds the finding no-sentinels']);
     expect(against(one, both, { acceptances: [{ id: 'no-sentinels', reason: 'later' }] }).ok).toBe(true);
     expect(texts(against(both, one).comparison?.improvements)).toEqual(['resolves the finding no-sentinels']);
-    expect(against({ findings: [{ ...NO_VOLUME, afterMends: true }] }, one).ok).toBe(false);
+    expect(against({ findings: [{ ...NO_VOLUME, ...{ afterMends: true } }] }, one).ok).toBe(false);
   });
 
   test('the baseline comparison warns if the fix for a resolved finding needs a staged rollout', () => {

@@ -13,8 +13,8 @@ const { run, write } = createAppDirectory();
 const support = (file: string): string => fileURLToPath(new URL(`../../../../support/apps/${file}`, import.meta.url));
 
 test('mocks replace built-in modules, packages and globals by name', async () => {
-  const standIns = write(
-    'standIns.mjs',
+  const mocks = write(
+    'mocks.mjs',
     `
     import { writeFileSync } from 'node:fs';
     const written = {};
@@ -35,7 +35,7 @@ test('mocks replace built-in modules, packages and globals by name', async () =>
       const answer = await fetch('http://pay/1');
       console.log(fs.readFileSync('a'), fs.readFileSync('b'), await new Stripe().charge(5), answer.status, (await answer.json()).url);
     })();`,
-        { standIns },
+        { mocks },
       ),
     ),
   ).toEqual(['kept function paid 5 201 http://pay/1']);
@@ -47,12 +47,12 @@ test('a mock also replaces a package that would otherwise be bundled', async () 
   mkdirSync(directory, { recursive: true });
   write('node_modules/esm-only/package.json', '{ "type": "module", "exports": "./index.js" }');
   write('node_modules/esm-only/index.js', 'export const pay = () => "real";');
-  const said = async (standIns: object): Promise<readonly string[]> =>
-    linesOf(await runAsync(scenario, 1, { workloads: appWorkloads(await loadApp(file, standIns)) }));
+  const said = async (mocks: object): Promise<readonly string[]> =>
+    linesOf(await runAsync(scenario, 1, { workloads: appWorkloads(await loadApp(file, mocks)) }));
   expect(await said({})).toEqual(['real']);
-  expect(
-    await said({ standIns: write('fake.cjs', 'exports.modules = { "esm-only": { pay: () => "fake" } };') }),
-  ).toEqual(['fake']);
+  expect(await said({ mocks: write('fake.cjs', 'exports.modules = { "esm-only": { pay: () => "fake" } };') })).toEqual([
+    'fake',
+  ]);
 });
 
 test('a package stays outside the bundle of an application with mocks, also if only its importer finds it', async () => {
@@ -67,8 +67,8 @@ test('a package stays outside the bundle of an application with mocks, also if o
     'import { pay } from "./lib/pay.ts"; import absent from "absent"; console.log(pay(), absent.size);',
   );
   const printed = async (more: string) => {
-    const standIns = write('mono/mocks.cjs', `exports.modules = { absent: new Blob(['ab']), ${more} };`);
-    return linesOf(await runAsync(scenario, 1, { workloads: appWorkloads(await loadApp(file, { standIns })) }));
+    const mocks = write('mono/mocks.cjs', `exports.modules = { absent: new Blob(['ab']), ${more} };`);
+    return linesOf(await runAsync(scenario, 1, { workloads: appWorkloads(await loadApp(file, { mocks })) }));
   };
   expect(await printed('')).toEqual(['real 1 2']);
   expect(await printed('inner: { __esModule: true, default: "fake", named: 2 }')).toEqual(['fake 2 2']);
@@ -82,11 +82,11 @@ test.each([
   ['exports.modules = { "./pay.js": {} };', /bad\.cjs: modules\['\.\/pay\.js'\]: only packages and built-in modules/],
   ['\nnone();', /bad\.cjs: ReferenceError: none is not defined, at .*bad\.cjs:2:1/],
 ])('an invalid mocks file ends the run: %s', async (text, message) => {
-  await expect(run('', { standIns: write('bad.cjs', text) })).rejects.toThrow(message);
+  await expect(run('', { mocks: write('bad.cjs', text) })).rejects.toThrow(message);
 });
 
 test('the error for a missing mocks file names the file', async () => {
-  await expect(run('', { standIns: 'nowhere.js' })).rejects.toThrow(/nowhere\.js: file not found/);
+  await expect(run('', { mocks: 'nowhere.js' })).rejects.toThrow(/nowhere\.js: file not found/);
 });
 
 test('an unsupported call is reported once, even if the application catches the error', async () => {
@@ -100,10 +100,7 @@ test('an unsupported call is reported once, even if the application catches the 
 });
 
 test('a web service serves its mock users, and returns 503 while Redis is paused', async () => {
-  const spec = await loadApp(support('shop.ts'), {
-    standIns: support('shopUsers.ts'),
-    env: { COMMAND_TIMEOUT: '500' },
-  });
+  const spec = await loadApp(support('shop.ts'), { mocks: support('shopUsers.ts'), env: { COMMAND_TIMEOUT: '500' } });
   const plan = [{ when: at(3000), do: 'pause', target: 'redis', forMs: 3000 }] as const;
   const report = await runAsync({ ...scenario, durationMs: 11_000, plan }, 1, { workloads: appWorkloads(spec) });
   const counts = JSON.parse(linesOf(report).at(-1) ?? '{}') as Readonly<Record<string, number>>;
@@ -113,7 +110,7 @@ test('a web service serves its mock users, and returns 503 while Redis is paused
 });
 
 test('requests of mock users reach an HTTP handler, time out or are refused as in Node.js', async () => {
-  const standIns = write(
+  const mocks = write(
     'asks.cjs',
     `
     exports.users = async ({ request }) => {
@@ -140,7 +137,7 @@ test('requests of mock users reach an HTTP handler, time out or are refused as i
       res.end(req.headers['x-user']);
     });
     setTimeout(() => server.listen(3000), 500);`,
-        { standIns },
+        { mocks },
       ),
     ),
   ).toEqual([

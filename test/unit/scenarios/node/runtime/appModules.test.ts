@@ -47,10 +47,10 @@ describe('top-level await', () => {
 
   test('top-level await works in a mocks file, also if it waits for a timer', async () => {
     const files = { 'app.mjs': 'import pay from "pay"; console.log(await pay);' };
-    const standIns = write('mocks.mjs', 'export const modules = { pay: await 5 };');
-    expect(await printed(files, { standIns })).toEqual(['5']);
+    const mocks = write('mocks.mjs', 'export const modules = { pay: await 5 };');
+    expect(await printed(files, { mocks })).toEqual(['5']);
     const late = write('late.mjs', `${SLEEP} export const modules = { pay: 6 };`);
-    expect(await printed(files, { standIns: late })).toEqual(['6']);
+    expect(await printed(files, { mocks: late })).toEqual(['6']);
   });
 });
 

@@ -146,7 +146,7 @@ test('loadApp rejects a missing file, a directory, zero instances and a syntax e
 test.each([
   [{ instances: '2' }, /--instances: requires --app/],
   [{ env: ['A=1'] }, /--env: requires --app/],
-  [{ standIns: 'a.ts' }, /--mocks: requires --app/],
+  [{ mocks: 'a.ts' }, /--mocks: requires --app/],
   [{ app: ['x.js'], env: ['A'] }, /--env: 'A' is not in NAME=value form/],
   [{ app: ['x.js'], instances: '0' }, /--instances: expected an integer from 1 to 100, got '0'/],
 ])('the application flags %j are rejected', async (flags, message) => {

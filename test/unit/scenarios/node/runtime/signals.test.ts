@@ -57,7 +57,7 @@ test.each([
 });
 
 test('on SIGTERM, a web service finishes its requests, and mock users do not keep it running', async () => {
-  const standIns = write(
+  const mocks = write(
     'users.cjs',
     `exports.users = ({ request }) => {
     const ask = async () => {
@@ -72,7 +72,7 @@ test('on SIGTERM, a web service finishes its requests, and mock users do not kee
     `
     const server = require('http').createServer((_, res) => setTimeout(() => res.end('done'), 400)).listen(80);
     process.on('SIGTERM', () => server.close(() => console.log('closed')));`,
-    { standIns },
+    { mocks },
     [terminate(at(2000), 'app')],
   );
   expect(linesOf(report).slice(0, 5)).toEqual(['200', '200', 'closed', '200', '[exited with status 0]']);

@@ -26,14 +26,6 @@ test.each([
   expect(notes.map((note) => note.split(' is simulated as ')[0])).toEqual(named === undefined ? [] : [named]);
 });
 
-test('excluding Redis 6.2 and Valkey 8.1 from the simulated versions maps their images to Redis 7.0 and Valkey 8', () => {
-  const choice = { without: ['redis-6.2', 'valkey-8.1'] } as const;
-  const { processes, notes } = imported(pair('6.2'), choice);
-  expect(processes.map(({ version }) => version)).toEqual([undefined, undefined]);
-  expect(notes?.[1]).toMatch(/^Redis 6\.2 is simulated as Redis 7\.0/);
-  expect(imported('services:\n  a: { image: "valkey/valkey:8.1" }\n', choice).processes[0]?.version).toBe('valkey-8');
-});
-
 test('a bind directive disables protected mode only before Redis 7.0', () => {
   const bound = '--protected-mode yes --bind 0.0.0.0';
   expect(imported(pair('6.2', bound)).processes).toHaveLength(2);

@@ -11,7 +11,7 @@ test.each<[string, Uint8Array, string]>([
   ['UTF-8 with a byte-order mark', Buffer.from(`\uFEFF${TEXT}`), 'utf-8'],
   ['UTF-16 as written by PowerShell', little(`\uFEFF${TEXT}`), 'utf-16le'],
   ['big-endian UTF-16', little(`\uFEFF${TEXT}`).swap16(), 'utf-16be'],
-  ['UTF-16 without a byte-order mark', little('a: 1\n'), 'utf-16le'],
+
   ['an empty file', new Uint8Array(), 'utf-8'],
 ])('encodingOf detects the text encoding of a file: %s', (_what, bytes, encoding) =>
   expect(encodingOf(bytes)).toBe(encoding),

@@ -12,9 +12,9 @@ import {
   CAMPAIGN_VERSION,
   type CampaignState,
   NEW_CAMPAIGN,
-  matchesSetup,
   setupDigest,
 } from '../../../../../sim/search/explore/campaignState.ts';
+import { matchesSetup } from '../../../../../sim/stored/campaignFile.ts';
 import { mergeCampaigns } from '../../../../../sim/search/explore/mergeCampaigns.ts';
 import type { Candidate } from '../../../../../sim/search/explore/candidate.ts';
 import type { Excuse, RunSummary } from '../../../../../sim/search/explore/campaignRecord.ts';
@@ -22,7 +22,7 @@ import { resolve } from '../../../../../scenarios/index.ts';
 import { noOtherFiles } from '../../../../../sim/inputs/importers/deployment/importDeployment.ts';
 import { validateScenario } from '../../../../../sim/run/validate/validateScenario.ts';
 import { entry, scenarioWith, summaryWith } from '../../../../support/sim/exploredReports.ts';
-import { readCampaignFile } from '../../../../../sim/search/explore/campaignFile.ts';
+import { readCampaignFile } from '../../../../../sim/stored/campaignFile.ts';
 
 const PLAN = [
   entry('pause', 5000, { target: 'n1', forMs: 4000 }),

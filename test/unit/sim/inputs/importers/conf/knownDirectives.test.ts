@@ -51,7 +51,11 @@ test('the invalid setting "import-mode maybe" is rejected with Valkey\'s own err
 });
 
 test('switching to another version drops the directives that it lacks, with a warning', () => {
-  const topology = withKnownDirectives(imported('valkey/valkey:9', '--availability-zone a'), 'redis-7.0');
+  const valkey = imported('valkey/valkey:9', '--availability-zone a');
+  const topology = withKnownDirectives({
+    ...valkey,
+    processes: valkey.processes.map((one) => ({ ...one, version: 'redis-7.0' })),
+  });
   expect(linesOf(topology).join()).not.toContain('availability-zone');
   expect(topology.warnings).toEqual([expect.stringContaining('availability-zone is ignored')]);
 });
