@@ -25,6 +25,7 @@ import {
   replyTo,
   roleOf,
   seconds,
+  downtimeMs,
 } from './observedRun.ts';
 
 const FIRST = 'n1';
@@ -175,9 +176,9 @@ export const clusterClaims: readonly Claim[] = [
       ] as const
     ).map(([what, scenario]) => ({
       scenario,
-      observe: ({ report: { unavailableMs, ledger } }: ObservedRun) => ({
-        holds: unavailableMs === 0 && ledger.lost === 0,
-        evidence: said`${what} caused ${seconds(unavailableMs)} of downtime, and lost ${ledger.lost} of ${ledger.acknowledged} writes`,
+      observe: (run: ObservedRun) => ({
+        holds: downtimeMs(run) === 0 && run.report.ledger.lost === 0,
+        evidence: said`${what} caused ${seconds(downtimeMs(run))} of downtime, and lost ${run.report.ledger.lost} of ${run.report.ledger.acknowledged} writes`,
       }),
     })),
   },

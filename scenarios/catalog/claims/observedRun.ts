@@ -10,6 +10,7 @@ import { INSTANCE_WORD } from '../../../sim/base/protocolNames.ts';
 import type { NodeReport, Operation, ResolvedScenario, RunReport, Topology, TraceRecord } from '../../../sim/index.ts';
 import { runInSteps } from '../../../sim/run/run.ts';
 import { MICROS_PER_MS, msAsSeconds } from '../../../engine/core/units.ts';
+import { downtimeMsOf } from '../../../sim/analysis/outcome/metrics.ts';
 
 export interface ObservedNote {
   readonly atMs: number;
@@ -140,6 +141,9 @@ export const countSwitches = ({ report }: ObservedRun): number =>
   (report.failovers ?? []).filter(({ switchedMs }) => switchedMs !== null).length;
 
 export const seconds = (ms: number): Said => said`${msAsSeconds(ms, 1)} s`;
+
+/** Returns the deployment's downtime. It is `NaN`, which meets no bound, if it was not measured. */
+export const downtimeMs = ({ report }: ObservedRun): number => downtimeMsOf(report) ?? NaN;
 
 /** Chooses the singular or plural message. Both are whole messages, because languages form plurals differently. */
 export const pluralise = (count: number, one: Said, several: Said): Said => (count === 1 ? one : several);

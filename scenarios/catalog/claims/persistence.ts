@@ -5,7 +5,7 @@ import { powerLossSnapshots } from '../persistence/powerLoss.ts';
 import { unpersistedPrimaryReborn } from '../sentinel/undetectedFailures.ts';
 import type { Claim } from './claim.ts';
 import { loadsLog, loadsSnapshot, logAndSnapshot } from './persistenceRuns.ts';
-import { type ObservedRun, countSwitches, infoField, replyTo, seconds } from './observedRun.ts';
+import { type ObservedRun, countSwitches, infoField, replyTo, seconds, downtimeMs } from './observedRun.ts';
 
 const BYTES_PER_KB = 1000;
 const LOADED = /^DB loaded from (?:disk|append only file): ([0-9.]+) seconds$/;
@@ -21,8 +21,8 @@ const sizes = (run: ObservedRun, nth: number): { readonly base: number; readonly
   return { base: Number(infoField(info, 'aof_base_size')), whole: Number(infoField(info, 'aof_current_size')) };
 };
 
-const outage = ({ report: { unavailableMs } }: ObservedRun): Said =>
-  unavailableMs === 0 ? said`no outage` : said`${seconds(unavailableMs)} of downtime`;
+const outage = (run: ObservedRun): Said =>
+  downtimeMs(run) === 0 ? said`no outage` : said`${seconds(downtimeMs(run))} of downtime`;
 
 const kilobytes = (count: number): number => Math.floor(count / BYTES_PER_KB);
 

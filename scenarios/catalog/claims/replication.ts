@@ -21,6 +21,7 @@ import {
   promotions,
   replyTo,
   seconds,
+  downtimeMs,
 } from './observedRun.ts';
 
 const MAIN = 'redis-main';
@@ -112,7 +113,7 @@ export const replicationClaims: readonly Claim[] = [
           const byHandMs = injectedMs(run, 1);
           return {
             holds: first !== undefined && first.atMs >= byHandMs,
-            evidence: said`nothing was promoted for ${seconds(byHandMs - injectedMs(run, 0))} after the primary died; a replica was promoted only by the operator's command, after ${seconds(run.report.unavailableMs)} of downtime`,
+            evidence: said`nothing was promoted for ${seconds(byHandMs - injectedMs(run, 0))} after the primary died; a replica was promoted only by the operator's command, after ${seconds(downtimeMs(run))} of downtime`,
           };
         },
       },

@@ -15,7 +15,7 @@ export const oneNodeDies: Scenario = {
   plan: [command(at(15_000), 'redis', 'INFO', 'replication'), kill(at(20_000), 'redis')],
   durationMs: 60_000,
   settlingMs: 10_000,
-  expects: { verdicts: { 'service-restored': 'violated' }, unavailableMs: { min: 45_000 } },
+  expects: { verdicts: { 'service-restored': 'violated' }, downtimeMs: { min: 45_000 } },
 };
 
 /** Writes a key before and after the link to the first replica is cut, and reads it from both replicas each time. */
@@ -55,7 +55,7 @@ export const nobodyPromotes: Scenario = {
   ],
   durationMs: 150_000,
   settlingMs: 20_000,
-  expects: { verdicts: { 'service-restored': 'holds' }, unavailableMs: { min: 119_000, max: 125_000 } },
+  expects: { verdicts: { 'service-restored': 'holds' }, downtimeMs: { min: 119_000, max: 125_000 } },
 };
 
 /** Reads the replication offset before and after a single write, and again after the primary restarts. */

@@ -24,6 +24,7 @@ import {
   replyTo,
   seconds,
   sentinelEvents,
+  downtimeMs,
 } from './observedRun.ts';
 import {
   ASK_ADDRESS,
@@ -71,9 +72,8 @@ export const sentinelClaims: readonly Claim[] = [
           const published = sentinelEvents(run, SENTINEL_EVENT.switchPrimary).length;
           const [before, after] = [0, 1].map((nth) => replyTo(run, 'redis-sentinel-3', WHERE, nth));
           return {
-            holds:
-              downMs > 0 && published === 3 && failedOver(run) && before !== after && run.report.unavailableMs < 10_000,
-            evidence: said`the sentinels marked the dead primary down after ${seconds(downMs)}, and promoted ${promoted(run)}; to notify subscribed clients, the new address was published on the Pub/Sub channel ${SENTINEL_EVENT.switchPrimary} by ${published} sentinels; asked for the primary's address, a sentinel replied ${before ?? ''} before and ${after ?? ''} afterwards; writes resumed after ${seconds(run.report.unavailableMs)}`,
+            holds: downMs > 0 && published === 3 && failedOver(run) && before !== after && downtimeMs(run) < 10_000,
+            evidence: said`the sentinels marked the dead primary down after ${seconds(downMs)}, and promoted ${promoted(run)}; to notify subscribed clients, the new address was published on the Pub/Sub channel ${SENTINEL_EVENT.switchPrimary} by ${published} sentinels; asked for the primary's address, a sentinel replied ${before ?? ''} before and ${after ?? ''} afterwards; writes resumed after ${seconds(downtimeMs(run))}`,
           };
         },
       },
@@ -258,14 +258,14 @@ export const sentinelClaims: readonly Claim[] = [
         scenario: besideEachRedis,
         observe: (run) => ({
           holds: failedOver(run),
-          evidence: said`with a sentinel on the machine of each Redis node, ${outcome(run)}; the downtime was ${seconds(run.report.unavailableMs)}`,
+          evidence: said`with a sentinel on the machine of each Redis node, ${outcome(run)}; the downtime was ${seconds(downtimeMs(run))}`,
         }),
       },
       {
         scenario: primaryKilled,
         observe: (run) => ({
           holds: failedOver(run),
-          evidence: said`with the sentinels on separate machines, ${outcome(run)}; the downtime was ${seconds(run.report.unavailableMs)}`,
+          evidence: said`with the sentinels on separate machines, ${outcome(run)}; the downtime was ${seconds(downtimeMs(run))}`,
         }),
       },
     ],

@@ -5,7 +5,16 @@ import { type QuorumRow, quorumReport } from '../quorum/table.ts';
 import { primaryKilled } from '../sentinel/primaryDies.ts';
 import { helmFivePods } from '../sentinel/helmPods.ts';
 import type { Claim } from './claim.ts';
-import { countSwitches, injectedMs, joinSentences, nodeOf, pluralise, promotions, seconds } from './observedRun.ts';
+import {
+  countSwitches,
+  injectedMs,
+  joinSentences,
+  nodeOf,
+  pluralise,
+  promotions,
+  seconds,
+  downtimeMs,
+} from './observedRun.ts';
 
 const cell = (sentinels: number, quorum: number, failed: number): QuorumCell => ({ sentinels, quorum, failed });
 
@@ -152,7 +161,7 @@ export const countingClaims: readonly Claim[] = [
         scenario: helmFivePods,
         observe: (run) => ({
           holds: countSwitches(run) === 1,
-          evidence: said`five pods with quorum 3 lost two pods, including the primary's; with ${pluralise(countSwitches(run), said`1 failover`, said`${countSwitches(run)} failovers`)}, writes resumed after ${seconds(run.report.unavailableMs)}`,
+          evidence: said`five pods with quorum 3 lost two pods, including the primary's; with ${pluralise(countSwitches(run), said`1 failover`, said`${countSwitches(run)} failovers`)}, writes resumed after ${seconds(downtimeMs(run))}`,
         }),
       },
       {

@@ -99,7 +99,7 @@ export const sentinelsOnOneMachine: Scenario = {
   plan: [power(at(20_000), 'n1'), boot(at(50_000), 'n1')],
   durationMs: 70_000,
   settlingMs: 30_000,
-  expects: { verdicts: {}, failovers: { max: 0 }, unavailableMs: { min: 30_000, max: 36_000 } },
+  expects: { verdicts: {}, failovers: { max: 0 }, downtimeMs: { min: 30_000, max: 36_000 } },
 };
 
 const askKnown: readonly PlanEntry[] = ['s1', 's2', 's3'].map((sentinel) =>
@@ -152,7 +152,7 @@ export const sdownAlone: Scenario = {
     verdicts: { 'service-restored': 'holds' },
     failovers: { max: 0 },
     lost: { max: 0 },
-    unavailableMs: { max: 0 },
+    downtimeMs: { max: 0 },
   },
 };
 

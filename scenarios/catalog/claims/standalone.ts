@@ -3,7 +3,7 @@ import { said } from '../../../engine/core/said.ts';
 import { INFO_REPLICATION } from '../../../sim/base/protocolNames.ts';
 import type { Claim } from './claim.ts';
 import { oneNodeDies } from './replicationRuns.ts';
-import { infoField, injectedMs, promotions, replyTo, seconds } from './observedRun.ts';
+import { infoField, injectedMs, promotions, replyTo, seconds, downtimeMs } from './observedRun.ts';
 
 export const standaloneClaims: readonly Claim[] = [
   {
@@ -19,11 +19,11 @@ export const standaloneClaims: readonly Claim[] = [
             infoField(replyTo(run, 'redis', 'INFO replication'), INFO_REPLICATION.connectedReplicas),
           );
           const taken = promotions(run, injectedMs(run, 1)).length;
-          const { unavailableMs, virtualMs } = run.report;
-          const untilTheEnd = unavailableMs > virtualMs - injectedMs(run, 1) - 15_000;
+          const { virtualMs } = run.report;
+          const untilTheEnd = downtimeMs(run) > virtualMs - injectedMs(run, 1) - 15_000;
           return {
             holds: copies === 0 && taken === 0 && untilTheEnd,
-            evidence: said`the node had ${copies} replicas, and was killed at ${seconds(injectedMs(run, 1))}; no node took over, and no write was acknowledged for the remaining ${seconds(unavailableMs)}`,
+            evidence: said`the node had ${copies} replicas, and was killed at ${seconds(injectedMs(run, 1))}; no node took over, and no write was acknowledged for the remaining ${seconds(downtimeMs(run))}`,
           };
         },
       },

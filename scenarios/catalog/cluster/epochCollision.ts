@@ -32,5 +32,5 @@ export const epochCollision: Scenario = {
   durationMs: 40_000,
   settlingMs: 20_000,
   // Measured over 20 seeds: at most one write lost, and no outage that an availability probe detects.
-  expects: { verdicts: slotsReassigned, lost: { max: 6 }, unavailableMs: { max: 1000 } },
+  expects: { verdicts: slotsReassigned, lost: { max: 6 }, downtimeMs: { max: 1000 } },
 };

@@ -27,5 +27,5 @@ export const hundredNodes: Scenario = {
   durationMs: 26_000,
   settlingMs: 4000,
   // Measured over 20 seeds: no writes lost, and unavailable for 7.6 to 8.7 s, as with three primaries.
-  expects: { verdicts: clusterHolds, lost: { max: 10 }, unavailableMs: { min: 5500, max: 11_000 } },
+  expects: { verdicts: clusterHolds, lost: { max: 10 }, downtimeMs: { min: 5500, max: 11_000 } },
 };

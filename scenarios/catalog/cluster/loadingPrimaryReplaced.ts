@@ -25,5 +25,5 @@ export const loadingPrimaryReplaced: Scenario = {
   plan: [command(at(14_000), 'n1', 'BGREWRITEAOF'), kill(at(15_000), 'n1'), start(at(16_000), 'n1')],
   durationMs: 45_000,
   settlingMs: 40_000,
-  expects: { verdicts: clusterHolds, lost: { max: 3 }, unavailableMs: { min: 5500, max: 12_000 } },
+  expects: { verdicts: clusterHolds, lost: { max: 3 }, downtimeMs: { min: 5500, max: 12_000 } },
 };

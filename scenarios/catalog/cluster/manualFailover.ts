@@ -19,5 +19,5 @@ export const clusterManualFailover: Scenario = {
   durationMs: 35_000,
   settlingMs: 20_000,
   // Measured over 20 seeds: no writes lost, and no outage that an availability probe detects.
-  expects: { verdicts: clusterHolds, lost: { max: 0 }, unavailableMs: { max: 1000 } },
+  expects: { verdicts: clusterHolds, lost: { max: 0 }, downtimeMs: { max: 1000 } },
 };

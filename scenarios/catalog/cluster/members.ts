@@ -25,7 +25,7 @@ export const addingANode: Scenario = {
   durationMs: 40_000,
   settlingMs: 15_000,
   // Measured over 50 seeds: no availability probe detected an outage.
-  expects: { verdicts: { ...slotsReassigned, ...movesHold }, lost: { max: 0 }, unavailableMs: { max: 500 } },
+  expects: { verdicts: { ...slotsReassigned, ...movesHold }, lost: { max: 0 }, downtimeMs: { max: 500 } },
 };
 
 export const removingANode: Scenario = {
@@ -43,5 +43,5 @@ export const removingANode: Scenario = {
   durationMs: 42_000,
   settlingMs: 15_000,
   // Measured over 50 seeds: no availability probe detected an outage.
-  expects: { verdicts: { ...slotsReassigned, ...movesHold }, lost: { max: 0 }, unavailableMs: { max: 500 } },
+  expects: { verdicts: { ...slotsReassigned, ...movesHold }, lost: { max: 0 }, downtimeMs: { max: 500 } },
 };

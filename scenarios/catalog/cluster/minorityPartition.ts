@@ -42,6 +42,6 @@ export const minorityPartition: Scenario = {
     // n1.
     lost: { min: 20, max: 70 },
     // Measured on the side of the majority: 7.0 to 10.0 s.
-    unavailableMs: { min: 5500, max: 12_000 },
+    downtimeMs: { min: 5500, max: 12_000 },
   },
 };

@@ -31,6 +31,6 @@ export const movedReplicaElected: Scenario = {
   expects: {
     verdicts: { ...clusterHolds, 'no-key-lost-or-doubled': 'violated' },
     lost: { min: 150, max: 400 },
-    unavailableMs: { min: 5500, max: 12_000 },
+    downtimeMs: { min: 5500, max: 12_000 },
   },
 };

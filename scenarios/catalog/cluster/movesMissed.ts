@@ -25,5 +25,5 @@ export const movesMissed: Scenario = {
   ],
   durationMs: 50_000,
   settlingMs: 20_000,
-  expects: { verdicts: { ...clusterHolds, ...movesHold }, lost: { max: 5 }, unavailableMs: { min: 5500, max: 12_000 } },
+  expects: { verdicts: { ...clusterHolds, ...movesHold }, lost: { max: 5 }, downtimeMs: { min: 5500, max: 12_000 } },
 };

@@ -23,5 +23,5 @@ export const oneWayPartition: Scenario = {
   durationMs: 60_000,
   settlingMs: 20_000,
   // Measured over 20 seeds: no writes lost, and no outage.
-  expects: { verdicts: clusterUnelected, lost: { max: 0 }, unavailableMs: { max: 1000 } },
+  expects: { verdicts: clusterUnelected, lost: { max: 0 }, downtimeMs: { max: 1000 } },
 };

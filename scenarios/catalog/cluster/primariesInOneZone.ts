@@ -45,7 +45,7 @@ export const primariesInOneZone: Scenario = {
   plan: [...zoneLost, ...zoneBack],
   // Measured over 20 seeds: 11 to 39 writes lost, at 40 writes a second. Unavailable for 37.1 s: 35 s without power,
   // and 2 s in which a restarted primary waits to learn whether it was replaced.
-  expects: { verdicts: clusterUnelected, lost: { min: 1, max: 60 }, unavailableMs: { min: 36_000, max: 42_000 } },
+  expects: { verdicts: clusterUnelected, lost: { min: 1, max: 60 }, downtimeMs: { min: 36_000, max: 42_000 } },
 };
 
 export const takeoverByHand: Scenario = {
@@ -62,5 +62,5 @@ export const takeoverByHand: Scenario = {
   ],
   // Measured over 20 seeds: no writes lost. Unavailable for 25.9 to 26.0 s: 21 s until the second takeover, and the 5 s
   // that a primary waits after being in a minority.
-  expects: { verdicts: clusterHolds, lost: { max: 0 }, unavailableMs: { min: 20_000, max: 30_000 } },
+  expects: { verdicts: clusterHolds, lost: { max: 0 }, downtimeMs: { min: 20_000, max: 30_000 } },
 };

@@ -16,5 +16,5 @@ export const primaryKilled: Scenario = {
   durationMs: 45_000,
   settlingMs: 20_000,
   // Measured over 30 seeds: no writes lost (data sent before the kill still arrives), unavailable for 6.8 to 9.3 s.
-  expects: { verdicts: clusterHolds, lost: { max: 10 }, unavailableMs: { min: 5500, max: 11_000 } },
+  expects: { verdicts: clusterHolds, lost: { max: 10 }, downtimeMs: { min: 5500, max: 11_000 } },
 };

@@ -24,5 +24,5 @@ export const replicaMigration: Scenario = {
   durationMs: 75_000,
   settlingMs: 20_000,
   // Measured over 20 seeds: no writes lost, and unavailable for at most 9.9 s, the time of one election.
-  expects: { verdicts: clusterHolds, lost: { max: 10 }, unavailableMs: { min: 5500, max: 12_000 } },
+  expects: { verdicts: clusterHolds, lost: { max: 10 }, downtimeMs: { min: 5500, max: 12_000 } },
 };

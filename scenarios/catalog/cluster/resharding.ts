@@ -21,5 +21,5 @@ export const resharding: Scenario = {
   durationMs: 35_000,
   settlingMs: 15_000,
   // Measured over 50 seeds: no availability probe detected an outage.
-  expects: { verdicts: { ...slotsReassigned, ...movesHold }, lost: { max: 0 }, unavailableMs: { max: 500 } },
+  expects: { verdicts: { ...slotsReassigned, ...movesHold }, lost: { max: 0 }, downtimeMs: { max: 500 } },
 };

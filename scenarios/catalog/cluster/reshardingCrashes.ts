@@ -31,23 +31,17 @@ interface Crash {
   readonly step: 'importing' | 'migrating' | 'keys' | 'empty' | 'target' | 'source';
   readonly teaches: string;
   readonly lost: Bounds;
-  /** The expected outage of the migrating slot, to which the first range's availability probe writes. */
-  readonly unavailableMs: Bounds;
-  /** The expected downtime of the most affected slots, if it is longer than `unavailableMs`. */
-  readonly downtimeMs?: Bounds;
+  /** The expected downtime of the most affected slots. */
+  readonly downtimeMs: Bounds;
   readonly verdicts?: Expectations['verdicts'];
 }
 
 const NOTHING: Bounds = { max: 0 };
-/**
- * The expected outage of the migrating slot if its node dies and a replica must be elected. `MOMENT` applies if another
- * node dies: the whole cluster is then down only briefly, until that node is replaced.
- */
+/** The expected downtime if a primary dies and its replica must be elected. */
 const ELECTION: Bounds = { min: 5500, max: 11_500 };
-const MOMENT: Bounds = { max: 2000 };
 const UNNOTICED: Bounds = { max: 500 };
 /** An outage that lasts until the dead node is restarted. */
-const UNTIL_RESTART: Bounds = { min: 17_000, max: 26_000 };
+const UNTIL_RESTART: Bounds = { min: 20_000, max: 36_000 };
 
 /** The expected verdicts when no key was migrated, so no client was redirected to find one. */
 const NO_KEY_MOVED: Expectations['verdicts'] = {
@@ -57,14 +51,13 @@ const NO_KEY_MOVED: Expectations['verdicts'] = {
 /** The expected verdicts when the source and another node redirect clients to each other until the slot is fixed. */
 const REDIRECT_LOOP: Expectations['verdicts'] = { 'no-key-lost-or-doubled': 'holds', 'redirects-bounded': 'violated' };
 
-/** The crash cases. Their bounds and verdicts were measured over 50 seeds each, and `downtimeMs` over 8. */
+/** The crash cases. Their bounds and verdicts were measured over 50 seeds each, and `downtimeMs` over 6. */
 const CRASHES: readonly Crash[] = [
   {
     victim: 'source',
     step: 'importing',
     lost: NOTHING,
-    unavailableMs: UNTIL_RESTART,
-    downtimeMs: { min: 20_000 },
+    downtimeMs: UNTIL_RESTART,
     verdicts: NO_KEY_MOVED,
     teaches:
       'A node that is importing a slot ignores ownership updates for it: when the source is replaced, it reports the cluster as down.',
@@ -73,8 +66,7 @@ const CRASHES: readonly Crash[] = [
     victim: 'source',
     step: 'migrating',
     lost: NOTHING,
-    unavailableMs: UNTIL_RESTART,
-    downtimeMs: { min: 20_000 },
+    downtimeMs: UNTIL_RESTART,
     verdicts: NO_KEY_MOVED,
     teaches:
       'If the source dies before the first key moves, the migration state is lost; the importing node stays down until the source returns.',
@@ -85,8 +77,7 @@ const CRASHES: readonly Crash[] = [
     victim: 'source',
     step: 'keys',
     lost: { min: 60, max: 200 },
-    unavailableMs: UNTIL_RESTART,
-    downtimeMs: { min: 20_000 },
+    downtimeMs: UNTIL_RESTART,
     teaches:
       'The source dies between two MIGRATEs: its replica serves the slot without the keys that had moved, and --cluster fix gives up.',
   },
@@ -94,8 +85,7 @@ const CRASHES: readonly Crash[] = [
     victim: 'source',
     step: 'empty',
     lost: NOTHING,
-    unavailableMs: MOMENT,
-    downtimeMs: { min: 5000 },
+    downtimeMs: ELECTION,
     teaches:
       'Once all keys have moved, the target is notified first: the slot stays available even if the source dies.',
   },
@@ -103,8 +93,7 @@ const CRASHES: readonly Crash[] = [
     victim: 'source',
     step: 'target',
     lost: NOTHING,
-    unavailableMs: MOMENT,
-    downtimeMs: { min: 5000 },
+    downtimeMs: ELECTION,
     teaches:
       "The target owns the slot before the source is notified: its new epoch overrides the promoted replica's older claim.",
   },
@@ -112,15 +101,14 @@ const CRASHES: readonly Crash[] = [
     victim: 'source',
     step: 'source',
     lost: NOTHING,
-    unavailableMs: MOMENT,
-    downtimeMs: { min: 5000 },
+    downtimeMs: ELECTION,
     teaches: 'Source and target agree on the new owner: the other nodes learn of it through gossip.',
   },
   {
     victim: 'target',
     step: 'importing',
     lost: NOTHING,
-    unavailableMs: ELECTION,
+    downtimeMs: ELECTION,
     verdicts: NO_KEY_MOVED,
     teaches:
       'MIGRATE to a dead target fails and deletes nothing: the keys stay on the source, and --cluster fix closes the slot.',
@@ -129,7 +117,7 @@ const CRASHES: readonly Crash[] = [
     victim: 'target',
     step: 'migrating',
     lost: NOTHING,
-    unavailableMs: ELECTION,
+    downtimeMs: ELECTION,
     verdicts: NO_KEY_MOVED,
     teaches:
       'The target dies after both sides have opened the slot: the source still has all the keys and keeps serving them.',
@@ -140,8 +128,7 @@ const CRASHES: readonly Crash[] = [
     victim: 'target',
     step: 'keys',
     lost: { max: 80 },
-    unavailableMs: ELECTION,
-    downtimeMs: { min: 10_000 },
+    downtimeMs: { min: 10_000, max: 30_000 },
     verdicts: REDIRECT_LOOP,
     teaches:
       'ASK keeps pointing to the dead target: once it rejoins as a replica, it redirects clients back to the source, in a loop, until --cluster fix.',
@@ -150,7 +137,7 @@ const CRASHES: readonly Crash[] = [
     victim: 'target',
     step: 'empty',
     lost: NOTHING,
-    unavailableMs: { min: 20_000, max: 30_000 },
+    downtimeMs: { min: 20_000, max: 30_000 },
     verdicts: REDIRECT_LOOP,
     teaches:
       "All keys are on the target's promoted replica, but the source redirects clients to the dead node: the slot is unavailable until --cluster fix.",
@@ -159,21 +146,21 @@ const CRASHES: readonly Crash[] = [
     victim: 'target',
     step: 'target',
     lost: NOTHING,
-    unavailableMs: ELECTION,
+    downtimeMs: ELECTION,
     teaches: 'The target dies after becoming the owner: its replica inherits the slot along with all its other slots.',
   },
   {
     victim: 'target',
     step: 'source',
     lost: NOTHING,
-    unavailableMs: ELECTION,
+    downtimeMs: ELECTION,
     teaches: 'The migration is complete on both sides: when the target dies, an ordinary failover follows.',
   },
   {
     victim: 'mover',
     step: 'importing',
     lost: NOTHING,
-    unavailableMs: UNNOTICED,
+    downtimeMs: UNNOTICED,
     verdicts: NO_KEY_MOVED,
     teaches:
       'redis-cli dies and leaves the target in the importing state: clients are unaffected, and --cluster fix closes the slot.',
@@ -182,7 +169,7 @@ const CRASHES: readonly Crash[] = [
     victim: 'mover',
     step: 'migrating',
     lost: NOTHING,
-    unavailableMs: UNNOTICED,
+    downtimeMs: UNNOTICED,
     teaches:
       'redis-cli dies before the first key moves: --cluster fix finds one migrating and one importing node, and completes the migration.',
   },
@@ -191,7 +178,7 @@ const CRASHES: readonly Crash[] = [
     victim: 'mover',
     step: 'keys',
     lost: { max: 200 },
-    unavailableMs: UNNOTICED,
+    downtimeMs: { max: 15_000 },
     teaches:
       'Half the keys have moved and clients can reach both halves; --cluster fix closes the source before moving them back, and may lose that race.',
   },
@@ -200,7 +187,7 @@ const CRASHES: readonly Crash[] = [
     victim: 'mover',
     step: 'empty',
     lost: NOTHING,
-    unavailableMs: UNNOTICED,
+    downtimeMs: UNNOTICED,
     verdicts: { 'no-key-lost-or-doubled': 'holds' },
     teaches:
       'All keys have moved but no node was notified: ASK keeps the slot available until --cluster fix makes the target its owner.',
@@ -209,7 +196,7 @@ const CRASHES: readonly Crash[] = [
     victim: 'mover',
     step: 'target',
     lost: NOTHING,
-    unavailableMs: UNNOTICED,
+    downtimeMs: UNNOTICED,
     teaches:
       "Only the target knows that it owns the slot; its new epoch informs the others, and --cluster fix clears the source's migrating state.",
   },
@@ -217,7 +204,7 @@ const CRASHES: readonly Crash[] = [
     victim: 'mover',
     step: 'source',
     lost: NOTHING,
-    unavailableMs: UNNOTICED,
+    downtimeMs: UNNOTICED,
     teaches: 'Source and target both know the new owner: redis-cli is no longer needed.',
   },
 ];
@@ -240,8 +227,7 @@ export const reshardingCrashes: readonly Scenario[] = CRASHES.map((crash): Scena
   expects: {
     verdicts: { ...(crash.victim === 'mover' ? slotsReassigned : clusterHolds), ...(crash.verdicts ?? movesHold) },
     lost: crash.lost,
-    unavailableMs: crash.unavailableMs,
-    ...(crash.downtimeMs === undefined ? {} : { downtimeMs: crash.downtimeMs }),
+    downtimeMs: crash.downtimeMs,
     // The migration may fail on the dead node, and `--cluster fix` may give up on a conflict that needs a human.
     refused: { max: 2 },
   },

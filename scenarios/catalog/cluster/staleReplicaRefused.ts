@@ -27,5 +27,5 @@ export const clusterStaleReplicaRefused: Scenario = {
   durationMs: 85_000,
   settlingMs: 30_000,
   // Measured over 20 seeds: no writes lost. Unavailable for 20.1 s: 18 s down, and the 2 s a restarted primary waits.
-  expects: { verdicts: clusterUnelected, lost: { max: 0 }, unavailableMs: { min: 19_000, max: 22_000 } },
+  expects: { verdicts: clusterUnelected, lost: { max: 0 }, downtimeMs: { min: 19_000, max: 22_000 } },
 };

@@ -24,5 +24,5 @@ export const twoPrimariesAtOnce: Scenario = {
   durationMs: 70_000,
   settlingMs: 20_000,
   // Measured over 25 seeds: no writes lost. Unavailable for 31.1 to 33.9 s: 25 s until n1 restarts, plus an election.
-  expects: { verdicts: clusterHolds, lost: { max: 10 }, unavailableMs: { min: 29_000, max: 37_000 } },
+  expects: { verdicts: clusterHolds, lost: { max: 10 }, downtimeMs: { min: 29_000, max: 37_000 } },
 };

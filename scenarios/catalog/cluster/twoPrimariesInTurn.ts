@@ -23,10 +23,5 @@ export const twoPrimariesInTurn: Scenario = {
   settlingMs: 20_000,
   // Measured over 20 seeds: no writes lost. A slot range is unavailable for 7.5 to 10.1 s: while its own primary is
   // replaced, and from when the other dead primary is marked FAIL until that one is replaced.
-  expects: {
-    verdicts: clusterHolds,
-    lost: { max: 10 },
-    unavailableMs: { min: 5500, max: 12_000 },
-    downtimeMs: { min: 11_000 },
-  },
+  expects: { verdicts: clusterHolds, lost: { max: 10 }, downtimeMs: { min: 11_000, max: 24_000 } },
 };

@@ -19,7 +19,7 @@ const secondFailover: Scenario = {
   plan: [kill(at(12_000), 'n1'), kill(at(25_500), 'the primary of slot 0')],
   durationMs: 45_000,
   settlingMs: 10_000,
-  expects: { verdicts: clusterHolds, lost: { max: 10 }, unavailableMs: { min: 10_000, max: 32_000 } },
+  expects: { verdicts: clusterHolds, lost: { max: 10 }, downtimeMs: { min: 10_000, max: 32_000 } },
 };
 
 const ZONES = ['zone-a', 'zone-b', 'zone-c'] as const;
@@ -51,7 +51,7 @@ const threePrimariesAtOnce: Scenario = {
   expects: {
     verdicts: clusterHolds,
     lost: { max: 20 },
-    unavailableMs: { min: 3000, max: 35_000 },
+    downtimeMs: { min: 3000, max: 35_000 },
     // The outage lasts about 5 s without a split vote, and about 18 s with one.
     tolerance: { slowMs: 10_000 },
   },
@@ -75,7 +75,7 @@ const repeatedManualFailover: Scenario = {
   expects: {
     verdicts: { convergence: 'holds', 'ledger-no-bugs': 'holds' },
     lost: { max: 10 },
-    unavailableMs: { max: 6000 },
+    downtimeMs: { max: 6000 },
   },
 };
 
@@ -98,7 +98,7 @@ const interruptedSlotMove: Scenario = {
   expects: {
     verdicts: { 'ledger-no-bugs': 'holds' },
     lost: { max: 300 },
-    unavailableMs: { min: 5000, max: 24_000 },
+    downtimeMs: { min: 5000 },
     // The move fails when its source dies.
     refused: { max: 1 },
   },

@@ -31,7 +31,7 @@ export const emptyAfterRestart: Incident = {
     durationMs: 40_000,
     settlingMs: 20_000,
     // Lost: everything that the two SADD clients wrote before the kill, and the SET client's last values.
-    expects: { verdicts: everythingHolds, lost: { min: 450 }, unavailableMs: { max: 3000 } },
+    expects: { verdicts: everythingHolds, lost: { min: 450 }, downtimeMs: { max: 3000 } },
   },
 };
 

@@ -45,7 +45,7 @@ export const sameAddressForgotten: Incident = {
       verdicts: sentinelsHold,
       failovers: { min: 1, max: 1 },
       lost: { max: 3 },
-      unavailableMs: { min: 3000, max: 12_000 },
+      downtimeMs: { min: 3000, max: 12_000 },
     },
   },
 };
@@ -75,7 +75,7 @@ export const ghostSentinels: Incident = {
       verdicts: { 'service-restored': 'holds' },
       failovers: { max: 0 },
       lost: { max: 0 },
-      unavailableMs: { min: 39_000, max: 48_000 },
+      downtimeMs: { min: 39_000, max: 48_000 },
     },
   },
 };
@@ -99,7 +99,7 @@ export const ghostsForgotten: Incident = {
       verdicts: sentinelsHold,
       failovers: { min: 1, max: 1 },
       lost: { max: 0 },
-      unavailableMs: { min: 3000, max: 12_000 },
+      downtimeMs: { min: 3000, max: 12_000 },
     },
   },
 };

@@ -36,7 +36,7 @@ export const twoOfThreePrimaries: Incident = {
     durationMs: 75_000,
     settlingMs: 20_000,
     // One takeover restores a majority of primaries, which then elects the other dead primary's replica.
-    expects: { verdicts: clusterHolds, lost: { max: 10 }, unavailableMs: { min: 30_000, max: 50_000 } },
+    expects: { verdicts: clusterHolds, lost: { max: 10 }, downtimeMs: { min: 30_000, max: 50_000 } },
   },
 };
 
@@ -60,7 +60,7 @@ export const primariesInOneLab: Incident = {
     settlingMs: 20_000,
     expects: {
       verdicts: { 'service-restored': 'holds', 'slot-maps-agree': 'holds', 'ledger-no-bugs': 'holds' },
-      unavailableMs: { min: 40_000, max: 50_000 },
+      downtimeMs: { min: 40_000, max: 50_000 },
     },
   },
 };
@@ -103,9 +103,6 @@ export const twoPrimariesOnOneMachine: Incident = {
     durationMs: 105_000,
     settlingMs: 20_000,
     // The outage covers the first failover, plus the 35 s until the machine is back.
-    expects: {
-      verdicts: { ...clusterHolds, 'loads-own-prefix': 'holds' },
-      unavailableMs: { min: 38_000, max: 62_000 },
-    },
+    expects: { verdicts: { ...clusterHolds, 'loads-own-prefix': 'holds' }, downtimeMs: { min: 38_000, max: 62_000 } },
   },
 };

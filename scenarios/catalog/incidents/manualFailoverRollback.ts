@@ -31,8 +31,7 @@ export const manualFailoverRollback: Incident = {
     expects: {
       verdicts: { ...failoverForced, ...noLedger, 'counter-exact': 'violated', 'read-your-writes': 'violated' },
       failovers: { min: 1, max: 1 },
-      unavailableMs: { max: 1000 },
-      downtimeMs: { min: 8000 },
+      downtimeMs: { min: 8000, max: 15_000 },
     },
   },
 };

@@ -44,7 +44,7 @@ export const neverSynced: Incident = {
       verdicts: sentinelsHold,
       failovers: { min: 1, max: 1 },
       lost: { min: 600 },
-      unavailableMs: { min: 3000, max: 9000 },
+      downtimeMs: { min: 3000, max: 9000 },
     },
   },
 };

@@ -50,7 +50,7 @@ export const noGoodReplica: Incident = {
       },
       failovers: { max: 0 },
       lost: { max: 0 },
-      unavailableMs: { min: 53_000, max: 60_000 },
+      downtimeMs: { min: 53_000, max: 60_000 },
     },
   },
 };
@@ -64,6 +64,6 @@ export const goodReplicaInTime: Incident = {
     name: 'incidents/redis-5677-in-time',
     teaches: "Sentinels that return within ten times down-after of the primary's failure promote a replica as usual.",
     plan: plan(32_000),
-    expects: { verdicts: sentinelsHold, failovers: { min: 1, max: 1 }, unavailableMs: { min: 10_000, max: 20_000 } },
+    expects: { verdicts: sentinelsHold, failovers: { min: 1, max: 1 }, downtimeMs: { min: 10_000, max: 20_000 } },
   },
 };

@@ -80,7 +80,7 @@ export const oldLeader: Incident = {
     plan: restartsInTurn,
     durationMs: 100_000,
     settlingMs: 40_000,
-    expects: { verdicts: everythingHolds, unavailableMs: { min: 30_000 }, failovers: { min: 3 } },
+    expects: { verdicts: everythingHolds, downtimeMs: { min: 30_000 }, failovers: { min: 3 } },
   },
 };
 
@@ -98,11 +98,6 @@ export const oldLeaderEnds: Incident = {
     plan: restartsInTurn,
     durationMs: 100_000,
     settlingMs: 40_000,
-    expects: {
-      verdicts: sentinelsHold,
-      unavailableMs: { max: 15_000 },
-      failovers: { min: 2, max: 2 },
-      lost: { max: 3 },
-    },
+    expects: { verdicts: sentinelsHold, downtimeMs: { max: 15_000 }, failovers: { min: 2, max: 2 }, lost: { max: 3 } },
   },
 };

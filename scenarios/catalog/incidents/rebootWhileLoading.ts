@@ -62,7 +62,7 @@ export const rebootWhileLoading: Incident = {
       verdicts: { ...noVotesRequested, 'loads-own-prefix': 'holds' },
       failovers: { max: 0 },
       lost: { max: 0 },
-      unavailableMs: { min: 11_000 },
+      downtimeMs: { min: 11_000 },
     },
   ),
 };
@@ -75,6 +75,6 @@ export const rebootIsDown: Incident = {
     'incidents/redis-9438',
     'With master-reboot-down-after-period, a restarted primary that is still loading is replaced like a dead one.',
     [['sentinel', SENTINEL_DIRECTIVE.rebootPeriod, PRIMARY_NAME, String(PERIOD_MS)]],
-    { verdicts: sentinelsHold, failovers: { min: 1, max: 1 }, unavailableMs: { min: 2000, max: 14_000 } },
+    { verdicts: sentinelsHold, failovers: { min: 1, max: 1 }, downtimeMs: { min: 2000, max: 14_000 } },
   ),
 };

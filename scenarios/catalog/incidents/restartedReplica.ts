@@ -42,7 +42,7 @@ export const restartedReplica: Incident = {
     {
       verdicts: { 'service-restored': 'holds', 'one-elected-per-epoch': 'not exercised', 'ledger-no-bugs': 'holds' },
       lost: { max: 80 },
-      unavailableMs: { min: 49_000, max: 60_000 },
+      downtimeMs: { min: 49_000, max: 60_000 },
     },
   ),
 };
@@ -58,7 +58,7 @@ export const restartedReplicaAnyAge: Incident = {
     {
       verdicts: { ...clusterHolds, 'loads-own-prefix': 'holds' },
       lost: { max: 80 },
-      unavailableMs: { min: 10_000, max: 30_000 },
+      downtimeMs: { min: 10_000, max: 30_000 },
     },
   ),
 };

@@ -42,7 +42,7 @@ export const slotlessPrimaries: Incident = {
     expects: {
       verdicts: { 'service-restored': 'holds', 'one-elected-per-epoch': 'not exercised' },
       lost: { max: 40 },
-      unavailableMs: { min: 44_000, max: 56_000 },
+      downtimeMs: { min: 44_000, max: 56_000 },
     },
   },
 };

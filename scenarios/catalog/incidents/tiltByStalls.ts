@@ -29,7 +29,7 @@ export const tiltByStalls: Incident = {
       verdicts: sentinelsHold,
       failovers: { min: 1, max: 1 },
       lost: { max: 0 },
-      unavailableMs: { min: 28_000, max: 40_000 },
+      downtimeMs: { min: 28_000, max: 40_000 },
     },
   },
 };

@@ -97,7 +97,7 @@ export const unpersistedPrimary: Lesson = {
       failovers: { max: 0 },
       // All writes of the first twelve seconds are lost.
       lost: { min: 340, max: 370 },
-      unavailableMs: { max: 1000 },
+      downtimeMs: { max: 1000 },
     },
   },
   steps: [

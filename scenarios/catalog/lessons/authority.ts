@@ -27,7 +27,7 @@ export const quorumAndMajority: Lesson = {
       failovers: { max: 0 },
       lost: { max: 0 },
       // The outage lasts from the primary's kill until its restart.
-      unavailableMs: { min: 13_000, max: 17_000 },
+      downtimeMs: { min: 13_000, max: 17_000 },
     },
   },
   steps: [
@@ -76,7 +76,7 @@ export const twoSentinels: Lesson = {
       verdicts: { ...noLeaderElected, 'sentinels-agree': 'not exercised' },
       failovers: { max: 0 },
       lost: { max: 70 },
-      unavailableMs: { min: 19_000, max: 25_000 },
+      downtimeMs: { min: 19_000, max: 25_000 },
     },
   },
   steps: [

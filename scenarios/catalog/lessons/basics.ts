@@ -156,7 +156,7 @@ const oneFailoverScenario: Lesson['scenario'] = {
     verdicts: sentinelsHold,
     failovers: { min: 1, max: 1 },
     lost: { max: 0 },
-    unavailableMs: { min: 3000, max: 8000 },
+    downtimeMs: { min: 3000, max: 8000 },
   },
 };
 

@@ -30,12 +30,7 @@ export const lostMajority: Lesson = {
     plan: [kill(at(6000), 'n1'), kill(at(10_000), 'n2'), start(at(18_000), 'n1')],
     durationMs: 30_000,
     settlingMs: 5000,
-    expects: {
-      verdicts: clusterHolds,
-      lost: { max: 10 },
-      unavailableMs: { min: 12_000, max: 20_000 },
-      downtimeMs: { min: 15_000 },
-    },
+    expects: { verdicts: clusterHolds, lost: { max: 10 }, downtimeMs: { min: 15_000, max: 26_000 } },
   },
   steps: [
     { key: 'first', when: onStep(0), about: ['n1', 'n5'] },
@@ -87,7 +82,7 @@ export const coverageAndValidity: Lesson = {
     plan: [partition(at(4000), [['n1'], ['n5']], 17_000), kill(at(15_000), 'n1'), start(at(22_000), 'n1')],
     durationMs: 26_000,
     settlingMs: 5000,
-    expects: { verdicts: clusterUnelected, lost: { max: 0 }, unavailableMs: { min: 7500, max: 12_000 } },
+    expects: { verdicts: clusterUnelected, lost: { max: 0 }, downtimeMs: { min: 7500, max: 12_000 } },
   },
   steps: [
     { key: 'cut', when: onStep(0), about: ['n1', 'n5'] },

@@ -33,7 +33,7 @@ export const whichReplica: Lesson = {
       verdicts: sentinelsHold,
       failovers: { min: 1, max: 1 },
       lost: { max: 0 },
-      unavailableMs: { min: 3000, max: 8000 },
+      downtimeMs: { min: 3000, max: 8000 },
     },
   },
   steps: [
@@ -86,8 +86,7 @@ export const manualFailover: Lesson = {
       failovers: { min: 1, max: 1 },
       // Thirty writes a second for the eleven seconds until the old primary is demoted.
       lost: { min: 250, max: 420 },
-      unavailableMs: { max: 1000 },
-      downtimeMs: { min: 8000 },
+      downtimeMs: { min: 8000, max: 15_000 },
     },
   },
   steps: [

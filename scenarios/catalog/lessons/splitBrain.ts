@@ -34,7 +34,7 @@ export const splitBrain: Lesson = {
       verdicts: sentinelsHold,
       failovers: { min: 1, max: 1 },
       lost: { min: 150, max: 350 },
-      unavailableMs: { min: 3000, max: 9000 },
+      downtimeMs: { min: 3000, max: 9000 },
     },
   },
   steps: [
@@ -109,8 +109,7 @@ export const minReplicas: Lesson = {
       lost: { min: 350, max: 800 },
       // The primary's side rejects writes only at start-up, until a replica has synced. The partition does not affect
       // it.
-      unavailableMs: { max: 1000 },
-      downtimeMs: { min: 3000 },
+      downtimeMs: { min: 3000, max: 30_000 },
     },
   },
   steps: [

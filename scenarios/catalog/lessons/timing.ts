@@ -31,7 +31,7 @@ export const slowCommand: Lesson = {
       verdicts: sentinelsHold,
       failovers: { min: 1, max: 1 },
       lost: { max: 0 },
-      unavailableMs: { min: 3000, max: 8000 },
+      downtimeMs: { min: 3000, max: 8000 },
     },
   },
   steps: [
@@ -91,7 +91,7 @@ export const failoverTimeout: Lesson = {
       verdicts: sentinelsHold,
       failovers: { min: 1, max: 1 },
       lost: { max: 0 },
-      unavailableMs: { min: 26_000, max: 33_000 },
+      downtimeMs: { min: 26_000, max: 33_000 },
     },
   },
   steps: [

@@ -46,7 +46,7 @@ export const promotesEmptyPod: Scenario = {
     primary: 'n1',
     failovers: { max: 0 },
     lost: { min: 500 },
-    unavailableMs: { min: 40_000, max: 75_000 },
+    downtimeMs: { min: 40_000, max: 75_000 },
   },
 };
 
@@ -62,5 +62,5 @@ export const resetBeforeFailure: Scenario = {
   plan: [kill(at(20_000), 's3'), power({ after: { kind: 'note.step', fields: { step: 'reset', node: 's3' } } }, 'n1')],
   durationMs: 140_000,
   settlingMs: 90_000,
-  expects: { verdicts: serviceHolds, primary: 'n1', lost: { max: 100 }, unavailableMs: { min: 110_000 } },
+  expects: { verdicts: serviceHolds, primary: 'n1', lost: { max: 100 }, downtimeMs: { min: 110_000 } },
 };

@@ -20,7 +20,7 @@ export const fullDiskPrimary: Scenario = {
     'A primary with a full disk replies MISCONF to every write and to PING: downtime without a dead node, and no data loss.',
   topology: primaryWithReplicas(appendOnly('everysec')),
   plan: [fullDisk(at(15_000), 'redis-main', 20_000)],
-  expects: { verdicts: everythingHolds, lost: { max: 0 }, unavailableMs: { min: 18_000, max: 24_000 } },
+  expects: { verdicts: everythingHolds, lost: { max: 0 }, downtimeMs: { min: 18_000, max: 24_000 } },
 };
 
 export const fullDiskReplica: Scenario = {
@@ -29,7 +29,7 @@ export const fullDiskReplica: Scenario = {
   teaches: 'A replica with a full disk exits rather than apply writes that it cannot persist; clients are unaffected.',
   topology: primaryWithReplicas(appendOnly('everysec')),
   plan: [fullDisk(at(15_000), 'redis-replica-1', 20_000)],
-  expects: { verdicts: everythingHolds, lost: { max: 0 }, unavailableMs: { max: 0 } },
+  expects: { verdicts: everythingHolds, lost: { max: 0 }, downtimeMs: { max: 0 } },
 };
 
 export const slowDiskPrimary: Scenario = {
@@ -39,5 +39,5 @@ export const slowDiskPrimary: Scenario = {
     'When fsync is slow, everysec postpones AOF writes for two seconds and then blocks: the node hangs waiting for its disk.',
   topology: primaryWithReplicas(appendOnly('everysec')),
   plan: [slowDisk(at(15_000), 'redis-main', 6000, 20_000)],
-  expects: { verdicts: everythingHolds, lost: { max: 0 }, unavailableMs: { min: 2000 } },
+  expects: { verdicts: everythingHolds, lost: { max: 0 }, downtimeMs: { min: 2000 } },
 };

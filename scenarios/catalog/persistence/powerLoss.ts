@@ -40,7 +40,7 @@ export const powerLossSnapshots: Scenario = {
     // The writes since the snapshot at 15 to 16 s are lost: ten a second from each of two SADD clients. SET values get
     // overwritten.
     lost: { min: 60, max: 180 },
-    unavailableMs: { min: OUTAGE_MS, max: 9000 },
+    downtimeMs: { min: OUTAGE_MS, max: 9000 },
   },
 };
 
@@ -52,7 +52,7 @@ export const powerLossEverysec: Scenario = {
   expects: {
     verdicts: { ...alone, 'everysec-window': 'holds' },
     lost: { max: 40 },
-    unavailableMs: { min: OUTAGE_MS, max: 9000 },
+    downtimeMs: { min: OUTAGE_MS, max: 9000 },
   },
 };
 
@@ -64,6 +64,6 @@ export const powerLossAlways: Scenario = {
   expects: {
     verdicts: { ...alone, 'always-no-loss': 'holds' },
     lost: { max: 0 },
-    unavailableMs: { min: OUTAGE_MS, max: 9000 },
+    downtimeMs: { min: OUTAGE_MS, max: 9000 },
   },
 };

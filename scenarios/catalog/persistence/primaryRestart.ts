@@ -31,6 +31,6 @@ export const persistedRestart: Scenario = {
   expects: {
     verdicts: { ...everythingHolds, 'loads-own-prefix': 'holds' },
     lost: { max: 0 },
-    unavailableMs: { max: 3000 },
+    downtimeMs: { max: 3000 },
   },
 };

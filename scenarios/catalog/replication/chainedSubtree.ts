@@ -28,7 +28,7 @@ export const chainedSubtree: Scenario = {
   settlingMs: 20_000,
   expects: {
     verdicts: everythingHolds,
-    unavailableMs: { min: 5000, max: 8000 },
+    downtimeMs: { min: 5000, max: 8000 },
     // Only the initial full sync of each of the three replicas.
     fullSyncs: { min: 3, max: 3 },
   },

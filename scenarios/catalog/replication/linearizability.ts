@@ -92,7 +92,7 @@ export const replicaReadsNotLinearizable: Scenario = {
       // The clients that write also read from the primary, so they see their own writes.
       'read-your-writes': 'holds',
     },
-    unavailableMs: { max: 0 },
+    downtimeMs: { max: 0 },
     staleMs: { min: 1000, max: 2500 },
   },
 };

@@ -18,5 +18,5 @@ export const linkCut: Scenario = {
   ],
   durationMs: 120_000,
   settlingMs: 30_000,
-  expects: { verdicts: everythingHolds, lost: { max: 0 }, unavailableMs: { max: 0 } },
+  expects: { verdicts: everythingHolds, lost: { max: 0 }, downtimeMs: { max: 0 } },
 };

@@ -26,7 +26,7 @@ export const manualFailover: Scenario = {
   expects: {
     verdicts: everythingHolds,
     lost: { max: 0 },
-    unavailableMs: { min: 100, max: 3000 },
+    downtimeMs: { min: 100, max: 3000 },
     // Only the two initial full syncs: the old primary and its remaining replica both use a partial resync.
     fullSyncs: { min: 2, max: 2 },
   },

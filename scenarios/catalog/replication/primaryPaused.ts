@@ -16,5 +16,5 @@ export const primaryPaused: Scenario = {
   plan: [pause(at(20_000), 'the primary', 8000)],
   durationMs: 60_000,
   settlingMs: 30_000,
-  expects: { verdicts: everythingHolds, lost: { max: 0 }, unavailableMs: { min: 7000, max: 12_000 } },
+  expects: { verdicts: everythingHolds, lost: { max: 0 }, downtimeMs: { min: 7000, max: 12_000 } },
 };

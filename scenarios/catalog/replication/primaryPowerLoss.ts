@@ -37,6 +37,6 @@ export const primaryPowerLoss: Scenario = {
   expects: {
     verdicts: everythingHolds,
     // The outage lasts from the power loss until the clients resolve the updated DNS name.
-    unavailableMs: { min: 5000, max: 15_000 },
+    downtimeMs: { min: 5000, max: 15_000 },
   },
 };

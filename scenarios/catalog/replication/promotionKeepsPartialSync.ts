@@ -26,7 +26,7 @@ export const promotionKeepsPartialSync: Scenario = {
   settlingMs: 20_000,
   expects: {
     verdicts: everythingHolds,
-    unavailableMs: { min: 5000, max: 8000 },
+    downtimeMs: { min: 5000, max: 8000 },
     // Only the initial full syncs of the two replicas.
     fullSyncs: { min: 2, max: 2 },
   },

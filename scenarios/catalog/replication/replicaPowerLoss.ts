@@ -11,5 +11,5 @@ export const replicaPowerLoss: Scenario = {
   plan: [power(at(20_000), 'redis-replica-1'), boot(at(30_000), 'redis-replica-1')],
   durationMs: 60_000,
   settlingMs: 30_000,
-  expects: { verdicts: everythingHolds, lost: { max: 0 }, unavailableMs: { max: 0 } },
+  expects: { verdicts: everythingHolds, lost: { max: 0 }, downtimeMs: { max: 0 } },
 };

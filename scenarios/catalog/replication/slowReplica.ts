@@ -36,7 +36,7 @@ export const slowReplicaDropped: Scenario = {
   expects: {
     verdicts: everythingHolds,
     lost: { max: 0 },
-    unavailableMs: { max: 0 },
+    downtimeMs: { max: 0 },
     // The two initial full syncs, and one for the disconnected replica.
     fullSyncs: { min: 3, max: 3 },
   },

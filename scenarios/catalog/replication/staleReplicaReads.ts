@@ -35,7 +35,7 @@ export const staleReplicaReads: Scenario = {
   expects: {
     verdicts: { ...everythingHolds, 'fresh-reads': 'violated' },
     lost: { max: 0 },
-    unavailableMs: { max: 0 },
+    downtimeMs: { max: 0 },
     staleMs: { min: 1800, max: 2200 },
   },
 };

@@ -28,7 +28,7 @@ export const proxyFailover: Scenario = {
     verdicts: sentinelsHold,
     failovers: { min: 1, max: 1 },
     lost: { max: 3 },
-    unavailableMs: { min: 8000, max: 16_000 },
+    downtimeMs: { min: 8000, max: 16_000 },
   },
 };
 

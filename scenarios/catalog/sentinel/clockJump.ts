@@ -29,6 +29,6 @@ export const clockJumpTilt: Scenario = {
     failovers: { min: 1, max: 1 },
     lost: { max: 0 },
     // Measured: 28.7 to 30.5 s, as 28 s of TILT remain at the kill. The upper bound allows for two more client retries.
-    unavailableMs: { min: 28_000, max: 34_000 },
+    downtimeMs: { min: 28_000, max: 34_000 },
   },
 };

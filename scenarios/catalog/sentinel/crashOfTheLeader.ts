@@ -26,6 +26,6 @@ export const crashOfTheLeader: Scenario = {
     failovers: { min: 1, max: 1 },
     lost: { max: 0 },
     // Measured: 39.5 to 41.1 s. That is 3 s until the vote, twice 18 s, and a random delay of up to a second.
-    unavailableMs: { min: 38_000, max: 46_000 },
+    downtimeMs: { min: 38_000, max: 46_000 },
   },
 };

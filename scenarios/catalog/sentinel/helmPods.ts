@@ -35,7 +35,7 @@ export const helmThreePods: Scenario = {
     failovers: { min: 1, max: 1 },
     lost: { max: 3 },
     // Measured: 62.5 s, of which 60 s are `down-after-milliseconds`.
-    unavailableMs: { min: 60_000, max: 66_000 },
+    downtimeMs: { min: 60_000, max: 66_000 },
   },
 };
 
@@ -52,7 +52,7 @@ export const helmAllPodsDown: Scenario = {
     verdicts: serviceHolds,
     primary: 'redis-node-0',
     failovers: { max: 0 },
-    unavailableMs: { min: 5000, max: 25_000 },
+    downtimeMs: { min: 5000, max: 25_000 },
   },
 };
 
@@ -74,6 +74,6 @@ export const helmFivePods: Scenario = {
     failovers: { min: 1, max: 1 },
     lost: { max: 3 },
     // Measured: 5.5 s. A failover cannot start sooner than 3 s after the primary's last reply.
-    unavailableMs: { min: 3000, max: 9000 },
+    downtimeMs: { min: 3000, max: 9000 },
   },
 };

@@ -25,7 +25,7 @@ export const helmRollingUpdate: Scenario = {
     verdicts: failoverForced,
     failovers: { min: 1, max: 2 },
     lost: { max: 0 },
-    unavailableMs: { min: 500, max: 6000 },
+    downtimeMs: { min: 500, max: 6000 },
   },
 };
 
@@ -43,6 +43,6 @@ export const helmPrimaryHangs: Scenario = {
     verdicts: { ...everythingHolds, 'sentinels-agree': 'holds', 'one-writable-primary': 'holds' },
     failovers: { min: 0, max: 1 },
     lost: { max: 400 },
-    unavailableMs: { min: 50_000, max: 66_000 },
+    downtimeMs: { min: 50_000, max: 66_000 },
   },
 };

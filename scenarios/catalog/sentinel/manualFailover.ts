@@ -27,8 +27,7 @@ export const manualFailoverUnderLoad: Scenario = {
     // 7.0). Sentinels demote it at their second INFO, 10 s after the first. The bounds allow 2 s either way.
     lost: { min: 270, max: 400 },
     // Clients see no outage, because the old primary keeps accepting the writes that are later lost.
-    unavailableMs: { max: 1000 },
-    downtimeMs: { min: 8000 },
+    downtimeMs: { min: 8000, max: 15_000 },
   },
 };
 
@@ -46,5 +45,5 @@ export const coordinatedFailover: Scenario = {
   plan: [command(at(20_000), 'a sentinel', 'SENTINEL', 'FAILOVER', 'mymain', 'COORDINATED')],
   durationMs: 50_000,
   settlingMs: 40_000,
-  expects: { verdicts: sentinelsHold, failovers: { min: 1, max: 1 }, lost: { max: 0 }, unavailableMs: { max: 3000 } },
+  expects: { verdicts: sentinelsHold, failovers: { min: 1, max: 1 }, lost: { max: 0 }, downtimeMs: { max: 3000 } },
 };

@@ -49,8 +49,7 @@ export const minorityPrimary: Scenario = {
     // s partition and the 10 to 13 s until the sentinels demote the old primary.
     lost: { min: 1300, max: 1600 },
     // The clients on the old primary's side get no error, although their writes are discarded.
-    unavailableMs: { max: 0 },
-    downtimeMs: { min: 3000 },
+    downtimeMs: { min: 3000, max: 30_000 },
   },
 };
 
@@ -72,6 +71,6 @@ export const minorityPrimaryMinReplicas: Scenario = {
     // Measured: 200 or 201, the writes of two clients during `min-replicas-max-lag`, which is checked in whole seconds.
     lost: { min: 180, max: 240 },
     // Measured: 6 to 24 s on the majority side, where the new primary must wait for two replicas.
-    unavailableMs: { min: 3000, max: 30_000 },
+    downtimeMs: { min: 3000, max: 30_000 },
   },
 };

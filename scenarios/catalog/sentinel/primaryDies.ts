@@ -31,7 +31,7 @@ export const primaryKilled: Scenario = {
     // After the kill, the primary's kernel still sends the acknowledged writes to the replicas.
     lost: { max: 0 },
     // Measured: 4.2 to 4.6 s.
-    unavailableMs: OUTAGE_MS,
+    downtimeMs: OUTAGE_MS,
   },
 };
 
@@ -55,7 +55,7 @@ export const primaryPowerLoss: Scenario = {
     // Measured: 0 to 63 writes, below 6 in half of the runs. The bound is all writes made during the packet loss.
     lost: { max: 150 },
     // Measured: 4.9 to 6.3 s. A machine without power closes no connections, so clients wait for their 1 s timeout.
-    unavailableMs: OUTAGE_MS,
+    downtimeMs: OUTAGE_MS,
   },
 };
 
@@ -84,7 +84,7 @@ export const primaryPaused: Scenario = {
     // Writes buffered during the sleep are executed after their clients time out, so they are never acknowledged.
     lost: { max: 0 },
     // Measured: 4.9 s.
-    unavailableMs: OUTAGE_MS,
+    downtimeMs: OUTAGE_MS,
   },
 };
 
@@ -109,6 +109,6 @@ export const primaryIsolated: Scenario = {
     failovers: { min: 1, max: 1 },
     // Measured: 370 to 374 writes, ten a second for the 25 s partition and the 12 s until the old primary is demoted.
     lost: { min: 300, max: 450 },
-    unavailableMs: OUTAGE_MS,
+    downtimeMs: OUTAGE_MS,
   },
 };

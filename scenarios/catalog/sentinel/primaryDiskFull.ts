@@ -31,6 +31,6 @@ export const primaryDiskFull: Scenario = {
     // No write is lost, because the primary has replicated every write that it acknowledged.
     lost: { max: 0 },
     // Measured: 4.8 to 5.2 s. SDOWN takes at least 3 s, and the upper bound allows for two more client retries.
-    unavailableMs: { min: 3000, max: 9000 },
+    downtimeMs: { min: 3000, max: 9000 },
   },
 };

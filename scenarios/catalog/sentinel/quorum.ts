@@ -27,7 +27,7 @@ export const twoSentinels: Scenario = {
     // writes.
     lost: { max: 70 },
     // The outage lasts from the power loss to the boot, plus a second for the clients to reconnect.
-    unavailableMs: { min: 30_000, max: 36_000 },
+    downtimeMs: { min: 30_000, max: 36_000 },
   },
 };
 
@@ -48,7 +48,7 @@ export const besideEachRedis: Scenario = {
     // Measured: no writes lost. On a healthy network, the replication lag is below a millisecond.
     lost: { max: 3 },
     // Measured: 5.2 to 6.6 s. A failover cannot start sooner than 3 s after the primary's last reply.
-    unavailableMs: { min: 3000, max: 9000 },
+    downtimeMs: { min: 3000, max: 9000 },
   },
 };
 
@@ -79,6 +79,6 @@ export const quorumAgainstMajority: Scenario = {
     failovers: { max: 0 },
     lost: { max: 0 },
     // The outage lasts from the kill until the same primary restarts.
-    unavailableMs: { min: 30_000, max: 33_000 },
+    downtimeMs: { min: 30_000, max: 33_000 },
   },
 };

@@ -40,7 +40,7 @@ export const replicaPriorities: Scenario = {
     failovers: { min: 1, max: 1 },
     lost: { max: 0 },
     // Measured: 28.7 to 29.7 s: a failover, and the 25 s until the last primary is started again.
-    unavailableMs: { min: 27_000, max: 35_000 },
+    downtimeMs: { min: 27_000, max: 35_000 },
   },
 };
 
@@ -69,6 +69,6 @@ export const staleReplicaRefused: Scenario = {
     failovers: { max: 0 },
     lost: { max: 0 },
     // The outage lasts 17 s, from the primary's kill until its restart.
-    unavailableMs: { min: 16_500, max: 20_000 },
+    downtimeMs: { min: 16_500, max: 20_000 },
   },
 };

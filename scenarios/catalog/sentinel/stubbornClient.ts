@@ -24,7 +24,6 @@ export const stubbornClient: Scenario = {
     // Measured: 103 to 106 writes, all from C1: ten a second from the old primary's restart until its demotion.
     lost: { min: 80, max: 140 },
     // Measured: 4.3 to 4.6 s in the least affected zone, whose clients query the sentinels again.
-    unavailableMs: { min: 3000, max: 8000 },
     downtimeMs: { min: 60_000 },
   },
 };

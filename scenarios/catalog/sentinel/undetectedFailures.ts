@@ -25,7 +25,7 @@ export const unpersistedPrimaryReborn: Scenario = {
     // All writes of the first 20 s are lost: 599 or 600, from three clients at ten a second each.
     lost: { min: 590, max: 610 },
     // The restart is too quick for an availability probe to fail.
-    unavailableMs: { max: 1000 },
+    downtimeMs: { max: 1000 },
   },
 };
 
@@ -51,6 +51,6 @@ export const flappingPrimary: Scenario = {
     failovers: { max: 0 },
     lost: { max: 0 },
     // The outage is eight pauses of 2.5 s, plus the time until the availability probe retries after each.
-    unavailableMs: { min: 19_500, max: 24_000 },
+    downtimeMs: { min: 19_500, max: 24_000 },
   },
 };
