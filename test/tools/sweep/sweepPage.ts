@@ -41,7 +41,10 @@ export const sweepPage = (rows: readonly PageRow[], servers: readonly string[]):
   const percent = ((same * PER_CENT) / Math.max(1, compared.length)).toFixed(1);
   const runs = compared.reduce((sum, row) => sum + seedsOf(row), 0);
   const versions = groupBy(rows, ({ version }) => version);
-  const whyOf = ({ result }: PageRow): string => (result.kind === 'excluded' ? result.why : 'not run yet');
+  const whyOf = ({ result }: PageRow): string =>
+    result.kind === 'excluded'
+      ? result.why.replace(/^.*the server rejects '(.*?)'.*$/, 'only the engine has the directive `$1`')
+      : 'not run yet';
   return [
     '# Simulation fidelity',
     '',

@@ -33,7 +33,10 @@ const medianDifference = (
   });
   const agrees =
     engine === null || binary === null ? engine === binary : isWithin(engine, binary, unit, marginsOf(tolerance));
-  const shown = (median: number | null): string => (median === null ? 'not measured' : `${rounded(median)} ${unit}`);
+  const shown = (median: number | null): string => {
+    if (median === null) return 'not measured';
+    return unit === 'ms' ? `${(median / 1000).toFixed(1)} s` : `${rounded(median)} ${unit}`;
+  };
   return agrees ? [] : [`${name}: engine ${shown(engine)}, binary ${shown(binary)}`];
 };
 

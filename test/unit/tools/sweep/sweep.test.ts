@@ -14,8 +14,8 @@ const thrice = (binary: Partial<SweepMetrics>) => against(binary, binary, binary
 
 test.each([
   [{ downtimeMs: 4400, lostPercent: 2.9 }, []],
-  [{ downtimeMs: 6000 }, ['downtime: engine 4000 ms, binary 6000 ms']],
-  [{ downtimeMs: null }, ['downtime: engine 4000 ms, binary not measured']],
+  [{ downtimeMs: 6000 }, ['downtime: engine 4.0 s, binary 6.0 s']],
+  [{ downtimeMs: null }, ['downtime: engine 4.0 s, binary not measured']],
   [{ lostPercent: 5 }, ['loss: engine 2 %, binary 5 %']],
   [{ promoted: [] }, ['only the engine promotes a replica']],
   [{ promoted: ['n3'] }, ['only the engine promotes n2', 'only the binary promotes n3']],
