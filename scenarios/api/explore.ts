@@ -42,7 +42,7 @@ import { deployment } from './deployment.ts';
 import { type FailedRun, failureText } from './libraryFailure.ts';
 import { type ReplaySetup, SAVE_DIRECTORY_DEFAULT, canBeSaved, commandFor, saveSeed } from './librarySave.ts';
 import { type FilePath, PATH, isPath, pathOf, urlOf } from '../node/io/paths.ts';
-import { SCENARIO, type ScenarioSource, builtInName, scenarioOf } from './scenarioOf.ts';
+import { SCENARIO, type ScenarioSource, builtInName, scenarioWith } from './scenarioOf.ts';
 import { checkBinaryNames } from '../node/binary/binaries.ts';
 import { recordLoadedApps } from '../node/runner/recordApps.ts';
 
@@ -196,7 +196,7 @@ const chosenScenario = ({ scenario, topology, workloads = [] }: ExploreOptions):
     return redactSecrets(chaosOn(isPath(topology) ? deployment(topology) : topology));
   if (scenario === undefined || topology !== undefined)
     throw new ScenarioError(said`explore: specify exactly one of scenario and topology`);
-  const resolved = scenarioOf('explore', scenario, workloads.length === 0);
+  const resolved = scenarioWith('explore', scenario, workloads);
   // The built-in scenarios have no secrets.
   return builtInName(scenario) === null ? redactSecrets(resolved) : resolved;
 };

@@ -12,7 +12,7 @@ import { runTrials } from '../node/runner/trials.ts';
 import { CUSTOM_CODE, type CustomCode, isFunction, loadCode } from './customCode.ts';
 import { SAVE_DIRECTORY_DEFAULT, commandFor } from './librarySave.ts';
 import { type FilePath, PATH, pathOf } from '../node/io/paths.ts';
-import { type ScenarioSource, builtInName, scenarioOf } from './scenarioOf.ts';
+import { type ScenarioSource, builtInName, scenarioWith } from './scenarioOf.ts';
 import { runAsync } from '../node/runner/runAsync.ts';
 import { Tapes } from '../../sim/applications/tapes.ts';
 import type { AsyncRun } from '../../sim/search/explore/shrink.ts';
@@ -54,7 +54,7 @@ export const findCauses = async (
   checkOptions('findCauses', options, OPTIONS);
   const { workers = availableParallelism(), runsMax, saveTo = SAVE_DIRECTORY_DEFAULT, onProgress, ...given } = options;
   const { checks = [], workloads = [], bugs = [] } = given;
-  const chosen = redactSecrets(scenarioOf('findCauses', source, workloads.length === 0));
+  const chosen = redactSecrets(scenarioWith('findCauses', source, workloads));
   const code = await loadCode(given);
   const scenario = scenarioForSeed(withFittedPlan(chosen, code.modules), seed);
   const run: AsyncRun = (one, at) => runAsync(one, at, { ...code.parts, bugs });

@@ -49,7 +49,7 @@ import {
 } from './customCode.ts';
 import { SAVE_DIRECTORY_DEFAULT, commandFor } from './librarySave.ts';
 import { isPath, pathOf } from '../node/io/paths.ts';
-import { type ScenarioSource, builtInName, scenarioOf } from './scenarioOf.ts';
+import { type ScenarioSource, builtInName, scenarioOf, scenarioWith } from './scenarioOf.ts';
 import { checkBinaryNames } from '../node/binary/binaries.ts';
 import { runEachAsync } from '../node/runner/runAsync.ts';
 import { Tapes } from '../../sim/applications/tapes.ts';
@@ -91,7 +91,7 @@ export function runScenario(
 ): Promise<RunReport> | RunReport {
   checkArgument('runScenario', 'seed', seed, SEED);
   checkOptions('runScenario', options, OPTIONS);
-  const given = scenarioOf('runScenario', source, (options.workloads ?? []).length === 0);
+  const given = scenarioWith('runScenario', source, options.workloads);
   const builtIn = builtInName(source);
   function* run(code: LoadedCode): Runs<RunReport> {
     const scenario = withFittedPlan(given, code.modules);
@@ -127,7 +127,7 @@ export const verifyScenario = (
   checkOptions('verifyScenario', own, { ...BINARY_OPTIONS, checks: listOf(FUNCTION), workloads: listOf(FUNCTION) });
   const code = inlineCode(own);
   return verifyResolved(
-    withFittedPlan(scenarioOf('verifyScenario', scenario, (own.workloads ?? []).length === 0), code?.modules ?? {}),
+    withFittedPlan(scenarioWith('verifyScenario', scenario, own.workloads), code?.modules ?? {}),
     seed,
     bugs,
     code?.parts,

@@ -11,6 +11,7 @@ import { readTextFile, readerIn } from '../node/io/files.ts';
 import { parseJson } from '../node/io/parseJson.ts';
 import { isPath, pathOf } from '../node/io/paths.ts';
 import { isThenable } from '../../sim/world/client/synchronous.ts';
+import { forAddedClients } from '../catalog/builtIn.ts';
 
 /**
  * The name of a built-in scenario (`npx faultline list`), the path of a JSON scenario relative to the current working
@@ -46,6 +47,14 @@ export const scenarioOf = (caller: string, source: ScenarioSource, isAlone: bool
     ['file', 'machines'].some((name) => hasField(found.topology, name));
   return isComplete ? resolve(found, readerIn(null)) : readScenario(found, caller, readerIn(null), isAlone);
 };
+
+/** Like `scenarioOf`, for a run with the test's own `workloads`. */
+export const scenarioWith = (
+  caller: string,
+  source: ScenarioSource,
+  workloads: readonly unknown[] = [],
+): ResolvedScenario =>
+  workloads.length === 0 ? scenarioOf(caller, source) : forAddedClients(scenarioOf(caller, source, false));
 
 /** Returns the name of a built-in scenario, or null if the source is not built in. */
 export const builtInName = (source: ScenarioSource | undefined): string | null =>

@@ -177,3 +177,13 @@ export const scenarios: readonly Scenario[] = [
 /** Returns the scenario with the given name, or `null` if there is none. */
 export const findScenario = (name: string): Scenario | null =>
   scenarios.find((scenario) => scenario.name === name) ?? null;
+
+/**
+ * Returns the scenario for a run to which the user adds clients. A built-in scenario's bounds on downtime describe its
+ * own clients, so they are dropped. The bounds of any other scenario stay.
+ */
+export const forAddedClients = <Kind extends Scenario>(scenario: Kind): Kind => {
+  const { downtimeMs, ...expects } = scenario.expects;
+  const isBuiltIn = downtimeMs !== undefined && downtimeMs === findScenario(scenario.name)?.expects.downtimeMs;
+  return isBuiltIn ? { ...scenario, expects } : scenario;
+};

@@ -363,7 +363,7 @@ test('a live deployment has fault methods such as clog and heal, and rejects a m
     resolved: 'n1',
     entry: { do: 'clog', target: 'the current primary', forMs: 100, with: { delayMs: 5 } },
   });
-  expect((await live.heal('primary')).entry.target).toBe('the primary');
+  expect((await live.heal('primary')).entry.target).toBe('the current primary');
   // @ts-expect-error: a misspelt fault
   await expect(live.inject({ do: 'kil', target: 'n1' })).rejects.toThrow('kill');
 });

@@ -1,4 +1,5 @@
-/** Checks that the time which an application waits for its restart after a crash is not blamed on the servers. */
+/** Checks that an application's own downtime, such as its waits after a crash, is not blamed on the servers. */
+import { fileURLToPath } from 'node:url';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { shapeTopology } from '../../scenarios/authoring/shapes.ts';
@@ -9,6 +10,10 @@ import { idleScenario } from '../../sim/index.ts';
 import { createAppDirectory } from '../support/appRun.ts';
 import { sample } from '../support/sample.ts';
 import { fewerInCi } from '../support/tiers.ts';
+import { type ScenarioSource, app, runScenario } from '../../scenarios/api/library.ts';
+import { loadInput } from '../../scenarios/cli/options/inputs.ts';
+import { NO_CUSTOM_MODULES } from '../../scenarios/node/replay/customModules.ts';
+import { resolvedScenario } from './resolvedScenario.ts';
 
 const FAULT_MS = 20_000;
 const FAULT_FOR_MS = 1000;
@@ -27,7 +32,7 @@ const cases = fc.record({ fromMs: fc.constantFrom(4000, 24_000), lifeMs: fc.inte
 
 test.for(sample(cases, fewerInCi(20, 4)))('an application that keeps crashing from $fromMs ms', async (one) => {
   const env = { FROM: String(one.fromMs), UNTIL: String(one.fromMs + 12_000), LIFE: String(one.lifeMs) };
-  const app = await loadApp(file, { env, progress: ['INCR n'] });
+  const spec = await loadApp(file, { env, progress: ['INCR n'] });
   const lines: { text: string; atMs: number }[] = [];
   const { explanation } = await runAsync(
     {
@@ -36,7 +41,7 @@ test.for(sample(cases, fewerInCi(20, 4)))('an application that keeps crashing fr
       durationMs: 60_000,
     },
     1,
-    { workloads: appWorkloads(app), onAppLine: (_, line) => lines.push(line) },
+    { workloads: appWorkloads(spec), onAppLine: (_, line) => lines.push(line) },
   );
   const timesOf = (wanted: string): number[] => lines.flatMap(({ text, atMs }) => (text === wanted ? [atMs] : []));
   const restarts = timesOf('start').slice(1);
@@ -48,4 +53,16 @@ test.for(sample(cases, fewerInCi(20, 4)))('an application that keeps crashing fr
   const headline = explanation?.account?.headline.find(({ topic }) => topic === 'downtime')?.text;
   expect(headline).toContain('mostly because app crashed');
   if (one.fromMs < FAULT_MS) expect(headline).not.toContain('paused');
+});
+
+test("an application's downtime breaks the bound of a user's scenario, but not that of a built-in one", async () => {
+  const name = 'sentinel/primary-killed';
+  const workloads = [app(fileURLToPath(new URL('../support/apps/increments.cjs', import.meta.url)))];
+  const own = { ...resolvedScenario(name), expects: { verdicts: {}, failovers: { min: 0 }, downtimeMs: { max: 1 } } };
+  const boundsOf = async (source: ScenarioSource) =>
+    (await runScenario(source, 1, { workloads })).bounds?.map((bound) => bound.name);
+  expect(await boundsOf(own)).toContain('downtimeMs');
+  expect(await boundsOf(name)).not.toContain('downtimeMs');
+  const { expects } = loadInput(name, { ...NO_CUSTOM_MODULES, apps: [await loadApp(file)] }).scenario;
+  expect([expects.downtimeMs, loadInput(name).scenario.expects.downtimeMs]).toEqual([undefined, expect.anything()]);
 });

@@ -44,6 +44,7 @@ import { type SizeFlags, sizeArguments, sizeChoiceOf } from './sizeFlags.ts';
 import { applySize } from '../../../sim/inputs/importers/deployment/applySize.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/base/text/command.ts';
 import { runAs, versionNamed } from './versionFlag.ts';
+import { forAddedClients } from '../../catalog/builtIn.ts';
 
 export interface Input {
   readonly scenario: ResolvedScenario;
@@ -189,7 +190,8 @@ export const loadInput = (
   given: CustomModules = NO_CUSTOM_MODULES,
   flags: DeploymentFlags = {},
 ): Input => {
-  const scenario = findScenario(argument);
+  const found = findScenario(argument);
+  const scenario = found !== null && (given.apps ?? []).length > 0 ? forAddedClients(found) : found;
   if (flags.chart !== undefined && scenario !== null) throw withoutValues(argument);
   if (scenario !== null)
     return applyVersionFlags(

@@ -19,6 +19,7 @@ import { NO_CUSTOM_MODULES } from '../../../../../scenarios/node/replay/customMo
 import type { CampaignFile, SavedCampaign } from '../../../../../sim/search/explore/campaignState.ts';
 import { realPasswords } from '../../../../../sim/model/secrets/placeholders.ts';
 import { runScenario } from '../../../../../sim/index.ts';
+import { GENERATOR_VERSION, generatorVersionOf } from '../../../../../sim/fault/random/generatorVersion.ts';
 
 const PASSWORD = 'correct-horse-42';
 const compose = (primary = PASSWORD, replica = primary): string => `services:
@@ -306,4 +307,20 @@ describe('a version 1 state file', () => {
     await expect(explore(flags)).rejects.toThrow(/state\.json has a plan for a different deployment: .*'third'/);
     expect(stateIn()).toEqual(old);
   });
+});
+
+test('a search of a random scenario resumes with the generator that it began with', async () => {
+  const plan = { generate: 'random' };
+  write('short.json', JSON.stringify({ ...SHORT, plan }));
+  const { saved } = await startShort();
+  const run = saved.run as SavedRun;
+  save(saved);
+  const today = await startShort();
+  expect([generatorVersionOf(today.setup.scenario.plan), today.errors]).toEqual([GENERATOR_VERSION, '']);
+  // Release 1.0.0 stored no version for such a scenario, and used the first.
+  save({ ...saved, run: { ...run, scenario: { ...run.scenario, plan } } });
+  const earlier = await startShort();
+  expect(generatorVersionOf(earlier.setup.scenario.plan)).toBe(1);
+  save(earlier.saved);
+  expect(generatorVersionOf((await startShort()).setup.scenario.plan)).toBe(1);
 });

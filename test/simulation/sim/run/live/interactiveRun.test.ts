@@ -273,3 +273,12 @@ describe('an interactive run', () => {
     expect(run.recording()?.plan).toEqual([]);
   });
 });
+
+test('in a split brain, `primary` is the promoted replica, and `the primary` the first by name', () => {
+  const run = started('sentinel');
+  run.inject({ do: 'partition', with: { groups: [['n1']] } });
+  pass(run, 15);
+  const hit = (target: string) => run.inject({ do: 'pause', target, forMs: 1 }).resolved;
+  expect(hit('primary')).toMatch(/^n[23]$/);
+  expect(hit('the primary')).toBe('n1');
+});

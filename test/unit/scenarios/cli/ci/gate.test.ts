@@ -229,6 +229,7 @@ describe('the baseline file', () => {
     const { report, findings } = JSON.parse(readFileSync(file, 'utf8')) as CheckDocument;
     const json = JSON.stringify({ ...report, gist: [], findings, required: null, ok: true });
     const baseline = parseBaseline('base.json', json, topologyOf());
+    expect(baseline?.inputs.rules).toEqual(expect.arrayContaining(['no-volume', 'forgotten-sentinels']));
     const gate = (pause: Harm): GateDecision =>
       judgeFixture(
         {

@@ -9,9 +9,10 @@ import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
 import { readerIn } from '../../../../../scenarios/node/io/files.ts';
 import type { Scenario } from '../../../../../sim/index.ts';
 import { runAsync } from '../../../../../scenarios/node/runner/runAsync.ts';
+import { forAddedClients } from '../../../../../scenarios/catalog/builtIn.ts';
 
 test('the reported number of lost writes equals the INCRs that an application lost on an isolated primary', async () => {
-  const scenario = resolve(findScenario('sentinel/primary-isolated') as Scenario, readerIn(null));
+  const scenario = resolve(forAddedClients(findScenario('sentinel/primary-isolated') as Scenario), readerIn(null));
   const app = await loadApp(fileURLToPath(new URL('../../../../support/apps/increments.cjs', import.meta.url)));
   const report = await runAsync(scenario, 1, { workloads: appWorkloads(app) });
   const [{ writes, output } = { writes: undefined, output: [] }] = report.apps ?? [];
