@@ -134,7 +134,7 @@ requireVersions(() => {
     runUntilConverged(
       {
         ...(findScenario(`${family}/random`) as ResolvedScenario),
-        plan: { generate: 'random', versions: [version] },
+        plan: { generate: 'random', generatorVersion: 1, versions: [version] },
         overlaps: 'linked',
       },
       seed,

@@ -82,10 +82,12 @@ describe('the flags of explore', () => {
     ['60s', 60_000],
     ['5m', 300_000],
     ['1h', 3_600_000],
+    ['1.5s', 1500],
+    ['1d', 86_400_000],
   ])('parseBudget converts %s to milliseconds', (text, ms) => {
     expect(parseBudget(text)).toBe(ms);
   });
-  test.each(['', '60', '-1s', '1.5s', '0s', 's', '1d', '9999h', '1s ', '1e3s'])('parseBudget rejects %j', (text) => {
+  test.each(['', '60', '-1s', '0s', 's', '9999h', '1s ', '1e3s'])('parseBudget rejects %j', (text) => {
     expect(() => parseBudget(text)).toThrow(ConfigError);
   });
   test.each([
@@ -94,7 +96,7 @@ describe('the flags of explore', () => {
     { shard: '1' },
     { shard: '3/3', seeds: '2' },
     { objective: 'fame' },
-    { plant: 'nope' },
+    { injectBug: 'nope' },
     { seeds: '0' },
     { seeds: '1e3' },
     { workers: '0' },
@@ -277,7 +279,7 @@ describe('explore', () => {
     const said = await faultline(
       'explore',
       'small.json',
-      '--plant',
+      '--inject-bug',
       BUG,
       '--budget',
       '3s',
@@ -336,7 +338,7 @@ describe('explore', () => {
       '--seeds',
       '4',
       '--verbose',
-      '--plant',
+      '--inject-bug',
       BUG,
       '--no-shrink',
       '--junit',

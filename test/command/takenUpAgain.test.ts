@@ -35,7 +35,7 @@ describe('failures caused by injected bugs', () => {
       JSON.stringify({ ...resolvedScenario(scenario), name: bug, durationMs: 30_000, settlingMs: 15_000 }),
     );
     const found = JSON.parse(
-      faultline(`explore ${bug}.json --seeds 1 --no-shrink --plant ${bug} --json`).out,
+      faultline(`explore ${bug}.json --seeds 1 --no-shrink --inject-bug ${bug} --json`).out,
     ) as ExploreReport;
     expect(found.failed).toMatchObject([{ check, seed: 1 }]);
     const shrunk = JSON.parse(faultline(`shrink ${found.failed[0]?.file ?? ''} --runs 3 --json --out smaller`).out) as {
@@ -161,7 +161,7 @@ describe('failures found through the library', () => {
     }[];
     expect(failed).toMatchObject({
       failures: ['property: never right'],
-      replay: 'npx faultline replay faultline-failures/small-seed-4.json',
+      replay: 'npx --no -- faultline replay faultline-failures/small-seed-4.json',
     });
     const again = project.type(failed?.replay ?? '');
     expect(again.status).toBe(1);

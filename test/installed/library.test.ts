@@ -177,7 +177,7 @@ describe('the installed library', () => {
     expect(told.worked).toEqual(
       [1, 2].map((seed) => [
         'Error: idle',
-        `npx faultline replay kept/replication-link-cut-seed-${seed}.json --module work.mjs`,
+        `npx --no -- faultline replay kept/replication-link-cut-seed-${seed}.json --module work.mjs`,
       ]),
     );
     expect(told.failed).toEqual([3, 5]);

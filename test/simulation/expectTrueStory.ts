@@ -5,7 +5,6 @@ import { korean } from '../../scenarios/locale/ko/index.ts';
 import { stepPhrases } from '../../sim/analysis/story/stepWords.ts';
 import { CHAIN_MAX, whyOf } from '../../sim/analysis/story/why.ts';
 import type { ResolvedScenario, RunReport } from '../../sim/index.ts';
-import { downtimeMsOf } from '../../sim/analysis/outcome/metrics.ts';
 import { renderMessage } from '../../sim/base/text/phrase.ts';
 import { storyFlaws } from '../support/storyFlaws.ts';
 import { readingProblems } from '../support/readableReport.ts';
@@ -66,10 +65,6 @@ export const expectTrueStory = (scenario: ResolvedScenario, report: RunReport): 
       steps.map((step) => step.code),
       `${scenario.teaches} ${clause}`,
     ).toContainEqual(expect.stringMatching(code));
-  // The catalogue sets no maximum downtime, because a slow application would exceed it under `--app`. The bound below
-  // holds for seeds 1 to 3.
-  const downtimeMsMin = scenario.expects.downtimeMs?.min;
-  if (downtimeMsMin !== undefined) expect(downtimeMsOf(report)).toBeLessThan(2 * downtimeMsMin);
   // Data loss or downtime must be attributed to a fault of the plan.
   const isHarmed = report.ledger.lost > 0 || steps.some(({ code }) => /^(?:served|stuck)\b/.test(code));
   if (isHarmed) expect(Object.values(account?.faults ?? {}).flat()).not.toEqual([]);

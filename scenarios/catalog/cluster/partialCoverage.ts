@@ -37,6 +37,6 @@ export const partialCoverage: Scenario = {
     verdicts: { ...clusterUnelected, 'history-prefix': 'not exercised', 'equal-offset-equal-data': 'not exercised' },
     lost: { max: 0 },
     unavailableMs: { max: 1000 },
-    downtimeMs: { min: 20_000 },
+    downtimeMs: { min: 20_000, max: 36_000 },
   },
 };

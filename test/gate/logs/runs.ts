@@ -36,7 +36,7 @@ const drawn = (seed: number) => {
   return {
     name,
     version,
-    scenario: { ...resolvedScenario(name), plan: { generate: 'random', versions: [version] } },
+    scenario: { ...resolvedScenario(name), plan: { generate: 'random', generatorVersion: 1, versions: [version] } },
   } as const;
 };
 
