@@ -5,6 +5,7 @@ import { korean } from '../../scenarios/locale/ko/index.ts';
 import { stepPhrases } from '../../sim/analysis/story/stepWords.ts';
 import { CHAIN_MAX, whyOf } from '../../sim/analysis/story/why.ts';
 import type { ResolvedScenario, RunReport } from '../../sim/index.ts';
+import { downtimeMsOf } from '../../sim/analysis/outcome/metrics.ts';
 import { renderMessage } from '../../sim/base/text/phrase.ts';
 import { storyFlaws } from '../support/storyFlaws.ts';
 import { readingProblems } from '../support/readableReport.ts';

@@ -76,7 +76,7 @@ export interface RunLink extends LinkPlace {
   readonly source: { readonly scenario: string } | { readonly run: string; readonly name?: string };
   readonly seed: number;
   /** The rules by which a built-in scenario ran. A saved run has its own. Default: today's. */
-  readonly rules?: RunRules;
+  readonly rules?: RunRules | undefined;
   /** The trace hash of the displayed run, or null if the link has none. */
   readonly traceHash: string | null;
 }

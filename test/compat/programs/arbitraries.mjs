@@ -1,10 +1,10 @@
 /** A property over drawn deployments and plans. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { runScenario } from 'faultline';
 import { clusterTopologies, plans, replicationTopologies, scenarios, sentinelTopologies } from 'faultline/arbitraries';
 
 const topology = fc.oneof(replicationTopologies(), sentinelTopologies());
-fc.assert(
+await fc.assert(
   fc.property(
     scenarios({ durationMs: 8000, topology }),
     fc.nat(1000),
@@ -12,7 +12,7 @@ fc.assert(
   ),
   { numRuns: 3, seed: 42 },
 );
-fc.assert(
+await fc.assert(
   fc.property(
     clusterTopologies().chain((drawn) => plans(drawn, 10_000)),
     (plan) => plan.every(({ mayMiss }) => mayMiss),

@@ -22,6 +22,7 @@ const BASE = 'http://page/index.html?lang=ko&scenario=old&row=3#forks=old';
 const NAMED: RunLink = {
   source: { scenario: 'sentinel/primary-killed' },
   seed: 7,
+  rules: { timers: 'spread', overlaps: 'independent', generator: 1 },
   forks: [],
   shown: 0,
   traceHash: 'f83875c3112de49f',
@@ -58,7 +59,10 @@ describe('links', () => {
   test.each([
     ['a named run', NAMED],
     ['forks and a view', FORKED],
-    ['an embedded run', { ...FORKED, source: { run: '{"faultline":1,"ü":"𝄞"}', name: '실패 #1.json' } }],
+    [
+      'an embedded run',
+      { ...FORKED, rules: undefined, source: { run: '{"faultline":1,"ü":"𝄞"}', name: '실패 #1.json' } },
+    ],
   ])('a link with %s survives a round trip through its URL', async (_name, link) => {
     const address = await addressOf(link, BASE);
     expect(await parseLink(address)).toEqual(link);

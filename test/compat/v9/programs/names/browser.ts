@@ -17,7 +17,7 @@ export type Fields = [
   Has<CheckReport, 'topology' | 'outcome' | 'warnings' | 'notes' | 'withinMs' | 'seeds' | 'faults' | 'inherent' | 'files' | 'isCache' | 'leftOut' | 'unserved' | 'cannotStart' | 'headroom' | 'phrases'>,
   Has<CheckRow, 'component' | 'kinds' | 'fault' | 'isSharedHost' | 'outcome' | 'verdict' | 'availability' | 'runs' | 'recovered' | 'lostShare' | 'unknownMax' | 'outageMs' | 'readOutageMs' | 'app' | 'seed' | 'race' | 'isUnsound' | 'cell' | 'sameAs' | 'isMarginal' | 'unmodelled' | 'realVersions' | 'omissions' | 'problems' | 'problemPhrases'>,
   Has<DeploymentCheck, 'ok' | 'topology' | 'report' | 'findings' | 'required' | 'fixed' | 'requirementSearch'>,
-  Has<Finding, 'id' | 'severity' | 'isAdvisory' | 'says' | 'where' | 'covers' | 'neverFailsOver' | 'afterMends' | 'proof' | 'harm' | 'marginal' | 'first' | 'advice' | 'mend' | 'phrases'>,
+  Has<Finding, 'id' | 'severity' | 'isAdvisory' | 'says' | 'where' | 'covers' | 'neverFailsOver' | 'proof' | 'harm' | 'marginal' | 'first' | 'advice' | 'mend' | 'phrases'>,
   Has<FoldedFinding, 'id' | 'says' | 'severity' | 'isFixed' | 'advice'>,
   Has<Incident, 'scenario' | 'reports' | 'says' | 'today' | 'notes'>,
   Has<Judgement, 'ok' | 'line' | 'phrase' | 'runs' | 'broken' | 'reasons'>,

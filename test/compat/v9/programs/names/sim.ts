@@ -78,7 +78,7 @@ export type Fields = [
   Has<Coverage, 'runs' | 'marks' | 'planned' | 'fired' | 'checks' | 'sometimes' | 'statePairs' | 'changedData' | 'unmodelled'>,
   Has<DataDirectory, 'path' | 'unusedMount' | 'missingValue' | 'isLostAtRestart'>,
   Has<DataLoss, 'extent' | 'writes' | 'losses' | 'spanMs' | 'rpoMs' | 'allowedMs' | 'isUnsaved' | 'node' | 'clients' | 'atSize'>,
-  Has<DeploymentChoice, 'variables' | 'profiles' | 'chart' | 'as' | 'newest' | 'without'>,
+  Has<DeploymentChoice, 'variables' | 'profiles' | 'chart' | 'as'>,
   Has<DeploymentFile, 'file' | 'text' | 'isChange'>,
   Has<Distance, 'zones' | 'ms' | 'jitterMs'>,
   Has<EndpointInterruption, 'fromMs' | 'toMs' | 'former' | 'primary'>,
