@@ -14,6 +14,7 @@ import { readSeedFile } from '../support/lessonRuns.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
 import { type ServerTruth, truthAt } from '../support/serverTruth.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const grouped = (value: unknown): string => Number(value).toLocaleString('en');
 
@@ -72,7 +73,8 @@ describeInChromium('the stage of a lesson', () => {
     }
   };
 
-  test.each(lessons.map((lesson) => [lesson.name, lesson] as const))(
+  // `test/simulation/viz/board/drawnValues.test.ts` compares the values of all lessons without a browser.
+  test.each(fewerInCi(lessons, { every: 4 }).map((lesson) => [lesson.name, lesson] as const))(
     'the diagram of lesson %s matches the state of the servers at every step',
     async (name, lesson) => {
       const { steps, seed, diagram } = lesson;

@@ -1,7 +1,6 @@
 /**
  * Runs each program of `test/support/twin` on real Node.js with a real server, as the body of `simulate`, and as an
- * application. All must
- * observe the same events, in the same order, with the same error fields.
+ * application. All must observe the same events, in the same order, with the same error fields.
  */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
