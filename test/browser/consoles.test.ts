@@ -177,14 +177,14 @@ describeInChromium('the consoles', () => {
 
   test('Back restores a session even if the page is slow to hear that the address has changed', async () => {
     await openSession('n1 SET a 1', 1);
+    await page.addInitScript("addEventListener('hashchange', (event) => event.stopImmediatePropagation())");
+    await page.reload();
+    await sees('#status', 'reproduced exactly');
     await more('over');
     await page.waitForFunction('navigation.canGoBack && navigation.entries().at(-2).url !== location.href');
-    // The new session is playing, so it writes its address while the event waits.
-    await page.evaluate(`addEventListener('hashchange', (event) => {
-      event.stopImmediatePropagation();
-      navigation.addEventListener('currententrychange', () => dispatchEvent(new Event('hashchange')), { once: true });
-    }, { capture: true, once: true })`);
+    // `hashchange` is withheld. The new session is playing, so it would meanwhile overwrite the restored address.
     await page.goBack();
+    await sees('.transcript .typed', 'SET a 1');
     await sees('#status', 'reproduced exactly');
     expect(await texts('.transcript .typed')).toEqual(['cli1 → n1> SET a 1']);
   });
