@@ -182,7 +182,6 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'phase.election': '선거 {time}',
   'phase.promotion': '승격 {time}',
   'phase.loading': '로딩 {time}',
-  'phase.crashed': '애플리케이션 재시작 대기 {time}',
   'phase.client': '클라이언트 {time}',
   'phase.readiness': '준비 상태 프로브 대기 {time}',
   'phase.proxy': '프록시 {time}',

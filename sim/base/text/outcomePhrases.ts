@@ -230,7 +230,6 @@ export const OUTCOME = {
   'why.phases': 'Phases: {phases}.',
   'phase.endpoint': 'waiting for the managed service {time}',
   'phase.loading': 'loading {time}',
-  'phase.crashed': 'application down after a crash {time}',
   'phase.client': 'client {time}',
   'phase.readiness': 'waiting for the readiness probe {time}',
   'phase.proxy': 'proxy {time}',

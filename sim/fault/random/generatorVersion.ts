@@ -1,7 +1,7 @@
 /**
  * The versions of the `random` generator. Links, reports and search states store only a seed, so a released version
- * must keep generating the same runs. The rules by which a generated plan is
- * executed, such as `overlaps`, are not part of the version: those files record them separately.
+ * must keep generating the same runs. The rules by which a generated plan is executed, such as `overlaps`, are not part
+ * of the version: those files record them separately.
  */
 import type { ResolvedScenario, Scenario } from '../../model/scenario.ts';
 
