@@ -14,6 +14,8 @@ import {
 import { constants, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { Simulation, StartOptions } from '../../scenarios/api/test.ts';
 import { faultlineAt } from '../support/inProcess.ts';
@@ -332,4 +334,28 @@ describe('the watchdog', () => {
     const text = 'await 0; const all = []; for (;;) all.push(Buffer.alloc(1e5, 1));';
     expect((await stopped(text, { watchdogMemoryMb: 100 })).message).toContain('allocated more than 100 MB');
   });
+});
+
+test('a killed program is freed before its run ends', async () => {
+  setFlagsFromString('--expose-gc');
+  const collect = runInNewContext('gc') as () => void;
+  const ballastMb = 8;
+  const file = fileWith(
+    `require('http').ballast = globalThis.ballast = new Array(${ballastMb} * 2 ** 17).fill(0.5); setInterval(() => {}, 1000);`,
+    'cjs',
+  );
+  const heapsMb: number[] = [];
+  await run(async (sim) => {
+    await sim.start('a', file);
+    for (let starts = 1; starts <= 22; starts++) {
+      await sim.kill('a', { forMs: 100 });
+      await sim.sleep(200);
+      if (starts !== 2 && starts !== 22) continue;
+      // V8 may free a context only several collections after its last use.
+      for (let round = 0; round < 6; round++) collect();
+      heapsMb.push(process.memoryUsage().heapUsed / 2 ** 20);
+    }
+  });
+  const [first = NaN, last = NaN] = heapsMb;
+  expect(last - first).toBeLessThan(10 * ballastMb);
 });

@@ -17,7 +17,9 @@ const isMock = ({ value }: PropertyDescriptor): boolean =>
   typeof value === 'function' && Boolean(Reflect.get(value, 'mock'));
 
 export class SharedClasses {
-  private readonly originals: Map<object, Properties> = new Map();
+  /** The owners are held weakly, because a program's own copy of a module would keep it in memory after its end. */
+  private readonly owners: WeakRef<object>[] = [];
+  private originals: WeakMap<object, Properties> = new WeakMap();
 
   /** Remembers a global or a built-in module, with the classes that it exports. Returns it. */
   share<Value>(value: Value): Value {
@@ -29,7 +31,11 @@ export class SharedClasses {
   }
 
   restore(): void {
-    for (const [owner, originals] of this.originals) {
+    for (const owner of this.owners
+      .splice(0)
+      .map((reference) => reference.deref())
+      .filter(isObject)) {
+      const originals = this.originals.get(owner) as Properties;
       for (const key of Reflect.ownKeys(owner)) if (!Object.hasOwn(originals, key)) Reflect.deleteProperty(owner, key);
       for (const key of Reflect.ownKeys(originals)) {
         const [original, current] = [originals[key] as PropertyDescriptor, Object.getOwnPropertyDescriptor(owner, key)];
@@ -37,7 +43,7 @@ export class SharedClasses {
           Reflect.defineProperty(owner, key, original);
       }
     }
-    this.originals.clear();
+    this.originals = new WeakMap();
   }
 
   /** Remembers an object, its `prototype`, and all from which they inherit. */
@@ -45,6 +51,7 @@ export class SharedClasses {
     if (!isObject(owner) || this.originals.has(owner)) return;
     const properties = Object.getOwnPropertyDescriptors(owner) as Properties;
     this.originals.set(owner, properties);
+    this.owners.push(new WeakRef(owner));
     this.remember(Object.getPrototypeOf(owner));
     this.remember(properties['prototype']?.value);
   }
