@@ -519,6 +519,8 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   "a Compose file, Helm values, Kubernetes manifests, redis.conf and sentinel.conf, or a cluster's nodes.conf":
     'Compose 파일, Helm values, Kubernetes 매니페스트, redis.conf와 sentinel.conf, 클러스터의 nodes.conf',
   'is not in a supported format; pass {0}': '지원하는 형식이 아닙니다. {0} 중 하나를 지정하세요',
+  'is binary, or UTF-16 without a byte-order mark; save it as UTF-8':
+    '바이너리 파일이거나 BOM이 없는 UTF-16입니다. UTF-8로 저장하세요',
   'is a log of Redis or Sentinel, which does not describe the deployment; pass {0}':
     'Redis 또는 센티널의 로그여서 배포 구성을 알 수 없습니다. {0} 중 하나를 지정하세요',
   "is output of INFO, which does not describe the deployment; pass {0}, and add a data node's INFO with --info to use its size and write rate":

@@ -66,8 +66,8 @@ export const logsKorean: Readonly<Record<string, string>> = {
   'inferred if {0}': '추론, 가정: {0}',
   '{0} ({1} times, until {2})': '{0} ({2}까지 {1}번)',
   'a client that stays with the old primary': '이전 프라이머리에 계속 붙어 있는 클라이언트',
-  '{0}: not a text file or a gzip of one; unpack archives first':
-    '{0}: 텍스트 파일도, 그것의 gzip도 아닙니다. 아카이브는 먼저 푸세요',
+  '{0}: not a text file or a gzip of one; unpack archives, and convert UTF-16 without a byte-order mark':
+    '{0}: 텍스트 파일도, 그것을 gzip으로 압축한 파일도 아닙니다. 아카이브는 풀고, BOM이 없는 UTF-16은 변환하세요',
   'The times of {0} were {1} ahead of the others, and are corrected.':
     '{0}의 시각이 다른 서버보다 {1} 빨라서 보정했습니다.',
   'The times of {0} were {1} behind the others, and are corrected.':

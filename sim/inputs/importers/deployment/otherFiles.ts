@@ -39,6 +39,12 @@ const INFO_LINES: readonly RegExp[] = [
  * supported.
  */
 export const refusalOfOtherFile = ({ file, text }: DeploymentFile): ScenarioError | null => {
+  if (text.slice(0, COLUMNS_MAX).includes('\0'))
+    return locatedError(
+      { line: 1, key: 'file' },
+      file,
+      said`is binary, or UTF-16 without a byte-order mark; save it as UTF-8`,
+    );
   const lines = withoutPrompts(text)
     .split(/\r\n?|\n/, LINES_MAX)
     .map((line) => line.slice(0, COLUMNS_MAX).replace(/\u001b\[[\d;]*m/g, ''));

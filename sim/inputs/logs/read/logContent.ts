@@ -17,7 +17,8 @@ export const contentOf = (head: Uint8Array): 'text' | 'gzip' | 'binary' => {
   return share > (encodingOf(head) === 'utf-8' ? CONTROLS_MAX : 0.5 + CONTROLS_MAX) ? 'binary' : 'text';
 };
 
-export const notText = (file: string): Said => said`${file}: not a text file or a gzip of one; unpack archives first`;
+export const notText = (file: string): Said =>
+  said`${file}: not a text file or a gzip of one; unpack archives, and convert UTF-16 without a byte-order mark`;
 
 /** A run of this many zero bytes cannot be part of a character, in any encoding. */
 const ZEROS_MIN = 4;

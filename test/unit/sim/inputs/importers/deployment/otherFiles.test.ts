@@ -70,6 +70,14 @@ test.each([
   expect(refusal(file, text)).toContain(error);
 });
 
+test.each([
+  ['compose.yaml', 'services:\n  a: { image: redis }\n'],
+  ['redis.conf', 'port 7000\n'],
+])('%s in UTF-16 without a byte-order mark gets an error that names the encoding', (file, text) => {
+  for (const bytes of [Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()])
+    expect(refusal(file, String(bytes))).toMatch(/:1: file: is binary, or UTF-16 .* save it as UTF-8$/);
+});
+
 const NODES = ['0-5460', '5461-10922', '10923-16383']
   .map(
     (slots, index) =>
