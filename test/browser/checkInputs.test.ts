@@ -55,7 +55,9 @@ describeInChromium('checking files in the web UI', () => {
       };
     }`);
 
-  test.each(['prod.yml', 'docker-compose.override.yml'])('the override file %s is merged', async (name) => {
+  // `test/gate/page` compares the other names of override files with the command.
+  test('an override file is merged', async () => {
+    const name = 'prod.yml';
     await choose({ [name]: VOLATILE, 'docker-compose.yml': DURABLE });
     expect(await ending()).toMatch(/^Done/);
     expect(await page.textContent('.check-lead')).toContain(`overrides an earlier one: docker-compose.yml, ${name}.`);

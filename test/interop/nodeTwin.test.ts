@@ -11,6 +11,8 @@ import { SEED } from '../support/seed.ts';
 import { IS_NIGHTLY, fewerInCi } from '../support/tiers.ts';
 
 const COUNT = fewerInCi(1000, 150);
+/** An application has the runtime of a body, so CI gives it all written programs, but only the first generated ones. */
+const APP_COUNT = fewerInCi(1000, 15);
 
 requireRedis(() => {
   test(
@@ -18,18 +20,19 @@ requireRedis(() => {
     { timeout: 1_800_000 },
     () =>
       withServers([startServerProcess('redis')], async ({ port }) => {
-        const words = [port, await freePort(), SEED, COUNT, ...(IS_NIGHTLY ? ['nightly'] : [])].map(String);
-        const observed = async (side: string): Promise<Record<string, string[]>> => {
+        const closedPort = await freePort();
+        const observed = async (side: string, count: number): Promise<Record<string, string[]>> => {
+          const words = [port, closedPort, SEED, count, ...(IS_NIGHTLY ? ['nightly'] : [])].map(String);
           const argv = ['test/support/twin/main.mjs', side, ...words];
           return JSON.parse((await promisify(execFile)(process.execPath, argv, { maxBuffer: Infinity })).stdout);
         };
-        const real = await observed('real');
+        const real = await observed('real', COUNT);
         expect(Object.keys(real).length).toBeGreaterThan(COUNT);
-        for (const side of ['simulated', 'app']) {
-          const simulated = await observed(side);
-          for (const [title, lines] of Object.entries(real))
-            expect.soft(simulated[title], `${side}: ${title}`).toEqual(lines);
-        }
+        const simulated = await observed('simulated', COUNT);
+        for (const [title, lines] of Object.entries(real)) expect.soft(simulated[title], title).toEqual(lines);
+        const inApp = Object.entries(await observed('app', APP_COUNT));
+        expect(inApp.length).toBeGreaterThanOrEqual(Object.keys(real).length - 2 * (COUNT - APP_COUNT));
+        for (const [title, lines] of inApp) expect.soft(lines, `app: ${title}`).toEqual(real[title]);
       }),
   );
 });
