@@ -141,8 +141,13 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
   // These tests only read the baselines. lines.test.ts runs checks against them.
   for (const file of filesIn('baselines')) {
     test(`the older check report ${file} is still accepted by --baseline`, () => {
-      const { faults, findings, inputs } = read<{ faults: CheckRow[]; findings: Finding[]; inputs: object }>(file);
-      expect(readBaseline(join(directory, file), topologyOf('any', [{ name: 'n1' }]))).toMatchObject({
+      const {
+        faults,
+        findings,
+        inputs,
+        group: name = 'n1',
+      } = read<{ group?: string; faults: CheckRow[]; findings: Finding[]; inputs: object }>(file);
+      expect(readBaseline(join(directory, file), topologyOf('any', [{ name }]))).toMatchObject({
         hasScope: true,
         inputs,
         findings: findings.map(({ id }) => id),

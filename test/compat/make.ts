@@ -2,7 +2,7 @@
  * Generates the newest generation of the compatibility corpus with this build, from the input files in its folder (see
  * README.md):
  *
- *     npm run build && npx tsc -b test && node build/test/compat/make.js v9
+ *     npm run build && npx tsc -b test && node build/test/compat/make.js v10
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
@@ -68,21 +68,19 @@ const MADE = [
 const BINARY = '--binary redis-server';
 /** The recording of the failure of `programs/script.mjs`. */
 const RECORDING = 'runs/sentinel-seed-1.json';
-const FAMILIES = ['replication', 'persistence', 'sentinel', 'cluster'];
 
 /**
  * Search commands, keyed by the name of their state file in `campaigns`. Each runs twice, so that its second round has
  * a mutated plan.
  */
 const SEARCHES: Readonly<Record<string, string>> = {
-  random: 'explore replication/random --objective outage --no-shrink',
+  random: 'explore scenarios/random.json --objective outage --no-shrink',
 };
 
 /** Command lines that write files of the corpus. */
 const MAKERS: readonly string[] = [
-  ...FAMILIES.map((family) => `run ${family}/random --save runs/random-${family}.json --quiet`),
   `run replication/random --seed 2 ${BINARY} --save runs/binary.json --quiet`,
-  'run scenarios/pauses.json --save recordings/pauses.json --quiet',
+  "run scenarios/crash.json --app apps/orders.mjs --progress 'SET order:*' --save recordings/application.json --quiet",
   'new created/template',
   'run scenarios/short.json --trace traces/short.jsonl --quiet',
   'explore scenarios/pair.json --seed 9 --seeds 1 --out failures --quiet',
@@ -97,6 +95,7 @@ const PRINTED: Readonly<Record<string, string>> = { 'reports/random.json': 'run 
 /** Check commands whose reports become baselines, keyed by the name in `baselines` that their configuration uses. */
 const GATES: Readonly<Record<string, string>> = {
   project: 'check --config project/faultline.yaml --only primary/kill --workers 1',
+  groups: 'check --config project/groups.yaml --only kill --workers 1',
 };
 
 const GROUP_CHECK = 'check deployments/groups.compose.yaml --group cache --only cache/kill --within 10s --seeds 1';
@@ -191,6 +190,7 @@ const make = async (generation: string): Promise<void> => {
   for (const line of MAKERS) faultline(line);
   execFileSync(process.execPath, ['programs/script.mjs', 'runs'], { cwd: directory });
   execFileSync(process.execPath, ['programs/recordings.mjs', 'recordings'], { cwd: directory });
+  execFileSync(process.execPath, ['programs/database/record.mjs', 'recordings/database'], { cwd: directory });
   // A recording is named after its test, with a hash that depends on where it is saved.
   for (const file of readdirSync(directory, { recursive: true, encoding: 'utf8' })) {
     if (!/-[\da-f]{8}-seed-\d+(?:-fault-\d+)?\.json$/.test(file)) continue;
@@ -238,5 +238,6 @@ const make = async (generation: string): Promise<void> => {
 };
 
 const [generation] = process.argv.slice(2);
-if (generation === undefined || !/^v\d+$/.test(generation)) throw new Error('make.js: name the generation, such as v9');
+if (generation === undefined || !/^v\d+$/.test(generation))
+  throw new Error('make.js: name the generation, such as v10');
 await make(generation);

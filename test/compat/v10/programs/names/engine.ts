@@ -7,8 +7,8 @@ import {
   type Directive, DoubleReply, EMPTY, type Epoch, type EpochNote, ErrorReply, type EvictedNote, type File,
   type FileError, type Files, GRAIN_BYTES_MIN, type GrainKind, HARMLESS_SETTINGS, type HistoryNote, type HistoryReason,
   type Host, HostFileError, type HostTls, INFO_REPLICATION, INSTANCE_WORD, InvariantError, type KeepAliveTiming,
-  type KeyPreview, type KeySpec, type Lanes, type LeaderNote, type LeftOutNote, type Listener, type LogLevel,
-  type LoggedNote, MARKS, MICROS_PER_MS, MICROS_PER_SECOND, MS_PER_DAY, MS_PER_MINUTE, MS_PER_SECOND,
+  type KeyExpiry, type KeyPreview, type KeySpec, type Lanes, type LeaderNote, type LeftOutNote, type Listener,
+  type LogLevel, type LoggedNote, MARKS, MICROS_PER_MS, MICROS_PER_SECOND, MS_PER_DAY, MS_PER_MINUTE, MS_PER_SECOND,
   type MachineFigures, MapReply, type MarkName, type MarkNeed, type MarkNote, type MarkRoom, type MarkRow, type Micros,
   type MovedNote, type Ms, NANOS_PER_MICRO, NANOS_PER_MS, NOT_AN_INTEGER, NOT_A_FLOAT, NO_BUGS, NO_CAUSE,
   NO_CLUSTER_BUGS, NO_REPLY, NO_SENTINEL_BUGS, NO_SUCH_KEY, NULL_ARRAY, type NetError, type Note, OK, type Obstacle,
@@ -26,8 +26,8 @@ import {
   grainOf, hashText, isBytes, join, keySlot, lanesHex, lower, mark, micros, microsAsSeconds, mix32, ms, msAsSeconds,
   oneOf, optionLines, parseConfigText, parseMemory, placesOf, promotesWhenFull, protectsWhenBound, quote, rangesIn,
   readsSnapshot, readsSnapshotsOf, replOffset, replicatesAbsoluteExpiry, roleOfWord, roleWord, rollInt, rollText, said,
-  sentinelConfig, sizeOf, slice, slotsIn, splitArguments, splitBusMessages, splitsAof, startSentinel, startServer,
-  toHex, unixMs, unmodelledSettings, unreachable, upToOneGrain, upper, utf8, versionOf,
+  sentinelConfig, sizeOf, slice, slotsIn, sortKeys, splitArguments, splitBusMessages, splitsAof, startSentinel,
+  startServer, toHex, unixMs, unmodelledSettings, unreachable, upToOneGrain, upper, utf8, versionOf,
 } from 'faultline/engine';
 
 type Has<Type, Field extends Type extends unknown ? keyof Type : never> = Field;
@@ -46,7 +46,7 @@ export type Fields = [
   Has<Connection, 'localAddress' | 'localPort' | 'remoteAddress' | 'remotePort' | 'write' | 'close' | 'shutdown' | 'keepAlive' | 'reset' | 'pause' | 'resume'>,
   Has<ConnectionHandlers, 'onData' | 'onWritable' | 'onEnd' | 'onClose'>,
   Has<DataPreview, 'count' | 'keys'>,
-  Has<DataServerHandle, 'heldBytes' | 'saveIfConfigured' | 'isSavingAtExit' | 'isHandingOver' | 'hasChild' | 'importingSlots' | 'migratingSlots' | 'dataDigest' | 'preview' | 'status'>,
+  Has<DataServerHandle, 'heldBytes' | 'saveIfConfigured' | 'isSavingAtExit' | 'isHandingOver' | 'hasChild' | 'importingSlots' | 'migratingSlots' | 'dataDigest' | 'preview' | 'expiryOf' | 'isWritableReplica' | 'status'>,
   Has<Directive, 'name' | 'values' | 'place' | 'written'>,
   Has<DoubleReply, 'value' | 'isShort' | 'digits'>,
   Has<EpochNote, 'kind' | 'name' | 'current' | 'config'>,
@@ -58,6 +58,7 @@ export type Fields = [
   Has<Host, 'pid' | 'wallMs' | 'wallMicros' | 'monotonicMicros' | 'wallMsAt' | 'turnMicros' | 'setTimer' | 'clearTimer' | 'entropy' | 'resolve' | 'listen' | 'listenUnix' | 'connect' | 'tls' | 'ballast' | 'files' | 'scripts' | 'startChild' | 'onTurnEnd' | 'cost' | 'block' | 'exit' | 'log' | 'note' | 'obstacle' | 'voteCounted' | 'cause'>,
   Has<HostFileError, 'code'>,
   Has<HostTls, 'configure' | 'listen'>,
+  Has<KeyExpiry, 'atMs' | 'hash'>,
   Has<KeyPreview, 'database' | 'key' | 'type' | 'size' | 'items'>,
   Has<KeySpec, 'flags' | 'begin' | 'find'>,
   Has<Lanes, 'lo' | 'hi'>,
@@ -128,7 +129,7 @@ export const values: readonly unknown[] = [
   grainOf, hashText, isBytes, join, keySlot, lanesHex, lower, mark, micros, microsAsSeconds, mix32, ms, msAsSeconds,
   oneOf, optionLines, parseConfigText, parseMemory, placesOf, promotesWhenFull, protectsWhenBound, quote, rangesIn,
   readsSnapshot, readsSnapshotsOf, replOffset, replicatesAbsoluteExpiry, roleOfWord, roleWord, rollInt, rollText, said,
-  sentinelConfig, sizeOf, slice, slotsIn, splitArguments, splitBusMessages, splitsAof, startSentinel, startServer,
-  toHex, unixMs, unmodelledSettings, unreachable, upToOneGrain, upper, utf8, versionOf,
+  sentinelConfig, sizeOf, slice, slotsIn, sortKeys, splitArguments, splitBusMessages, splitsAof, startSentinel,
+  startServer, toHex, unixMs, unmodelledSettings, unreachable, upToOneGrain, upper, utf8, versionOf,
 ];
 if (values.includes(undefined)) throw new Error('a value is not there');
