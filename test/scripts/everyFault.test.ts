@@ -438,7 +438,7 @@ describe('the report', () => {
 
       To keep a known failure, paste its entry into sim.everyFault(fn, { accept: [ … ] }), and give the reason.
       In a regression test, arm the fault, and run your function with Promise.allSettled. Before the assertions,
-      sleep for the fault's forMs, if it has one, and await sim.wait('healthy').
+      sleep for the fault's forMs, if it has one, and await sim.heal() and sim.wait('healthy').
       "
     `);
     const [file = '', ...others] = readdirSync(saveTo);

@@ -18,6 +18,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { Simulation, StartOptions } from '../../scenarios/api/test.ts';
+import { COMMAND_FAULT_NAMES } from '../../sim/fault/commandKind.ts';
 import { faultlineAt } from '../support/inProcess.ts';
 import { type Body, failureOf, run } from './helpers.ts';
 
@@ -358,4 +359,36 @@ test('a killed program is freed before its run ends', async () => {
   });
   const [first = NaN, last = NaN] = heapsMb;
   expect(last - first).toBeLessThan(10 * ballastMb);
+});
+
+describe('the steps that a sweep prints for a regression test', () => {
+  const SERVICE = fileWith(
+    `const redis = new (require('ioredis'))({ sentinels: [{ host: 's1' }, { host: 's2' }], name: process.env.REDIS_SENTINEL_NAME });
+    redis.on('error', () => {});
+    require('http').createServer((_, response) => redis.set('k', 'v').then((reply) => response.end(reply))).listen(80);`,
+    'cjs',
+  );
+  const options = { deployment: 'sentinel' } as const;
+
+  test.for(COMMAND_FAULT_NAMES)('pass on a correct service under %s', async (kind) => {
+    const { message } = await failureOf(async (sim) => {
+      await sim.start('a', SERVICE, { port: 80 });
+      await get('http://a');
+      await sim.everyFault(() => get('http://a'), { kinds: [kind], lengthsMs: [500], recovery: false });
+      expect(sim.report().strikes).toEqual([]);
+    }, options);
+    const [arm] = /await sim\.atCommand\(.*\);/.exec(message) ?? expect.unreachable(message);
+    const [, forMs = '0'] = /forMs: (\d+)/.exec(arm) ?? [];
+    const steps = message.slice(message.indexOf('In a regression test')).match(/sim\.\w+\([^)]*\)/g) ?? [];
+    const follow = (sim: Simulation, code: string): unknown => new Function('sim', `return ${code}`)(sim);
+    await run(async (sim) => {
+      await sim.start('a', SERVICE, { port: 80 });
+      await get('http://a');
+      await follow(sim, arm.replace('await ', ''));
+      await Promise.allSettled([get('http://a')]);
+      await sim.sleep(Number(forMs));
+      for (const step of steps.filter((one) => !one.includes('everyFault'))) await follow(sim, step);
+      expect(await get('http://a')).toBe('OK');
+    }, options);
+  });
 });

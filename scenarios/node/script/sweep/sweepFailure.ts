@@ -43,7 +43,7 @@ const RECOVERY_LINE =
   'The recovery check calls the function again after the body. In a regression test, do that yourself.';
 const REGRESSION_LINES: readonly string[] = [
   'In a regression test, arm the fault, and run your function with Promise.allSettled. Before the assertions,',
-  "sleep for the fault's forMs, if it has one, and await sim.wait('healthy').",
+  "sleep for the fault's forMs, if it has one, and await sim.heal() and sim.wait('healthy').",
 ];
 
 const callText = ({ pattern, fault, machine, needsMachine, nth, forMs }: PlannedFault): string => {
