@@ -65,7 +65,10 @@ const ASKING_CRASH = [{ fault: 'resharded', error: /^Connection is closed/, reas
 const SUBSCRIBER_FLOOD = [
   { fault: 'restarted', error: /connection attempts failed/, reason: "ioredis's cluster subscriber does not pause" },
 ];
-const MUTEX_CRASH = [{ fault: 'resetTwice', error: /ECONNRESET/, reason: 'lock does not catch its attempts' }];
+const MUTEX_CRASH = [
+  { fault: 'resetTwice', error: /ECONNRESET/, reason: 'lock does not catch its attempts' },
+  { fault: 'restarted', error: /^Command timed out/, reason: 'lock does not catch its attempts' },
+];
 
 recovers('bee-queue', ['standalone'], { standalone: lostScripts('restarted') }, async (sim) => {
   const [handle, roundTrip] = jobs(sim);
