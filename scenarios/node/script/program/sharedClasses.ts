@@ -31,10 +31,8 @@ export class SharedClasses {
   }
 
   restore(): void {
-    for (const owner of this.owners
-      .splice(0)
-      .map((reference) => reference.deref())
-      .filter(isObject)) {
+    const living = this.owners.splice(0).map((reference) => reference.deref());
+    for (const owner of living.filter(isObject)) {
       const originals = this.originals.get(owner) as Properties;
       for (const key of Reflect.ownKeys(owner)) if (!Object.hasOwn(originals, key)) Reflect.deleteProperty(owner, key);
       for (const key of Reflect.ownKeys(originals)) {
