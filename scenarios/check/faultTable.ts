@@ -6,6 +6,7 @@
  */
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
+import { unknownName } from '../../sim/base/text/nearest.ts';
 import type { ResolvedScenario } from '../../sim/model/scenario.ts';
 import type { Topology } from '../../sim/model/topology/topology.ts';
 import type { CaseApp, CaseOutcome, Unserved } from './caseRun.ts';
@@ -143,7 +144,10 @@ export class FaultTable {
     this.all = all.length;
     this.withinMs = plan.withinMs ?? recoveryWindowMs(topology);
     this.cells = all.filter((faultCase) => isSelected(faultCase, plan));
-    if (this.cells.length === 0) throw new ConfigError(said`--only: no fault name contains '${plan.only ?? ''}'`);
+    if (this.cells.length === 0) {
+      const names = all.map(({ name }) => name);
+      throw new ConfigError(said`--only: ${unknownName(said`fault`, plan.only ?? '', names)}`);
+    }
     // Equivalent faults on different nodes normally share their runs. They do not if applications run, because an
     // application may prefer one node.
     const comparable =

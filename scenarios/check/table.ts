@@ -335,7 +335,7 @@ export interface CheckReport {
   readonly seeds: { readonly singles: number; readonly pairs: number; readonly asNeeded?: true };
   readonly faults: readonly CheckRow[];
   /**
-   * The losses and downtimes that any deployment of this kind has, with the faults that cause them. All others are
+   * The losses and downtimes that are small or follow from the design, with the faults that cause them. All others are
    * explained by findings. Absent if the check did not search for findings.
    */
   readonly inherent?: readonly (Statement & { readonly faults: readonly string[] })[];

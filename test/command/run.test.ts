@@ -47,7 +47,7 @@ describe('faultline', () => {
       /--require: invalid or repeated requirement 'survives=1host'; expected /,
     ],
     [['check', COMPOSE, '--within', '5'], /--within: expected a duration .*, got '5'/],
-    [['check', COMPOSE, '--only', 'nobody'], /--only: no fault name contains 'nobody'/],
+    [['check', COMPOSE, '--only', 'redis-main/kil1'], /--only: no fault named '.*'; did you mean redis-main\/kill/],
     [
       ['check', COMPOSE, '--show', 'redis-main/flood'],
       /no fault named 'redis-main\/flood'; did you mean redis-main\/kill .* Available: redis-main\/kill/,

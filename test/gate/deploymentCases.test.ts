@@ -142,6 +142,15 @@ volumes: { data: {} }
   expect(text).not.toContain('Nothing to change');
 });
 
+test.each([
+  ['', 'There is no first change to recommend, but a finding has a fix.'],
+  ['--requirepass Zq81xKd02LmPw', 'No finding proposes a change.'],
+])('with the options %j and nothing to change first, check says "%s"', async (options, sentence) => {
+  const command = `    command: redis-server --appendonly yes --appendfsync always ${options}\n    volumes: ['data:/data']\n`;
+  const compose = `services:\n  db:\n    image: redis:7.4\n    restart: always\n${command}volumes: { data: {} }\n`;
+  expect((await checkFiles({ 'compose.yaml': compose }, 'compose.yaml --only db/kill')).text).toContain(sentence);
+});
+
 test('a deployment whose replica never gets in sync is not checked', async () => {
   const text = `${server('').replace('7.2', '7.4')}  copy: { image: 'redis:6.2', command: redis-server --replicaof db 6379 }\n`;
   expect(await checkFiles({ 'compose.yaml': text }, 'compose.yaml')).toMatchObject({

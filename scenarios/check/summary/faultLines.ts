@@ -65,7 +65,7 @@ export const withoutLine = (faults: readonly CheckRow[], lines: readonly FaultLi
 
 /**
  * Returns the sentences that follow the fault lines. They cover `quiet`, the faults that got no line of their own, and
- * the loss or downtime that any deployment of this kind has.
+ * the losses and downtimes that no finding covers.
  */
 export const closingSentences = (
   quiet: readonly CheckRow[],
@@ -90,7 +90,7 @@ export const closingSentences = (
       : quiet.length === 0 || isAlone
         ? []
         : [said`Writes survive ${which}.`]),
-    ...(inherent.length === 0 ? [] : [said`Inherent here: ${joinMessages(inherent)}.`]),
+    ...(inherent.length === 0 ? [] : [said`Not counted as findings: ${joinMessages(inherent)}.`]),
   ];
 };
 

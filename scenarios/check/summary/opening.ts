@@ -251,8 +251,12 @@ const changeLines = ({
   if (otherwise !== undefined) return [line('change', 'neutral', said`Change first: ${otherwise}.`)];
   const isSound = report.faults.every((row) => harmOf(row, report) <= HARM.outage && !isUnmeasured(row));
   const isComplete = only === null && partlyRun.length === 0 && report.outcome.scope.omissions.length === 0;
-  if (!isSound || !isComplete || findings.some(({ id }) => id.startsWith('unexplained-')))
-    return [line('change', 'neutral', said`No finding proposes a change.`)];
+  if (!isSound || !isComplete || findings.some(({ id }) => id.startsWith('unexplained-'))) {
+    const sentence = findings.some(({ mend }) => isUsable(mend))
+      ? said`There is no first change to recommend, but a finding has a fix.`
+      : said`No finding proposes a change.`;
+    return [line('change', 'neutral', sentence)];
+  }
   return findings.some(({ id }) => id === 'single-node')
     ? [line('change', 'good', said`Nothing to change, unless Redis must keep serving while this one server is down.`)]
     : [line('change', 'good', said`Nothing to change.`)];

@@ -104,7 +104,7 @@ const sectionsOf = (style: Style, result: PrintableCheck, detail: Detail): reado
 const inherentText = (style: Style, { inherent = [] }: CheckReport): string =>
   inherent
     .map(({ phrase, faults }) => `${localize(phrase)} (${localize(listPhrase(faults))})`)
-    .map((harm) => wrap(style, translate`Inherent here: ${harm}.`, 2))
+    .map((harm) => wrap(style, translate`Not counted as findings: ${harm}.`, 2))
     .join('\n');
 
 const QUALIFYING: readonly CheckTopic[] = ['coverage', 'omissions'];

@@ -128,7 +128,7 @@ export const checksKorean: Readonly<Record<string, string>> = {
   // Other command-line errors of `check`.
   "--html: the HTML report reruns each fault in the browser, where your application cannot run; use --show 'NODE/FAULT' --html FILE to export one run with it":
     "--html: HTML 보고서는 장애를 브라우저에서 다시 실행하므로 사용자 애플리케이션을 실행할 수 없습니다. --show 'NODE/FAULT' --html FILE로 애플리케이션을 포함한 실행 하나를 저장하세요",
-  "--only: no fault name contains '{0}'": "--only: 이름에 '{0}'{:이} 있는 장애가 없습니다",
+  '--only: {0}': '--only: {0}',
   '{0}; its output: {1}': '{0}. 출력: {1}',
   '--fix: {0} already exists; move or delete it first': '--fix: {0:이} 이미 있습니다. 먼저 옮기세요',
   '--save: requires --show, because it saves a single run': '--save: 실행 하나를 저장하므로 --show와 함께 써야 합니다',
@@ -298,6 +298,8 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'so far {0}': '지금까지 {0}',
   'none in the selected faults': '선택한 장애에서는 없음',
   '{0}, after {1}, assuming that nothing restarts it': '{1} 후 {0}(아무것도 재시작하지 않는다고 가정)',
+  'There is no first change to recommend, but a finding has a fix.':
+    '먼저 권할 변경은 없지만, 수정안이 있는 발견 사항이 있습니다.',
   'No finding proposes a change.': '변경을 제안하는 발견 사항이 없습니다.',
   'Nothing to change, unless Redis must keep serving while this one server is down.':
     '이 서버 한 대가 다운된 동안에도 서비스해야 하는 것이 아니라면 바꿀 것이 없습니다.',

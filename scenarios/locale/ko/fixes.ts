@@ -262,7 +262,7 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   'down or out of sync': '다운되었거나 동기화되지 않은',
   'Writes survive {0}, but after {1} {1|fault|faults} a replica stays {2}.':
     '{0}에서 쓰기는 유지되지만, 장애 {1}개에서는 복제본이 {2} 상태로 남습니다.',
-  'Inherent here: {0}.': '이런 구성에서 피할 수 없는 피해: {0}.',
+  'Not counted as findings: {0}.': '발견 사항으로 세지 않은 피해: {0}.',
   'This deployment never fails over, even with every sentinel up.':
     '이 배포는 센티널이 모두 정상이어도 페일오버하지 않습니다.',
   'Persistence is switched off: if this is a cache, pass --cache.':
