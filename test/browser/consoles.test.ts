@@ -11,6 +11,7 @@ import { SETUP_PRESETS } from '../../viz/model/sandbox/setup.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
 import { HEAL, type SandboxScriptLine, isolate, kill, runSandboxScript } from '../support/runSandboxScript.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const CUT = isolate('n1', 'cli1');
 const writes = (count: number): readonly string[] => Array.from({ length: count }, (_, index) => `n1 SET k${index} 1`);
@@ -106,11 +107,13 @@ describeInChromium('the consoles', () => {
     expect(await page.textContent('#outcome li')).toMatch(/^set 이름 홍길동 from cli1/i);
   });
 
-  test.each([
-    ['a node is down', [CUT, ...writes(4), 8, kill('n3'), HEAL, 15], 4, '4 acknowledged writes lost'],
-    ['a key has expired', [CUT, 'n1 SET t 1 EX 2', ...writes(6), 8, HEAL, 15], 6, '6 acknowledged writes lost'],
-    ['the partition lasts', [CUT, ...writes(2), 8], 2, '2 writes lost if the run ends now'],
-  ])("the sandbox's header, console and report count the same writes when %s", async (_, lines, count, header) => {
+  test.each(
+    fewerInCi([
+      ['a node is down', [CUT, ...writes(4), 8, kill('n3'), HEAL, 15], 4, '4 acknowledged writes lost'],
+      ['a key has expired', [CUT, 'n1 SET t 1 EX 2', ...writes(6), 8, HEAL, 15], 6, '6 acknowledged writes lost'],
+      ['the partition lasts', [CUT, ...writes(2), 8], 2, '2 writes lost if the run ends now'],
+    ] as const),
+  )("the sandbox's header, console and report count the same writes when %s", async (_, lines, count, header) => {
     await openSession(...lines);
     expect(await page.textContent('#verdict .pill')).toBe(header);
     expect(await page.locator('.fate.bad').count()).toBe(count);
@@ -140,27 +143,32 @@ describeInChromium('the consoles', () => {
     expect(await texts('.transcript .typed')).toEqual(['cli1 → n1> SET a 1']);
   });
 
-  test.each([
-    ['"Start over"', 2, () => more('over')],
-    ['a smaller deployment', 1, () => page.getByRole('button', { name: 'Remove a sentinel' }).click()],
-    [
-      'a challenge',
-      2,
-      async () => {
-        await page.click('#tab-challenges');
-        await page.click('[data-challenge=lose]');
-      },
-    ],
-    [
-      'an action after a rewind',
-      1,
-      async () => {
-        await page.getByRole('button', { name: 'Rewind 5 seconds' }).click();
-        await sees('#status', '1 later action');
-        await page.locator('.prompt input').pressSequentially('SET b 2\n');
-      },
-    ],
-  ])('%s says how many actions it removes, and Back restores them', async (_, count, act) => {
+  test.each(
+    fewerInCi(
+      [
+        ['"Start over"', 2, () => more('over')],
+        ['a smaller deployment', 1, () => page.getByRole('button', { name: 'Remove a sentinel' }).click()],
+        [
+          'a challenge',
+          2,
+          async () => {
+            await page.click('#tab-challenges');
+            await page.click('[data-challenge=lose]');
+          },
+        ],
+        [
+          'an action after a rewind',
+          1,
+          async () => {
+            await page.getByRole('button', { name: 'Rewind 5 seconds' }).click();
+            await sees('#status', '1 later action');
+            await page.locator('.prompt input').pressSequentially('SET b 2\n');
+          },
+        ],
+      ] as const,
+      { every: 3 },
+    ),
+  )('%s says how many actions it removes, and Back restores them', async (_, count, act) => {
     await openSession('n1 SET a 1', 3, kill('s3'), 4);
     const before = page.url();
     await act();

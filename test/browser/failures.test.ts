@@ -7,7 +7,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { simulate } from '../../scenarios/api/test.ts';
 import { PageTrace } from '../../scenarios/cli/output/pageTrace.ts';
 import { savedRunText } from '../../scenarios/index.ts';
@@ -51,9 +51,11 @@ describeInChromium('the first view of a failure', () => {
   const file = join(mkdtempSync(join(tmpdir(), 'faultline-failures-')), 'failure.json');
   afterAll(() => rmSync(dirname(file), { recursive: true }));
   const seen = (selector: string) => page().locator(selector).evaluateAll(onScreen);
+  let served = '';
+  beforeAll(() => void (served = page().url()));
   const open = async (query: string) => {
     await page().setViewportSize({ width: 1440, height: 900 });
-    await page().goto(new URL(query, page().url()).href);
+    await page().goto(new URL(query, served).href);
   };
 
   const expectViolation = async ({ verdicts }: RunReport, check: string) => {
@@ -74,7 +76,7 @@ describeInChromium('the first view of a failure', () => {
     expect([...errors, ...(await labelProblems(page()))]).toEqual([]);
   };
 
-  test.each(fewerInCi(MUTANTS, { every: 11 }))(
+  test.each(fewerInCi(MUTANTS))(
     'a failure caused by the injected bug $bug opens with its violation on screen',
     async (mutant) => {
       const { own, bug, caughtBy } = mutant;
@@ -104,7 +106,6 @@ describeInChromium('the first view of a failure', () => {
     rmSync(join(folder, 'failover.cjs'));
     const recording = readdirSync(folder).find((name) => /^failover-\w+-seed-1\.json$/.test(name)) ?? '';
     await faultlineAt({ cwd: folder }, 'replay', recording, '--html', 'test.html');
-    const served = page().url();
     await open(`${pathToFileURL(join(folder, 'test.html')).href}?lang=en`);
     await page().waitForSelector('#range [data-list]');
     expect([await page().title(), await seen('#sentence')]).toEqual(['Faultline: failover.cjs', ['failover.cjs']]);
@@ -119,16 +120,14 @@ describeInChromium('the first view of a failure', () => {
     await page().keyboard.type('/AUTH\n');
     expect(await page().textContent('[data-list=matches]:has(li)')).toContain('AUTH redacted');
     expect(await page().evaluate<boolean>(`document.body.textContent.includes('Xk29-l')`)).toBe(false);
-    await open(new URL('/', served).href);
   });
 
   /** Runs the command with `--html`, opens the page, and returns the exit status. */
   const openReport = async (...args: string[]) => {
-    const [folder, served] = [dirname(file), page().url()];
+    const folder = dirname(file);
     const { status } = await faultlineAt({ cwd: folder }, ...args, '--html', 'report.html');
     await open(`${pathToFileURL(join(folder, 'report.html')).href}?lang=en`);
     await page().waitForSelector('#verdict .pill');
-    onTestFinished(() => open(new URL('/', served).href));
     return status;
   };
 
@@ -139,13 +138,12 @@ describeInChromium('the first view of a failure', () => {
     await openReport('replay', join(saveTo, readdirSync(saveTo)[0] ?? ''));
   };
 
-  test.each(PLANTED)(
+  // `test/scripts/actions.test.ts` checks the marks of all anomalies without a browser.
+  test.each(IS_NIGHTLY ? PLANTED : (['a lost write', 'an unsent command'] as const))(
     'the anomaly "%s" is on the first screen, with its lanes, and its badge leads to it',
     async (name) => {
-      const { body, options, marks } = plantedScript(name, 4);
-      const saveTo = join(dirname(file), name);
-      await expect(simulate({ ...options, saveTo }, body)).rejects.toThrow('an unrelated failure');
-      await openReport('replay', join(saveTo, readdirSync(saveTo)[0] ?? ''));
+      const { marks } = plantedScript(name, 4);
+      await openPlanted(name, name);
       await page().waitForSelector('#range [data-list]');
       const [rows, lanes] = [await seen('.actions li.marked'), await seen('.names .lane')];
       for (const mark of marks) {
@@ -220,7 +218,7 @@ describeInChromium('the first view of a failure', () => {
     expect(await page().textContent('#sentence')).toContain(task.name);
   });
 
-  test("on a phone, the row of the failure does not cover a test's other actions", async () => {
+  test("on a phone, the row of the failure does not cover a test's other actions", { tags: 'nightly' }, async () => {
     await openPlanted('a lost write', 'phone');
     await page().setViewportSize({ width: 390, height: 720 });
     const [before, failure] = await page()

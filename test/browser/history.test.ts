@@ -161,9 +161,10 @@ describe.each(['chromium', 'firefox-esr'] as const)('the history in %s', (tool) 
 
     test('any sequence of actions, also overlapping, ends as the model predicts', { timeout: 3_000_000 }, async () => {
       const steps = fc.array(fc.record({ action, isOverlapped: fc.boolean() }), { minLength: 6, maxLength: 12 });
+      const examples = tool === 'chromium' ? EXAMPLES : fewerInCi(EXAMPLES);
       await fc.assert(fc.asyncProperty(steps, follow), {
-        examples: EXAMPLES,
-        numRuns: EXAMPLES.length + fewerInCi(40, 2),
+        examples,
+        numRuns: examples.length + fewerInCi(40, tool === 'chromium' ? 1 : 0),
         // Each attempt to shrink would wait for a timeout, and the sequences are short.
         endOnFailure: true,
       });

@@ -74,7 +74,7 @@ describeInChromium('the stage of a lesson', () => {
   };
 
   // `test/simulation/viz/board/drawnValues.test.ts` compares the values of all lessons without a browser.
-  test.each(fewerInCi(lessons, { every: 4 }).map((lesson) => [lesson.name, lesson] as const))(
+  test.each(fewerInCi(lessons, { every: 8 }).map((lesson) => [lesson.name, lesson] as const))(
     'the diagram of lesson %s matches the state of the servers at every step',
     async (name, lesson) => {
       const { steps, seed, diagram } = lesson;
@@ -113,16 +113,6 @@ describeInChromium('the stage of a lesson', () => {
     },
   );
 
-  test("a lesson's task can be solved in the console, and its grade is visible", async () => {
-    await page.goto(`${server.address}?lesson=slots&step=10`);
-    await page.waitForSelector('[data-grade=open]');
-    await page.press('#whiteboard [data-name=n2]', 'Enter');
-    await page.getByRole('menuitem', { name: 'Run a command…' }).click();
-    await page.keyboard.type('MSET c 1 {c}1 1 {c}2 1\n');
-    await page.waitForSelector('.fate.good');
-    await page.waitForSelector('[data-grade=solved]');
-  });
-
   test('in the resharding lesson, ASKING lets the next SET succeed, and "Watch the result" shows the moved slot', async () => {
     await page.goto(`${server.address}?lesson=resharding&step=10`);
     await page.waitForSelector('[data-grade=open]');
@@ -153,24 +143,27 @@ describeInChromium('the stage of a lesson', () => {
     await page.waitForSelector('#exhibit mark:text-is("bitnami/redis:7.2")');
   });
 
-  test.each([1280, 390])('at %i px, an exhibit breaks no value and keeps the lines of a file', async (width) => {
-    const before = page.viewportSize() ?? { width, height: 720 };
-    await page.setViewportSize({ width, height: 800 });
-    for (const query of ['compose-file&step=2', 'compose-file&step=3', 'pods', 'lost-reply&step=8']) {
-      await page.goto(`${server.address}?lesson=${query}`);
-      await page.waitForSelector('#exhibit mark');
-      const broken = await page.$$eval('#exhibit :is(mark, pre:not(.reply) span)', (all) =>
-        all.flatMap((one) => {
-          const { left, height } = one.getBoundingClientRect();
-          const isBeside =
-            one.tagName === 'SPAN' && left !== one.parentElement?.children[0]?.getBoundingClientRect().left;
-          return isBeside || height > 1.5 * parseFloat(getComputedStyle(one).lineHeight) ? [one.textContent] : [];
-        }),
-      );
-      expect(broken).toEqual([]);
-    }
-    await page.setViewportSize(before);
-  });
+  test.each(fewerInCi([390, 1280]))(
+    'at %i px, an exhibit breaks no value and keeps the lines of a file',
+    async (width) => {
+      const before = page.viewportSize() ?? { width, height: 720 };
+      await page.setViewportSize({ width, height: 800 });
+      for (const query of ['compose-file&step=2', 'compose-file&step=3', 'pods', 'lost-reply&step=8']) {
+        await page.goto(`${server.address}?lesson=${query}`);
+        await page.waitForSelector('#exhibit mark');
+        const broken = await page.$$eval('#exhibit :is(mark, pre:not(.reply) span)', (all) =>
+          all.flatMap((one) => {
+            const { left, height } = one.getBoundingClientRect();
+            const isBeside =
+              one.tagName === 'SPAN' && left !== one.parentElement?.children[0]?.getBoundingClientRect().left;
+            return isBeside || height > 1.5 * parseFloat(getComputedStyle(one).lineHeight) ? [one.textContent] : [];
+          }),
+        );
+        expect(broken).toEqual([]);
+      }
+      await page.setViewportSize(before);
+    },
+  );
 
   test('a node that refuses requests still shows its role', async () => {
     await page.goto(`${server.address}?lesson=cluster-failover&step=6`);

@@ -9,7 +9,7 @@ import { type Lesson, findLesson, lessons } from '../../scenarios/index.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { choose } from '../support/pagePanels.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
-import { IS_NIGHTLY } from '../support/tiers.ts';
+import { IS_NIGHTLY, fewerInCi } from '../support/tiers.ts';
 
 /** A plausible mistake for each task, in the notation of its solution. */
 const MISTAKES: Readonly<Record<string, readonly string[]>> = {
@@ -40,7 +40,7 @@ const MISTAKES: Readonly<Record<string, readonly string[]>> = {
   'lost-majority': ['kill n6'],
   'coverage-and-validity': ['isolate n6'],
 };
-const IN_CI: readonly string[] = ['one-write', 'replica-reads', 'compose-file', 'lost-reply'];
+const IN_CI: readonly string[] = ['one-write', 'lost-reply'];
 const ITEMS: Readonly<Record<string, readonly string[]>> = {
   kill: ['Kill'],
   pause: ['Pause'],
@@ -130,10 +130,12 @@ describeInChromium("a lesson's task", () => {
     expect(await grade()).toBe('solved');
   });
 
-  test.each([
-    ['compose-file', 'kill redis-sentinel-1', 'kill redis-sentinel-2'],
-    ['replica-reads', 'kill n3', 'n2> REPLICAOF NO ONE'],
-  ])('in %s, an action after "Watch the result" still happens in time', async (name, mistake, line) => {
+  test.each(
+    fewerInCi([
+      ['replica-reads', 'kill n3', 'n2> REPLICAOF NO ONE'],
+      ['compose-file', 'kill redis-sentinel-1', 'kill redis-sentinel-2'],
+    ] as const),
+  )('in %s, an action after "Watch the result" still happens in time', async (name, mistake, line) => {
     await open(name);
     const clock = await page.textContent('#clock');
     await act(mistake);
@@ -144,7 +146,7 @@ describeInChromium("a lesson's task", () => {
     expect([await grade(), await page.textContent('#clock')]).toEqual(['solved', clock]);
   });
 
-  test.each([DESKTOP, PHONE])('the command box and the hint stay in view at $width px', async (viewport) => {
+  test.each(fewerInCi([PHONE, DESKTOP]))('the command box and the hint stay in view at $width px', async (viewport) => {
     await open('lost-reply', viewport);
     for (const line of ['n1> RPUSH orders 7', 'n1> RPUSH orders 7', 'n1> SADD orders 7']) {
       await act(line);

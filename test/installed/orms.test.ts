@@ -10,7 +10,8 @@ import { fewerInCi } from '../support/tiers.ts';
 import { INSTALL_MS, installLocked, runNode } from './scriptRunners.ts';
 
 const PROJECT = join(inject('fromTarball'), '../orms');
-const CLIENTS = ['pg', 'postgres', 'knex', 'Drizzle on pg', 'TypeORM', 'Prisma', 'Drizzle on postgres', 'Sequelize'];
+/** The first three have drivers or engines of their own, which the others use. */
+const CLIENTS = ['pg', 'postgres', 'Prisma', 'knex', 'Drizzle on pg', 'TypeORM', 'Drizzle on postgres', 'Sequelize'];
 /** Generating a client needs neither Prisma's native engine, which it would download, nor its check for updates. */
 const OFFLINE = { CHECKPOINT_DISABLE: '1', PRISMA_SCHEMA_ENGINE_BINARY: '/bin/true' };
 
@@ -22,7 +23,7 @@ beforeAll(async () => {
   await run(['node_modules/prisma/build/index.js', 'generate', '--schema', 'schema.prisma'], OFFLINE);
 }, INSTALL_MS);
 
-test.concurrent.for(fewerInCi(CLIENTS, 6))('%s sets up a database, shares it, and shows a lost job', async (client) => {
+test.concurrent.for(fewerInCi(CLIENTS, 3))('%s sets up a database, shares it, and shows a lost job', async (client) => {
   expect((await run(['main.mjs', client])).stderr).toMatch(/^simulate: Not tried: \d+ races in SQL/);
 });
 

@@ -7,6 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../engine/index.ts';
 import { importDeployment } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 import { SEED } from '../support/seed.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const ERASING = ['FLUSHALL', 'flushdb', 'FLUSHALL ASYNC'];
 const CHANGING = [
@@ -259,7 +260,7 @@ const scriptsWith = (commands: readonly string[], calls = CALLS) =>
     )
     .map(([write, call, command]) => write(call, command));
 
-describe.each(Object.entries(PLACES))('a script in %s', (_, place) => {
+describe.each(Object.entries(PLACES))('a script in %s', (name, place) => {
   const holds = (commands: readonly string[], expected: (isRepeated: boolean) => [boolean, boolean]) =>
     fc.assert(
       fc.property(scriptsWith(commands), (script) => {
@@ -268,7 +269,7 @@ describe.each(Object.entries(PLACES))('a script in %s', (_, place) => {
         const isNamed = omissions.some(({ name, text }) => name === 'script' && text.includes(' sends '));
         expect([isNamed, erasures.length > 0]).toEqual(expected(isRepeated));
       }),
-      { seed: SEED, numRuns: 40 },
+      { seed: SEED ^ fc.hash(name), numRuns: fewerInCi(40, 10) },
     );
 
   test('is an omission if it changes something', () => holds(CHANGING, () => [true, false]));

@@ -208,11 +208,15 @@ describe('recordings', () => {
 
 test('a garbage collection does not disturb a body that leaves responses unread', async () => {
   setFlagsFromString('--expose-gc');
-  const collecting = setInterval(runInNewContext('gc'), 5);
+  const collect = runInNewContext('gc') as () => void;
   await expect(
     run(async (sim) => {
       await sim.spawn('a', () => void http.createServer((_, response) => response.end('unread')).listen(80));
-      for (let count = 0; count < 3; count++) await fetch('http://a/').then(() => sim.sleep(1000));
-    }).finally(() => clearInterval(collecting)),
+      for (let count = 0; count < 3; count++) {
+        await fetch('http://a/').then(() => sim.sleep(1000));
+        collect();
+        await sim.sleep(1000);
+      }
+    }),
   ).resolves.toBeUndefined();
 });

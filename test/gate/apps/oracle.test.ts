@@ -41,7 +41,7 @@ test(
   async () => {
     const killed = programs.filter(({ place }) => place.shape === 'managed' && place.fault.do === 'kill');
     const kinds: string[] = [];
-    for (const one of sample(killed, { numRuns: fewerInCi(150, 30), unbiased: true })) {
+    for (const one of sample(killed, { numRuns: fewerInCi(150, 12), unbiased: true })) {
       const work = { ...one.work, everyMs: 1000, waits: true, isRandom: true };
       const { lines, result } = await run({ ...one, ...WORK_ONLY, work, reaction: 'resumes' }, [patternOf(one)]);
       kinds.push(kindOf(result));

@@ -91,6 +91,7 @@ describe('the default check compared with a check that skips nothing', { timeout
 
   test.each(
     fewerInCi([
+      { data: '200MB', writeRate: '1MB/s' },
       { data: '1GB', writeRate: '5MB/s' },
       { data: '20GB', writeRate: '2MB/s' },
     ]),
