@@ -41,14 +41,18 @@ requireVersions(() => {
     expect(run('nodes-conf-after-upgrade', upgradingTo(serverOf('redis-7.2'))).groups).toEqual([]);
   });
 
-  test('a nodes.conf truncated by a full disk is a single failure if known defects are not tolerated', () => {
-    const binaries = upgradingTo(serverOf('redis-7.2'));
-    const { groups, excuseOf } = run('nodes-conf-on-full-disk', binaries, false);
-    expect(groups).toEqual([
-      expect.stringMatching(/^n5 does not start: it rejects its nodes.conf .*corrupted cluster/),
-    ]);
-    expect(excuseOf('syncs-end')).toContain('n1 cannot read snapshots from its primary n2');
-  });
+  test(
+    'a nodes.conf truncated by a full disk is a single failure if known defects are not tolerated',
+    { tags: 'nightly' },
+    () => {
+      const binaries = upgradingTo(serverOf('redis-7.2'));
+      const { groups, excuseOf } = run('nodes-conf-on-full-disk', binaries, false);
+      expect(groups).toEqual([
+        expect.stringMatching(/^n5 does not start: it rejects its nodes.conf .*corrupted cluster/),
+      ]);
+      expect(excuseOf('syncs-end')).toContain('n1 cannot read snapshots from its primary n2');
+    },
+  );
 
   test('a nodes.conf truncated by a full disk is reported as a known defect of Redis 7.0', { tags: 'nightly' }, () => {
     const binaries = upgradingTo(serverOf('redis-7.2'));
@@ -77,16 +81,20 @@ requireVersions(() => {
     expect(defects).toContain('redis#10737');
   });
 
-  test('writes missing from the AOF after a Valkey 9.1 dual-channel sync are reported as one failure', () => {
-    const [name, binary] = ['aof-misses-dual-channel', serverOf('valkey-9')];
-    const { groups, report, failsAsSaved } = run(name, binary);
-    expect(groups).toEqual([expect.stringMatching(/^set:\S+ is missing C1:24/)]);
-    expect(failureClasses(report).map(({ check }) => check)).toEqual(['model-agrees', 'ledger-no-bugs']);
-    expect(failsAsSaved).toBe(true);
-    const withOneChannel = (text: string): string =>
-      text.replaceAll(/(?<=dual-channel-replication-enabled",")yes/g, 'no');
-    expect(run(name, binary, true, withOneChannel).groups).toEqual([]);
-  });
+  test(
+    'writes missing from the AOF after a Valkey 9.1 dual-channel sync are reported as one failure',
+    { tags: 'nightly' },
+    () => {
+      const [name, binary] = ['aof-misses-dual-channel', serverOf('valkey-9')];
+      const { groups, report, failsAsSaved } = run(name, binary);
+      expect(groups).toEqual([expect.stringMatching(/^set:\S+ is missing C1:24/)]);
+      expect(failureClasses(report).map(({ check }) => check)).toEqual(['model-agrees', 'ledger-no-bugs']);
+      expect(failsAsSaved).toBe(true);
+      const withOneChannel = (text: string): string =>
+        text.replaceAll(/(?<=dual-channel-replication-enabled",")yes/g, 'no');
+      expect(run(name, binary, true, withOneChannel).groups).toEqual([]);
+    },
+  );
 
   if (!existsSync(OLD)) return reportMissing(`${OLD}: run .ci/install`);
   test('a rejected configuration line is printed with the reason that the server gives', async () => {

@@ -32,7 +32,7 @@ describeInChromium('true or false', () => {
   const guess = (ordinal: number, answer: boolean) => page().click(`#statement-${ordinal} [data-guess=${answer}]`);
   afterEach(() => expect(errors).toEqual([]));
 
-  test.each(fewerInCi(NUMBERS, 3))('the link to claim %i about Redis shows the same verdict as the CLI', async (n) => {
+  test.each(fewerInCi(NUMBERS))('the link to claim %i about Redis shows the same verdict as the CLI', async (n) => {
     await open(`page=claims&claim=${n}`);
     await sees(`#claim-${n}:focus`);
     const { statement, verdict, condition, cases } = await fromCommand(n);
@@ -52,21 +52,25 @@ describeInChromium('true or false', () => {
     }
   });
 
-  test('a statement of the quiz links to a table of its own size, and to a run that shows the same statement', async () => {
-    await open('page=claims&statement=15');
-    await guess(15, true);
-    await sees('#statement-15 .pill');
-    expect(await texts('#statement-15 li a')).toEqual([3, 4].map((size) => `Open the table for ${size} primaries`));
-    expect(await page().getAttribute('#statement-15 li a', 'href')).toContain('primaries=3');
-    await guess(16, false);
-    await page().click('#statement-16 li a', { timeout: 0 });
-    await sees('#tested-claims .pill');
-    expect(await texts('#tested-claims :is(summary, details > p > b, .pill)')).toEqual([
-      'This run tests statement 16 of the quiz',
-      expect.stringMatching(/^By default, the other shards/),
-      'False',
-    ]);
-  });
+  test(
+    'a statement of the quiz links to a table of its own size, and to a run that shows the same statement',
+    { tags: 'nightly' },
+    async () => {
+      await open('page=claims&statement=15');
+      await guess(15, true);
+      await sees('#statement-15 .pill');
+      expect(await texts('#statement-15 li a')).toEqual([3, 4].map((size) => `Open the table for ${size} primaries`));
+      expect(await page().getAttribute('#statement-15 li a', 'href')).toContain('primaries=3');
+      await guess(16, false);
+      await page().click('#statement-16 li a', { timeout: 0 });
+      await sees('#tested-claims .pill');
+      expect(await texts('#tested-claims :is(summary, details > p > b, .pill)')).toEqual([
+        'This run tests statement 16 of the quiz',
+        expect.stringMatching(/^By default, the other shards/),
+        'False',
+      ]);
+    },
+  );
 
   test('the browser\'s Back button restores the true-or-false quiz and its score, and "Start again" clears it', async () => {
     await open('');
@@ -100,10 +104,12 @@ describeInChromium('true or false', () => {
     await page().waitForSelector('#tested-claims', { state: 'hidden', timeout: 0 });
   });
 
-  test.each([
-    ['en', 1280],
-    ['ko', 375],
-  ])('in %s at %i px, the page is accessible and shows its progress', async (language, width) => {
+  test.each(
+    fewerInCi([
+      ['ko', 375],
+      ['en', 1280],
+    ] as const),
+  )('in %s at %i px, the page is accessible and shows its progress', async (language, width) => {
     await open('page=claims&claim=nonsense', language, width);
     await guess(1, true);
     await sees('#statement-1 .pill');

@@ -101,7 +101,7 @@ describeInChromium('the consoles', () => {
     await sees('[data-name=n1] .datum', '이름 = 홍길동');
   });
 
-  test("the sandbox's report names a lost Korean write as it was typed", async () => {
+  test("the sandbox's report names a lost Korean write as it was typed", { tags: 'nightly' }, async () => {
     await openSession(CUT, utf8('n1 SET 이름 홍길동'), 8, HEAL, 15);
     await page.click('#tab-report');
     expect(await page.textContent('#outcome li')).toMatch(/^set 이름 홍길동 from cli1/i);

@@ -112,36 +112,40 @@ describeInChromium('the ways in', () => {
     await page.waitForURL(/lesson=one-write/);
   });
 
-  test('a presentation remote steps through a lesson and into the next in projector mode', async () => {
-    await lesson('one-write');
-    await page.click('.more summary');
-    expect(await page.isVisible('[data-choice=report]')).toBe(false);
-    await page.click('[data-choice=projector]');
-    for (const key of ['PageDown', 'PageDown']) await page.keyboard.press(key);
-    expect(await page.textContent('[data-name=n1] .datum')).toBe('x = 5');
-    await press('ArrowRight', '.prediction');
-    expect(await page.locator('.erased').count()).toBe(0);
-    await page.keyboard.press('PageDown');
-    expect(await page.textContent('.verdict')).toContain('Nowhere');
-    for (const key of ['n', 'n']) await page.keyboard.press(key);
-    expect(await page.textContent('[data-name=n1] .writes')).toBe('empty');
-    await page.keyboard.press('PageDown');
-    await page.waitForSelector('.conclusion');
-    await page.keyboard.press('PageDown');
-    await page.waitForSelector('[data-grade=open]');
-    await page.keyboard.press('PageDown');
-    await page.waitForURL(/lesson=rdb-and-aof/);
-    await page.waitForSelector('body[data-lesson=open][data-projector]');
-    await lesson('one-replica');
-    await press('PageDown', '.prediction');
-    await page.check('.prediction [value=ok]');
-    await page.keyboard.press('PageDown');
-    expect(await page.textContent('.verdict')).toMatch(/^Correct/);
-    await page.keyboard.press('PageDown');
-    expect(await page.textContent('[data-name=n2] > title')).toContain('2 writes, 3 behind');
-    await press('PageDown', '.places li:nth-last-child(3) [aria-current]');
-    expect(await page.textContent('[data-name=n2] .datum')).toBe('x = 5');
-  });
+  test(
+    'a presentation remote steps through a lesson and into the next in projector mode',
+    { tags: 'nightly' },
+    async () => {
+      await lesson('one-write');
+      await page.click('.more summary');
+      expect(await page.isVisible('[data-choice=report]')).toBe(false);
+      await page.click('[data-choice=projector]');
+      for (const key of ['PageDown', 'PageDown']) await page.keyboard.press(key);
+      expect(await page.textContent('[data-name=n1] .datum')).toBe('x = 5');
+      await press('ArrowRight', '.prediction');
+      expect(await page.locator('.erased').count()).toBe(0);
+      await page.keyboard.press('PageDown');
+      expect(await page.textContent('.verdict')).toContain('Nowhere');
+      for (const key of ['n', 'n']) await page.keyboard.press(key);
+      expect(await page.textContent('[data-name=n1] .writes')).toBe('empty');
+      await page.keyboard.press('PageDown');
+      await page.waitForSelector('.conclusion');
+      await page.keyboard.press('PageDown');
+      await page.waitForSelector('[data-grade=open]');
+      await page.keyboard.press('PageDown');
+      await page.waitForURL(/lesson=rdb-and-aof/);
+      await page.waitForSelector('body[data-lesson=open][data-projector]');
+      await lesson('one-replica');
+      await press('PageDown', '.prediction');
+      await page.check('.prediction [value=ok]');
+      await page.keyboard.press('PageDown');
+      expect(await page.textContent('.verdict')).toMatch(/^Correct/);
+      await page.keyboard.press('PageDown');
+      expect(await page.textContent('[data-name=n2] > title')).toContain('2 writes, 3 behind');
+      await press('PageDown', '.places li:nth-last-child(3) [aria-current]');
+      expect(await page.textContent('[data-name=n2] .datum')).toBe('x = 5');
+    },
+  );
 
   test(
     'a lesson shuffles its answers and shows which sentinels consider the primary down',

@@ -91,7 +91,7 @@ describeInChromium('forks', () => {
     ]);
   });
 
-  test('closing a list that Back has reopened keeps the later entries', async () => {
+  test('closing a list that Back has reopened keeps the later entries', { tags: 'nightly' }, async () => {
     await open(`?lang=en&scenario=${NAME}`);
     await page().click('#source');
     await page().fill('#explore input', 'replication/link-cut');
@@ -144,27 +144,31 @@ describeInChromium('forks', () => {
     ]);
   });
 
-  test('the forks of a run that is too large for a link survive in its HTML report, and otherwise get a warning', async () => {
-    const scenario = resolvedScenario(NAME);
-    const plan = Array.from({ length: 400 }, (_, index) => ({
-      when: { atMs: 100 + index },
-      do: 'command',
-      target: 'redis-main',
-      with: { argv: ['ECHO', randomBytes(297).toString('base64')] },
-    }));
-    writeFileSync(
-      join(folder, 'large.json'),
-      savedRunText(saveRun({ ...scenario, plan, expects: { verdicts: {} } }, 1, '')),
-    );
-    await faultlineAt({ cwd: folder }, 'run', 'large.json', '--html', 'large.html');
-    await open(`${pathToFileURL(join(folder, 'large.html')).href}?lang=en`);
-    await fork();
-    await page().waitForURL(/shown=1.*#forks=/);
-    await page().reload();
-    await page().waitForSelector('.fork[aria-current] b:text-is("B")');
-    await open('?lang=en');
-    await page().setInputFiles('input[type=file]', join(folder, 'large.json'));
-    await fork();
-    await says('a reload loses its forks');
-  });
+  test(
+    'the forks of a run that is too large for a link survive in its HTML report, and otherwise get a warning',
+    { tags: 'nightly' },
+    async () => {
+      const scenario = resolvedScenario(NAME);
+      const plan = Array.from({ length: 400 }, (_, index) => ({
+        when: { atMs: 100 + index },
+        do: 'command',
+        target: 'redis-main',
+        with: { argv: ['ECHO', randomBytes(297).toString('base64')] },
+      }));
+      writeFileSync(
+        join(folder, 'large.json'),
+        savedRunText(saveRun({ ...scenario, plan, expects: { verdicts: {} } }, 1, '')),
+      );
+      await faultlineAt({ cwd: folder }, 'run', 'large.json', '--html', 'large.html');
+      await open(`${pathToFileURL(join(folder, 'large.html')).href}?lang=en`);
+      await fork();
+      await page().waitForURL(/shown=1.*#forks=/);
+      await page().reload();
+      await page().waitForSelector('.fork[aria-current] b:text-is("B")');
+      await open('?lang=en');
+      await page().setInputFiles('input[type=file]', join(folder, 'large.json'));
+      await fork();
+      await says('a reload loses its forks');
+    },
+  );
 });

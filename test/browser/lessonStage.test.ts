@@ -125,16 +125,20 @@ describeInChromium('the stage of a lesson', () => {
     expect(await texts('.slot-range title')).toContain('n4: slots 3300');
   });
 
-  test('the full view of a lesson has the timeline, survives a reload, and can be left', async () => {
-    await page.goto(`${server.address}?lesson=split-brain&step=1`);
-    await page.waitForSelector('body[data-lesson=open]');
-    await page.click('#full-view');
-    await page.reload();
-    await page.waitForSelector('body[data-lesson=open] #lanes');
-    expect(await page.isVisible('#verdict')).toBe(false);
-    await page.click('#full-view');
-    expect(await page.isVisible('#lanes')).toBe(false);
-  });
+  test(
+    'the full view of a lesson has the timeline, survives a reload, and can be left',
+    { tags: 'nightly' },
+    async () => {
+      await page.goto(`${server.address}?lesson=split-brain&step=1`);
+      await page.waitForSelector('body[data-lesson=open]');
+      await page.click('#full-view');
+      await page.reload();
+      await page.waitForSelector('body[data-lesson=open] #lanes');
+      expect(await page.isVisible('#verdict')).toBe(false);
+      await page.click('#full-view');
+      expect(await page.isVisible('#lanes')).toBe(false);
+    },
+  );
 
   test('a step shows the reply of a server at that time', async () => {
     await page.goto(`${server.address}?lesson=compose-file&step=4`);
@@ -165,7 +169,7 @@ describeInChromium('the stage of a lesson', () => {
     },
   );
 
-  test('a node that refuses requests still shows its role', async () => {
+  test('a node that refuses requests still shows its role', { tags: 'nightly' }, async () => {
     await page.goto(`${server.address}?lesson=cluster-failover&step=6`);
     await page.waitForSelector('#whiteboard [data-name=n3] text:has-text("CLUSTERDOWN")');
     expect((await texts('[data-name=n3] .role')).join()).toMatch(/^primary/);

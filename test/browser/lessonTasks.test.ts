@@ -121,7 +121,7 @@ describeInChromium("a lesson's task", () => {
     },
   );
 
-  test('time stands while a hint is read, and a second kill adds to the first', async () => {
+  test('time stands while a hint is read, and a second kill adds to the first', { tags: 'nightly' }, async () => {
     await open('compose-file');
     const clock = await page.textContent('#clock');
     await act('kill redis-sentinel-1');
@@ -161,7 +161,7 @@ describeInChromium("a lesson's task", () => {
     }
   });
 
-  test('a change of language keeps the answer and the attempt', async () => {
+  test('a change of language keeps the answer and the attempt', { tags: 'nightly' }, async () => {
     await open('one-write');
     await page.goto(`${server.address}?lesson=one-write`);
     await page.click('.places [data-kind=question]');

@@ -7,6 +7,7 @@ import { scenarioOfCell } from '../../scenarios/catalog/quorum/cellRun.ts';
 import { useHashPage } from '../support/hashInPage.ts';
 import { describeInChromium } from '../support/inChromium.ts';
 import { labelProblems } from '../support/labelProblems.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const PHONE = { width: 390, height: 720 };
 const DESKTOP = { width: 1280, height: 800 };
@@ -34,7 +35,7 @@ describeInChromium("a run's page", () => {
     expect((box?.x ?? 0) + (box?.width ?? 0), selector).toBeLessThanOrEqual(PHONE.width);
   };
 
-  describe.each(['en', 'ko'])('on a phone, in the language %s', (language) => {
+  describe.each(fewerInCi(['ko', 'en']))('on a phone, in the language %s', (language) => {
     test('a lesson in projector mode has its diagram above its narration', async () => {
       await open(`lang=${language}&lesson=one-failover&projector=1`, PHONE);
       await page().waitForSelector('#lesson .narration');

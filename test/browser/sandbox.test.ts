@@ -162,23 +162,27 @@ describeInChromium('the sandbox', () => {
     expect(await labelProblemsAtAllSizes(page)).toEqual([]);
   });
 
-  test('a message can be inspected and delayed in the paused sandbox, and FLUSHALL empties the nodes', async () => {
-    const page = await open('sandbox.html');
-    await press(page, 'Pause');
-    await press(page, 'SET x 5');
-    await sees(page, '[data-name=n3] .datum', 'x = 5');
-    await page.getByRole('button', { name: 'SET x 5 replicated write from n1 to n3' }).press('Enter');
-    expect(await page.textContent('.message-sheet code')).toBe('SET x 5');
-    expect(await accessibilityViolations(page)).toEqual([]);
-    await press(page, 'Delay by 5 s');
-    await sees(page, '.fate', 'Applied on n1, n2.');
-    expect(await page.locator('[data-name=n3] .datum').count()).toBe(0);
-    await type(page, 'FLUSHALL');
-    await sees(page, '[data-name=n2] .writes', 'empty');
-    await page.locator('.prompt input').fill(`SET long ${'x'.repeat(600)}`);
-    await page.keyboard.press('Enter');
-    await sees(page, '.prompt [role=alert]', 'at most 600 characters');
-  });
+  test(
+    'a message can be inspected and delayed in the paused sandbox, and FLUSHALL empties the nodes',
+    { tags: 'nightly' },
+    async () => {
+      const page = await open('sandbox.html');
+      await press(page, 'Pause');
+      await press(page, 'SET x 5');
+      await sees(page, '[data-name=n3] .datum', 'x = 5');
+      await page.getByRole('button', { name: 'SET x 5 replicated write from n1 to n3' }).press('Enter');
+      expect(await page.textContent('.message-sheet code')).toBe('SET x 5');
+      expect(await accessibilityViolations(page)).toEqual([]);
+      await press(page, 'Delay by 5 s');
+      await sees(page, '.fate', 'Applied on n1, n2.');
+      expect(await page.locator('[data-name=n3] .datum').count()).toBe(0);
+      await type(page, 'FLUSHALL');
+      await sees(page, '[data-name=n2] .writes', 'empty');
+      await page.locator('.prompt input').fill(`SET long ${'x'.repeat(600)}`);
+      await page.keyboard.press('Enter');
+      await sees(page, '.prompt [role=alert]', 'at most 600 characters');
+    },
+  );
 
   test('neither a busy script nor FLUSHALL solves a challenge', { tags: 'nightly' }, async () => {
     const missed = async (page: Page) => {

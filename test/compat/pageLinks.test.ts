@@ -6,17 +6,18 @@ import { describeInChromium } from '../support/inChromium.ts';
 import { CORPUS, GENERATIONS } from './generations.ts';
 import { type PageLink, withWebUi } from './pageLinks.ts';
 
-const FILES = GENERATIONS.map((name) => `${name}/pages.json`).filter((file) => existsSync(join(CORPUS, file)));
+const FILES = GENERATIONS.map((name) => join(CORPUS, name, 'pages.json')).filter((file) => existsSync(file));
+/** Several releases have written the same links. */
+const TEXTS = new Set(FILES.map((file) => readFileSync(file, 'utf8')));
 
 describeInChromium('the web UI', () => {
-  test.each(FILES)('the web UI still opens the links in %s', (file) =>
+  test('the web UI still opens the links of every release', () =>
     withWebUi(async (page, address) => {
-      const links = JSON.parse(readFileSync(join(CORPUS, file), 'utf8')) as readonly PageLink[];
+      const links = [...TEXTS].flatMap((text) => JSON.parse(text) as readonly PageLink[]);
       expect(links).not.toEqual([]);
       for (const { search, shows } of links) {
         await page.goto(`${address}${search}`);
         for (const selector of shows) await page.waitForSelector(selector, { state: 'attached' });
       }
-    }),
-  );
+    }));
 });

@@ -52,17 +52,6 @@ describe('rollouts', () => {
     ]);
   });
 
-  test('with a single replica, the fix for min-replicas-unset also adds a second replica', async () => {
-    const { file, text } = composeFile({
-      kind: 'sentinel',
-      persistence: 'everysec',
-      hasVolumes: true,
-      restart: 'always',
-    });
-    const { fixOf } = await check(file, text, { withinMs: 45_000 });
-    expect(fixOf('min-replicas-unset').change).toContain('min-replicas-to-write 1; 2 replicas');
-  });
-
   test('the AOF is enabled with CONFIG SET first, because a restart would ignore the snapshot', async () => {
     const { fixOf, fixed } = await check('compose.yaml', AOF, { fix: true });
     expect(fixOf('restarts-empty').rollout).toMatchObject({

@@ -30,7 +30,7 @@ const attempt = async (name: string, lines: readonly string[]) => {
   return { given, ...(await gradeTask(task, tried, runs)), isBlocking: () => blocksHint(task, tried, from, runs) };
 };
 
-describe.each(fewerInCi(lessons, { every: 5 }).map((lesson) => [lesson.name, lesson] as const))(
+describe.each(fewerInCi(lessons, { every: 13 }).map((lesson) => [lesson.name, lesson] as const))(
   'the task of the lesson %s',
   (name, lesson) => {
     const { solution } = LESSON_TASKS[name] as LessonTask;

@@ -121,14 +121,13 @@ describe.each(['sentinel/minority-primary', 'cluster/primary-killed', 'replicati
 
     test('a trace with a replaced or removed value opens, or its error names the place', () => {
       const flaws = fieldsOf(header).flatMap((path, index) =>
-        // In CI, each field gets a seeded choice of the replacements.
-        fewerInCi(
-          REPLACEMENTS.map((_, at) => REPLACEMENTS[(at + index + SEED) % REPLACEMENTS.length]),
-          { every: 4 },
-        ).flatMap((replacement) => {
-          const flaw = flawOf(() => show(damaged(path, replacement)));
-          return flaw === null ? [] : [`${path.join('.')} = ${JSON.stringify(replacement)}: ${flaw}`];
-        }),
+        // In CI, each field gets one of the replacements, by the seed.
+        fewerInCi(REPLACEMENTS.map((_, at) => REPLACEMENTS[(at + index + SEED) % REPLACEMENTS.length])).flatMap(
+          (replacement) => {
+            const flaw = flawOf(() => show(damaged(path, replacement)));
+            return flaw === null ? [] : [`${path.join('.')} = ${JSON.stringify(replacement)}: ${flaw}`];
+          },
+        ),
       );
       expect(flaws).toEqual([]);
     });
