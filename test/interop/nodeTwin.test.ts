@@ -13,6 +13,8 @@ import { IS_NIGHTLY, fewerInCi } from '../support/tiers.ts';
 const COUNT = fewerInCi(1000, 60);
 /** An application has the runtime of a body, so CI gives it all written programs, but only the first generated ones. */
 const APP_COUNT = fewerInCi(1000, 15);
+/** Simulated latencies depend on the port, so it is fixed. With this one, an application's second handshake is slow. */
+const SIMULATED_PORT = 40_019;
 
 requireRedis(() => {
   test(
@@ -22,7 +24,8 @@ requireRedis(() => {
       withServers([startServerProcess('redis')], async ({ port }) => {
         const closedPort = await freePort();
         const observed = async (side: string, count: number): Promise<Record<string, string[]>> => {
-          const words = [port, closedPort, SEED, count, ...(IS_NIGHTLY ? ['nightly'] : [])].map(String);
+          const ownPort = side === 'real' ? port : SIMULATED_PORT;
+          const words = [ownPort, closedPort, SEED, count, ...(IS_NIGHTLY ? ['nightly'] : [])].map(String);
           const argv = ['test/support/twin/main.mjs', side, ...words];
           return JSON.parse((await promisify(execFile)(process.execPath, argv, { maxBuffer: Infinity })).stdout);
         };

@@ -14,6 +14,8 @@ import { TIMER_PROGRAMS } from './timerPrograms.mjs';
 
 /** Round trips after which all that the server and the kernel had to do is done, however slow the machine is. */
 const SETTLING_TRIPS = 6;
+/** An application's packets take up to 2 ms each, so one slow handshake can outlast those round trips. */
+const APP_SETTLING_MS = 20;
 const COMMON_CASES = 8;
 /** Imports the library in such a way that it is not bundled into the application. */
 const load = (name) => import(name);
@@ -35,6 +37,7 @@ const observe = async (program, closedPlace) => {
   const control = (await opened(place)).on('error', () => {});
   const settle = async (command = 'PING') => {
     for (let trip = 0; trip < SETTLING_TRIPS; trip++) await ask(control, trip === 0 ? command : 'PING');
+    if (side === 'app') await new Promise((resolve) => setTimeout(resolve, APP_SETTLING_MS));
     await new Promise(setImmediate);
   };
   await program({ place, closedPlace, log, settle });
