@@ -27,7 +27,7 @@ const STRIP_TYPES = new URL('../support/stripTypes.js', import.meta.url).href;
 const LENGTH = 80;
 /** A notification after `UNLISTEN *`, and a name that an invalid statement has taken. */
 const FOUND = [20_270_300, 20_270_694];
-const SEEDS = [...new Set([...Array.from({ length: fewerInCi(1000, 32) }, (_, index) => SEED + index), ...FOUND])];
+const SEEDS = [...new Set([...Array.from({ length: fewerInCi(1000, 64) }, (_, index) => SEED + index), ...FOUND])];
 
 interface Result {
   readonly seed: number;
