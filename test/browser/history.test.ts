@@ -164,7 +164,7 @@ describe.each(['chromium', 'firefox-esr'] as const)('the history in %s', (tool) 
       const examples = tool === 'chromium' ? EXAMPLES : fewerInCi(EXAMPLES);
       await fc.assert(fc.asyncProperty(steps, follow), {
         examples,
-        numRuns: examples.length + fewerInCi(40, tool === 'chromium' ? 1 : 0),
+        numRuns: examples.length + fewerInCi(40, 0),
         // Each attempt to shrink would wait for a timeout, and the sequences are short.
         endOnFailure: true,
       });

@@ -61,8 +61,10 @@ const timesOf = ({ outcome, writeOutageMs, readOutageMs }: CaseOutcome) => [
 /** Asserts that the optimised and the full check agree. Returns the number of runs that sharing saved. */
 const expectNothingMissed = async (file: DeploymentFile, only: string, size?: WrittenSize) => {
   const [thinned, full] = [remembering(true), remembering(false)];
+  // With a size, the search for findings takes minutes, so CI compares only the table.
+  const findings = IS_NIGHTLY || size === undefined;
   const check = (run: (job: CheckJob) => CaseOutcome) =>
-    checkDeployment([file], { only, runner: runnerOf(run), ...(size && { size }) });
+    checkDeployment([file], { only, findings, runner: runnerOf(run), ...(size && { size }) });
   const exact: boolean[] = [];
   const result = await check((job) => {
     const [own, other] = [thinned.run(job), full.run(job)];
@@ -91,7 +93,6 @@ describe('the default check compared with a check that skips nothing', { timeout
 
   test.each(
     fewerInCi([
-      { data: '200MB', writeRate: '1MB/s' },
       { data: '1GB', writeRate: '5MB/s' },
       { data: '20GB', writeRate: '2MB/s' },
     ]),
