@@ -56,7 +56,7 @@ describeInChromium('checking files in the web UI', () => {
     }`);
 
   // `test/gate/page` compares the other names of override files with the command.
-  test('an override file is merged', { tags: 'nightly' }, async () => {
+  test('an override file is merged', async () => {
     const name = 'prod.yml';
     await choose({ [name]: VOLATILE, 'docker-compose.yml': DURABLE });
     expect(await ending()).toMatch(/^Done/);
@@ -93,17 +93,13 @@ describeInChromium('checking files in the web UI', () => {
     expect(await page.textContent('#check')).not.toMatch(/time ran out/i);
   });
 
-  test(
-    'a check that is stopped while it looks for problems says that they are missing',
-    { tags: 'nightly' },
-    async () => {
-      await holdRunsIn('findings', 0);
-      await choose({ 'compose.yaml': 'services:\n  redis:\n    image: redis:7.2\n' });
-      await page.click('body[data-held] .check-progress[data-phase=findings] button');
-      expect(await ending()).toMatch(/^Stopped/);
-      expect(await page.textContent('.check-lead')).toContain('while it looked for problems and fixes');
-    },
-  );
+  test('a check that is stopped while it looks for problems says that they are missing', async () => {
+    await holdRunsIn('findings', 0);
+    await choose({ 'compose.yaml': 'services:\n  redis:\n    image: redis:7.2\n' });
+    await page.click('body[data-held] .check-progress[data-phase=findings] button');
+    expect(await ending()).toMatch(/^Stopped/);
+    expect(await page.textContent('.check-lead')).toContain('while it looked for problems and fixes');
+  });
 
   test('a deployment that cannot start is not called done, and the files that were left out come first', async () => {
     // The import stops at its error, so it is unknown whether the deployment refers to `notes.txt`.

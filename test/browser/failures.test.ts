@@ -271,33 +271,29 @@ describeInChromium('the first view of a failure', () => {
     expect(await seen('#verdict .good')).toEqual([]);
   });
 
-  test(
-    'an old link to a run with an invalid cluster election still shows the two vote messages involved',
-    { tags: 'nightly' },
-    async () => {
-      await open('?lang=en&scenario=cluster/random&seed=101386');
-      const scenario = withRules(resolvedScenario('cluster/random'), {
-        timers: 'spread',
-        overlaps: 'linked',
-        generator: 1,
-      });
-      await expectViolation(runScenario(scenario, 101_386), 'elected-by-majority');
-      expect(await seen('.names .lane')).toEqual(['n1', 'n5', 'n11']);
-      expect(await seen('.labels .message')).toEqual(
-        expect.arrayContaining(['FAILOVER_AUTH_ACK epoch=13', 'FAILOVER_AUTH_ACK epoch=15']),
-      );
-      expect((await seen('[data-list=logs] li')).join()).toContain('Failover election won');
-      expect(await page().textContent('#story .loss')).toMatch(/^29\.1 s.*elected-by-majority/);
-      expect(await labelProblemsAtAllSizes(page())).toEqual([]);
-      for (const [query, answer] of [
-        ['AUTH_ACK epoch=13 n11', /^1 \/ \d$/],
-        ['AUTH_NACK', 'No matches.'],
-      ] as const) {
-        await page().click('h1');
-        await page().keyboard.press('/');
-        await page().keyboard.type(`${query}\n`);
-        await page().locator('[role=search] [role=status]', { hasText: answer }).waitFor();
-      }
-    },
-  );
+  test('an old link to a run with an invalid cluster election still shows the two vote messages involved', async () => {
+    await open('?lang=en&scenario=cluster/random&seed=101386');
+    const scenario = withRules(resolvedScenario('cluster/random'), {
+      timers: 'spread',
+      overlaps: 'linked',
+      generator: 1,
+    });
+    await expectViolation(runScenario(scenario, 101_386), 'elected-by-majority');
+    expect(await seen('.names .lane')).toEqual(['n1', 'n5', 'n11']);
+    expect(await seen('.labels .message')).toEqual(
+      expect.arrayContaining(['FAILOVER_AUTH_ACK epoch=13', 'FAILOVER_AUTH_ACK epoch=15']),
+    );
+    expect((await seen('[data-list=logs] li')).join()).toContain('Failover election won');
+    expect(await page().textContent('#story .loss')).toMatch(/^29\.1 s.*elected-by-majority/);
+    expect(await labelProblemsAtAllSizes(page())).toEqual([]);
+    for (const [query, answer] of [
+      ['AUTH_ACK epoch=13 n11', /^1 \/ \d$/],
+      ['AUTH_NACK', 'No matches.'],
+    ] as const) {
+      await page().click('h1');
+      await page().keyboard.press('/');
+      await page().keyboard.type(`${query}\n`);
+      await page().locator('[role=search] [role=status]', { hasText: answer }).waitFor();
+    }
+  });
 });

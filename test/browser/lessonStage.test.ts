@@ -119,7 +119,7 @@ describeInChromium('the stage of a lesson', () => {
     await page.press('#whiteboard [data-name=n4]', 'Enter');
     await page.getByRole('menuitem', { name: 'Run a command…' }).click();
     await page.keyboard.type('ASKING\nSET {b}new 1\n');
-    await page.waitForSelector('.fate');
+    await page.waitForSelector('.fate.good');
     expect(await page.locator('.transcript pre').allTextContents()).toEqual(['OK', 'OK']);
     await page.getByRole('button', { name: 'Watch the result' }).click();
     expect(await texts('.slot-range title')).toContain('n4: slots 3300');

@@ -10,7 +10,6 @@ import { shownVerdict } from '../../scenarios/check/rowLabels.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
 import { type Settings, composeFile } from './deployments.ts';
 import { checkDeployment } from '../support/inProcess.ts';
-import { fewerInCi } from '../support/tiers.ts';
 
 const caseFile = (file: string): DeploymentFile => ({
   file,
@@ -197,7 +196,7 @@ describe('findings and rollouts', () => {
   });
 
   // With `mem-1/kill`, the table has no rolling update, so the rollout's own runs must find the race.
-  test.each(fewerInCi(['mem-1/kill', 'rolling']))(
+  test.each(['rolling', 'mem-1/kill'])(
     'a fix is not rolled out by a rolling update that would lose data (only: %s)',
     async (only) => {
       const { file, text } = caseFile('ordinal-primary.yaml');

@@ -20,10 +20,8 @@ test('Vitest, node --test and a plain script give the same run and refusals, wit
     [['--test', 'scripts/onNode.mjs'], /pass 8\n. fail 1/],
     [['scripts/onNode.mjs', 'plain'], /AssertionError/],
   ] as const;
-  // A test runner gives its tests a pipe, whatever its own output is.
-  const kinds = ['pipe', 'file', 'terminal'] as const;
   const seen = runners.flatMap(([argv, summary]) =>
-    (argv.at(-1) === 'plain' ? kinds : fewerInCi(kinds)).map((kind) => expectCases(PROJECT, argv, summary, kind)),
+    (['pipe', 'file', 'terminal'] as const).map((kind) => expectCases(PROJECT, argv, summary, kind)),
   );
   expect([...new Set(seen)]).toHaveLength(1);
 });
