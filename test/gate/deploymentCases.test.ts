@@ -148,7 +148,9 @@ test.each([
 ])('with the options %j and nothing to change first, check says "%s"', async (options, sentence) => {
   const command = `    command: redis-server --appendonly yes --appendfsync always ${options}\n    volumes: ['data:/data']\n`;
   const compose = `services:\n  db:\n    image: redis:7.4\n    restart: always\n${command}volumes: { data: {} }\n`;
-  expect((await checkFiles({ 'compose.yaml': compose }, 'compose.yaml --only db/kill')).text).toContain(sentence);
+  const { text } = await checkFiles({ 'compose.yaml': compose }, 'compose.yaml --only db/kill');
+  expect(text).toContain(sentence);
+  expect(text).toContain('Not counted as findings: brief downtime.');
 });
 
 test('a deployment whose replica never gets in sync is not checked', async () => {

@@ -10,7 +10,7 @@ import { fewerInCi } from '../support/tiers.ts';
 import { INSTALL_MS, installLocked, runNode } from './scriptRunners.ts';
 
 const PROJECT = join(inject('fromTarball'), '../orms');
-/** The first three have drivers or engines of their own, which the others use. */
+/** CI runs the two drivers, and Prisma with its generated client. */
 const CLIENTS = ['pg', 'postgres', 'Prisma', 'knex', 'Drizzle on pg', 'TypeORM', 'Drizzle on postgres', 'Sequelize'];
 /** Generating a client needs neither Prisma's native engine, which it would download, nor its check for updates. */
 const OFFLINE = { CHECKPOINT_DISABLE: '1', PRISMA_SCHEMA_ENGINE_BINARY: '/bin/true' };

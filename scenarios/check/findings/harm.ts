@@ -65,7 +65,7 @@ export const isLessened = ({ row, kind, level }: Harm, after: CheckRow): boolean
 };
 
 /**
- * Describes a loss or downtime that any deployment of this kind would have, such as a brief failover outage, or returns
+ * Describes a loss or downtime that is small or follows from the design, such as a brief failover outage, or returns
  * null. `isUnexplained` means that no configuration problem was found to cause it.
  */
 export const describeInherentHarm = (harm: Harm, isUnexplained: boolean): Said | null => {
