@@ -2,25 +2,24 @@
  * A test's folder decides its project. `npm test` runs `quick`, and `npm run test:slow` the others, one after the other,
  * so that tests on real sockets do not share the cores with simulations. No test is retried.
  */
-import { fileURLToPath } from 'node:url';
 import { type TestProjectInlineConfiguration, defineConfig } from 'vitest/config';
 import { LongestFirst } from './test/support/longestFirst.ts';
 import { resultsReporter } from './test/support/resultsReporter.ts';
 import { IS_NIGHTLY, NIGHTLY_TAG } from './test/support/tiers.ts';
 
-const ROOT = fileURLToPath(new URL('.', import.meta.url)).replaceAll('\\', '/');
+const ROOT = import.meta.dirname.replaceAll('\\', '/');
 
-/** Node.js loads the simulator itself, except for coverage, which Vitest's module runner measures. */
+/**
+ * Node.js loads the simulator itself, except for coverage, which Vitest's module runner measures. That runner turns
+ * every imported name into a getter call, which makes simulations much slower.
+ */
 const NATIVE = process.argv.includes('--coverage')
   ? {}
   : {
-      execArgv: [
-        '--max-semi-space-size=64',
-        '--enable-source-maps',
-        '--import',
-        new URL('test/support/stripTypes.js', import.meta.url).href,
-      ],
-      server: { deps: { external: [new RegExp(`^${ROOT.replace(/\W/g, '\\$&')}(?:engine|sim|scenarios)/.*\\.ts$`)] } },
+      execArgv: ['--max-semi-space-size=64'],
+      // Without the cache, each worker would strip the types of all sources again.
+      env: { NODE_COMPILE_CACHE: `${ROOT}/node_modules/.cache/node` },
+      server: { deps: { external: [new RegExp(`^${RegExp.escape(ROOT)}/(?:engine|sim|scenarios)/.*\\.ts$`)] } },
     };
 
 const SETUP = ['./test/support/seed.ts'];

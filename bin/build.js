@@ -8,10 +8,9 @@
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { basename, join, relative } from 'node:path';
 
-const ROOT = fileURLToPath(new URL('..', import.meta.url));
+const ROOT = join(import.meta.dirname, '..');
 const DIST = join(ROOT, 'dist');
 const RECORDS = join(DIST, '.built');
 const SOURCES = ['package.json', 'package-lock.json', 'bin', 'engine', 'sim', 'scenarios'];
@@ -48,7 +47,7 @@ const filesIn = (path) =>
     ? [path]
     : readdirSync(join(ROOT, path), { recursive: true, withFileTypes: true })
         .filter((entry) => entry.isFile())
-        .map((entry) => join(entry.parentPath, entry.name).slice(ROOT.length))
+        .map((entry) => relative(ROOT, join(entry.parentPath, entry.name)))
         // Skip the caches that Python's tools leave next to the pytest plugin.
         .filter((file) => !/__pycache__|\.\w+_cache/.test(file))
         .sort();

@@ -2,13 +2,13 @@
  * Part of `npm run build`: bundles the Node programs and the library as CommonJS in `dist/lib`. Each program and entry
  * point gets one file, and shared code goes into chunks. Dependencies are bundled, so users install no other packages.
  */
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { minifySync } from 'rolldown/utils';
 import type { Plugin, UserConfig } from 'vite';
 import { withoutNode } from '../viz/bundling/luaBuild.ts';
 import { notices } from '../viz/bundling/notices.ts';
 
-const ROOT: string = fileURLToPath(new URL('..', import.meta.url));
+const ROOT: string = join(import.meta.dirname, '..');
 
 /** The entry points: first package.json's `exports`, then the programs that run as processes or worker threads. */
 const ENTRIES: Readonly<Record<string, string>> = {
@@ -91,7 +91,7 @@ const optimised = (): Plugin => ({
   },
 });
 
-const STRING_WIDTH = `${ROOT}node_modules/string-width/index.js`.replaceAll('\\', '/');
+const STRING_WIDTH = `${ROOT}/node_modules/string-width/index.js`.replaceAll('\\', '/');
 
 /**
  * A plugin that compiles string-width's emoji pattern lazily. Parsing it takes 2 % of a single run's time, and ASCII
@@ -117,7 +117,7 @@ const config: UserConfig = {
   publicDir: false,
   plugins: [withoutNode(), emojiOnDemand(), optimised(), notices().emit()],
   // Use the browser build of `yaml`, because the simulator also runs in browsers.
-  resolve: { alias: [{ find: /^yaml$/, replacement: `${ROOT}node_modules/yaml/browser/index.js` }] },
+  resolve: { alias: [{ find: /^yaml$/, replacement: `${ROOT}/node_modules/yaml/browser/index.js` }] },
   ssr: { noExternal: true, external: ['fast-check'] },
   build: {
     ssr: true,
@@ -126,9 +126,9 @@ const config: UserConfig = {
     emptyOutDir: true,
     rolldownOptions: {
       input: {
-        ...Object.fromEntries(Object.entries(ENTRIES).map(([name, module]) => [name, `${ROOT}${module}.ts`])),
+        ...Object.fromEntries(Object.entries(ENTRIES).map(([name, module]) => [name, `${ROOT}/${module}.ts`])),
         ...Object.fromEntries(
-          INSIDE.map((name) => [`inside/${name}`, `${ROOT}scenarios/node/runtime/inside/${name}.cjs`]),
+          INSIDE.map((name) => [`inside/${name}`, `${ROOT}/scenarios/node/runtime/inside/${name}.cjs`]),
         ),
       },
       // An entry point exposes only its module's exports, not internals that other chunks need.

@@ -103,7 +103,7 @@ const wildcard = (name: string): RegExp => {
     if (part === '*') return '[^/]*';
     if (part === '?') return '[^/]';
     if (part.length > 1) return part.replace(/^\[!/, '[^').replace(/\\/g, '\\\\');
-    return part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+    return RegExp.escape(part);
   });
   return new RegExp(`^${/^[*?[]/.test(name) ? '(?!\\.)' : ''}${source}$`);
 };

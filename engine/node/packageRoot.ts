@@ -1,12 +1,11 @@
 /** Finds the directory of this package and its built programs, both from source and from the build. */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { ConfigError } from '../core/errors.ts';
 
 /** The directory of package.json. */
 export const packageRoot = (): string => {
-  let directory = dirname(fileURLToPath(import.meta.url));
+  let directory = import.meta.dirname;
   while (!existsSync(join(directory, 'package.json'))) {
     const parent = dirname(directory);
     if (parent === directory) throw new ConfigError('package.json: not found above the program');

@@ -4,11 +4,11 @@
  * build).
  */
 import { readFileSync, readdirSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 
-const ASSETS = fileURLToPath(new URL('../../dist/page/assets/', import.meta.url));
+const ASSETS = join(import.meta.dirname, '../../dist/page/assets/');
 const PAGE_BYTES_MAX = 300_000;
 /** The chunks that are loaded on demand, each with a string that identifies its code. */
 const ON_DEMAND: readonly (readonly [string, string])[] = [

@@ -4,10 +4,10 @@
  * build) and Chromium.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { accessibilityViolations } from '../support/axe.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
@@ -15,7 +15,7 @@ import { labelProblemsAtAllSizes } from '../support/labelProblems.ts';
 import { servePage } from '../support/pageServer.ts';
 import { COMMAND } from '../support/programs.ts';
 
-const FILE = fileURLToPath(new URL('../../scenarios/seeds/sentinel.compose.yaml', import.meta.url));
+const FILE = join(import.meta.dirname, '../../scenarios/seeds/sentinel.compose.yaml');
 
 const COMPOSE = `services:
   redis:
@@ -45,10 +45,10 @@ describeInChromium('the report of a check', () => {
     'a fault case in the HTML report opens its worst run, with the same trace hash as in the CLI',
     { tags: 'nightly' },
     async () => {
-      const directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
+      using directory = mkdtempDisposableSync(join(tmpdir(), 'faultline-test-'));
       const browser = await launchChromium();
       try {
-        const html = join(directory, 'check.html');
+        const html = join(directory.path, 'check.html');
         const report = JSON.parse(
           faultline('check', FILE, '--only', 'redis-main/', '--seeds', '2', '--no-findings', '--json', '--html', html),
         ) as { readonly faults: readonly { readonly cell: string; readonly verdict: string; readonly seed: number }[] };
@@ -81,7 +81,6 @@ describeInChromium('the report of a check', () => {
         expect(await korean.textContent('#check .check-map thead')).toContain('강제 종료');
       } finally {
         await browser.close();
-        rmSync(directory, { recursive: true });
       }
     },
   );
@@ -90,12 +89,12 @@ describeInChromium('the report of a check', () => {
     'checking an uploaded Compose file and its mounted file gives the same results as the CLI',
     { tags: 'nightly' },
     async () => {
-      const directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
+      using directory = mkdtempDisposableSync(join(tmpdir(), 'faultline-test-'));
       const server = await servePage();
       const browser = await launchChromium();
       try {
-        mkdirSync(join(directory, 'conf'));
-        const [compose, mounted] = [join(directory, 'compose.yaml'), join(directory, 'conf', 'redis.conf')];
+        mkdirSync(join(directory.path, 'conf'));
+        const [compose, mounted] = [join(directory.path, 'compose.yaml'), join(directory.path, 'conf', 'redis.conf')];
         writeFileSync(compose, COMPOSE);
         writeFileSync(mounted, 'appendonly yes\n');
         const page = await (await browser.newContext({ locale: 'en-GB' })).newPage();
@@ -163,7 +162,6 @@ describeInChromium('the report of a check', () => {
       } finally {
         await browser.close();
         server.close();
-        rmSync(directory, { recursive: true });
       }
     },
   );

@@ -2,11 +2,11 @@
  * Tests what the web UI's check does with several files, several groups of servers, bad files and a stop. Needs `dist/`
  * (npm run build) and Chromium.
  */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import { accessibilityViolations } from '../support/axe.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { DURABLE, TWO_GROUPS, VOLATILE } from '../support/multiFileCases.ts';
@@ -111,12 +111,11 @@ describeInChromium('checking files in the web UI', () => {
   });
 
   test('a folder is searched as by the command, and its other Compose files are named', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'faultline-test-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    mkdirSync(join(folder, 'shop'));
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-test-'));
+    mkdirSync(join(folder.path, 'shop'));
     const files = { 'compose.yaml': DURABLE, 'compose.prod.yaml': VOLATILE, 'README.md': 'A shop.' };
-    for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, 'shop', name), text);
-    await page.setInputFiles('[webkitdirectory]', join(folder, 'shop'));
+    for (const [name, text] of Object.entries(files)) writeFileSync(join(folder.path, 'shop', name), text);
+    await page.setInputFiles('[webkitdirectory]', join(folder.path, 'shop'));
     expect(await ending()).toBe('Checked without some of the files.');
     expect(await page.textContent('.check-lead')).toMatch(/: shop\/compose\.prod\.yaml\.$/);
     // The only fix adds replicas and sentinels, which needs a migration.

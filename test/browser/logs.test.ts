@@ -2,7 +2,7 @@
  * Tests log explanations in the web UI, for pasted text, selected files and the report of `explain --html`. Needs
  * `dist/` (npm run build) and Chromium.
  */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -89,9 +89,8 @@ describeInChromium('logs', () => {
   });
 
   test('the report of explain --html escapes HTML in log lines', async () => {
-    const directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
-    onTestFinished(() => rmSync(directory, { recursive: true }));
-    const [log, html] = [join(directory, 'a.log'), join(directory, 'a.html')];
+    using directory = mkdtempDisposableSync(join(tmpdir(), 'faultline-test-'));
+    const [log, html] = [join(directory.path, 'a.log'), join(directory.path, 'a.html')];
     writeFileSync(log, `1:M 23 Dec 2026 10:00:00.000 # Error writing to the AOF file: ${MARKUP}\n`);
     expect(faultline('explain', log, '--html', html).status).toBe(0);
     const page = await newPage();

@@ -1,8 +1,8 @@
 /** A URL that is given instead of a file is rejected, and its password appears in no output. */
-import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { checkDeployment, faultlineAt } from '../support/inProcess.ts';
 
 const URLS = [
@@ -26,14 +26,13 @@ test.each([
   'run sentinel/primary-killed --info URL',
   'run sentinel/primary-killed --seed URL',
 ])('faultline %s fails without revealing the password in the URL', async (line) => {
-  const cwd = mkdtempSync(join(tmpdir(), 'faultline-credentials-'));
-  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-credentials-'));
   for (const url of URLS) {
     const { status, out, errors } = await faultlineAt(
-      { cwd },
+      { cwd: folder.path },
       ...line.split(' ').map((word) => word.replace('URL', url)),
     );
-    const files = readdirSync(cwd).map((name) => readFileSync(join(cwd, name), 'utf8'));
+    const files = readdirSync(folder.path).map((name) => readFileSync(join(folder.path, name), 'utf8'));
     expect(status).toBe(2);
     expect(errors).toContain('127.0.0.1');
     expect([out, errors, ...files].join('\n')).not.toContain('hunter2');

@@ -1,8 +1,8 @@
 /** Checks that files from earlier builds keep their meaning in this build, and that their runs keep their verdicts. */
-import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempDisposableSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { readCheckDocument } from '../../scenarios/check/checkDocument.ts';
 import type { Finding } from '../../scenarios/check/findings/finding.ts';
@@ -171,17 +171,24 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
         { line, digest: 'another' },
       ]),
   )("$line resumes from an older release's state file that has $digest scenario hash", async ({ line, digest }) => {
-    const scratch = mkdtempSync(join(tmpdir(), 'faultline-compat-'));
-    onTestFinished(() => rmSync(scratch, { recursive: true }));
+    using scratch = mkdtempDisposableSync(join(tmpdir(), 'faultline-compat-'));
     const words = line.split(' ').map((word) => (has(word) ? join(directory, word) : word));
-    const [kept, copy] = [words[words.indexOf('--resume') + 1] ?? '', join(scratch, 'state.json')];
+    const [kept, copy] = [words[words.indexOf('--resume') + 1] ?? '', join(scratch.path, 'state.json')];
     const savedIn = (file: string): CampaignFile['campaigns'] =>
       (JSON.parse(readFileSync(file, 'utf8')) as CampaignFile).campaigns;
     const text = readFileSync(kept, 'utf8');
     writeFileSync(copy, digest === 'another' ? text.replace(/"digest":"\w+"/, '"digest":"0"') : text);
     const { state, begun } = savedIn(kept)[0] ?? expect.unreachable();
     // Later flags override earlier ones. If a round was in progress, one seed remains, and its result is stored.
-    const more = ['--resume', copy, '--seeds', line.includes('--shard') ? '2' : '1', '--no-shrink', '--out', scratch];
+    const more = [
+      '--resume',
+      copy,
+      '--seeds',
+      line.includes('--shard') ? '2' : '1',
+      '--no-shrink',
+      '--out',
+      scratch.path,
+    ];
     const silenced = [process.stdout, process.stderr].map((stream) => vi.spyOn(stream, 'write').mockReturnValue(true));
     const status = await runProgram([...words, ...more]).finally(() => silenced.forEach((one) => one.mockRestore()));
     const after = savedIn(copy)[0]?.state;

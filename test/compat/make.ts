@@ -2,14 +2,14 @@
  * Generates the newest generation of the compatibility corpus with this build, from the input files in its folder (see
  * README.md):
  *
- *     npm run build && npx tsc -b test && node build/test/compat/make.js v10
+ *     npm run build && npm run check && node test/compat/make.ts v10
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
   cpSync,
   existsSync,
   mkdirSync,
-  mkdtempSync,
+  mkdtempDisposableSync,
   readFileSync,
   readdirSync,
   renameSync,
@@ -123,14 +123,10 @@ const NOTABLE = /-(?:loss|outage|rare)\.json$/;
 
 /** Calls `use` with a temporary copy of `directory`. */
 const inCopyOf = <Result>(directory: string, use: (copy: string) => Result): Result => {
-  const copy = mkdtempSync(join(directory, 'copy-'));
-  try {
-    for (const name of readdirSync(directory))
-      if (!name.startsWith('copy-')) cpSync(join(directory, name), join(copy, name), { recursive: true });
-    return use(copy);
-  } finally {
-    rmSync(copy, { recursive: true });
-  }
+  using copy = mkdtempDisposableSync(join(directory, 'copy-'));
+  for (const name of readdirSync(directory))
+    if (!name.startsWith('copy-')) cpSync(join(directory, name), join(copy.path, name), { recursive: true });
+  return use(copy.path);
 };
 
 /** Removes the numbered values of inline messages from a shape, because rewording a message changes them. */
@@ -239,5 +235,5 @@ const make = async (generation: string): Promise<void> => {
 
 const [generation] = process.argv.slice(2);
 if (generation === undefined || !/^v\d+$/.test(generation))
-  throw new Error('make.js: name the generation, such as v10');
+  throw new Error('make.ts: name the generation, such as v10');
 await make(generation);

@@ -4,7 +4,7 @@
  *
  * Local ports are replaced with 7001 and up, and local directories with `.`.
  */
-import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, mkdirSync, mkdtempDisposableSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { makeCluster, withNodes } from '../support/clusterNodes.ts';
@@ -63,15 +63,14 @@ const saveServerFiles = async (
 ): Promise<void> => {
   rmSync(place, { recursive: true, force: true });
   mkdirSync(place, { recursive: true });
-  const directory = mkdtempSync(join(tmpdir(), 'faultline-corpus-'));
-  const server = await startServerProcess('faultline', directives, [], [], null, directory);
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'faultline-corpus-'));
+  const server = await startServerProcess('faultline', directives, [], [], null, directory.path);
   try {
     await use(server);
   } finally {
     await server.stop('SIGTERM');
   }
-  for (const file of files) cpSync(join(directory, file), join(place, file), { recursive: true });
-  rmSync(directory, { recursive: true });
+  for (const file of files) cpSync(join(directory.path, file), join(place, file), { recursive: true });
 };
 
 /**
@@ -79,20 +78,19 @@ const saveServerFiles = async (
  * there.
  */
 const makeConfiguration = async (place: string): Promise<void> => {
-  const directory = mkdtempSync(join(tmpdir(), 'faultline-corpus-'));
-  const file = join(directory, 'redis.conf');
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'faultline-corpus-'));
+  const file = join(directory.path, 'redis.conf');
   copyFileSync(join(place, 'written.conf'), file);
-  writeFileSync(join(directory, 'users.acl'), 'user default on nopass ~* &* +@all\n');
-  await withServers([startServerProcess('faultline', [], [], [file], null, directory)], async (server) => {
+  writeFileSync(join(directory.path, 'users.acl'), 'user default on nopass ~* &* +@all\n');
+  await withServers([startServerProcess('faultline', [], [], [file], null, directory.path)], async (server) => {
     sendWrites(server.port, readFileSync(join(place, 'changed.redis'), 'latin1'));
     writeFileSync(
       join(place, 'redis.conf'),
-      anonymous(readFileSync(file, 'latin1'), directory, [server.port]),
+      anonymous(readFileSync(file, 'latin1'), directory.path, [server.port]),
       'latin1',
     );
-    copyFileSync(join(directory, 'users.acl'), join(place, 'users.acl'));
+    copyFileSync(join(directory.path, 'users.acl'), join(place, 'users.acl'));
   });
-  rmSync(directory, { recursive: true });
 };
 
 /** Saves a sentinel's configuration after a failover among a primary, two replicas and two sentinels. */

@@ -1,14 +1,13 @@
 /** Regression tests for `check`: small deployments, each with the text that its report must contain. */
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkFiles, checkIn } from './checkedFiles.ts';
 import { SharedRuns } from './sharedRuns.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-const check = (folder: string, line: string) =>
-  checkIn(fileURLToPath(new URL(`deployments/${folder}`, import.meta.url)), line);
+const check = (folder: string, line: string) => checkIn(join(import.meta.dirname, `deployments/${folder}`), line);
 
 const QUICK = '--seeds 1 --no-findings';
 

@@ -1,6 +1,6 @@
 /** Adds the test oracle's clients to runs, both through `checkDeployment` and through the CLI. */
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { transformWithOxc } from 'vite';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { FAULT_MS } from '../../scenarios/check/caseScenario.ts';
@@ -65,7 +65,7 @@ export const observedCommand = async (
   { workload, durationMs }: ResolvedScenario,
   faultMs: number,
 ): Promise<CliResult & { readonly truth: OracleOutcome }> => {
-  const source = fileURLToPath(new URL('./observers.ts', import.meta.url));
+  const source = join(import.meta.dirname, 'observers.ts');
   const result = write('observations.json', '');
   const said = faultline(
     ...words,

@@ -1,9 +1,9 @@
 /** After the README's installation, a clean installation works in another checkout of the user's project. */
 import { execSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempDisposableSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
-import { expect, inject, onTestFinished, test } from 'vitest';
+import { expect, inject, test } from 'vitest';
 import { blocksOf } from '../support/manualPages.ts';
 import { reportMissing } from '../support/requireTool.ts';
 import { outsideNpm } from './outsideNpm.ts';
@@ -20,12 +20,11 @@ const PNPM = {
 };
 
 const expectInstalledTwice = ({ bin, install, again }: typeof NPM, source: string): void => {
-  const root = mkdtempSync(join(tmpdir(), 'faultline-managers-'));
-  onTestFinished(() => rmSync(root, { recursive: true }));
+  using root = mkdtempDisposableSync(join(tmpdir(), 'faultline-managers-'));
   const env = { ...outsideNpm(), PATH: `${bin}${delimiter}${process.env['PATH']}`, FAULTLINE_SOURCE: source };
   const run = (cwd: string, lines: string) =>
     execSync(`set -e\n${lines}`, { cwd, env, encoding: 'utf8', stdio: 'pipe' });
-  const [project, checkout] = [join(root, 'My Project'), join(root, '동료', 'Other Checkout')];
+  const [project, checkout] = [join(root.path, 'My Project'), join(root.path, '동료', 'Other Checkout')];
   for (const folder of [project, dirname(checkout)]) mkdirSync(folder);
   writeFileSync(join(project, 'package.json'), '{}');
   run(project, install);

@@ -2,7 +2,7 @@
  * Vitest configuration for `npm run test:installed`, which tests the installed package. Needs redis-server and
  * Chromium.
  */
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { LongestFirst } from '../support/longestFirst.ts';
 import { resultsReporter } from '../support/resultsReporter.ts';
@@ -10,7 +10,7 @@ import { NIGHTLY_TAG } from '../support/tiers.ts';
 
 export default defineConfig({
   test: {
-    root: fileURLToPath(new URL('../..', import.meta.url)),
+    root: join(import.meta.dirname, '../..'),
     include: ['test/installed/*.test.ts'],
     globalSetup: ['./test/support/emptyStore.ts', './test/installed/install.ts'],
     reporters: ['default', resultsReporter],

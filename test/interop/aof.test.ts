@@ -4,7 +4,7 @@
  * same way.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempDisposableSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -23,12 +23,8 @@ const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 const other = (kind: ServerKind): ServerKind => (kind === 'redis' ? 'faultline' : 'redis');
 
 const withDirectory = async (use: (directory: string) => Promise<void>): Promise<void> => {
-  const directory = mkdtempSync(join(tmpdir(), 'faultline-aof-'));
-  try {
-    await use(directory);
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
-  }
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'faultline-aof-'));
+  await use(directory.path);
 };
 
 const start = (kind: ServerKind, directory: string, ...directives: readonly string[]): Promise<ServerProcess> =>

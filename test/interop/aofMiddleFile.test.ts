@@ -3,7 +3,7 @@
  * accepts it at the next start with a gap in the data. The engine must match at each start: exit status, file sizes,
  * log and data.
  */
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -33,25 +33,21 @@ const starts = async (
   files: Readonly<Record<string, string>>,
   truncates: string,
 ): Promise<string[]> => {
-  const directory = mkdtempSync(join(tmpdir(), 'faultline-aof-middle-'));
-  const inside = join(directory, 'appendonlydir');
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'faultline-aof-middle-'));
+  const inside = join(directory.path, 'appendonlydir');
   mkdirSync(inside);
   for (const [name, text] of Object.entries(files)) writeFileSync(join(inside, name), text, 'latin1');
   const found: string[] = [];
-  try {
-    for (let start = 1; start <= STARTS; start++) {
-      found.push(await startOnce(kind, directory, truncates));
-      found.push(
-        readdirSync(inside)
-          .sort()
-          .map((name) => `${name} ${statSync(join(inside, name)).size}`)
-          .join(', '),
-      );
-    }
-    return found;
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
+  for (let start = 1; start <= STARTS; start++) {
+    found.push(await startOnce(kind, directory.path, truncates));
+    found.push(
+      readdirSync(inside)
+        .sort()
+        .map((name) => `${name} ${statSync(join(inside, name)).size}`)
+        .join(', '),
+    );
   }
+  return found;
 };
 
 const startOnce = async (kind: ServerKind, directory: string, truncates: string): Promise<string> => {

@@ -3,7 +3,7 @@
  * body of `simulate` with `sim.atCommand`. The client must observe the same results and events, and leave the same data.
  */
 import { execFile } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { startServerProcess, withServers } from '../support/redisServer.ts';
@@ -11,7 +11,7 @@ import { requireRedis } from '../support/requireRedis.ts';
 import { SEED } from '../support/seed.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-const MAIN = fileURLToPath(new URL('../support/commandFaults/main.mjs', import.meta.url));
+const MAIN = join(import.meta.dirname, '../support/commandFaults/main.mjs');
 /** CI runs the fixed programs only with each library's default configuration. */
 const LIBRARIES = fewerInCi(Infinity, 2);
 const GENERATED = fewerInCi(1500, 60);

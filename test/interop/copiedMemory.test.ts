@@ -3,7 +3,7 @@
  * simulated containers run out of memory.
  */
 import { execFileSync, spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -18,7 +18,7 @@ const TOLERANCE = 2;
 describe('memory use during a background save', () =>
   requireRedis(() => {
     test("real Redis's copy-on-write memory during BGSAVE is within a factor of two of the simulator's estimate", async () => {
-      const directory = mkdtempSync(join(tmpdir(), 'faultline-copied-'));
+      using directory = mkdtempDisposableSync(join(tmpdir(), 'faultline-copied-'));
       const port = await freePort();
       const server = spawn(
         'redis-server',
@@ -28,7 +28,7 @@ describe('memory use during a background save', () =>
           '--bind',
           '127.0.0.1',
           '--dir',
-          directory,
+          directory.path,
           '--save',
           '',
           '--rdb-key-save-delay',
@@ -77,7 +77,6 @@ describe('memory use during a background save', () =>
         }
       } finally {
         server.kill('SIGKILL');
-        rmSync(directory, { recursive: true, force: true });
       }
     });
   }));

@@ -5,7 +5,7 @@
  * @module-tag nightly
  */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -26,12 +26,8 @@ const FORMS: readonly (readonly string[])[] = [
 ];
 
 const withDirectory = async (use: (directory: string) => Promise<void>): Promise<void> => {
-  const directory = mkdtempSync(join(tmpdir(), 'faultline-files-'));
-  try {
-    await use(directory);
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
-  }
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'faultline-files-'));
+  await use(directory.path);
 };
 
 const start = (kind: ServerKind, directory: string, ...directives: readonly string[]): Promise<ServerProcess> =>

@@ -1,10 +1,10 @@
 /** Runs the scripts of `docs/reference/found-bugs.md` on ordinary processes, and compares the results with its table. */
 import { execFile, execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempDisposableSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { freeNodePort } from '../support/clusterNodes.ts';
 import { readPage } from '../support/manualPages.ts';
 import { isFree } from '../support/redisServer.ts';
@@ -47,14 +47,13 @@ const consecutivePorts = async (): Promise<readonly number[]> => {
 /** Runs the script and returns its output. Asserts that the script leaves no server or file behind. */
 const runScript = async (script: string, server: string): Promise<string> => {
   const ports = await consecutivePorts();
-  const directory = mkdtempSync(join(tmpdir(), 'faultline-bug-'));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'faultline-bug-'));
   const { stdout } = await promisify(execFile)('bash', ['-c', script], {
-    cwd: directory,
-    env: { ...process.env, SERVER: server, CLI: 'redis-cli', PORT: String(ports[0]), TMPDIR: directory },
+    cwd: directory.path,
+    env: { ...process.env, SERVER: server, CLI: 'redis-cli', PORT: String(ports[0]), TMPDIR: directory.path },
     timeout: SCRIPT_MS_MAX,
   });
-  expect(readdirSync(directory)).toEqual([]);
+  expect(readdirSync(directory.path)).toEqual([]);
   expect(await Promise.all(ports.map(isFree))).not.toContain(false);
   return stdout;
 };

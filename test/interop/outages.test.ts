@@ -3,7 +3,7 @@
  * redis-server: they work, reject with the same error, hang, or have lost their subscription.
  */
 import { execFile } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { type OptionsName, type ProbeName, WORKS, openProbe } from '../support/outages/probes.ts';
@@ -11,8 +11,7 @@ import { type RealOutage, type RealShape, withRealOutage } from '../support/outa
 import { requireRedis } from '../support/requireRedis.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-const MAIN = fileURLToPath(new URL('../support/outages/main.mjs', import.meta.url));
-const STRIP_TYPES = new URL('../support/stripTypes.js', import.meta.url).href;
+const MAIN = join(import.meta.dirname, '../support/outages/main.mjs');
 /** Only detects a hang. */
 const RECOVERY_MS_MAX = 120_000;
 /** How long a client that stays broken in the simulation must stay broken here. */
@@ -26,7 +25,7 @@ const probesWith = (options: readonly OptionsName[], roles = ['writer', 'subscri
   );
 
 const simulated = async (shape: RealShape, outage: RealOutage, names: readonly ProbeName[]): Promise<Outcomes> => {
-  const argv = ['--import', STRIP_TYPES, MAIN, shape, outage, ...names];
+  const argv = [MAIN, shape, outage, ...names];
   return JSON.parse((await promisify(execFile)(process.execPath, argv)).stdout);
 };
 

@@ -3,7 +3,7 @@
  * the steps in the order in which they were executed, and must answer with the same messages.
  */
 import { execFile } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import {
@@ -21,9 +21,8 @@ import { requireTool } from '../support/requireTool.ts';
 import { SEED } from '../support/seed.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-const MAIN = fileURLToPath(new URL('../support/postgres/main.mjs', import.meta.url));
-const SET_UPS = fileURLToPath(new URL('../support/postgres/setUps.mjs', import.meta.url));
-const STRIP_TYPES = new URL('../support/stripTypes.js', import.meta.url).href;
+const MAIN = join(import.meta.dirname, '../support/postgres/main.mjs');
+const SET_UPS = join(import.meta.dirname, '../support/postgres/setUps.mjs');
 const LENGTH = 80;
 /** A notification after `UNLISTEN *`, and a name that an invalid statement has taken. */
 const FOUND = [20_270_300, 20_270_694];
@@ -38,7 +37,7 @@ interface Result {
 }
 
 const simulated = async (seeds: readonly number[]): Promise<readonly Result[]> => {
-  const argv = ['--import', STRIP_TYPES, MAIN, String(LENGTH), ...seeds.map(String)];
+  const argv = [MAIN, String(LENGTH), ...seeds.map(String)];
   return JSON.parse((await promisify(execFile)(process.execPath, argv, { maxBuffer: 2 ** 28 })).stdout);
 };
 

@@ -4,7 +4,7 @@
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import * as fc from 'fast-check';
@@ -75,8 +75,8 @@ const imported = (image: string, command: readonly string[]): readonly string[] 
 
 /** Returns the values of the `SHOWN` settings on a real server started with `args`, or null if the server exits. */
 const real = async (program: string, args: readonly string[], password: string): Promise<readonly string[] | null> => {
-  const cwd = mkdtempSync(join(tmpdir(), 'faultline-arguments-'));
-  const server = spawn(program, ['--port', '0', '--unixsocket', 'socket', ...args], { cwd });
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-arguments-'));
+  const server = spawn(program, ['--port', '0', '--unixsocket', 'socket', ...args], { cwd: folder.path });
   const closed = once(server, 'close');
   const ready = new Promise((done) =>
     server.stdout.on('data', (text) => /ready to accept/i.test(String(text)) && done(true)),
@@ -85,12 +85,15 @@ const real = async (program: string, args: readonly string[], password: string):
     if ((await Promise.race([closed, ready])) !== true) return null;
     const input = SHOWN.map((name) => `CONFIG GET ${name}\n`).join('');
     const login = password === '' ? [] : ['-a', password];
-    const { stdout } = spawnSync('redis-cli', ['-s', 'socket', ...login], { cwd, input, encoding: 'utf8' });
+    const { stdout } = spawnSync('redis-cli', ['-s', 'socket', ...login], {
+      cwd: folder.path,
+      input,
+      encoding: 'utf8',
+    });
     return stdout.split('\n').filter((_line, index) => index % 2 === 1);
   } finally {
     server.kill('SIGKILL');
     await closed;
-    rmSync(cwd, { recursive: true });
   }
 };
 

@@ -2,7 +2,7 @@
  * Tests replicas that receive a complete snapshot but cannot use it. Their old data is flushed anyway, and an RDB file
  * of a newer format stays on disk.
  */
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -49,24 +49,20 @@ requireVersions(() =>
   it.each<VersionedKind>(['real redis-7.2', 'our redis-7.2'])(
     '%s fails to restart after receiving the snapshot of a newer primary',
     async (kind) => {
-      const directory = mkdtempSync(join(tmpdir(), 'faultline-newer-'));
-      try {
-        await withServers(
-          [startServerProcess('real redis-8.8', ['--repl-diskless-sync-delay', '0'])],
-          async (primary) => {
-            const start = (): Promise<ServerProcess> =>
-              startServerProcess(kind, ['--replicaof', '127.0.0.1', String(primary?.port)], [], [], null, directory);
-            const replica = await start();
-            await eventually(replica.log, (text) =>
-              text.includes('Failed trying to load the MASTER synchronization DB from disk'),
-            );
-            await replica.stop();
-            await expect(start()).rejects.toThrow(/exited with status 1\n[^]*Can't handle RDB format version 14/);
-          },
-        );
-      } finally {
-        rmSync(directory, { recursive: true, force: true });
-      }
+      using directory = mkdtempDisposableSync(join(tmpdir(), 'faultline-newer-'));
+      await withServers(
+        [startServerProcess('real redis-8.8', ['--repl-diskless-sync-delay', '0'])],
+        async (primary) => {
+          const start = (): Promise<ServerProcess> =>
+            startServerProcess(kind, ['--replicaof', '127.0.0.1', String(primary?.port)], [], [], null, directory.path);
+          const replica = await start();
+          await eventually(replica.log, (text) =>
+            text.includes('Failed trying to load the MASTER synchronization DB from disk'),
+          );
+          await replica.stop();
+          await expect(start()).rejects.toThrow(/exited with status 1\n[^]*Can't handle RDB format version 14/);
+        },
+      );
     },
   ),
 );

@@ -2,7 +2,7 @@
  * Tests unexpected exceptions in the server. An exception fails one request, or ends the process if data may be partly
  * changed. The test injects one by making `JSON.parse` throw, which breaks COMMAND DOCS.
  */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -64,40 +64,36 @@ describe('unexpected exceptions in the server', () => {
     }));
 
   test('an exception after a partial write crashes the server, and acknowledged writes survive', async () => {
-    const data = mkdtempSync(join(tmpdir(), 'faultline-always-'));
+    using data = mkdtempDisposableSync(join(tmpdir(), 'faultline-always-'));
     const start = (): Promise<ServerProcess> =>
-      startServerProcess('faultline', ['--appendonly', 'yes', '--appendfsync', 'always'], preload, [], null, data);
-    try {
-      const server = await start();
-      const writer = await RawClient.open(server.port);
-      let acknowledged = 0;
-      const writeOn = (): void => {
-        void writer.run('INCR', 'n').then((reply) => {
-          acknowledged = Number(textOf(reply));
-          writeOn();
-        });
-      };
-      for (let each = 0; each < 20; each++) writeOn();
-      await eventually(
-        () => acknowledged,
-        (count) => count > 500,
-      );
-      await expect(wireText(server.port, ['MULTI'], ['SET', 'half', '1'], FAILING, ['EXEC'])).rejects.toThrow();
-      await eventually(
-        () => server.exitStatus(),
-        (how) => how !== null,
-      );
-      expect(server.exitStatus()).toBe(1);
-      expect(server.log()).toMatch(/=== REDIS BUG REPORT START[^]*Crashed: RangeError: planted\n +at /);
-      const again = await start();
-      const reader = await RawClient.open(again.port);
-      expect(Number(textOf(await reader.run('GET', 'n')))).toBeGreaterThanOrEqual(acknowledged);
-      expect(await reader.run('GET', 'half')).toBeNull();
-      reader.close();
-      writer.close();
-      await again.stop();
-    } finally {
-      rmSync(data, { recursive: true, force: true });
-    }
+      startServerProcess('faultline', ['--appendonly', 'yes', '--appendfsync', 'always'], preload, [], null, data.path);
+    const server = await start();
+    const writer = await RawClient.open(server.port);
+    let acknowledged = 0;
+    const writeOn = (): void => {
+      void writer.run('INCR', 'n').then((reply) => {
+        acknowledged = Number(textOf(reply));
+        writeOn();
+      });
+    };
+    for (let each = 0; each < 20; each++) writeOn();
+    await eventually(
+      () => acknowledged,
+      (count) => count > 500,
+    );
+    await expect(wireText(server.port, ['MULTI'], ['SET', 'half', '1'], FAILING, ['EXEC'])).rejects.toThrow();
+    await eventually(
+      () => server.exitStatus(),
+      (how) => how !== null,
+    );
+    expect(server.exitStatus()).toBe(1);
+    expect(server.log()).toMatch(/=== REDIS BUG REPORT START[^]*Crashed: RangeError: planted\n +at /);
+    const again = await start();
+    const reader = await RawClient.open(again.port);
+    expect(Number(textOf(await reader.run('GET', 'n')))).toBeGreaterThanOrEqual(acknowledged);
+    expect(await reader.run('GET', 'half')).toBeNull();
+    reader.close();
+    writer.close();
+    await again.stop();
   });
 });

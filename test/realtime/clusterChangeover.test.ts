@@ -4,7 +4,15 @@
  * and left unchanged.
  */
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempDisposableSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -167,38 +175,9 @@ describe('an invalid nodes.conf', () => {
   )(
     'the server exits with the line and reason, and leaves an invalid nodes.conf unchanged: %s',
     async (_what, text, line, reason) => {
-      const directory = mkdtempSync(join(tmpdir(), 'faultline-conf-'));
-      try {
-        const file = join(directory, 'nodes.conf');
-        writeFileSync(file, text);
-        const ended = runOurServer([
-          '--port',
-          String(await freePort()),
-          '--cluster-port',
-          String(await freePort()),
-          '--bind',
-          '127.0.0.1',
-          '--dir',
-          directory,
-          '--cluster-enabled',
-          'yes',
-        ]);
-        expect(ended.status).toBe(1);
-        expect(ended.stderr).toContain(`${line === null ? 'all' : `line ${line}`} of nodes.conf`);
-        expect(ended.stderr).toContain(reason);
-        expect(ended.stderr).not.toMatch(/^ +at /m);
-        expect(readFileSync(file, 'utf8')).toBe(text);
-        expect(readdirSync(directory)).toEqual(['nodes.conf']);
-      } finally {
-        rmSync(directory, { recursive: true, force: true });
-      }
-    },
-  );
-
-  it('the server exits with status 1 and a reason if nodes.conf is unreadable', async () => {
-    const directory = mkdtempSync(join(tmpdir(), 'faultline-conf-'));
-    try {
-      mkdirSync(join(directory, 'nodes.conf'));
+      using directory = mkdtempDisposableSync(join(tmpdir(), 'faultline-conf-'));
+      const file = join(directory.path, 'nodes.conf');
+      writeFileSync(file, text);
       const ended = runOurServer([
         '--port',
         String(await freePort()),
@@ -207,15 +186,36 @@ describe('an invalid nodes.conf', () => {
         '--bind',
         '127.0.0.1',
         '--dir',
-        directory,
+        directory.path,
         '--cluster-enabled',
         'yes',
       ]);
       expect(ended.status).toBe(1);
-      expect(ended.stderr).toContain("Can't read the cluster config file nodes.conf");
+      expect(ended.stderr).toContain(`${line === null ? 'all' : `line ${line}`} of nodes.conf`);
+      expect(ended.stderr).toContain(reason);
       expect(ended.stderr).not.toMatch(/^ +at /m);
-    } finally {
-      rmSync(directory, { recursive: true, force: true });
-    }
+      expect(readFileSync(file, 'utf8')).toBe(text);
+      expect(readdirSync(directory.path)).toEqual(['nodes.conf']);
+    },
+  );
+
+  it('the server exits with status 1 and a reason if nodes.conf is unreadable', async () => {
+    using directory = mkdtempDisposableSync(join(tmpdir(), 'faultline-conf-'));
+    mkdirSync(join(directory.path, 'nodes.conf'));
+    const ended = runOurServer([
+      '--port',
+      String(await freePort()),
+      '--cluster-port',
+      String(await freePort()),
+      '--bind',
+      '127.0.0.1',
+      '--dir',
+      directory.path,
+      '--cluster-enabled',
+      'yes',
+    ]);
+    expect(ended.status).toBe(1);
+    expect(ended.stderr).toContain("Can't read the cluster config file nodes.conf");
+    expect(ended.stderr).not.toMatch(/^ +at /m);
   });
 });

@@ -3,7 +3,7 @@
  * backup, and fix for unassigned and open slots.
  */
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -65,27 +65,26 @@ describe("redis-cli's cluster manager", () =>
 
     it("redis-cli --cluster import copies a standalone server's keys, and backup saves every primary", async () => {
       const source: ServerProcess = await startServerProcess('faultline');
-      const directory = mkdtempSync(join(tmpdir(), 'faultline-backup-'));
+      using directory = mkdtempDisposableSync(join(tmpdir(), 'faultline-backup-'));
       try {
         source.cli('MSET', ...Array.from({ length: KEYS }, (_, index) => [`key:${index}`, `value ${index}`]).flat());
         await manage('import', entry, '--cluster-from', `127.0.0.1:${source.port}`, '--cluster-copy');
         expect(source.cli('DBSIZE')).toBe(String(KEYS));
         expect(await manage('info', entry)).toContain(`[OK] ${KEYS} keys in 3 masters.`);
         expect(nodes[0]?.cli('-c', 'GET', 'key:42')).toBe('value 42');
-        const said = await manage('backup', entry, directory);
+        const said = await manage('backup', entry, directory.path);
         expect(said).toContain('Backup created into');
-        const files = readdirSync(directory);
+        const files = readdirSync(directory.path);
         expect(files.filter((name) => name.endsWith('.rdb'))).toHaveLength(nodes.length);
-        expect(JSON.parse(readFileSync(join(directory, 'nodes.json'), 'utf8'))).toHaveLength(nodes.length);
+        expect(JSON.parse(readFileSync(join(directory.path, 'nodes.json'), 'utf8'))).toHaveLength(nodes.length);
         for (const node of nodes) {
           const file = files.find((name) => name.endsWith('.rdb') && name.includes(node.name)) ?? '';
-          const reader = await startServerProcess('redis', ['--dbfilename', file], [], [], null, directory);
+          const reader = await startServerProcess('redis', ['--dbfilename', file], [], [], null, directory.path);
           expect(reader.cli('DBSIZE')).toBe(node.cli('DBSIZE'));
           await reader.stop();
         }
       } finally {
         await source.stop();
-        rmSync(directory, { recursive: true, force: true });
       }
     });
 

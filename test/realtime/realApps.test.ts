@@ -6,7 +6,6 @@ import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { RealReport } from '../../scenarios/node/real/realReport.ts';
 import { at, kill, pause } from '../../scenarios/authoring/plan.ts';
@@ -15,7 +14,7 @@ import type { Scenario } from '../../sim/model/scenario.ts';
 import { COMMAND, faultline } from '../support/programs.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 
-const APP = fileURLToPath(new URL('../support/apps/counting.ts', import.meta.url));
+const APP = join(import.meta.dirname, '../support/apps/counting.ts');
 const scenario: Scenario = {
   name: 'real/app',
   teaches: 'An application is killed, and then stands still.',

@@ -1,6 +1,6 @@
 /** The interpreter of start scripts, compared with Bash, the real redis-cli, and real servers. */
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -59,17 +59,13 @@ const interpreted = async (script: string, version: VersionName = 'redis-7.0'): 
 };
 
 const inBash = (script: string): Printed => {
-  const cwd = mkdtempSync(join(tmpdir(), 'faultline-bash-'));
-  try {
-    const { stdout, stderr, status } = spawnSync('bash', ['--norc', '-c', script], {
-      cwd,
-      encoding: 'utf8',
-      env: { PATH: process.env['PATH'], LC_ALL: 'C' },
-    });
-    return { output: stdout, errors: stderr, status };
-  } finally {
-    rmSync(cwd, { recursive: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-bash-'));
+  const { stdout, stderr, status } = spawnSync('bash', ['--norc', '-c', script], {
+    cwd: folder.path,
+    encoding: 'utf8',
+    env: { PATH: process.env['PATH'], LC_ALL: 'C' },
+  });
+  return { output: stdout, errors: stderr, status };
 };
 
 const INFO = String.raw`printf '# Replication\r\nrole:slave\r\nmaster_host:10.0.0.12\r\nslave0:ip=10.0.0.2,port=6379\r\n'`;
@@ -173,14 +169,14 @@ const KEYS = 100;
  * the new primary's key count.
  */
 const realFailover = async (): Promise<{ readonly downtimeMs: number; readonly keys: number }> => {
-  const root = mkdtempSync(join(tmpdir(), 'faultline-script-'));
+  using root = mkdtempDisposableSync(join(tmpdir(), 'faultline-script-'));
   const ports = [await freePort(), await freePort(), await freePort()];
   const cli = (port: unknown, ...words: readonly string[]): string =>
     execFileSync('redis-cli', ['-p', String(port), ...words], { encoding: 'utf8', stdio: 'pipe' }).trim();
   const children: ChildProcess[] = [];
   // All servers share one address, so ports take the place of names.
   const start = (ordinal: number, sentinelPort: number): ChildProcess => {
-    const cwd = join(root, String(children.length));
+    const cwd = join(root.path, String(children.length));
     mkdirSync(cwd);
     const script = ASKS_SENTINEL.replace('-h watch -p 26379', `-h 127.0.0.1 -p ${sentinelPort}`)
       .replace('store-0.store', '127.0.0.1')
@@ -224,7 +220,6 @@ const realFailover = async (): Promise<{ readonly downtimeMs: number; readonly k
   } finally {
     await Promise.all([...children.map(ended), ...sentinels.map((one) => one.stop())]);
     for (const one of sentinels) one.remove();
-    rmSync(root, { recursive: true, force: true });
   }
 };
 

@@ -3,7 +3,7 @@
  * SIGTERM, and its replacement uses the same directory, port and configuration file. Replication IDs and data must
  * carry over, resyncs must be partial wherever they are in Redis, and no acknowledged write may be lost.
  */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
@@ -131,13 +131,13 @@ const withDeployment = async (
   directives: readonly string[],
   use: (deployment: Deployment) => Promise<void>,
 ): Promise<void> => {
-  const root = mkdtempSync(join(tmpdir(), 'faultline-swap-'));
-  writeFileSync(join(root, 'redis.conf'), CONFIGURATION);
-  const primary = new ServerSlot('primary', root, await freePort(), 'redis', directives);
+  using root = mkdtempDisposableSync(join(tmpdir(), 'faultline-swap-'));
+  writeFileSync(join(root.path, 'redis.conf'), CONFIGURATION);
+  const primary = new ServerSlot('primary', root.path, await freePort(), 'redis', directives);
   const following = [...directives, '--replicaof', '127.0.0.1', String(primary.port)];
   const replicas: ServerSlot[] = [];
   for (const kind of ['faultline', 'redis'] as const) {
-    replicas.push(new ServerSlot(`replica-${kind}`, root, await freePort(), kind, following));
+    replicas.push(new ServerSlot(`replica-${kind}`, root.path, await freePort(), kind, following));
   }
   const writers: Writer[] = [];
   try {
@@ -150,7 +150,6 @@ const withDeployment = async (
   } finally {
     await Promise.all(writers.map((writer) => writer.stop()));
     for (const place of [primary, ...replicas]) await place.stop();
-    rmSync(root, { recursive: true, force: true });
   }
 };
 

@@ -1,11 +1,11 @@
 /** Tests what the option `accept` of `sim.everyFault` matches, refuses and prints, and how failures are listed. */
 import assert from 'node:assert/strict';
 import { randomBytes, randomUUID } from 'node:crypto';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { AcceptedFailure, SimulateError, Simulation } from '../../scenarios/api/test.ts';
 import { ignore } from './clients.ts';
 import { type Body, capturePrinted, failureOf, printedEntries, run, wholeReportOf } from './helpers.ts';
@@ -245,8 +245,7 @@ describe('the list of failures', () => {
   });
 
   test('of 50 failures, the error shows each message, stays short, and says where the others are', async () => {
-    const saveTo = mkdtempSync(join(tmpdir(), 'faultline-accept-'));
-    onTestFinished(() => rmSync(saveTo, { recursive: true }));
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-accept-'));
     const keys = [...'vwxyz'].flatMap((first) => [...'ghijklmnop'].map((second) => first + second));
     const body: Body = async (sim) => {
       const redis = io(sim);
@@ -256,7 +255,7 @@ describe('the list of failures', () => {
       const index = (await redis.mget(keys)).indexOf('2');
       assert.ok(index < 0, index === 40 ? 'the rare one' : 'harmless');
     };
-    const error = await failureOf(body, { saveTo });
+    const error = await failureOf(body, { saveTo: folder.path });
     expect(error.message.split('\n').length).toBeLessThan(90);
     expect(error.message).toMatch(/\n2\. replyLost at INCR zg.*the rare one.*45 more failures are not shown/s);
     expect(printedEntries(wholeReportOf(error))).toHaveLength(50);

@@ -1,10 +1,10 @@
 /** Tests sweeps of a body that has armed a fault of its own with `sim.atCommand`. */
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { CommandFault, SimulateError, Simulation } from '../../scenarios/api/test.ts';
 import { faultlineAt } from '../support/inProcess.ts';
 import { ignore } from './clients.ts';
@@ -76,15 +76,19 @@ test('a sweep whose only fault is taken fails', async () => {
 });
 
 test('the recording of a run whose armed fault was withdrawn replays exactly', async () => {
-  const saveTo = mkdtempSync(join(tmpdir(), 'faultline-armed-'));
-  onTestFinished(() => rmSync(saveTo, { recursive: true }));
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-armed-'));
   const body: Body = async (sim) => {
     const redis = io(sim);
     await sim.atCommand('GET k', 'requestLost');
     await sim.everyFault(() => redis.set('k', 1).then(() => redis.get('k')), { kinds: ['requestLost'] });
     assert.equal(await redis.get('k'), '1');
   };
-  const { out } = await faultlineAt({}, 'replay', recordingOf(await failureOf(body, { saveTo })), '--json');
+  const { out } = await faultlineAt(
+    {},
+    'replay',
+    recordingOf(await failureOf(body, { saveTo: folder.path })),
+    '--json',
+  );
   expect(JSON.parse(out)).toMatchObject({
     replayed: { hashAsSaved: true },
     strikes: [{ atMs: null }, { resolved: 'test' }],

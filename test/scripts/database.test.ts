@@ -1,13 +1,13 @@
 /** Tests `sim.startDatabase`. `test/interop/postgres.test.ts` compares the database's answers with real PostgreSQL's. */
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import pg from 'pg';
 import { serialize } from 'pg-protocol';
-import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import {
   type PreparedDatabase,
   type SimulateError,
@@ -302,8 +302,7 @@ describe('connections', () => {
 
 describe('a failure', () => {
   test('it lists the statements before the fault without their values, also in its recording', async () => {
-    const saveTo = mkdtempSync(join(tmpdir(), 'faultline-sql-'));
-    onTestFinished(() => rmSync(saveTo, { recursive: true }));
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-sql-'));
     const body: Body = async (db, sim) => {
       const place = async () => {
         const [client, redis] = [await clientOf(db.url), new Redis(sim.url)];
@@ -321,7 +320,7 @@ describe('a failure', () => {
         await countIn(db).then((count) => Number(count) - 1),
       );
     };
-    const error = (await failureOf(withDatabase(body), { saveTo })) as SimulateError;
+    const error = (await failureOf(withDatabase(body), { saveTo: folder.path })) as SimulateError;
     expect(error.message).toMatch(
       /a → b +INSERT INTO orders \(id, note\) VALUES \(\$1, \$2\) → ERROR 23505 orders_pkey\n.*VALUES \(5, '…'\) → INSERT 0 1\n.*BEGIN → BEGIN\n/,
     );
@@ -331,10 +330,9 @@ describe('a failure', () => {
   });
 
   test('a password in the SQL of a source line is not saved', async () => {
-    const saveTo = mkdtempSync(join(tmpdir(), 'faultline-sql-'));
-    onTestFinished(() => rmSync(saveTo, { recursive: true }));
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-sql-'));
     const body: Body = (db) => db.query("ALTER ROLE nobody PASSWORD 'kept0ut0fFiles'");
-    const recording = readFileSync(recordingOf(await failureOf(withDatabase(body), { saveTo })), 'utf8');
+    const recording = readFileSync(recordingOf(await failureOf(withDatabase(body), { saveTo: folder.path })), 'utf8');
     expect(recording).toContain('ALTER ROLE nobody');
     expect(recording).not.toContain('kept0ut');
   });

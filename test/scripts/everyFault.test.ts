@@ -1,5 +1,5 @@
 /** Tests which faults `sim.everyFault` tries, when it resolves, why it cannot pass by accident, and what it reports. */
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readdirSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -378,8 +378,8 @@ describe('the report', () => {
   };
 
   test("it is the test's own error, and has each kind of failure with its line, story and recording", async () => {
-    const saveTo = mkdtempSync(join(tmpdir(), 'faultline-sweep-'));
-    const error = await failureOf(order, { saveTo });
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-sweep-'));
+    const error = await failureOf(order, { saveTo: folder.path });
     expect(error).toMatchObject({ name: 'AssertionError', actual: '-2', expected: '-1' });
     expect(error.message).toMatch(/What the test did in the first of these:.*Executed twice/s);
     expect(error.message.replace(/\.ts:\d+/g, '.ts:N').replaceAll(/view .*/g, 'view FILE')).toMatchInlineSnapshot(`
@@ -441,11 +441,10 @@ describe('the report', () => {
       sleep for the fault's forMs, if it has one, and await sim.heal() and sim.wait('healthy').
       "
     `);
-    const [file = '', ...others] = readdirSync(saveTo);
+    const [file = '', ...others] = readdirSync(folder.path);
     expect(others).toHaveLength(3);
-    const { out } = await faultlineAt({ cwd: saveTo }, 'replay', file, '--json');
+    const { out } = await faultlineAt({ cwd: folder.path }, 'replay', file, '--json');
     expect(JSON.parse(out)).toMatchObject({ replayed: { hashAsSaved: true }, strikes: [{ resolved: 'test' }] });
-    rmSync(saveTo, { recursive: true });
   });
 
   test('a retry of a command that also repeats without a fault is mentioned, and scripts are told apart', async () => {

@@ -1,8 +1,8 @@
 /** Tests `sim.everyFault` with generated programs whose vulnerable commands are known. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Simulation } from '../../scenarios/api/test.ts';
 import { SEED } from '../support/seed.ts';
 import { fewerInCi } from '../support/tiers.ts';
@@ -33,9 +33,8 @@ test.for(programs)(
     const expected = vulnerablePairs(program);
     const body = bodyOf(program, false, sweep);
     if (expected.length === 0) return expect(run(body, optionsOf(program))).resolves.toBeUndefined();
-    const saveTo = mkdtempSync(join(tmpdir(), 'faultline-oracle-'));
-    onTestFinished(() => rmSync(saveTo, { recursive: true }));
-    const calls = printedCalls(wholeReportOf(await failureOf(body, { ...optionsOf(program), saveTo })));
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-oracle-'));
+    const calls = printedCalls(wholeReportOf(await failureOf(body, { ...optionsOf(program), saveTo: folder.path })));
     const pairs = calls.map(([pattern, fault, options]) => [pattern, fault, options?.forMs].join(' ').trim());
     expect(pairs.sort()).toEqual(expected);
 

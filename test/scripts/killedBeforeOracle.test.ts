@@ -3,13 +3,13 @@
  * hit must have happened, and nothing that it wrote or scheduled afterwards.
  */
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { createServer as createHttpServer } from 'node:http';
 import { type Socket, connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { SimulateError, Simulation } from '../../scenarios/api/test.ts';
 import { RandomStreams } from '../../sim/base/random/streams.ts';
 import { faultlineAt } from '../support/inProcess.ts';
@@ -87,13 +87,12 @@ test.for(cases)('exactly what precedes command $nth of sequence $index happens',
 );
 
 test.for(cases.slice(0, fewerInCi(40, 3)))('the recording of sequence $index replays exactly', async (one) => {
-  const saveTo = mkdtempSync(join(tmpdir(), 'faultline-killed-before-'));
-  onTestFinished(() => rmSync(saveTo, { recursive: true }));
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-killed-before-'));
   const body: Body = async (sim) => {
     await bodyOf(one)(sim);
     throw new Error('planted');
   };
-  const error = await failureOf(body, { saveTo });
+  const error = await failureOf(body, { saveTo: folder.path });
   expect(error.message).toMatch(/^planted/);
   const { out } = await faultlineAt({}, 'replay', recordingOf(error), '--json');
   expect(JSON.parse(out)).toMatchObject({ replayed: { hashAsSaved: true }, strikes: [{ resolved: 'a' }] });

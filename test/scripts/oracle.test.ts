@@ -3,7 +3,7 @@
  * is reported.
  */
 import { execFile } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { readSavedRun, saveRun, savedRunText } from '../../scenarios/index.ts';
@@ -44,9 +44,8 @@ test(
   'generated scripts have the same traces when another process starts them four at a time, in reverse',
   { timeout: 3_600_000 },
   async () => {
-    const loader = new URL('../support/stripTypes.js', import.meta.url).href;
-    const worker = fileURLToPath(new URL('worker.ts', import.meta.url));
-    const { stdout } = await promisify(execFile)(process.execPath, ['--import', loader, worker, `${SEED}`, `${COUNT}`]);
+    const worker = join(import.meta.dirname, 'worker.ts');
+    const { stdout } = await promisify(execFile)(process.execPath, [worker, `${SEED}`, `${COUNT}`]);
     expect(JSON.parse(stdout)).toEqual(digests);
     expect(new Set(digests).size).toBe(COUNT);
   },

@@ -1,10 +1,10 @@
 /** Tests what the outages of `sim.everyFault` do to the servers, and that their reports and recordings repeat them. */
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Outage, SimulateError, SimulateOptions, Simulation } from '../../scenarios/api/test.ts';
 import { shapeTopology } from '../../scenarios/authoring/shapes.ts';
 import { faultlineAt } from '../support/inProcess.ts';
@@ -233,8 +233,7 @@ test.for<[Outage, Deployment]>([
   ['silent', 'cluster'],
   ['resharded', 'cluster'],
 ])('the printed calls and the recording repeat %s on %s', async ([kind, deployment]) => {
-  const saveTo = mkdtempSync(join(tmpdir(), 'faultline-outages-'));
-  onTestFinished(() => rmSync(saveTo, { recursive: true }));
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-outages-'));
   /** A client of one node that never reconnects notices every outage. */
   const bodyWith =
     (underFault: (sim: Simulation, fn: () => unknown) => unknown): Body =>
@@ -252,7 +251,7 @@ test.for<[Outage, Deployment]>([
       assert.ok(outcome === 'OK', outcome);
     };
   const sweep = bodyWith((sim, fn) => sim.everyFault(fn, { kinds: [kind], recovery: false }));
-  const error = (await failureOf(sweep, { deployment, saveTo })) as SimulateError;
+  const error = (await failureOf(sweep, { deployment, saveTo: folder.path })) as SimulateError;
   const scripts = [...error.message.matchAll(/As a test:(.*?)To accept:/gs)].map(([, code = '']) => code);
   expect(scripts).toHaveLength(kind === 'restarted' ? 2 : 1);
   for (const [index, code] of scripts.entries()) {

@@ -1,8 +1,8 @@
 /** Faults of one kind that overlap in a `simulate` test each last for their own duration. */
-import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { readSavedRun } from '../../scenarios/index.ts';
 import { runScenario } from '../../sim/index.ts';
 import { failureOf, run } from './helpers.ts';
@@ -24,17 +24,19 @@ test.each([{ forMs: 10_000 }, {}])('a pause with %j causes a failover, although 
 );
 
 test('the recording of a test with overlapping pauses replays with its failover', async () => {
-  const saveTo = mkdtempSync(join(tmpdir(), 'faultline-overlaps-'));
-  onTestFinished(() => rmSync(saveTo, { recursive: true }));
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-overlaps-'));
   await failureOf(
     async (sim) => {
       for (const forMs of [1000, 10_000]) await sim.pause('n1', { forMs });
       await sim.sleep(9000);
       expect.fail('recorded');
     },
-    { deployment: 'sentinel', seeds: [1], saveTo },
+    { deployment: 'sentinel', seeds: [1], saveTo: folder.path },
   );
-  const saved = readSavedRun(JSON.parse(readFileSync(join(saveTo, readdirSync(saveTo).join()), 'utf8')), 'recording');
+  const saved = readSavedRun(
+    JSON.parse(readFileSync(join(folder.path, readdirSync(folder.path).join()), 'utf8')),
+    'recording',
+  );
   const { traceHash, failovers } = runScenario(saved.scenario, saved.seed);
   expect([traceHash, failovers?.length]).toEqual([saved.traceHash, 1]);
 });

@@ -1,7 +1,7 @@
 /**
  * Checks that the counts in an application's report equal the application's own, for each library, pattern and fault.
  */
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { at } from '../../scenarios/authoring/plan.ts';
@@ -14,7 +14,7 @@ import { resolvedScenario } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { runAsync } from '../../scenarios/node/runner/runAsync.ts';
 
-const FILE = fileURLToPath(new URL('../support/apps/ownCount.cjs', import.meta.url));
+const FILE = join(import.meta.dirname, '../support/apps/ownCount.cjs');
 const RUNS = fewerInCi(20, 2);
 
 /** A plan step that delays replies, so that some are in flight when a fault is injected. */

@@ -1,5 +1,5 @@
 /** Checks that an application's own downtime, such as its waits after a crash, is not blamed on the servers. */
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { shapeTopology } from '../../scenarios/authoring/shapes.ts';
@@ -57,7 +57,7 @@ test.for(sample(cases, fewerInCi(20, 4)))('an application that keeps crashing fr
 
 test("an application's downtime breaks the bound of a user's scenario, but not that of a built-in one", async () => {
   const name = 'sentinel/primary-killed';
-  const workloads = [app(fileURLToPath(new URL('../support/apps/increments.cjs', import.meta.url)))];
+  const workloads = [app(join(import.meta.dirname, '../support/apps/increments.cjs'))];
   const own = { ...resolvedScenario(name), expects: { verdicts: {}, failovers: { min: 0 }, downtimeMs: { max: 1 } } };
   const boundsOf = async (source: ScenarioSource) =>
     (await runScenario(source, 1, { workloads })).bounds?.map((bound) => bound.name);

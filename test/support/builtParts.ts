@@ -1,8 +1,8 @@
 /** Vitest's global setup: rebuilds the parts of `dist/` whose sources have changed, since many tests run what users run. */
 import { spawnSync } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 
-const BUILD = fileURLToPath(new URL('../../bin/build.js', import.meta.url));
+const BUILD = join(import.meta.dirname, '../../bin/build.js');
 
 export const setup = (): void => {
   const { status } = spawnSync(process.execPath, [BUILD], { stdio: 'inherit' });

@@ -1,6 +1,6 @@
 /** The examples of `scenarios/examples`, their toolchains, and how a user runs them. */
 import { spawn } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempDisposableSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
@@ -32,22 +32,18 @@ export const runInCopy = async (
   variables: Readonly<Record<string, string>> = {},
   parent: string = tmpdir(),
 ): Promise<{ readonly status: number | null; readonly output: string }> => {
-  const cwd = mkdtempSync(join(parent, 'faultline-example-'));
-  try {
-    cpSync(source, cwd, { recursive: true });
-    // Link the `faultline` command, as in a project that has installed the package.
-    if (parent === tmpdir()) {
-      mkdirSync(join(cwd, 'node_modules/.bin'), { recursive: true });
-      symlinkSync(COMMAND, join(cwd, 'node_modules/.bin/faultline'));
-    }
-    const env = { ...process.env, FAULTLINE_URL: '', PATH: PYTHON_BIN + delimiter + PATH, NO_COLOR: '1', ...variables };
-    const child = spawn(program, words, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'], timeout: 170_000 });
-    let output = '';
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (output += String(chunk)));
-    return await new Promise((resolve, reject) => {
-      child.on('error', reject).on('close', (status) => resolve({ status, output }));
-    });
-  } finally {
-    rmSync(cwd, { recursive: true, force: true });
+  using folder = mkdtempDisposableSync(join(parent, 'faultline-example-'));
+  cpSync(source, folder.path, { recursive: true });
+  // Link the `faultline` command, as in a project that has installed the package.
+  if (parent === tmpdir()) {
+    mkdirSync(join(folder.path, 'node_modules/.bin'), { recursive: true });
+    symlinkSync(COMMAND, join(folder.path, 'node_modules/.bin/faultline'));
   }
+  const env = { ...process.env, FAULTLINE_URL: '', PATH: PYTHON_BIN + delimiter + PATH, NO_COLOR: '1', ...variables };
+  const child = spawn(program, words, { cwd: folder.path, env, stdio: ['ignore', 'pipe', 'pipe'], timeout: 170_000 });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (output += String(chunk)));
+  return await new Promise((resolve, reject) => {
+    child.on('error', reject).on('close', (status) => resolve({ status, output }));
+  });
 };

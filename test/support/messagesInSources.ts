@@ -4,7 +4,6 @@
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { parseSync } from 'vite';
 
 interface Node {
@@ -17,7 +16,7 @@ export interface SourceMessage {
   readonly file: string;
 }
 
-const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+const ROOT = join(import.meta.dirname, '../..');
 const SOURCE_FOLDERS: readonly string[] = ['engine', 'sim', 'scenarios', 'viz'];
 const TAGS: readonly string[] = ['said', 'translate'];
 

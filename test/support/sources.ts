@@ -1,10 +1,9 @@
 /** Every source file of the product, tokenised, for the tests of layout and conventions. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { type SourceText, lineAt, readSource } from './sourceText.ts';
 
-export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+export const ROOT = join(import.meta.dirname, '../..');
 
 export interface Source extends SourceText {
   readonly path: string;

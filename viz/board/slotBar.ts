@@ -29,12 +29,8 @@ const keysBySlot = ({ servers }: BoardState, further: readonly string[]): readon
   const held = servers.flatMap(({ card }) =>
     (card?.data ?? []).flatMap(({ what, state }) => (state === 'held' && isKey(what) ? [what.key] : [])),
   );
-  const found = new Map<number, string[]>();
-  for (const key of new Set([...further, ...held])) {
-    const slot = keySlot(bytes(key));
-    found.set(slot, [...(found.get(slot) ?? []), bytesText(key)].sort());
-  }
-  return [...found].slice(0, MARKS_MAX);
+  const found = Map.groupBy(new Set([...further, ...held]), (key) => keySlot(bytes(key)));
+  return [...found].slice(0, MARKS_MAX).map(([slot, keys]) => [slot, keys.map((key) => bytesText(key)).sort()]);
 };
 
 export class SlotBar {

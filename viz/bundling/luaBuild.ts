@@ -3,10 +3,10 @@
  * modules that browsers lack. The engine does not need that code on Node.js either, since Lua scripts have no file
  * access, so every build removes it.
  */
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { type Plugin, normalizePath } from 'vite';
 
-const moduleId = (path: string): string => normalizePath(fileURLToPath(new URL(path, import.meta.url)));
+const moduleId = (path: string): string => normalizePath(join(import.meta.dirname, path));
 
 const ISOMORPHIC_PACKAGES = /\/node_modules\/(?:fengari|seedrandom)\//;
 const NODE_ONLY = /^(?:child_process|crypto|fs|os|path|readline-sync|tmp|tty)$/;

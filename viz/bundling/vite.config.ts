@@ -1,5 +1,5 @@
 /** The build of the web UI. URLs are relative, so that `dist/page` can be served from any path. */
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import type { UserConfig } from 'vite';
 import { luaOnDemand, withoutNode } from './luaBuild.ts';
 import { notices } from './notices.ts';
@@ -16,7 +16,7 @@ const config: UserConfig = {
     target: 'es2022',
     chunkSizeWarningLimit: 1200,
     rolldownOptions: {
-      input: ['index', 'sandbox'].map((page) => fileURLToPath(new URL(`../${page}.html`, import.meta.url))),
+      input: ['index', 'sandbox'].map((page) => join(import.meta.dirname, `../${page}.html`)),
       checks: { pluginTimings: false },
     },
   },

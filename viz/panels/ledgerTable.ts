@@ -96,12 +96,11 @@ export const ledgerPanel = (
     ),
   );
   if (losses.length === 0) return [title, head];
-  const causes = new Map<string, Loss[]>();
-  for (const loss of losses) {
-    const { permitted, phrase, cause } = loss.write;
-    const said = `${permitted ? '' : `${text('ledger.bug')}: `}${messageText(phrase, cause)}`;
-    causes.set(said, [...(causes.get(said) ?? []), loss]);
-  }
+  const causes = Map.groupBy(
+    losses,
+    ({ write: { permitted, phrase, cause } }) =>
+      `${permitted ? '' : `${text('ledger.bug')}: `}${messageText(phrase, cause)}`,
+  );
   const groups = [...causes]
     .sort(([, left], [, right]) => right.length - left.length)
     .map(([cause, found], index) => {

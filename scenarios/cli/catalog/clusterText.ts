@@ -46,11 +46,7 @@ export const clusterText = (style: Style, rows: readonly ClusterRow[], quiet: bo
 const grid = (style: Style, rows: readonly ClusterRow[]): string => {
   const failedMax = Math.max(...rows.map(({ failed }) => failed));
   const numbers = Array.from({ length: failedMax }, (_, index) => translate`${index + 1} failed`);
-  const lines = new Map<string, ClusterRow[]>();
-  for (const row of rows) {
-    const key = `${row.primaries}/${row.replicas}/${row.fullCoverage}/${row.order}`;
-    lines.set(key, [...(lines.get(key) ?? []), row]);
-  }
+  const lines = Map.groupBy(rows, (row) => `${row.primaries}/${row.replicas}/${row.fullCoverage}/${row.order}`);
   return table(
     style,
     ['primaries', 'replicas each', 'full coverage', 'fault order', ...numbers],

@@ -73,11 +73,7 @@ const mark = (style: Style, verdict: string): string =>
 const grid = (style: Style, rows: readonly QuorumRow[]): string => {
   const failedMax = Math.max(...rows.map(({ failed }) => failed));
   const numbers = Array.from({ length: failedMax + 1 }, (_, failed) => translate`${failed} failed`);
-  const lines = new Map<string, QuorumRow[]>();
-  for (const row of rows) {
-    const key = `${row.sentinels}/${row.quorum}`;
-    lines.set(key, [...(lines.get(key) ?? []), row]);
-  }
+  const lines = Map.groupBy(rows, (row) => `${row.sentinels}/${row.quorum}`);
   return table(
     style,
     ['sentinels', 'quorum', 'requires', ...numbers],

@@ -38,9 +38,8 @@ export const eventOrdersByRole = (
   for (const [place, run] of runs.entries()) {
     for (const order of Object.values(run)) {
       const part = roleOf(order);
-      orders.set(part, [...(orders.get(part) ?? []), order]);
-      const sets = perRun.get(part) ?? runs.map(() => new Set<string>());
-      perRun.set(part, sets);
+      orders.getOrInsert(part, []).push(order);
+      const sets = perRun.getOrInsertComputed(part, () => runs.map(() => new Set<string>()));
       for (const event of order) sets[place]?.add(event);
     }
   }

@@ -187,7 +187,7 @@ const caveatLines = (rows: readonly VariedRow[]): readonly string[] => {
         : [];
     const scope =
       unmodelled.length === 0 ? [] : [localize(phrase('summary.unmodelled', { names: unmodelled.join(', ') }))];
-    for (const line of [...warnings, ...scope, ...unknown]) values.set(line, [...(values.get(line) ?? []), value]);
+    for (const line of [...warnings, ...scope, ...unknown]) values.getOrInsert(line, []).push(value);
   }
   return [...values].map(([line, some]) => `! ${some.length === rows.length ? '' : `${some.join(', ')}: `}${line}`);
 };

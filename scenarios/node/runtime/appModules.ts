@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import { dirname, extname, join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { pathToFileURL } from 'node:url';
 import type { AppModule } from './appSpec.ts';
 import type { Compiled, CompiledModules } from './modules/compiledModules.ts';
 import { EsModule, ForeignModule, type Importable } from './modules/esModule.ts';
@@ -39,8 +39,7 @@ type Wrapped = (
  * Returns the path of a Faultline module that runs in the application's context. `bin/lib.config.ts` keeps these
  * modules at the same relative path in the build.
  */
-export const insidePath = (name: string): string =>
-  join(dirname(fileURLToPath(import.meta.url)), 'inside', `${name}.cjs`);
+export const insidePath = (name: string): string => join(import.meta.dirname, 'inside', `${name}.cjs`);
 
 /**
  * The export of `inside/transports.cjs`, which creates thread-free replacements for pino's dependencies, by module

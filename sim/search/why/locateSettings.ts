@@ -6,12 +6,12 @@ import type { DirectiveArgs } from '../../model/topology/editProcess.ts';
 /** Matches the separators between two arguments: spaces, quotes, and the commas and dashes of lists. */
 const SEPARATOR = `(?:[ \\t"',]+|["']?,?[ \\t]*\\r?\\n[ \\t]*(?:-[ \\t]+["']?|["']))`;
 
-const escaped = (word: string): string => word.replace(/[^\w\s]/g, '\\$&');
-
 const patternOf = ([first = '', ...values]: DirectiveArgs): RegExp => {
   const name = configName(first.toLowerCase());
-  const names = [first, name, configAlias(name) ?? name].map(escaped).join('|');
-  const rest = values.map((word) => (word === '' ? `[ \\t"',]{0,4}(?:""|'')` : SEPARATOR + escaped(word))).join('');
+  const names = [first, name, configAlias(name) ?? name].map(RegExp.escape).join('|');
+  const rest = values
+    .map((word) => (word === '' ? `[ \\t"',]{0,4}(?:""|'')` : SEPARATOR + RegExp.escape(word)))
+    .join('');
   return new RegExp(`(?<![\\w-])(?:--)?(?:${names})${rest}(?![\\w.-])`, 'gi');
 };
 

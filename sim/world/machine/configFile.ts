@@ -64,11 +64,7 @@ export const writeAtStart = (directory: SimDirectory, path: Bytes, text: Bytes):
  * and later lines with the name are removed. A directive that has no line in `text` is not added.
  */
 const withDirectives = (text: Bytes, directives: readonly (readonly string[])[]): Bytes => {
-  const wanted = new Map<string, (readonly string[])[]>();
-  for (const words of directives) {
-    const name = lower(bytes(words[0] ?? ''));
-    wanted.set(name, [...(wanted.get(name) ?? []), words]);
-  }
+  const wanted = Map.groupBy(directives, (words) => lower(bytes(words[0] ?? '')));
   const done = new Set<string>();
   const lines = text.split('\n').flatMap((line): string[] => {
     const name = lower(bytes(/^\s*(\S*)/.exec(line)?.[1] ?? EMPTY));

@@ -19,11 +19,7 @@ const keyOf = ([name = '', first = '', ...rest]: readonly string[]): string => {
   return KEYED_BY_FIRST_ARGUMENT.includes(name) ? `${name} ${first}` : configName(name);
 };
 
-const byKey = (lines: Lines): ReadonlyMap<string, Lines> => {
-  const groups = new Map<string, Lines>();
-  for (const words of lines) groups.set(keyOf(words), [...(groups.get(keyOf(words)) ?? []), words]);
-  return groups;
-};
+const byKey = (lines: Lines): ReadonlyMap<string, Lines> => Map.groupBy(lines, keyOf);
 
 /**
  * Compares the directives that a start script generates `now` with those that it generated at the `first` start, and

@@ -1,5 +1,5 @@
 /** Regression tests for findings that must agree with the fault table. The baselines are from release 0.10.0. */
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkDeployment, faultlineAt } from '../../support/inProcess.ts';
 import { deploymentWithDefects } from './deploymentWithDefects.ts';
@@ -67,7 +67,7 @@ test.each<[folder: string, line: string, status: number, says: RegExp, omits?: R
 ])(
   'in the folder %s, check %s gives the expected findings and exit status',
   async (folder, line, status, says, omits = /rejected|unexplained/) => {
-    const cwd = fileURLToPath(new URL(`../deployments/${folder}`, import.meta.url));
+    const cwd = join(import.meta.dirname, `../deployments/${folder}`);
     const printed = await faultlineAt({ cwd }, 'check', ...line.split(' '));
     const text = printed.out.replace(/\s+/g, ' ');
     expect(text).toMatch(says);

@@ -2,7 +2,6 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { faultlineAt } from '../../support/inProcess.ts';
 
@@ -34,8 +33,7 @@ test.each([
   ],
 ])(
   'for the deployment %s, `faultline check %s` reports what its start command does to the server',
-  async (folder, line, wanted) =>
-    expect(await check(fileURLToPath(new URL(folder, import.meta.url)), line)).toMatch(wanted),
+  async (folder, line, wanted) => expect(await check(join(import.meta.dirname, folder), line)).toMatch(wanted),
 );
 
 const REPLACED = '--only replace --require rpo<=0s,rto<=2s';

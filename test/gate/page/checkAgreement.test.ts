@@ -3,10 +3,10 @@
  * check, their verdicts and their findings. Most comparisons in CI make no runs, since a check of equal topologies with
  * equal options is deterministic. The nightly run makes them all.
  */
-import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { runFaultCase } from '../../../scenarios/check/caseRun.ts';
 import type { CheckDocument } from '../../../scenarios/check/checkDocument.ts';
 import { FaultTable } from '../../../scenarios/check/faultTable.ts';
@@ -73,8 +73,8 @@ const answerOf = (groups: readonly GroupAnswer[]): unknown => ({
 const REFUSED = 'refused';
 
 const commandAnswer = async (files: Texts, words: readonly string[]): Promise<unknown> => {
-  const cwd = mkdtempSync(join(tmpdir(), 'faultline-test-'));
-  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-test-'));
+  const cwd = folder.path;
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(cwd, name)), { recursive: true });
     writeFileSync(join(cwd, name), text);

@@ -1,6 +1,5 @@
 /** Benchmarks common CLI commands against release 0.10.0. The two versions run alternately. */
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import { commandTimes } from './commandTimes.ts';
 import { buildRelease } from './buildRelease.ts';
@@ -45,8 +44,8 @@ export const answersBench = (onProgress: Progress): readonly BenchRow[] => {
   return [...runs, ...checks];
 };
 
-/** Runs only this benchmark when started as `node build/test/tools/bench/answers.js`. */
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+/** Runs only this benchmark when started as `node test/tools/bench/answers.ts`. */
+if (import.meta.main) {
   for (const { name, ratio, target } of answersBench((line) => process.stderr.write(`${line}\n`)))
     process.stdout.write(`${name}: ratio ${ratio.toFixed(2)} (target ${target})\n`);
 }

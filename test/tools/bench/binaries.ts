@@ -3,7 +3,6 @@
  * machine must be idle.
  */
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { runScenario } from '../../../scenarios/api/runScenario.ts';
 import { primaryKilled } from '../../../scenarios/catalog/sentinel/primaryDies.ts';
 import type { Progress } from './scenario.ts';
@@ -43,7 +42,7 @@ export const binariesBench = (progress: Progress): readonly BenchRow[] => {
   ];
 };
 
-if (process.argv[1] === fileURLToPath(import.meta.url))
+if (import.meta.main)
   process.stdout.write(
     `${JSON.stringify(
       binariesBench((line) => process.stderr.write(`${line}\n`)),

@@ -4,10 +4,9 @@
  * launcher, and the servers with their children.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import { buildRelease } from './buildRelease.ts';
 import type { Progress } from './scenario.ts';
@@ -22,13 +21,12 @@ const MS_PER_HOUR = 3_600_000;
 export const hasPerf = (): boolean => spawnSync('perf', ['stat', '-e', 'task-clock', 'true']).status === 0;
 
 const runsPerCpuHour = (folder: string, scenario: string): number => {
-  const out = mkdtempSync(join(tmpdir(), 'faultline-bench-'));
+  using out = mkdtempDisposableSync(join(tmpdir(), 'faultline-bench-'));
   const core = /Cpus_allowed_list:.*?(\d+)$/m.exec(readFileSync('/proc/self/status', 'utf8'))?.[1] ?? '0';
   const command = [process.execPath, join(folder, 'bin/faultline'), 'explore', scenario, '--binary', 'redis-server'];
-  const flags = ['--seeds', String(RUNS), '--no-mutate', '--no-shrink', '--workers', '1', '--quiet', '--out', out];
+  const flags = ['--seeds', String(RUNS), '--no-mutate', '--no-shrink', '--workers', '1', '--quiet', '--out', out.path];
   const words = ['stat', '-x,', '-e', 'task-clock', 'taskset', '-c', core, ...command, ...flags];
   const { status, stderr } = spawnSync('perf', words, { encoding: 'utf8', env: { ...process.env, LC_ALL: 'C' } });
-  rmSync(out, { recursive: true });
   const cpuMs = Number(/^([\d.]+),msec,task-clock/m.exec(stderr)?.[1]);
   // Accept status 1: a search that finds a failure has also completed its runs.
   if ((status !== 0 && status !== 1) || !(cpuMs > 0)) throw new Error(`failed in ${folder}: ${stderr}`);
@@ -46,8 +44,8 @@ export const binarySearchBench = (progress: Progress): readonly BenchRow[] =>
     return { name, unit: 'runs/CPU h', value, against, ratio: value / against, target: TARGET };
   });
 
-/** Runs only this benchmark when started as `node build/test/tools/bench/binarySearch.js`. */
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+/** Runs only this benchmark when started as `node test/tools/bench/binarySearch.ts`. */
+if (import.meta.main) {
   for (const { name, ratio, target } of binarySearchBench((line) => process.stderr.write(`${line}\n`)))
     process.stdout.write(`${name}: ratio ${ratio.toFixed(2)} (target ${target})\n`);
 }

@@ -4,7 +4,6 @@
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { stringify } from 'yaml';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import { buildRelease } from './buildRelease.ts';
@@ -71,8 +70,8 @@ export const checkBench = (onProgress: Progress): readonly BenchRow[] => {
   ];
 };
 
-/** Runs only this benchmark when started as `node build/test/tools/bench/check.js`. */
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+/** Runs only this benchmark when started as `node test/tools/bench/check.ts`. */
+if (import.meta.main) {
   for (const { name, ratio, target } of checkBench((line) => process.stderr.write(`${line}\n`)))
     process.stdout.write(`${name}: ratio ${ratio.toFixed(2)} (target ${target})\n`);
 }

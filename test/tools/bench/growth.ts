@@ -1,18 +1,17 @@
 /**
  * Measures the CLI's CPU time and memory on inputs of 1, 10 and 100 times the usual size, each in a new process.
  *
- *     npx tsc -b test && node build/test/tools/bench/growth.js
+ *     node test/tools/bench/growth.ts
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { readerIn } from '../../../scenarios/node/io/files.ts';
 import { findScenario, resolve } from '../../../scenarios/index.ts';
 import type { Scenario } from '../../../sim/index.ts';
 
-const COMMAND = fileURLToPath(new URL('../../../../bin/faultline', import.meta.url));
+const COMMAND = join(import.meta.dirname, '../../../bin/faultline');
 const TIMES = [1, 10, 100] as const;
 const RUNS = 3;
 const MINUTE_MS = 60_000;

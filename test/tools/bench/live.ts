@@ -6,7 +6,6 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import { COMMAND } from '../../support/programs.ts';
 import { SentinelDeployment } from '../../support/sentinelDeployment.ts';
 import type { Progress } from './scenario.ts';
@@ -96,5 +95,5 @@ export const liveBench = async (onProgress: Progress): Promise<readonly BenchRow
   ];
 };
 
-if (process.argv[1] === fileURLToPath(import.meta.url))
+if (import.meta.main)
   process.stdout.write(`${JSON.stringify(await liveBench((line) => process.stderr.write(`${line}\n`)), null, 2)}\n`);

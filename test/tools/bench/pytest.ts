@@ -6,7 +6,6 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { fileURLToPath } from 'node:url';
 import { runInCopy } from '../../support/examples.ts';
 import { type Variables, withRealShape } from '../../support/realShapes.ts';
 import type { Progress } from './scenario.ts';
@@ -67,5 +66,5 @@ export const pytestBench = async (onProgress: Progress): Promise<BenchRow> => {
   return rows.sort((left, right) => left.ratio - right.ratio)[ROUNDS >> 1] as BenchRow;
 };
 
-if (process.argv[1] === fileURLToPath(import.meta.url))
+if (import.meta.main)
   process.stdout.write(`${JSON.stringify(await pytestBench((line) => process.stderr.write(`${line}\n`)), null, 2)}\n`);

@@ -2,7 +2,7 @@
  * Benchmarks loading and saving an RDB file of a million keys against redis-server. Loading is timed from the start of
  * the process until it replies to PING, and saving by SAVE. The target is half of Redis's rate.
  */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Bytes, bytes } from '../../../engine/core/bytes.ts';
@@ -95,34 +95,30 @@ const row = (what: string, ours: readonly number[], theirs: readonly number[]): 
 /** Returns one result row for loading and one for saving, or null if redis-server is not installed. */
 export const measure = async (progress: (line: string) => void = () => {}): Promise<readonly BenchRow[] | null> => {
   if (!hasRedis) return null;
-  const directory = mkdtempSync(join(tmpdir(), 'faultline-rdb-'));
-  try {
-    writeFileSync(join(directory, 'dump.rdb'), makeFile(), 'latin1');
-    const ours: Times[] = [];
-    const theirs: Times[] = [];
-    for (let repetition = 0; repetition < REPETITIONS; repetition++) {
-      // Each server loads the file that the other saved.
-      ours.push(await timesOf('faultline', directory));
-      theirs.push(await timesOf('redis', directory));
-      const [own, other] = [ours[repetition] as Times, theirs[repetition] as Times];
-      progress(
-        `RDB of ${KEYS} keys: load ${Math.round(own.loadMs)} ms, redis-server ${Math.round(other.loadMs)} ms; ` +
-          `save ${Math.round(own.saveMs)} ms, redis-server ${Math.round(other.saveMs)} ms`,
-      );
-    }
-    return [
-      row(
-        'load',
-        ours.map((times) => times.loadMs),
-        theirs.map((times) => times.loadMs),
-      ),
-      row(
-        'save',
-        ours.map((times) => times.saveMs),
-        theirs.map((times) => times.saveMs),
-      ),
-    ];
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'faultline-rdb-'));
+  writeFileSync(join(directory.path, 'dump.rdb'), makeFile(), 'latin1');
+  const ours: Times[] = [];
+  const theirs: Times[] = [];
+  for (let repetition = 0; repetition < REPETITIONS; repetition++) {
+    // Each server loads the file that the other saved.
+    ours.push(await timesOf('faultline', directory.path));
+    theirs.push(await timesOf('redis', directory.path));
+    const [own, other] = [ours[repetition] as Times, theirs[repetition] as Times];
+    progress(
+      `RDB of ${KEYS} keys: load ${Math.round(own.loadMs)} ms, redis-server ${Math.round(other.loadMs)} ms; ` +
+        `save ${Math.round(own.saveMs)} ms, redis-server ${Math.round(other.saveMs)} ms`,
+    );
   }
+  return [
+    row(
+      'load',
+      ours.map((times) => times.loadMs),
+      theirs.map((times) => times.loadMs),
+    ),
+    row(
+      'save',
+      ours.map((times) => times.saveMs),
+      theirs.map((times) => times.saveMs),
+    ),
+  ];
 };

@@ -6,7 +6,7 @@
  * These rates have no target. The events per virtual second are listed by kind too, to expose a speed-up that comes
  * from simulating less.
  */
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { appWorkloads } from '../../../scenarios/node/app/appWorkload.ts';
 import { loadApp } from '../../../scenarios/node/app/loadApp.ts';
 import { readerIn } from '../../../scenarios/node/io/files.ts';
@@ -38,9 +38,7 @@ export const sentinelBench = (onProgress: Progress): Promise<ScenarioRow> =>
 
 /** Benchmarks a Sentinel deployment with three ioredis applications, each sending 10 increments per second. */
 export const appsBench = async (onProgress: Progress): Promise<ScenarioRow> => {
-  const app = await loadApp(fileURLToPath(new URL('../../../../test/support/apps/counter.cjs', import.meta.url)), {
-    instances: 3,
-  });
+  const app = await loadApp(join(import.meta.dirname, '../../support/apps/counter.cjs'), { instances: 3 });
   return measure(
     'sentinel deployment, three processes with ioredis',
     { ...primaryKilled, workload: { clients: [], probes: [] }, plan: [], durationMs: SENTINEL_MS, settlingMs: 0 },

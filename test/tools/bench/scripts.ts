@@ -1,16 +1,16 @@
 /** The CPU time and memory of `simulate`. Each ratio is `against / value`: higher is better. */
 import { execFileSync } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import { buildRelease } from './buildRelease.ts';
 import type { BenchRow } from './server.ts';
 
-const MAIN = fileURLToPath(new URL('scriptsMain.js', import.meta.url));
+const MAIN = join(import.meta.dirname, 'scriptsMain.ts');
 
 const measure = (kind: string, seeds: number): { msPerSeed: number; mb: number } =>
   JSON.parse(execFileSync(process.execPath, [MAIN, kind, `${seeds}`], { encoding: 'utf8' }));
 
-const STARTS_MAIN = fileURLToPath(new URL('startsMain.js', import.meta.url));
+const STARTS_MAIN = join(import.meta.dirname, 'startsMain.ts');
 const BASELINE = 'e167be39';
 
 const measureStarts = (kind: string, root: string): Record<'ms' | 'fewMb' | 'manyMb', number> =>

@@ -4,7 +4,6 @@
  */
 import assert from 'node:assert';
 import { createRequire } from 'node:module';
-import { fileURLToPath } from 'node:url';
 import { Redis } from 'ioredis';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import type * as Test from '../../../scenarios/api/test.ts';
@@ -73,7 +72,7 @@ export const shortRunsBench = async (progress: Progress): Promise<readonly Bench
   return [...sweepsBench(progress), ...(hasRedis ? [await realRow(progress)] : []), sizeRow(progress)];
 };
 
-if (process.argv[1] === fileURLToPath(import.meta.url))
+if (import.meta.main)
   for (const { name, value, against, ratio, target } of await shortRunsBench((line) =>
     process.stderr.write(`${line}\n`),
   ))

@@ -3,7 +3,6 @@
  * own.
  */
 import { spawnSync } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
 import { sentinelTopology } from '../../../scenarios/authoring/topologies.ts';
 import { disconnected } from '../../../scenarios/check/sizeScenarios.ts';
 import { runScenario } from '../../../sim/index.ts';
@@ -14,7 +13,7 @@ const MIB = 1024 * 1024;
 const REPETITIONS = 5;
 const RATIO_MAX = 2.5;
 const MEMORY_MB_MAX = 400;
-const SELF = fileURLToPath(import.meta.url);
+const SELF = import.meta.filename;
 
 /** Times a run in which a disconnected replica completes a full sync. `durationMs` is for the run without a size. */
 const run = (gibibytes: number, durationMs?: number): { readonly virtualMs: number; readonly cpuMs: number } => {
@@ -58,10 +57,10 @@ export const sizeBench = (onProgress: Progress): readonly BenchRow[] => {
   ];
 };
 
-if (process.argv[1] === SELF && process.argv[2] === 'memory') {
+if (import.meta.main && process.argv[2] === 'memory') {
   run(20);
   process.stdout.write(String(process.resourceUsage().maxRSS / 1024));
-} else if (process.argv[1] === SELF) {
+} else if (import.meta.main) {
   process.stdout.write(
     `${JSON.stringify(
       sizeBench((line) => process.stderr.write(`${line}\n`)),

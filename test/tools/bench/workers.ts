@@ -2,7 +2,6 @@
  * Benchmarks the speed-up of a `sentinel/chaos` campaign from one worker to two. The target is 90% of the speed-up of a
  * pure CPU loop, measured alternately. Neither speeds up without two free cores.
  */
-import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { findScenario, resolve } from '../../../scenarios/index.ts';
 import { readerIn } from '../../../scenarios/node/io/files.ts';
@@ -91,8 +90,8 @@ export const workersBench = async (onProgress: (line: string) => void): Promise<
   return { name: 'two workers over one, a campaign', unit: '% of one', target: TARGET, ...median };
 };
 
-/** Runs only this benchmark when started as `node build/test/tools/bench/workers.js`. */
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+/** Runs only this benchmark when started as `node test/tools/bench/workers.ts`. */
+if (import.meta.main) {
   const { value, against, ratio } = await workersBench((line) => process.stderr.write(`${line}\n`));
   process.stdout.write(
     `two workers: ${Math.round(value)} % of one, bare ones ${Math.round(against)} %, ratio ${ratio.toFixed(2)} (target ${TARGET})\n`,

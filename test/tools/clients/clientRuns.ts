@@ -59,7 +59,7 @@ export const runVirtual = async (
     Array.from({ length: runs }, (_, index): ClientJob => ({ ...job, seed: index + 1 })),
   );
   const lines = await new WorkerPool<ClientJob, string>({
-    program: new URL('./clientsWorker.js', import.meta.url),
+    program: new URL('./clientsWorker.ts', import.meta.url),
     setup: null,
     workers: parallel,
   }).runAndClose(jobs, onProgress);

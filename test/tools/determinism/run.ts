@@ -27,7 +27,7 @@ const workers = values.workers === undefined ? availableParallelism() : countOf(
 const seeds = Array.from({ length: runs }, (_, index) => first + index);
 
 const results = await new WorkerPool<number, TwoRuns>({
-  program: new URL('./worker.js', import.meta.url),
+  program: new URL('./worker.ts', import.meta.url),
   setup: null,
   workers,
 }).runAndClose(seeds, (done) => {

@@ -115,11 +115,11 @@ const compareWithRealServers = (): boolean => {
     join(directory, 'differential.jsonl'),
     '--resume',
   ];
-  return succeeds(process.execPath, ['build/test/tools/fidelity/fidelityMain.js', ...flags]);
+  return succeeds(process.execPath, ['test/tools/fidelity/fidelityMain.ts', ...flags]);
 };
 
 const compareChecks = (): boolean =>
-  succeeds(process.execPath, ['build/test/tools/races/run.js', '--state', join(directory, `races-${sources}.jsonl`)]);
+  succeeds(process.execPath, ['test/tools/races/run.ts', '--state', join(directory, `races-${sources}.jsonl`)]);
 
 const hasExtra = (area: Area): boolean => areas.includes(area) && !values['only-tests'];
 const hasTests = !values['no-tests'];

@@ -43,9 +43,7 @@ const work = async (): Promise<void> => {
   for (let one = waiting.shift(); one !== undefined; one = waiting.shift()) {
     const times: (number | null)[] = [];
     const name = caseName(one);
-    const worker = fork(new URL(import.meta.url.replace(/run(?=\.\w+$)/, 'worker')), [
-      JSON.stringify({ one: { ...one, ...changed }, runs }),
-    ]);
+    const worker = fork(new URL('worker.ts', import.meta.url), [JSON.stringify({ one: { ...one, ...changed }, runs })]);
     worker.on('message', (measured: Measured) => {
       times.push(measured.recoveryMs);
       process.stdout.write(`${name} ${times.length}: ${lineOf(measured)}\n`);

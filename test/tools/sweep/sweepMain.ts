@@ -93,7 +93,7 @@ const sweep = async (rows: readonly Row[], states: States, flags: Flags): Promis
   );
   const workers = parseCount(flags.workers, '--workers', WORKERS_MAX);
   const pool = new WorkerPool<SweepJob, SweepRun>({
-    program: new URL('./sweepWorker.js', import.meta.url),
+    program: new URL('./sweepWorker.ts', import.meta.url),
     setup: null,
     workers,
   });

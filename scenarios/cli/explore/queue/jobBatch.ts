@@ -11,7 +11,7 @@ export class JobBatch {
   /** Resolves with the results when the batch ends. Jobs without a result are `undefined`. */
   readonly results: Promise<readonly (ExploreResult | undefined)[]>;
   /** The indexes of the pending jobs, by job ID. Jobs with identical plans share an ID. */
-  readonly pending: Map<string, readonly number[]> = new Map();
+  readonly pending: Map<string, number[]> = new Map();
   private readonly known: (ExploreResult | undefined)[];
   private readonly stop: StopConditions<ExploreResult>;
   private last = -1;
@@ -21,7 +21,7 @@ export class JobBatch {
   constructor(ids: readonly string[], stop: StopConditions<ExploreResult>) {
     this.stop = stop;
     this.known = ids.map(() => undefined);
-    for (const [index, id] of ids.entries()) this.pending.set(id, [...(this.pending.get(id) ?? []), index]);
+    for (const [index, id] of ids.entries()) this.pending.getOrInsert(id, []).push(index);
     this.results = new Promise((resolve, reject) => {
       this.resolve = resolve;
       this.reject = reject;

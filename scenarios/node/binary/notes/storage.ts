@@ -96,7 +96,7 @@ export class Storage {
     const isLog = task.parent === null && !path.startsWith('temp-');
     if (isLog) this.noteLogged(hasFailed ? 'failed' : 'written', hasFailed ? this.written : (this.written = place));
     if (hasFailed) return null;
-    const sizes = this.contents.get(inode) ?? [];
+    const sizes = this.contents.getOrInsert(inode, []);
     while ((sizes.at(-1)?.size ?? 0) >= inode.size && sizes.length > 0) sizes.pop();
     const streamed = isLog ? this.positionsWithin(chunk, sizes.at(-1)?.place ?? null) : [];
     for (const extent of isLog && streamed.length === 0 ? requests() : streamed)
@@ -104,7 +104,6 @@ export class Storage {
     // Record size 0 for a snapshot received from the primary, so that the record is valid at any file length. The file
     // shrinks when the replica removes its EOF marker.
     sizes.push({ size: RECEIVED_SNAPSHOT.test(path) ? 0 : inode.size, place });
-    this.contents.set(inode, sizes);
     return isLog ? streamed : null;
   }
 
@@ -142,7 +141,7 @@ export class Storage {
   private replacedAof(inode: Inode): void {
     const { place } = this.history;
     if (place === null) return;
-    this.contents.set(inode, [...(this.contents.get(inode) ?? []), { size: inode.size, place }]);
+    this.contents.getOrInsert(inode, []).push({ size: inode.size, place });
     this.noteLogged('written', (this.written = place));
     if (inode.durable === inode.size) this.noteLogged('synced', place);
   }

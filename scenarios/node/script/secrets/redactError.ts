@@ -1,5 +1,5 @@
 /** Removes secrets from all that a test runner prints of an error: its message, its stack and its other properties. */
-import { inspect, types } from 'node:util';
+import { inspect } from 'node:util';
 import type { Redactor } from '../../../../sim/model/secrets/redactor.ts';
 
 const WHOLE = { depth: 10, maxArrayLength: null, maxStringLength: null, customInspect: false } as const;
@@ -15,7 +15,7 @@ export const redactError = (error: unknown, redactor: Redactor, seen: Set<unknow
   seen.add(error);
   for (const name of Object.getOwnPropertyNames(error)) {
     const value: unknown = Reflect.get(error, name);
-    if (types.isNativeError(value)) {
+    if (Error.isError(value)) {
       redactError(value, redactor, seen);
       continue;
     }

@@ -168,11 +168,7 @@ const kindOfReply = (reply: Reply | undefined): string => {
 };
 
 const commandsOf = (passages: readonly Passage[]): readonly SweptCommand[] => {
-  const groups = new Map<object, Passage[]>();
-  for (const passage of passages) {
-    const key = passage.command ?? passage;
-    groups.set(key, [...(groups.get(key) ?? []), passage]);
-  }
+  const groups = Map.groupBy(passages, (passage) => passage.command ?? passage);
   // MULTI is described by the transaction that it begins, which the next EXEC of its connection has.
   const execs = new Map<object, Passage>();
   return [...groups.values()]

@@ -6,9 +6,9 @@
 import { mkdtempSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { pathToFileURL } from 'node:url';
 
-const pathOf = (name) => fileURLToPath(new URL(`../../../../${name}`, import.meta.url));
+const pathOf = (name) => join(import.meta.dirname, `../../../../${name}`);
 const command = join(process.argv[2], 'bin/faultline');
 const cache = mkdtempSync(join(tmpdir(), 'faultline-bench-'));
 

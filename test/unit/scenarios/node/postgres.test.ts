@@ -1,8 +1,8 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { findPGlite } from '../../../../scenarios/node/postgres/pglite.ts';
 import { shortSql, statementsIn, withoutValues } from '../../../../scenarios/node/postgres/sqlText.ts';
 
@@ -41,11 +41,12 @@ test('a long statement loses its columns before its table', () => {
 });
 
 test('another series of PGlite is refused', () => {
-  const project = mkdtempSync(join(tmpdir(), 'faultline-pglite-'));
-  const folder = join(project, 'node_modules/@electric-sql/pglite');
-  onTestFinished(() => rmSync(project, { recursive: true }));
+  using project = mkdtempDisposableSync(join(tmpdir(), 'faultline-pglite-'));
+  const folder = join(project.path, 'node_modules/@electric-sql/pglite');
   mkdirSync(join(folder, 'dist'), { recursive: true });
   writeFileSync(join(folder, 'package.json'), '{ "version": "0.3.1", "main": "dist/index.cjs" }');
   writeFileSync(join(folder, 'dist/index.cjs'), '');
-  expect(() => findPGlite([join(project, 'index.js')])).toThrow('PGlite 0.3.1 is installed, but Faultline needs 0.6');
+  expect(() => findPGlite([join(project.path, 'index.js')])).toThrow(
+    'PGlite 0.3.1 is installed, but Faultline needs 0.6',
+  );
 });

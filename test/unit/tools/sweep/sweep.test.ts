@@ -1,7 +1,7 @@
-import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { appendFileSync, mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { sweepPage } from '../../../tools/sweep/sweepPage.ts';
 import { rowResult } from '../../../tools/sweep/sweepRow.ts';
 import type { SweepMetrics, SweepRun } from '../../../tools/sweep/sweepRun.ts';
@@ -42,9 +42,8 @@ test('the simulator-versus-binary report excludes unsupported and pending scenar
 });
 
 test('a sweep resumes from a state file whose last line is truncated', () => {
-  const directory = mkdtempSync(join(tmpdir(), 'sweep-'));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
-  const file = join(directory, 'runs.jsonl');
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'sweep-'));
+  const file = join(directory.path, 'runs.jsonl');
   new SweepState(file).add('row', 1, RUN);
   appendFileSync(file, '["row",2,{"lost');
   new SweepState(file).add('row', 3, RUN);

@@ -1,7 +1,7 @@
 /**
  * Runs unmodified client libraries in the simulation. Checks their behaviour in a failover, determinism and the report.
  */
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { findScenario, resolve } from '../../../../../scenarios/index.ts';
 import { type AppOptions, loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
@@ -11,7 +11,7 @@ import type { RunReport, Scenario } from '../../../../../sim/index.ts';
 import { runAsync } from '../../../../../scenarios/node/runner/runAsync.ts';
 
 const scenario = resolve(findScenario('sentinel/primary-killed') as Scenario, readerIn(null));
-const path = (file: string): string => fileURLToPath(new URL(`../../../../support/apps/${file}`, import.meta.url));
+const path = (file: string): string => join(import.meta.dirname, `../../../../support/apps/${file}`);
 
 const run = async (file: string, options: AppOptions = {}): Promise<RunReport> =>
   await runAsync(scenario, 1, { workloads: appWorkloads(await loadApp(path(file), options)) });

@@ -1,7 +1,7 @@
 /**
  * Tests jobs that are popped from a list but whose reply is lost. The report must match the application's own count.
  */
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
 import { loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
@@ -9,7 +9,7 @@ import type { PlanEntry } from '../../../../../sim/index.ts';
 import { linesOf, scenario } from '../../../../support/appRun.ts';
 import { runAsync } from '../../../../../scenarios/node/runner/runAsync.ts';
 
-const FILE = fileURLToPath(new URL('../../../../support/apps/taker.cjs', import.meta.url));
+const FILE = join(import.meta.dirname, '../../../../support/apps/taker.cjs');
 /** A plan that keeps some replies in flight, and resets the connections repeatedly. */
 const plan: readonly PlanEntry[] = [
   { when: { atMs: 100 }, do: 'clog', with: { from: 'redis', to: 'taker', delayMs: 20 } },

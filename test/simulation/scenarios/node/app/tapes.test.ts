@@ -1,5 +1,5 @@
 /** Tests replaying a run from the recordings of its applications, without running the applications. */
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { findScenario, resolve } from '../../../../../scenarios/index.ts';
 import { loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
@@ -21,7 +21,7 @@ const usual = {
   settlingMs: 5000,
 };
 const app = (file: string): Promise<Parameters<typeof appWorkloads>[0]> =>
-  loadApp(fileURLToPath(new URL(`../../../../support/apps/${file}`, import.meta.url)), { instances: 2 });
+  loadApp(join(import.meta.dirname, `../../../../support/apps/${file}`), { instances: 2 });
 
 /** Returns the scenario with recordings instead of the applications, after a JSON round trip as in a saved file. */
 const taped = (scenario: ResolvedScenario, tapes: Tapes): ResolvedScenario => {

@@ -1,7 +1,6 @@
 /** Tests the mocks that users provide for features that the simulation does not support. */
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
 import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
@@ -10,7 +9,7 @@ import { createAppDirectory, linesOf, scenario } from '../../../../support/appRu
 import { runAsync } from '../../../../../scenarios/node/runner/runAsync.ts';
 
 const { run, write } = createAppDirectory();
-const support = (file: string): string => fileURLToPath(new URL(`../../../../support/apps/${file}`, import.meta.url));
+const support = (file: string): string => join(import.meta.dirname, `../../../../support/apps/${file}`);
 
 test('mocks replace built-in modules, packages and globals by name', async () => {
   const mocks = write(

@@ -1,7 +1,7 @@
 /**
  * Tests that the write ledger tracks any write of an application, even counter increments, which have no unique values.
  */
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { findScenario, resolve } from '../../../../../scenarios/index.ts';
 import { loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
@@ -13,7 +13,7 @@ import { forAddedClients } from '../../../../../scenarios/catalog/builtIn.ts';
 
 test('the reported number of lost writes equals the INCRs that an application lost on an isolated primary', async () => {
   const scenario = resolve(forAddedClients(findScenario('sentinel/primary-isolated') as Scenario), readerIn(null));
-  const app = await loadApp(fileURLToPath(new URL('../../../../support/apps/increments.cjs', import.meta.url)));
+  const app = await loadApp(join(import.meta.dirname, '../../../../support/apps/increments.cjs'));
   const report = await runAsync(scenario, 1, { workloads: appWorkloads(app) });
   const [{ writes, output } = { writes: undefined, output: [] }] = report.apps ?? [];
   const { done, counter } = JSON.parse(output.at(-1)?.text ?? 'null') as {

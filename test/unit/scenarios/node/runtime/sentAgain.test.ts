@@ -2,7 +2,7 @@
  * By default, ioredis resends commands that got no reply. Tests that this duplicates items in the example application's
  * list of parcels.
  */
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
 import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
@@ -11,7 +11,7 @@ import { topologyOf } from '../../../../../scenarios/authoring/topologies.ts';
 import type { PlanEntry, RunReport } from '../../../../../sim/index.ts';
 import { runAsync } from '../../../../../scenarios/node/runner/runAsync.ts';
 
-const FILE = fileURLToPath(new URL('../../../../support/apps/parcels.cjs', import.meta.url));
+const FILE = join(import.meta.dirname, '../../../../support/apps/parcels.cjs');
 /**
  * Delays replies so that some are always in flight, then resets the connection, as a restarting load balancer would.
  */
