@@ -6,9 +6,6 @@ runs:
     - run: |
         git config --global --add safe.directory "$GITHUB_WORKSPACE"
       shell: bash
-    - uses: actions/setup-python@v6
-      with:
-        python-version: '3.15'
     - uses: actions/setup-go@v6
       with:
         go-version-file: scenarios/examples/go/go.mod
@@ -16,10 +13,11 @@ runs:
     - uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
+    # The Python of actions/setup-python needs a newer C library than Debian 12 has.
     - run: |
-        micromamba create -y -q -p /opt/toolchain -c conda-forge --override-channels gcc=16 openjdk=25 maven
+        micromamba create -y -q -p /opt/toolchain -c conda-forge --override-channels gcc=16 openjdk=25 maven python=3.15
         for name in gcc cc; do
           printf '#!/bin/sh\nexec /opt/toolchain/bin/gcc --sysroot=/ "$@"\n' | install /dev/stdin "/usr/local/bin/$name"
         done
-        ln -s /opt/toolchain/bin/{java,mvn} /usr/local/bin
+        ln -s /opt/toolchain/bin/{java,mvn,python3} /usr/local/bin
       shell: bash
