@@ -10,7 +10,7 @@ import { requireRedis } from '../support/requireRedis.ts';
 import { SEED } from '../support/seed.ts';
 import { IS_NIGHTLY, fewerInCi } from '../support/tiers.ts';
 
-const COUNT = fewerInCi(1000, 60);
+const COUNT = fewerInCi(1000, 150);
 /** An application has the runtime of a body, so CI gives it all written programs, but only the first generated ones. */
 const APP_COUNT = fewerInCi(1000, 15);
 /** Simulated latencies depend on the port, so it is fixed. With this one, an application's second handshake is slow. */

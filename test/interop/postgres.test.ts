@@ -115,7 +115,7 @@ requireTool('postgres', () => {
   });
 
   test('a seed gives the same answers, values and trace in another process and order', async () => {
-    const seeds = SEEDS.slice(0, fewerInCi(200, 4));
+    const seeds = SEEDS.slice(0, fewerInCi(200, 16));
     expect((await simulated(seeds.toReversed())).toReversed()).toEqual(results.slice(0, seeds.length));
   });
 });

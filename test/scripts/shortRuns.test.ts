@@ -164,12 +164,8 @@ const distance = (left: readonly number[], right: readonly number[]) => {
 const DISTANCE_MAX = 1.95 * Math.sqrt(2 / SEEDS);
 
 test.for(
-  // In CI, each shape and each fault occurs once.
-  fewerInCi(
-    (['cluster', 'sentinel', 'managed'] as const).flatMap((shape) =>
-      (['kill', 'pause', 'partition'] as const).map((fault) => ({ shape, fault })),
-    ),
-    { every: 4 },
+  (['cluster', 'sentinel', 'managed'] as const).flatMap((shape) =>
+    (['kill', 'pause', 'partition'] as const).map((fault) => ({ shape, fault })),
   ),
 )(
   'after a $fault on $shape, failover times and loss are those after the full warm-up',
@@ -202,7 +198,7 @@ test.for(VERSION_NAMES)('the body begins on a deployment of %s that has formed',
       for (const name of ['s1', 's2', 's3'])
         expect(String(await sim.node(name).call('SENTINEL', 'REPLICAS', 'mymain'))).not.toContain('link-status,err');
     },
-    { deployment: 'sentinel', version, seeds: version === 'redis-7.0' ? fewerInCi(100, 30) : seeds },
+    { deployment: 'sentinel', version, seeds: version === 'redis-7.0' ? 100 : seeds },
   );
   await run(
     async (sim) => {

@@ -4,101 +4,23 @@
  */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type CaseOutcome, runFaultCase } from '../../../scenarios/check/caseRun.ts';
+import { runFaultCase } from '../../../scenarios/check/caseRun.ts';
 import { scenarioByFaultName } from '../../../scenarios/check/caseScenario.ts';
 import { checkDeployment, loadDeployment } from '../../../scenarios/check/checkDeployment.ts';
-import { TOLERANCE } from '../../../scenarios/check/rowChanges.ts';
-import type { CheckJob, CheckRunner } from '../../../scenarios/check/runs.ts';
-import type { DeploymentFile, PlanEntry } from '../../../sim/index.ts';
-import { downtimeSeverity, lossSeverity } from '../../../sim/analysis/outcome/severity.ts';
+import type { PlanEntry } from '../../../sim/index.ts';
 import { runShort } from '../../../sim/run/shortRun.ts';
 import type { WrittenSize } from '../../../sim/model/topology/sizeFields.ts';
 import { readSeed } from '../../simulation/resolvedScenario.ts';
 import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';
 import { deploymentNumber } from '../../tools/races/deployments.ts';
 import { type Settings, anySettings, composeFile, sampled } from '../deployments.ts';
-import { conclusions } from './conclusions.ts';
+import { LONG_MS, expectNothingMissed, runnerOf } from './nothingMissed.ts';
 import { sample } from '../../support/sample.ts';
-
-const LONG_MS = 1_800_000;
-
-const runnerOf =
-  (run: (job: CheckJob) => CaseOutcome): CheckRunner =>
-  async (jobs, _phase, done) => {
-    for (const [index, job] of jobs.entries()) {
-      done(index, run(job));
-      // Yield to the event loop, so that the Vitest worker can reply to its parent.
-      await new Promise(setImmediate);
-    }
-  };
-
-const remembering = (isThinned: boolean) => {
-  const known = new Map<string, CaseOutcome>();
-  const run = (job: CheckJob) => {
-    const key = JSON.stringify(job);
-    const outcome = known.get(key) ?? runFaultCase(job.scenario, job.seed, {}, true, isThinned);
-    known.set(key, outcome);
-    return outcome;
-  };
-  return { known, run };
-};
-
-const verdictsOf = ({ outcome: { data, downtime, redundancy, stranded }, ...run }: CaseOutcome) => ({
-  loss: data.measured && [data.value.extent, data.value.rpoMs === null],
-  downtime: downtime.measured && downtime.value.recovery,
-  redundancy: redundancy.measured && redundancy.value.state,
-  stranded,
-  rest: [run.availability, run.switches, run.race, run.problems, run.isPlanOpen],
-});
-
-const timesOf = ({ outcome, writeOutageMs, readOutageMs }: CaseOutcome) => [
-  lossSeverity(outcome.data)[1],
-  downtimeSeverity(outcome.downtime)[1],
-  writeOutageMs,
-  readOutageMs,
-];
-
-/** Asserts that the optimised and the full check agree. Returns the number of runs that sharing saved. */
-const expectNothingMissed = async (file: DeploymentFile, only: string, size?: WrittenSize) => {
-  const [thinned, full] = [remembering(true), remembering(false)];
-  // With a size, the search for findings takes minutes, so CI compares only the table.
-  const findings = IS_NIGHTLY || size === undefined;
-  const check = (run: (job: CheckJob) => CaseOutcome) =>
-    checkDeployment([file], { only, findings, runner: runnerOf(run), ...(size && { size }) });
-  const exact: boolean[] = [];
-  const result = await check((job) => {
-    const [own, other] = [thinned.run(job), full.run(job)];
-    const name = `${job.scenario.name}, seed ${job.seed}`;
-    const offMs = Math.max(...timesOf(own).map((ms, index) => Math.abs(ms - (timesOf(other)[index] ?? 0)) || 0));
-    expect.soft(verdictsOf(own), name).toEqual(verdictsOf(other));
-    expect.soft(offMs, name).toBeLessThanOrEqual(TOLERANCE.downtimeMs);
-    exact.push(offMs <= 5 && own.lost === other.lost && (own.lost === 0 || own.acknowledged === other.acknowledged));
-    return own;
-  });
-  expect.soft(exact.filter(Boolean).length).toBeGreaterThanOrEqual(0.8 * exact.length);
-  expect(conclusions(await check(full.run))).toEqual(conclusions(result));
-  const unshared = await check((job) => {
-    const { unused: _unused, ...outcome } = thinned.run(job);
-    return outcome;
-  });
-  expect(unshared).toEqual(result);
-  return thinned.known.size - exact.length;
-};
 
 describe('the default check compared with a check that skips nothing', { timeout: LONG_MS }, () => {
   test('check gives the same results for a Sentinel deployment with and without its speed optimisations', async () => {
     const file = { file: 'compose.yaml', text: readSeed('sentinel.compose.yaml') };
     expect(await expectNothingMissed(file, IS_NIGHTLY ? '' : 'redis-main/')).toBeGreaterThan(5);
-  });
-
-  test.each(
-    fewerInCi([
-      { data: '1GB', writeRate: '5MB/s' },
-      { data: '20GB', writeRate: '2MB/s' },
-    ]),
-  )('check gives the same results with and without its speed optimisations at the size %j', async (size) => {
-    const file = { file: 'compose.yaml', text: readSeed('sentinel.compose.yaml') };
-    await expectNothingMissed(file, IS_NIGHTLY ? '' : 'redis-main/kill', size);
   });
 
   describe.each(fewerInCi(['standalone', 'replication', 'sentinel', 'cluster'] as const))(

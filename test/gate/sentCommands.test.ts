@@ -7,7 +7,6 @@ import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../engine/index.ts';
 import { importDeployment } from '../../sim/inputs/importers/deployment/importDeployment.ts';
 import { SEED } from '../support/seed.ts';
-import { fewerInCi } from '../support/tiers.ts';
 
 const ERASING = ['FLUSHALL', 'flushdb', 'FLUSHALL ASYNC'];
 const CHANGING = [
@@ -269,7 +268,7 @@ describe.each(Object.entries(PLACES))('a script in %s', (name, place) => {
         const isNamed = omissions.some(({ name, text }) => name === 'script' && text.includes(' sends '));
         expect([isNamed, erasures.length > 0]).toEqual(expected(isRepeated));
       }),
-      { seed: SEED ^ fc.hash(name), numRuns: fewerInCi(40, 10) },
+      { seed: SEED ^ fc.hash(name), numRuns: 40 },
     );
 
   test('is an omission if it changes something', () => holds(CHANGING, () => [true, false]));
