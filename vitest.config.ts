@@ -1,10 +1,11 @@
 /**
- * A test's folder decides its project. `npm test` runs `quick`, and `npm run test:slow` the others, one after the other,
- * so that tests on real sockets do not share the cores with simulations. No test is retried.
+ * `npm test` runs the project `quick`, and `npm run test:slow` the others, one after the other, so that tests on real
+ * sockets do not share the cores with simulations. No test is retried.
  */
 import { type TestProjectInlineConfiguration, defineConfig } from 'vitest/config';
 import { LongestFirst } from './test/support/longestFirst.ts';
 import { resultsReporter } from './test/support/resultsReporter.ts';
+import { PROJECT_FILES } from './test/support/testFiles.ts';
 import { IS_NIGHTLY, NIGHTLY_TAG } from './test/support/tiers.ts';
 
 const ROOT = import.meta.dirname.replaceAll('\\', '/');
@@ -26,9 +27,14 @@ const SETUP = ['./test/support/seed.ts'];
 
 type Options = NonNullable<TestProjectInlineConfiguration['test']>;
 
-const project = (name: string, groupOrder: number, options: Options): TestProjectInlineConfiguration => ({
+const project = (
+  name: keyof typeof PROJECT_FILES,
+  groupOrder: number,
+  options: Options,
+): TestProjectInlineConfiguration => ({
   test: {
     name,
+    include: PROJECT_FILES[name],
     sequence: { groupOrder },
     setupFiles: SETUP,
     tags: [NIGHTLY_TAG],
@@ -50,26 +56,15 @@ export default defineConfig({
     maxWorkers: 2,
     sequence: { sequencer: LongestFirst },
     projects: [
-      project('quick', 0, { ...NATIVE, include: ['test/{unit,property,golden,smoke}/**/*.test.ts', 'test/*.test.ts'] }),
+      project('quick', 0, NATIVE),
       // These mostly wait, so CI gives them more workers than there are cores. The nightly run compares real times, so
       // it runs one test at a time.
-      project('sockets', 1, {
-        ...NATIVE,
-        include: ['test/{realtime,interop}/*.test.ts'],
-        ...(IS_NIGHTLY ? { maxWorkers: 1, maxConcurrency: 1 } : { maxWorkers: 3 }),
-      }),
-      project('simulated', 2, {
-        ...NATIVE,
-        include: ['test/{simulation,binary,gate,command}/**/*.test.ts', 'test/{compat,browser}/*.test.ts'],
-      }),
+      project('sockets', 1, { ...NATIVE, ...(IS_NIGHTLY ? { maxWorkers: 1, maxConcurrency: 1 } : { maxWorkers: 3 }) }),
+      project('simulated', 2, NATIVE),
       // `simulate` replaces functions of Node.js for good, so its tests share no worker with others.
-      project('scripts', 2, {
-        ...NATIVE,
-        include: ['test/scripts/*.test.ts'],
-        setupFiles: [...SETUP, './test/scripts/setup.ts'],
-      }),
+      project('scripts', 2, { ...NATIVE, setupFiles: [...SETUP, './test/scripts/setup.ts'] }),
       // It loads a second, altered copy of the sources, which only Vitest's own module runner can do.
-      project('reworded', 2, { include: ['test/compat/reworded/*.test.ts'], isolate: true }),
+      project('reworded', 2, { isolate: true }),
     ],
   },
 });

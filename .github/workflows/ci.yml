@@ -9,13 +9,15 @@ concurrency:
   group: ci-${{ github.ref }}
   cancel-in-progress: true
 jobs:
+  # The job without an area runs the gate.
   ci:
+    name: ${{ matrix.area || 'gate' }}
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
-        stages: [lint readme, sockets, simulated, installed]
+        area: ['', web, explain, scripts, apps, check, search, engine, package, scenarios]
     container:
       image: node:26-bookworm
       # The tests create network namespaces, and --binary switches off address space randomisation.
@@ -23,11 +25,11 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/debian
-      - run: bash .ci/run ${{ matrix.stages }}
+      - run: bash .ci/run ${{ matrix.area }}
       - if: always()
         uses: actions/upload-artifact@v7
         with:
-          name: results of ${{ matrix.stages }}
+          name: results of ${{ matrix.area || 'the gate' }}
           path: build/ci-results.tsv
   # The README's two commands. These jobs have not run yet, so they do not block a change.
   readme:

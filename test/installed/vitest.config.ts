@@ -6,12 +6,13 @@ import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { LongestFirst } from '../support/longestFirst.ts';
 import { resultsReporter } from '../support/resultsReporter.ts';
+import { PROJECT_FILES } from '../support/testFiles.ts';
 import { NIGHTLY_TAG } from '../support/tiers.ts';
 
 export default defineConfig({
   test: {
     root: join(import.meta.dirname, '../..'),
-    include: ['test/installed/*.test.ts'],
+    include: PROJECT_FILES.installed,
     globalSetup: ['./test/support/emptyStore.ts', './test/installed/install.ts'],
     reporters: ['default', resultsReporter],
     maxWorkers: 2,

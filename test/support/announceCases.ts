@@ -8,5 +8,5 @@ export const setup = ({ vitest }: TestProject): void => {
   const cases = IS_NIGHTLY ? 'all' : 'those of CI';
   process.stdout.write(`Cases: ${cases}, with FAULTLINE_INTEROP_SEED=${SEED}\n`);
   if (vitest.projects.every(({ name }) => name === 'quick'))
-    process.stdout.write('Skipped: real Redis, browsers, oracles and most whole runs (npm run test:slow)\n');
+    process.stdout.write('Skipped: real Redis, browsers, oracles and most whole runs (.ci/run --help)\n');
 };

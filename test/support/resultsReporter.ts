@@ -35,7 +35,8 @@ const linesOf = (module: TestModule): readonly string[] => {
       ];
     }),
     line('took', `${seconds(duration + collectDuration)} ${file}`),
-    ...(module.ok() ? [line('done', file)] : []),
+    // An unhandled error fails no file, and a resumed run would not see it again.
+    ...(module.ok() && module.project.vitest.state.getUnhandledErrors().length === 0 ? [line('done', file)] : []),
   ];
 };
 

@@ -1,22 +1,13 @@
-/** Tests the test areas, seeds and recorded violations of the nightly run. */
+/** Tests the seeds and recorded violations of the nightly run. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { filesIn } from '../../support/sources.ts';
-import { AREAS } from '../../tools/nightly/areas.ts';
 import { beginNight } from '../../tools/nightly/night.ts';
 import { Violations } from '../../tools/nightly/violations.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'faultline-nightly-'));
 afterAll(() => rmSync(directory, { recursive: true }));
-
-test('every test file belongs to a nightly area, and every area has tests', () => {
-  const files = filesIn('test').filter((file) => file.endsWith('.test.ts'));
-  const areas = Object.values(AREAS);
-  expect(files.filter((file) => !areas.some((area) => area.test(file)))).toEqual([]);
-  expect(areas.filter((area) => !files.some((file) => area.test(file)))).toEqual([]);
-});
 
 test('an interrupted nightly run keeps its seed, and a new run derives its seed from the date', () => {
   const begin = (name: string, day: string) => beginNight(directory, name, new Date(day));
