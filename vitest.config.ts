@@ -55,6 +55,8 @@ export default defineConfig({
     coverage: { include: ['{engine,sim,scenarios,viz}/**/*.ts'], reporter: ['text-summary', 'html'] },
     maxWorkers: 2,
     sequence: { sequencer: LongestFirst },
+    // A shared server would let one project decide for the others which modules Node.js loads itself.
+    sharedViteServer: false,
     projects: [
       project('quick', 0, NATIVE),
       // These mostly wait, so CI gives them more workers than there are cores. The nightly run compares real times, so
