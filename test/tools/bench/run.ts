@@ -3,6 +3,7 @@
  * same run. Progress goes to standard error. With `--json`, the output is a single JSON document.
  */
 import { styleFor, table } from '../../../scenarios/node/io/tables.ts';
+import { parseFlags } from '../../support/flags.ts';
 import { bareHeapRate } from './bareHeap.ts';
 import { busMessageBench, clusterBench, hundredNodesBench } from './cluster.ts';
 import { databaseBench } from './database.ts';
@@ -27,6 +28,8 @@ import { serverStartBench } from './serverStart.ts';
 import { scriptsBench } from './scripts.ts';
 import { answersBench } from './answers.ts';
 import { shortRunsBench } from './shortRuns.ts';
+
+const { values } = parseFlags({ options: { json: { type: 'boolean', default: false } } });
 
 const EVENTS = 2_000_000;
 const REPETITIONS = 7;
@@ -91,7 +94,7 @@ const main = async (): Promise<void> => {
   progress('snapshots: a million keys saved and loaded by both servers');
   const snapshots = await rdbBench(progress);
   if (snapshots !== null) rows.push(...snapshots);
-  process.stdout.write(process.argv.includes('--json') ? `${JSON.stringify(rows, null, 2)}\n` : text(rows, scenarios));
+  process.stdout.write(values.json ? `${JSON.stringify(rows, null, 2)}\n` : text(rows, scenarios));
 };
 
 const text = (rows: readonly BenchRow[], scenarios: readonly ScenarioRow[]): string => {

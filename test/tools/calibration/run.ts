@@ -11,7 +11,10 @@ import { styleFor, table } from '../../../scenarios/node/io/tables.ts';
 import type { SizeOutcome } from '../../../sim/model/results/outcome.ts';
 import { SPEED_NAMES, type Speeds } from '../../../sim/model/topology/size.ts';
 import type { Topology } from '../../../sim/model/topology/topology.ts';
+import { parseFlags } from '../../support/flags.ts';
 import { type DatasetShape, type RealTimes, loopsOnReal, withRealPair } from './realSizes.ts';
+
+parseFlags({}, 'Usage: npm run calibrate\n\nIt has no options, needs 10 GB of memory, and takes about ten minutes.');
 
 const MIB = 1024 * 1024;
 const SAMPLES = 5;

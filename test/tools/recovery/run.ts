@@ -6,12 +6,12 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
-import { parseArgs } from 'node:util';
 import { parseCount } from '../../../scenarios/cli/options/options.ts';
+import { parseFlags } from '../../support/flags.ts';
 import { RECOVERY_CASES, RECOVERY_RECORD, caseName, readRecoveries } from '../clients/recoverySection.ts';
 import { type Measured, buildWriters } from './measure.ts';
 
-const { values } = parseArgs({
+const { values } = parseFlags({
   options: {
     runs: { type: 'string', default: '3' },
     parallel: { type: 'string', default: '4' },
