@@ -28,7 +28,9 @@ export const parseFlags = <Config extends ParseArgsConfig>(
   try {
     return parseArgs(config);
   } catch (error) {
-    return exitWithUsageError(error instanceof Error ? error.message : String(error));
+    // Node's message continues with advice on positional arguments, which no tool needs.
+    const problem = (error as Error).message.replace(/\. To specify a positional.*/s, '');
+    return exitWithUsageError(`${problem}; see --help`);
   }
 };
 

@@ -10,9 +10,9 @@ interface AreaRow {
 export const AREAS = {
   web: {
     sources: 'viz, scenarios/catalog/lessons',
-    tests: [/^test\/(?:browser|gate\/page|compat\/page)/, /\/(?:viz\/|lesson|singlePage)/],
+    tests: [/^test\/(?:browser|gate\/page|compat\/page)/, /\/(?:viz\/|lessons?|singlePage)/],
   },
-  explain: { sources: 'sim/inputs/logs, scenarios/cli/explain', tests: [/\/(?:logs\/|explain)/] },
+  explain: { sources: 'sim/inputs/logs, scenarios/cli/explain*', tests: [/\/(?:logs\/|explain)/] },
   scripts: {
     sources: 'scenarios/node/{script,session,runtime,internals,postgres}, scenarios/api/{test,matchers}.ts',
     tests: [
@@ -24,7 +24,7 @@ export const AREAS = {
   apps: {
     sources: 'scenarios/node/{app,live}, scenarios/integrations, scenarios/cli/up, sim/applications',
     tests: [
-      /\/(?:apps?\b|app[A-Z]|applications|examples|live|outside|pytest|python|watchdog)|Apps/,
+      /\/(?:apps?|applications|examples|live|outside|pytest|python|watchdog)|Apps/,
       /^test\/(?:gate|simulation)\/clients\b/,
     ],
   },
@@ -32,14 +32,14 @@ export const AREAS = {
     sources: 'scenarios/check, scenarios/cli/{check,ci}, sim/inputs/importers, sim/world/shell',
     tests: [
       /^test\/gate\/(?:[^/]+$|storage|shortcuts)/,
-      /\/(?:check\/|checkInCi|cli\/ci|import|ordinary|rollout|shell|haproxy|inputAccounting|yamlEdit|pullRequest)|[fF]indings/,
+      /\/(?:check\/|checkInCi|cli\/ci|importers|imported|ordinary|rollouts?|shells?|haproxy|inputAccounting|yamlEdit|pullRequest)|[fF]indings/,
       /\/(?:(?:broken|start)Scripts|(?:deployment|published|rendered)Files|cannotStart|processOne|serverArguments)/,
     ],
   },
   search: {
     sources: 'sim/search, sim/fault/{random,generate}, scenarios/node/{binary,real}, scenarios/cli/{explore,compare}',
     tests: [
-      /explore|search|chaos|shrink|planted|binaries/i,
+      /[eE]xplore|[sS]earch|[cC]haos|[sS]hrink|[pP]lanted|[bB]inaries/,
       /\/(?:against|drawn|foundBugs|merge|namedFailures|random(?:Generator)?\.|upstreamBugs|why\b)/,
       /^test\/(?:binary\/kernel|realtime\/(?:realWorld|silentNames))|\/node\/real\//,
     ],
@@ -52,7 +52,7 @@ export const AREAS = {
     ],
   },
   package: {
-    sources: 'bin, package*.json, sim/stored, the rest of scenarios/{api,cli,node,authoring,locale}',
+    sources: 'bin, docs, package*.json, sim/stored, the rest of scenarios/{api,cli,node,authoring,locale}',
     tests: [
       /^test\/(?:command|compat|installed|unit\/(?:support|tools)|smoke\/commands|[^/]+$)/,
       /\/scenarios\/(?:api|cli|node|authoring|locale)/,
@@ -68,8 +68,12 @@ export type Area = keyof typeof AREAS;
 
 export const AREA_NAMES = Object.keys(AREAS) as readonly Area[];
 
+/** A match must not end inside a word: `live` matches `liveCommand`, but not `liveness`. */
+const matchesWords = ({ source }: RegExp, file: string): boolean =>
+  new RegExp(`(?:${source})(?:(?<![a-z])|(?![a-z]))`).test(file);
+
 export const areaOf = (file: string): Area | undefined =>
-  AREA_NAMES.find((area) => AREAS[area].tests.some((pattern) => pattern.test(file)));
+  AREA_NAMES.find((area) => AREAS[area].tests.some((pattern) => matchesWords(pattern, file)));
 
 /** The table of areas for `--help`. */
 export const AREA_TABLE: string = AREA_NAMES.map((area) => `  ${area.padEnd(11)}${AREAS[area].sources}`).join('\n');

@@ -13,8 +13,8 @@ parseFlags(
   {},
   `Usage: npm run durations
 
-Writes the durations of the last .ci/run into test/measurements/durations.txt. They are scaled so that the
-test files without a change since the last commit of that file keep their sum.
+Writes the durations of the last finished .ci/run into test/measurements/durations.txt. They are scaled
+so that the test files without a change since the last commit of that file keep their sum.
 
 Example: .ci/run web && npm run durations`,
 );
@@ -23,12 +23,13 @@ const git = (...words: readonly string[]): readonly string[] =>
   execFileSync('git', words, { encoding: 'utf8' }).trimEnd().split('\n');
 
 const lines = readResults(RESULTS);
+if (lines.length === 0) exitWithUsageError('no run has finished yet: let .ci/run AREA run to its end first');
 const done = filesWith('done', lines);
 const took = parseDurations(lines.flatMap((line) => /^took\t(.*)/.exec(line)?.[1] ?? []));
 const changed = git('diff', '--name-only', ...git('log', '-1', '--format=%H', '--', DURATIONS_FILE), '--', 'test');
 const durations =
   withMeasured(RECORDED, new Map([...took].filter(([file]) => done.has(file))), changed) ??
-  exitWithUsageError(`${RESULTS} has no unchanged test file to compare with: run .ci/run AREA first`);
+  exitWithUsageError(`${RESULTS} has no unchanged test file to compare with: run a larger area`);
 const rounded = TEST_FILES.flatMap((file) =>
   durations.has(file) ? `${durations.get(file)?.toFixed(1)} s ${file}` : [],
 );

@@ -16,11 +16,13 @@ const STATE_FOLDER = 'build/ci';
 const HELP = `Usage: .ci/run [AREA...] [--list]
 
 Without an area, runs the gate: the README's commands with npm test, the linters, the short test files,
-and the guards of each area. With areas, or 'all', runs all their test files and nothing else.
-After an interruption, the same command on the same sources skips the files that have passed.
+and the guards of each area. With areas, or 'all', runs all their test files, but no linter.
+Both need root, and begin with .ci/install, which takes a minute or more. After an interruption, the
+same command on the same sources installs again, and then skips the files that have passed.
 
 Areas, and the sources that they test:
 ${AREA_TABLE}
+After a change to test/support, run the areas of the tests that use it.
 
 Options:
   --list     Print the test files, and run nothing

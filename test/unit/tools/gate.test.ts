@@ -10,10 +10,13 @@ import { GUARDS, gateOf, gateProblems } from '../../tools/ci/gate.ts';
 test('every test file has an area, every guard exists, and the gate stays within its budget', () =>
   expect(gateProblems(TEST_FILES, RECORDED, GUARDS)).toEqual([]));
 
-test('every test file is in a Vitest project, except those that earlier releases wrote', () =>
-  expect(filesMatching(['test/**/*.test.ts']).filter((file) => !/^test\/compat\/v\d+\//.test(file))).toEqual(
-    TEST_FILES,
-  ));
+test('every test file is in a Vitest project, except those that other tests run', () =>
+  expect(
+    filesMatching(['test/**/*.{test,spec}.ts']).filter(
+      (file) => !TEST_FILES.includes(file) && !/^test\/(?:compat\/v\d+|installed\/commonjs)\//.test(file),
+    ),
+    'nothing runs these files: move them, or extend test/support/testFiles.ts',
+  ).toEqual([]));
 
 test('every area has a guard, and the workflow has a job for the gate and for each area', () => {
   expect(AREA_NAMES.filter((area) => GUARDS[area].length === 0)).toEqual([]);
@@ -61,6 +64,9 @@ test.for([
   ['test/interop/postgres.test.ts', 'scripts'],
   ['test/interop/randomRequests.test.ts', 'engine'],
   ['test/gate/sentCommands.test.ts', 'check'],
+  ['test/realtime/liveCommand.test.ts', 'apps'],
+  ['test/binary/liveness.test.ts', 'engine'],
+  ['test/simulation/sim/importantKeys.test.ts', 'scenarios'],
 ] as const)('%s belongs to the area %s', ([file, area]) => expect(areaOf(file)).toBe(area));
 
 describe('recording durations', () => {
