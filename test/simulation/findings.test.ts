@@ -182,6 +182,15 @@ describe('findings', () => {
     },
   );
 
+  test.for([
+    ['192mb', false],
+    ['193mb', true],
+  ] as const)('a maxmemory of %s is suspected only above three quarters of the limit', ([maxmemory, isSuspected]) => {
+    const text = `services:\n  db: { image: 'redis:7.4', mem_limit: 256m, command: redis-server --maxmemory ${maxmemory} }\n`;
+    const ids = suspectsOf(load([{ file: 'compose.yaml', text }], null)).map(({ id }) => id);
+    expect(ids.includes('memory-limit-kills')).toBe(isSuspected);
+  });
+
   test('a long failover-timeout is not blamed for an outage that min-replicas-to-write causes', () => {
     const text = HELM.replace('quorum: 2', 'quorum: 2\n    downAfterMilliseconds: 5000').replace(
       'save ""',

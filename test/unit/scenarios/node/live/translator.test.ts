@@ -40,6 +40,9 @@ const CONVERSATIONS: Readonly<Record<string, readonly Exchange[]>> = {
     ['GET f', ...both((host, port) => `-MOVED 1 ${host}:${port}\r\n`)],
     ['GET g', '-ASK 1 :6379\r\n', '-ASK 1 127.0.0.1:7379\r\n'],
   ],
+  "the replicas in a primary's INFO": [
+    ['INFO', ...both((host, port) => bulk(`# Replication\r\nslave0:ip=${host},port=${port},state=online\r\n`))],
+  ],
   'a transaction': [
     ['MULTI', '+OK\r\n'],
     ['GET a', '+QUEUED\r\n'],

@@ -55,6 +55,16 @@ test("a replica's full resync does not prove that its cluster primary is serving
   expect(incidents[0]?.outage?.ended?.latestMs).toBeGreaterThan(Date.parse('2025-03-03T02:11:11Z'));
 });
 
+test("without the sentinels' logs, an outage may last until they have all learned of the promotion", () => {
+  const { incidents } = reportOf(
+    '1 S Connection with master lost.',
+    '1 S Connecting to MASTER 10.0.0.1:6379',
+    '1 S Error condition on socket for SYNC: Connection refused',
+    "9 M MASTER MODE enabled (user request from 'id=6 addr=10.0.0.2:3 name=sentinel-1a2b3c4d-cmd age=44 flags=x multi=4')",
+  );
+  expect(incidents[0]?.outage?.ended?.latestMs).toBeGreaterThanOrEqual(Date.parse('2025-03-03T02:11:12Z'));
+});
+
 test('"Connection with master lost" is read as a replica\'s event, even if the line has the role letter M', () =>
   expect(reportOf('1 M Connection with master lost.', '1 M Caching the disconnected master state.').rows).toEqual([
     'loses its primary',
