@@ -3,7 +3,7 @@ import { said } from '../../engine/core/said.ts';
 import { PROGRESS } from '../../sim/applications/progress.ts';
 import { type Field, generated } from '../../sim/base/schema/field.ts';
 import { readAs } from '../../sim/base/schema/readField.ts';
-import { FREE_TEXT } from '../../sim/base/schema/stored.ts';
+import { FREE_TEXT, listOf } from '../../sim/base/schema/stored.ts';
 import { RESTART_POLICIES } from '../../sim/model/topology/topology.ts';
 import { VARIABLES, checkArgument, checkOptions, integer, oneOfNames } from '../authoring/checkOptions.ts';
 import type { AppOptions } from '../node/app/loadApp.ts';
@@ -23,6 +23,7 @@ const OPTIONS: Readonly<Record<keyof TestAppOptions, Field>> = {
   restart: oneOfNames(said`restart policy`, RESTART_POLICIES),
   progress: PATTERNS,
   mocks: PATH,
+  addOns: listOf(FREE_TEXT),
   watchdogMs: integer(0),
   watchdogMemoryMb: integer(1),
 };

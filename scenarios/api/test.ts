@@ -72,6 +72,8 @@ export interface SimulateOptions extends BinaryOptions {
   readonly seeds?: number | readonly number[];
   /** Up to 15 machines for `sim.spawn`, `sim.start` and `sim.startDatabase`, each as `NAME` or `NAME@ZONE`. The body runs on a machine named `test`. */
   readonly machines?: readonly string[];
+  /** The names of native add-ons to allow. They can change real data, and no fault reaches them. */
+  readonly addOns?: readonly string[];
   /** The simulated time in which the test body must finish, excluding the time of `sim.chaos`. Default: 5 minutes. */
   readonly limitMs?: number;
   /**
@@ -103,6 +105,7 @@ const OPTIONS: FieldDescriptions<SimulateOptions> = {
     Array.isArray(value) ? value.length > 0 && value.every(isSeed) : isSeed(value) && value !== 0,
   ),
   machines: listOf(FREE_TEXT),
+  addOns: listOf(FREE_TEXT),
   limitMs: integer(1),
   progress: PATTERNS,
   saveTo: predicateField('a path or null', (value) => value === null || isPath(value)),
@@ -145,6 +148,7 @@ const setupOf = (options: SimulateOptions, body: FailureSetup['body']): FailureS
     body,
     runner,
     limitMs,
+    addOns: options.addOns,
     servers,
     formsMs,
     modules,

@@ -23,7 +23,7 @@ const groupsOf = (): readonly (readonly [heading: string, flags: string])[] => [
     translate`Deployment:`,
     'file env profile chart as group config spread place supervised slow-dns dns-ttl failover-delay',
   ],
-  [translate`Application:`, 'app progress instances mocks app-log watchdog watchdog-memory'],
+  [translate`Application:`, 'app progress instances mocks add-on app-log watchdog watchdog-memory'],
   [translate`Production size (docs/guides/sizing.md):`, 'data write-rate keys info speeds headroom'],
   [translate`Real servers:`, 'binary binary-module against against-module world network server sentinel-server'],
 ];

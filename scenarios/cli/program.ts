@@ -41,6 +41,7 @@ import { addInject, addUp } from './liveCommands.ts';
 import {
   AGAINST,
   AGAINST_MODULE,
+  ADD_ON,
   APP,
   APP_LOG,
   AS,
@@ -290,6 +291,7 @@ const addExplore = (program: Command, finish: (status: number) => void): void =>
     .option(...INSTANCES())
     .option(...ENV())
     .option(...MOCKS())
+    .option(...ADD_ON())
     .option(...WATCHDOG())
     .option(...WATCHDOG_MEMORY())
     .option('--junit <file>', translate`Write a JUnit report`)
@@ -312,6 +314,7 @@ const addDistributed = (program: Command, finish: (status: number) => void): voi
     .option('--property <file>', translate`Load the same property module as the search`)
     .option(...APP())
     .option(...MOCKS())
+    .option(...ADD_ON())
     .option(...WATCHDOG())
     .option(...WATCHDOG_MEMORY())
     .option('--workers <count>', translate`Use this many worker threads (default: number of cores)`)
@@ -331,6 +334,7 @@ const addDistributed = (program: Command, finish: (status: number) => void): voi
     .option(...INSTANCES())
     .option(...ENV())
     .option(...MOCKS())
+    .option(...ADD_ON())
     .option(...WATCHDOG())
     .option(...WATCHDOG_MEMORY())
     .option('--workers <count>', translate`Use this many worker threads (default: number of cores)`)
@@ -365,6 +369,7 @@ const addShrink = (program: Command, finish: (status: number) => void): void => 
     .option(...INSTANCES())
     .option(...ENV())
     .option(...MOCKS())
+    .option(...ADD_ON())
     .option(...WATCHDOG())
     .option(...WATCHDOG_MEMORY())
     .option('--json', translate`Print one JSON document to standard output`)
@@ -474,6 +479,7 @@ const addCheckInputsAndOutputs = (command: Command): Command =>
     .option(...INSTANCES())
     .option(...ENV())
     .option(...MOCKS())
+    .option(...ADD_ON())
     .option(...APP_LOG())
     .option(...SERVER_LOGS())
     .option(...WATCHDOG())

@@ -5,6 +5,7 @@ import { RUN_EXAMPLES } from './helpExamples.ts';
 import type { RunFlags } from './options/options.ts';
 import {
   ACCEPT,
+  ADD_ON,
   APP,
   APP_LOG,
   AS,
@@ -76,6 +77,7 @@ export const addRun = (program: Command, finish: (status: number) => void): void
     .option(...INSTANCES())
     .option(...ENV())
     .option(...MOCKS())
+    .option(...ADD_ON())
     .option(...APP_LOG())
     .option(...SERVER_LOGS())
     .option(...WATCHDOG())

@@ -61,6 +61,11 @@ export const MOCKS = (): Flag => [
   '--mocks <file>',
   translate`Load mocks for what --app needs and the simulation lacks; see docs/reference/app-runtime.md`,
 ];
+export const ADD_ON = (): RepeatedFlag => [
+  '--add-on <name>',
+  translate`Allow --app this native add-on, which can then change real data (repeatable)`,
+  collect,
+];
 export const APP_LOG = (): Flag => [
   '--app-log <file>',
   translate`Write all output of the application in a single run, with simulated times and instance names`,

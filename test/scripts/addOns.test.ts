@@ -1,19 +1,19 @@
 /** Tests the asynchronous work of a native add-on in a body. Versions of Node.js differ in the context of its callbacks. */
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { requireTool } from '../support/requireTool.ts';
-import { type Body, failureOf, run } from './helpers.ts';
+import { failureOf } from './helpers.ts';
 
 const PROGRAM = `
 const { simulate } = require('faultline/test');
 const work = require(process.argv[1]);
 // A library that was loaded before Faultline may have kept this function.
 const unordered = work[Symbol.for('faultline.replacement')].original;
-const run = (body) => simulate({ deployment: 'standalone', saveTo: null }, body);
+const run = (body) => simulate({ deployment: 'standalone', saveTo: null, addOns: ['addOn.node'] }, body);
 const year = () => new Date().getUTCFullYear();
 
 run(async (sim) => {
@@ -31,12 +31,12 @@ run(async (sim) => {
   }).catch(() => {}),
 );`;
 
-/** Returns the path of the compiled add-on. `more` is further C code. */
-const compile = (more = ''): string => {
+/** Returns the path of the compiled add-on. */
+const compile = (): string => {
   const folder = mkdtempSync(join(tmpdir(), 'faultline-add-on-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'addOn.node');
-  execFileSync('gcc', ['-shared', '-fPIC', '-o', file, 'test/binary/programs/addOn.c', '-xc', '-'], { input: more });
+  execFileSync('gcc', ['-shared', '-fPIC', '-o', file, 'test/binary/programs/addOn.c']);
   return file;
 };
 
@@ -48,18 +48,10 @@ requireTool('gcc', () => {
     expect(output).toBe('[ undefined, 2023 ] 0\n01234567\n2023\n');
   });
 
-  test('a program may load an add-on, unless it has SQLite behind functions that are not understood', async () => {
-    const starting = (addOn: string): Body => {
-      writeFileSync(`${addOn}.cjs`, `try { require(${JSON.stringify(addOn)}); } catch {}`);
-      return (sim) => sim.start('a', `${addOn}.cjs`);
-    };
-    await run(starting(compile()));
-    const { message } = await failureOf(starting(compile('void sqlite3_open(void) {}')));
-    expect(message).toMatch(/^addOn.node: .*this binding of SQLite.*':memory:'/);
-  });
-
   test("an add-on's job that never finishes is refused by its name", { tags: 'nightly' }, async () => {
     const work = createRequire(import.meta.url)(compile()) as () => void;
-    expect((await failureOf(() => work())).message).toMatch(/^addOn:work: .*native add-ons/);
+    expect((await failureOf(() => work(), { addOns: ['addOn.node'] })).message).toMatch(
+      /^addOn:work: .*native add-ons/,
+    );
   });
 });

@@ -49,6 +49,7 @@ export type MergeFlags = Pick<
   | 'instances'
   | 'env'
   | 'mocks'
+  | 'addOn'
   | 'binary'
   | 'binaryModule'
   | 'against'

@@ -1,4 +1,4 @@
-/** Parses the flags for running applications: `--app`, `--instances`, `--env`, `--mocks` and the watchdog limits. */
+/** Parses the flags for running applications: `--app`, `--instances`, `--env`, `--mocks`, `--add-on` and the watchdog limits. */
 import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
@@ -20,6 +20,7 @@ export interface AppFlags extends DeploymentFlags {
   readonly progress?: readonly string[];
   readonly instances?: string;
   readonly mocks?: string;
+  readonly addOn?: readonly string[];
   readonly watchdog?: string;
   readonly watchdogMemory?: string;
 }
@@ -39,7 +40,7 @@ export interface DeploymentTexts {
  * `ConfigError` or `ScenarioError` that names the flag or the file.
  */
 export const appsOf = async (
-  { app = [], progress = [], instances, env = [], mocks, watchdog, watchdogMemory }: AppFlags,
+  { app = [], progress = [], instances, env = [], mocks, addOn = [], watchdog, watchdogMemory }: AppFlags,
   deployment: () => DeploymentTexts = noDeployment,
   hasDeployment: boolean = false,
 ): Promise<readonly AppSpec[]> => {
@@ -48,6 +49,7 @@ export const appsOf = async (
     if (instances !== undefined) throw new ConfigError(said`--instances: requires --app`);
     if (env.length > 0 && !hasDeployment) throw new ConfigError(said`--env: requires --app or a deployment file`);
     if (mocks !== undefined) throw new ConfigError(said`--mocks: requires --app`);
+    if (addOn.length > 0) throw new ConfigError(said`--add-on: requires --app`);
     if (watchdog !== undefined || watchdogMemory !== undefined)
       throw new ConfigError(said`${watchdog === undefined ? '--watchdog-memory' : '--watchdog'}: requires --app`);
     return [];
@@ -57,6 +59,7 @@ export const appsOf = async (
     progress: checkedPatterns(progress, '--progress'),
     ...(instances === undefined ? {} : { instances: parseCount(instances, '--instances', INSTANCES_MAX) }),
     ...(mocks === undefined ? {} : { mocks }),
+    addOns: addOn,
     ...(watchdog === undefined ? {} : { watchdogMs: parseWatchdog(watchdog) }),
     ...(watchdogMemory === undefined
       ? {}
@@ -107,7 +110,7 @@ const splitAppArgument = (text: string): { readonly service: string | null; read
   return { service, file };
 };
 
-interface AppOverrides extends Pick<AppOptions, 'progress' | 'watchdogMs' | 'watchdogMemoryMb'> {
+interface AppOverrides extends Pick<AppOptions, 'progress' | 'addOns' | 'watchdogMs' | 'watchdogMemoryMb'> {
   readonly env: Readonly<Record<string, string>>;
   readonly instances?: number;
   readonly mocks?: string;

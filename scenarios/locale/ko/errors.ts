@@ -356,6 +356,7 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   '{0}: is not a valid application call': '{0}: 애플리케이션의 호출이 아닙니다',
   '--instances: requires --app': '--instances: --app과 함께 쓰세요',
   '--env: requires --app or a deployment file': '--env: --app이나 배포 파일의 변수와 함께 쓰세요',
+  '--add-on: requires --app': '--add-on: --app과 함께 쓰세요',
   '--mocks: requires --app': '--mocks: --app과 함께 쓰세요',
   '--app: service {0} is specified twice': '--app: 서비스 {0:이} 두 번 있습니다',
   '--app SERVICE=FILE: replaces a service, so it requires exactly one deployment file; --app FILE works with any scenario':

@@ -66,6 +66,8 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Run this many instances of --app (default: 1)': '--app과 함께: 프로세스 수(기본값: 1)',
   'Wait for a debugger and break on the first line of --app':
     '--app과 함께: 디버거를 기다렸다가 프로그램의 첫 줄에서 멈춤',
+  'Allow --app this native add-on, which can then change real data (repeatable)':
+    '--app과 함께: 허용할 네이티브 애드온. 실제 데이터를 바꿀 수 있습니다(여러 번 지정 가능)',
   'Load mocks for what --app needs and the simulation lacks; see docs/reference/app-runtime.md':
     '--app과 함께: 시뮬레이션에 없는 것을 대신하는 모듈(docs/reference/app-runtime.md)',
   'Run many seeds and show distributions': '여러 시드로 실행하고 분포 보기',

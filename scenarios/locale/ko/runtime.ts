@@ -10,8 +10,8 @@ export const runtimeKorean: Readonly<Record<string, string>> = {
     '{0}: {1} 파일은 최상위 await를 쓰므로 require로 불러올 수 없습니다. import()를 쓰세요',
   '{0}: {1} must be compiled; import it from a TypeScript or .mjs entry file, or specify its JavaScript output':
     '{0}: {1} 파일은 컴파일해야 합니다. TypeScript나 .mjs 진입 파일에서 import하거나, 컴파일된 JavaScript를 지정하세요',
-  '{0}: a native client cannot use the simulated network; use ioredis, iovalkey or node-redis, or run on real Redis with --world real':
-    '{0}: 네이티브 클라이언트는 시뮬레이션 네트워크를 쓸 수 없습니다. ioredis, iovalkey, node-redis 중 하나를 쓰거나 --world real로 실제 Redis에서 실행하세요',
+  "{0}: this native add-on could use the real network or disk, which the simulation cannot intercept; mock it, or test it on real ports with up. To allow it, use addOns: ['{1}'] or --add-on {2}; it can then change real data and keep state between runs, and no fault reaches it":
+    "{0}: 이 네이티브 애드온은 실제 네트워크나 디스크를 쓸 수 있고, 시뮬레이션은 이를 가로챌 수 없습니다. 목을 제공하거나 up으로 실제 포트에서 테스트하세요. 허용하려면 addOns: ['{1}'] 또는 --add-on {2} 옵션을 쓰세요. 그러면 실제 데이터를 바꾸고 실행 사이에 상태를 유지할 수 있으며, 어떤 장애도 주입되지 않습니다",
   '{0}: TypeScript requires Vite, which is not installed; run npm install --save-dev vite':
     '{0}: TypeScript에는 Vite가 필요하지만 설치되어 있지 않습니다. npm install --save-dev vite를 실행하세요',
   'app() cannot run inside the body of simulate(); use sim.start there':

@@ -62,6 +62,7 @@ export class AppInstance {
     const { scenario, applications } = loop.run.world;
     const own = app.spec.service === undefined ? { ...serviceEnv(scenario.topology), ...app.spec.env } : app.spec.env;
     const script = new ScriptProcess(loop, client.running, new Destinations(app.spec, scenario.topology));
+    script.addOns = app.spec.addOns ?? [];
     const setup = this.setupOf(script, noticesTo(client, applications.secrets), { NODE_ENV: 'production', ...own });
     client.running.whenEnded(() => {
       this.program = null;

@@ -28,6 +28,8 @@ export interface AppOptions {
   readonly progress?: string | readonly string[];
   /** A module that provides mocks for what the simulation does not support. */
   readonly mocks?: URL | string;
+  /** The names of native add-ons to allow. They can change real data, and no fault reaches them. */
+  readonly addOns?: readonly string[];
   /**
    * The CPU time for which the application may run without yielding, in milliseconds. 0 turns the watchdog off.
    * Default: 10,000.
@@ -57,6 +59,7 @@ export const loadApp = async (path: string, options: AppOptions = {}): Promise<A
     env = {},
     zone = 'zone-a',
     restart = 'always',
+    addOns = [],
   } = options;
   checkFile(path, said`specify the application's entry module`);
   if (!Number.isInteger(instances) || instances < 1 || instances > INSTANCES_MAX) {
@@ -73,6 +76,7 @@ export const loadApp = async (path: string, options: AppOptions = {}): Promise<A
     zone,
     restart,
     ...(progress.length > 0 && { progress }),
+    ...(addOns.length > 0 && { addOns }),
     ...limitsOf(path, options),
   };
   const mocks = options.mocks instanceof URL ? fileURLToPath(options.mocks) : options.mocks;

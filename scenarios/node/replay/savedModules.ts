@@ -70,6 +70,7 @@ export const appFlags = (apps: readonly AppSpec[]): readonly string[] => {
         ),
       ),
     ],
+    ...new Set(apps.flatMap(({ addOns = [] }) => addOns.map((name) => `--add-on ${quoteArgument(name)}`))),
     ...new Set(
       apps.flatMap(({ watchdogMs, watchdogMemoryMb }) => [
         ...(watchdogMs === undefined ? [] : [`--watchdog ${watchdogMs === 0 ? 'off' : `${watchdogMs}ms`}`]),

@@ -57,12 +57,6 @@ const THREAD_MODULE_USERS: ReadonlyMap<string, readonly string[]> = new Map([
   ['worker_threads', ['pino-abstract-transport']],
 ]);
 
-/** Matches the name of a native add-on, or of a platform-specific package that contains one. */
-const ADD_ON = /\.node$|-linux-x64/;
-
-/** Whether a module belongs to a Redis client. Native code of such a package would use the real network. */
-const isOfClient = ({ path }: ImportSite): boolean => /redis|valkey/.test(packageOf(path) ?? '');
-
 /** Matches the entry files of the package `esm`, which would bypass the mocks and the simulated disk. */
 const ESM_PACKAGE = /[\\/]node_modules[\\/]esm[\\/](?:esm|index)\.js$/;
 
@@ -76,8 +70,8 @@ export class AppModules {
   /** The packages of each bundle that has started, by its path. */
   private readonly packages: Map<string, AppModule['packages']> = new Map();
   private transports: ReturnType<Transports> | null = null;
-  /** The last module of a native Redis client that has asked for its add-on. */
-  private addOn: ImportSite | null = null;
+  /** The error of the last add-on that was refused, unless a module has loaded without it. */
+  private addOnError: unknown = null;
   /** The user's mocks of built-in modules and packages, by module name. */
   private mocks: ReadonlyMap<string, unknown> = new Map();
   /** Called with the exports of each CommonJS module as soon as it has loaded. */
@@ -165,9 +159,12 @@ export class AppModules {
       return exports;
     }
     if (extname(path) === '.node') {
-      if (!isOfClient(asker)) return this.loadAddOn(path);
-      this.addOn = asker;
-      throw this.problems.native(asker);
+      try {
+        return this.loadAddOn(path);
+      } catch (error) {
+        this.addOnError = error;
+        throw error;
+      }
     }
     const module = this.importable(path, asker);
     if (!(module instanceof EsModule)) return this.run(path, this.compile({ file: path, bundle: null }), asker.path);
@@ -185,7 +182,6 @@ export class AppModules {
     };
     const paths = (name: string): string[] | null => createRequire(path).resolve.paths(name);
     const require = (name: string): unknown => {
-      if (ADD_ON.test(name) && isOfClient(asker)) this.addOn = asker;
       const provided = this.provided(name, path);
       return provided === null ? this.load(resolve(name), asker) : provided();
     };
@@ -236,14 +232,16 @@ export class AppModules {
     if (this.main !== null)
       Object.assign(module, { require, parent: this.modules.get(parent) ?? null, path: dirname(path), paths: [] });
     const wrapped = script.runInContext(this.realm.context) as Wrapped;
-    const { exports } = module;
+    const [{ exports }, { addOnError }] = [module, this];
     try {
       wrapped.call(exports, exports, require, module, path, dirname(path), this.importFor(path));
     } catch (error) {
       this.modules.delete(path);
-      // Add-on loaders try several files and then throw their own error, so report the unsupported add-on instead.
-      throw this.addOn?.path === path ? this.problems.native(this.addOn, error) : error;
+      // Add-on loaders try several files and then throw their own error, so report the refused add-on instead.
+      const isOfAddOn = this.addOnError !== addOnError && packageOf(path) !== null;
+      throw isOfAddOn ? this.problems.causedBy(error, this.addOnError) : error;
     }
+    this.addOnError = addOnError;
     module.loaded = true;
     this.loaded(path, module.exports);
     return module.exports;

@@ -37,6 +37,8 @@ export interface AppSpec extends AppModule {
   readonly service?: AppService;
   /** A module that provides mocks for what the simulation does not support. */
   readonly mocks?: AppModule;
+  /** The names of the native add-ons that it may use. */
+  readonly addOns?: readonly string[];
   /** The CPU time that one callback may take. 0 turns the watchdog off. */
   readonly watchdogMs?: number;
   /** The limit on memory growth during a run, in MB. */

@@ -109,6 +109,8 @@ export class EventLoop<Run extends DrivenRun = InteractiveRun> {
   isAsleep = false;
   /** Whether the script was stopped in the middle of a turn. Its queued callbacks are then dropped. */
   isAbandoned = false;
+  /** The native add-ons that the test allows. */
+  addOns: readonly string[] = [];
   /** The number of `require` calls on the stack. */
   requireDepth = 0;
   /** Whether the test's output is dropped, because an earlier run with the same seed has already printed it. */

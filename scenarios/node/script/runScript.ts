@@ -21,6 +21,7 @@ import { ScriptDatabases } from './database/databases.ts';
 import type { SqlGaps } from './database/sqlGaps.ts';
 import type { SqlLog } from './database/sqlLog.ts';
 import { EventLoop, type ScriptFailure } from './eventLoop.ts';
+import { guardAddOns } from './intercept/addOns/addOns.ts';
 import { interceptNode } from './intercept/interceptNode.ts';
 import { watchRealWork } from './intercept/realWork.ts';
 import { followFetches } from './intercept/requestOrigins.ts';
@@ -63,6 +64,7 @@ export interface ScriptSetup {
   readonly body: (sim: Simulation) => unknown;
   readonly runner: RunnerState;
   readonly limitMs: number;
+  readonly addOns?: readonly string[] | undefined;
   readonly servers: Pick<RunOptions, 'realServers' | 'bugs'>;
   /** How long the deployment takes to form, if that is known. Otherwise it gets the usual warm-up. */
   readonly formsMs?: number | undefined;
@@ -149,6 +151,7 @@ const started = new WeakSet<ScriptSetup>();
 const runWorld = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<EndedScript> => {
   rejectFakeTimers();
   interceptNode(started.has(setup));
+  guardAddOns(setup.addOns ?? []);
   started.add(setup);
   const run = new InteractiveRun(scenarioFor(setup, seed, rerun), seed, {
     ...setup.servers,
@@ -212,6 +215,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   const loop = new EventLoop(run, { limitMs: setup.limitMs, isSilent: rerun !== undefined && rerun.isShown !== true });
   watchSecrets(setup, loop);
   followFetches(loop);
+  loop.addOns = setup.addOns ?? [];
   const [tasks, chaos] = [new Tasks(loop), new Chaos(loop, rerun?.faults ?? null)];
   const programs = new ScriptPrograms(loop, tasks);
   const databases = new ScriptDatabases(loop, tasks);

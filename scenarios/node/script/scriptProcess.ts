@@ -49,6 +49,8 @@ export class ScriptProcess {
   readonly timers: AppTimers;
   readonly destinations: Destinations;
   readonly peers: Peers;
+  /** The names of the native add-ons that it may use without limits. */
+  addOns: readonly string[];
   isKilled = false;
   program: ProcessOwner | null = null;
   /** Callbacks that undo what the process has left in Node.js. They run when it or its run ends. */
@@ -69,6 +71,7 @@ export class ScriptProcess {
   ) {
     this.loop = loop;
     this.simulated = simulated;
+    this.addOns = loop.addOns;
     this.kills = new KillForecast(loop.run.world.applications);
     this.host = this.createHost();
     this.realm = {

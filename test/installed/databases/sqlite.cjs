@@ -99,7 +99,7 @@ const main = async () => {
     const really = runReally(programOf(use));
     assert.match(really, /^\d\n$/, use);
     const changes = String(filesIn(folder)) !== String(before);
-    if (changes) assert.match(printed, /does not support SQLite files in a program.*':memory:'/, use);
+    if (changes) assert.match(printed, /does not support SQLite files.*':memory:'/, use);
     else assert.equal(printed, really, use);
     counts[changes ? 'refused' : 'equal']++;
   }

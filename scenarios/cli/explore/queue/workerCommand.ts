@@ -37,7 +37,7 @@ import { interrupted } from '../../output/terminal.ts';
 
 export type WorkerFlags = Pick<
   ExploreFlags,
-  'workers' | 'module' | 'property' | 'app' | 'mocks' | 'quiet' | 'binary' | 'binaryModule'
+  'workers' | 'module' | 'property' | 'app' | 'mocks' | 'addOn' | 'quiet' | 'binary' | 'binaryModule'
 >;
 
 /** The duration of BullMQ's job lock. A dead worker's runs are requeued shortly after the lock expires. */

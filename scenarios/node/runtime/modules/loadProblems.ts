@@ -88,18 +88,15 @@ export class LoadProblems {
     );
   }
 
-  /**
-   * Creates the error for loading the add-on of a native Redis client. If its package has already thrown its own error
-   * about the add-on, pass that as `error`.
-   */
-  native(
-    { path }: ImportSite,
-    error: unknown = this.error('Error', 'Cannot load the add-on', 'ERR_DLOPEN_FAILED'),
-  ): unknown {
-    return this.explained(
-      error,
-      said`${packageOf(path) ?? ''}: a native client cannot use the simulated network; use ioredis, iovalkey or node-redis, or run on real Redis with --world real`,
-    );
+  /** Creates the error for a native add-on that is refused. */
+  native(refusal: Sentence): Error {
+    return this.explained(this.error('Error', String(refusal), 'ERR_DLOPEN_FAILED'), refusal);
+  }
+
+  /** Gives `error` the explanation of the error that has led to it. */
+  causedBy<Thrown>(error: Thrown, cause: unknown): Thrown {
+    const explanation = this.explanationOf(cause);
+    return explanation === null ? error : this.explained(error, explanation.said);
   }
 
   private error(kind: 'Error' | 'SyntaxError', message: string, code?: string): Error {

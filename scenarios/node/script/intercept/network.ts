@@ -73,12 +73,7 @@ const connectSimulated = (process: ScriptProcess, { self, args, real }: Intercep
     process.refuse('tls.connect', 'real TLS', "import 'faultline/test' before the library that calls it");
   }
   if (hasRealHandle(socket)) refuseRealConnection(process);
-  if (path)
-    process.refuse(
-      'net.connect',
-      `Unix sockets such as ${path}`,
-      'specify a host and port. A native client, such as valkey-glide, needs up(), which has real ports',
-    );
+  if (path) process.refuse('net.connect', `Unix sockets such as ${path}`, 'specify a host and port');
   simulateSocket(socket);
   addSimulatedClient(callerFile(connectSimulated, CALLER_FRAMES));
   const [name, number] = [host || 'localhost', Number(port)];

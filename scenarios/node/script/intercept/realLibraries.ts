@@ -15,6 +15,7 @@ import { realProcess } from '../../internals/process.ts';
 import { packageOf } from '../../runtime/modules/loadProblems.ts';
 import { unsupportedError } from '../../runtime/unsupportedError.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
+import { checkAddOnPromise } from './addOns/addOns.ts';
 import { guardCalls } from './replace.ts';
 
 /** The packages that scripts share with real code. `clients.ts` and `httpClients.ts` keep their connections apart. */
@@ -105,6 +106,7 @@ export const addSimulatedClient = (file: string = ''): void => void simulatedCli
 /** Checks the code that has created a script's new promise, whose frames begin with `sites`. */
 export const checkPromiseCreator = (process: ScriptProcess, sites: readonly NodeJS.CallSite[]): void => {
   const file = sites.map((site) => site.getFileName()).find((one) => one && !one.startsWith('node:')) ?? '';
+  checkAddOnPromise(process, file);
   const name = libraries.size === 0 ? null : packageOf(file);
   const library = libraries.get(name);
   if (library === undefined) return void promiseCreators.add(file);

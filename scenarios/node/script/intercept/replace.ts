@@ -57,12 +57,14 @@ interface Replaced extends AnyFunction {
   readonly _isMockFunction?: boolean;
 }
 
-/** Returns the source text of a function, or of the original if the function is a replacement. */
-export const sourceOf = (call: unknown): string => {
+/** Returns a function, or the original if the function is a replacement. */
+export const originalOf = <Call>(call: Call): Call => {
   const replacement = (call as Replaced | undefined)?.[REPLACEMENT];
   // A subclass inherits the replacement of its parent.
-  return String(replacement !== undefined && replacement.proxy === call ? replacement.original : call);
+  return replacement !== undefined && replacement.proxy === call ? (replacement.original as Call) : call;
 };
+
+export const sourceOf = (call: unknown): string => String(originalOf(call));
 
 /** Returns the proxy that stands for `current` as `owner[name]`. */
 const proxyFor = (current: Replaced, owner: object, name: string, traps: ProxyHandler<AnyFunction>): AnyFunction => {

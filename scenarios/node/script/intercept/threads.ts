@@ -3,7 +3,7 @@
  * completes in the order of the calls, or it is refused.
  */
 import { MessagePort, Worker } from 'node:worker_threads';
-import { interceptAddOns } from './addOns.ts';
+import { interceptAddOns } from './addOns/addOns.ts';
 import { interceptFiles } from './files.ts';
 import { awaitNextIteration } from './realWork.ts';
 import { intercept, refuse } from './replace.ts';

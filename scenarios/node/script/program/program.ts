@@ -11,7 +11,9 @@ import { consoleOf } from '../../runtime/appConsole.ts';
 import { randomFraction } from '../../runtime/appCrypto.ts';
 import { AppModules, insidePath } from '../../runtime/appModules.ts';
 import type { AppDisk } from '../../runtime/disk/appDisk.ts';
+import { addOnKind, addOnName, addOnRefusal } from '../../runtime/knownAddOns.ts';
 import { LoadProblems } from '../../runtime/modules/loadProblems.ts';
+import { nodeRequire } from '../../runtime/modules/nodeRequire.ts';
 import { Exited, type UncaughtErrorOrigin, signalStatus, uncaughtListeners } from '../../runtime/processEnd.ts';
 import { signalNumber } from '../../runtime/processFacts.ts';
 import type { InsideGlobals } from '../../runtime/runtime.ts';
@@ -22,7 +24,6 @@ import { builtinsOf } from './programBuiltins.ts';
 import type { ProgramCode } from './programCode.ts';
 import { createProcess } from './programProcess.ts';
 import { bridgeClasses, createRealm } from './programRealm.ts';
-import { loadAddOn } from './sqliteFiles.ts';
 import type { AppMocks } from '../../runtime/appMocks.ts';
 import { shownPath } from '../../io/files.ts';
 import { userFrames } from '../../runtime/userFrames.ts';
@@ -88,7 +89,7 @@ export class Program implements ProcessOwner {
     this.modules = Object.assign(new AppModules(realm, code.compiled, this.problems, builtin), {
       main: code.entry.file,
       failed: (error: unknown) => this.failToLoad(error),
-      loadAddOn: (path: string) => loadAddOn(script, path),
+      loadAddOn: (path: string) => this.loadAddOn(path),
     });
     this.process = createProcess(script, {
       ...{ env, builtin, say, argv: [code.entry.file, ...args] },
@@ -167,6 +168,16 @@ export class Program implements ProcessOwner {
       last = other;
     }
     if (!(last instanceof Exited)) this.exit({ status: 1, crash: { error: last, isFatal: fatal !== null, origin } });
+  }
+
+  /** An add-on loads once for the whole test process. A package may catch its refusal, and fall back to JavaScript. */
+  private loadAddOn(path: string): unknown {
+    const name = addOnName(path);
+    if (addOnKind(name) !== 'unknown' || this.script.addOns.includes(name))
+      return runOutsideScript(() => nodeRequire(path));
+    const error = this.problems.native(addOnRefusal(name));
+    this.refused(error);
+    throw error;
   }
 
   private failToLoad(thrown: unknown): void {

@@ -14,7 +14,6 @@ import { filesOf } from '../../runtime/disk/appFiles.ts';
 import type { LoaderRealm } from '../../runtime/runtime.ts';
 import { loaderMembers, realProcess } from '../../internals/process.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
-import { guardBuiltInSqlite } from './sqliteFiles.ts';
 
 type Members = Readonly<Record<string, unknown>>;
 
@@ -105,10 +104,7 @@ const MAKERS: Readonly<Record<string, (parts: ProgramParts, builtin: (name: stri
   fs: fileSystemOf,
   'fs/promises': (_, builtin) => (builtin('fs') as Members)['promises'],
   os: (parts) => copyOf('os', machineOf(parts)),
-  sqlite: () => {
-    guardBuiltInSqlite(real('sqlite'));
-    return copyOf('sqlite');
-  },
+  sqlite: () => copyOf('sqlite'),
   cluster: () => copyOf('cluster', new EventEmitter()),
   tty: () => copyOf('tty', { isatty: () => false }),
   worker_threads: () =>

@@ -102,7 +102,7 @@ test.each<readonly [Readonly<Record<string, string>>, RegExp]>([
       'node_modules/valkey-glide/index.js': 'try { require("./a.node"); } catch {} throw new Error("no binding");',
       'node_modules/valkey-glide/a.node': '',
     },
-    /^valkey-glide: a native client cannot use the simulated network; use ioredis/,
+    /^valkey-glide: this native add-on could use the real network/,
   ],
 ])('a module that cannot be loaded gives a one-line error with its location: %j', async (files, message) => {
   await expect(printed(files)).rejects.toThrow(message);
