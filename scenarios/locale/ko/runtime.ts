@@ -12,6 +12,10 @@ export const runtimeKorean: Readonly<Record<string, string>> = {
     '{0}: {1} 파일은 컴파일해야 합니다. TypeScript나 .mjs 진입 파일에서 import하거나, 컴파일된 JavaScript를 지정하세요',
   "{0}: this native add-on could use the real network or disk, which the simulation cannot intercept; mock it, or test it on real ports with up. To allow it, use addOns: ['{1}'] or --add-on {2}; it can then change real data and keep state between runs, and no fault reaches it":
     "{0}: 이 네이티브 애드온은 실제 네트워크나 디스크를 쓸 수 있고, 시뮬레이션은 이를 가로챌 수 없습니다. 목을 제공하거나 up으로 실제 포트에서 테스트하세요. 허용하려면 addOns: ['{1}'] 또는 --add-on {2} 옵션을 쓰세요. 그러면 실제 데이터를 바꾸고 실행 사이에 상태를 유지할 수 있으며, 어떤 장애도 주입되지 않습니다",
+  '{0}: sets {1}, and has put more than {2} values that may be secrets into process.env; keep changing values elsewhere':
+    '{0}: {1} 변수를 설정해, process.env에 넣은 비밀일 수 있는 값이 {2}개를 넘었습니다. 계속 바뀌는 값은 다른 곳에 두세요',
+  '{0}: sets {1} to what may be a secret, but has already printed or sent it, so it cannot be hidden; set the variable before its use, or pass it with --env {2}':
+    '{0}: {1} 변수에 비밀일 수 있는 값을 설정하지만, 이미 출력하거나 전송해서 숨길 수 없습니다. 쓰기 전에 변수를 설정하거나 --env {2} 옵션으로 전달하세요',
   '{0}: TypeScript requires Vite, which is not installed; run npm install --save-dev vite':
     '{0}: TypeScript에는 Vite가 필요하지만 설치되어 있지 않습니다. npm install --save-dev vite를 실행하세요',
   'app() cannot run inside the body of simulate(); use sim.start there':

@@ -11,6 +11,7 @@ import { watchTurns } from '../script/program/programWatchdog.ts';
 import { takeTurn } from '../script/intercept/turns.ts';
 import { AppInstance } from './appInstance.ts';
 import type { NodeApp } from './appWorkload.ts';
+import { watchLoadedSecrets } from './loadedSecrets.ts';
 
 /**
  * Gives the errors that Node.js makes for an application the stacks of its own errors. What it prints is part of the
@@ -37,6 +38,7 @@ export const runApps = async (run: ScenarioRun): Promise<void> => {
     const loop = new EventLoop(run, null);
     const watchdog = watchTurns(loop, null);
     loop.isCancelled = () => run.isOver || loop.failure !== null;
+    watchLoadedSecrets(loop);
     for (const { app, client } of run.world.applications.live) {
       watchdog.add((app as NodeApp).spec);
       new AppInstance(loop, app as NodeApp, client).awaitStart();

@@ -83,6 +83,8 @@ export class EventLoop<Run extends DrivenRun = InteractiveRun> {
   readonly commands: unknown[] = [];
   /** Receives the promise of each such command, with the first argument of the client's method. */
   onCall: ((promise: unknown, command: unknown) => void) | null = null;
+  /** Receives each environment variable that a program gets or sets. */
+  onVariable: (name: string, value: string) => void = () => {};
   /** Whether the test has ended. The script is then stopped before its next callback. */
   isCancelled: () => boolean = () => false;
   /** Receives the calls of Redis clients. */

@@ -5,7 +5,6 @@ import { Readable, Writable } from 'node:stream';
 import { plainName } from '../../runtime/appMocks.ts';
 import { processFacts } from '../../runtime/processFacts.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
-import { noteVariable } from '../secrets/scriptSecrets.ts';
 import { watched } from '../secrets/watchEnvironment.ts';
 
 /** The members that describe Node.js itself, or that `simulate` intercepts. */
@@ -34,7 +33,7 @@ export const createProcess = (script: ScriptProcess, actions: ProcessActions): N
   };
   const variablesOf = (given: object): NodeJS.ProcessEnv =>
     Object.assign(
-      watched(script.destinations.watchedEnv({}), (name, value) => noteVariable(script.loop, name, value)),
+      watched(script.destinations.watchedEnv({}), (name, value) => script.loop.onVariable(name, value)),
       given,
     );
   let variables = variablesOf(env);

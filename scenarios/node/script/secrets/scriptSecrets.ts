@@ -79,19 +79,13 @@ export const watchSecrets = (setup: ScriptSetup, loop: EventLoop): void => {
   byRun.set(loop.origins, secrets);
   secrets.noteEnvironment();
   for (const secret of secrets.replaced) redactor.add(secret);
-  loop.cleanups.push(
-    watchEnvironment((name, value) => secrets.note(name, value)),
-    () => {
-      // This finds what was set natively, or through an earlier reference to `process.env`.
-      secrets.noteEnvironment();
-      for (const secret of secrets.known) redactor.add(secret);
-    },
-  );
+  loop.onVariable = (name, value) => secrets.note(name, value);
+  loop.cleanups.push(watchEnvironment(loop.onVariable), () => {
+    // This finds what was set natively, or through an earlier reference to `process.env`.
+    secrets.noteEnvironment();
+    for (const secret of secrets.known) redactor.add(secret);
+  });
 };
-
-/** Notes a variable of a program of `sim.start`. */
-export const noteVariable = ({ origins }: Pick<EventLoop, 'origins'>, name: string, value: string): void =>
-  byRun.get(origins)?.note(name, value);
 
 const endingOf = ({ failure }: ScriptResult): string =>
   JSON.stringify(failure && [failure.isInvariant, (failure.error as Error | null)?.name, sourceLineOf(failure.error)]);

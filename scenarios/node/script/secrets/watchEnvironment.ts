@@ -9,6 +9,10 @@ export const watched = (variables: NodeJS.ProcessEnv, listener: Listener): NodeJ
       listener(String(name), String(value));
       return Reflect.set(own, name, String(value));
     },
+    defineProperty: (own, name, descriptor) => {
+      if ('value' in descriptor) listener(String(name), String(descriptor.value));
+      return Reflect.defineProperty(own, name, descriptor);
+    },
   });
 
 const listeners = new Set<Listener>();
