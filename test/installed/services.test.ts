@@ -24,6 +24,17 @@ describe('published packages', () => {
     expect(status, output).toBe(0);
   });
 
+  describe.each(['nock', 'nock14', 'nock13', 'msw', 'msw2'])('the HTTP mock %s', (library) => {
+    // nock 13 keeps the timers that it finds when it loads, which is an error if they are the real ones.
+    test.each([...(library === 'nock13' ? [] : ['before']), 'after', 'inside'])(
+      'changes only its own hosts, when it starts %s',
+      (moment) => {
+        const { status, output } = runNode(PROJECT, ['httpMocks.mjs', library, moment]);
+        expect(status, output).toBe(0);
+      },
+    );
+  });
+
   test('the recipe for SQLite runs as a program', () => {
     writeFileSync(join(PROJECT, 'recipe.mjs'), RECIPE?.text ?? '');
     const argv = ['--no-warnings', '--input-type=commonjs', '-e', START_RECIPE];

@@ -1,4 +1,4 @@
-/** Web frameworks, HTTP clients and mocks work in a body, with the same trace in any order of seeds. */
+/** Web frameworks, HTTP clients and MockAgent work in a body, with the same trace in any order of seeds. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:https';
@@ -7,9 +7,6 @@ import axios from 'axios';
 import compression from 'compression';
 import express from 'express';
 import Fastify from 'fastify';
-import { HttpResponse, http } from 'msw';
-import { setupServer } from 'msw/node';
-import nock from 'nock';
 import { Server } from 'socket.io';
 import { io } from 'socket.io-client';
 import request from 'supertest';
@@ -57,19 +54,8 @@ const CASES = {
     setGlobalDispatcher(agent);
     return text('http://api.test/').finally(() => setGlobalDispatcher(before));
   },
-  nock: () => {
-    nock.activate();
-    nock('https://api.test').get('/').reply(200, 'ok');
-    return text('https://api.test/').finally(nock.restore);
-  },
-  MSW: () => {
-    const server = setupServer(http.get('https://api.test/', () => HttpResponse.text('ok')));
-    server.listen();
-    return text('https://api.test/').finally(() => server.close());
-  },
 };
 
-nock.restore();
 for (const [name, use] of Object.entries(CASES)) {
   const traces = new Set();
   await simulate({ deployment: 'standalone', machines: ['web'], seeds: [1, 2, 2, 1], saveTo: null }, async (sim) => {

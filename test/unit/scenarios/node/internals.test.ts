@@ -103,9 +103,10 @@ const INTERNALS: Record<string, Record<string, () => unknown>> = {
     'sends every write through one method': async () => {
       const socket = await connected(new net.Socket(), (await quietServer()).port);
       const written: unknown[] = [];
+      const wasMocked = sockets.isMocked(socket);
       Reflect.set(socket, sockets.WRITE_METHOD, (_isMany: boolean, data: unknown) => written.push(data));
       socket.write('a');
-      expect(written).toEqual(['a']);
+      expect([written, wasMocked, sockets.isMocked(socket)]).toEqual([['a'], false, true]);
     },
     'lets a server listen on a given handle': () => {
       const [server, calls] = [net.createServer(), [] as string[]];
