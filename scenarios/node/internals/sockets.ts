@@ -16,6 +16,9 @@ export const handleOf = (owner: object): object | null => (Reflect.get(owner, '_
 /** Whether a server has accepted the socket. */
 export const isAccepted = (socket: net.Socket): boolean => Boolean(Reflect.get(socket, 'server'));
 
+/** Whether a mock, such as nock 15 or MSW 3, gets the socket's data and decides where it goes. */
+export const isMocked = (socket: net.Socket): boolean => Object.hasOwn(socket, WRITE_METHOD);
+
 export const setHandle = (server: net.Server, handle: object): void => void Reflect.set(server, '_handle', handle);
 
 /** Makes a server forget its handle and its connections, so that it can listen again. */

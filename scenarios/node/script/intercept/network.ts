@@ -4,11 +4,12 @@
  * Invariant: a script never uses a real socket, and other code never connects a real socket to a simulated address.
  */
 import dgram from 'node:dgram';
+import { type EventEmitter, errorMonitor } from 'node:events';
 import net from 'node:net';
 import timers from 'node:timers';
 import tls from 'node:tls';
 import { connectOptionsOf } from '../../runtime/nodeTcp.ts';
-import { LISTEN_METHOD, setHandle } from '../../internals/sockets.ts';
+import { LISTEN_METHOD, isMocked, setHandle } from '../../internals/sockets.ts';
 import { callerFile } from '../callSites.ts';
 import { runOutsideScript, wakingProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
@@ -20,9 +21,8 @@ import { addSimulatedClient, createdByScripts } from './realLibraries.ts';
 import { followNewSocket } from './realSockets.ts';
 import { type InterceptedCall, intercept } from './replace.ts';
 import { isSimulatedAddress, onlySimulated } from './simulatedAddresses.ts';
-import { hasRealHandle, secureSocket, simulateSocket } from './simulatedSocket.ts';
+import { hasRealHandle, secureSocket, simulateConnectingSockets } from './simulatedSocket.ts';
 
-const PORT_MAX = 65_535;
 /** Enough frames to reach the caller of `net.connect` or `tls.connect`. */
 const CALLER_FRAMES = 12;
 const MOCK_IT = 'mock it, or call it before or after simulate()';
@@ -55,13 +55,21 @@ const connectUnlessSimulated = ({ self, args, real }: InterceptedCall): unknown 
   return socket;
 };
 
-/** Fails the test if the name can never be found, since its client would retry for ever. */
-const checkLookup = ({ destinations, abort }: ScriptProcess, socket: net.Socket, name: string, port: number): void =>
-  void socket.once('lookup', (error) => {
-    const problem =
-      (error as NodeJS.ErrnoException | null)?.syscall === 'getaddrinfo' && destinations.unresolved(name, port);
-    if (problem) abort(problem);
+/**
+ * Fails the test if the destination can never be reached, since its client would retry for ever. A mock may answer for
+ * any destination. If it lets the connection pass instead, the socket gets the error of the lookup, and `TcpHandle`
+ * checks an address.
+ */
+const checkDestination = (process: ScriptProcess, socket: net.Socket, name: string, port: number): void => {
+  const { destinations, abort } = process;
+  const route = destinations.route(name, port);
+  const problem = 'problem' in route ? route.problem : null;
+  if (problem !== null && !isMocked(socket)) return abort(problem);
+  (socket as EventEmitter).once(isMocked(socket) ? errorMonitor : 'lookup', (error: NodeJS.ErrnoException | null) => {
+    const lasting = error?.syscall === 'getaddrinfo' && (problem ?? destinations.unresolved(name, port));
+    if (lasting) abort(lasting);
   });
+};
 
 /** Lets Node.js connect the socket, on a handle that uses the simulated network. */
 const connectSimulated = (process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
@@ -74,18 +82,13 @@ const connectSimulated = (process: ScriptProcess, { self, args, real }: Intercep
   }
   if (hasRealHandle(socket)) refuseRealConnection(process);
   if (path) process.refuse('net.connect', `Unix sockets such as ${path}`, 'specify a host and port');
-  simulateSocket(socket);
   addSimulatedClient(callerFile(connectSimulated, CALLER_FRAMES));
   const [name, number] = [host || 'localhost', Number(port)];
-  // Node.js throws for a port that is not valid. A machine of the script has every port.
-  if (!(number >= 0 && number <= PORT_MAX) || process.peers.addressOf(name, number) !== undefined) return real(...args);
-  const route = process.destinations.route(name, number);
-  if ('problem' in route) {
-    process.abort(route.problem);
-    return Object.assign(socket, { connecting: true });
-  }
-  if (net.isIP(name) === 0) checkLookup(process, socket, name, number);
-  return real(...args);
+  // Node.js throws for a port that is not valid. A mock takes the socket during this call.
+  const result = real(...args);
+  // A machine of the script has every port.
+  if (process.peers.addressOf(name, number) === undefined) checkDestination(process, socket, name, number);
+  return result;
 };
 
 const connectSecurely = ({ refuse }: ScriptProcess, { args }: InterceptedCall): net.Socket => {
@@ -111,6 +114,7 @@ const listenSimulated = (process: ScriptProcess, { self, args, real }: Intercept
 };
 
 const interceptSockets = (): void => {
+  simulateConnectingSockets();
   intercept(tls, 'connect', connectSecurely, connectUnlessSimulated);
   intercept(net.Socket.prototype, 'connect', connectSimulated, connectUnlessSimulated);
   intercept(net.Server.prototype, LISTEN_METHOD, listenSimulated);

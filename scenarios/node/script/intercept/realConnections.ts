@@ -15,6 +15,7 @@ import type { ScriptProcess } from '../scriptProcess.ts';
 import { activeHandles, isBuiltinLoaded, realProcess } from '../../internals/process.ts';
 import { busyConnection, followOldSocket, noteWrite } from './realSockets.ts';
 import { type InterceptedCall, guardCalls } from './replace.ts';
+import { withSimulatedWrite } from './simulatedSocket.ts';
 import { TcpHandle } from './tcpHandle.ts';
 
 /** The real time between two looks at a busy connection. */
@@ -50,8 +51,14 @@ const http2SessionPrototype = (): object | undefined => {
 };
 
 export const guardRealConnections = (): void => {
-  // The second catches callers that have kept `write` from before, or that use the one of `Duplex`.
-  for (const name of ['write', WRITE_METHOD]) guardCalls(net.Socket.prototype, name, guardedWrite, realWrite);
+  guardCalls(net.Socket.prototype, 'write', guardedWrite, realWrite);
+  // This also catches callers that have kept `write` from before, or that use the one of `Duplex`.
+  guardCalls(
+    net.Socket.prototype,
+    WRITE_METHOD,
+    (process, call) => guardedWrite(process, withSimulatedWrite(call)),
+    (call) => realWrite(withSimulatedWrite(call)),
+  );
   guardCalls(net.Socket.prototype, 'end', (process, call) => {
     const [data] = call.args;
     return data && typeof data !== 'function' ? guardedWrite(process, call) : call.real(...call.args);

@@ -12,7 +12,6 @@ import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 import type { KeepAliveTiming } from '../../../../engine/host.ts';
 import { type Bytes, type Connection, type NetError, bytes, ms } from '../../../../engine/index.ts';
 import { READ_BYTES_MAX } from '../../../../sim/world/net/limits.ts';
-import { isLoopback } from '../../../../sim/model/topology/addresses.ts';
 import { Handle } from '../../runtime/handle.ts';
 import { SOCKET_ERROR_CODES, keepAliveOf } from '../../runtime/nodeTcp.ts';
 import { checkUse } from '../borrowing.ts';
@@ -98,8 +97,7 @@ export class TcpHandle {
     const { host, destinations, peers, abort, loop } = this.#process;
     const isSecure = 'encrypted' in this.#socket;
     const peer = peers.addressOf(address, port);
-    const isLocal = peer === undefined && (isLoopback(address) || address === '0.0.0.0');
-    const route = isLocal ? destinations.route(address, port) : { name: address, port };
+    const route = peer === undefined ? destinations.route(address, port) : { name: address, port };
     if ('problem' in route) abort(route.problem);
     if ('problem' in route || loop.state === 'ended') return 0;
     const client = currentClient();
@@ -188,6 +186,10 @@ export class TcpHandle {
 
   unref(): void {
     this.#alive.setRef(false);
+  }
+
+  hasRef(): boolean {
+    return this.#alive.isRef;
   }
 
   useUserBuffer(buffer: Uint8Array): void {
