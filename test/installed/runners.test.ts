@@ -2,52 +2,18 @@
  * The oracle of verdicts: generated files mix tests that pass, fail and time out, with and without `simulate`, in turn
  * and concurrently. Each runner must give every test its known verdict, and exit with the status that follows.
  */
-import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
 import { SEED } from '../support/seed.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { INSTALL_MS, installLocked, runNode } from './scriptRunners.ts';
+import { FAMILIES, RUNNERS, programOf, runTestFile } from './testRunners.ts';
 import { sample } from '../support/sample.ts';
 
 const PROJECT = join(inject('fromTarball'), '../runners');
-const requireIn = (folder: string) => createRequire(join(PROJECT, folder, 'package.json'));
-const programOf = (folder: string, name: string, file: string) =>
-  join(dirname(requireIn(folder).resolve(`${name}/package.json`)), file);
-
-const IN_MODULE = "import { createRequire } from 'node:module';\nconst require = createRequire(import.meta.url);";
-const FAMILIES = {
-  vitest: {
-    file: 'plan.spec.mjs',
-    head: `${IN_MODULE}\nimport * as api from 'vitest';`,
-    argv: (folder: string) => [programOf(folder, 'vitest', 'vitest.mjs'), 'run', '--reporter=json', '--outputFile=out'],
-  },
-  jest: {
-    file: 'plan.spec.js',
-    head: 'const api = { jest, expect, describe, test, afterEach };',
-    argv: (folder: string) => [
-      programOf(folder, 'jest', 'bin/jest.js'),
-      '--config={"transform":{}}',
-      '--json',
-      '--outputFile=out',
-    ],
-  },
-  node: {
-    file: 'plan.mjs',
-    head: `${IN_MODULE}\nimport * as api from 'node:test';`,
-    argv: () => ['--test', '--test-reporter=../reporter.mjs', '--test-reporter-destination=out', 'plan.mjs'],
-  },
-};
-const RUNNERS = [
-  { folder: 'vitest3', family: 'vitest' },
-  { folder: 'vitest4', family: 'vitest' },
-  { folder: 'vitest5', family: 'vitest' },
-  { folder: 'jest29', family: 'jest' },
-  { folder: 'jest30', family: 'jest' },
-  { folder: 'node', family: 'node' },
-] as const;
 
 const REASONS = { fails: /planted/, 'times out': /timed out|Exceeded timeout|STACK_TRACE_ERROR/ };
 /** Jest 29 starts only this many concurrent tests, and one that never settles keeps its place. */
@@ -80,30 +46,19 @@ const plans = (kinds: readonly string[]) => {
     );
 };
 
-interface Result {
-  readonly title: string;
-  readonly status: string;
-  readonly failureMessages: readonly string[];
-}
-
 beforeAll(() => installLocked('runners', PROJECT), INSTALL_MS);
 
 describe.for(RUNNERS)('$folder', ({ folder, family }) => {
-  const runFile = (code: string, env = {}) => {
-    const [{ file, head, argv }, cwd] = [FAMILIES[family], join(PROJECT, folder)];
-    mkdirSync(cwd, { recursive: true });
-    writeFileSync(join(cwd, file), `${head}\n{\n${code}\n}\n`);
-    const ended = runNode(cwd, argv(folder), env);
-    const { testResults } = JSON.parse(readFileSync(join(cwd, 'out'), 'utf8'));
-    return { ...ended, results: testResults[0].assertionResults as readonly Result[] };
-  };
+  const runFile = (code: string, env = {}) => runTestFile(join(PROJECT, folder), family, code, env);
 
   test.for([
     ['tests of all kinds', /./, 1],
     ['tests that pass', /^passes/, 0],
     ['tests whose only failure is a timeout', /^times out: seeds|^passes: seeds/, 1],
   ] as const)('%s get their verdicts and exit status', ([, pattern, status]) => {
-    const kinds = (requireIn('.')('./kinds.cjs').KINDS as readonly string[]).filter((kind) => pattern.test(kind));
+    const kinds = (createRequire(`${PROJECT}/`)('./kinds.cjs').KINDS as readonly string[]).filter((kind) =>
+      pattern.test(kind),
+    );
     const seed = SEED + RUNNERS.findIndex((runner) => runner.folder === folder);
     for (const plan of sample(plans(kinds), { seed, numRuns: fewerInCi(5, 1), unbiased: true })) {
       const ended = runFile(
@@ -241,7 +196,7 @@ describe('where the verdict cannot be seen', () => {
 
   test('Mocha and a plain script have dry runs', () => {
     const leak = `const seen = new Set(); return sweep('decr', () => equal(seen.has(4), true), (count) => seen.add(count));`;
-    const mocha = [programOf('.', 'mocha', 'bin/mocha.js'), '--timeout=0'];
+    const mocha = [programOf(PROJECT, 'mocha', 'bin/mocha.js'), '--timeout=0'];
     for (const ended of [runFile(`it('leaks', () => { ${leak} });`, ...mocha), runFile(leak)])
       expect(ended).toEqual({
         status: 1,

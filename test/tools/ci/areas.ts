@@ -17,7 +17,7 @@ export const AREAS = {
     sources: 'scenarios/node/{script,session,runtime,internals,postgres}, scenarios/api/{test,matchers}.ts',
     tests: [
       /^test\/(?:scripts\/|smoke\/simulate|interop\/(?:nodeTwin|commandFaults|outages|postgres))/,
-      /^test\/installed\/(?:addOns|assertions|runners|scripts|commonjs|databases|libraries|orms|services|tooling)/,
+      /^test\/installed\/(?:addOns|assertions|runners|modules|scripts|commonjs|databases|libraries|orms|services|tooling)/,
       /\/scenarios\/node\/(?:script|session|runtime|internals|postgres)/,
     ],
   },
