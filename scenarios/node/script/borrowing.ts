@@ -9,7 +9,7 @@ import type { StrikeReport } from '../../../sim/index.ts';
 import type { ScriptProcess } from './scriptProcess.ts';
 
 export const OF_ANOTHER_RUN =
-  'this client works only in the run of simulate() that it belongs to; create it inside the body that uses it';
+  'this client works only in the run of simulate() that it belongs to; create it inside the body that uses it, or import its module only there, with import()';
 
 /** Matches the error for a client whose task was killed. */
 export const KILLED_OWNER: RegExp = /^this client belongs to a task of '.*' that was killed/;

@@ -13,6 +13,8 @@ import { Resolver } from '../../../sim/world/net/dnsServer.ts';
 import { Destinations } from '../runtime/destinations.ts';
 import { cryptoOf } from '../runtime/appCrypto.ts';
 import { AppTimers } from '../runtime/appTimers.ts';
+import { packageOf } from '../runtime/modules/loadProblems.ts';
+import { isFaultlineFile } from '../runtime/userFrames.ts';
 import { unsupportedError } from '../runtime/unsupportedError.ts';
 import type { RuntimeHost, RuntimeRealm } from '../runtime/runtime.ts';
 import { callSites, isInLoader } from './callSites.ts';
@@ -28,6 +30,17 @@ import { ApplicationError } from '../../../sim/applications/applicationError.ts'
 
 /** Enough stack frames to reach from a library's `Math.random` call to the module loader that evaluates the library. */
 const FRAMES_MAX = 50;
+
+/** Returns the name of the random stream for the code that a loader is running, or null if that is the user's. */
+const loadingStream = (): string | null => {
+  const sites = callSites(loadingStream, FRAMES_MAX);
+  const loader = sites.findIndex(isInLoader);
+  const files = sites.slice(0, loader < 0 ? undefined : loader).map((site) => site.getFileName() ?? '');
+  const outermost = files.findLast((file) => !/^node:|^$/.test(file) && !isFaultlineFile(file));
+  const name = outermost === undefined ? '' : packageOf(outermost);
+  // Without a loader on the stack, a package may be continuing work that the user's module gave it.
+  return name === null ? null : loader < 0 ? `script modules/${name}` : 'script modules';
+};
 
 /** What a program of `sim.start` does in place of the test. */
 export interface ProcessOwner {
@@ -243,12 +256,13 @@ export class ScriptProcess {
   }
 
   /**
-   * Returns seeded random bytes. Code that runs while a module loads gets a separate random stream: modules load only
-   * in the first run, so a shared stream would give the test different values in a rerun.
+   * Returns seeded random bytes. Loaders, and packages that are being loaded, get separate streams: their code runs only
+   * in the first run, so a shared stream would give the test different values in a rerun. The user's modules load in
+   * every run, and so share the stream of their process.
    */
   private entropy(count: number): Bytes {
     const own = `${this.loop.isTest ? 'script' : 'entropy'}/${this.simulated.name}`;
-    const name = this.program === null && this.isLoading() ? 'script modules' : own;
+    const name = this.program === null && this.isLoading() ? (loadingStream() ?? own) : own;
     return this.loop.run.world.kernel.streams.named(name).bytes(count);
   }
 }

@@ -9,6 +9,8 @@
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { HOOK_DISPATCHER_FILE, IMPORT_FRAME } from '../../internals/asyncResources.ts';
 import { callSites, isInLoader } from '../callSites.ts';
+import { noteLoadFailure, noteLoaded } from '../modules/failedReloads.ts';
+import { queueImport } from '../modules/loadOrder.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 
 const FRAMES_MAX = 50;
@@ -40,7 +42,8 @@ export const watchImport = (
   hook: (...args: never) => void,
 ): void => {
   const depth = HOOK_DISPATCHER_FILE.test(sites[0]?.getFileName() ?? '') ? 1 : 0;
-  const [creator, { imports, isInTurn, realWork }] = [sites[depth], process.loop];
+  const { loop } = process;
+  const [creator, { imports, isInTurn, realWork }] = [sites[depth], loop];
   if (creator !== undefined && imports.size === 0 && REQUESTER.test(nameOf(creator))) {
     const forget = (): void => void realWork.delete(promise);
     realWork.set(promise, () => new ScenarioError('the test runner did not reply'));
@@ -55,9 +58,13 @@ export const watchImport = (
       callSites(hook, FRAMES_MAX)
         .slice(depth + 1)
         .some((site) => isInLoader(site) || isImporter(site)));
-  if (isNested) return;
   imports.add(promise);
   const loaded = promise.finally(() => imports.delete(promise));
-  loaded.catch(() => {});
+  loaded.then(
+    () => noteLoaded(loop),
+    (error: unknown) => isNested || noteLoadFailure(loop, error),
+  );
+  if (isNested) return;
+  queueImport(loop, loaded);
   divert(promise, new Promise((resolve) => process.post(() => resolve(loaded))));
 };

@@ -3,6 +3,7 @@
  * originals are never restored, because a Redis client can outlive the run that created it.
  */
 import { syncBuiltinESMExports } from 'node:module';
+import { interceptRequire } from '../modules/nodeModules.ts';
 import { watchRunner } from '../testRunner/runners.ts';
 import { interceptBoundContexts } from './boundContexts.ts';
 import { guardClients, guardLoadedClients } from './clients.ts';
@@ -31,6 +32,7 @@ export const interceptNode = (isRerun: boolean = false): void => {
     guardClients();
     interceptResolver();
     interceptSystem();
+    interceptRequire();
     interceptThreads();
     watchRunner();
   });

@@ -24,7 +24,11 @@ const QUIET_MS = 25;
 const BUSY_MS_MAX = 2000;
 
 export const refuseRealConnection = ({ refuse }: ScriptProcess): never =>
-  refuse('socket.write', 'real connections', 'create a Redis client inside the body, and mock others');
+  refuse(
+    'socket.write',
+    'real connections',
+    'create a Redis client inside the body, or import its module only there, with import(); mock other clients',
+  );
 
 const guardedWrite = (process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
   const { fd, connecting, remotePort } = self as net.Socket & { readonly fd?: number };

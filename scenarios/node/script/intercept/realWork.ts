@@ -35,7 +35,7 @@ const NEVER = new Promise(() => {});
 const completions = new WeakMap<object, () => unknown>();
 /** The process that has started each job of an add-on. Node.js calls an add-on back without a context. */
 const addOnOwners = new WeakMap<object, ScriptProcess>();
-/** The promises that were created while a module loaded. Its loader may settle them at any time. */
+/** The promises that were created while a module loaded, or by their callbacks. They may be settled at any time. */
 const loaderPromises = new WeakSet<object>();
 
 const fileOf = (site: NodeJS.CallSite): string => site.getFileName() ?? '';
@@ -134,7 +134,7 @@ const onPromise = (promise: Promise<unknown>, parent: Promise<unknown> | undefin
   if (waker !== undefined) checkPromiseCreator(waker, callSites(onPromise, CREATOR_FRAMES));
   if (process === undefined || process.loop.state === 'ended') return;
   const { loop } = process;
-  if (loop.imports.size + loop.requireDepth > 0) loaderPromises.add(promise);
+  if (loop.imports.size + loop.requireDepth > 0 || loop.isAsleep) loaderPromises.add(promise);
   // An endless promise loop cannot be stopped by throwing from this hook, so make its next promise never settle.
   if (loop.countStep() !== null) divert(promise, NEVER);
   else if (parent === undefined && process.program === null) {

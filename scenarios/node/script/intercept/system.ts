@@ -91,13 +91,4 @@ export const interceptSystem = (): void => {
   interceptUncaughtErrors();
   // `path.resolve` asks the real `process`.
   intercept(realProcess, 'cwd', ({ program }, { real }) => program?.directory ?? real());
-  // Use the real `node:module`, since a test runner may give its tests a substitute.
-  intercept(realProcess.getBuiltinModule('node:module').prototype, 'require', ({ loop }, { args, real }) => {
-    loop.requireDepth++;
-    try {
-      return real(...args);
-    } finally {
-      loop.requireDepth--;
-    }
-  });
 };

@@ -27,10 +27,11 @@ interface Mocker {
 interface Jest {
   fn(): { readonly mockClear: unknown };
   clearAllMocks(): void;
+  requireActual(name: string): unknown;
 }
 
 /** Returns Jest's object for the current test file. Its `require` knows this name whether or not it is installed. */
-const jestOf = (): Jest => (createRequire(import.meta.url)('@jest/globals') as { jest: Jest }).jest;
+export const jestOf = (): Jest => (createRequire(import.meta.url)('@jest/globals') as { jest: Jest }).jest;
 
 const accessTo = (mocker: Mocker, mock: object): MockAccess => {
   const stateOf = (): State => mocker._ensureMockState(mock);

@@ -9,6 +9,7 @@
 import { isScriptCode, wakingProcess } from '../context.ts';
 import { withText } from '../errorText.ts';
 import { hasFakeTimers } from '../intercept/timers.ts';
+import { beginLoads } from '../modules/failedReloads.ts';
 import { DifferingCalls, liftGuards } from './differingCalls.ts';
 import type { ExpectState } from './expectState.ts';
 import { Expectations } from './expectations.ts';
@@ -86,6 +87,8 @@ export class RunnerState {
       this.checkTest();
       liftGuards();
       undoLastRun();
+      this.#runner.followModules();
+      beginLoads(this);
       const mocks = beginJournal(this.#isOwnCode);
       this.#runner.followMocks?.(mocks, this.#last === null);
       const tests = isVitest() && this.#test !== undefined ? [this.#test] : runningVitestTests();

@@ -1,6 +1,9 @@
 /** Finds out which test runner has called `simulate`. */
 import { realProcess } from '../../internals/process.ts';
 import { callSites } from '../callSites.ts';
+import { followJestModules } from '../modules/jestModules.ts';
+import { followNodeModules } from '../modules/nodeModules.ts';
+import { followVitestModules } from '../modules/vitestModules.ts';
 import { followJestMocks } from './jestMocks.ts';
 import { JEST_TESTS, isJest } from './jestTests.ts';
 import type { MockJournal } from './mockJournal.ts';
@@ -16,11 +19,22 @@ export interface TestRunner {
   watchMocks?(): void;
   /** Makes the mocks that exist report to the journal of a run. */
   followMocks?(journal: MockJournal, isFirstRun: boolean): void;
+  /** Makes its loaders give each run its own modules. Returns false if it cannot. */
+  followModules(): boolean;
 }
 
-const VITEST: TestRunner = { tests: VITEST_TESTS, watchMocks: watchVitestMocks, followMocks: followVitestMocks };
-const JEST: TestRunner = { tests: JEST_TESTS, followMocks: followJestMocks };
-const NODE: TestRunner = { tests: NODE_TESTS, watchMocks: watchNodeMocks };
+const VITEST: TestRunner = {
+  tests: VITEST_TESTS,
+  watchMocks: watchVitestMocks,
+  followMocks: followVitestMocks,
+  followModules: () => (followNodeModules(), followVitestModules()),
+};
+const JEST: TestRunner = { tests: JEST_TESTS, followMocks: followJestMocks, followModules: followJestModules };
+const NODE: TestRunner = {
+  tests: NODE_TESTS,
+  watchMocks: watchNodeMocks,
+  followModules: () => (followNodeModules(), true),
+};
 
 /** The mocks of `node:test` can be used without its tests, so it stands for any other runner, and for none. */
 export const currentRunner = (): TestRunner => (isVitest() ? VITEST : isJest() ? JEST : NODE);

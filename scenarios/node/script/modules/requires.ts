@@ -1,0 +1,66 @@
+/** Follows the calls of `require` in a `simulate()` test body, for the CommonJS loaders of Node.js and Jest. */
+import { guardLoadedClients } from '../intercept/clients.ts';
+import type { ScriptProcess } from '../scriptProcess.ts';
+import { noteLoadFailure, noteLoaded } from './failedReloads.ts';
+import { RunCache, importingProcess, isUserFile, loadForPackage, noteKept } from './runModules.ts';
+
+export interface CommonModule {
+  readonly filename?: string | null;
+  readonly loaded?: boolean;
+  children?: readonly unknown[];
+}
+
+/** The runs' copies of CommonJS modules. */
+export class RequireCache extends RunCache<string, CommonModule> {
+  /** The first file that the loader has looked up for the innermost call of `require`. */
+  #request: { file?: string } = {};
+  #hasNewPackage = false;
+  readonly #copies = new WeakSet<CommonModule>();
+
+  override get(file: string): CommonModule | undefined {
+    this.#request.file ??= file;
+    return super.get(file);
+  }
+
+  override add(file: string, module: CommonModule): boolean {
+    const isCopy = super.add(file, module, file);
+    if (isCopy) this.#copies.add(module);
+    else this.#hasNewPackage = true;
+    return isCopy;
+  }
+
+  /**
+   * Calls `load`, which is the loader's `require` for the module `parent`. `isForPackage` says that this module
+   * outlives the run, and is being loaded.
+   */
+  require({ loop }: ScriptProcess, parent: CommonModule, isForPackage: boolean, load: () => unknown): unknown {
+    const [outer, request] = [this.#request, {} as { file?: string }];
+    const importer = parent.filename ?? '';
+    const isOutermost = loop.imports.size + loop.requireDepth === 0;
+    this.#request = request;
+    loop.requireDepth++;
+    try {
+      const exports = isForPackage ? loadForPackage(load) : load();
+      if (importingProcess() === undefined) return exports;
+      if (loop.requireDepth === 1 || isUserFile(importer)) this.#guardNewClients();
+      if (request.file !== undefined && !this.has(request.file)) noteKept(request.file, exports, importer);
+      if (isOutermost) noteLoaded(loop);
+      return exports;
+    } catch (error) {
+      if (isOutermost) noteLoadFailure(loop, error);
+      throw error;
+    } finally {
+      loop.requireDepth--;
+      this.#request = outer;
+      // A parent that outlives the run would keep each run in memory.
+      if (!this.#copies.has(parent) && parent.children?.some((child) => this.#copies.has(child as CommonModule)))
+        parent.children = parent.children.filter((child) => !this.#copies.has(child as CommonModule));
+    }
+  }
+
+  /** A client library that is first loaded in a run must be followed in that run as in the later ones. */
+  #guardNewClients(): void {
+    if (this.#hasNewPackage) guardLoadedClients();
+    this.#hasNewPackage = false;
+  }
+}
