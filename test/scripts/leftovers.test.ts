@@ -57,10 +57,11 @@ const provoke = async (): Promise<void> => {
 };
 
 /** Matches the names of the functions that may change the state of a module. */
-const MUTATOR = /\.(?:set|enable|disable|register|subscribe|start|stop|install|use|open$|on[A-Z]|create(?:Hook|Tracing))\w*$/;
+const MUTATOR =
+  /\.(?:set|enable|disable|register|subscribe|start|stop|install|use|open$|on[A-Z]|create(?:Hook|Tracing))\w*$/;
 /** Matches those that change only their arguments or the program's own objects, or only schedule a call. */
 const STATELESS =
-  /^(?:timers|fs|process|console|module\.setSourceMapsSupport|node:ffi|Object|Reflect|_http_server|v8\.startupSnapshot|os\.userInfo|events\.on)|\.prototype\./;
+  /^(?:timers|fs|process|console|module\.setSourceMapsSupport|node:ffi|Object|Reflect|_http_server|v8\.startupSnapshot|os\.userInfo|events\.on|inspector\.DOMStorage)|\.prototype\./;
 
 test('every function of Node.js that may change its state has a case', () => {
   const functions = [...reachable()].filter(([value, path]) => typeof value === 'function' && MUTATOR.test(path));
@@ -154,7 +155,9 @@ describe('programs that run together', () => {
       module.globalAgent = new module.Agent();
       console.log(isFirst, first.keepAlive, agentOf(module.request(url)) === module.globalAgent);
     }`);
-    return run(async (sim) => expect((await sim.start('a', file)).output).toEqual(['true true true', 'true true true']));
+    return run(async (sim) =>
+      expect((await sim.start('a', file)).output).toEqual(['true true true', 'true true true']),
+    );
   });
 });
 

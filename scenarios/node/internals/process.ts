@@ -48,6 +48,10 @@ export const reportToWatchMode = (file: string): void => {
   if (realProcess.env['WATCH_REPORT_DEPENDENCIES']) realProcess.send?.({ 'watch:require': [file] });
 };
 
+/** Returns Node's own module, for which a test runner may give its tests a substitute. */
+export const builtinModule = (name: string): Readonly<Record<string, unknown>> =>
+  realProcess.getBuiltinModule(`node:${name}`) as Record<string, unknown>;
+
 /** Whether anything has loaded a built-in module, such as `http2`. */
 export const isBuiltinLoaded = (name: string): boolean => internal.moduleLoadList.includes(`NativeModule ${name}`);
 

@@ -20,7 +20,7 @@ import { isClientCode } from './context.ts';
 import { Drain, isFailedCheck } from './drain.ts';
 import type { ClientWatch } from './sweep/clientWatch.ts';
 import type { DrivenRun } from '../../../sim/run/live/drivenRun.ts';
-import { SharedClasses } from './program/sharedClasses.ts';
+import { SharedState } from './program/sharedState.ts';
 
 /** How long, in real time, the script may wait for a module or other real work before it is assumed to hang. */
 const STALL_MS_MAX = 30_000;
@@ -62,8 +62,8 @@ export class EventLoop<Run extends DrivenRun = InteractiveRun> {
   readonly run: Run;
   /** Whether it runs a test. Otherwise it runs only applications, which no limit but their watchdog stops. */
   readonly isTest: boolean;
-  /** The classes of Node.js that programs may have changed. */
-  readonly shared: SharedClasses = new SharedClasses();
+  /** What programs may have changed in Node.js. */
+  readonly shared: SharedState = new SharedState();
   /** The first failure. It is wrapped, because a script can throw `undefined`. */
   failure: ScriptFailure | null = null;
   /**
@@ -280,7 +280,7 @@ export class EventLoop<Run extends DrivenRun = InteractiveRun> {
   private close(): void {
     this.state = 'ended';
     for (const cleanUp of this.cleanups.splice(0)) cleanUp();
-    this.shared.restore();
+    this.shared.undo(null);
   }
 
   private *drain(): Generator<void, void> {

@@ -80,11 +80,10 @@ export class Peers {
     const unlisten = runOutsideScript(() =>
       loop.run.peers.listen(simulated.name, place, () => this.handlersOf(accept())),
     );
-    return { place, close: () => void (this.bound.delete(place) && this.isAlive && runOutsideScript(unlisten)) };
-  }
-
-  private get isAlive(): boolean {
-    return !this.process.isKilled && this.process.loop.state !== 'ended';
+    return {
+      place,
+      close: () => void (this.bound.delete(place) && !this.process.hasEnded && runOutsideScript(unlisten)),
+    };
   }
 
   /** Runs each callback as code of the process, in its own turn. */

@@ -106,6 +106,17 @@ export class ScriptProcess {
     });
   }
 
+  /** Whether this process has been killed, or its run is over. */
+  get hasEnded(): boolean {
+    return this.isKilled || this.loop.state === 'ended';
+  }
+
+  /** Adds one of the `cleanups`, or calls it now if it is too late for that. */
+  atEnd(cleanup: () => void): void {
+    if (this.hasEnded) cleanup();
+    else this.cleanups.add(cleanup);
+  }
+
   cleanUp(): void {
     for (const cleanup of this.cleanups) cleanup();
     this.cleanups.clear();
@@ -113,6 +124,7 @@ export class ScriptProcess {
 
   /** Calls code of this process. An error fails the test, unless it is a program's to handle. */
   guard(call: () => void): void {
+    this.loop.shared.enter(this);
     this.loop.guard(() => {
       try {
         call();
@@ -176,7 +188,7 @@ export class ScriptProcess {
 
   /** Calls `call` as code of this process: now, or after the callbacks that a pause has delayed. */
   enter(call: () => void): void {
-    if (this.isKilled || this.loop.state === 'ended') return;
+    if (this.hasEnded) return;
     if (this.simulated.state === 'running' && this.held.length === 0 && !this.isDying)
       runInScript(this, () => this.guard(call));
     else if (this.held.push(call) === 1) this.awaitResumption();

@@ -2,9 +2,9 @@
 'use strict';
 const { change, read } = require('./nodeState.cjs').CASES[process.argv[2]];
 
-console.log(JSON.stringify(read?.() ?? null));
+process.stdout.write(`${JSON.stringify(read?.() ?? null)}\n`);
 try {
   change();
 } catch (error) {
-  console.log(error.message);
+  process.stdout.write(`${error.message}\n`);
 }

@@ -6,7 +6,7 @@ const MARK = Symbol.for('leftover');
 const DEPTH_MAX = 4;
 /** Node.js keeps its live objects there. The others belong to the test runner, or are the program's own. */
 const SKIPPED =
-  /^(?:_http_common\.parsers\.|_http_agent\.globalAgent\.|https?\.globalAgent\.|node:test|process\.(?:std|env|_events|mainModule)|console\._|module\._|(?:global|globalThis|localStorage|sessionStorage)$)/;
+  /^(?:_http_common\.parsers\.|_http_agent\.globalAgent\.|https?\.globalAgent\.|node:test|domain\._stack|process\.(?:pid|std|env|_events|mainModule)|console\._|module\._|(?:global|globalThis|localStorage|sessionStorage)$)/;
 
 const isObject = (value) => Object(value) === value;
 const attempt = (call) => {
@@ -79,16 +79,29 @@ const call = (path, ...args) => ({
   },
 });
 const refused = (path, ...args) => ({ ...call(path, ...args), isRefused: true });
-const entries = () => performance.getEntries().map(({ name }) => name).filter((name) => name.startsWith('leftover'));
+const entries = () =>
+  performance
+    .getEntries()
+    .map(({ name }) => name)
+    .filter((name) => name.startsWith('leftover'));
 const agents = () => ['http', 'https'].map((name) => require(name).globalAgent.maxSockets === 3);
 
 /** The calls that change state. A case without `read` leaves a callback, or a state that only Node.js can read. */
 const CALLS = {
   'async_hooks.createHook': {
-    change: () => require('node:async_hooks').createHook({ init: count('init'), after: count('after') }).enable(),
+    change: () =>
+      require('node:async_hooks')
+        .createHook({ init: count('init'), after: count('after') })
+        .enable(),
   },
-  'cluster.setupPrimary': { ...call('cluster.setupPrimary', { exec: 'x' }), read: () => require('cluster').settings.exec },
-  'cluster.setupMaster': { ...call('cluster.setupMaster', { exec: 'y' }), read: () => require('cluster').settings.exec },
+  'cluster.setupPrimary': {
+    ...call('cluster.setupPrimary', { exec: 'x' }),
+    read: () => require('cluster').settings.exec,
+  },
+  'cluster.setupMaster': {
+    ...call('cluster.setupMaster', { exec: 'y' }),
+    read: () => require('cluster').settings.exec,
+  },
   'crypto.setEngine': refused('crypto.setEngine', 'none'),
   'crypto.setFips': refused('crypto.setFips', true),
   'diagnostics_channel.subscribe': {
@@ -111,18 +124,28 @@ const CALLS = {
     change: () => require('dns').promises.setServers(['127.0.0.1:3053']),
     read: () => require('dns').promises.getServers(),
   },
-  'an entered domain': { change: () => require('domain').create().enter(), read: () => require('domain')._stack.length },
-  'events.setMaxListeners': { ...call('events.setMaxListeners', 77), read: () => require('events').defaultMaxListeners },
+  'an entered domain': {
+    change: () => require('domain').create().enter(),
+    read: () => require('domain')._stack.length,
+  },
+  'events.setMaxListeners': {
+    ...call('events.setMaxListeners', 77),
+    read: () => require('events').defaultMaxListeners,
+  },
   'the options of the global agents': {
     change: () => ['http', 'https'].forEach((name) => (require(name).globalAgent.maxSockets = 3)),
     read: agents,
   },
   'other global agents': {
-    change: () => ['http', 'https'].forEach((name) => (require(name).globalAgent = new (require(name).Agent)({ maxSockets: 3 }))),
+    change: () =>
+      ['http', 'https'].forEach((name) => (require(name).globalAgent = new (require(name).Agent)({ maxSockets: 3 }))),
     read: agents,
   },
   'http.setGlobalProxyFromEnv': refused('http.setGlobalProxyFromEnv', { HTTP_PROXY: 'http://127.0.0.1:1' }),
-  'http.setMaxIdleHTTPParsers': { ...call('http.setMaxIdleHTTPParsers', 3), read: () => require('_http_common').parsers.max },
+  'http.setMaxIdleHTTPParsers': {
+    ...call('http.setMaxIdleHTTPParsers', 3),
+    read: () => require('_http_common').parsers.max,
+  },
   'inspector.open': refused('inspector.open', 0, '127.0.0.1'),
   'inspector/promises.open': refused('inspector/promises.open', 0, '127.0.0.1'),
   'a session of the inspector': {
@@ -143,7 +166,9 @@ const CALLS = {
   'performance.measure': { change: () => require('perf_hooks').performance.measure('leftover'), read: entries },
   'performance.addEventListener': { change: () => performance.addEventListener('leftover', count('listener')) },
   'an observer of marks': { change: () => new PerformanceObserver(count('observer')).observe({ type: 'mark' }) },
-  'a broadcast channel': { change: () => void (new BroadcastChannel('leftover').onmessage = count('broadcast')) },
+  'a broadcast channel': {
+    change: () => new BroadcastChannel('leftover').addEventListener('message', count('broadcast')),
+  },
   'a lock': {
     change: () =>
       navigator.locks.request('leftover', { ifAvailable: true }, (lock) => {
@@ -175,9 +200,13 @@ const CALLS = {
   'v8.startHeapProfile': refused('v8.startHeapProfile'),
   'v8.stopCoverage': call('v8.stopCoverage'),
   ...Object.fromEntries(
-    ['onInit', 'onSettled', 'onBefore', 'onAfter', 'createHook'].map((name) => [`v8.promiseHooks.${name}`, promiseHook(name)]),
+    ['onInit', 'onSettled', 'onBefore', 'onAfter', 'createHook'].map((name) => [
+      `v8.promiseHooks.${name}`,
+      promiseHook(name),
+    ]),
   ),
   'worker_threads.setEnvironmentData': setting('worker_threads', 'EnvironmentData', 1, 'leftover'),
+  'zlib.ZipFile.open': { change: () => require('zlib').ZipFile.openSync('absent.zip'), isRefused: true },
   'zlib.setMaxZipContentSize': setting('zlib', 'MaxZipContentSize', 77),
 };
 
@@ -185,7 +214,8 @@ const CALLS = {
 const PROPERTIES = {
   change: () => {
     const paths = reachable();
-    for (const owner of paths.keys()) attempt(() => Object.defineProperty(owner, MARK, { value: true, configurable: true }));
+    for (const owner of paths.keys())
+      attempt(() => Object.defineProperty(owner, MARK, { value: true, configurable: true }));
     for (const { owner, key } of settingsOf(paths)) attempt(() => (owner[key] = changed(owner[key])));
   },
   read: () => {

@@ -4,6 +4,7 @@
  */
 import { syncBuiltinESMExports } from 'node:module';
 import { interceptRequire } from '../modules/nodeModules.ts';
+import { interceptRegistries } from '../program/registries.ts';
 import { watchRunner } from '../testRunner/runners.ts';
 import { interceptBoundContexts } from './boundContexts.ts';
 import { guardClients, guardLoadedClients } from './clients.ts';
@@ -34,6 +35,7 @@ export const interceptNode = (isRerun: boolean = false): void => {
     interceptSystem();
     interceptRequire();
     interceptThreads();
+    interceptRegistries();
     watchRunner();
   });
   syncBuiltinESMExports();

@@ -78,6 +78,9 @@ export class Program implements ProcessOwner {
 
   constructor(script: ScriptProcess, setup: ProgramSetup) {
     const { code, env, args, disk } = setup;
+    const { shared } = script.loop;
+    shared.compare();
+    script.cleanups.add(() => void (script.loop.state === 'ended' || shared.undo(script)));
     const realm = createRealm(script);
     const say = (text: string, stream: 'stdout' | 'stderr' = 'stdout'): void =>
       void (script.isKilled || setup.say(text, stream));
@@ -106,7 +109,13 @@ export class Program implements ProcessOwner {
     const console = consoleOf({ stdout, stderr, nowMs: () => performance.now(), stack });
     Object.assign(realm.global, { global: realm.global, process: this.process, console });
     const globals = this.modules.load(insidePath('globals')) as InsideGlobals;
-    globals.simulate(Date.now, () => randomFraction(script.host), code.sources.shown, !script.loop.isTest);
+    const { now } = Date;
+    globals.simulate(
+      () => now(),
+      () => randomFraction(script.host),
+      code.sources.shown,
+      !script.loop.isTest,
+    );
     bridgeClasses(realm);
     this.modules.loaded = setup.watch(this.modules);
   }
@@ -128,7 +137,10 @@ export class Program implements ProcessOwner {
     const { mocks, entry } = setup.code;
     const begin = (installed: AppMocks): void => {
       this.hasMocks = true;
-      modules.start(entry, () => (this.isLoaded = true));
+      modules.start(entry, () => {
+        this.isLoaded = true;
+        script.loop.shared.compare();
+      });
       setup.mocked(installed);
     };
     load(() => modules.installMocks(mocks, (installed) => load(() => begin(installed))));

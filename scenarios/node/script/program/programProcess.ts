@@ -8,7 +8,7 @@ import type { ScriptProcess } from '../scriptProcess.ts';
 import { watched } from '../secrets/watchEnvironment.ts';
 
 /** The members that describe Node.js itself, or that `simulate` intercepts. */
-const SHARED = 'version versions platform arch release features config execPath report hrtime uptime nextTick';
+const SHARED = 'version versions platform arch release features config execPath hrtime uptime nextTick';
 
 export interface ProcessActions {
   readonly argv: readonly string[];
@@ -37,7 +37,7 @@ export const createProcess = (script: ScriptProcess, actions: ProcessActions): N
       given,
     );
   let variables = variablesOf(env);
-  const own = Object.defineProperties(new EventEmitter(), {
+  const own = Object.defineProperties(new (script.loop.shared.share(EventEmitter))(), {
     [Symbol.toStringTag]: { value: 'process' },
     env: {
       get: () => variables,
@@ -48,9 +48,14 @@ export const createProcess = (script: ScriptProcess, actions: ProcessActions): N
       configurable: true,
     },
   });
-  const shared = Object.fromEntries(SHARED.split(' ').map((name) => [name, Reflect.get(process, name)]));
+  // The class of `allowedNodeEnvironmentFlags`.
+  script.loop.shared.share(Set);
+  const shared = Object.fromEntries(
+    SHARED.split(' ').map((name) => [name, script.loop.shared.share(Reflect.get(process, name))]),
+  );
   return Object.assign(own, processFacts(), shared, {
     ...{ cwd, chdir, exit, pid, ppid: 1, title: 'node', execArgv: [] },
+    report: { ...process.report, getReport: () => process.report.getReport(), writeReport: () => '' },
     argv: [process.execPath, ...argv],
     stdin: Object.assign(Readable.from([]), { fd: 0, isTTY: false }),
     stdout: output(1),

@@ -5,15 +5,19 @@
 import { Script, constants, createContext, runInThisContext } from 'node:vm';
 import type { LoaderRealm } from '../../runtime/runtime.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
+import { broadcastChannelOf } from './ownMembers.ts';
+import { timelineOf } from './programTimeline.ts';
 
 const nodeGlobal = runInThisContext('globalThis') as Record<string, unknown>;
 
 /** The globals that `simulate` intercepts. Under Jest, the test has its own. */
 const INTERCEPTED = [
   ...['Timeout', 'Interval', 'Immediate'].flatMap((kind) => [`set${kind}`, `clear${kind}`]),
-  ...['queueMicrotask', 'performance', 'AbortSignal', 'WebAssembly', 'Atomics', 'Intl', 'Temporal'],
+  ...['queueMicrotask', 'AbortSignal', 'WebAssembly', 'Atomics', 'Intl', 'Temporal'],
 ];
-const FUNCTIONS = ['fetch', 'structuredClone', 'atob', 'btoa', 'crypto', 'navigator'];
+const FUNCTIONS = ['fetch', 'structuredClone', 'atob', 'btoa', 'crypto', 'navigator', 'performance'];
+/** The objects that a global has behind the getters of its class. */
+const INNER: Readonly<Record<string, readonly string[]>> = { crypto: ['subtle'], navigator: ['locks'] };
 /** The classes for binary data have no literals, and a `Buffer` must be a `Uint8Array`. */
 const BINARY = /^(?:\w+Array|\w*ArrayBuffer|DataView)$/;
 /** The classes of which Node.js hands its own instances to a program, such as errors and promises. */
@@ -50,13 +54,20 @@ export const createRealm = (process: ScriptProcess): LoaderRealm => {
   const run = <Value>(code: string): Value =>
     (scripts.get(code) ?? (scripts.set(code, new Script(code)).get(code) as Script)).runInContext(context) as Value;
   const global = run<Record<string, unknown>>('globalThis');
+  const { shared } = process.loop;
+  const own: Record<string, unknown> = { ...timelineOf(process), BroadcastChannel: broadcastChannelOf(process) };
+  const valueOf = (name: string): unknown => {
+    const value = (INTERCEPTED.includes(name) && Reflect.get(globalThis, name)) || nodeGlobal[name];
+    for (const member of INNER[name] ?? []) shared.share(Reflect.get(value as object, member));
+    // The program's own object is built on Node's class.
+    shared.share(name === 'performance' ? EventTarget : value);
+    return own[name] ?? value;
+  };
   // Node.js loads the code of many globals when they are first read.
   for (const name of sharedNamesOf(global)) {
     const set = (value: unknown): unknown =>
       Object.defineProperty(global, name, { value, writable: true, configurable: true })[name];
-    const get = (): unknown =>
-      set(process.loop.shared.share((INTERCEPTED.includes(name) && Reflect.get(globalThis, name)) || nodeGlobal[name]));
-    Object.defineProperty(global, name, { get, set, configurable: true });
+    Object.defineProperty(global, name, { get: () => set(valueOf(name)), set, configurable: true });
   }
   return { context, global, run, tick: process.realm.tick };
 };
