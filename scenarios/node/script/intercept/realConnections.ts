@@ -31,9 +31,10 @@ export const refuseRealConnection = ({ refuse }: ScriptProcess): never =>
   );
 
 const guardedWrite = (process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
-  const { fd, connecting, remotePort } = self as net.Socket & { readonly fd?: number };
   const handle = handleOf(self as net.Socket);
   if (!handle || handle instanceof TcpHandle) return real(...args);
+  // Reading the port makes a socket remember its peer, so a simulated one is left alone.
+  const { fd, connecting, remotePort } = self as net.Socket & { readonly fd?: number };
   const isLoaderPipe = !connecting && remotePort === undefined && process.isLoading();
   return fd === 1 || fd === 2 || isLoaderPipe ? runOutsideScript(() => real(...args)) : refuseRealConnection(process);
 };
