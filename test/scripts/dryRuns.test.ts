@@ -1,11 +1,19 @@
 /**
- * The oracle of state outside the body. Each case keeps received messages in some store, and checks them in some way. A
- * lost message must fail the test wherever the store is, and code that loses none must pass with the store inside.
+ * The oracle of state outside the body in a sweep. Each case keeps received messages in some store, and checks them in some
+ * way. A lost message must fail the test wherever the store is, and code that loses none must pass with the store inside.
+ * Only dry runs find the stores in `HIDDEN`.
  */
 import assert, { ok } from 'node:assert/strict';
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { Redis } from 'ioredis';
-import { describe, expect, test, vi } from 'vitest';
+import { LRUCache } from 'lru-cache';
+import sinon from 'sinon';
+import { afterAll, describe, expect, test, vi } from 'vitest';
 import type { Simulation } from '../../scenarios/api/test.ts';
+import { promiseState } from '../../scenarios/node/script/promiseState.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { ignore } from './clients.ts';
 import { type Body, capturePrinted, failureOf, run } from './helpers.ts';
@@ -13,8 +21,6 @@ import { type Body, capturePrinted, failureOf, run } from './helpers.ts';
 const LOST = { kinds: ['replyLost'] } as const;
 const SHORT = { limitMs: 20_000 };
 const IDLE = 'The assertions after the call hold even when the function does nothing.';
-const VALUE_ALONE =
-  "Not checked: whether state outside the body hides a failure, since the assertions hold with the function's value alone.";
 const io = (sim: Simulation) => new Redis(sim.url).on('error', ignore);
 
 const printed = capturePrinted();
@@ -24,7 +30,33 @@ interface Store {
   has(): boolean;
 }
 
+const folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-dry-'));
+afterAll(() => folder.remove());
+mkdirSync(join(folder.path, 'node_modules'));
+writeFileSync(
+  join(folder.path, 'node_modules/outbox.js'),
+  `const sent = new Set(); let count = 0;
+  module.exports = class { id = count++; add() { sent.add(this.id); } has() { return sent.has(this.id); } };`,
+);
+const Outbox = createRequire(join(folder.path, 'index.js'))('outbox') as new () => Store;
+
+const HIDDEN: Record<string, () => Store> = {
+  "a package's module": (box = new Outbox()) => ({ add: () => box.add(), has: () => box.has() }),
+  "the lost 'this' of arrow functions": () => ({ ...STORES['a private counter']?.() }) as Store,
+};
+
 const STORES: Record<string, () => Store> = {
+  'a global': () => {
+    Reflect.set(globalThis, 'hasMail', false);
+    return { add: () => Reflect.set(globalThis, 'hasMail', true), has: () => Reflect.get(globalThis, 'hasMail') };
+  },
+  'a WeakMap': (map = new WeakMap(), key = {}) => ({ add: () => map.set(key, 1), has: () => map.has(key) }),
+  'a settled promise': ({ promise, resolve } = Promise.withResolvers<void>()) => ({
+    add: () => resolve(),
+    has: () => promiseState(promise) === '',
+  }),
+  'a Sinon spy': (spy = sinon.spy()) => ({ add: () => spy(), has: () => spy.called }),
+  'an LRU cache': (cache = new LRUCache({ max: 5 })) => ({ add: () => cache.set('x', 1), has: () => cache.has('x') }),
   'a set': (set = new Set()) => ({ add: () => set.add('x'), has: () => set.has('x') }),
   'a flag in a closure': (isSet = false) => ({ add: () => (isSet = true), has: () => isSet }),
   'a private counter': () =>
@@ -71,15 +103,23 @@ const CHECKS: Record<string, (store: Store, sim: Simulation, result: PromiseSett
 /** Matches the checks that end a dry run, which cannot show what would have followed. */
 const ENDING = /until|wait|throw/;
 
-const cases = Object.entries(STORES).flatMap((store) =>
+/** The stores that stay outside a body even if it creates them, and so have no harmless twin. */
+const ALWAYS_OUTSIDE = /global|module/;
+
+const refusalOf = (storeName: string): RegExp =>
+  storeName in HIDDEN
+    ? /state outside the body can hide a failure.*no longer once an earlier run.*inside a package/s
+    : /a run has changed state outside the body.*Create it inside the body/s;
+
+const cases = Object.entries({ ...STORES, ...HIDDEN }).flatMap((store) =>
   Object.entries(CHECKS).flatMap((check) =>
     [1, 2].map((call) => [store[0], check[0], call, store[1], check[1]] as const),
   ),
 );
 
-describe.for(fewerInCi(cases, { every: 5 }))(
+describe.for(fewerInCi(cases, { every: 7 }))(
   '%s, checked by %s after call %i',
-  ([, checkName, call, makeStore, check]) => {
+  ([storeName, checkName, call, makeStore, check]) => {
     const bodyOf =
       (storeOf: () => Store, isLossy: boolean): Body =>
       async (sim) => {
@@ -91,15 +131,16 @@ describe.for(fewerInCi(cases, { every: 5 }))(
         await check(store, sim, await sim.everyFault(() => send().then(() => 'done'), LOST));
       };
 
-    test('inside the body, a lost message is found, and correct code passes', async () => {
-      expect((await failureOf(bodyOf(makeStore, true), SHORT)).message).toMatch(/1\. replyLost at a message on news/);
-      await run(bodyOf(makeStore, false), SHORT);
-      expect(printed()).toMatch(
-        ENDING.test(checkName)
-          ? /does not get (?:to its end|past \S+) without/
-          : /^sim.everyFault: passed \d faults? at \d commands?\.\n$/,
-      );
-    });
+    if (!ALWAYS_OUTSIDE.test(storeName))
+      test('inside the body, a lost message is found, and correct code passes', async () => {
+        expect((await failureOf(bodyOf(makeStore, true), SHORT)).message).toMatch(/1\. replyLost at a message on news/);
+        await run(bodyOf(makeStore, false), SHORT);
+        expect(printed()).toMatch(
+          ENDING.test(checkName)
+            ? /does not get (?:to its end|past \S+) without/
+            : /^sim.everyFault: passed \d faults? at \d commands?\.\n$/,
+        );
+      });
 
     test('outside the body, the test is refused', async () => {
       const store = makeStore();
@@ -107,51 +148,55 @@ describe.for(fewerInCi(cases, { every: 5 }))(
         bodyOf(() => store, true),
         SHORT,
       );
-      expect(message).toMatch(
-        /state outside the body can hide a failure.*no longer once an earlier run.*Create inside the body/s,
-      );
+      expect(message).toMatch(refusalOf(storeName));
       expect(printed()).toBe('');
     });
   },
 );
 
-const ALERTS = Object.entries(STORES).flatMap((store) =>
+const ALERTS = Object.entries({ ...STORES, ...HIDDEN }).flatMap((store) =>
   ['rethrows', 'swallows'].map((reaction) => [store[0], reaction, store[1]] as const),
 );
 
-describe.for(ALERTS)('%s that only an error path fills, in a function that %s the error', ([, reaction, makeStore]) => {
-  const options = { kinds: ['requestLost'], recovery: false } as const;
-  const bodyOf =
-    (storeOf: () => Store, alerted: readonly string[]): Body =>
-    async (sim) => {
-      const [alerts, redis] = [storeOf(), new Redis(sim.url, { maxRetriesPerRequest: 0 }).on('error', ignore)];
-      await redis.ping();
-      const write = (key: string) =>
-        redis.set(key, 1).catch((error) => {
-          if (alerted.includes(key)) alerts.add();
-          if (reaction === 'rethrows') throw error;
-        });
-      const { status } = await sim.everyFault(() => write('order').then(() => write('invoice')), options);
-      if (status === 'rejected') expect(alerts.has()).toBe(true);
-      else if (reaction === 'swallows')
-        expect((await redis.exists('order', 'invoice')) === 2 || alerts.has()).toBe(true);
-    };
+describe.for(ALERTS)(
+  '%s that only an error path fills, in a function that %s the error',
+  ([storeName, reaction, makeStore]) => {
+    const options = { kinds: ['requestLost'], recovery: false } as const;
+    const bodyOf =
+      (storeOf: () => Store, alerted: readonly string[]): Body =>
+      async (sim) => {
+        const [alerts, redis] = [storeOf(), new Redis(sim.url, { maxRetriesPerRequest: 0 }).on('error', ignore)];
+        await redis.ping();
+        const write = (key: string) =>
+          redis.set(key, 1).catch((error) => {
+            if (alerted.includes(key)) alerts.add();
+            if (reaction === 'rethrows') throw error;
+          });
+        const { status } = await sim.everyFault(() => write('order').then(() => write('invoice')), options);
+        if (status === 'rejected') expect(alerts.has()).toBe(true);
+        else if (reaction === 'swallows')
+          expect((await redis.exists('order', 'invoice')) === 2 || alerts.has()).toBe(true);
+      };
 
-  test('inside the body, a missing alert is found, and correct code passes', async () => {
-    expect((await failureOf(bodyOf(makeStore, ['order']), SHORT)).message).toMatch(/1\. requestLost at SET invoice/);
-    await run(bodyOf(makeStore, ['order', 'invoice']), SHORT);
-    expect(printed()).not.toContain('Not checked: whether state');
-  });
+    if (!ALWAYS_OUTSIDE.test(storeName))
+      test('inside the body, a missing alert is found, and correct code passes', async () => {
+        expect((await failureOf(bodyOf(makeStore, ['order']), SHORT)).message).toMatch(
+          /1\. requestLost at SET invoice/,
+        );
+        await run(bodyOf(makeStore, ['order', 'invoice']), SHORT);
+        expect(printed()).not.toContain('Not checked: whether state');
+      });
 
-  test('outside the body, the test is refused', async () => {
-    const store = makeStore();
-    const { message } = await failureOf(
-      bodyOf(() => store, ['order']),
-      SHORT,
-    );
-    expect(message).toContain('state outside the body can hide a failure');
-  });
-});
+    test('outside the body, the test is refused', async () => {
+      const store = makeStore();
+      const { message } = await failureOf(
+        bodyOf(() => store, ['order']),
+        SHORT,
+      );
+      expect(message).toMatch(refusalOf(storeName));
+    });
+  },
+);
 
 test('a pass says so if the assertions for a rejection end a dry run', async () => {
   await run(async (sim) => {
@@ -161,7 +206,7 @@ test('a pass says so if the assertions for a rejection end a dry run', async () 
     const { status } = await sim.everyFault(write, LOST);
     if (status === 'rejected' && !hasAlerted) throw new Error('no alert');
   });
-  expect(printed()).toMatch(/Not checked: whether state outside the body hides a failure, since the body does not get/);
+  expect(printed()).toMatch(/Not checked: whether state inside a package hides a failure, since the body does not get/);
 });
 
 test.for<[string, string, (sim: Simulation, result: PromiseSettledResult<unknown>) => unknown]>([
@@ -169,7 +214,7 @@ test.for<[string, string, (sim: Simulation, result: PromiseSettledResult<unknown
   ['an assertion that always holds', IDLE, async (sim) => expect(await io(sim).get('other')).toBeNull()],
   [
     'only an assertion about the value',
-    VALUE_ALONE,
+    '',
     (_, result) => expect(result).toEqual({ status: 'fulfilled', value: 'OK' }),
   ],
   [
@@ -182,18 +227,18 @@ test.for<[string, string, (sim: Simulation, result: PromiseSettledResult<unknown
   ],
   [
     'assertions only for some values',
-    VALUE_ALONE,
+    '',
     (_, result) => 'value' in result && result.value === 'OK' && expect(1).toBe(1),
   ],
   ['a soft assertion', '', async (sim) => expect.soft(await io(sim).get('k')).toBe('v')],
   [
     'a snapshot',
-    'Not checked: whether state outside the body hides a failure, since the body uses a snapshot.',
+    'Not checked: whether state inside a package hides a failure, since the body uses a snapshot.',
     async (sim) => expect(await io(sim).get('k')).toMatchInlineSnapshot(`"v"`),
   ],
   [
     'a loop that polls without a pause',
-    'Not checked: whether state outside the body hides a failure, since the body floods the server without the function.',
+    'Not checked: whether state inside a package hides a failure, since the body floods the server without the function.',
     async (sim) => {
       const redis = io(sim);
       while ((await redis.get('k')) === null);
@@ -214,11 +259,14 @@ test('a hook that a dry run has added cannot fail the test', ({ onTestFinished }
 
 test('an assertion that a module has kept during a dry run still throws in later runs', async () => {
   let equal: typeof assert.equal | undefined;
-  const { message } = await failureOf(async (sim) => {
-    await sim.everyFault(() => io(sim).incr('n'), LOST);
-    equal ??= assert.equal;
-    Reflect.apply(equal, assert, [await io(sim).get('n'), '1']);
-  });
+  const { message } = await failureOf(
+    async (sim) => {
+      await sim.everyFault(() => io(sim).incr('n'), LOST);
+      equal ??= assert.equal;
+      Reflect.apply(equal, assert, [await io(sim).get('n'), '1']);
+    },
+    { shared: ['equal'] },
+  );
   expect(message).toMatch(/1\. replyLost at INCR n/);
 });
 
@@ -232,5 +280,5 @@ test('only the first seed has dry runs, and a repeated fault has none', async ()
   await run(body, { seeds: 2 });
   vi.stubEnv('FAULTLINE_FAULT', '1');
   await run(body, { seeds: [3] });
-  expect(seeds).toEqual([1, 1, 1, 1, 1, 2, 2, 3, 3]);
+  expect(seeds).toEqual([1, 1, 1, 1, 2, 2, 3, 3]);
 });
