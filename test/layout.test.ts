@@ -120,7 +120,7 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'engine/core': ['@noble/hashes'],
   'engine/scripting': ['fengari'],
   sim: ['diff', 'seedrandom', 'yaml'],
-  'scenarios/node': ['acorn', 'resolve.exports', 'yaml'],
+  'scenarios/node': ['acorn', 'eslint-scope', 'resolve.exports', 'yaml'],
   'scenarios/node/io': ['cli-table3', 'picocolors', 'string-width', 'wrap-ansi'],
   'scenarios/node/postgres': ['@electric-sql/pglite', 'pg-protocol'],
   'scenarios/api': ['fast-check'],

@@ -21,6 +21,7 @@ import { type FailureSetup, explainFailure } from '../node/script/failure.ts';
 import { TestFiles } from '../node/script/failures/testFiles.ts';
 import { interceptNode } from '../node/script/intercept/interceptNode.ts';
 import { awaitRealConnections } from '../node/script/intercept/realConnections.ts';
+import { OutsideState } from '../node/script/outside/outsideState.ts';
 import type { ScriptResult } from '../node/script/runScript.ts';
 import { type RunSelection, selectRuns } from '../node/script/testRunner/runSelection.ts';
 import { withoutSecretsIn } from '../node/script/secrets/scriptSecrets.ts';
@@ -81,6 +82,11 @@ export interface SimulateOptions extends BinaryOptions {
    * order:*`, or a list of them.
    */
   readonly progress?: string | readonly string[];
+  /**
+   * State outside the body that runs may change: variables such as `cache` or `app.hits`, packages, and paths of files.
+   * Each run then sees what the earlier ones have left there.
+   */
+  readonly shared?: readonly string[];
   /** The directory for the recordings of failures, or null for none. Default: `faultline-failures`. */
   readonly saveTo?: FilePath | null;
   /** Names of bugs to inject into the engine, to see whether the test detects them. */
@@ -108,6 +114,7 @@ const OPTIONS: FieldDescriptions<SimulateOptions> = {
   addOns: listOf(FREE_TEXT),
   limitMs: integer(1),
   progress: PATTERNS,
+  shared: listOf(FREE_TEXT),
   saveTo: predicateField('a path or null', (value) => value === null || isPath(value)),
   bugs: CUSTOM_CODE.bugs,
 };
@@ -147,6 +154,7 @@ const setupOf = (options: SimulateOptions, body: FailureSetup['body']): FailureS
     scenario,
     body,
     runner,
+    outside: new OutsideState(body, options.shared ?? []),
     limitMs,
     addOns: options.addOns,
     servers,
@@ -177,6 +185,7 @@ const runSeeds = async (setup: FailureSetup, selection: RunSelection): Promise<v
     if (failures.length > 0) throw await explainSweep(setup, sweeps, failures, result);
     passedSeed ??= seed;
   }
+  setup.outside.check();
   setup.runner.finish();
   const never = [...sometimes].flatMap(([name, wasTrue]) => (wasTrue ? [] : [`'${name}'`]));
   if (selection.judgesAccept && !sweeps.isPartial) sweeps.accepted.checkAllMatched();
@@ -184,7 +193,7 @@ const runSeeds = async (setup: FailureSetup, selection: RunSelection): Promise<v
     throw new Error(
       `sim.sometimes: never true in any seed: ${never.join(', ')}. Add seeds, or faults that bring it about`,
     );
-  sweeps.printPass(gapsText(sqlGaps));
+  sweeps.printPass([gapsText(sqlGaps), ...setup.outside.remarks()].filter(Boolean).join(' '));
 };
 
 /**

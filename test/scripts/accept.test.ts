@@ -73,7 +73,7 @@ describe('an entry', () => {
     let calls = 0;
     const once: Body = (sim) =>
       sim.everyFault(() => io(sim).get(calls++ === 0 ? 'a' : 'b'), { accept, kinds: ['replyLost'] });
-    const { message } = await failureOf(once);
+    const { message } = await failureOf(once, { shared: ['calls'] });
     expect(message).toMatch(/a rerun did not send the command.*The fault never began/s);
     expect(message).not.toContain('To accept:');
   });

@@ -36,14 +36,14 @@ describe.for(Object.entries(BINDERS))('a context of %s', ([, capture]) => {
 
   test('from an earlier run has the clock of the present run', () => {
     let inContext: InContext;
-    return run(() => waitsIn((inContext ??= capture())), { seeds: 2, limitMs: 10_000 });
+    return run(() => waitsIn((inContext ??= capture())), { seeds: 2, limitMs: 10_000, shared: ['inContext'] });
   });
 
   test("keeps the values of the user's own storage", () => {
     const storage = new AsyncLocalStorage();
     const inContext = storage.run('bound', capture);
-    const seen: unknown[] = [];
     return run(() => {
+      const seen: unknown[] = [];
       storage.run('caller', () => inContext(() => seen.push(storage.getStore())));
       expect(seen).toEqual(['bound']);
     });

@@ -79,7 +79,7 @@ describe('the prepared state', () => {
       for (const value of Object.values(random))
         values.set(sim.seed, (values.get(sim.seed) ?? new Set()).add(`${value}`));
     };
-    await check(body, { seeds: [1, 2, 1] });
+    await check(body, { seeds: [1, 2, 1], shared: ['values'] });
     expect([...values.values()].map(({ size }) => size)).toEqual([3, 3]);
     expect(new Set([...values.values()].flatMap((set) => [...set])).size).toBe(6);
   });

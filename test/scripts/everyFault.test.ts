@@ -51,7 +51,7 @@ describe('the faults of a sweep', () => {
       ...[...network, 'primaryLost'].map((name) => `${name} SET b`),
     ]);
     expect(printed()).toBe(
-      'sim.everyFault: passed 7 faults at 2 commands. Not tried: paused (needs a task of sim.spawn), killed and killedBefore (need a task that the function spawns). The assertions after the call hold even when the function does nothing.\n',
+      'sim.everyFault: passed 7 faults at 2 commands. Not tried: paused (needs a task of sim.spawn), killed and killedBefore (need a task that the function spawns). Collected over all runs: tried (test/scripts/everyFault.test.ts). The assertions after the call hold even when the function does nothing.\n',
     );
   });
 
@@ -175,16 +175,19 @@ describe('the end of the call', () => {
   test('it waits for a client to reconnect, but for no more than 5 s', async () => {
     const waits: number[] = [];
     for (const retryMs of [2000, null])
-      await run(async (sim) => {
-        const redis = io(sim, { enableOfflineQueue: false, commandTimeout: 20, retryStrategy: () => retryMs });
-        await sim.sleep(10);
-        const start = Date.now();
-        let isCalled = false;
-        await sim.everyFault(() => ((isCalled = true), redis.set('k', 1)), { ...LOST, recovery: false });
-        if (!isCalled) return;
-        waits.push(Math.round((Date.now() - start) / 1000));
-        expect(redis.status).toBe(retryMs === null && waits.length === 4 ? 'end' : 'ready');
-      });
+      await run(
+        async (sim) => {
+          const redis = io(sim, { enableOfflineQueue: false, commandTimeout: 20, retryStrategy: () => retryMs });
+          await sim.sleep(10);
+          const start = Date.now();
+          let isCalled = false;
+          await sim.everyFault(() => ((isCalled = true), redis.set('k', 1)), { ...LOST, recovery: false });
+          if (!isCalled) return;
+          waits.push(Math.round((Date.now() - start) / 1000));
+          expect(redis.status).toBe(retryMs === null && waits.length === 4 ? 'end' : 'ready');
+        },
+        { shared: ['waits'] },
+      );
     expect(waits).toEqual([0, 2, 0, 5]);
   });
 
@@ -209,8 +212,8 @@ describe('the end of the call', () => {
       const result = await sim.everyFault(() => redis.incr('n'), LOST);
       results.push(result.status === 'fulfilled' ? `${result.value}` : result.reason.code);
     });
-    // The first two and the fourth are dry runs.
-    expect(results).toEqual(['undefined', undefined, '1', '1', 'ECONNRESET']);
+    // The first two are dry runs.
+    expect(results).toEqual(['undefined', undefined, '1', 'ECONNRESET']);
     expect(printed()).toContain('the function rejected with 1 of them (read ECONNRESET)');
   });
 });
@@ -346,7 +349,7 @@ describe('what fails a sweep', () => {
         sim.everyFault(() => io(sim).get(`${Math.min(0, runs++)}`), LOST).then(() => expect(runs).toBeLessThan(2)),
     ],
   ])('%s', async ([, expected, body]) => {
-    expect((await failureOf(body, { limitMs: 20_000 })).message).toMatch(expected);
+    expect((await failureOf(body, { limitMs: 20_000, shared: ['runs'] })).message).toMatch(expected);
     expect(printed()).toBe('');
   });
 

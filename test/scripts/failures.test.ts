@@ -125,10 +125,13 @@ test("a test that ends before its scenario's plan has finished fails", async () 
 
 test('nondeterminism from state outside the test body is reported with the first differing command', async () => {
   let id = 0;
-  const { message } = await failureOf(async (sim) => {
-    await sim.node('n1').call('SET', 'k', ++id);
-    throw new Error('wrong');
-  });
+  const { message } = await failureOf(
+    async (sim) => {
+      await sim.node('n1').call('SET', 'k', ++id);
+      throw new Error('wrong');
+    },
+    { shared: ['id'] },
+  );
   expect(message).toMatch(
     /not deterministic.*first run: +at [01][\d.]* s, 'test' sends "SET k 1".*second run: .*"SET k 2"/s,
   );
@@ -136,7 +139,9 @@ test('nondeterminism from state outside the test body is reported with the first
 
 test('a failure that does not reproduce on the rerun still fails the test', async () => {
   let runs = 0;
-  expect((await failureOf(() => expect(++runs).toBe(2))).message).toMatch(/not deterministic.*the test passes/s);
+  expect((await failureOf(() => expect(++runs).toBe(2), { shared: ['runs'] })).message).toMatch(
+    /not deterministic.*the test passes/s,
+  );
 });
 
 test('a failure that an earlier seed has caused is not blamed on its own seed', async () => {
@@ -145,7 +150,7 @@ test('a failure that an earlier seed has caused is not blamed on its own seed', 
     expect(isCached).toBe(false);
     isCached = true;
   };
-  const { message } = await failureOf(body, { seeds: 2 });
+  const { message } = await failureOf(body, { seeds: 2, shared: ['isCached'] });
   expect(message).toMatch(
     /failed with seed 2,.*State outlives the body: seed 1 passed, but fails when it is run again/s,
   );
@@ -178,7 +183,7 @@ test('if a variable from outside the body fails every rerun, the first run is sh
     () => (isAlerted = true),
     () => expect(isAlerted).toBe(false),
   );
-  const { message } = await failureOf(body, { machines: [] });
+  const { message } = await failureOf(body, { machines: [], shared: ['isAlerted'] });
   expect(message).toMatch(/Either it needs none, or state outlives the body.*n1 is paused/s);
 });
 
@@ -186,7 +191,10 @@ test('a run that passed while faults were removed is repeated before the others 
   let [runs, alerts] = [0, 0];
   const judge = () => expect(alerts === 0 && runs < 4).toBe(true);
   const body = alerting(() => alerts++, judge);
-  const { message } = await failureOf((sim) => ((alerts = 0), runs++, body(sim)), { machines: [] });
+  const { message } = await failureOf((sim) => ((alerts = 0), runs++, body(sim)), {
+    machines: [],
+    shared: ['alerts', 'runs'],
+  });
   expect(message).toMatch('State outlives the body: seed 1 passed with fewer faults');
 });
 
@@ -364,5 +372,7 @@ test('a client of an earlier run that retries each error at once fails the test,
     ask();
     await sim.sleep(100);
   };
-  expect((await failureOf(body, { seeds: 2 })).message).toMatch(/^this client works only in the run of simulate/);
+  expect((await failureOf(body, { seeds: 2, shared: ['socket'] })).message).toMatch(
+    /^this client works only in the run of simulate/,
+  );
 });

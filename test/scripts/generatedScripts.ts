@@ -9,6 +9,7 @@ import * as fc from 'fast-check';
 import type { Simulation } from '../../scenarios/api/test.ts';
 import { SHAPES, shapeTopology } from '../../scenarios/authoring/shapes.ts';
 import { type ScriptResult, runScript } from '../../scenarios/node/script/runScript.ts';
+import { OutsideState } from '../../scenarios/node/script/outside/outsideState.ts';
 import { RunnerState } from '../../scenarios/node/script/testRunner/runnerState.ts';
 import { idleScenario, openScenario } from '../../sim/index.ts';
 import { type Client, LIBRARIES, connect, ignore } from './clients.ts';
@@ -130,7 +131,17 @@ export const runGenerated = async (
     points = log.length;
   };
   const scenario = openScenario(idleScenario(shapeTopology(shape)), { clients: ['test', 'a', 'b'] });
-  const result = await runScript({ scenario, body, runner: new RunnerState(), limitMs: 300_000, servers: {} }, seed);
+  const result = await runScript(
+    {
+      scenario,
+      body,
+      runner: new RunnerState(),
+      outside: new OutsideState(body, ['log']),
+      limitMs: 300_000,
+      servers: {},
+    },
+    seed,
+  );
   const digest = createHash('md5')
     .update(JSON.stringify([result.report.traceHash, result.recording, log]))
     .digest('hex');

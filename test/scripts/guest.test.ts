@@ -117,11 +117,14 @@ test.each<[RegExp, Body]>([
 );
 
 test('simulated time waits for a request to the test runner', ({ annotate, task }) =>
-  run(async () => {
-    const start = performance.now();
-    await annotate('from the body');
-    expect([performance.now(), task.annotations.length]).toEqual([start, 1]);
-  }));
+  run(
+    async () => {
+      const start = performance.now();
+      await annotate('from the body');
+      expect([performance.now(), task.annotations.length]).toEqual([start, 1]);
+    },
+    { shared: ['task'] },
+  ));
 
 test('simulate works without a global setImmediate, as under Jest with jsdom', async () => {
   vi.stubGlobal('setImmediate', undefined);
@@ -167,8 +170,9 @@ test('a function that one run of a test has replaced is simulated again in the n
 test('a client that outlives its run gets errors, and reaches no real socket or resolver', async () => {
   const clients: Redis[] = [];
   await run(async (sim) => {
-    clients.push(new Redis(sim.url, { retryStrategy: null }));
-    await clients[0]?.ping();
+    const client = new Redis(sim.url, { retryStrategy: null });
+    clients.push(client);
+    await client.ping();
   });
   const [redis = expect.fail()] = clients;
   await expect(redis.get('k')).rejects.toThrow('create it inside the body');

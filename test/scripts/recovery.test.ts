@@ -317,7 +317,7 @@ describe('the handling of errors', () => {
       await run(async (sim) => {
         const redis = io(sim, options);
         await sim.until(() => redis.status === 'ready');
-        await sim.everyFault(() => redis.set('k', 'v').catch(() => caught++), { recovery: false });
+        await sim.everyFault(() => redis.set('k', 'v').catch(() => void caught++), { recovery: false });
       });
       expect(caught === 0).toBe(Object.keys(options).length === 0);
       expect(printed().includes('Not tried: the handling of errors')).toBe(caught === 0);

@@ -245,7 +245,7 @@ test('chaos hits the primaries of all groups about equally', async () => {
       for (const { do: kind, target = '' } of sim.report().plan)
         if (kind === 'power' && target in hits) hits[target as 'r1']++;
     },
-    { deployment: THREE, seeds: 4 },
+    { deployment: THREE, seeds: 4, shared: ['hits'] },
   );
   expect(Math.max(...Object.values(hits))).toBeLessThan(2 * Math.min(...Object.values(hits)));
 });

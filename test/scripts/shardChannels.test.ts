@@ -19,7 +19,7 @@ const heardOnMovedReplica = async (options: SimulateOptions): Promise<string> =>
       await sim.inject({ do: 'moveReplica', target: name, with: { to: 'n2' } });
       await sim.wait('healthy');
     },
-    { deployment: 'cluster', ...options },
+    { deployment: 'cluster', shared: ['heard'], ...options },
   );
   return heard;
 };

@@ -12,6 +12,7 @@ import { SHAPES, shapeTopology } from '../../scenarios/authoring/shapes.ts';
 import { withVersions } from '../../scenarios/authoring/topologies.ts';
 import { judged } from '../../scenarios/node/script/conclude.ts';
 import { type ScriptSetup, runScript } from '../../scenarios/node/script/runScript.ts';
+import { OutsideState } from '../../scenarios/node/script/outside/outsideState.ts';
 import { RunnerState } from '../../scenarios/node/script/testRunner/runnerState.ts';
 import { InteractiveRun, type Topology, idleScenario, openScenario } from '../../sim/index.ts';
 import { WARM_UP_MS } from '../../sim/run/live/interactiveRun.ts';
@@ -31,6 +32,7 @@ const setupOf = (
   scenario: openScenario(idleScenario(topology), { clients: ['test'] }),
   body,
   runner: new RunnerState(),
+  outside: new OutsideState(body, []),
   limitMs: 300_000,
   servers: { bugs },
   formsMs,

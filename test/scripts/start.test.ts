@@ -13,6 +13,7 @@ import {
 } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { crc32 } from 'node:zlib';
 import { pathToFileURL } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -26,9 +27,8 @@ const FOLDER = realpathSync(mkdtempSync(join(tmpdir(), 'faultline-start-')));
 symlinkSync(resolve('node_modules'), join(FOLDER, 'node_modules'));
 afterAll(() => rmSync(FOLDER, { recursive: true }));
 
-let count = 0;
 const fileWith = (text: string, extension = 'mjs'): string => {
-  const file = join(FOLDER, `program-${++count}.${extension}`);
+  const file = join(FOLDER, `program-${crc32(text)}.${extension}`);
   writeFileSync(file, text);
   return file;
 };
@@ -270,7 +270,7 @@ describe('a test fails', () => {
         expect(await sim.node('n1').call('TTL', 'n')).toBeGreaterThan(0);
       });
       expect(message).toMatch(
-        new RegExp(`${kind} at ${name} n.*program-1\\.ts:${line}\n.*\n.*\n.*expected -1 to be greater than 0`),
+        new RegExp(`${kind} at ${name} n.*program-\\d+\\.ts:${line}\n.*\n.*\n.*expected -1 to be greater than 0`),
       );
     },
   );

@@ -1,4 +1,6 @@
-/** Takes a timer that Node.js has set away from the real clock. Source: `lib/internal/timers.js`. */
+/** Lists the timers of Node.js, and takes one away from the real clock. Source: `lib/internal/timers.js`. */
+import timers from 'node:timers';
+import { closureOf } from './inspector.ts';
 
 /** The longest delay of a real timer, 24 days. */
 const NEVER_MS = 2 ** 31 - 1;
@@ -31,4 +33,21 @@ export const fireTimeout = (timeout: NodeJS.Timeout): boolean => {
 export const suspendTimeout = (timeout: NodeJS.Timeout): void => {
   (timeout as TimeoutFields)._idleTimeout = NEVER_MS;
   (Object.getPrototypeOf(timeout) as NodeJS.Timeout).refresh.call(timeout.unref());
+};
+
+/** A ring of the timers with one delay, which begins and ends at its head. */
+interface Link {
+  readonly _idleNext: Link;
+}
+
+/** Returns the callbacks of the real timers that have yet to fire, with their arguments. */
+export const pendingTimeouts = (): readonly { readonly call: unknown; readonly args: readonly unknown[] }[] => {
+  const sample = timers.setTimeout(() => {});
+  timers.clearTimeout(sample);
+  const lists = (closureOf(sample.refresh)?.['timerListMap'] ?? {}) as Readonly<Record<string, Link>>;
+  return Object.values(lists).flatMap((head) => {
+    const ring: TimeoutFields[] = [];
+    for (let link = head._idleNext; link !== head; link = link._idleNext) ring.push(link as Link & TimeoutFields);
+    return ring.map(({ _onTimeout: call, _timerArgs: args = [] }) => ({ call, args }));
+  });
 };

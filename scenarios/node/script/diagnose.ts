@@ -143,6 +143,7 @@ export const diagnose = async (
   const asItWas = { shown: failed, faultLines: [], testLines: [], keptSteps: [], isSeedEnough: true };
   // A body that has enabled fake timers cannot be rerun, and one that has no recording may be too large for another run.
   if (hasFakeTimers() || failed.recording === null) return asItWas;
+  if (setup.outside.problem !== null) return { ...asItWas, testLines: [setup.outside.problem] };
   if (failed.runner.hasRecorded) return { ...asItWas, testLines: RECORDED_LINES };
   const again = await runScript(setup, failed.seed, { faults: null, isSheltered: true });
   const shrunk = signatureOf(again) === signatureOf(failed) ? await shrink(setup, failed) : null;

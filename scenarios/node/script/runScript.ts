@@ -27,6 +27,7 @@ import { watchRealWork } from './intercept/realWork.ts';
 import { followFetches } from './intercept/requestOrigins.ts';
 import { addDeployment } from './intercept/simulatedAddresses.ts';
 import { rejectFakeTimers } from './intercept/timers.ts';
+import type { OutsideState } from './outside/outsideState.ts';
 import type { ProgramLog } from './program/programLog.ts';
 import { ScriptPrograms } from './program/programs.ts';
 import { Script } from './script.ts';
@@ -63,6 +64,7 @@ export interface ScriptSetup {
   readonly scenario: ResolvedScenario;
   readonly body: (sim: Simulation) => unknown;
   readonly runner: RunnerState;
+  readonly outside: OutsideState;
   readonly limitMs: number;
   readonly addOns?: readonly string[] | undefined;
   readonly servers: Pick<RunOptions, 'realServers' | 'bugs'>;
@@ -114,7 +116,7 @@ export interface ScriptResult {
 
 /**
  * Runs a script with one seed. A failure of the script is part of the result. Rejects with `ScenarioError` if the
- * deployment cannot be set up.
+ * deployment cannot be set up, or if this run passes but changes state outside the body, or an earlier one has.
  */
 export const runScript = (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<ScriptResult> =>
   withoutSecrets((options) => runOnce(setup, seed, options), rerun);
@@ -124,6 +126,8 @@ const withSpare = new WeakSet<ScriptSetup>();
 
 const runOnce = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<ScriptResult> => {
   const [ended, runner] = await setup.runner.isolate(() => runWorld(setup, seed, rerun));
+  setup.outside.compare(ended.failure);
+  if (ended.failure === null) setup.outside.check();
   if (ended.failure?.error instanceof SpareNeeded) {
     withSpare.add(setup);
     return runOnce(setup, seed, rerun);
@@ -153,6 +157,7 @@ const runWorld = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promis
   interceptNode(started.has(setup));
   guardAddOns(setup.addOns ?? []);
   started.add(setup);
+  setup.outside.prepare();
   const run = new InteractiveRun(scenarioFor(setup, seed, rerun), seed, {
     ...setup.servers,
     healthySettlingMs: HEALTHY_SETTLING_MS,
@@ -213,6 +218,7 @@ const checkTracked = (run: InteractiveRun): void => {
 const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): Promise<EndedScript> => {
   const { redactor } = run.world.applications.secrets;
   const loop = new EventLoop(run, { limitMs: setup.limitMs, isSilent: rerun !== undefined && rerun.isShown !== true });
+  using _outside = setup.outside.watch(loop);
   watchSecrets(setup, loop);
   followFetches(loop);
   loop.addOns = setup.addOns ?? [];

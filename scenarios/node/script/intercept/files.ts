@@ -4,6 +4,7 @@
  */
 import fs from 'node:fs';
 import { callBackOnTick } from '../../runtime/callBackOnTick.ts';
+import { forCaller, noteFileCall } from '../outside/writtenFiles.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { type AnyFunction, intercept, invoke } from './replace.ts';
 import { inOrder } from './threadPool.ts';
@@ -66,9 +67,10 @@ const interceptHandle = (handle: object): object => {
 };
 
 const interceptPromises = (names: readonly string[]): void => {
-  intercept(fs.promises, 'open', async (process, { args, real }) =>
-    interceptHandle((await alone(process, () => real(...args))) as object),
-  );
+  intercept(fs.promises, 'open', async (process, { args, real }) => {
+    noteFileCall(process, 'open', args);
+    return interceptHandle((await alone(process, () => real(...args))) as object);
+  });
   for (const name of names.filter((one) => one !== 'open'))
     intercept(fs.promises, name, async (_, { args, real }) => {
       if (isAborted(args)) return real(...args);
@@ -85,7 +87,11 @@ export const interceptFiles = (): void => {
     intercept(fs, name, ({ realm }, { args, real }) =>
       isAborted(args) || typeof args.at(-1) !== 'function'
         ? real(...args)
-        : callBackOnTick(realm, args, () => invoke(fs, `${name}Sync`, args.slice(0, -1))),
+        : callBackOnTick(
+            realm,
+            args,
+            forCaller(() => invoke(fs, `${name}Sync`, args.slice(0, -1))),
+          ),
     );
   for (const name of WITH_BUFFER)
     intercept(fs, name, ({ realm }, { args, real }) => {

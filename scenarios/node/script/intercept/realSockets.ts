@@ -9,7 +9,7 @@ import net from 'node:net';
 import { basename } from 'node:path';
 import timers from 'node:timers';
 import { HTTP_CLIENT_FILE, HTTP_CLIENT_FRAME } from '../../internals/asyncResources.ts';
-import { filesOfFunctions } from '../../internals/functionFiles.ts';
+import { fileOfFunction } from '../../internals/inspector.ts';
 import { handleOf, isAccepted, onReadOf } from '../../internals/sockets.ts';
 import { isTimeoutPending } from '../../internals/timers.ts';
 import { packageOf } from '../../runtime/modules/loadProblems.ts';
@@ -108,7 +108,9 @@ export const followOldSocket = (socket: unknown): void => {
   const { connecting, destroyed, remoteAddress, remotePort } = socket;
   if (ignored.has(`${remoteAddress}:${remotePort}`)) return;
   if (destroyed || handleOf(socket) instanceof TcpHandle || (!connecting && remotePort === undefined)) return;
-  const files = filesOfFunctions(['error', 'close', 'data'].flatMap((event) => socket.listeners(event)));
+  const files = ['error', 'close', 'data']
+    .flatMap((event) => socket.listeners(event))
+    .flatMap((listener) => fileOfFunction(listener) ?? []);
   const file = files.find((one) => packageOf(one) !== null) ?? files.find((one) => !one.startsWith('node:'));
   const isHttp = files.some((one) => HTTP_CLIENT_FILE.test(one));
   follow(socket, connecting ? 'a server' : `${remoteAddress}:${remotePort}`, isHttp ? undefined : file);

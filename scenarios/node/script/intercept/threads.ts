@@ -4,6 +4,7 @@
  */
 import { MessagePort, Worker } from 'node:worker_threads';
 import { interceptAddOns } from './addOns/addOns.ts';
+import { watchFileCalls } from '../outside/writtenFiles.ts';
 import { interceptFiles } from './files.ts';
 import { awaitNextIteration } from './realWork.ts';
 import { intercept, refuse } from './replace.ts';
@@ -31,6 +32,7 @@ const interceptWebAssembly = (): void => {
 export const interceptThreads = (): void => {
   interceptThreadPool();
   interceptFiles();
+  watchFileCalls();
   interceptAddOns();
   interceptWebAssembly();
   intercept(Atomics, 'waitAsync', (script) =>

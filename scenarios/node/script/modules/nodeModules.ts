@@ -3,7 +3,7 @@ import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { realProcess } from '../../internals/process.ts';
 import { shownPath } from '../../io/files.ts';
 import { intercept } from '../intercept/replace.ts';
-import { closureOf } from '../testRunner/closures.ts';
+import { closureOf } from '../../internals/inspector.ts';
 import { type CommonModule, RequireCache } from './requires.ts';
 import { RunCache, fileOf, importingProcess, isUserFile, loadForPackage, noteKept } from './runModules.ts';
 

@@ -45,8 +45,6 @@ export interface SweepTarget {
 export interface Skip {
   /** The position of the first. */
   readonly from: number;
-  /** The value that each call reports, by its position. */
-  readonly values?: readonly unknown[];
   /** The reason with which the first is reported as rejected. Without it, all are fulfilled. */
   readonly reason?: Error;
 }
@@ -68,7 +66,6 @@ export interface SweptCall {
   readonly round: Round;
   readonly plan: SweepPlan;
   readonly origins: CommandOrigins;
-  readonly value: unknown;
   readonly tookMs: number;
   /** The ways in which the calls of clients fail even without a fault. */
   readonly clientFailures: ReadonlySet<string>;
@@ -118,10 +115,8 @@ const observed = <Result extends object>(
     },
   });
 
-const dryResult = ({ from, values, reason }: Skip, index: number): PromiseSettledResult<unknown> =>
-  reason !== undefined && index === from
-    ? { status: 'rejected', reason }
-    : { status: 'fulfilled', value: values?.[index] };
+const dryResult = ({ from, reason }: Skip, index: number): PromiseSettledResult<unknown> =>
+  reason !== undefined && index === from ? { status: 'rejected', reason } : { status: 'fulfilled', value: undefined };
 
 export class EveryFault {
   /** The finished calls of a run without a fault. */
@@ -291,9 +286,8 @@ export class EveryFault {
     if (own !== null) this.withdrawArmed(own.call.armedLater);
     if (target === null && loop.failure === null) {
       const spawned = this.tasks.started.slice(firstTask).map((task) => task.machine);
-      const value = outcome.status === 'fulfilled' ? outcome.value : undefined;
       const armedLater = new Set(armedFaults(loop).map(([, text]) => text));
-      const call = { index, origin, accept: options.accept ?? [], round, origins, peak, value, armedLater };
+      const call = { index, origin, accept: options.accept ?? [], round, origins, peak, armedLater };
       const { tookMs } = repeated;
       this.plan({ ...call, tookMs, clientFailures: usual ?? failures }, options, caller.simulated.name, spawned);
     }

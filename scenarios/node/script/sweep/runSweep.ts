@@ -91,7 +91,6 @@ export class Sweeps {
       throw new ScenarioError(
         `FAULTLINE_FAULT is ${only}, but seed ${seed} of this test has ${counted(targets.length, 'fault')}; run only the test whose report printed it`,
       );
-    await this.dryRuns?.compare(clean);
     this.remarks.add(remark);
     for (const call of clean.sweep.calls) this.accepted.add(call);
     const [kinds, tried, excused] = [new Map<string, FailureKind>(), [] as Trial[], new Set<Trial>()];
@@ -131,8 +130,7 @@ export class Sweeps {
     }
     if (tried.length === 0 && elsewhere.length === 0)
       throw new ScenarioError(`sim.everyFault: no fault was tried. ${this.voidSentences().join(' ')}`);
-    if (kinds.size === 0) await this.dryRuns?.compareAfterFaults(hasRejected);
-    if (kinds.size === 0 && this.dryRuns?.leak) throw this.dryRuns.leak;
+    if (kinds.size === 0) await this.dryRuns?.check(hasRejected);
     [this.tried, this.excused, this.plans] = [tried, excused, clean.sweep.calls.map(({ plan }) => plan)];
     this.elsewhere = elsewhere;
     totals.seeds++;

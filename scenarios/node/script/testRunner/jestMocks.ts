@@ -1,7 +1,7 @@
 /** Reports the uses of Jest's mocks to the journal. Source: `jest-mock`, versions 29 and 30. */
 import { createRequire } from 'node:module';
 import { intercept } from '../intercept/replace.ts';
-import { closureOf } from './closures.ts';
+import { closureOf } from '../../internals/inspector.ts';
 import { type MockAccess, type MockJournal, listAccess, openJournal } from './mockJournal.ts';
 
 const LISTS = ['calls', 'contexts', 'instances', 'invocationCallOrder', 'results'] as const;

@@ -1,6 +1,6 @@
 /** Reports the uses of Vitest's mocks to the journal. Source: `@vitest/spy`, versions 3 to 5. */
 import { type InterceptedCall, intercept } from '../intercept/replace.ts';
-import { closureOf, keysOf } from './closures.ts';
+import { closureOf, keysOf } from '../../internals/inspector.ts';
 import { type MockAccess, type MockJournal, listAccess, openJournal } from './mockJournal.ts';
 
 const LISTS = ['calls', 'contexts', 'instances', 'invocationCallOrder', 'results', 'settledResults'] as const;

@@ -11,13 +11,14 @@ import tls from 'node:tls';
 import { expect, onTestFinished, test } from 'vitest';
 import * as resources from '../../../../scenarios/node/internals/asyncResources.ts';
 import { requestPrototypes, resolverBinding } from '../../../../scenarios/node/internals/dns.ts';
-import { filesOfFunctions } from '../../../../scenarios/node/internals/functionFiles.ts';
+import { closureOf, fileOfFunction, hiddenOf, keysOf } from '../../../../scenarios/node/internals/inspector.ts';
 import * as web from '../../../../scenarios/node/internals/http.ts';
 import * as own from '../../../../scenarios/node/internals/process.ts';
 import * as sockets from '../../../../scenarios/node/internals/sockets.ts';
 import {
   fireTimeout,
   isTimeoutPending,
+  pendingTimeouts,
   scheduleOf,
   suspendTimeout,
 } from '../../../../scenarios/node/internals/timers.ts';
@@ -167,13 +168,30 @@ const INTERNALS: Record<string, Record<string, () => unknown>> = {
       expect(isTimeoutPending(timeout)).toBe(false);
       expect([fired, fireTimeout(timeout), calls, timeout.hasRef()]).toEqual([true, false, ['a'], false]);
     },
+    'lists the pending timers, also those that do not keep the process alive': () => {
+      const call = (word: string) => word;
+      const timeout = setTimeout(call, 60_000, 'a').unref();
+      expect(pendingTimeouts()).toContainEqual({ call, args: ['a'] });
+      clearTimeout(timeout);
+      expect(pendingTimeouts().map((one) => one.call)).not.toContain(call);
+    },
   },
-  'functionFiles.ts': {
+  'inspector.ts': {
+    'reads captured variables, private fields and the keys of a WeakMap': () => {
+      const [key, count] = [{}, NaN];
+      const holder = new (class {
+        #held = key;
+        read = () => [this.#held, count];
+      })();
+      expect(closureOf(holder.read)).toMatchObject({ count });
+      expect(hiddenOf(holder).slots.get('#held')).toBe(key);
+      expect(keysOf(new WeakMap([[key, 1]]))[0]).toBe(key);
+    },
     'knows the file of a function, also of a bound one': () => {
       const require = createRequire(import.meta.url);
       const { alea } = require('seedrandom') as { alea: () => void };
       const file = require.resolve('seedrandom/lib/alea.js');
-      expect(filesOfFunctions([alea, net.connect, alea.bind(null)])).toEqual([file, 'node:net', file]);
+      expect([alea, net.connect, alea.bind(null)].map(fileOfFunction)).toEqual([file, 'node:net', file]);
     },
   },
   'zlib.ts': {
@@ -210,7 +228,7 @@ const INTERNALS: Record<string, Record<string, () => unknown>> = {
       expect(stack?.split(/\n +at /).some((frame) => resources.HTTP_CLIENT_FRAME.test(frame))).toBe(true);
     },
     'has its HTTP client in the files that are searched for': () => {
-      const files = filesOfFunctions([http.ClientRequest, http.Agent]);
+      const files = [http.ClientRequest, http.Agent].map((call) => fileOfFunction(call) ?? '');
       expect(files.filter((file) => resources.HTTP_CLIENT_FILE.test(file))).toHaveLength(2);
     },
     'has the files and functions that stacks are searched for': () => {
