@@ -56,10 +56,7 @@ const refusing = ({ script }: OwnParts, module: string, what: string, ...names: 
 /** Returns the getter and setter of a value that nothing else reads. */
 const stored = (name: string, initial: unknown): Members => {
   let value = initial;
-  return {
-    [`get${name}`]: () => structuredClone(value),
-    [`set${name}`]: (...args: unknown[]) => void (value = args.at(-1)),
-  };
+  return { [`get${name}`]: () => value, [`set${name}`]: (...args: unknown[]) => void (value = args.at(-1)) };
 };
 
 /** Node.js finds the default agent in the real module, so that has the program's during each call. */

@@ -4,6 +4,7 @@
  * entries that Node.js adds have real times. Source: the W3C's User Timing and Performance Timeline.
  */
 import { PerformanceMark, PerformanceMeasure, performance as nodePerformance } from 'node:perf_hooks';
+import { deserialize, serialize } from 'node:v8';
 import type { ScriptProcess } from '../scriptProcess.ts';
 
 interface Entry {
@@ -131,7 +132,9 @@ export const timelineOf = (script: ScriptProcess): Timeline => {
         timeOf(endMark ?? options.end) ?? (start === undefined || duration === undefined ? now() : start + duration);
       const startTime = start ?? end - (duration ?? end);
       const times = { startTime, duration: end - startTime };
-      return add(measureOf({ name: String(name), entryType: 'measure', ...times, detail: structuredClone(detail) }));
+      return add(
+        measureOf({ name: String(name), entryType: 'measure', ...times, detail: deserialize(serialize(detail)) }),
+      );
     },
     clearMarks: (name?: string) => {
       if (name === undefined) marks.clear();
