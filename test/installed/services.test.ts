@@ -19,10 +19,13 @@ const START_RECIPE = `require('faultline/test').simulate({ deployment: 'standalo
 describe('published packages', () => {
   beforeAll(() => installLocked('services', PROJECT), INSTALL_MS);
 
-  test.each(['published.mjs', 'frameworks.mjs', 'memory.mjs', 'redis4.mjs', 'esm.mjs'])('%s passes', (file) => {
-    const { status, output } = runNode(PROJECT, ['--expose-gc', file]);
-    expect(status, output).toBe(0);
-  });
+  test.each(['published.mjs', 'frameworks.mjs', 'memory.mjs', 'redis4.mjs', 'esm.mjs', 'undici.mjs'])(
+    '%s passes',
+    (file) => {
+      const { status, output } = runNode(PROJECT, ['--expose-gc', file]);
+      expect(status, output).toBe(0);
+    },
+  );
 
   describe.each(['nock', 'nock14', 'nock13', 'msw', 'msw2'])('the HTTP mock %s', (library) => {
     // nock 13 keeps the timers that it finds when it loads, which is an error if they are the real ones.

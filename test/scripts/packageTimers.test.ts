@@ -33,12 +33,20 @@ const packageWith = (code: string, format: string = 'cjs'): readonly [string, ()
 
 /** How a package sets its timer for the next tick, and what it does once nothing waits. */
 const KEEPERS: Readonly<Record<string, readonly [start: string, again: string, stop: string]>> = {
-  'a refreshed timeout': ['if (timer) timer.refresh(); else timer = setTimeout(tick, 100).unref();', 'timer.refresh();', ''],
+  'a refreshed timeout': [
+    'if (timer) timer.refresh(); else timer = setTimeout(tick, 100).unref();',
+    'timer.refresh();',
+    '',
+  ],
   'a new timeout for each tick': ['timer = setTimeout(() => tick(), 100);', 'timer = setTimeout(tick, 100);', ''],
   'an interval': ['timer = setInterval(tick, 100);', '', 'clearInterval(timer);'],
   'an interval in a member': ['state.timer = setInterval(tick.bind(state), 100);', '', 'clearInterval(state.timer);'],
   'timeouts that it does not store': ['setTimeout(tick, 100);', 'setTimeout(tick, 100);', ''],
-  'a timeout that it sets after a promise': ['setTimeout(tick, 100);', 'Promise.resolve().then(() => setTimeout(tick, 100));', ''],
+  'a timeout that it sets after a promise': [
+    'setTimeout(tick, 100);',
+    'Promise.resolve().then(() => setTimeout(tick, 100));',
+    '',
+  ],
 };
 
 const wheelOf = ([start, again, stop]: readonly string[]): string => `let timer, waiting = [];
@@ -90,7 +98,9 @@ describe.each(['cjs', 'mjs'])('a package in %s', (format) => {
   ])('fails the test if its timer never stops, unless it is shared: %s', async (code) => {
     const [[name, load], [other, loadOther]] = [packageWith(code, format), packageWith(code, format)];
     const { message } = await failureOf(() => load().after(0, () => {}));
-    expect(message).toMatch(new RegExp(`the package ${name} keeps a timer in a module[^]*sim.start[^]*shared: \\['${name}'\\]`));
+    expect(message).toMatch(
+      new RegExp(`the package ${name} keeps a timer in a module[^]*sim.start[^]*shared: \\['${name}'\\]`),
+    );
     await run(() => loadOther().after(0, () => {}), { seeds: 2, shared: [other] });
   });
 
@@ -99,6 +109,9 @@ describe.each(['cjs', 'mjs'])('a package in %s', (format) => {
     'const after = [function (ms, callback) { const timer = setInterval(() => callback(timer), ms); }][0];',
     'const after = [function (ms, callback) { setTimeout(() => callback(), ms); }][0];',
     'const call = (callback) => call && callback(); const after = (ms, callback) => setTimeout(call, ms, callback);',
+    'class Client { start(ms) { setTimeout(() => this.callback(Client), ms); } } const after = (ms, callback) => Object.assign(new Client(), { callback }).start(ms);',
+    'function after(ms) { setTimeout(() => after && arguments[1](), ms); }',
+    'function call() { this.callback(call); } const after = (ms, callback) => Object.assign(setTimeout(call, ms), { callback });',
     'const all = new Set(); const after = (ms, callback) => all.add(setInterval(() => all && callback(), ms));',
   ])('does not fire the timer of one call after its machine or run has ended: %s', async (code) => {
     const [, load] = packageWith(code, format);

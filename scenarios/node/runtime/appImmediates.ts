@@ -6,7 +6,7 @@
  */
 import { type Timer, ms } from '../../../engine/index.ts';
 import { Handle } from './handle.ts';
-import type { RuntimeHost, RuntimeRealm } from './runtime.ts';
+import type { RuntimeRealm, TimerHost } from './runtime.ts';
 
 /** The length of a chain of immediates, each set by the one before, that runs without simulated time passing. */
 const DEPTH_MAX = 100;
@@ -47,14 +47,14 @@ export class Immediate {
 
 export class AppImmediates {
   readonly realm: RuntimeRealm;
-  private readonly host: RuntimeHost;
+  private readonly host: TimerHost;
   private readonly pending: Map<Immediate, Pending> = new Map();
   /** The pending immediates that wait for a millisecond. */
   private readonly delayed: Set<Immediate> = new Set();
   /** The depth of the immediate that ran last, and when it returned. That time is null while it runs. */
   private last: { readonly depth: number; atMicros: number | null } = { depth: 0, atMicros: -1 };
 
-  constructor(host: RuntimeHost, realm: RuntimeRealm) {
+  constructor(host: TimerHost, realm: RuntimeRealm) {
     this.host = host;
     this.realm = realm;
   }

@@ -3,7 +3,7 @@ import type { Timer } from '../../../engine/index.ts';
 import { ms } from '../../../engine/index.ts';
 import { Immediate, AppImmediates } from './appImmediates.ts';
 import { Handle } from './handle.ts';
-import type { RuntimeHost, RuntimeRealm } from './runtime.ts';
+import type { RuntimeRealm, TimerHost } from './runtime.ts';
 import { MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../../engine/core/units.ts';
 
 /** Node's maximum timer delay. As in Node, a delay that is out of range becomes 1 ms. */
@@ -15,15 +15,24 @@ export const hrtimeOf = (nowMicros: number, since: readonly [number, number] = [
   return [Math.floor(micros / MICROS_PER_SECOND), Math.round((micros % MICROS_PER_SECOND) * NANOS_PER_MICRO)];
 };
 
+/** What was passed to `setTimeout` or `setInterval`, apart from the delay. */
+interface Origin {
+  readonly callback: object;
+  readonly values: readonly unknown[];
+}
+
 /** A timer. Stack traces show the name of its class, which is therefore that of Node.js. */
 export class Timeout {
-  private readonly timers: AppTimers;
+  readonly repeats: boolean;
+  /** It is null for the timers of Node.js and of Faultline. */
+  origin: Origin | null = null;
+  private timers: AppTimers;
   private readonly call: () => void;
+  private callInContext: () => void;
   private readonly delayMs: number;
-  private readonly repeats: boolean;
   private armed: Timer | null = null;
   private isCleared = false;
-  private readonly handle: Handle;
+  private handle: Handle;
 
   constructor(timers: AppTimers, delay: unknown, call: () => void, repeats: boolean) {
     const wanted = Math.trunc(Number(delay));
@@ -31,6 +40,7 @@ export class Timeout {
     this.handle = new Handle(timers.realm);
     this.delayMs = wanted >= 1 && wanted <= DELAY_MS_MAX ? wanted : 1;
     this.call = call;
+    this.callInContext = timers.realm.inContext(call);
     this.repeats = repeats;
     this.arm();
   }
@@ -51,9 +61,25 @@ export class Timeout {
 
   /** Starts the delay again, also after the timer has fired. A cleared timer stays cleared. */
   refresh(): this {
-    this.disarm();
-    if (!this.isCleared) this.arm();
+    this.moveTo((this.origin && this.timers.heir()) ?? this.timers);
     return this;
+  }
+
+  /** Starts the delay again, as a timer of that process. */
+  moveTo(timers: AppTimers): void {
+    this.disarm();
+    if (timers !== this.timers) {
+      this.timers = timers;
+      this.handle = Object.assign(new Handle(timers.realm), { isRef: this.handle.isRef });
+      this.callInContext = timers.realm.inContext(this.call);
+    }
+    if (!this.isCleared) this.arm();
+  }
+
+  /** Fires the timer without waiting for its delay. */
+  fireNow(): void {
+    this.disarm();
+    this.fire();
   }
 
   close(): this {
@@ -78,13 +104,16 @@ export class Timeout {
   private disarm(): void {
     if (this.armed !== null) this.timers.host.clearTimer(this.armed);
     this.armed = null;
+    this.timers.pending.delete(this);
     this.handle.setActive(false);
   }
 
   private arm(): void {
     this.handle.setActive(true);
+    this.timers.pending.add(this);
     this.armed = this.timers.host.setTimer(ms(this.delayMs), () => {
       this.armed = null;
+      this.timers.pending.delete(this);
       this.fire();
     });
   }
@@ -92,7 +121,7 @@ export class Timeout {
   /** As in Node, an interval starts again after its callback, and so after the timers that the callback has set. */
   private fire(): void {
     try {
-      this.call();
+      this.callInContext();
     } finally {
       if (this.armed === null && this.repeats && !this.isCleared) this.arm();
       this.handle.setActive(this.armed !== null);
@@ -104,20 +133,24 @@ export const isSimulatedTimer = (timer: unknown): timer is Timeout | Immediate =
   timer instanceof Timeout || timer instanceof Immediate;
 
 export class AppTimers {
-  readonly host: RuntimeHost;
+  readonly host: TimerHost;
   readonly realm: RuntimeRealm;
+  readonly pending: Set<Timeout> = new Set();
+  /** Returns the timers that take over a refreshed one, if this process can no longer fire it. */
+  readonly heir: () => AppTimers | null;
   private readonly immediates: AppImmediates;
   private readonly byId: Map<number, Timeout> = new Map();
   private readonly ids: WeakMap<Timeout, number> = new WeakMap();
 
-  constructor(host: RuntimeHost, realm: RuntimeRealm) {
+  constructor(host: TimerHost, realm: RuntimeRealm, heir: () => AppTimers | null) {
+    this.heir = heir;
     this.host = host;
     this.realm = realm;
     this.immediates = new AppImmediates(host, realm);
   }
 
   set(delay: unknown, call: () => void, repeats = false): Timeout {
-    const timer = new Timeout(this, delay, this.realm.inContext(call), repeats);
+    const timer = new Timeout(this, delay, call, repeats);
     return this.realm.isInBackground() ? timer.unref() : timer;
   }
 
@@ -138,11 +171,16 @@ export class AppTimers {
   /** The functions of Node's module `timers`, which are globals too. */
   functions(): Readonly<Record<string, unknown>> {
     const clear = (timer: unknown): void => this.clear(timer);
+    const setter =
+      (repeats: boolean) =>
+      (call: unknown, delay?: unknown, ...values: readonly unknown[]): Timeout => {
+        const timer = this.start(call, values, (bound) => this.set(delay, bound, repeats));
+        timer.origin = { callback: call as object, values };
+        return timer;
+      };
     return {
-      setTimeout: (call: unknown, delay?: unknown, ...values: readonly unknown[]) =>
-        this.start(call, values, (bound) => this.set(delay, bound)),
-      setInterval: (call: unknown, delay?: unknown, ...values: readonly unknown[]) =>
-        this.start(call, values, (bound) => this.set(delay, bound, true)),
+      setTimeout: setter(false),
+      setInterval: setter(true),
       setImmediate: (call: unknown, ...values: readonly unknown[]) =>
         this.start(call, values, (bound) => this.immediates.set(bound)),
       clearTimeout: clear,

@@ -11,6 +11,8 @@ export interface RuntimeHost extends Pick<
   resolve(name: Bytes, done: (addresses: readonly Bytes[], isUnanswered?: boolean) => void): void;
 }
 
+export type TimerHost = Pick<RuntimeHost, 'monotonicMicros' | 'setTimer' | 'clearTimer'>;
+
 export interface RuntimeRealm {
   readonly global: Record<string, unknown>;
   /** The number of timers, connections, servers and lookups that keep the process alive. */

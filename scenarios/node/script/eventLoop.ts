@@ -100,6 +100,10 @@ export class EventLoop<Run extends DrivenRun = InteractiveRun> {
   supervise: (step: () => void, canGoOn: () => boolean) => void = (step) => step();
   /** Called when the body and the checks that it has left behind are over. It may call `resume`. */
   afterBody: () => void = () => {};
+  /** The turns that follow all others. */
+  lastTurns: () => Iterable<void> = () => [];
+  /** Whether the result is final, so that further failures are ignored. */
+  isJudged = false;
   /** Callbacks that run when the script has ended. */
   readonly cleanups: (() => void)[] = [];
   /**
@@ -189,6 +193,7 @@ export class EventLoop<Run extends DrivenRun = InteractiveRun> {
 
   /** Fails the script, whether or not it catches the error. Returns the error, for `throw`. */
   fail<Failure>(error: Failure, escaped?: ScriptFailure['escaped']): Failure {
+    if (this.isJudged) return error;
     if (this.onLaterFailure !== null) {
       this.onLaterFailure({ error, escaped });
       return error;
@@ -268,6 +273,7 @@ export class EventLoop<Run extends DrivenRun = InteractiveRun> {
     yield* this.drain();
     yield this.afterBody();
     yield* this.untilEnd();
+    yield* this.lastTurns();
   }
 
   private *untilEnd(): Generator<void, void> {

@@ -28,6 +28,7 @@ import { followFetches } from './intercept/requestOrigins.ts';
 import { addDeployment } from './intercept/simulatedAddresses.ts';
 import { rejectFakeTimers } from './intercept/timers.ts';
 import type { OutsideState } from './outside/outsideState.ts';
+import { PackageTimers } from './outside/packageTimers.ts';
 import type { ProgramLog } from './program/programLog.ts';
 import { ScriptPrograms } from './program/programs.ts';
 import { Script } from './script.ts';
@@ -222,7 +223,8 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   watchSecrets(setup, loop);
   followFetches(loop);
   loop.addOns = setup.addOns ?? [];
-  const [tasks, chaos] = [new Tasks(loop), new Chaos(loop, rerun?.faults ?? null)];
+  const timers = new PackageTimers(loop, setup.outside.shared, setup.runner);
+  const [tasks, chaos] = [new Tasks(loop, (process) => timers.follow(process)), new Chaos(loop, rerun?.faults ?? null)];
   const programs = new ScriptPrograms(loop, tasks);
   const databases = new ScriptDatabases(loop, tasks);
   const sweep = new EveryFault({ loop, tasks, programs, runner: setup.runner }, rerun ?? {});

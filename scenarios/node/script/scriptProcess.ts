@@ -21,6 +21,7 @@ import { callSites, isInLoader } from './callSites.ts';
 import { isInBackground, runInScript } from './context.ts';
 import { type EventLoop, PHASE, type Phase } from './eventLoop.ts';
 import { outlivingConnection } from './outlivingConnection.ts';
+import { currentTimers } from './outside/realTimers.ts';
 import { Peers } from './peers.ts';
 import { ReplyReads } from './replyReads.ts';
 import { ScriptTimers } from './scriptTimers.ts';
@@ -97,7 +98,7 @@ export class ScriptProcess {
         return (...args) => resource.runInAsyncScope(() => runInScript(this, () => call(...args)));
       },
     };
-    this.timers = new AppTimers(this.host, this.realm);
+    this.timers = new AppTimers(this.host, this.realm, () => (this.hasEnded ? currentTimers() : null));
     this.destinations = destinations;
     this.peers = new Peers(this);
     simulated.whenEnded(() => {

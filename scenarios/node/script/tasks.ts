@@ -23,9 +23,12 @@ export class Tasks {
   /** The machines that run something other than tasks. */
   readonly reserved: Map<string, Occupant> = new Map();
   private readonly processes: Map<SimProcess, ScriptProcess> = new Map();
+  private readonly begun: (process: ScriptProcess) => void;
 
-  constructor(loop: EventLoop) {
+  /** `begun` gets each new process, beginning with the body's. */
+  constructor(loop: EventLoop, begun: (process: ScriptProcess) => void) {
     this.loop = loop;
+    this.begun = begun;
     loop.cleanups.push(() => this.processes.forEach((process) => process.cleanUp()));
   }
 
@@ -115,6 +118,7 @@ export class Tasks {
     const known = this.processes.get(simulated);
     const process = known?.isKilled === false ? known : new ScriptProcess(this.loop, simulated);
     this.processes.set(simulated, process);
+    if (process !== known) this.begun(process);
     return process;
   }
 }

@@ -52,8 +52,8 @@ const fileError = (path: string): Error =>
 export class OutsideState {
   /** Says which state a run has changed, once one has. */
   problem: string | null = null;
+  readonly shared: readonly string[];
   readonly #body: unknown;
-  readonly #shared: readonly string[];
   readonly #reach = new Reach();
   readonly #files: WrittenFiles;
   readonly #modules = new Set<unknown>();
@@ -65,7 +65,7 @@ export class OutsideState {
 
   constructor(body: unknown, shared: readonly string[]) {
     this.#body = body;
-    this.#shared = shared;
+    this.shared = shared;
     this.#files = new WrittenFiles(shared, fileError);
   }
 
@@ -131,13 +131,13 @@ export class OutsideState {
       list.length === 0 ? [] : [`${start} ${listText(list, 'and')}.`];
     return [
       ...sentence('Collected over all runs:', collectors),
-      ...sentence('Shared by all runs, and not checked:', this.#shared),
+      ...sentence('Shared by all runs, and not checked:', this.shared),
       ...sentence("Not checked: the state that an arrow function reaches through 'this' in", files),
     ];
   }
 
   #unshared(names: readonly StateName[]): readonly StateName[] {
-    return names.filter((name) => !isShared(name, this.#shared));
+    return names.filter((name) => !isShared(name, this.shared));
   }
 
   /** Records what `value` leads to. Returns an error if a real callback could pass on what a run puts there. */
