@@ -2,7 +2,7 @@
  * The oracle of verdicts: generated files mix tests that pass, fail and time out, with and without `simulate`, in turn
  * and concurrently. Each runner must give every test its known verdict, and exit with the status that follows.
  */
-import { readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, globSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
@@ -16,6 +16,28 @@ import { sample } from '../support/sample.ts';
 const PROJECT = join(inject('fromTarball'), '../runners');
 
 const REASONS = { fails: /planted/, 'times out': /timed out|Exceeded timeout|STACK_TRACE_ERROR/ };
+/** Names by which Faultline's build reaches into each runner. Renaming one there stands for a future version. */
+const INTERNALS = {
+  vitest: [
+    '"__vitest_index__"',
+    '"__vitest_worker__"',
+    '"__vitest_mocker__"',
+    '?.current',
+    'REGISTERED_MOCKS|',
+    '"config"',
+    '"MOCK_CONFIGS"',
+    '"tinyspy:spy"',
+  ],
+  jest: [
+    '"JEST_STATE_SYMBOL"',
+    'currentlyRunningTest',
+    '"mocker"',
+    '_mockConfigRegistry',
+    'rootDescribeBlock',
+    'oduleRegistry"',
+  ],
+  node: ['getTestContext', '["fn", "method"]'],
+};
 /** Jest 29 starts only this many concurrent tests, and one that never settles keeps its place. */
 const GROUP_SIZE = 5;
 
@@ -50,6 +72,59 @@ beforeAll(() => installLocked('runners', PROJECT), INSTALL_MS);
 
 describe.for(RUNNERS)('$folder', ({ folder, family }) => {
   const runFile = (code: string, env = {}) => runTestFile(join(PROJECT, folder), family, code, env);
+
+  test('a renamed internal of the runner is refused, or does no harm', () => {
+    const [copy, original] = [join(PROJECT, folder), PROJECT].map((dir) => join(dir, 'node_modules/faultline')) as [
+      string,
+      string,
+    ];
+    const code = `const [{ simulate }, send] = [require('faultline/test'), (api.vi ?? api.jest ?? api.mock).fn()];
+      const run = (seeds, body) => simulate({ deployment: 'standalone', seeds, saveTo: null }, body);
+      const add = (title, call) => api.describe('group', () => void api.test(title, call, 280_000));
+      add('leaks', () => run(2, ({ seed }) => {
+        if (seed === 1) send();
+        if (send.mock.calls.length === 0) throw new Error('planted');
+      }));
+      add('is not awaited', () => void run(20, () => {}).catch(() => {}));
+      add('is refused', () => run(1, () => {}));`;
+    try {
+      for (const name of INTERNALS[family]) {
+        cpSync(original, copy, { recursive: true });
+        const files = globSync('dist/lib/*.cjs', { cwd: copy }).map((file) => join(copy, file));
+        const changed = files.filter((file) => readFileSync(file, 'utf8').includes(name));
+        expect(changed, name).not.toEqual([]);
+        for (const file of changed)
+          writeFileSync(file, readFileSync(file, 'utf8').replaceAll(name, name.replace(/\w+/, '$&Renamed')));
+        const [leaks, notAwaited, plain] = runFile(code).results.map(({ failureMessages }) => failureMessages.join());
+        if (plain === '')
+          expect([leaks, notAwaited], name).toEqual(
+            [/planted/, /await or return/].map((text) => expect.stringMatching(text)),
+          );
+        else
+          for (const text of [leaks, plain])
+            expect(text, name).toMatch(/Faultline cannot .* in this version or setup of/);
+      }
+    } finally {
+      rmSync(copy, { recursive: true, force: true });
+    }
+  });
+
+  test('simulate works in the hooks of a suite, and after a skipped test', () => {
+    const { results, status, output } = runFile(
+      `const { beforeAll, afterAll } = api.vi ? api : api.jest ? globalThis : { beforeAll: api.before, afterAll: api.after };
+      const run = () => require('faultline/test').simulate({ deployment: 'standalone' }, () => {});
+      for (const title of ['first', 'second'])
+        api.describe(title, () => {
+          for (const hook of [beforeAll, api.afterEach, afterAll]) hook(run, 280_000);
+          api.test('runs', run, 280_000);
+          api.test.skip('is skipped', run);
+        });`,
+    );
+    expect({ status, failures: results.flatMap(({ failureMessages }) => failureMessages) }, output).toEqual({
+      status: 0,
+      failures: [],
+    });
+  });
 
   test.for([
     ['tests of all kinds', /./, 1],
