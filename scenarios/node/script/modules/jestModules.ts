@@ -5,7 +5,8 @@ import { type AnyFunction, intercept } from '../intercept/replace.ts';
 import { jestOf } from '../testRunner/jestMocks.ts';
 import { importOneAtATime } from './loadOrder.ts';
 import { type CommonModule, RequireCache } from './requires.ts';
-import { RunCache, fileOf, importingProcess, noteKept } from './runModules.ts';
+import { RunCache, fileOf } from './runModules.ts';
+import { type Registry, scopeRegistry } from './scopeRegistry.ts';
 
 const RUNTIME_FILE = /[\\/]jest-runtime[\\/]build[\\/]index\.js$/;
 /** Matches the ID of a mock, and captures the path of the module that it stands for. */
@@ -18,8 +19,6 @@ const REGISTRIES = {
   requiredMocks: ['_mockRegistry', 'mockRegistry'],
   importedMocks: ['_moduleMockRegistry', 'moduleMockRegistry'],
 } as const;
-
-type Registry = Map<string, unknown>;
 
 interface Runtime {
   readonly registries?: object;
@@ -44,33 +43,6 @@ const findRuntime = (): Runtime | undefined => {
     }
   }
   return found;
-};
-
-interface Scoping {
-  readonly cache: RunCache<string, unknown>;
-  readonly fileIn: (key: string) => string;
-  readonly isMock?: boolean;
-  /** Returns the exports in an entry, if they are to be reported when a run finds it in Jest's own registry. */
-  readonly exportsOf?: (entry: unknown) => unknown;
-}
-
-const scopeRegistry = (registry: Registry, { cache, fileIn, isMock, exportsOf }: Scoping): void => {
-  intercept(registry, 'has', (_, { args: [key], real }) => cache.has(key as string) || real(key));
-  intercept(registry, 'get', (_, { args, real }) => {
-    const [key] = args as [string];
-    const own = cache.get(key);
-    if (cache.has(key)) return own;
-    const entry = real(key);
-    const exports = entry === undefined || importingProcess() === undefined ? undefined : exportsOf?.(entry);
-    if (exports !== undefined) noteKept(fileIn(key), exports);
-    return entry;
-  });
-  intercept(registry, 'set', (_, { args, real }) => {
-    const [key, entry] = args as [string, unknown];
-    return cache.add(key, entry, fileIn(key), isMock) ? registry : real(key, entry);
-  });
-  intercept(registry, 'delete', (_, { args: [key], real }) => cache.delete(key as string) || real(key));
-  intercept(registry, 'clear', (_, { real }) => (cache.clear(), real()));
 };
 
 const namespaceOf = (entry: unknown): unknown =>

@@ -5,8 +5,10 @@
  */
 import { isAbsolute } from 'node:path';
 import { intercept, replace } from '../intercept/replace.ts';
+import { isLoadedByNode } from '../testRunner/vitestTests.ts';
 import { LoadOrder } from './loadOrder.ts';
 import { RunCache, fileOf, importingProcess, isUserFile, noteKept } from './runModules.ts';
+import { type Registry, scopeRegistry } from './scopeRegistry.ts';
 
 const MOCK_PREFIX = /^mock:/;
 /** The sets by which Vitest finds cycles. It adds to them before it evaluates a module. */
@@ -17,15 +19,20 @@ type Fields = Record<string, unknown>;
 
 interface ModuleNode {
   readonly id: string;
-  readonly meta?: { readonly externalize?: string };
+}
+
+/** The loader with which the pools `vmThreads` and `vmForks` replace that of Node.js. */
+interface VmLoader {
+  readonly cjs?: { readonly requireCache?: Registry };
 }
 
 interface ModuleRunner {
   readonly evaluatedModules?: { readonly idToModuleMap?: Map<string, object> };
-  readonly evaluator?: object;
+  readonly evaluator?: { readonly vm?: { readonly externalModulesExecutor?: VmLoader } };
 }
 
 interface Executor {
+  readonly externalModules?: VmLoader;
   readonly moduleCache?: { getByModuleId(id: string): object };
 }
 
@@ -89,6 +96,15 @@ const noteRequests = (owner: object, name: string, idOf: (module: unknown) => st
 const hasAll = (owner: object | undefined, ...names: readonly string[]): owner is object =>
   names.every((name) => typeof Reflect.get(owner ?? {}, name) === 'function');
 
+const followVmLoader = (loader: VmLoader | undefined): boolean => {
+  const registry = loader?.cjs?.requireCache;
+  if (registry === undefined) return loader === undefined;
+  const exportsOf = (module: unknown, file: string): unknown =>
+    isUserFile(file) ? (module as NodeJS.Module).exports : undefined;
+  scopeRegistry(registry, { cache: new RunCache(), fileIn: fileOf, exportsOf });
+  return true;
+};
+
 const followModuleRunner = (runner: ModuleRunner): boolean => {
   const { evaluatedModules: modules, evaluator } = runner;
   if (modules?.idToModuleMap === undefined || !hasAll(modules, 'ensureModule')) return false;
@@ -98,7 +114,7 @@ const followModuleRunner = (runner: ModuleRunner): boolean => {
   order.takeTurns(runner, 'cachedModule');
   order.holdDuring(evaluator, 'runExternalModule');
   noteRequests(runner, 'cachedRequest', (node) => (node as ModuleNode).id);
-  return true;
+  return followVmLoader(evaluator.vm?.externalModulesExecutor);
 };
 
 const followExecutor = (executor: Executor): boolean => {
@@ -115,7 +131,7 @@ const followExecutor = (executor: Executor): boolean => {
   order.takeTurns(executor, 'resolveUrl');
   for (const name of ['_fetchModule', 'interopedImport']) order.holdDuring(executor, name);
   for (const name of ['dependencyRequest', 'cachedRequest']) noteRequests(executor, name, String);
-  return true;
+  return followVmLoader(executor.externalModules);
 };
 
 const followMocker = (mocker: Mocker): boolean => {
@@ -133,9 +149,8 @@ const followMocker = (mocker: Mocker): boolean => {
 /** A worker may run several files, each with a loader of its own. */
 const followed = new WeakMap<Mocker, boolean>();
 
-/** Returns false if the loader is not as expected. */
-export const followVitestModules = (): boolean =>
-  followed.getOrInsertComputed(
-    (Reflect.get(globalThis, '__vitest_mocker__') as Mocker | undefined) ?? {},
-    followMocker,
-  );
+/** Returns false if the loader is not as expected. Vitest can also leave all loading to Node.js. */
+export const followVitestModules = (): boolean => {
+  const mocker = Reflect.get(globalThis, '__vitest_mocker__') as Mocker | undefined;
+  return isLoadedByNode() || followed.getOrInsertComputed(mocker ?? {}, followMocker);
+};

@@ -2,7 +2,8 @@
 import { createRequire } from 'node:module';
 import { intercept } from '../intercept/replace.ts';
 import { closureOf } from '../../internals/inspector.ts';
-import { type MockAccess, type MockJournal, listAccess, openJournal } from './mockJournal.ts';
+import { type MockAccess, listAccess, openJournal } from './mockJournal.ts';
+import type { TrialMock } from './proveRunner.ts';
 
 const LISTS = ['calls', 'contexts', 'instances', 'invocationCallOrder', 'results'] as const;
 
@@ -25,8 +26,7 @@ interface Mocker {
 }
 
 interface Jest {
-  fn(): { readonly mockClear: unknown };
-  clearAllMocks(): void;
+  fn(implementation?: unknown): TrialMock & { readonly mockClear: unknown };
   requireActual(name: string): unknown;
 }
 
@@ -92,7 +92,4 @@ const followMocker = (): boolean => {
 
 let isFollowed: boolean | undefined;
 
-/** Follows Jest's mocks, for a run. If they cannot be reached, undoing the run clears their calls. */
-export const followJestMocks = (journal: MockJournal): void => {
-  if (!(isFollowed ??= followMocker())) journal.onUndo(() => jestOf().clearAllMocks());
-};
+export const followJestMocks = (): void => void (isFollowed ??= followMocker());

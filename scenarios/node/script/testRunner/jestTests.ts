@@ -1,5 +1,5 @@
 /** The tests of Jest. Source: `jest-circus`, versions 29 and 30. */
-import { globalExpectState } from './expectState.ts';
+import { type ExpectState, globalExpectState } from './expectState.ts';
 import { type RunnerTests, testContext, trackAssignments } from './testContext.ts';
 
 /** A test, or a block of `describe`. */
@@ -54,6 +54,14 @@ const titlesOf = ({ name, parent }: JestTest): readonly string[] => (parent ? [.
 
 export const JEST_TESTS: RunnerTests<JestTest> = {
   track: () => trackAssignments(jestState() ?? {}, 'currentlyRunningTest'),
+  isUnderstood: () => {
+    const [{ rootDescribeBlock }, expectState] = [jestState() as JestState, globalExpectState() as ExpectState];
+    const [test, name] = [JEST_TESTS.current(), expectState.currentTestName];
+    if (test !== undefined) return test.status !== undefined && Array.isArray(test.errors);
+    if (name === undefined || expectState.currentConcurrentTestName?.() !== undefined) return true;
+    // The name stays after its test, as in `afterAll`.
+    return testsNamed(name, rootDescribeBlock).some(({ status }) => typeof status === 'string');
+  },
   current: () => {
     const { currentlyRunningTest: running, rootDescribeBlock } = jestState() as JestState;
     // Version 29 starts concurrent tests before it reaches them, and notes only their names.

@@ -4,6 +4,10 @@ import { realProcess } from '../../internals/process.ts';
 import type { RunnerTests } from './testContext.ts';
 
 export const NODE_TESTS: RunnerTests<TestContext> = {
+  isUnderstood: () => {
+    const test = NODE_TESTS.current();
+    return test === undefined || (test.signal !== undefined && test.fullName !== undefined);
+  },
   // In a hook, this is the test or suite that the hook belongs to.
   current: () => realProcess.getBuiltinModule('node:test').getTestContext() as TestContext | undefined,
   describe: (test) => ({ file: Reflect.get(test, 'filePath'), titles: test.fullName.split(' > ') }),

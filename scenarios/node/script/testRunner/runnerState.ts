@@ -15,6 +15,7 @@ import type { ExpectState } from './expectState.ts';
 import { Expectations } from './expectations.ts';
 import { isJest } from './jestTests.ts';
 import { type MockJournal, beginJournal } from './mockJournal.ts';
+import { prepareRunner, proveTests } from './proveRunner.ts';
 import { type AttemptedCall, attemptCall } from './retries.ts';
 import { type RunName, runText, runVariables } from './runName.ts';
 import { type TestRunner, currentRunner, mayRecordFailures } from './runners.ts';
@@ -44,7 +45,7 @@ export interface RunnerView {
 
 /** Create it before the first `await` of `simulate`, while the test is on the stack. */
 export class RunnerState {
-  readonly #runner: TestRunner = currentRunner();
+  readonly #runner: TestRunner = proveTests(currentRunner());
   readonly #test: object | undefined = this.#runner.tests.current();
   readonly name: TestName = nameCall(this.#runner.tests, this.#test);
   /** Whether all failures of the test's assertions are seen, also those that are not thrown. */
@@ -87,7 +88,7 @@ export class RunnerState {
       this.checkTest();
       liftGuards();
       undoLastRun();
-      this.#runner.followModules();
+      prepareRunner(this.#runner);
       beginLoads(this);
       const mocks = beginJournal(this.#isOwnCode);
       this.#runner.followMocks?.(mocks, this.#last === null);

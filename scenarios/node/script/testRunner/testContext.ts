@@ -13,6 +13,8 @@ export interface CallingTest {
 export interface RunnerTests<Test extends object = object> {
   /** Begins to note the context of each test. It may be called repeatedly. */
   track?(): void;
+  /** Whether the runner's state is as the other methods expect it. If a test is running, its end can then be seen. */
+  isUnderstood(): boolean;
   /** Returns the test that the running code belongs to, unless that is unknown. */
   current(): Test | undefined;
   /** Returns the test's file, the titles of its suites and its own, and its project. */

@@ -2,6 +2,8 @@
 import { type InterceptedCall, intercept } from '../intercept/replace.ts';
 import { closureOf, keysOf } from '../../internals/inspector.ts';
 import { type MockAccess, type MockJournal, listAccess, openJournal } from './mockJournal.ts';
+import type { TrialMock } from './proveRunner.ts';
+import { vitestApi } from './vitestTests.ts';
 
 const LISTS = ['calls', 'contexts', 'instances', 'invocationCallOrder', 'results', 'settledResults'] as const;
 /** Version 3 hands out only copies of its results, and keeps them in the state of its library tinyspy. */
@@ -29,24 +31,24 @@ interface Config {
 }
 
 interface Vi {
-  fn(): Mock;
-  clearAllMocks(): void;
+  fn(implementation?: unknown): Mock & TrialMock;
 }
 
-const viOf = (): Vi | undefined => (Reflect.get(globalThis, '__vitest_index__') as { vi?: Vi } | undefined)?.vi;
+const viOf = (): Vi | undefined => vitestApi()?.vi as Vi | undefined;
+
+export const createVitestMock = (implementation?: unknown): TrialMock => (viOf() as Vi).fn(implementation);
 
 /** The variables of the module that implements mocks. */
 let variables: Readonly<Record<string, unknown>> | undefined;
 const configs = new WeakMap<Mock, Config | undefined>();
 const accesses = new WeakMap<Mock, MockAccess>();
 
-/** Returns the mocks that Vitest lists, or null if its lists cannot be reached. */
-const registered = (): readonly Mock[] | null => {
+/** Returns the mocks that Vitest lists. */
+const registered = (): readonly Mock[] => {
   variables ??= closureOf(viOf()?.fn().getMockImplementation) ?? {};
   const sets = Object.entries(variables).flatMap(([name, set]) => (REGISTRY.test(name) ? [set as Set<Mock>] : []));
   const entries = sets.flatMap((set): (Mock | WeakRef<Mock>)[] => [...set]);
-  const mocks = entries.flatMap((one) => (typeof one === 'function' ? one : ((one as WeakRef<Mock>).deref() ?? [])));
-  return sets.length === 0 ? null : mocks;
+  return entries.flatMap((one) => (typeof one === 'function' ? one : ((one as WeakRef<Mock>).deref() ?? [])));
 };
 
 /** Returns the mock's implementations, which Vitest's API can add to but not read. */
@@ -103,11 +105,10 @@ const follow = (mock: Mock): MockAccess => {
 /** Follows the mocks that exist, for a run. Version 5 lists only those that have been used, except in a `WeakMap`. */
 export const followVitestMocks = (journal: MockJournal, isFirstRun: boolean): void => {
   const mocks = registered();
-  if (mocks === null) return journal.onUndo(() => viOf()?.clearAllMocks());
   const unlisted = isFirstRun && 'MOCK_REFS' in (variables ?? {}) ? keysOf(variables?.['MOCK_CONFIGS']) : [];
   for (const mock of [...mocks, ...(unlisted as readonly Mock[])]) follow(mock);
   // The others are automatic mocks, of a module that was loaded during the run.
-  journal.onUndo(() => registered()?.forEach((mock) => accesses.has(mock) || mock.mockReset()));
+  journal.onUndo(() => registered().forEach((mock) => accesses.has(mock) || mock.mockReset()));
 };
 
 /** Follows the mocks and spies that are created during a run. */

@@ -1,4 +1,5 @@
 /** The tests of Vitest. Source: its runner, versions 3 to 5. */
+import { globalExpectState } from './expectState.ts';
 import { type RunnerTests, testContext, trackAssignments } from './testContext.ts';
 
 /** A file, suite or test of Vitest. */
@@ -28,10 +29,31 @@ export interface VitestTask {
   };
 }
 
-/** `current` is the test or suite that Vitest has started or returned to last. */
-const workerState = (): { readonly current?: VitestTask } | undefined => Reflect.get(globalThis, '__vitest_worker__');
+interface WorkerState {
+  /** The test or suite that Vitest has started or returned to last. */
+  readonly current?: VitestTask;
+  readonly config?: { readonly experimental?: { readonly viteModuleRunner?: boolean } };
+}
+
+const workerState = (): WorkerState | undefined => Reflect.get(globalThis, '__vitest_worker__');
+
+export const isLoadedByNode = (): boolean => workerState()?.config?.experimental?.viteModuleRunner === false;
 
 export const isVitest = (): boolean => workerState() !== undefined;
+
+/** Returns the exports of `vitest`. */
+export const vitestApi = (): { readonly vi?: object; onTestFinished(hook: () => void): void } | undefined =>
+  Reflect.get(globalThis, '__vitest_index__');
+
+/** Asks Vitest's API whether a test is running. It may deny that of a concurrent test. */
+const isInTest = (): boolean => {
+  try {
+    vitestApi()?.onTestFinished(() => {});
+    return true;
+  } catch {
+    return false;
+  }
+};
 
 const testsIn = (task: VitestTask): readonly VitestTask[] => task.tasks?.flatMap(testsIn) ?? [task];
 
@@ -49,6 +71,15 @@ export const runningVitestTests = (): readonly VitestTask[] => {
 
 export const VITEST_TESTS: RunnerTests<VitestTask> = {
   track: () => trackAssignments(workerState() ?? {}, 'current'),
+  isUnderstood: () => {
+    const running = runningVitestTests();
+    return (
+      isVitest() &&
+      globalExpectState() !== undefined &&
+      (running.length > 0 || !isInTest()) &&
+      running.every(({ context }) => context?.signal !== undefined && context.onTestFinished !== undefined)
+    );
+  },
   current: () => {
     const own = testContext.getStore() as VitestTask | undefined;
     if (own !== undefined && isRunning(own)) return own;
