@@ -259,6 +259,47 @@ describe.for(RUNNERS)('$folder', ({ folder, family }) => {
     ]);
   });
 
+  test('a top-level await may wait for real work, but not for Redis', () => {
+    const connecting = (code: string) =>
+      moduleText(
+        'mjs',
+        { ioredis: 'ioredis', child: 'node:child_process' },
+        `const redis = new ioredis.Redis();\n${code}`,
+        'redis',
+      );
+    write(cwd, {
+      'pings.mjs': connecting('await redis.ping();'),
+      'slow.mjs': connecting("await new Promise((resolve) => child.exec('sleep 2', resolve));"),
+      'late.mjs': connecting("await import('./transformed.mjs');"),
+      'transformed.mjs': '',
+      'slow.config.mjs': `const transform = (_, id) => new Promise((resolve) => setTimeout(resolve, id.includes('transformed') ? 2000 : 0));
+        export default { plugins: [{ name: 'slow', transform }] };`,
+    });
+    expectPasses(
+      3,
+      `${loadOf('mjs')}
+      add('Redis', () => assert.rejects(run(() => load('pings')), /import\\(\\) of pings\\.mjs did not finish.*sim\\.start/));
+      for (const name of ['slow', 'late']) add(name, () => run(async () => (await load(name)).redis.ping()));`,
+      family === 'vitest' ? ['--config=slow.config.mjs'] : [],
+    );
+  });
+
+  if (folder === 'vitest5')
+    test.for(['--pool=threads', '--pool=vmThreads', '--no-isolate', '--experimental.viteModuleRunner=false'])(
+      'an application works with %s',
+      (flag) => {
+        write(cwd, filesOf('mjs'));
+        expectPasses(8, loadOf('mjs') + CASES, [flag]);
+      },
+    );
+
+  if (family === 'vitest')
+    test('require loads a module again in a VM pool', () => {
+      write(cwd, filesOf('cjs'));
+      const body = "async () => assert.equal(await (await load('shop')).placeOrder(), 1)";
+      expectPasses(1, `${loadOf('cjs')} add('orders', () => run(${body}, { seeds: 2 }));`, ['--pool=vmForks']);
+    });
+
   if (family === 'vitest')
     test('automatic and partial mocks have a new client in each run', () => {
       write(cwd, filesOf('mjs'));
@@ -294,6 +335,13 @@ describe('a plain script', () => {
       status: 0,
       output: '1,1\n1,1\n',
     });
+  });
+
+  test('is refused an ES module if the permission model hides the loader', () => {
+    write(PROJECT, { 'count.mjs': 'export const count = 0;' });
+    const [code, flags] = [inRuns("await import('./count.mjs');"), ['--permission', '--allow-fs-read=*']];
+    expect(runScript(code, ...flags)).toEqual({ status: 1, output: expect.stringContaining('--allow-inspector') });
+    expect(runScript(code, ...flags, '--allow-inspector').status).toBe(0);
   });
 
   test('keeps the modules that a package loads while it is loaded', () => {

@@ -67,9 +67,8 @@ test('imports, file reads and compression take no simulated time and do not affe
   expect(values.size).toBe(2);
 });
 
-test('importing a module that awaits a timer at its top level fails the test', { tags: 'nightly' }, async () =>
-  expect((await failureOf(() => import(`./modules/${'sleeps'}.mjs`))).message).toContain('move it into a function'),
-);
+test('importing a module that awaits a timer at its top level fails the test', async () =>
+  expect((await failureOf(() => import(`./modules/${'sleeps'}.mjs`))).message).toContain('move it into a function'));
 
 test('connections through new Socket() and localhost reach the simulated server', () =>
   run(async () => {

@@ -18,12 +18,15 @@ import type { ActionLog } from '../../../sim/applications/outside/actionLog.ts';
 import { CommandOrigins } from './commandOrigins.ts';
 import { isClientCode } from './context.ts';
 import { Drain, isFailedCheck } from './drain.ts';
+import { unfinishedImport } from './modules/failedReloads.ts';
 import type { ClientWatch } from './sweep/clientWatch.ts';
 import type { DrivenRun } from '../../../sim/run/live/drivenRun.ts';
 import { SharedState } from './program/sharedState.ts';
 
 /** How long, in real time, the script may wait for a module or other real work before it is assumed to hang. */
 const STALL_MS_MAX = 30_000;
+/** The same for a module that has begun to wait for the simulation, while no real work is known that could wake it. */
+const BLOCKED_MS_MAX = 500;
 /**
  * The maximum number of promises and clock reads in one event loop iteration. Beyond it, the test is assumed to loop
  * forever.
@@ -77,6 +80,8 @@ export class EventLoop<Run extends DrivenRun = InteractiveRun> {
   readonly connections: { opened: number; failed: number } = { opened: 0, failed: 0 };
   /** The unsettled promises of `import()`. */
   readonly imports: Set<object> = new Set();
+  /** The unfinished real work of those imports. It keeps the work whose end cannot be seen until they have settled. */
+  readonly loadWork: Set<object> = new Set();
   /** The unfinished real work, such as a request to the file system. Each has the error for its never finishing. */
   readonly realWork: Map<object, () => Error> = new Map();
   /** The promises of the commands that Redis clients have been given since the current turn began. */
@@ -132,6 +137,7 @@ export class EventLoop<Run extends DrivenRun = InteractiveRun> {
   private sequence = 0;
   /** The event that was fired last. */
   private current: { readonly time: number; readonly sequence: number } = { time: -1, sequence: 0 };
+  private sequenceAtImport = 0;
   private steps = 0;
   private stalledMs = 0;
 
@@ -169,6 +175,11 @@ export class EventLoop<Run extends DrivenRun = InteractiveRun> {
   addCall(promise: unknown, command: unknown): void {
     this.commands.push(promise);
     this.onCall?.(promise, command);
+  }
+
+  /** Call it when an `import()` has reserved the turn in which it resumes. */
+  beginImport(): void {
+    this.sequenceAtImport = this.sequence;
   }
 
   extendLimit(ms: number): void {
@@ -327,15 +338,15 @@ export class EventLoop<Run extends DrivenRun = InteractiveRun> {
     const isWaiting = this.realWork.size > 0 || ((this.failure === null || this.hasResumed) && this.imports.size > 0);
     this.stalledMs = isWaiting && this.steps === 0 ? this.stalledMs + 1 : 0;
     this.steps = 0;
-    if (this.stalledMs > STALL_MS_MAX) {
+    if (this.imports.size === 0) this.loadWork.clear();
+    const isBlocked =
+      this.realWork.size + this.loadWork.size === 0 &&
+      (this.sequence > this.sequenceAtImport || this.commands.length > 0);
+    if (this.stalledMs > (isBlocked ? BLOCKED_MS_MAX : STALL_MS_MAX)) {
       const [errorOf] = this.realWork.values();
       this.realWork.clear();
-      this.fail(
-        errorOf?.() ??
-          new ScenarioError(
-            'import() did not finish. Simulated time stands still meanwhile, so a top-level await cannot wait for Redis or a timer; move it into a function',
-          ),
-      );
+      this.fail(errorOf?.() ?? unfinishedImport(this));
+      this.imports.clear();
     }
     return isWaiting;
   }

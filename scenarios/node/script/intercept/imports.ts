@@ -43,10 +43,11 @@ export const watchImport = (
 ): void => {
   const depth = HOOK_DISPATCHER_FILE.test(sites[0]?.getFileName() ?? '') ? 1 : 0;
   const { loop } = process;
-  const [creator, { imports, isInTurn, realWork }] = [sites[depth], loop];
-  if (creator !== undefined && imports.size === 0 && REQUESTER.test(nameOf(creator))) {
-    const forget = (): void => void realWork.delete(promise);
-    realWork.set(promise, () => new ScenarioError('the test runner did not reply'));
+  const [creator, { imports, isInTurn }] = [sites[depth], loop];
+  if (creator !== undefined && REQUESTER.test(nameOf(creator))) {
+    const forget = (): void => void (loop.realWork.delete(promise) || loop.loadWork.delete(promise));
+    if (imports.size > 0) loop.loadWork.add(promise);
+    else loop.realWork.set(promise, () => new ScenarioError('the test runner did not reply'));
     return void promise.then(forget, forget);
   }
   if (creator === undefined || !isImporter(creator)) return;
@@ -67,4 +68,5 @@ export const watchImport = (
   if (isNested) return;
   queueImport(loop, loaded);
   divert(promise, new Promise((resolve) => process.post(() => resolve(loaded))));
+  loop.beginImport();
 };

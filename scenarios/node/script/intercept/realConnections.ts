@@ -36,6 +36,7 @@ const guardedWrite = (process: ScriptProcess, { self, args, real }: InterceptedC
   // Reading the port makes a socket remember its peer, so a simulated one is left alone.
   const { fd, connecting, remotePort } = self as net.Socket & { readonly fd?: number };
   const isLoaderPipe = !connecting && remotePort === undefined && process.isLoading();
+  if (isLoaderPipe && fd !== 1 && fd !== 2) process.loop.loadWork.add(handle);
   return fd === 1 || fd === 2 || isLoaderPipe ? runOutsideScript(() => real(...args)) : refuseRealConnection(process);
 };
 

@@ -95,7 +95,11 @@ const onResource = (_id: number, type: string, _trigger: number, resource: objec
   const { loop } = process;
   const isAddOn = !NODE_TYPES.has(type) && !TIMER.test(type) && !(resource instanceof AsyncResource);
   if (isAddOn) addOnOwners.set(resource, process);
-  if (isAddOn ? process.isLoading() : loop.imports.size + loop.requireDepth > 0) return;
+  if (isAddOn ? process.isLoading() : loop.imports.size + loop.requireDepth > 0) {
+    if (isAddOn || FILE_REQUEST.test(type) || HANDLE.test(type)) loop.loadWork.add(resource);
+    if (isAddOn || FILE_REQUEST.test(type)) completions.set(resource, () => loop.loadWork.delete(resource));
+    return;
+  }
   if (FILE_REQUEST.test(type))
     return awaitWork(loop, resource, () => new ScenarioError('a file access did not finish'));
   if (!isAddOn && !TIMER.test(type) && !JOB.test(type) && !HANDLE.test(type)) return;

@@ -141,11 +141,12 @@ export const redirect = (
  * loader may compile in a child process and write a cache.
  */
 export const refuse = (owner: object, name: string, ...refusal: Parameters<ScriptProcess['refuse']>): void =>
-  intercept(owner, name, (script, { args, real }) =>
-    script.program === null && script.loop.imports.size + script.loop.requireDepth > 0
-      ? runOutsideScript(() => real(...args))
-      : script.refuse(...refusal),
-  );
+  intercept(owner, name, (script, { args, real }) => {
+    const { imports, requireDepth, loadWork } = script.loop;
+    if (script.program !== null || imports.size + requireDepth === 0) return script.refuse(...refusal);
+    loadWork.add(owner);
+    return runOutsideScript(() => real(...args));
+  });
 
 export const invoke = (module: object, name: string, args: readonly unknown[]): unknown =>
   Reflect.apply(Reflect.get(module, name) as AnyFunction, module, args);

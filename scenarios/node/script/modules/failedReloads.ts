@@ -1,4 +1,5 @@
-/** Explains the error of a module that has loaded in an earlier run of a `simulate()` test body, and now fails to. */
+/** Explains why a module that a `simulate()` test body imports cannot be loaded in each run. */
+import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { shownPath } from '../../io/files.ts';
 import { userFrames } from '../../runtime/userFrames.ts';
 import { withText } from '../errorText.ts';
@@ -7,7 +8,7 @@ import type { ScriptProcess } from '../scriptProcess.ts';
 type Loop = ScriptProcess['loop'];
 
 /** The files that each run is loading. */
-const loading = new WeakMap<Loop, Set<string>>();
+const loading = new WeakMap<object, Set<string>>();
 /** The files that runs have loaded, each with the call of `simulate` that did so last. */
 const loaded = new Map<string, object>();
 let currentCall: object = {};
@@ -44,4 +45,12 @@ export const noteLoadFailure = (loop: Loop, error: unknown): void => {
     `${shownPath(file)} has loaded before, but fails to load again. Each run loads the modules that the body imports. If this one cannot be loaded twice, as when it registers a metric, run the application with sim.start, which also loads its packages again.`,
   );
   if (loaded.get(file) === currentCall) loop.fail(explained);
+};
+
+/** Returns the error for an `import()` that never settles. */
+export const unfinishedImport = (loop: object): Error => {
+  const [file] = loading.get(loop) ?? [];
+  return new ScenarioError(
+    `import() of ${file === undefined ? 'a package' : shownPath(file)} did not finish. Simulated time stands still meanwhile, so a top-level await cannot wait for Redis or a timer; move it into a function, or run the application with sim.start`,
+  );
 };

@@ -90,7 +90,8 @@ const followEsModules = (loader: EsLoader, cache: object): void => {
     } finally {
       linkDepth--;
     }
-    if (importingProcess() !== undefined && !imported.has(keyOf([job.url, job.type]))) unevaluated.set(job, importer);
+    if (!isForPackage && importingProcess() !== undefined && !imported.has(keyOf([job.url, job.type])))
+      unevaluated.set(job, importer);
     noteEvaluated();
     return job;
   });

@@ -10,11 +10,14 @@ export interface CommonModule {
   children?: readonly unknown[];
 }
 
+type Kept = Parameters<typeof noteKept>;
+
 /** The runs' copies of CommonJS modules. */
 export class RequireCache extends RunCache<string, CommonModule> {
   /** The first file that the loader has looked up for the innermost call of `require`. */
   #request: { file?: string } = {};
   #hasNewPackage = false;
+  readonly #packages: Kept[] = [];
   readonly #copies = new WeakSet<CommonModule>();
 
   override get(file: string): CommonModule | undefined {
@@ -42,20 +45,27 @@ export class RequireCache extends RunCache<string, CommonModule> {
     try {
       const exports = isForPackage ? loadForPackage(load) : load();
       if (importingProcess() === undefined) return exports;
+      if (request.file !== undefined && !this.has(request.file)) this.#noteKept(request.file, exports, importer);
+      if (loop.requireDepth === 1) for (const kept of this.#packages.splice(0)) noteKept(...kept);
       if (loop.requireDepth === 1 || isUserFile(importer)) this.#guardNewClients();
-      if (request.file !== undefined && !this.has(request.file)) noteKept(request.file, exports, importer);
       if (isOutermost) noteLoaded(loop);
       return exports;
     } catch (error) {
       if (isOutermost) noteLoadFailure(loop, error);
       throw error;
     } finally {
-      loop.requireDepth--;
+      if (--loop.requireDepth === 0) this.#packages.length = 0;
       this.#request = outer;
       // A parent that outlives the run would keep each run in memory.
       if (!this.#copies.has(parent) && parent.children?.some((child) => this.#copies.has(child as CommonModule)))
         parent.children = parent.children.filter((child) => !this.#copies.has(child as CommonModule));
     }
+  }
+
+  /** A module may configure a package while it loads, so a package is reported after the outermost call. */
+  #noteKept(...kept: Kept): void {
+    if (isUserFile(kept[0])) noteKept(...kept);
+    else this.#packages.push(kept);
   }
 
   /** A client library that is first loaded in a run must be followed in that run as in the later ones. */
