@@ -26,22 +26,20 @@ const CLOSED = namesMatcher([
 
 /** Packages whose objects keep nothing that a later run could take for its own work. */
 const HARMLESS = namesMatcher([
-  // Validators compile a schema at its first use.
-  'zod joi @hapi/* yup valibot ajv superstruct arktype @ark/* @sinclair/typebox typebox',
+  // Validators compile a schema at its first use, and Hono its routes.
+  'hono zod joi @hapi/* yup valibot ajv superstruct arktype @ark/* @sinclair/typebox typebox',
   // Loggers and tracers only write.
   'pino pino-* sonic-boom winston winston-* logform bunyan log4js loglevel consola debug @opentelemetry/*',
-  // Generators of unique IDs keep a pool of random bytes, or the last time.
-  'uuid nanoid ulid ulidx cuid @paralleldrive/cuid2 bson',
-  // This encoder reuses one buffer.
-  'pg-protocol',
+  // Generators of IDs and test data keep a pool of random bytes, or the last time.
+  '@faker-js/faker uuid nanoid ulid ulidx cuid @paralleldrive/cuid2 bson',
   // These mocks note which of their answers were used. An answer that is used up fails the next run by itself.
   'nock msw @mswjs/* undici',
   // `clients.ts` refuses a command to a Redis client from outside the body.
   'ioredis iovalkey redis @redis/*',
 ]);
 
-/** Packages whose objects are checked, but whose modules only list the objects that they have created. */
-export const KEEPS_LISTS: RegExp = namesMatcher(['sinon testdouble']);
+/** Packages whose objects are checked, but whose modules keep only a scratch buffer, or notes on those objects. */
+export const HARMLESS_MODULES: RegExp = namesMatcher(['cbor-x fastify msgpackr pg-protocol sinon testdouble']);
 
 /** Matches the files of Node.js whose objects hold data. Its other objects are handles, which other guards cover. */
 const NODE_DATA = /^node:(?:events|internal\/(?:streams\/|url$|abort_controller|event_target|webstreams\/|histogram))/;

@@ -22,7 +22,7 @@ import {
   targetOf,
   weakEntriesOf,
 } from './members.ts';
-import { KEEPS_LISTS, type Owner } from './owners.ts';
+import { HARMLESS_MODULES, type Owner } from './owners.ts';
 import { type StateName, memberName } from './stateName.ts';
 import { type Use, usesIn } from './variableUses.ts';
 import { type Variable, Watches } from './watches.ts';
@@ -201,7 +201,7 @@ export class Reach {
     const isUsers = owner.kind === 'user';
     if (isUsers) this.scripts.add(scriptId as string);
     if (isUsers && capturesThis) this.hiddenSelves.set(call, owner.name);
-    const isHarmless = given.isHarmless || owner.kind === 'harmless' || KEEPS_LISTS.test(owner.name);
+    const isHarmless = given.isHarmless || owner.kind === 'harmless' || HARMLESS_MODULES.test(owner.name);
     const inPackage = { name: { ...given.name, maker: given.name.maker ?? owner.name }, isHarmless, enters: false };
     for (const use of uses) {
       const { variable: name } = use;
