@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { DatabaseSync, backup } from 'node:sqlite';
 import { Writable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -217,6 +218,13 @@ describe('a real file', () => {
       await run(() => write(log), SEEDS);
     },
   );
+
+  test('is not touched by node:sqlite that the test has imported', async () => {
+    const path = join(scratch(), 'data.db');
+    for (const body of [() => backup(new DatabaseSync(':memory:'), path), () => new DatabaseSync(path)])
+      expect((await failureOf(body)).message).toContain('SQLite files');
+    expect(fs.existsSync(path)).toBe(false);
+  });
 
   test('that a run has removed is such state too', async () => {
     const path = join(scratch(), 'fixture');

@@ -10,6 +10,7 @@ import net from 'node:net';
 import tls from 'node:tls';
 import { expect, onTestFinished, test } from 'vitest';
 import * as resources from '../../../../scenarios/node/internals/asyncResources.ts';
+import { syncExportsOf } from '../../../../scenarios/node/internals/builtinExports.ts';
 import { requestPrototypes, resolverBinding } from '../../../../scenarios/node/internals/dns.ts';
 import { closureOf, fileOfFunction, hiddenOf, keysOf } from '../../../../scenarios/node/internals/inspector.ts';
 import * as web from '../../../../scenarios/node/internals/http.ts';
@@ -56,6 +57,17 @@ const resourcesOf = (start: () => void) => {
 };
 
 const INTERNALS: Record<string, Record<string, () => unknown>> = {
+  'builtinExports.ts': {
+    'can update the imports of a module that needs the prefix node:': async () => {
+      const [imported, exports] = [await import('node:sqlite'), process.getBuiltinModule('node:sqlite')];
+      const { backup } = exports;
+      for (const value of [() => {}, backup]) {
+        Reflect.set(exports, 'backup', value);
+        syncExportsOf('sqlite');
+        expect(imported.backup).toBe(value);
+      }
+    },
+  },
   'process.ts': {
     'runs queued ticks on demand': () => {
       let hasRun = false;

@@ -8,6 +8,7 @@ import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { types } from 'node:util';
 import { ScenarioError } from '../../../../../engine/core/errors.ts';
+import { syncExportsOf } from '../../../internals/builtinExports.ts';
 import { loadedModules, realProcess } from '../../../internals/process.ts';
 import { type AddOnKind, addOnKind, addOnName, addOnRefusal } from '../../../runtime/knownAddOns.ts';
 import { packageOf } from '../../../runtime/modules/loadProblems.ts';
@@ -102,7 +103,7 @@ const guard = (addOn: AddOn, module: object): void => {
   replaceMember(module, 'exports', handlerOf(addOn));
 };
 
-/** An earlier `import` of `node:sqlite` keeps the original constructor, so each database is asked for its file. */
+/** An earlier `require` of `node:sqlite` may have kept the original constructor, so each database is asked for its file. */
 const guardBuiltInSqlite = (): void => {
   const exports = realProcess.getBuiltinModule('node:sqlite');
   if (exports === undefined) return;
@@ -115,6 +116,7 @@ const guardBuiltInSqlite = (): void => {
     return handle(call);
   };
   replaceMember({ exports }, 'exports', locate);
+  syncExportsOf('sqlite');
 };
 
 let isInstalled = false;
