@@ -278,13 +278,16 @@ describe('process.env', () => {
 
 test('a global that an imported module sets is named, and one that a package sets is not', async () => {
   const folder = scratch();
-  const require = createRequire(join(folder, 'index.js'));
+  const load = createRequire(join(folder, 'index.js'));
   fs.mkdirSync(join(folder, 'node_modules'));
-  fs.writeFileSync(join(folder, 'node_modules/polyfill.js'), `globalThis.${'poly'}${'Filled'} = true;`);
+  fs.writeFileSync(
+    join(folder, 'node_modules/polyfill.js'),
+    `globalThis.${'poly'}${'Filled'} = globalThis[Symbol.for('load.${'version'}')] = true;`,
+  );
   fs.writeFileSync(join(folder, 'db.js'), 'globalThis.cachedClient ??= {};');
   onTestFinished(() => void Reflect.deleteProperty(globalThis, 'cachedClient'));
-  await run(() => require('polyfill'), SEEDS);
-  expect((await failureOf(() => require('./db.js'), SEEDS)).message).toMatch(
+  await run(() => load('polyfill'), SEEDS);
+  expect((await failureOf(() => load('./db.js'), SEEDS)).message).toMatch(
     new RegExp(`${CHANGED}.*\n {2}cachedClient \\(a global\\)`),
   );
 });

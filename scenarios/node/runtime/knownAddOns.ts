@@ -13,6 +13,8 @@ const HARMLESS = [
   // Codecs and parsers
   'bufferutil cbor-extract hiredis iconv lz4 msgpackr-extract re2 utf-8-validate zlib-sync',
   '@mongodb-js/zstd @antoniomuso/lz4-napi @napi-rs/snappy',
+  // It reads the real clock, and changes nothing
+  'microtime',
   // Images
   'canvas sharp @img/sharp @napi-rs/canvas @napi-rs/image @resvg/resvg-js',
   // What test runners and Faultline resolve, compile and watch code with

@@ -41,9 +41,11 @@ export class Globals {
       const before = this.#before.get(key);
       return before?.get === undefined && !isSame(before?.value, ownValue(globalThis, key));
     });
-    return [...replaced.map((key) => ({ path: textOf(key), file: '' })), ...this.#contents.read.changes()].filter(
-      (name) => name.file === '' && this.#isUsers.getOrInsertComputed(variableOf(name), isInUserCode),
-    );
+    const isUsers = (word: string): boolean => this.#isUsers.getOrInsertComputed(word, isInUserCode);
+    return [
+      ...replaced.map(textOf).flatMap((path) => (isUsers(path) ? [{ path, file: '' }] : [])),
+      ...this.#contents.read.changes().filter((name) => name.file === '' && isUsers(variableOf(name))),
+    ];
   }
 
   #keys(): readonly (string | symbol)[] {

@@ -1,7 +1,7 @@
 /** Finds out whose code has created a function or an object. */
 import { types } from 'node:util';
 import { type Hidden, fileOfScript, hiddenOf } from '../../internals/inspector.ts';
-import { isModule, ownValue, prototypesOf, targetOf } from './members.ts';
+import { isModule, isObject, ownValue, prototypesOf, targetOf } from './members.ts';
 import { type Owner, ownerOfFile } from './owners.ts';
 import type { StateName } from './stateName.ts';
 
@@ -29,6 +29,12 @@ export const makersOf = (object: object): readonly Owner[] =>
     const maker = targetOf(ownValue(prototype, 'constructor'));
     return typeof maker !== 'function' || textOf(maker).endsWith('{ [native code] }') ? [] : [ownerOfFunction(maker)];
   });
+
+/** Whether a function is a class, in either syntax. */
+export const isClass = (call: object): boolean => {
+  const prototype = ownValue(call, 'prototype');
+  return textOf(call).startsWith('class') || (isObject(prototype) && Reflect.ownKeys(prototype).length > 1);
+};
 
 export const isCollection = (value: unknown): boolean =>
   !types.isProxy(value) &&

@@ -8,7 +8,7 @@
 import { types } from 'node:util';
 import { type Hidden, hiddenOf } from '../../internals/inspector.ts';
 import { realProcess } from '../../internals/process.ts';
-import { exportName, isCollection, makersOf, mayUseReceiver, ownerOfFunction, textOf } from './makers.ts';
+import { exportName, isClass, isCollection, makersOf, mayUseReceiver, ownerOfFunction, textOf } from './makers.ts';
 import {
   GUARDED,
   isMock,
@@ -130,8 +130,7 @@ export class Reach {
     const hidden = (): Hidden => (known ??= hiddenOf(call));
     const owner = ownerOfFunction(call, hidden);
     if (owner.kind === 'closed') return;
-    const enters =
-      owner.kind === 'user' || (way.enters && !textOf(call).startsWith('class') && !owner.name.startsWith('node:'));
+    const enters = owner.kind === 'user' || (way.enters && !isClass(call) && !owner.name.startsWith('node:'));
     if (enters && !this.#entered.has(call)) this.#enter(call, hidden(), owner, way);
     if (!isNew) return;
     this.#visitObject(call, way, [owner]);
