@@ -71,6 +71,7 @@ test('shared takes a variable, a path below one, or a package, and excuses nothi
   await run(body, { shared: ['app'] });
   const { LRUCache } = await import('lru-cache');
   const cache = new LRUCache({ max: 2 });
+  expect((await failureOf(() => cache.set('a', 1))).message).toMatch(/an object of lru-cache\).*with sim\.start/s);
   await run(() => cache.set('k', 1), { shared: ['lru-cache'] });
 });
 

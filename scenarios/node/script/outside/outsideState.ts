@@ -37,6 +37,9 @@ const problemText = (headline: string, names: readonly StateName[], harmless: st
     'Do one of these:',
     '  - Create it inside the body.',
     '  - Import its module only inside the body, with await import(). Each run then gets a fresh copy.',
+    ...(names.some(({ maker }) => maker !== undefined && maker !== 'Node.js')
+      ? ['  - Run the application with sim.start, which also loads its packages again.']
+      : []),
     `  - If ${harmless}, list it in the options: ${sharedOption(names.map(variableOf))}`,
   ].join('\n');
 

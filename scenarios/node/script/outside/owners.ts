@@ -34,12 +34,14 @@ const HARMLESS = namesMatcher([
   '@faker-js/faker uuid nanoid ulid ulidx cuid @paralleldrive/cuid2 bson',
   // These mocks note which of their answers were used. An answer that is used up fails the next run by itself.
   'nock msw @mswjs/* undici',
-  // `clients.ts` refuses a command to a Redis client from outside the body.
-  'ioredis iovalkey redis @redis/*',
+  // `clients.ts` refuses a command to a Redis client from outside the body, and so to a queue that has one.
+  'bull ioredis iovalkey redis @redis/*',
 ]);
 
-/** Packages whose objects are checked, but whose modules keep only a scratch buffer, or notes on those objects. */
-export const HARMLESS_MODULES: RegExp = namesMatcher(['cbor-x fastify msgpackr pg-protocol sinon testdouble']);
+/** Packages whose objects are checked, but whose modules keep only a scratch buffer, or lists of those objects. */
+export const HARMLESS_MODULES: RegExp = namesMatcher([
+  'cbor-x fastify msgpackr pg-protocol simple-redis-mutex sinon testdouble',
+]);
 
 /** Matches the files of Node.js whose objects hold data. Its other objects are handles, which other guards cover. */
 const NODE_DATA = /^node:(?:events|internal\/(?:streams\/|url$|abort_controller|event_target|webstreams\/|histogram))/;

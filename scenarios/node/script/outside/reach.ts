@@ -133,7 +133,8 @@ export class Reach {
     const enters = owner.kind === 'user' || (way.enters && !isClass(call) && !owner.name.startsWith('node:'));
     if (enters && !this.#entered.has(call)) this.#enter(call, hidden(), owner, way);
     if (!isNew) return;
-    this.#visitObject(call, way, [owner]);
+    // The static members of a package's class are entered only where the user's code names them.
+    this.#visitObject(call, { ...way, enters: way.enters && (owner.kind === 'user' || !isClass(call)) }, [owner]);
     if (owner.kind === 'user')
       for (const part of [ownValue(call, 'prototype'), Object.getPrototypeOf(call)]) this.#push(part, way);
   }
