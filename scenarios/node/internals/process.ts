@@ -19,7 +19,7 @@ const internal = realProcess as unknown as {
 };
 
 const loader = realProcess.getBuiltinModule('node:module') as unknown as {
-  readonly _cache: Readonly<Record<string, object>>;
+  _cache: Readonly<Record<string, object>>;
   readonly _nodeModulePaths: unknown;
 };
 
@@ -74,6 +74,12 @@ export const builtinSource = (name: string): string | undefined =>
 
 /** Returns the CommonJS modules that have been loaded, by their file. */
 export const loadedModules = (): Readonly<Record<string, object>> => loader._cache;
+
+/** Makes the CommonJS loader keep its modules in another table. */
+export const setLoadedModules = (modules: Readonly<Record<string, object>>): void => void (loader._cache = modules);
+
+/** The member of `node:domain` that lists the domains which have been entered. */
+export const DOMAIN_STACK = '_stack';
 
 /** Returns the members that packages expect of `node:module`, for a copy that has loaded nothing. */
 export const loaderMembers = (): object => ({ _nodeModulePaths: loader._nodeModulePaths, _extensions: {}, _cache: {} });

@@ -52,9 +52,12 @@ export const installing = (install: () => void): void => {
 export const isStillInstalled = (): boolean =>
   installation.length > 0 && installation.every(([owner, name, value]) => Reflect.get(owner, name) === value);
 
+/** The member that the mocks of Vitest and Jest have. */
+export const MOCK_MARK = '_isMockFunction';
+
 interface Replaced extends AnyFunction {
   readonly [REPLACEMENT]?: Replacement;
-  readonly _isMockFunction?: boolean;
+  readonly [MOCK_MARK]?: boolean;
 }
 
 /** Returns a function, or the original if the function is a replacement. */
@@ -87,7 +90,7 @@ const proxyFor = (current: Replaced, owner: object, name: string, traps: ProxyHa
 /** Replaces `owner[name]` with a proxy, unless the function is missing or the test has mocked it. */
 export const replace = (owner: object, name: string, traps: ProxyHandler<AnyFunction>): void => {
   const current = Reflect.get(owner, name) as Replaced | undefined;
-  const isLeft = typeof current !== 'function' || current._isMockFunction === true;
+  const isLeft = typeof current !== 'function' || current[MOCK_MARK] === true;
   const proxy = isLeft ? current : proxyFor(current, owner, name, traps);
   if (proxy !== current) Reflect.set(owner, name, proxy);
   if (isInstalling) installation.push([owner, name, proxy]);

@@ -1,6 +1,6 @@
 /** Gives runs their own modules in the loaders of Node.js. Source: `lib/internal/modules` of Node.js 26. */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
-import { realProcess } from '../../internals/process.ts';
+import { loadedModules, realProcess, setLoadedModules } from '../../internals/process.ts';
 import { shownPath } from '../../io/files.ts';
 import { intercept } from '../intercept/replace.ts';
 import { closureOf } from '../../internals/inspector.ts';
@@ -9,7 +9,6 @@ import { RunCache, fileOf, importingProcess, isUserFile, loadForPackage, noteKep
 
 /** The real `node:module`, since a test runner may give its tests a substitute. */
 const Module = realProcess.getBuiltinModule('node:module');
-const commonLoader = Module as unknown as { _cache: Record<string, CommonModule> };
 
 /** V8's status of a module that has been evaluated. */
 const EVALUATED = 4;
@@ -53,19 +52,21 @@ export const interceptRequire = (): void =>
     return exports;
   });
 
-let sharedModules = commonLoader._cache;
+let sharedModules = loadedModules() as Record<string, CommonModule>;
 
 const loadedModule = (file: string | null | undefined): CommonModule | undefined => sharedModules[file ?? ''];
 
 const followCommonJs = (): void => {
-  sharedModules = commonLoader._cache;
-  commonLoader._cache = new Proxy(sharedModules, {
-    get: (shared, file) => (typeof file === 'string' ? (required.get(file) ?? shared[file]) : undefined),
-    has: (shared, file) => required.has(String(file)) || file in shared,
-    set: (shared, file, module: CommonModule) =>
-      (!(file in shared) && required.add(String(file), module)) || Reflect.set(shared, file, module),
-    deleteProperty: (shared, file) => required.delete(String(file)) || Reflect.deleteProperty(shared, file),
-  });
+  sharedModules = loadedModules() as Record<string, CommonModule>;
+  setLoadedModules(
+    new Proxy(sharedModules, {
+      get: (shared, file) => (typeof file === 'string' ? (required.get(file) ?? shared[file]) : undefined),
+      has: (shared, file) => required.has(String(file)) || file in shared,
+      set: (shared, file, module: CommonModule) =>
+        (!(file in shared) && required.add(String(file), module)) || Reflect.set(shared, file, module),
+      deleteProperty: (shared, file) => required.delete(String(file)) || Reflect.deleteProperty(shared, file),
+    }),
+  );
 };
 
 const followEsModules = (loader: EsLoader, cache: object): void => {

@@ -5,7 +5,9 @@
  */
 import { hash } from 'node:crypto';
 import { inspect, types } from 'node:util';
+import { BOOKKEEPING, listenersOf } from '../../internals/emitters.ts';
 import { hiddenOf, keysOf } from '../../internals/inspector.ts';
+import { MOCK_MARK } from '../intercept/replace.ts';
 
 /** Keys and values in turn. A key that is no string stands for an entry, or for another part without a name. */
 export type Members = readonly unknown[];
@@ -15,8 +17,8 @@ export const MISSING: unique symbol = Symbol('missing');
 /** Stands for a member that only a getter, a proxy or its class can read. */
 export const GUARDED: unique symbol = Symbol('guarded');
 
-/** The members that `listenersOf` replaces, that of a stream which keeps no data, and that of every function. */
-const VOLATILE = new Set<unknown>(['_events', '_eventsCount', '_writableState', 'prototype']);
+/** The members that say nothing about an object's state. A function's prototype is followed separately. */
+const VOLATILE = new Set<unknown>([...BOOKKEEPING, 'prototype']);
 
 export const isObject = (value: unknown): value is object => Object(value) === value;
 
@@ -52,7 +54,7 @@ export const isMock = (value: unknown): boolean =>
   typeof value === 'function' &&
   (types.isProxy(value)
     ? typeof (value as { mock?: { callCount?: unknown } }).mock?.callCount === 'function' || isMock(targetOf(value))
-    : ownValue(value, '_isMockFunction') === true);
+    : Object.hasOwn(value, MOCK_MARK));
 
 const exportOf = (module: object, key: string): unknown => {
   try {
@@ -71,12 +73,6 @@ export const memberOf = (object: object, key: string): unknown => {
   if (descriptor !== undefined) return 'value' in descriptor ? descriptor.value : GUARDED;
   const prototype = Object.getPrototypeOf(object) as object | null;
   return prototype === null ? MISSING : memberOf(prototype, key);
-};
-
-/** Returns the listeners of an event emitter. It replaces its table of them even if it ends up with the same ones. */
-export const listenersOf = (emitter: object): readonly unknown[] => {
-  const table = ownValue(emitter, '_events');
-  return isObject(table) ? Reflect.ownKeys(table).flatMap((event) => ownValue(table, event) ?? []) : [];
 };
 
 const privateClasses = new WeakMap<object, boolean>();
@@ -127,7 +123,7 @@ export const membersOf = (object: object, isLeaf: boolean): Members => {
       const descriptor = Object.getOwnPropertyDescriptor(object, key) as PropertyDescriptor;
       members.push(key, 'value' in descriptor ? descriptor.value : (descriptor.get ?? descriptor.set));
     }
-  const listeners = listenersOf(object).flatMap((listener) => [0, listener]);
+  const listeners = listenersOf(object)?.flatMap((listener) => [0, listener]) ?? [];
   return members.concat(listeners, entriesOf(object), hasSlots(object) ? slotsOf(object) : []);
 };
 

@@ -6,6 +6,7 @@
  * Invariant: what is only written is not entered, so a collector costs the same however much it holds.
  */
 import { types } from 'node:util';
+import { listenersOf } from '../../internals/emitters.ts';
 import { type Hidden, hiddenOf } from '../../internals/inspector.ts';
 import { realProcess } from '../../internals/process.ts';
 import { exportName, isClass, isCollection, makersOf, mayUseReceiver, ownerOfFunction, textOf } from './makers.ts';
@@ -14,7 +15,6 @@ import {
   isMock,
   isModule,
   isObject,
-  listenersOf,
   memberOf,
   membersOf,
   ownValue,
@@ -142,7 +142,8 @@ export class Reach {
   #visitObject(object: object, given: Way, makers: readonly Owner[]): void {
     const [first] = makers;
     if (makers.some(({ kind }) => kind === 'closed')) {
-      for (const listener of listenersOf(object)) this.#push(listener, { ...given, isHarmless: true, enters: false });
+      for (const listener of listenersOf(object) ?? [])
+        this.#push(listener, { ...given, isHarmless: true, enters: false });
       return;
     }
     const isHarmless = makers.some(({ kind }) => kind === 'harmless') || (given.isHarmless && first?.kind !== 'user');
@@ -152,7 +153,7 @@ export class Reach {
         ? given.name.maker
         : (given.name.maker ?? (isOfNode ? 'Node.js' : first.name));
     const name = { ...given.name, maker };
-    const isLeaf = isOfNode && typeof object !== 'function' && ownValue(object, '_events') === undefined;
+    const isLeaf = isOfNode && typeof object !== 'function' && listenersOf(object) === undefined;
     const [members, weak] = [membersOf(object, isLeaf), weakEntriesOf(object)];
     this.#note(this.#reads, object, ALL);
     if (!isHarmless) this.read.addObject(object, name, members, isLeaf);

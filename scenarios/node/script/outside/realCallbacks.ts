@@ -1,9 +1,9 @@
 /** Finds the state that a body can fill while the user's real timers and listeners read it, and could send it on. */
+import type { AnyNode } from 'acorn';
+import { listenersOf } from '../../internals/emitters.ts';
 import { fileOfFunction, sourceOfScript } from '../../internals/inspector.ts';
 import { activeHandles, realProcess } from '../../internals/process.ts';
 import { pendingTimeouts } from '../../internals/timers.ts';
-import type { AnyNode } from 'acorn';
-import { listenersOf } from './members.ts';
 import { ownerOfFile } from './owners.ts';
 import { Reach } from './reach.ts';
 import type { StateName } from './stateName.ts';
@@ -36,7 +36,7 @@ const wordsOfWaitingLoops = (source: string, body: string): ReadonlySet<string> 
 /** `reach` is that of `body`. */
 export const readByRealCallbacks = (reach: Reach, body: unknown): readonly StateName[] => {
   const [real, timeouts] = [new Reach(), pendingTimeouts()];
-  const listeners = [realProcess, ...activeHandles()].flatMap((emitter) => listenersOf(emitter as object));
+  const listeners = [realProcess, ...activeHandles()].flatMap((emitter) => listenersOf(emitter as object) ?? []);
   const name = { path: '', file: '' };
   for (const root of [...timeouts.flatMap(({ call, args }) => [call, ...args]), ...listeners]) real.add(root, name);
   // In `setInterval(() => this.flush())`, the hidden `this` may be any object whose methods come from the same file.

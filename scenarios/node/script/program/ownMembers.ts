@@ -7,7 +7,7 @@ import type { Domain } from 'node:domain';
 import { EventEmitter } from 'node:events';
 import type http from 'node:http';
 import type { Session } from 'node:inspector';
-import { builtinModule } from '../../internals/process.ts';
+import { DOMAIN_STACK, builtinModule } from '../../internals/process.ts';
 import type { AnyFunction } from '../intercept/replace.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { privateName } from './registries.ts';
@@ -130,7 +130,7 @@ const inspectorMembers = (parts: OwnParts, name: string): Members => ({
 
 /** A domain that the program has entered would get the uncaught errors of the test. */
 const domainMembers = ({ script }: OwnParts): Members => {
-  const stack = (): readonly Domain[] => builtinModule('domain')['_stack'] as Domain[];
+  const stack = (): readonly Domain[] => builtinModule('domain')[DOMAIN_STACK] as Domain[];
   const earlier = [...stack()];
   script.atEnd(() => {
     for (const domain of stack().filter((one) => !earlier.includes(one))) domain.exit();

@@ -12,6 +12,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import * as resources from '../../../../scenarios/node/internals/asyncResources.ts';
 import { syncExportsOf } from '../../../../scenarios/node/internals/builtinExports.ts';
 import { requestPrototypes, resolverBinding } from '../../../../scenarios/node/internals/dns.ts';
+import { BOOKKEEPING, listenersOf } from '../../../../scenarios/node/internals/emitters.ts';
 import { closureOf, fileOfFunction, hiddenOf, keysOf } from '../../../../scenarios/node/internals/inspector.ts';
 import * as web from '../../../../scenarios/node/internals/http.ts';
 import * as own from '../../../../scenarios/node/internals/process.ts';
@@ -66,6 +67,15 @@ const INTERNALS: Record<string, Record<string, () => unknown>> = {
         syncExportsOf('sqlite');
         expect(imported.backup).toBe(value);
       }
+    },
+  },
+  'emitters.ts': {
+    'keeps the listeners of an emitter in a table': () => {
+      const listeners = [() => 1, () => 2, () => 3];
+      const stream = new net.Socket().removeAllListeners();
+      for (const [index, listener] of listeners.entries()) stream.on(index === 0 ? 'a' : 'b', listener);
+      expect([listenersOf(stream), listenersOf({})]).toEqual([listeners, undefined]);
+      expect(Object.keys(stream)).toEqual(expect.arrayContaining([...BOOKKEEPING]));
     },
   },
   'process.ts': {
@@ -273,7 +283,8 @@ test.each(
 
 test("only scenarios/node/internals names Node's internals", () => {
   // The modules in `inside` imitate Node's classes, and the others use the internals of libraries and test runners.
-  const others = /\/(?:internals|inside|testRunner|examples|clients|postgres)\/|\/intercept\/(?:clients|replace)\.ts$/;
+  const others =
+    /\/(?:internals|inside|testRunner|examples|clients|postgres)\/|\/intercept\/(?:clients|replace)\.ts$|\/modules\/(?:jest|vitest)Modules\.ts$/;
   const internal = /(?:\.|['"]|\{ )_(?!_|isStdio)[a-z]\w+|node:internal|getOwnPropertySymbols|nodeBinding/g;
   expect(
     sources
