@@ -104,6 +104,25 @@ test("a pass says that it could not follow an arrow function's this", async func
   );
 });
 
+test('a SQLite database in memory from outside the body may be read, but not written', async () => {
+  const open = () => {
+    const db = new DatabaseSync(':memory:');
+    db.exec("CREATE TABLE mails (name); INSERT INTO mails VALUES ('delete')");
+    return [db, db.prepare("UPDATE mails SET name = 'ada'"), db.prepare('SELECT name FROM mails')] as const;
+  };
+  const [db, update, select] = open();
+  const writes = [
+    () => db.exec('DELETE FROM mails'),
+    () => db.prepare('REPLACE INTO mails VALUES (1)').run(),
+    () => update.run(),
+  ];
+  for (const write of writes) expect((await failureOf(write)).message).toContain('writes to a database of node:sqlite');
+  await run(() => {
+    expect([select.all(), db.prepare("SELECT * FROM mails WHERE name = 'delete'").all()].flat()).toHaveLength(2);
+    open()[1].run();
+  }, SEEDS);
+});
+
 describe('a real callback', () => {
   const EXPOSED = /the body writes to state that a real timer or listener of yours reads.*\n {2}\S*(?:batch|queue) \(/;
 
@@ -225,6 +244,20 @@ describe('a real file', () => {
     for (const body of [() => backup(new DatabaseSync(':memory:'), path), () => new DatabaseSync(path)])
       expect((await failureOf(body)).message).toContain('SQLite files');
     expect(fs.existsSync(path)).toBe(false);
+  });
+
+  test('ends a sweep with its own error, which no entry of accept excuses', async () => {
+    const path = join(scratch(), 'mails');
+    const { message } = await failureOf(async (sim) => {
+      const redis = new Redis(sim.url).on('error', ignore);
+      const work = async () => ((await redis.incr('n')) === 1 ? fs.writeFileSync(path, '') : fs.existsSync(path));
+      await sim.everyFault(work, {
+        kinds: ['replyLost'],
+        recovery: false,
+        accept: [{ fault: 'replyLost', reason: 'all' }],
+      });
+    });
+    expect(message).toMatch(/^simulate: the body reads the file/);
   });
 
   test('that a run has removed is such state too', async () => {

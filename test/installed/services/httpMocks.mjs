@@ -19,11 +19,15 @@ resolver.getaddrinfo = record;
 
 const MOCKED = ['http://pay.test/', 'https://pay.test/', 'http://192.0.2.1:8080/'];
 
+/** Adds an answer to the running mock. */
+let answer;
+
 /** Returns a function that starts the mock, and returns the function that stops it. */
 const load = async () => {
   if (library.startsWith('nock')) {
     const { default: nock } = await import(library);
     nock.restore();
+    answer = (url, reply) => nock(url).persist().get('/').reply(200, reply);
     return () => {
       nock.activate();
       for (const url of MOCKED) nock(url).persist().get('/').reply(200, 'paid');
@@ -33,6 +37,7 @@ const load = async () => {
   const [msw, { setupServer }] = [await import(library), await import(`${library}/node`)];
   return () => {
     const server = setupServer(...MOCKED.map((url) => msw.http.get(url, () => new Response('paid'))));
+    answer = (url, reply) => server.use(msw.http.get(url, () => new Response(reply())));
     server.listen({ onUnhandledRequest: 'bypass', onUnhandledFrame: 'bypass' });
     return () => server.close();
   };
@@ -120,6 +125,21 @@ for (const [body, message] of REFUSED)
       run(() => body().catch(() => {})),
       (error) => assert.ok(error.message.includes(message), error.message) ?? true,
     ),
+  );
+
+if (moment !== 'inside')
+  await check("an earlier run's answer is gone", () =>
+    run(
+      async (sim) => {
+        let calls = 0;
+        answer('http://count.test/', () => String(++calls));
+        assert.deepEqual([await get('http://count.test/'), calls, await get(MOCKED[0])], ['1', 1, 'paid']);
+        // Either the mock or the simulation refuses this request.
+        if (sim.seed === 1) answer('http://first.test/', () => 'first');
+        else assert.notEqual(await get('http://first.test/').catch(String), 'first');
+      },
+      { seeds: 2 },
+    ).catch(({ message }) => assert.match(message, /nothing is simulated at first\.test[^]*seed 2/)),
   );
 
 await check('a sweep', () =>

@@ -1,6 +1,7 @@
 /**
  * Keeps the runs of one `simulate()` call from seeing each other through state outside the body. That state is recorded
- * before the first run, and compared after each. Only `process.env` is restored: a variable of a closure cannot be set.
+ * before the first run, and compared after each. Only `process.env` and HTTP mocks are restored: a variable of a closure
+ * cannot be set.
  *
  * Invariant: no run begins once one has changed state that the body can read.
  */
@@ -13,6 +14,7 @@ import { withText } from '../errorText.ts';
 import type { EventLoop, ScriptFailure } from '../eventLoop.ts';
 import { saveEnvironment } from './environment.ts';
 import { Globals } from './globals.ts';
+import { saveHttpMock } from './httpMocks.ts';
 import { watchKeptModules } from './keptModules.ts';
 import { ownerOfFile } from './owners.ts';
 import { Reach } from './reach.ts';
@@ -60,8 +62,11 @@ export class OutsideState {
   readonly #reach = new Reach();
   readonly #files: WrittenFiles;
   readonly #modules = new Set<unknown>();
+  readonly #httpMocks: (() => void)[] = [];
+  /** The number of the reach's objects that have been searched for HTTP mocks. */
+  #searched = 0;
   #globals: Globals | undefined;
-  /** The error for a module that a run has imported, and whose state a real callback reads. */
+  /** The error for a file that a run has read, or for a module that it has imported. It ends the test. */
   #refusal: Error | null = null;
   /** How the run that has changed the state has failed, if it has. */
   #failure: ScriptFailure | null = null;
@@ -69,12 +74,13 @@ export class OutsideState {
   constructor(body: unknown, shared: readonly string[]) {
     this.#body = body;
     this.shared = shared;
-    this.#files = new WrittenFiles(shared, fileError);
+    this.#files = new WrittenFiles(shared, (path) => (this.#refusal ??= fileError(path)));
   }
 
   /** Call it before each run. Throws if the run must not begin. */
   prepare(): void {
     this.check();
+    for (const restore of this.#httpMocks) restore();
     if (this.#globals !== undefined) return;
     const refusal = this.#add(this.#body, { path: 'the body', file: '' });
     if (refusal !== null) throw refusal;
@@ -105,7 +111,7 @@ export class OutsideState {
     return { [Symbol.dispose]: () => stops.forEach((stop) => stop()) };
   }
 
-  /** Call it after each run, with the run's own failure. Throws if the run's import was refused. */
+  /** Call it after each run, with the run's own failure. Throws if the run was refused a file or a module. */
   compare(failure: ScriptFailure | null): void {
     if (this.#refusal !== null) throw this.#refusal;
     const changed = this.#unshared([...this.#reach.read.changes(), ...(this.#globals?.changes() ?? [])]);
@@ -147,6 +153,11 @@ export class OutsideState {
   #add(value: unknown, name: StateName): Error | null {
     const known = this.#reach.writes.length;
     this.#reach.add(value, name);
+    for (const holder of this.#reach.holders.drop(this.#searched)) {
+      const restore = saveHttpMock(holder);
+      if (restore !== undefined) this.#httpMocks.push(restore);
+      this.#searched++;
+    }
     const exposed =
       this.#reach.writes.length > known ? this.#unshared(readByRealCallbacks(this.#reach, this.#body)) : [];
     if (exposed.length === 0) return null;

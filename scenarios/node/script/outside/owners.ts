@@ -32,15 +32,15 @@ const HARMLESS = namesMatcher([
   'pino pino-* sonic-boom winston winston-* logform bunyan log4js loglevel consola debug @opentelemetry/*',
   // Generators of IDs and test data keep a pool of random bytes, or the last time.
   '@faker-js/faker uuid nanoid ulid ulidx cuid @paralleldrive/cuid2 bson',
-  // These mocks note which of their answers were used. An answer that is used up fails the next run by itself.
-  'nock msw @mswjs/* undici',
+  // MSW notes which handlers were used, and `httpMocks.ts` removes those that a run has added.
+  'msw* @mswjs/*',
   // `clients.ts` refuses a command to a Redis client from outside the body, and so to a queue that has one.
   'bull ioredis iovalkey redis @redis/*',
 ]);
 
 /** Packages whose objects are checked, but whose modules keep only a scratch buffer, or lists of those objects. */
 export const HARMLESS_MODULES: RegExp = namesMatcher([
-  'cbor-x fastify msgpackr pg-protocol simple-redis-mutex sinon testdouble',
+  'cbor-x fastify msgpackr nock* pg-protocol simple-redis-mutex sinon testdouble undici',
 ]);
 
 /** Matches the files of Node.js whose objects hold data. Its other objects are handles, which other guards cover. */

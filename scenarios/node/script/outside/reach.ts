@@ -88,6 +88,11 @@ export class Reach {
     }
   }
 
+  /** The objects of which the code reads anything, in the order in which they were found. */
+  get holders(): IteratorObject<object> {
+    return this.#reads.keys();
+  }
+
   reads({ holder, key }: Omit<Write, 'name'>): boolean {
     const keys = this.#reads.get(holder);
     return keys !== undefined && (key === undefined || keys.has(ALL) || keys.has(key));

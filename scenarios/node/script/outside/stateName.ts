@@ -13,9 +13,13 @@ export interface StateName {
 const PATH_LENGTH_MAX = 60;
 const MEMBER = /^#?[\p{ID_Start}$_][\p{ID_Continue}$]*$/u;
 
-/** Returns the name of a member. Entries, and the members of a package's object, have the name of their holder. */
+/** Returns the name of a member. Entries, a length, and the members of a package's object, have the name of their holder. */
 export const memberName = (name: StateName, key: unknown): StateName =>
-  typeof key === 'string' && name.maker === undefined && name.path.length < PATH_LENGTH_MAX && MEMBER.test(key)
+  typeof key === 'string' &&
+  key !== 'length' &&
+  name.maker === undefined &&
+  name.path.length < PATH_LENGTH_MAX &&
+  MEMBER.test(key)
     ? { ...name, path: `${name.path}.${key}` }
     : name;
 

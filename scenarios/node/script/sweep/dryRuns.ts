@@ -70,7 +70,7 @@ const leakError = (before: Ending, after: Ending): Error | null => {
     'sim.everyFault: state outside the body can hide a failure, so this sweep proves nothing.',
     'With the function skipped, the body fails as follows, but no longer once an earlier run has called the function:',
     `  ${hidden.text}`,
-    'That state is probably inside a package. Reset it at the start of the body, or run the code with sim.start.',
+    'Unless you have listed that state in shared, it is probably inside a package. Reset it at the start of the body, or run the code with sim.start.',
   ];
   return withFrames(new ScenarioError(lines.join('\n')), hidden.frames);
 };
