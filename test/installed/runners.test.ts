@@ -151,7 +151,7 @@ describe.for(RUNNERS)('$folder', ({ folder, family }) => {
     }
   });
 
-  test('state outside the body is found behind an assertion that fails without the function', () => {
+  test('shared state is found by dry runs, behind an assertion that fails without the function', () => {
     const check =
       family === 'node' ? "require('node:assert').equal(...values)" : 'api.expect(values[0]).toBe(values[1])';
     const { results } = runFile(
@@ -160,7 +160,7 @@ describe.for(RUNNERS)('$folder', ({ folder, family }) => {
         check(stock, '4');
         check(seen.has('OK'), true);
       };
-      const leak = () => sweep('set', checks, (reply) => seen.add(reply));
+      const leak = () => sweep('set', checks, (reply) => seen.add(reply), [], ['seen']);
       api.describe('group', () => void api.test('leaks', leak, 280_000));`,
     );
     expect(results).toMatchObject([{ failureMessages: [expect.stringContaining('state outside the body can hide')] }]);
@@ -266,11 +266,11 @@ describe('where the verdict cannot be seen', () => {
   });
 
   test('tap passes a right test, since the dry runs are left out', () => {
-    expect(onTap('set')).toEqual({ status: 0, output: expect.stringMatching(/Not checked: whether state outside/) });
+    expect(onTap('set')).toEqual({ status: 0, output: expect.stringMatching(/Not checked: whether state inside/) });
   });
 
   test('Mocha and a plain script have dry runs', () => {
-    const leak = `const seen = new Set(); return sweep('decr', () => equal(seen.has(4), true), (count) => seen.add(count));`;
+    const leak = `const seen = new Set(); return sweep('decr', () => equal(seen.has(4), true), (count) => seen.add(count), [], ['seen']);`;
     const mocha = [programOf(PROJECT, 'mocha', 'bin/mocha.js'), '--timeout=0'];
     for (const ended of [runFile(`it('leaks', () => { ${leak} });`, ...mocha), runFile(leak)])
       expect(ended).toEqual({

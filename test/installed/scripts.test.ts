@@ -109,7 +109,7 @@ test.each(['mts', 'cts'])(
     const pages = ['README.md', ...guides(), 'docs/reference/library.md', 'docs/reference/app-runtime.md'];
     const blocks = pages.flatMap(blocksOf).filter(({ language }) => language === 'ts');
     // Other examples import these.
-    for (const name of ['store.ts', 'orders.ts'])
+    for (const name of ['store.ts', 'orders.ts', 'shop.ts'])
       writeFileSync(join(PROJECT, name), blocks.find(({ mark }) => mark === `example: ${name}`)?.text ?? '');
     const texts = [
       // CommonJS has no top-level `await`.

@@ -91,6 +91,21 @@ test("loggers, the runner's mocks, and a WeakMap's entries for objects of the ru
   expect(printed()).toMatch(/^simulate: Collected over all runs: lines \(\S+\)\.\n$/);
 });
 
+test("a mock's calls may be read in any way", async () => {
+  const send = vi.fn();
+  const { mock } = send;
+  const { calls } = mock;
+  await run(() => {
+    send('ada');
+    expect([send.mock.calls, mock.calls, calls].map(({ length }) => length)).toEqual([1, 1, 1]);
+  }, SEEDS);
+});
+
+test('a body may name a variable whose declaration has not run yet', async () => {
+  await run((sim) => sim.seed === 3 && later, SEEDS);
+  const later = 1;
+});
+
 test("the state behind a mock's implementation may not", async () => {
   const seen = new Set();
   const isNew = vi.fn((id) => seen.size < seen.add(id).size);

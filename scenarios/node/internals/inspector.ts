@@ -12,7 +12,7 @@ import { realProcess } from './process.ts';
 export interface Scope {
   /** The kind of scope, such as `Module` or `Closure (connect)`. */
   readonly description: string;
-  /** A copy of its variables. */
+  /** A copy of its variables. Read them with `valueIn`. */
   readonly object: Readonly<Record<string, unknown>>;
 }
 
@@ -121,15 +121,22 @@ export const hiddenOf = (value: object): Hidden => {
   }
 };
 
+/** Returns a variable's value, or undefined if its declaration has not run yet. */
+export const valueIn = ({ object }: Scope, name: string): unknown => {
+  try {
+    return object[name];
+  } catch {
+    return undefined;
+  }
+};
+
+export const variablesIn = (scope: Scope): readonly (readonly [string, unknown])[] =>
+  Object.getOwnPropertyNames(scope.object).map((name) => [name, valueIn(scope, name)]);
+
 /** Returns the current values of the variables that `call` can see, without the globals, or null if they are hidden. */
 export const closureOf = (call: unknown): Readonly<Record<string, unknown>> | null =>
   typeof call === 'function' && hasInspector()
-    ? (Object.assign(
-        {},
-        ...hiddenOf(call)
-          .scopes.map(({ object }) => object)
-          .reverse(),
-      ) as Record<string, unknown>)
+    ? Object.fromEntries(hiddenOf(call).scopes.toReversed().flatMap(variablesIn))
     : null;
 
 /** Returns the keys of a `WeakMap`, or the members of a `WeakSet`. */

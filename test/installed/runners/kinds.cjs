@@ -76,7 +76,7 @@ exports.register = (groups, { group, afterEach, ...runner }) => {
   // A body wakes the waiting test in the middle of its run, if there is one.
   const bodyRan = () => Promise.race([new Promise((resolve) => waiting.push(resolve)), letOthersRun()]);
   const runOf = (title) => (seeds, body) =>
-    simulate({ deployment: 'standalone', seeds, saveTo: null }, (sim) => {
+    simulate({ deployment: 'standalone', seeds, saveTo: null, shared: ['ended', 'waiting'] }, (sim) => {
       if (ended.has(title)) late.add(title);
       for (const wake of waiting.splice(0)) wake();
       return body(sim);

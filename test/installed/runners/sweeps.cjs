@@ -2,8 +2,8 @@
 const { simulate } = require('faultline/test');
 const { Redis } = require('ioredis');
 
-exports.sweep = (command, check, onReply = () => {}, accept = []) =>
-  simulate({ deployment: 'standalone', saveTo: null }, async (sim) => {
+exports.sweep = (command, check, onReply = () => {}, accept = [], shared = []) =>
+  simulate({ deployment: 'standalone', saveTo: null, shared }, async (sim) => {
     const redis = new Redis(sim.url).on('error', () => {});
     await redis.set('stock', 5);
     const lower = () => (command === 'set' ? redis.set('stock', 4) : redis.decr('stock'));

@@ -30,7 +30,7 @@ module.exports = ({ load, fakeTimers, ...mocks }) => ({
       seen.add(`${sim.report().traceHash} ${token} ${await client.get('b')}`);
       process.stdout.write(`seen: ${[...seen].join()}\n`);
     };
-    await run(body, { deployment: 'cluster', seeds: [1, 1] });
+    await run(body, { deployment: 'cluster', seeds: [1, 1], shared: ['seen'] });
     assert.equal(seen.size, 1);
   },
   'a program serves HTTP, with the same trace in any order of seeds': async () => {

@@ -139,7 +139,13 @@ const attempt = async (open, transport, state, title) => {
   const [client, isLibrary] = [open(server), Object.values(LIBRARIES).includes(open)];
   try {
     if (state === 'ready') await client.ping();
-    assert.match(await refusalOf(client.send), REFUSAL, title);
+    assert.match(
+      await refusalOf(client.send),
+      open === queueing && state === 'connecting'
+        ? /writes to state that a real timer or listener|real connections/
+        : REFUSAL,
+      title,
+    );
     server.isDown = false;
     // A later command flushes whatever the client has kept. A socket that was refused in mid-write may stay stuck.
     const pinged = client.ping();

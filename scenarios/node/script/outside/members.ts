@@ -6,7 +6,7 @@
 import { hash } from 'node:crypto';
 import { inspect, types } from 'node:util';
 import { BOOKKEEPING, listenersOf } from '../../internals/emitters.ts';
-import { hiddenOf, keysOf } from '../../internals/inspector.ts';
+import { hiddenOf, keysOf, variablesIn } from '../../internals/inspector.ts';
 import { MOCK_MARK } from '../intercept/replace.ts';
 
 /** Keys and values in turn. A key that is no string stands for an entry, or for another part without a name. */
@@ -89,7 +89,7 @@ const hasSlots = (object: object): boolean =>
 
 const slotsOf = (object: object): Members => {
   const { slots, scopes } = hiddenOf(object);
-  const locals = types.isGeneratorObject(object) ? Object.entries(scopes[0]?.object ?? {}) : [];
+  const locals = types.isGeneratorObject(object) ? scopes.slice(0, 1).flatMap(variablesIn) : [];
   return [...slots, ...locals].flatMap(([name, value]) => {
     if (!name.startsWith('[[')) return [name, value];
     if (name === '[[Entries]]') return [];

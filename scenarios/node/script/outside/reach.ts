@@ -7,7 +7,7 @@
  */
 import { types } from 'node:util';
 import { listenersOf } from '../../internals/emitters.ts';
-import { type Hidden, hiddenOf } from '../../internals/inspector.ts';
+import { type Hidden, hiddenOf, valueIn } from '../../internals/inspector.ts';
 import { realProcess } from '../../internals/process.ts';
 import { exportName, isClass, isCollection, makersOf, mayUseReceiver, ownerOfFunction, textOf } from './makers.ts';
 import {
@@ -229,7 +229,7 @@ export class Reach {
 
   #useVariable(variable: Variable, use: Use, way: Way): void {
     const { name: key, identity: holder, scope } = variable;
-    const value = scope.object[key];
+    const value = valueIn(scope, key);
     const isAssigned = use.action === 'assign' && use.path.length === 0;
     // A compiler's helper, such as `_extends`, replaces itself at its first call.
     const isHelper = key.startsWith('_') && typeof value === 'function' && textOf(value).includes(`${key} =`);
@@ -250,6 +250,7 @@ export class Reach {
     let [value, way] = [start, given];
     for (const [index, key] of path.entries()) {
       if (!isObject(value) || value === process || value === realProcess) return;
+      if (isMock(value)) return this.#push(value, way);
       const [holder, isLast] = [value, index === path.length - 1];
       if (isLast && action === 'call' && APPENDS.test(key) && isCollection(holder))
         return this.#fill(holder, way, isBlind);

@@ -1,5 +1,6 @@
 /** Remembers the values of variables and objects, and names those that have changed since. */
-import { type Scope, hiddenOf } from '../../internals/inspector.ts';
+import { type Scope, hiddenOf, valueIn } from '../../internals/inspector.ts';
+import { isJournalled } from '../testRunner/mockJournal.ts';
 import { MISSING, type Members, changedKey, isSame, memberOf, membersOf, weakEntriesOf } from './members.ts';
 import { type StateName, memberName } from './stateName.ts';
 
@@ -31,7 +32,7 @@ export class Watches {
       isExact
         ? first.holder === variable.holder
         : variable.name in first.scope.object &&
-          Object.is(first.scope.object[variable.name], variable.scope.object[variable.name]);
+          Object.is(valueIn(first.scope, variable.name), valueIn(variable.scope, variable.name));
     const group = groups.findLast(fits) ?? { first: variable, names: new Map() };
     if (group.names.size === 0) groups.push(group);
     group.names.set(variable.name, name);
@@ -39,13 +40,13 @@ export class Watches {
 
   addMember(object: object, key: string, name: StateName): void {
     const before = memberOf(object, key);
-    this.#checks.push(() => (isSame(before, memberOf(object, key)) ? undefined : name));
+    this.#checks.push(() => (isJournalled(object) || isSame(before, memberOf(object, key)) ? undefined : name));
   }
 
   addObject(object: object, name: StateName, before: Members, isLeaf: boolean = false): void {
     this.#checks.push(() => {
       const key = changedKey(before, membersOf(object, isLeaf));
-      return key === MISSING ? undefined : memberName(name, key);
+      return key === MISSING || isJournalled(object) ? undefined : memberName(name, key);
     });
   }
 
@@ -63,8 +64,8 @@ export class Watches {
 
   changes(): readonly StateName[] {
     const variables = [...this.#groups.values()].flat().flatMap(({ first: { holder, index, scope }, names }) => {
-      const now = hiddenOf(holder).scopes[index]?.object ?? {};
-      return [...names].flatMap(([key, name]) => (isSame(scope.object[key], now[key]) ? [] : [name]));
+      const now = hiddenOf(holder).scopes[index] as Scope;
+      return [...names].flatMap(([key, name]) => (isSame(valueIn(scope, key), valueIn(now, key)) ? [] : [name]));
     });
     return [...variables, ...this.#checks.flatMap((check) => check() ?? [])];
   }

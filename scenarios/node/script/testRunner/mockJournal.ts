@@ -36,11 +36,17 @@ interface Entry {
   isOwn: boolean;
 }
 
+const journalled = new WeakSet<object>();
+
+/** Whether an object is the state of a mock, or one of its lists, and so is restored before the next run. */
+export const isJournalled = (object: object): boolean => journalled.has(object);
+
 /** Reads and writes the calls of a mock that keeps parallel lists, beginning with that of the arguments. */
 export const listAccess = (listsOf: () => readonly unknown[][]): Pick<MockAccess, 'count' | 'read' | 'write'> => ({
   count: () => listsOf()[0]?.length ?? 0,
   read: (from) => {
     const lists = listsOf();
+    for (const list of lists) journalled.add(list);
     return (lists[0] ?? []).slice(from).map((_, index) => lists.map((list) => list[from + index]));
   },
   // A test may hold the lists, so they keep their identity.
@@ -146,6 +152,7 @@ export class MockJournal {
   #begin(mock: object, access: MockAccess): () => void {
     const entry = { access, others: [...access.read(0)], count: access.count(), isOwn: true };
     this.#entries.set(mock, entry);
+    journalled.add(access.state);
     return () => access.write(entry.others);
   }
 
