@@ -139,7 +139,7 @@ test('a SQLite database in memory from outside the body may be read, but not wri
 });
 
 describe('a real callback', () => {
-  const EXPOSED = /the body writes to state that a real timer or listener of yours reads.*\n {2}\S*(?:batch|queue) \(/;
+  const EXPOSED = /the body writes to state that a real timer or listener reads.*\n {2}\S*(?:batch|queue) \(/;
 
   /** Each starts to call `flush` from real work, and returns a function that stops. */
   const CALLERS: Record<string, (flush: () => void) => () => unknown> = {
@@ -371,7 +371,7 @@ describe.for(['import()', 'require'])('a module that the body gets with %s', (ho
     });
     const { stop } = await load('events.mjs');
     const { message } = await failureOf(async () => (await load('events.mjs'))['track']?.());
-    expect([message, stop?.()]).toEqual([expect.stringContaining('a real timer or listener of yours reads'), 0]);
+    expect([message, stop?.()]).toEqual([expect.stringContaining('a real timer or listener reads'), 0]);
   });
 
   test("must not change a package's singleton, but may configure it while it loads", async () => {

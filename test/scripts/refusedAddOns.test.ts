@@ -191,10 +191,9 @@ requireTool('gcc', () => {
     const opening = (): unknown => new (process.getBuiltinModule('node:sqlite').DatabaseSync)(file);
     expect((await failureOf(opening)).message).toMatch(/^opening .*shop.db: .*SQLite files/);
     expect(existsSync(file)).toBe(false);
-    // This import has the original constructor.
     const writing = (): void => new DatabaseSync(file).exec('CREATE TABLE notes (id)');
-    expect((await failureOf(writing)).message).toMatch(/^node:sqlite's exec: .*SQLite files/);
-    expect(statSync(file).size).toBe(0);
+    expect((await failureOf(writing)).message).toMatch(/^opening .*shop.db: .*SQLite files/);
+    expect(existsSync(file)).toBe(false);
     await run(writing, { addOns: ['node:sqlite'] });
     expect(statSync(file).size).toBeGreaterThan(0);
   });

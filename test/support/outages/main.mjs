@@ -10,7 +10,8 @@ const [deployment, outage, ...names] = process.argv.slice(2);
 const { openProbe } = await import('./probes.ts');
 
 const runs = [];
-await simulate({ deployment, saveTo: null }, async (sim) => {
+// node-redis writes the address of its URL into the options that it is given.
+await simulate({ deployment, saveTo: null, shared: ['OPTIONS'] }, async (sim) => {
   const place =
     deployment === 'cluster'
       ? { nodes: sim.nodes }

@@ -62,9 +62,10 @@ for (const seed of seeds) {
       seed,
       ([isFirst] = [false, isFirst])[1] ? result : { ...result, done: [], waiting: [null, null], statuses: [] },
     );
-  await simulate({ deployment: 'standalone', machines: ['db'], seeds: [seed], saveTo: null }, body).catch(
-    (error) => (result.error = error.message),
-  );
+  await simulate(
+    { deployment: 'standalone', machines: ['db'], seeds: [seed], saveTo: null, shared: ['isFirst', 'result'] },
+    body,
+  ).catch((error) => (result.error = error.message));
   results.push(result);
 }
 console.log(JSON.stringify(results));

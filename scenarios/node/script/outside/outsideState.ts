@@ -163,7 +163,7 @@ export class OutsideState {
     if (exposed.length === 0) return null;
     return new ScenarioError(
       problemText(
-        'the body writes to state that a real timer or listener of yours reads, which could send its data to a real server during the test',
+        'the body writes to state that a real timer or listener reads, which could send its data to a real server during the test',
         exposed,
         'that callback sends nothing',
       ),

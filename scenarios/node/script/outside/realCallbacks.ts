@@ -4,6 +4,7 @@ import { listenersOf } from '../../internals/emitters.ts';
 import { fileOfFunction, sourceOfScript } from '../../internals/inspector.ts';
 import { activeHandles, realProcess } from '../../internals/process.ts';
 import { pendingTimeouts } from '../../internals/timers.ts';
+import { isGuarded } from '../intercept/realLibraries.ts';
 import { ownerOfFile } from './owners.ts';
 import { Reach } from './reach.ts';
 import type { StateName } from './stateName.ts';
@@ -49,7 +50,8 @@ export const readByRealCallbacks = (reach: Reach, body: unknown): readonly State
   const words = new Set(
     (maySleep ? [...reach.scripts] : []).flatMap((id) => [...wordsOfWaitingLoops(sourceOfScript(id), String(body))]),
   );
-  return reach.writes.flatMap((write) =>
-    real.reads(write) || words.has(wordsIn(write.name.path).at(-1) ?? '') ? [write.name] : [],
-  );
+  // A pool with real connections refuses a body's call itself.
+  return reach.writes
+    .filter(({ name: { maker } }) => maker === undefined || !isGuarded(maker))
+    .flatMap((write) => (real.reads(write) || words.has(wordsIn(write.name.path).at(-1) ?? '') ? [write.name] : []));
 };
