@@ -8,12 +8,15 @@ import { mkdirSync, mkdtempDisposableSync, symlinkSync, writeFileSync } from 'no
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, describe, expect, test } from 'vitest';
 import { type Body, capturePrinted, failureOf, run } from './helpers.ts';
 
 const printed = capturePrinted();
 const folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-outside-'));
 afterAll(() => folder.remove());
+afterEach(() => {
+  for (const key of Object.keys(globalThis)) if (/^store\d+$/.test(key)) Reflect.deleteProperty(globalThis, key);
+});
 mkdirSync(join(folder.path, 'node_modules/tally'), { recursive: true });
 for (const name of ['sinon', 'lru-cache'])
   symlinkSync(join(import.meta.dirname, '../../node_modules', name), join(folder.path, 'node_modules', name));

@@ -26,6 +26,8 @@ export const GUARDS: Guards = {
     'scripts/dryRuns',
     'scripts/everyFaultOracle',
     'scripts/oracle',
+    'scripts/outsideOracle',
+    'scripts/outsideState',
     'scripts/recoveryOracle',
     'scripts/rejectionsOracle',
   ],
