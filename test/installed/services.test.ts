@@ -28,8 +28,8 @@ describe('published packages', () => {
   );
 
   describe.each(['nock', 'nock14', 'nock13', 'msw', 'msw2'])('the HTTP mock %s', (library) => {
-    // nock 13 keeps the timers that it finds when it loads, which is an error if they are the real ones.
-    test.each([...(library === 'nock13' ? [] : ['before']), 'after', 'inside'])(
+    // nock 13 and 14 keep the timers that they find when they load, which is an error if those are the real ones.
+    test.each([...(/^nock1[34]$/.test(library) ? [] : ['before']), 'after', 'inside'])(
       'changes only its own hosts, when it starts %s',
       (moment) => {
         const { status, output } = runNode(PROJECT, ['httpMocks.mjs', library, moment]);
