@@ -19,7 +19,7 @@ import { currentProcess } from '../node/script/context.ts';
 import { NO_GAPS, addGaps, gapsText } from '../node/script/database/sqlGaps.ts';
 import { type FailureSetup, explainFailure } from '../node/script/failure.ts';
 import { TestFiles } from '../node/script/failures/testFiles.ts';
-import { interceptNode } from '../node/script/intercept/interceptNode.ts';
+import { interceptTests } from '../node/script/run/interceptTests.ts';
 import { awaitRealConnections } from '../node/script/intercept/realConnections.ts';
 import { OutsideState } from '../node/script/outside/outsideState.ts';
 import type { ScriptResult } from '../node/script/runScript.ts';
@@ -57,6 +57,7 @@ export type {
   StartedProgram,
   TypedStep,
 } from '../node/script/simulation.ts';
+import { FailureKinds } from '../node/script/sweep/failureKind.ts';
 
 /** Options for `simulate`. */
 export interface SimulateOptions extends BinaryOptions {
@@ -181,8 +182,9 @@ const runSeeds = async (setup: FailureSetup, selection: RunSelection): Promise<v
     const result = await sweeps.begin(seed);
     if (result.failure !== null) throw await explainFailure(setup, result, passedSeed);
     ended(result);
-    const failures = await sweeps.run(result, ended);
-    if (failures.length > 0) throw await explainSweep(setup, sweeps, failures, result);
+    const failures = new FailureKinds(setup);
+    await sweeps.run(result, ended, failures);
+    if (failures.size > 0) throw await explainSweep(setup, sweeps, failures.all, result);
     passedSeed ??= seed;
   }
   setup.outside.check();
@@ -220,4 +222,4 @@ export const simulate = async (options: SimulateOptions, body: (sim: Simulation)
     .catch((error: unknown) => Promise.reject(withoutSecretsIn(error, setup)));
 };
 
-interceptNode();
+interceptTests();

@@ -46,8 +46,8 @@ export class AppInstance {
     this.loop = loop;
     this.app = app;
     this.client = client;
-    loop.watchers.push(() => this.program?.exitIfIdle());
-    loop.cleanups.push(() => this.program?.script.cleanUp());
+    loop.afterEachTurn(() => this.program?.exitIfIdle());
+    loop.atEnd(() => this.program?.script.cleanUp());
   }
 
   awaitStart(): void {
@@ -61,8 +61,11 @@ export class AppInstance {
     const { loop, client, app } = this;
     const { scenario, applications } = loop.run.world;
     const own = app.spec.service === undefined ? { ...serviceEnv(scenario.topology), ...app.spec.env } : app.spec.env;
-    const script = new ScriptProcess(loop, client.running, new Destinations(app.spec, scenario.topology));
-    script.addOns = app.spec.addOns ?? [];
+    const script = new ScriptProcess(loop, client.running, {
+      stream: `entropy/${client.running.name}`,
+      addOns: app.spec.addOns ?? [],
+      destinations: new Destinations(app.spec, scenario.topology),
+    });
     const setup = this.setupOf(script, noticesTo(client, applications.secrets), { NODE_ENV: 'production', ...own });
     client.running.whenEnded(() => {
       this.program = null;
@@ -79,6 +82,7 @@ export class AppInstance {
       env,
       args: [],
       disk: this.disk,
+      cutsStacks: true,
       say: (text) => say(text.replace(/\n$/, '')),
       watch: (modules) =>
         (modules.load(insidePath('calls')) as InsideCalls)(observer.call, (channel, isWanted) =>

@@ -12,11 +12,13 @@ import { secretsOf } from '../runtime/appSecrets.ts';
 import { serviceEnv } from '../runtime/serviceEnv.ts';
 import { currentProcess } from '../script/context.ts';
 import type { EventLoop } from '../script/eventLoop.ts';
+import type { LoopHooks } from '../script/intercept/loopHooks.ts';
 
 /** Each secret slows down every command and line of the run. */
 const SECRETS_MAX = 1000;
 
-export const watchLoadedSecrets = (loop: EventLoop<DrivenRun>): void => {
+/** Returns the listener for the variables that the applications set. */
+export const watchLoadedSecrets = (loop: EventLoop<DrivenRun>): LoopHooks['variableSet'] => {
   const { applications, scenario } = loop.run.world;
   const provided = new Set(Object.values(serviceEnv(scenario.topology)));
   const known = new Set(applications.live.flatMap(({ app }) => app.secrets));
@@ -29,9 +31,9 @@ export const watchLoadedSecrets = (loop: EventLoop<DrivenRun>): void => {
     return new Redactor([secret], namesIn(scenario.topology)).isRevealedBy(texts.join('\n'));
   };
 
-  loop.onVariable = (name, value) => {
+  return (name, value) => {
     for (const secret of provided.has(value) ? [] : secretsOf({ env: { [name]: value } })) {
-      if (known.has(secret) || loop.failure !== null) continue;
+      if (known.has(secret) || !loop.hooks.isRunning()) continue;
       known.add(secret);
       applications.secrets.redactor.add(secret);
       const process = currentProcess();

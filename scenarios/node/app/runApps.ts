@@ -3,7 +3,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { ScenarioRun } from '../../../sim/run/live/scenarioRun.ts';
 import { currentProcess, runOutsideScript } from '../script/context.ts';
-import { EventLoop } from '../script/eventLoop.ts';
+import { EventLoop, type Turns } from '../script/eventLoop.ts';
 import { interceptNode } from '../script/intercept/interceptNode.ts';
 import { watchRealWork } from '../script/intercept/realWork.ts';
 import { hasFakeTimers } from '../script/intercept/timers.ts';
@@ -12,6 +12,7 @@ import { takeTurn } from '../script/intercept/turns.ts';
 import { AppInstance } from './appInstance.ts';
 import type { NodeApp } from './appWorkload.ts';
 import { watchLoadedSecrets } from './loadedSecrets.ts';
+import type { LoopHooks, ScriptFailure } from '../script/intercept/loopHooks.ts';
 
 /**
  * Gives the errors that Node.js makes for an application the stacks of its own errors. What it prints is part of the
@@ -27,6 +28,13 @@ const shareStackFormat = (): (() => void) => {
   return () => void (Error.prepareStackTrace = original);
 };
 
+function* endlessTurns(turns: Turns): Generator<void, void> {
+  for (;;) {
+    yield turns.any();
+    yield turns.watch();
+  }
+}
+
 /** Resolves when the run `isOver`. Rejects with `ApplicationError` if an application cannot run in the simulation. */
 export const runApps = async (run: ScenarioRun): Promise<void> => {
   if (currentProcess() !== undefined)
@@ -35,16 +43,21 @@ export const runApps = async (run: ScenarioRun): Promise<void> => {
     throw new ScenarioError(said`app() cannot run while fake timers are active; restore the real timers first`);
   await takeTurn(async () => {
     interceptNode(true);
-    const loop = new EventLoop(run, null);
+    const failures: ScriptFailure[] = [];
+    const loop = new EventLoop(run, {
+      failed: (failure) => void (failures.length === 0 && loop.state !== 'ended' && failures.push(failure)),
+      isRunning: (): boolean => failures.length === 0 && loop.state !== 'ended',
+      isCancelled: () => run.isOver || failures.length > 0,
+      variableSet: (name, value) => noteVariable(name, value),
+    });
     const watchdog = watchTurns(loop, null);
-    loop.isCancelled = () => run.isOver || loop.failure !== null;
-    watchLoadedSecrets(loop);
+    const noteVariable: LoopHooks['variableSet'] = watchLoadedSecrets(loop);
     for (const { app, client } of run.world.applications.live) {
       watchdog.add((app as NodeApp).spec);
       new AppInstance(loop, app as NodeApp, client).awaitStart();
     }
-    loop.cleanups.push(shareStackFormat());
-    await runOutsideScript(() => watchRealWork(() => loop.complete()));
-    if (loop.failure !== null) throw loop.failure.error;
+    loop.atEnd(shareStackFormat());
+    await runOutsideScript(() => watchRealWork(() => loop.complete(endlessTurns)));
+    for (const { error } of failures) throw error;
   });
 };

@@ -1,6 +1,6 @@
 /**
- * Checks the use of a client by other code of a `simulate()` test than the code that connected it. The connection belongs
- * to its owner's machine, so a fault of the user's machine would pass it by, and the test would show nothing.
+ * Checks the use of a client by another process than the one that connected it. The connection belongs
+ * to its owner's machine, so a fault of the user's machine would pass it by, and the run would show nothing.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
@@ -38,7 +38,7 @@ const faultOf = (user: ScriptProcess, owner: ScriptProcess): string | null => {
   return plan.reports().find(hits)?.entry.do ?? null;
 };
 
-/** Fails the test of `user` if it must not use, now, a client that `owner` has connected. */
+/** Fails the run of `user` if it must not use, now, a client that `owner` has connected. */
 export const checkUse = (owner: ScriptProcess, user: ScriptProcess): void => {
   if (user === owner || user.loop.state === 'ended') return;
   const fail = (problem: string): void => void user.loop.fail(new ScenarioError(problem));

@@ -160,14 +160,14 @@ export class CommandOrigins {
     return lines.size === 1 ? (own[0]?.origin ?? null) : null;
   }
 
-  /** Returns the commands that their libraries have sent again. ClientCall it after the run. */
+  /** Returns the commands that their libraries have sent again. Call it after the run. */
   resent(): NonNullable<SavedTest['resent']> {
     return [...this.paired().values()].flatMap(({ previous }) =>
       [...previous].map(([again, first]) => ({ command: first.index, again: again.index })),
     );
   }
 
-  /** Returns the commands that ioredis rejected before it sent them, or before their replies. ClientCall it after the run. */
+  /** Returns the commands that ioredis rejected before it sent them, or before their replies. Call it after the run. */
   rejected(): readonly ClientRejection[] {
     const taken = new Set<CommandEntry>();
     return this.rejections.flatMap(({ calledAt, ...rejection }): readonly ClientRejection[] => {

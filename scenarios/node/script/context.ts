@@ -1,6 +1,4 @@
-/**
- * Distinguishes the code of a `simulate()` test body from all other code in the process, across promises and callbacks.
- */
+/** Tells a script, which is the code of a simulated process, from all other code, across promises and callbacks. */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { ScriptProcess } from './scriptProcess.ts';
 
@@ -9,7 +7,7 @@ const storage = new AsyncLocalStorage<ScriptProcess | null>();
 
 let lastProcess: WeakRef<ScriptProcess> | undefined;
 
-/** Returns the simulated process whose code is running, or undefined outside a `simulate()` test body. */
+/** Returns the simulated process whose code is running, or undefined outside a script. */
 export const currentProcess = (): ScriptProcess | undefined => storage.getStore() ?? undefined;
 
 /** Whether the running code is a script's, or work that Faultline does for it outside the simulation. */
@@ -17,11 +15,11 @@ export const isScriptCode = (): boolean => storage.getStore() !== undefined;
 
 /**
  * Returns the simulated process that has woken the running code, which is not its own. An example is a loop from outside
- * the body that awaited a job. Nothing else can run during a turn of the process's event loop.
+ * the script that awaited a job. Nothing else can run during a turn of the process's event loop.
  */
 export const wakingProcess = (): ScriptProcess | undefined => {
   const process = storage.getStore() === undefined ? lastProcess?.deref() : undefined;
-  return process?.loop.isInTurn === true && process.loop.state !== 'ended' ? process : undefined;
+  return process?.loop.state === 'inTurn' ? process : undefined;
 };
 
 /** Runs `call`, and all asynchronous work that it starts, as code of the simulated `process`. */

@@ -1,6 +1,6 @@
 /**
- * Wraps a connection opened in a `simulate()` test body, which a client may still hold after the run. Commands sent
- * after the run get an error reply. Not replying would hang the test, and closing the connection would make the client
+ * Wraps a connection that a script has opened, which a client may still hold after the run. Commands sent
+ * after the run get an error reply. Not replying would hang the caller, and closing the connection would make the client
  * reconnect.
  */
 import { ProtocolError, ScenarioError } from '../../../engine/core/errors.ts';
@@ -24,7 +24,7 @@ export const outlivingConnection = (
   /** The process of a later run that has used the connection. */
   let user: ScriptProcess | undefined;
   const reject = (chunk: Bytes): void => {
-    if (currentProcess()?.loop.state === 'running') user = currentProcess();
+    if (currentProcess()?.loop.hooks.isRunning() === true) user = currentProcess();
     if (++rejections > REJECTIONS_MAX) return void user?.loop.fail(new ScenarioError(OF_ANOTHER_RUN));
     commands.push(chunk);
     try {

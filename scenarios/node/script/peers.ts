@@ -1,4 +1,4 @@
-/** The ports of one process of a script (a `simulate()` test body), and its connections to the script's machines. */
+/** The ports of one process of a script, and its connections to the script's machines. */
 import type { Connection, ConnectionHandlers, NetError } from '../../../engine/index.ts';
 import type { PeerHandlers, PeerPlace } from '../../../sim/run/live/peerNetwork.ts';
 import type { SimProcess } from '../../../sim/world/machine/simProcess.ts';

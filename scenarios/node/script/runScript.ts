@@ -20,19 +20,15 @@ import { finished, judged, unjudged } from './conclude.ts';
 import { ScriptDatabases } from './database/databases.ts';
 import type { SqlGaps } from './database/sqlGaps.ts';
 import type { SqlLog } from './database/sqlLog.ts';
-import { EventLoop, type ScriptFailure } from './eventLoop.ts';
 import { guardAddOns } from './intercept/addOns/addOns.ts';
-import { interceptNode } from './intercept/interceptNode.ts';
 import { watchRealWork } from './intercept/realWork.ts';
-import { followFetches } from './intercept/requestOrigins.ts';
 import { addDeployment } from './intercept/simulatedAddresses.ts';
-import { rejectFakeTimers } from './intercept/timers.ts';
 import type { OutsideState } from './outside/outsideState.ts';
 import { PackageTimers } from './outside/packageTimers.ts';
 import type { ProgramLog } from './program/programLog.ts';
 import { ScriptPrograms } from './program/programs.ts';
 import { Script } from './script.ts';
-import { watchSecrets, withoutSecrets } from './secrets/scriptSecrets.ts';
+import { noteVariable, watchSecrets, withoutSecrets } from './secrets/scriptSecrets.ts';
 import type { Simulation } from './simulation.ts';
 import { EveryFault, type Skip, type SweepTarget } from './sweep/everyFault.ts';
 import { SpareNeeded, withSpareNode } from './sweep/spareNode.ts';
@@ -40,6 +36,9 @@ import { BODY_MACHINE, Tasks } from './tasks.ts';
 import type { RunnerState, RunnerView } from './testRunner/runnerState.ts';
 import { TestSteps } from './testSteps.ts';
 import { unfiredError } from './unfired.ts';
+import { Harness } from './body/harness.ts';
+import type { ScriptFailure } from './intercept/loopHooks.ts';
+import { THREAD_HOOKS, interceptTests, rejectFakeTimers } from './run/interceptTests.ts';
 
 /**
  * How long a healthy deployment keeps running after the test body ends, before its data is checked. It only has to
@@ -155,7 +154,7 @@ const started = new WeakSet<ScriptSetup>();
 
 const runWorld = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<EndedScript> => {
   rejectFakeTimers();
-  interceptNode(started.has(setup));
+  interceptTests(started.has(setup));
   guardAddOns(setup.addOns ?? []);
   started.add(setup);
   setup.outside.prepare();
@@ -218,16 +217,22 @@ const checkTracked = (run: InteractiveRun): void => {
 
 const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): Promise<EndedScript> => {
   const { redactor } = run.world.applications.secrets;
-  const loop = new EventLoop(run, { limitMs: setup.limitMs, isSilent: rerun !== undefined && rerun.isShown !== true });
+  const harness = new Harness(run, {
+    limitMs: setup.limitMs,
+    isSilent: rerun !== undefined && rerun.isShown !== true,
+    isCancelled: setup.runner.hasTestEnded,
+    variableSet: (name, value) => noteVariable(setup, name, value),
+    thread: THREAD_HOOKS,
+  });
+  const { loop } = harness;
   using _outside = setup.outside.watch(loop);
-  watchSecrets(setup, loop);
-  followFetches(loop);
-  loop.addOns = setup.addOns ?? [];
-  const timers = new PackageTimers(loop, setup.outside.shared, setup.runner);
-  const [tasks, chaos] = [new Tasks(loop, (process) => timers.follow(process)), new Chaos(loop, rerun?.faults ?? null)];
-  const programs = new ScriptPrograms(loop, tasks);
+  watchSecrets(setup, harness);
+  const timers = new PackageTimers(harness, setup.outside.shared);
+  const tasks = new Tasks(loop, setup.addOns ?? [], (process) => timers.follow(process));
+  const chaos = new Chaos(loop, rerun?.faults ?? null);
+  const programs = new ScriptPrograms(harness, tasks);
   const databases = new ScriptDatabases(loop, tasks);
-  const sweep = new EveryFault({ loop, tasks, programs, runner: setup.runner }, rerun ?? {});
+  const sweep = new EveryFault({ harness, tasks, programs, runner: setup.runner }, rerun ?? {});
   const sometimes = new Map<string, boolean>();
   const replay = (): RunReport => {
     checkTracked(run);
@@ -236,37 +241,37 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
     return withOrigin({ ...report, replay: `FAULTLINE_SEED=${report.seed}` }, { reproduce: () => [] });
   };
   const steps = new TestSteps(() => run.nowMicros, redactor);
-  const sim = new Script({ loop, tasks, programs, databases, chaos, sweep, steps, sometimes, replay });
+  const sim = new Script({ harness, tasks, programs, databases, chaos, sweep, steps, sometimes, replay });
   const ended = (result: object | null): void => {
-    if (loop.hasResumed) return;
+    if (harness.hasResumed) return;
     if (result === null)
       loop.fail(
         new ScenarioError(`the body was killed with its machine '${BODY_MACHINE}'; kill a task of sim.spawn() instead`),
       );
     loop.guard(() => chaos.checkBegun());
     loop.guard(() => sweep.checkFinished());
-    loop.end();
+    harness.end();
   };
   let body: Pick<ScriptResult, 'endedMicros' | 'sometimes' | 'sqlGaps'> | undefined;
-  loop.afterBody = () => {
+  const afterBody = (): void => {
     sweep.withdrawArmed();
-    const unfired = loop.failure === null && !sweep.isDry ? unfiredError(run) : null;
+    const unfired = harness.failure === null && !sweep.isDry ? unfiredError(run) : null;
     body = { endedMicros: run.nowMicros, sometimes: new Map(sometimes), sqlGaps: databases.gaps };
     if (unfired === null) sweep.checkRecovery();
-    else loop.failure = { error: unfired };
+    else harness.reject(unfired);
   };
-  loop.isCancelled = setup.runner.hasTestEnded;
   if (rerun?.isSheltered === true) setup.runner.shelter();
-  loop.watchers.push(rejectFakeTimers, () => checkTracked(run));
+  loop.afterEachTurn(rejectFakeTimers);
+  loop.afterEachTurn(() => checkTracked(run));
   loop.schedule(0, () => tasks.start(BODY_MACHINE, () => setup.body(sim), ended));
-  await watchRealWork(() => loop.complete());
+  await watchRealWork(() => harness.complete({ afterBody, lastTurns: () => timers.runDown(setup.runner) }));
   setup.runner.checkTest();
   sweep.withdrawArmed();
-  const unrecovered = loop.failure === null ? sweep.afterBody.failure : null;
+  const unrecovered = harness.failure === null ? sweep.afterBody.failure : null;
   const endedMicros = unrecovered?.atMicros ?? body?.endedMicros ?? run.nowMicros;
   // A run that ends right after a fault gets the long recovery phase, which costs more than the wait.
-  if (sweep.round !== null || loop.hasResumed) run.advance(run.world.plan.changedAt + SETTLED_MICROS);
-  const [recording, own] = [run.recording(), loop.failure ?? unrecovered];
+  if (sweep.round !== null || harness.hasResumed) run.advance(run.world.plan.changedAt + SETTLED_MICROS);
+  const [recording, own] = [run.recording(), harness.failure ?? unrecovered];
   const isShort = own === null && recording !== null && isTrusted(setup);
   const { isOk, end } = sweep.isDry ? unjudged(run) : isShort ? judged(run, recording) : finished(run);
   return {
@@ -285,7 +290,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
     sweep,
     sometimes: body?.sometimes ?? sometimes,
     steps,
-    origins: loop.origins,
+    origins: harness.traffic.origins,
     log: programs.log,
     sql: databases.log,
     sqlGaps: body?.sqlGaps ?? databases.gaps,

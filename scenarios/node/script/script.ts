@@ -16,7 +16,6 @@ import { framesOf, withFrames } from './callSites.ts';
 import type { Chaos } from './chaos.ts';
 import { currentProcess, runInScript, runOutsideScript } from './context.ts';
 import type { ScriptDatabases } from './database/databases.ts';
-import type { EventLoop } from './eventLoop.ts';
 import { NodeCalls } from './nodeCalls.ts';
 import type { ScriptPrograms } from './program/programs.ts';
 import type { ScriptProcess } from './scriptProcess.ts';
@@ -25,6 +24,7 @@ import type { EveryFault } from './sweep/everyFault.ts';
 import { SpareNeeded, isUnusedSpare, needsSpare } from './sweep/spareNode.ts';
 import type { Tasks } from './tasks.ts';
 import type { TestSteps } from './testSteps.ts';
+import type { Harness } from './body/harness.ts';
 
 const POLL_MS = 50;
 const TIMEOUT_MS = 60_000;
@@ -41,7 +41,7 @@ const DURATION = predicateField(
 const stepText = (step: Step | undefined): string => [step?.do, step?.target].join(' ').trim();
 
 export interface ScriptDependencies {
-  readonly loop: EventLoop;
+  readonly harness: Harness;
   readonly tasks: Tasks;
   readonly programs: ScriptPrograms;
   readonly databases: ScriptDatabases;
@@ -64,10 +64,10 @@ export class Script extends Faults implements Simulation {
   constructor(deps: ScriptDependencies) {
     super((step) => this.inject(step));
     this.#parts = deps;
-    this.#run = deps.loop.run;
+    this.#run = deps.harness.loop.run;
     this.#waits = new Waits(this.#run);
     this.seed = this.#run.world.kernel.seed;
-    deps.loop.watchers.push(() => this.#waits.poll());
+    deps.harness.loop.afterEachTurn(() => this.#waits.poll());
   }
 
   get url(): string {
@@ -97,9 +97,10 @@ export class Script extends Faults implements Simulation {
       ...address,
       call: <Reply>(...words: readonly unknown[]) =>
         this.#await(`call ${server.name} ${String(words[0])}`, (caller) => {
-          caller.loop.origins.add(caller.simulated.name, 'call', [words]);
+          const { traffic } = this.#parts.harness;
+          traffic.queued(caller.simulated.name, 'call', [words]);
           const reply = this.#calls.call(caller, server, address, words);
-          caller.loop.onCall?.(reply, words);
+          traffic.announce(reply, words);
           return reply as Promise<Reply>;
         }),
     };
@@ -108,7 +109,7 @@ export class Script extends Faults implements Simulation {
   readonly inject = (step: Step): Promise<StrikeReport> =>
     this.#await(stepText(step), async () => {
       const run = this.#run;
-      if (needsSpare(run.world, step)) throw this.#parts.loop.fail(new SpareNeeded());
+      if (needsSpare(run.world, step)) throw this.#parts.harness.loop.fail(new SpareNeeded());
       this.#waits.mark();
       const injected = runOutsideScript(() => run.inject(step));
       const { resolved, entry } = injected;
@@ -123,9 +124,9 @@ export class Script extends Faults implements Simulation {
 
   readonly chaos: Simulation['chaos'] = (count, options = {}) =>
     this.#await('chaos', async () => {
-      const { loop, chaos } = this.#parts;
+      const { harness, chaos } = this.#parts;
       const lengthMs = chaos.schedule(count, options) + SETTLED_MICROS / MICROS_PER_MS;
-      loop.extendLimit(lengthMs + TIMEOUT_MS);
+      harness.extendLimit(lengthMs + TIMEOUT_MS);
       await this.#sleep(lengthMs);
       for (let ms = 0; ms < TIMEOUT_MS && !isHealthy(this.#run.world); ms += POLL_MS) await this.#sleep(POLL_MS);
     });
@@ -216,7 +217,7 @@ export class Script extends Faults implements Simulation {
       throw caller.loop.fail(violation);
     };
     check();
-    caller.loop.watchers.push(check);
+    caller.loop.afterEachTurn(check);
   };
 
   readonly sometimes: Simulation['sometimes'] = (name, condition) => {
@@ -247,7 +248,7 @@ export class Script extends Faults implements Simulation {
 
   #caller(): ScriptProcess {
     const caller = currentProcess();
-    if (caller?.loop === this.#parts.loop && caller.loop.state !== 'ended') return caller;
+    if (caller?.loop === this.#parts.harness.loop && caller.loop.state !== 'ended') return caller;
     throw new ScenarioError('sim can be used only inside the body of simulate() that received it');
   }
 

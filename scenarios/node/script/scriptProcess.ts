@@ -1,5 +1,5 @@
 /**
- * The simulated process that runs test code on one machine, from its start until it is killed. Its tasks share its
+ * The simulated process that runs scripts on one machine, from its start until it is killed. Its tasks share its
  * clocks, timers, randomness and connections.
  *
  * Invariant: callbacks are delayed while the process is paused or about to be killed, and are never called once it has been killed.
@@ -10,7 +10,7 @@ import { type Bytes, ScenarioError } from '../../../engine/index.ts';
 import type { SimProcess } from '../../../sim/world/machine/simProcess.ts';
 import { KillForecast } from '../../../sim/run/live/killForecast.ts';
 import { Resolver } from '../../../sim/world/net/dnsServer.ts';
-import { Destinations } from '../runtime/destinations.ts';
+import type { Destinations } from '../runtime/destinations.ts';
 import { cryptoOf } from '../runtime/appCrypto.ts';
 import { AppTimers } from '../runtime/appTimers.ts';
 import { packageOf } from '../runtime/modules/loadProblems.ts';
@@ -43,7 +43,7 @@ const loadingStream = (): string | null => {
   return name === null ? null : loader < 0 ? `script modules/${name}` : 'script modules';
 };
 
-/** What a program of `sim.start` does in place of the test. */
+/** What a program does in place of the loop's owner. */
 export interface ProcessOwner {
   readonly directory: string;
   /** The class of its errors, whose stacks have its source lines. */
@@ -55,6 +55,14 @@ export interface ProcessOwner {
   uncaught(error: unknown, origin: 'uncaughtException' | 'unhandledRejection', promise?: unknown): void;
 }
 
+export interface ProcessSettings {
+  /** The name of its random stream. */
+  readonly stream: string;
+  /** The names of the native add-ons that it may use without limits. */
+  readonly addOns: readonly string[];
+  readonly destinations: Destinations;
+}
+
 export class ScriptProcess {
   readonly loop: EventLoop<DrivenRun>;
   readonly simulated: SimProcess;
@@ -63,8 +71,7 @@ export class ScriptProcess {
   readonly timers: AppTimers;
   readonly destinations: Destinations;
   readonly peers: Peers;
-  /** The names of the native add-ons that it may use without limits. */
-  addOns: readonly string[];
+  readonly addOns: readonly string[];
   isKilled = false;
   program: ProcessOwner | null = null;
   /** Callbacks that undo what the process has left in Node.js. They run when it or its run ends. */
@@ -72,20 +79,15 @@ export class ScriptProcess {
   /** The callbacks that became due while this process was paused. */
   private readonly held: (() => void)[] = [];
   private readonly kills: KillForecast;
+  private readonly stream: string;
   private cryptoModule: Readonly<Record<string, unknown>> | null = null;
 
   /** Wraps the process `simulated`, which must not be dead. */
-  constructor(
-    loop: EventLoop<DrivenRun>,
-    simulated: SimProcess,
-    destinations: Destinations = new Destinations(
-      { name: simulated.name, env: {}, isScript: true },
-      loop.run.world.scenario.topology,
-    ),
-  ) {
+  constructor(loop: EventLoop<DrivenRun>, simulated: SimProcess, { stream, addOns, destinations }: ProcessSettings) {
     this.loop = loop;
     this.simulated = simulated;
-    this.addOns = loop.addOns;
+    this.stream = stream;
+    this.addOns = addOns;
     this.kills = new KillForecast(loop.run.world.applications);
     this.host = this.createHost();
     this.realm = {
@@ -123,7 +125,7 @@ export class ScriptProcess {
     this.cleanups.clear();
   }
 
-  /** Calls code of this process. An error fails the test, unless it is a program's to handle. */
+  /** Calls code of this process. An error fails the run, unless it is a program's to handle. */
   guard(call: () => void): void {
     this.loop.shared.enter(this);
     this.loop.guard(() => {
@@ -144,7 +146,7 @@ export class ScriptProcess {
     );
 
   /**
-   * Throws an error about an unsupported feature, which fails the test even if it is caught. A program may catch it, since
+   * Throws an error about an unsupported feature, which fails the run even if it is caught. A program may catch it, since
    * its packages probe for features.
    */
   readonly refuse = (call: string, what: string, wayOut: string): never => {
@@ -202,9 +204,10 @@ export class ScriptProcess {
 
   /** Whether the running code belongs to a module that is being loaded, or to its loader. */
   isLoading(): boolean {
-    const { imports, isInTurn, requireDepth } = this.loop;
+    const { waits, state } = this.loop;
     return (
-      requireDepth > 0 || (imports.size > 0 && (!isInTurn || callSites(this.isLoading, FRAMES_MAX).some(isInLoader)))
+      waits.requireDepth > 0 ||
+      (waits.hasImports && (state !== 'inTurn' || callSites(this.isLoading, FRAMES_MAX).some(isInLoader)))
     );
   }
 
@@ -253,13 +256,13 @@ export class ScriptProcess {
             onWritable: () => void this.post(() => handlers.onWritable()),
             onClose: (problem) => {
               reads.end();
-              if (!isOpen) this.loop.connections.failed++;
+              if (!isOpen) this.loop.hooks.traffic?.attempted(false);
               this.post(() => (isOpen ? handlers.onClose(problem) : opened(problem ?? 'reset')));
             },
           },
           (connection) => {
             isOpen = true;
-            this.loop.connections.opened++;
+            this.loop.hooks.traffic?.attempted(true);
             this.post(() => opened(outlivingConnection(this, connection, handlers)));
           },
         );
@@ -274,8 +277,7 @@ export class ScriptProcess {
    * every run, and so share the stream of their process.
    */
   private entropy(count: number): Bytes {
-    const own = `${this.loop.isTest ? 'script' : 'entropy'}/${this.simulated.name}`;
-    const name = this.program === null && this.isLoading() ? (loadingStream() ?? own) : own;
+    const name = this.program === null && this.isLoading() ? (loadingStream() ?? this.stream) : this.stream;
     return this.loop.run.world.kernel.streams.named(name).bytes(count);
   }
 }

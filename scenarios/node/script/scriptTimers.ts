@@ -1,5 +1,5 @@
 /**
- * Schedules the timers of one process of a script (a `simulate()` test body).
+ * Schedules the timers of one process of a script.
  *
  * Linux ends a wait late by about a thousandth of its length, and Redis keeps a key through the millisecond of its
  * expiry. So a key usually outlives a short timer of its TTL, but not a long one. Here timers are exact, and are late

@@ -4,6 +4,7 @@ import type { SimProcess } from '../../../sim/world/machine/simProcess.ts';
 import { runOutsideScript } from './context.ts';
 import type { EventLoop } from './eventLoop.ts';
 import { ScriptProcess } from './scriptProcess.ts';
+import { Destinations } from '../runtime/destinations.ts';
 
 /** The name of the machine that runs the test body. */
 export const BODY_MACHINE = 'test';
@@ -23,13 +24,15 @@ export class Tasks {
   /** The machines that run something other than tasks. */
   readonly reserved: Map<string, Occupant> = new Map();
   private readonly processes: Map<SimProcess, ScriptProcess> = new Map();
+  private readonly addOns: readonly string[];
   private readonly begun: (process: ScriptProcess) => void;
 
-  /** `begun` gets each new process, beginning with the body's. */
-  constructor(loop: EventLoop, begun: (process: ScriptProcess) => void) {
+  /** `addOns` are the native add-ons that the test allows. `begun` gets each new process, beginning with the body's. */
+  constructor(loop: EventLoop, addOns: readonly string[], begun: (process: ScriptProcess) => void) {
     this.loop = loop;
+    this.addOns = addOns;
     this.begun = begun;
-    loop.cleanups.push(() => this.processes.forEach((process) => process.cleanUp()));
+    loop.atEnd(() => this.processes.forEach((process) => process.cleanUp()));
   }
 
   /**
@@ -116,9 +119,12 @@ export class Tasks {
 
   private processOf(simulated: SimProcess): ScriptProcess {
     const known = this.processes.get(simulated);
-    const process = known?.isKilled === false ? known : new ScriptProcess(this.loop, simulated);
+    if (known?.isKilled === false) return known;
+    const [{ loop }, { name }] = [this, simulated];
+    const destinations = new Destinations({ name, env: {}, isScript: true }, loop.run.world.scenario.topology);
+    const process = new ScriptProcess(loop, simulated, { stream: `script/${name}`, addOns: this.addOns, destinations });
     this.processes.set(simulated, process);
-    if (process !== known) this.begun(process);
+    this.begun(process);
     return process;
   }
 }

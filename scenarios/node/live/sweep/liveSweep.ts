@@ -219,6 +219,7 @@ export class LiveSweep {
     // A client at work could sleep through a restart that is skipped.
     const isFelt = fault?.fault === 'restarted' && (!fault.isBefore || this.hasBackgroundWork);
     const clock: RoundClock = {
+      nowMs: () => performance.now(),
       sleep,
       skip: isFelt ? sleep : skip,
       act: (change) => live.act(change),

@@ -200,7 +200,7 @@ export class WireCheck {
   }
 
   private async until(isMet: () => boolean): Promise<void> {
-    const endMs = performance.now() + this.timeoutMs;
-    while (!isMet() && performance.now() < endMs) await this.clock.sleep(POLL_MS);
+    const endMs = this.clock.nowMs() + this.timeoutMs;
+    while (!isMet() && this.clock.nowMs() < endMs) await this.clock.sleep(POLL_MS);
   }
 }

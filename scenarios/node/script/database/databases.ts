@@ -55,7 +55,7 @@ export class ScriptDatabases {
     const stream = loop.run.world.kernel.streams.named(`database/${machine}`);
     const server = runOutsideScript(() => database.serve(this.hostOf(simulated), (count) => stream.bytes(count)));
     this.servers.set(database, server);
-    loop.cleanups.unshift(() => server.stop());
+    loop.atEnd(() => server.stop(), 'first');
     const { traps } = loop.run.world.applications;
     traps.observers.add((passage) => {
       if (passage.side === 'reply' && passage.machine === server.transactionClient && traps.mayHaveWritten(passage))

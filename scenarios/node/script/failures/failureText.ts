@@ -5,7 +5,7 @@ import { messageOf } from '../errorText.ts';
 
 const LENGTH_MAX = 300;
 
-interface Redacting {
+export interface Redacting {
   readonly redact: (text: string) => string;
 }
 

@@ -10,20 +10,13 @@ import { basename, join } from 'node:path';
 import { pathFrom, shownPath } from '../../io/files.ts';
 import { writeTextFile } from '../../io/outputs.ts';
 import { makeDirectory } from '../../io/files.ts';
-import type { RunName } from '../testRunner/runName.ts';
 import type { TestName } from '../testRunner/testName.ts';
+import type { FileSubject } from '../testRunner/runSelection.ts';
 
 /** With up to three bytes for a letter, a name stays below the 255 bytes that file systems allow. */
 const LETTERS_MAX = 60;
 const HASH_LENGTH = 8;
 const SUFFIX = /-([\da-f]{8})-seed-(\d+)(?:-fault-(\d+))?(?:-(shard-\d+-of-\d+))?\.(json|txt)$/;
-
-/** What a file is about: `json` is the recording of a run, and `txt` the report of a seed's sweep. */
-export interface FileSubject extends RunName {
-  readonly extension: 'json' | 'txt';
-  /** The `shardSlug` of a report that covers only one shard. */
-  readonly part?: string | undefined;
-}
 
 const slugOf = (text: string): string =>
   text

@@ -1,5 +1,5 @@
 /**
- * Keeps code in a script (a `simulate()` test body) when the script calls it through an asynchronous context that was
+ * Keeps code in a script when the script calls it through an asynchronous context that was
  * captured outside the run. node-redis, for example, sets its timers in the context in which it was loaded.
  */
 import { AsyncResource } from 'node:async_hooks';

@@ -1,5 +1,5 @@
 /**
- * Checks each command that a script (a `simulate()` test body) gives to ioredis, iovalkey or node-redis, before the
+ * Checks each command that a script gives to ioredis, iovalkey or node-redis, before the
  * client queues it. Guarding sockets is not enough: a client that is not ready keeps its commands, and sends them later
  * from a callback that is not the script's.
  *
@@ -13,10 +13,10 @@ import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { OF_ANOTHER_RUN, checkUse } from '../borrowing.ts';
 import { currentProcess, runAsClient, wakingProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
-import type { ClientClass } from '../sweep/clientWatch.ts';
 import { refuseRealConnection } from './realConnections.ts';
 import { createdByScripts, guardRealLibraries } from './realLibraries.ts';
 import { type InterceptedCall, intercept, sourceOf } from './replace.ts';
+import type { ClientClass } from './loopHooks.ts';
 
 /** Match the files that export a class of clients, pipelines or pools. */
 const IOREDIS_FILE = /\/io(?:redis|valkey)[^/]*\/built\/(?:Redis|[Pp]ipeline|(?:redis|cluster)\/index)\.js$/;
@@ -71,14 +71,14 @@ const connect = (library: ClientClass, { self, args, real }: InterceptedCall): u
     if (process === undefined) owners.delete(client);
     else owners.set(client, process);
   }
-  process?.loop.clients?.connecting(client, process, library);
+  process?.loop.hooks.traffic?.clients?.connecting(client, process, library);
   return process === undefined ? real(...args) : runAsClient(client, () => real(...args));
 };
 
 const close = (process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
   const client = clientOf(self as Client);
   // With this argument, ioredis reconnects.
-  if (args[0] !== true && isOpen(client)) process.loop.clients?.closing(client);
+  if (args[0] !== true && isOpen(client)) process.loop.hooks.traffic?.clients?.closing(client);
   return real(...args);
 };
 
@@ -90,13 +90,16 @@ const send = (method: string, process: ScriptProcess, { self, args, real }: Inte
   if (command instanceof Object && 'promise' in command) scriptCommands.add(command);
   const [outer, machine] = [sender, (owners.get(client) ?? process).simulated.name];
   const given = method.endsWith('SUBSCRIBE') ? [[method, command].flat()] : client.commandsExecutor ? [] : args;
-  process.loop.origins.add(machine, method, given, process.program?.Error);
-  if ((command as { name?: unknown } | undefined)?.name === 'quit') process.loop.clients?.closing(client);
-  else if (!isOpen(client)) process.loop.clients?.usedClosed(client);
+  process.loop.hooks.traffic?.queued(machine, method, given, process.program?.Error);
+  if ((command as { name?: unknown } | undefined)?.name === 'quit')
+    process.loop.hooks.traffic?.clients?.closing(client);
+  else if (!isOpen(client)) process.loop.hooks.traffic?.clients?.usedClosed(client);
   sender = machine;
   try {
     const result = real(...args);
-    if (types.isPromise(result) && process.loop.state !== 'ended') process.loop.addCall(result, command);
+    if (!types.isPromise(result) || process.loop.state === 'ended') return result;
+    process.loop.waits.noteSimulatedWork();
+    process.loop.hooks.traffic?.called(result, command);
     return result;
   } finally {
     sender = outer;
@@ -111,7 +114,7 @@ const watchQueue = (prototype: object): void => {
     const [words, options] = args as [readonly unknown[], { readonly chainId?: symbol } | undefined];
     // Of a transaction, only its EXEC has a row.
     if (options?.chainId === undefined || words[0] === 'EXEC')
-      loop.origins.add(sender ?? simulated.name, 'addCommand', [[...words]], program?.Error);
+      loop.hooks.traffic?.queued(sender ?? simulated.name, 'addCommand', [[...words]], program?.Error);
     return real(...args);
   });
 };

@@ -1,4 +1,4 @@
-/** Redirects the clocks of a script (a `simulate()` test body) to those of its simulated machine. */
+/** Redirects the clocks of a script to those of its simulated machine. */
 import http from 'node:http';
 import { performance as nodePerformance } from 'node:perf_hooks';
 import { MICROS_PER_MS, MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../../../engine/core/units.ts';

@@ -1,10 +1,9 @@
 /**
- * Makes the asynchronous file calls of a script (a `simulate()` test body) repeat exactly. They use the real disk, one at
+ * Makes the asynchronous file calls of a script repeat exactly. They use the real disk, one at
  * a time and in the order of the calls. Those that have a synchronous form use it.
  */
 import fs from 'node:fs';
 import { callBackOnTick } from '../../runtime/callBackOnTick.ts';
-import { forCaller, noteFileCall } from '../outside/writtenFiles.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { type AnyFunction, intercept, invoke } from './replace.ts';
 import { inOrder } from './threadPool.ts';
@@ -51,7 +50,7 @@ const isAborted = (args: readonly unknown[]): boolean =>
 /** Starts real work in a turn of its own, so that no other code touches the disk meanwhile. */
 const alone = (process: ScriptProcess, start: () => unknown): Promise<unknown> => {
   const begin = (): Promise<unknown> => inOrder(process, async () => start());
-  if (process.loop.imports.size > 0 || process.loop.state === 'ended') return begin();
+  if (process.loop.waits.hasImports || process.loop.state === 'ended') return begin();
   return new Promise((resolve) => process.post(() => resolve(begin())));
 };
 
@@ -68,7 +67,7 @@ const interceptHandle = (handle: object): object => {
 
 const interceptPromises = (names: readonly string[]): void => {
   intercept(fs.promises, 'open', async (process, { args, real }) => {
-    noteFileCall(process, 'open', args);
+    process.loop.hooks.thread?.fileOpened(process, args);
     return interceptHandle((await alone(process, () => real(...args))) as object);
   });
   for (const name of names.filter((one) => one !== 'open'))
@@ -84,15 +83,11 @@ export const interceptFiles = (): void => {
   const names = Object.keys(fs).filter((name) => `${name}Sync` in fs && !SPECIAL.has(name));
   interceptPromises(names);
   for (const name of names)
-    intercept(fs, name, ({ realm }, { args, real }) =>
-      isAborted(args) || typeof args.at(-1) !== 'function'
-        ? real(...args)
-        : callBackOnTick(
-            realm,
-            args,
-            forCaller(() => invoke(fs, `${name}Sync`, args.slice(0, -1))),
-          ),
-    );
+    intercept(fs, name, ({ realm, loop }, { args, real }) => {
+      if (isAborted(args) || typeof args.at(-1) !== 'function') return real(...args);
+      const call = (): unknown => invoke(fs, `${name}Sync`, args.slice(0, -1));
+      return callBackOnTick(realm, args, loop.hooks.thread?.deferFileCall(call) ?? call);
+    });
   for (const name of WITH_BUFFER)
     intercept(fs, name, ({ realm }, { args, real }) => {
       const [buffer, done] = [args[1], args.at(-1) as AnyFunction];

@@ -1,12 +1,11 @@
 /**
- * Gives each process of a script (a `simulate()` test body) its own pools of HTTP connections. Node.js would share them
+ * Gives each process of a script its own pools of HTTP connections. Node.js would share them
  * between machines, between runs, and with real code.
  */
 import http from 'node:http';
 import { compileFunction, runInThisContext } from 'node:vm';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import { type AnyFunction, type InterceptedCall, intercept, invoke } from './replace.ts';
-import { followRequest } from './requestOrigins.ts';
 import { type AgentInternals, DISPATCHERS, UNDICI } from '../../internals/http.ts';
 import { builtinSource, realProcess } from '../../internals/process.ts';
 
@@ -38,7 +37,7 @@ const interceptAgents = (): void => {
   intercept(http.Agent.prototype, 'addRequest', (process, { self, args: [request, options, ...rest], real }) => {
     const { name, agents } = poolOf(process);
     agents.add(self as AgentInternals);
-    followRequest(process, request as http.ClientRequest);
+    process.loop.hooks.traffic?.requested(process, request as http.ClientRequest);
     return real(request, typeof options === 'object' ? { ...options, [POOL]: name } : options, ...rest);
   });
   const nameOf = ({ args, real }: InterceptedCall): string =>
@@ -121,7 +120,7 @@ const postponeFinalizers = (): void =>
     'register',
     ({ loop }, { args, real }) => {
       const kept = [args[0]];
-      if (loop.state !== 'ended') loop.cleanups.push(() => kept.pop());
+      if (loop.state !== 'ended') loop.atEnd(() => kept.pop());
       return real(...args);
     },
   );

@@ -12,6 +12,7 @@ import { callSites, isInLoader } from '../callSites.ts';
 import { noteLoadFailure, noteLoaded } from '../modules/failedReloads.ts';
 import { queueImport } from '../modules/loadOrder.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
+import { divert } from './realWork.ts';
 
 const FRAMES_MAX = 50;
 
@@ -26,11 +27,6 @@ const nameOf = (site: NodeJS.CallSite): string => `${site.getFunctionName()} ${s
 const isImporter = (site: NodeJS.CallSite): boolean =>
   [IMPORT_FRAME, IMPORTER].some((frame) => frame.test(nameOf(site)));
 
-/** Makes `await promise` and `promise.then` use the result of `other` instead. */
-export const divert = (promise: Promise<unknown>, other: Promise<unknown>): void =>
-  // oxlint-disable-next-line unicorn/no-thenable
-  void Object.assign(promise, { constructor: undefined, then: other.then.bind(other) });
-
 /**
  * Tracks a promise if it comes from `import()`. `hook` is the V8 promise hook, which must call this function for each
  * new promise that has no parent promise. `sites` are the first frames below the hook.
@@ -43,24 +39,23 @@ export const watchImport = (
 ): void => {
   const depth = HOOK_DISPATCHER_FILE.test(sites[0]?.getFileName() ?? '') ? 1 : 0;
   const { loop } = process;
-  const [creator, { imports, isInTurn }] = [sites[depth], loop];
+  const [creator, { waits, state }] = [sites[depth], loop];
   if (creator !== undefined && REQUESTER.test(nameOf(creator))) {
-    const forget = (): void => void (loop.realWork.delete(promise) || loop.loadWork.delete(promise));
-    if (imports.size > 0) loop.loadWork.add(promise);
-    else loop.realWork.set(promise, () => new ScenarioError('the test runner did not reply'));
+    const forget = (): void => void waits.endWork(promise);
+    if (waits.hasImports) waits.addLoadWork(promise);
+    else waits.addWork(promise, () => new ScenarioError('the test runner did not reply'));
     return void promise.then(forget, forget);
   }
   if (creator === undefined || !isImporter(creator)) return;
   // Do not defer imports made by a module that is still loading: the event loop waits for that module, and would
   // deadlock.
   const isNested =
-    imports.size > 0 &&
-    (!isInTurn ||
+    waits.hasImports &&
+    (state !== 'inTurn' ||
       callSites(hook, FRAMES_MAX)
         .slice(depth + 1)
         .some((site) => isInLoader(site) || isImporter(site)));
-  imports.add(promise);
-  const loaded = promise.finally(() => imports.delete(promise));
+  const loaded = waits.addImport(promise);
   loaded.then(
     () => noteLoaded(loop),
     (error: unknown) => isNested || noteLoadFailure(loop, error),
@@ -68,5 +63,5 @@ export const watchImport = (
   if (isNested) return;
   queueImport(loop, loaded);
   divert(promise, new Promise((resolve) => process.post(() => resolve(loaded))));
-  loop.beginImport();
+  waits.beginImport();
 };

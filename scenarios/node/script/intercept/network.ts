@@ -1,5 +1,5 @@
 /**
- * Redirects the sockets of a script (a `simulate()` test body) to the simulated network.
+ * Redirects the sockets of a script to the simulated network.
  *
  * Invariant: a script never uses a real socket, and other code never connects a real socket to a simulated address.
  */
@@ -56,7 +56,7 @@ const connectUnlessSimulated = ({ self, args, real }: InterceptedCall): unknown 
 };
 
 /**
- * Fails the test if the destination can never be reached, since its client would retry for ever. A mock may answer for
+ * Fails the run if the destination can never be reached, since its client would retry for ever. A mock may answer for
  * any destination. If it lets the connection pass instead, the socket gets the error of the lookup, and `TcpHandle`
  * checks an address.
  */

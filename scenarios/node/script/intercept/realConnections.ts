@@ -1,5 +1,5 @@
 /**
- * Keeps a script (a `simulate()` test body) from sending on connections that other code has opened.
+ * Keeps a script from sending on connections that other code has opened.
  *
  * Invariant: a script's data never enters a real socket or its buffer, also after the script has ended. Nor does that
  * of other code that the script has woken. Only printing and the pipes of module loaders are let through.
@@ -36,7 +36,7 @@ const guardedWrite = (process: ScriptProcess, { self, args, real }: InterceptedC
   // Reading the port makes a socket remember its peer, so a simulated one is left alone.
   const { fd, connecting, remotePort } = self as net.Socket & { readonly fd?: number };
   const isLoaderPipe = !connecting && remotePort === undefined && process.isLoading();
-  if (isLoaderPipe && fd !== 1 && fd !== 2) process.loop.loadWork.add(handle);
+  if (isLoaderPipe && fd !== 1 && fd !== 2) process.loop.waits.addLoadWork(handle);
   return fd === 1 || fd === 2 || isLoaderPipe ? runOutsideScript(() => real(...args)) : refuseRealConnection(process);
 };
 
@@ -76,8 +76,8 @@ export const guardRealConnections = (): void => {
 };
 
 /**
- * Waits until no real connection is busy, and rejects if one stays so. Its client would queue a body's request, and send
- * it later from a callback that is not the body's.
+ * Waits until no real connection is busy, and rejects if one stays so. Its client would queue a script's request, and send
+ * it later from a callback that is not the script's.
  */
 export const awaitRealConnections = async (): Promise<void> => {
   for (const handle of activeHandles()) followOldSocket(handle);

@@ -1,5 +1,5 @@
 /**
- * Keeps a script (a `simulate()` test body) from giving work to a library that has opened a real connection. Guarding
+ * Keeps a script from giving work to a library that has opened a real connection. Guarding
  * sockets is not enough: a pool keeps a request until it has a free connection, and sends it from a callback that is not
  * the script's. No library is known by name; any package that opens a connection outside a script counts.
  *

@@ -1,5 +1,5 @@
 /**
- * Follows the connections that code outside a script (a `simulate()` test body) opens as a client, to know which of them
+ * Follows the connections that code outside a script opens as a client, to know which of them
  * are busy. A client keeps new requests while its connection is busy. Accepted sockets and the pipes to other processes
  * are not followed.
  */

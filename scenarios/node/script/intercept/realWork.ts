@@ -1,8 +1,8 @@
 /**
- * Detects real asynchronous work that a `simulate()` test body starts through functions that are not simulated.
+ * Detects real asynchronous work that a script starts through functions that are not simulated.
  *
  * Invariant: real work never races with simulated time. Time stands still for module loads, file access and the work of
- * native add-ons. Node's internal timers move to the simulated clock. Any other real work fails the test.
+ * native add-ons. Node's internal timers move to the simulated clock. Any other real work fails the run.
  */
 import { AsyncResource, createHook, executionAsyncResource } from 'node:async_hooks';
 import timers from 'node:timers';
@@ -22,7 +22,6 @@ import {
 import { callSites, withFrames } from '../callSites.ts';
 import { currentProcess, resumeInScript, runOutsideScript, wakingProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
-import { divert, watchImport } from './imports.ts';
 import { adoptTimeout } from './nodeTimeouts.ts';
 import { checkPromiseCreator } from './realLibraries.ts';
 
@@ -38,6 +37,11 @@ const addOnOwners = new WeakMap<object, ScriptProcess>();
 /** The promises that were created while a module loaded, or by their callbacks. They may be settled at any time. */
 const loaderPromises = new WeakSet<object>();
 
+/** Makes `await promise` and `promise.then` use the result of `other` instead. */
+export const divert = (promise: Promise<unknown>, other: Promise<unknown>): void =>
+  // oxlint-disable-next-line unicorn/no-thenable
+  void Object.assign(promise, { constructor: undefined, then: other.then.bind(other) });
+
 const fileOf = (site: NodeJS.CallSite): string => site.getFileName() ?? '';
 
 /** Returns an error that names the function of Node.js, or else `name`, and that carries the caller's stack. */
@@ -52,16 +56,16 @@ const workRefusal = (type: string, sites: readonly NodeJS.CallSite[]): Error =>
   refusal(type, sites, 'real asynchronous work', 'use its synchronous form, mock it, or call it before simulate()');
 
 const awaitWork = (loop: ScriptProcess['loop'], resource: object, errorOf: () => Error): void => {
-  loop.realWork.set(resource, errorOf);
+  loop.waits.addWork(resource, errorOf);
   // An add-on may call back again, at a time that nothing waits for.
-  completions.set(resource, () => loop.realWork.delete(resource) || (loop.isAsleep && loop.fail(errorOf())));
+  completions.set(resource, () => loop.waits.endWork(resource) || (loop.state === 'asleep' && loop.fail(errorOf())));
 };
 
 /** Keeps simulated time still until the real callbacks that are due in Node's next iteration have run. */
 export const awaitNextIteration = (loop: ScriptProcess['loop']): void => {
   const key = {};
-  loop.realWork.set(key, () => new ScenarioError("Node's event loop did not continue"));
-  runOutsideScript(() => timers.setImmediate(() => loop.realWork.delete(key)));
+  loop.waits.addWork(key, () => new ScenarioError("Node's event loop did not continue"));
+  runOutsideScript(() => timers.setImmediate(() => loop.waits.endWork(key)));
 };
 
 const onTimer = (process: ScriptProcess, type: string, resource: object, sites: readonly NodeJS.CallSite[]): void => {
@@ -95,9 +99,9 @@ const onResource = (_id: number, type: string, _trigger: number, resource: objec
   const { loop } = process;
   const isAddOn = !NODE_TYPES.has(type) && !TIMER.test(type) && !(resource instanceof AsyncResource);
   if (isAddOn) addOnOwners.set(resource, process);
-  if (isAddOn ? process.isLoading() : loop.imports.size + loop.requireDepth > 0) {
-    if (isAddOn || FILE_REQUEST.test(type) || HANDLE.test(type)) loop.loadWork.add(resource);
-    if (isAddOn || FILE_REQUEST.test(type)) completions.set(resource, () => loop.loadWork.delete(resource));
+  if (isAddOn ? process.isLoading() : loop.waits.isLoading) {
+    if (isAddOn || FILE_REQUEST.test(type) || HANDLE.test(type)) loop.waits.addLoadWork(resource);
+    if (isAddOn || FILE_REQUEST.test(type)) completions.set(resource, () => loop.waits.endWork(resource));
     return;
   }
   if (FILE_REQUEST.test(type))
@@ -124,7 +128,7 @@ const onCallback = (): void => {
   if (owner !== undefined) resumeInScript(owner);
   completions.get(resource)?.();
   const loop = currentProcess()?.loop;
-  if (loop?.isAsleep === true && loop.state === 'running' && 'then' in resource && !loaderPromises.has(resource))
+  if (loop?.state === 'asleep' && loop.hooks.isRunning() && 'then' in resource && !loaderPromises.has(resource))
     loop.fail(
       new ScenarioError(
         'the body awaited a promise that real work has settled, such as another thread or a call from before the body. Simulated time does not wait for that; await it before simulate(), or mock it',
@@ -138,21 +142,21 @@ const onPromise = (promise: Promise<unknown>, parent: Promise<unknown> | undefin
   if (waker !== undefined) checkPromiseCreator(waker, callSites(onPromise, CREATOR_FRAMES));
   if (process === undefined || process.loop.state === 'ended') return;
   const { loop } = process;
-  if (loop.imports.size + loop.requireDepth > 0 || loop.isAsleep) loaderPromises.add(promise);
+  if (loop.waits.isLoading || loop.state === 'asleep') loaderPromises.add(promise);
   // An endless promise loop cannot be stopped by throwing from this hook, so make its next promise never settle.
   if (loop.countStep() !== null) divert(promise, NEVER);
   else if (parent === undefined && process.program === null) {
     const sites = callSites(onPromise, CREATOR_FRAMES);
     checkPromiseCreator(process, sites);
-    watchImport(process, promise, sites, onPromise);
+    loop.hooks.thread?.promiseCreated(process, promise, sites, onPromise);
   }
 };
 
 const resourceHook = createHook({ init: onResource, before: onCallback });
 
 /**
- * Runs a test body with the async hooks enabled. The hooks slow down all promises, so they are on only while a test
- * body runs. Runs take turns, so only one does at a time.
+ * Runs an event loop with the async hooks enabled. The hooks slow down all promises, so they are on only during a
+ * run. Runs take turns, so only one does at a time.
  */
 export const watchRealWork = async (runScript: () => Promise<void>): Promise<void> => {
   resourceHook.enable();

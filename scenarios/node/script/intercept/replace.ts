@@ -1,5 +1,5 @@
 /**
- * Replaces a Node.js function with a proxy that behaves differently in a script (a `simulate()` test body), and
+ * Replaces a Node.js function with a proxy that behaves differently in a script, and
  * normally elsewhere.
  *
  * Invariant: one interception never disables another. A function that its owner inherits, or shares with another owner,
@@ -140,14 +140,14 @@ export const redirect = (
 };
 
 /**
- * Makes a function fail the test if the test body calls it. The call is allowed while a module loads, because a module
+ * Makes a function fail the run if a script calls it. The call is allowed while a module loads, because a module
  * loader may compile in a child process and write a cache.
  */
 export const refuse = (owner: object, name: string, ...refusal: Parameters<ScriptProcess['refuse']>): void =>
   intercept(owner, name, (script, { args, real }) => {
-    const { imports, requireDepth, loadWork } = script.loop;
-    if (script.program !== null || imports.size + requireDepth === 0) return script.refuse(...refusal);
-    loadWork.add(owner);
+    const { waits } = script.loop;
+    if (script.program !== null || !waits.isLoading) return script.refuse(...refusal);
+    waits.addLoadWork(owner);
     return runOutsideScript(() => real(...args));
   });
 

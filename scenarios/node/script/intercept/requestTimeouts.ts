@@ -1,4 +1,4 @@
-/** Moves `headersTimeout` and `requestTimeout` of an HTTP server in a script (a `simulate()` test body) to simulated time. */
+/** Moves `headersTimeout` and `requestTimeout` of an HTTP server in a script to simulated time. */
 import type net from 'node:net';
 import { MICROS_PER_MS } from '../../../../engine/core/units.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';

@@ -1,5 +1,5 @@
 /**
- * Redirects the DNS lookups of a script (a `simulate()` test body) to the simulation. A library may keep a `node:dns`
+ * Redirects the DNS lookups of a script to the simulation. A library may keep a `node:dns`
  * function from before Faultline was loaded, as ioredis does with `lookup`. Lookups are therefore also intercepted in
  * Node's internal `cares_wrap` binding, which all these functions use. Node's permission model denies access to that
  * binding, and a lookup through a kept function is then refused.

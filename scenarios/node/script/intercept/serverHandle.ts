@@ -1,5 +1,5 @@
 /**
- * Stands in for the native TCP handle of a `net.Server` in a script (a `simulate()` test body). All else is Node's own
+ * Stands in for the native TCP handle of a `net.Server` in a script. All else is Node's own
  * code. Source: the calls that `lib/net.js` makes in Node.js 26.
  */
 import type net from 'node:net';

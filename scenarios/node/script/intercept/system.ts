@@ -1,4 +1,4 @@
-/** Intercepts the randomness, side effects, output and uncaught errors of a script (a `simulate()` test body). */
+/** Intercepts the randomness, side effects, output and uncaught errors of a script. */
 import childProcess from 'node:child_process';
 import cluster from 'node:cluster';
 import crypto from 'node:crypto';
@@ -58,12 +58,12 @@ const refuseSideEffects = (): void => {
 const interceptOutput = (): void => {
   for (const name of CONSOLE)
     intercept(console, name, ({ loop }, { args, real }) =>
-      loop.isSilent ? undefined : runOutsideScript(() => real(...args)),
+      loop.hooks.isSilent?.() === true ? undefined : runOutsideScript(() => real(...args)),
     );
   for (const output of [process.stdout, process.stderr])
     intercept(output, 'write', ({ loop, realm }, { args, real }) => {
       const done = args.find((arg) => typeof arg === 'function');
-      if (!loop.isSilent) runOutsideScript(() => real(...args.filter((arg) => arg !== done)));
+      if (loop.hooks.isSilent?.() !== true) runOutsideScript(() => real(...args.filter((arg) => arg !== done)));
       if (done !== undefined) realm.tick(() => void done(null));
       return true;
     });

@@ -1,5 +1,5 @@
 /**
- * Stands in for the native TCP handle of a `net.Socket` in a script (a `simulate()` test body). It does what libuv and
+ * Stands in for the native TCP handle of a `net.Socket` in a script. It does what libuv and
  * the kernel would, on a simulated connection. Source: the calls that `lib/net.js` makes in Node.js 26.
  *
  * Invariant: callbacks run in the asynchronous context of the call that connected, each in its own turn, and none
@@ -19,7 +19,6 @@ import { currentClient, currentProcess, runOutsideScript } from '../context.ts';
 import { PHASE, type Phase } from '../eventLoop.ts';
 import type { PeerEnd } from '../peers.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
-import { noteRequest } from './requestOrigins.ts';
 import { onReadOf, restartTimeout } from '../../internals/sockets.ts';
 
 export type WriteCallback = (error?: Error | null) => void;
@@ -102,7 +101,8 @@ export class TcpHandle {
     if ('problem' in route || loop.state === 'ended') return 0;
     const client = currentClient();
     const end = this.endFor({ address, port }, (status) => {
-      if (client !== undefined && this.#connection !== null) loop.clients?.opened(client, this.#connection.localPort);
+      if (client !== undefined && this.#connection !== null)
+        loop.hooks.traffic?.clients?.opened(client, this.#connection.localPort);
       request.oncomplete?.(status, this, request, status === 0, status === 0);
     });
     this.#local ??= { address: this.#process.simulated.machine.address, port: 0 };
@@ -218,7 +218,7 @@ export class TcpHandle {
     this.#isBroken = this.#ending === null ? data.length > 0 && !this.#isHalfClosed : this.#ending !== undefined;
     if (this.#ending) return done(systemError('write', SOCKET_ERROR_CODES[this.#ending]));
     this.bytesWritten += data.length;
-    if (data.length > 0) noteRequest(this.#process, this.#socket);
+    if (data.length > 0) this.#process.loop.hooks.traffic?.writing(this.#process, this.#socket);
     if (data.length > 0 && this.#connection?.write(data.toString('latin1') as Bytes) === false)
       this.#blockedWrite = done;
     // A process that is killed before a command must not see its write succeed.

@@ -1,5 +1,5 @@
 /**
- * Makes the jobs of `crypto` and `zlib` repeat exactly in a script (a `simulate()` test body).
+ * Makes the jobs of `crypto` and `zlib` repeat exactly in a script.
  *
  * Invariant: simulated time waits for a job, and each result is handed over in the turn that its call has reserved.
  */
@@ -31,11 +31,11 @@ const BITS_PER_BYTE = 8;
 export const inOrder = <Result>(process: ScriptProcess, start: () => Promise<Result>): Promise<Result> => {
   const { loop } = process;
   const result = runOutsideScript(start);
-  const forget = (): void => void loop.realWork.delete(result);
-  loop.realWork.set(result, () => new ScenarioError("a job of Node's thread pool did not finish"));
+  const forget = (): void => void loop.waits.endWork(result);
+  loop.waits.addWork(result, () => new ScenarioError("a job of Node's thread pool did not finish"));
   runOutsideScript(() => void result.then(forget, forget));
   // No turn begins while a module loads, so its top-level `await` could not wait for one.
-  return loop.imports.size > 0 ? result : new Promise((resolve) => process.post(() => resolve(result)));
+  return loop.waits.hasImports ? result : new Promise((resolve) => process.post(() => resolve(result)));
 };
 
 /** Returns a secret key like the given one, with seeded bytes. A key pair is returned as it is. */
@@ -88,7 +88,7 @@ const interceptZlib = (): void => {
         callbacks.get(self as object) ??
         process.refuse('zlib', 'a stream from outside the body', 'create it inside the body');
       invoke(self as object, 'writeSync', args);
-      if (process.loop.imports.size > 0) process.realm.tick(() => callback.call(self));
+      if (process.loop.waits.hasImports) process.realm.tick(() => callback.call(self));
       else process.post(() => callback.call(self));
     });
   }

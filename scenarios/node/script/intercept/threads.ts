@@ -1,10 +1,9 @@
 /**
- * Replaces the functions with which a script (a `simulate()` test body) would start work on another thread. That work
+ * Replaces the functions with which a script would start work on another thread. That work
  * completes in the order of the calls, or it is refused.
  */
 import { MessagePort, Worker } from 'node:worker_threads';
 import { interceptAddOns } from './addOns/addOns.ts';
-import { watchFileCalls } from '../outside/writtenFiles.ts';
 import { interceptFiles } from './files.ts';
 import { awaitNextIteration } from './realWork.ts';
 import { intercept, refuse } from './replace.ts';
@@ -32,7 +31,6 @@ const interceptWebAssembly = (): void => {
 export const interceptThreads = (): void => {
   interceptThreadPool();
   interceptFiles();
-  watchFileCalls();
   interceptAddOns();
   interceptWebAssembly();
   intercept(Atomics, 'waitAsync', (script) =>

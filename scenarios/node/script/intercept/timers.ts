@@ -1,8 +1,7 @@
-/** Redirects the timers of a script (a `simulate()` test body) to simulated time. */
+/** Redirects the timers of a script to simulated time. */
 import { createRequire } from 'node:module';
 import timers from 'node:timers';
 import timerPromises from 'node:timers/promises';
-import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { insidePath } from '../../runtime/appModules.ts';
 import { isSimulatedTimer } from '../../runtime/appTimers.ts';
 import { type InterceptedCall, intercept, redirect, sourceOf } from './replace.ts';
@@ -51,13 +50,6 @@ export const hasFakeTimers = (): boolean => {
   // A spy can get an implementation later.
   if (!calls.some((call) => 'getMockImplementation' in call)) genuine = calls;
   return false;
-};
-
-export const rejectFakeTimers = (): void => {
-  if (hasFakeTimers())
-    throw new ScenarioError(
-      'simulate: fake timers are active, but the body has its own simulated clock; call vi.useRealTimers(), jest.useRealTimers() or mock.timers.reset() first, restore any mock of Date, Date.now or performance.now, and let time pass with sim.sleep()',
-    );
 };
 
 /** Clears a simulated or a real timer. Either kind may be cleared from inside or outside the script. */

@@ -20,7 +20,7 @@ export const noteLoading = (loop: Loop, file: string): void => void loading.getO
 
 /** Call it when an `import()` or an outermost `require` has succeeded. */
 export const noteLoaded = (loop: Loop): void => {
-  if (loop.imports.size > 0) return;
+  if (loop.waits.hasImports) return;
   for (const file of loading.get(loop) ?? []) loaded.set(file, currentCall);
   loading.delete(loop);
 };

@@ -35,7 +35,7 @@ export class LoadOrder {
   takeTurns(owner: object, name: string): void {
     intercept(owner, name, ({ loop }, { args, real }) => {
       const result = real(...args);
-      if (loop.imports.size === 0) return result;
+      if (!loop.waits.hasImports) return result;
       this.#last = runOutsideScript(() => this.#awaitTurn(this.#last, result));
       return this.#last.then(() => result);
     });
@@ -46,7 +46,7 @@ export class LoadOrder {
     intercept(owner, name, ({ loop }, { args, real }) => {
       const result = real(...args) as Promise<unknown>;
       const work: Promise<unknown> = new Promise<void>((resolve) => {
-        loop.cleanups.push(resolve);
+        loop.atEnd(resolve);
         result.then(() => resolve(), resolve);
       }).then(() => this.#work.delete(work));
       this.#work.add(work);

@@ -2,10 +2,11 @@
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { loadedModules, realProcess, setLoadedModules } from '../../internals/process.ts';
 import { shownPath } from '../../io/files.ts';
-import { intercept } from '../intercept/replace.ts';
+import { type InterceptedCall, intercept } from '../intercept/replace.ts';
 import { closureOf } from '../../internals/inspector.ts';
 import { type CommonModule, RequireCache } from './requires.ts';
 import { RunCache, fileOf, importingProcess, isUserFile, loadForPackage, noteKept } from './runModules.ts';
+import type { ScriptProcess } from '../scriptProcess.ts';
 
 /** The real `node:module`, since a test runner may give its tests a substitute. */
 const Module = realProcess.getBuiltinModule('node:module');
@@ -41,16 +42,15 @@ const noteEvaluated = (): void => {
   }
 };
 
-/** Follows `require`. Call it before each script, as for the other functions of Node.js. */
-export const interceptRequire = (): void =>
-  intercept(Module.prototype, 'require', (process, { self, args, real }) => {
-    const parent = self as CommonModule;
-    // The parent of `createRequire` is never loaded, and is in no cache.
-    const isLoading = parent.loaded === false && loadedModule(parent.filename) === parent;
-    const exports = required.require(process, parent, isLoading, () => real(...args));
-    noteEvaluated();
-    return exports;
-  });
+/** Stands for a run's call of `require`. */
+export const requireInRun = (process: ScriptProcess, { self, args, real }: InterceptedCall): unknown => {
+  const parent = self as CommonModule;
+  // The parent of `createRequire` is never loaded, and is in no cache.
+  const isLoading = parent.loaded === false && loadedModule(parent.filename) === parent;
+  const exports = required.require(process, parent, isLoading, () => real(...args));
+  noteEvaluated();
+  return exports;
+};
 
 let sharedModules = loadedModules() as Record<string, CommonModule>;
 

@@ -39,22 +39,24 @@ export class RequireCache extends RunCache<string, CommonModule> {
   require({ loop }: ScriptProcess, parent: CommonModule, isForPackage: boolean, load: () => unknown): unknown {
     const [outer, request] = [this.#request, {} as { file?: string }];
     const importer = parent.filename ?? '';
-    const isOutermost = loop.imports.size + loop.requireDepth === 0;
+    const { waits } = loop;
+    const isOutermost = !waits.isLoading;
     this.#request = request;
-    loop.requireDepth++;
     try {
-      const exports = isForPackage ? loadForPackage(load) : load();
-      if (importingProcess() === undefined) return exports;
-      if (request.file !== undefined && !this.has(request.file)) this.#noteKept(request.file, exports, importer);
-      if (loop.requireDepth === 1) for (const kept of this.#packages.splice(0)) noteKept(...kept);
-      if (loop.requireDepth === 1 || isUserFile(importer)) this.#guardNewClients();
-      if (isOutermost) noteLoaded(loop);
-      return exports;
+      return waits.inRequire(() => {
+        const exports = isForPackage ? loadForPackage(load) : load();
+        if (importingProcess() === undefined) return exports;
+        if (request.file !== undefined && !this.has(request.file)) this.#noteKept(request.file, exports, importer);
+        if (waits.requireDepth === 1) for (const kept of this.#packages.splice(0)) noteKept(...kept);
+        if (waits.requireDepth === 1 || isUserFile(importer)) this.#guardNewClients();
+        if (isOutermost) noteLoaded(loop);
+        return exports;
+      });
     } catch (error) {
       if (isOutermost) noteLoadFailure(loop, error);
       throw error;
     } finally {
-      if (--loop.requireDepth === 0) this.#packages.length = 0;
+      if (waits.requireDepth === 0) this.#packages.length = 0;
       this.#request = outer;
       // A parent that outlives the run would keep each run in memory.
       if (!this.#copies.has(parent) && parent.children?.some((child) => this.#copies.has(child as CommonModule)))

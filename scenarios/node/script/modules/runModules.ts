@@ -19,7 +19,7 @@ import { noteLoading } from './failedReloads.ts';
 /** Returns the process of the body or of a task, if its code is running. Programs have a loader of their own. */
 export const importingProcess = (): ScriptProcess | undefined => {
   const process = currentProcess();
-  return process?.program === null && process.loop.isTest ? process : undefined;
+  return process?.program === null && process.loop.hooks.thread !== undefined ? process : undefined;
 };
 
 /** Returns the path in a loader's name for a module, which may be a URL and may have a query. */

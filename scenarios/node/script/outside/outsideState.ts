@@ -11,7 +11,7 @@ import { shownPath } from '../../io/files.ts';
 import { listText } from '../../session/sweep/sweepText.ts';
 import { runOutsideScript } from '../context.ts';
 import { withText } from '../errorText.ts';
-import type { EventLoop, ScriptFailure } from '../eventLoop.ts';
+import type { EventLoop } from '../eventLoop.ts';
 import { saveEnvironment } from './environment.ts';
 import { Globals } from './globals.ts';
 import { saveHttpMock } from './httpMocks.ts';
@@ -21,6 +21,7 @@ import { Reach } from './reach.ts';
 import { readByRealCallbacks } from './realCallbacks.ts';
 import { type StateName, isShared, nameText, variableOf } from './stateName.ts';
 import { WrittenFiles } from './writtenFiles.ts';
+import type { ScriptFailure } from '../intercept/loopHooks.ts';
 
 const NAMES_MAX = 5;
 
@@ -101,9 +102,9 @@ export class OutsideState {
         if (this.#refusal !== null) throw loop.fail(this.#refusal);
       };
       // A module may configure a package while it loads, as with `dayjs.extend`.
-      if (kind === 'package' && loop.imports.size > 0)
+      if (kind === 'package' && loop.waits.hasImports)
         loop.when(
-          () => loop.imports.size === 0,
+          () => !loop.waits.hasImports,
           () => loop.guard(add),
         );
       else add();

@@ -10,10 +10,10 @@
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import type { Timeout } from '../../runtime/appTimers.ts';
 import { runOutsideScript } from '../context.ts';
-import type { EventLoop } from '../eventLoop.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import type { RunnerState } from '../testRunner/runnerState.ts';
 import { keeperOf } from './keptTimers.ts';
+import type { Harness } from '../body/harness.ts';
 
 /** How often the timers may fire after a run. That is enough for a timeout of undici of over an hour. */
 const FIRINGS_MAX = 10_000;
@@ -29,15 +29,14 @@ const endlessError = (name: string): Error =>
   );
 
 export class PackageTimers {
-  private readonly loop: EventLoop;
+  private readonly harness: Harness;
   private readonly shared: readonly string[];
   /** The living processes, beginning with the body's. */
   private readonly processes: Set<ScriptProcess> = new Set();
 
-  constructor(loop: EventLoop, shared: readonly string[], runner: RunnerState) {
-    this.loop = loop;
+  constructor(harness: Harness, shared: readonly string[]) {
+    this.harness = harness;
     this.shared = shared;
-    loop.lastTurns = () => this.runDown(runner);
   }
 
   follow(process: ScriptProcess): void {
@@ -51,8 +50,9 @@ export class PackageTimers {
   }
 
   /** Fires one timer in each turn. The run is over, so nothing that they cause counts. */
-  private *runDown(runner: RunnerState): Generator<void, void> {
-    const { loop } = this;
+  *runDown(runner: RunnerState): Generator<void, void> {
+    const { harness } = this;
+    const { loop } = harness;
     const keepers = new Map<object, string | null>();
     // A package that sets a new timer for each tick need not be inspected each time.
     const keyOf = (timer: Timeout): object =>
@@ -62,9 +62,9 @@ export class PackageTimers {
       [...this.processes].flatMap((process) => this.keptBy(process, keeper))[0];
     for (let firings = 0, kept = next(); kept !== undefined; firings++, kept = next()) {
       const [timer, name] = kept;
-      if (firings === FIRINGS_MAX) return void (loop.failure ??= { error: endlessError(name) });
-      if (firings === 0) loop.cleanups.push(runner.conceal());
-      loop.isSilent = loop.isJudged = true;
+      if (firings === FIRINGS_MAX) return harness.reject(endlessError(name));
+      if (firings === 0) loop.atEnd(runner.conceal());
+      harness.seal();
       yield loop.guard(() => timer.fireNow());
     }
   }

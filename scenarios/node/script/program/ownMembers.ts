@@ -1,5 +1,5 @@
 /**
- * The members of Node's modules that would leave state in the test's process. A program gets its own in their place:
+ * The members of Node's modules that would leave state in the real process. A program gets its own in their place:
  * one that keeps the state for that start, ends it with the start, has no effect, or is refused.
  */
 import type { AsyncHook } from 'node:async_hooks';

@@ -47,6 +47,8 @@ export interface ProgramSetup {
   readonly env: Readonly<Record<string, string>>;
   readonly args: readonly string[];
   readonly disk: AppDisk;
+  /** Whether its stacks end where Faultline calls it, as they must if its output is part of the run. */
+  readonly cutsStacks: boolean;
   readonly say: (text: string, stream: 'stdout' | 'stderr') => void;
   /** Returns the function that receives the exports of each CommonJS module, in which it finds Redis clients. */
   readonly watch: (modules: AppModules) => AppModules['loaded'];
@@ -114,7 +116,7 @@ export class Program implements ProcessOwner {
       () => now(),
       () => randomFraction(script.host),
       code.sources.shown,
-      !script.loop.isTest,
+      setup.cutsStacks,
     );
     bridgeClasses(realm);
     this.modules.loaded = setup.watch(this.modules);
@@ -182,7 +184,7 @@ export class Program implements ProcessOwner {
     if (!(last instanceof Exited)) this.exit({ status: 1, crash: { error: last, isFatal: fatal !== null, origin } });
   }
 
-  /** An add-on loads once for the whole test process. A package may catch its refusal, and fall back to JavaScript. */
+  /** An add-on loads once for the whole real process. A package may catch its refusal, and fall back to JavaScript. */
   private loadAddOn(path: string): unknown {
     const name = addOnName(path);
     if (addOnKind(name) !== 'unknown' || this.script.addOns.includes(name))

@@ -1,5 +1,5 @@
 /**
- * The built-in modules of a program. They are Node's own, which `simulate` intercepts. Each start gets
+ * The built-in modules of a program. They are Node's own, which `interceptNode` intercepts. Each start gets
  * shallow copies, so that a package that patches a module affects no other program. Their members remain shared, and
  * `SharedState` undoes the changes to those.
  */

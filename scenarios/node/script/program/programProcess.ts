@@ -33,7 +33,7 @@ export const createProcess = (script: ScriptProcess, actions: ProcessActions): N
   };
   const variablesOf = (given: object): NodeJS.ProcessEnv =>
     Object.assign(
-      watched(script.destinations.watchedEnv({}), (name, value) => script.loop.onVariable(name, value)),
+      watched(script.destinations.watchedEnv({}), (name, value) => script.loop.hooks.variableSet(name, value)),
       given,
     );
   let variables = variablesOf(env);

@@ -42,12 +42,12 @@ export const watchTurns = (loop: EventLoop<DrivenRun>, advice: string | null): W
     // Code that is stopped cannot leave its asynchronous context.
     new AsyncResource('WatchedTurn').runInAsyncScope(() => watchdog.run(work, () => loop.run.nowMicros));
   };
-  loop.supervise = (step, canGoOn) => {
+  loop.supervise((step, canGoOn, abandon) => {
     try {
       run(step, canGoOn);
     } catch (error) {
       // What is still queued may not end either.
-      loop.isAbandoned = true;
+      abandon();
       try {
         run(
           () => {},
@@ -58,6 +58,6 @@ export const watchTurns = (loop: EventLoop<DrivenRun>, advice: string | null): W
       }
       throw advice === null ? error : withText(error, advice);
     }
-  };
+  });
   return watchdog;
 };

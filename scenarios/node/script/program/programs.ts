@@ -7,7 +7,6 @@ import { mainGroupOf } from '../../../../sim/model/topology/serverGroups.ts';
 import { serviceEnv } from '../../runtime/serviceEnv.ts';
 import type { Watchdog } from '../../runtime/watchdog/watchdog.ts';
 import { PATH } from '../../io/paths.ts';
-import type { EventLoop } from '../eventLoop.ts';
 import { inOrder } from '../intercept/threadPool.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 import type { StartOptions, StartedProgram } from '../simulation.ts';
@@ -16,6 +15,7 @@ import { codeOf } from './programCode.ts';
 import { ProgramLog } from './programLog.ts';
 import { watchTurns } from './programWatchdog.ts';
 import { Supervisor } from './supervisor.ts';
+import type { Harness } from '../body/harness.ts';
 
 const OPTIONS: FieldDescriptions<StartOptions> = {
   env: entries(Infinity, FREE_TEXT),
@@ -29,15 +29,15 @@ const OPTIONS: FieldDescriptions<StartOptions> = {
 
 export class ScriptPrograms {
   readonly log: ProgramLog;
-  private readonly loop: EventLoop;
+  private readonly harness: Harness;
   private readonly tasks: Tasks;
   private readonly supervisors: Map<string, Supervisor> = new Map();
   private watchdog: Watchdog | null = null;
 
-  constructor(loop: EventLoop, tasks: Tasks) {
-    this.loop = loop;
+  constructor(harness: Harness, tasks: Tasks) {
+    this.harness = harness;
     this.tasks = tasks;
-    this.log = new ProgramLog(() => loop.run.nowMicros);
+    this.log = new ProgramLog(() => harness.loop.run.nowMicros);
   }
 
   runsOn(machine: string): boolean {
@@ -50,7 +50,8 @@ export class ScriptPrograms {
     file: string | URL,
     options: StartOptions,
   ): Promise<StartedProgram> {
-    const { loop, tasks } = this;
+    const { harness, tasks } = this;
+    const { loop } = harness;
     const { scenario, applications } = loop.run.world;
     const simulated = tasks.reserve('sim.start', machine, 'program');
     checkArgument('sim.start', 'file', file, PATH);
@@ -59,7 +60,7 @@ export class ScriptPrograms {
       ...options,
       name: machine,
     });
-    const supervisor = new Supervisor(loop, tasks, simulated, options, this.log.open(machine));
+    const supervisor = new Supervisor(harness, tasks, simulated, options, this.log.open(machine));
     this.supervisors.set(machine, supervisor);
     const env = {
       NODE_ENV: 'production',

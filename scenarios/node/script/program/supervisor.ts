@@ -8,7 +8,6 @@ import { escapeControls } from '../../io/language.ts';
 import { AppDisk } from '../../runtime/disk/appDisk.ts';
 import { framesOf, withFrames } from '../callSites.ts';
 import { messageOf, namedMessageOf } from '../errorText.ts';
-import type { EventLoop } from '../eventLoop.ts';
 import type { StartOptions, StartedProgram } from '../simulation.ts';
 import type { Tasks } from '../tasks.ts';
 import { redactText } from '../testSteps.ts';
@@ -16,6 +15,7 @@ import { Program, type ProgramExit, type ProgramSetup } from './program.ts';
 import type { MachineLog } from './programLog.ts';
 import { guardModule } from '../intercept/clients.ts';
 import { failedAssertionIn } from '../../../../sim/applications/crashes.ts';
+import type { Harness } from '../body/harness.ts';
 
 const RESTART_MICROS = MICROS_PER_SECOND;
 const READY_SECONDS = 60;
@@ -39,7 +39,7 @@ export class Supervisor {
   readonly view: StartedProgram;
   /** Whether a kill is followed by a restart. */
   restartsAfterKill = false;
-  private readonly loop: EventLoop;
+  private readonly harness: Harness;
   private readonly tasks: Tasks;
   private readonly simulated: SimProcess;
   private readonly options: StartOptions;
@@ -54,14 +54,14 @@ export class Supervisor {
   /** The last uncaught error that a handler of the program has received. */
   private handled: Thrown | null = null;
 
-  constructor(loop: EventLoop, tasks: Tasks, simulated: SimProcess, options: StartOptions, log: MachineLog) {
+  constructor(harness: Harness, tasks: Tasks, simulated: SimProcess, options: StartOptions, log: MachineLog) {
     this.log = log;
-    this.loop = loop;
+    this.harness = harness;
     this.tasks = tasks;
     this.simulated = simulated;
     this.options = options;
     this.view = { output: this.output, exits: this.exits };
-    loop.watchers.push(() => this.watch());
+    harness.loop.afterEachTurn(() => this.watch());
   }
 
   /** Starts the program as soon as its machine has power. */
@@ -71,6 +71,7 @@ export class Supervisor {
       ...parts,
       args: options.args ?? [],
       disk: new AppDisk(),
+      cutsStacks: false,
       say: (text, stream) => this.say(text, stream),
       refused: (error) => this.log.refused(error.message.replace(MOCK_OPTIONS, MOCK_OPTION), framesOf(error)),
       watch: () => (path, exports) => guardModule(path, () => exports),
@@ -94,7 +95,7 @@ export class Supervisor {
 
   /** Resolves once the program has loaded and listens on its port. Fails the test if that takes too long. */
   ready(): Promise<void> {
-    const { loop, options } = this;
+    const [{ loop }, { options }] = [this.harness, this];
     const isReady = (): boolean => {
       const { program } = this;
       if (options.port === undefined && this.exits.at(-1) === 0 && this.loadFailure === null) return true;
@@ -115,14 +116,14 @@ export class Supervisor {
 
   /** A program whose handler has swallowed an error of its loading would never become ready. */
   private watch(): void {
-    const { program, options, loop } = this;
+    const { program, options, harness } = this;
     program?.exitIfIdle();
     if (program?.isLoaded === true) this.loadFailure = null;
-    if (this.loadFailure !== null && options.restart !== true && loop.failure === null) this.failNotReady();
+    if (this.loadFailure !== null && options.restart !== true && harness.failure === null) this.failNotReady();
   }
 
   private restartLater(): void {
-    this.loop.schedule(RESTART_MICROS, () => this.tasks.revive(this.simulated));
+    this.harness.loop.schedule(RESTART_MICROS, () => this.tasks.revive(this.simulated));
   }
 
   private exited({ status, crash }: ProgramExit): void {
@@ -165,7 +166,7 @@ export class Supervisor {
   }
 
   private fail(problem: string, cause?: Thrown, escaped?: 'uncaught'): void {
-    const { loop, output, simulated } = this;
+    const [{ loop }, { output, simulated }] = [this.harness, this];
     const { redactor } = loop.run.world.applications.secrets;
     const lines = output
       .slice(-LINES_SHOWN)

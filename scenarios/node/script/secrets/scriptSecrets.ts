@@ -13,10 +13,10 @@ import { Redactor, namesIn } from '../../../../sim/model/secrets/redactor.ts';
 import { certainSecretsOf, secretsOf } from '../../runtime/appSecrets.ts';
 import { type CommandOrigins, sourceLineOf } from '../commandOrigins.ts';
 import { withText } from '../errorText.ts';
-import type { EventLoop } from '../eventLoop.ts';
 import { redactError } from './redactError.ts';
 import type { Rerun, ScriptResult, ScriptSetup } from '../runScript.ts';
 import { watchEnvironment } from './watchEnvironment.ts';
+import type { Harness } from '../body/harness.ts';
 
 const UNSAVED_LINE =
   'No recording is saved. The commands contain what may be the secret of an environment variable, and the test does not fail in the same way with a placeholder for it.';
@@ -68,19 +68,25 @@ const textsOf = ({ plan, workload: { outside = [] } }: ExpandedScenario): readon
 };
 
 const bySetup = new WeakMap<ScriptSetup, ScriptSecrets>();
-/** The key stands for a run: both its event loop and its result have it. */
+/** The key stands for a run: both its harness and its result have it. */
 const byRun = new WeakMap<CommandOrigins, ScriptSecrets>();
 
+const secretsOfScript = (setup: ScriptSetup): ScriptSecrets =>
+  bySetup.getOrInsertComputed(setup, () => new ScriptSecrets(setup));
+
+/** Notes a variable that the script has set. */
+export const noteVariable = (setup: ScriptSetup, name: string, value: string): void =>
+  secretsOfScript(setup).note(name, value);
+
 /** Makes a run redact the secrets of its script, and collect new ones. Call it before the body starts. */
-export const watchSecrets = (setup: ScriptSetup, loop: EventLoop): void => {
-  const secrets = bySetup.get(setup) ?? new ScriptSecrets(setup);
+export const watchSecrets = (setup: ScriptSetup, { loop, traffic }: Harness): void => {
+  const secrets = secretsOfScript(setup);
   const { redactor } = loop.run.world.applications.secrets;
-  bySetup.set(setup, secrets);
-  byRun.set(loop.origins, secrets);
+  byRun.set(traffic.origins, secrets);
   secrets.noteEnvironment();
   for (const secret of secrets.replaced) redactor.add(secret);
-  loop.onVariable = (name, value) => secrets.note(name, value);
-  loop.cleanups.push(watchEnvironment(loop.onVariable), () => {
+  loop.atEnd(watchEnvironment(loop.hooks.variableSet));
+  loop.atEnd(() => {
     // This finds what was set natively, or through an earlier reference to `process.env`.
     secrets.noteEnvironment();
     for (const secret of secrets.known) redactor.add(secret);

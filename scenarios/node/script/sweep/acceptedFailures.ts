@@ -2,13 +2,11 @@
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { withoutAnsi } from '../../../../sim/base/text/withoutAnsi.ts';
 import { covers, entryText, hasDigest, withDigest } from '../../session/sweep/acceptance.ts';
-import type { AcceptedFailure } from '../../session/sweep/sweepPlan.ts';
+import type { AcceptedFailure, Trial } from '../../session/sweep/sweepPlan.ts';
 import { callPath } from '../callPath.ts';
 import { framesOf, withFrames } from '../callSites.ts';
 import { messageOf } from '../errorText.ts';
-import { failureText } from '../failures/failureText.ts';
-import type { ScriptResult } from '../runScript.ts';
-import type { SweepTarget, SweptCall } from './everyFault.ts';
+import { type Redacting, failureText } from '../failures/failureText.ts';
 
 /**
  * What `accept` says about a failure:
@@ -20,7 +18,27 @@ import type { SweepTarget, SweptCall } from './everyFault.ts';
  */
 export type AcceptMatch = 'accepted' | 'refused' | 'otherError' | 'unlisted';
 
-type Failure = NonNullable<ScriptResult['failure']>;
+interface Failure {
+  readonly error: unknown;
+  readonly isRecovery?: true;
+}
+
+/** A call that has the option `accept`, in the run without a fault. */
+interface AcceptingCall {
+  readonly accept: readonly AcceptedFailure[];
+  /** An error whose stack leads to the call. */
+  readonly origin: Error;
+}
+
+/** A run with a fault. */
+export interface TriedRun extends Redacting {
+  readonly call: AcceptingCall;
+  readonly fault: Trial;
+  /** Whether its fault has begun. */
+  readonly hasInjected: boolean;
+  /** Whether the test runner has recorded a failure. */
+  readonly hasRecorded: boolean;
+}
 
 interface Use {
   readonly entry: AcceptedFailure;
@@ -35,24 +53,20 @@ const STALE_REASONS = {
 } as const;
 
 /** A failed recovery is a second way to fail, which an entry must name. */
-const matchesError = (
-  { error: wanted }: AcceptedFailure,
-  { error, isRecovery }: Failure,
-  result: ScriptResult,
-): boolean =>
+const matchesError = ({ error: wanted }: AcceptedFailure, { error, isRecovery }: Failure, run: Redacting): boolean =>
   wanted === undefined
     ? isRecovery !== true
     : [
-        failureText(error, result),
+        failureText(error, run),
         withoutAnsi(messageOf(error)),
         // A pattern such as /3/ must not match the digest by chance.
-        ...(hasDigest(wanted) ? [withDigest(failureText(error, result))] : []),
+        ...(hasDigest(wanted) ? [withDigest(failureText(error, run))] : []),
       ].some((text) => (typeof wanted === 'string' ? text.includes(wanted) : text.search(wanted) >= 0));
 
 export class AcceptedFailures {
   /** The entries by their text and the lines that call `sim.everyFault`, since each run creates them again. */
   private readonly uses: Map<string, Use> = new Map();
-  private readonly usesByCall: WeakMap<SweptCall, readonly Use[]> = new WeakMap();
+  private readonly usesByCall: WeakMap<AcceptingCall, readonly Use[]> = new WeakMap();
 
   /** The reasons of the entries that have matched. */
   get reasons(): readonly string[] {
@@ -62,7 +76,7 @@ export class AcceptedFailures {
   }
 
   /** Notes the entries of a call in a run without a fault. */
-  add(call: SweptCall): void {
+  add(call: AcceptingCall): void {
     const uses = call.accept.map((entry) => {
       const key = `${callPath(call.origin).join()} ${entryText(entry)}`;
       const use = this.uses.get(key) ?? { entry, origin: call.origin, state: 'untried' };
@@ -73,12 +87,13 @@ export class AcceptedFailures {
   }
 
   /** Notes a run with a fault, and judges one of its failures. */
-  judge({ call, fault }: SweepTarget, result: ScriptResult, failure: Failure | null = result.failure): AcceptMatch {
+  judge(run: TriedRun, failure: Failure | null): AcceptMatch {
+    const { call, fault } = run;
     const covering = (this.usesByCall.get(call) ?? []).filter(({ entry }) => covers(entry, fault));
-    if (covering.length === 0 || !result.sweep.hasInjected) return 'unlisted';
-    const matching = failure === null ? [] : covering.filter(({ entry }) => matchesError(entry, failure, result));
+    if (covering.length === 0 || !run.hasInjected) return 'unlisted';
+    const matching = failure === null ? [] : covering.filter(({ entry }) => matchesError(entry, failure, run));
     for (const use of covering) use.state = matching.includes(use) || use.state === 'matched' ? 'matched' : 'tried';
-    return matching.length === 0 ? 'otherError' : result.runner.hasRecorded ? 'refused' : 'accepted';
+    return matching.length === 0 ? 'otherError' : run.hasRecorded ? 'refused' : 'accepted';
   }
 
   /** Throws if an entry has matched no failure. Otherwise the bug that it names could return unseen. */

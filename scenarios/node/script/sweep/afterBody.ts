@@ -12,11 +12,15 @@ import { KILLED_OWNER } from '../borrowing.ts';
 import { framesOf, withFrames } from '../callSites.ts';
 import { runOutsideScript } from '../context.ts';
 import { messageOf } from '../errorText.ts';
-import { type EventLoop, PHASE, type ScriptFailure } from '../eventLoop.ts';
+import { type EventLoop, PHASE } from '../eventLoop.ts';
 import { summaryOf } from '../failures/failureText.ts';
 import type { RunnerState } from '../testRunner/runnerState.ts';
 import { RecoveryCheck, type RepeatedFunction, type UsualRecovery } from './recoveryCheck.ts';
-import { baselineSentence, brokenSentence, isUsable, uncheckedSentence } from './recoveryText.ts';
+import { type RunWording, baselineSentence, brokenSentence, isUsable, uncheckedSentence } from './recoveryText.ts';
+import type { Harness } from '../body/harness.ts';
+import type { ScriptFailure } from '../intercept/loopHooks.ts';
+import { isAssertion } from '../errorKinds.ts';
+import { BODY_MACHINE } from '../tasks.ts';
 
 /** The run with a fault whose recovery is to be checked. */
 export interface FaultedRun {
@@ -41,7 +45,16 @@ const ERROR_LENGTH_MAX = 100;
 const loopClock = (loop: EventLoop): RoundClock => {
   const sleep = (ms: number): Promise<void> =>
     new Promise((resolve) => void loop.schedule(Math.ceil(ms * MICROS_PER_MS), resolve, PHASE.timers));
-  return { sleep, skip: sleep, act: runOutsideScript };
+  return { nowMs: () => loop.run.nowMicros / MICROS_PER_MS, sleep, skip: sleep, act: runOutsideScript };
+};
+
+/**
+ * Takes an error that would fail the test if the body were still running. Returns whether it has: an assertion is
+ * ignored, and a task that throws fails only its call.
+ */
+const absorbs = (check: RecoveryCheck, { error, escaped }: ScriptFailure): boolean => {
+  if (escaped === 'task') check.failCall(error);
+  return escaped === 'uncaught' ? isAssertion(error) : escaped === 'task' || !(error instanceof ScenarioError);
 };
 
 export class AfterBody {
@@ -51,39 +64,42 @@ export class AfterBody {
   /** What the line of a pass must add, or ''. */
   remark = '';
   readonly steps: OutageSteps;
-  private readonly loop: EventLoop;
+  private readonly harness: Harness;
   private readonly runner: RunnerState;
 
-  constructor(loop: EventLoop, runner: RunnerState) {
-    this.loop = loop;
+  constructor(harness: Harness, runner: RunnerState) {
+    this.harness = harness;
     this.runner = runner;
-    this.steps = new OutageSteps(loop.run, loopClock(loop));
+    this.steps = new OutageSteps(harness.loop.run, loopClock(harness.loop));
   }
 
   /** Resumes the event loop. It learns the baseline if `faulted` is null, and otherwise checks the recovery. */
   begin(functions: readonly RepeatedFunction[], faulted: FaultedRun | null): void {
-    const { loop, runner, steps } = this;
+    const { harness, runner, steps } = this;
     if (!runner.canShelter) {
       this.remark = uncheckedSentence('this test runner may record the assertions of further calls');
       return;
     }
     const check = new RecoveryCheck(steps, functions);
-    loop.cleanups.push(runner.conceal());
-    loop.isSilent = true;
-    loop.resume((failure) => void (check.absorbs(failure) || this.abort(failure, faulted)));
+    harness.loop.atEnd(runner.conceal());
+    harness.setSilent(true);
+    harness.resume((failure) => void (absorbs(check, failure) || this.abort(failure, faulted)));
     const work = async (): Promise<void> => {
       if ((await faulted?.finish(steps.clock)) === false) return;
-      loop.extendLimit(check.limitMs(faulted?.baseline ?? null));
+      harness.extendLimit(check.limitMs(faulted?.baseline ?? null));
       await (faulted === null ? this.learn(check) : this.check(check, faulted));
     };
     runOutsideScript(work).then(
-      () => loop.end(),
+      () => harness.end(),
       (error: unknown) => this.abort({ error }, faulted),
     );
   }
 
-  private get run(): { redact: (text: string) => string } {
-    return { redact: (text) => this.loop.run.world.applications.secrets.redactor.text(text) };
+  private get run(): RunWording {
+    return {
+      redact: (text) => this.steps.world.applications.secrets.redactor.text(text),
+      ofMachine: (machine) => (machine === BODY_MACHINE ? '' : ` of '${machine}'`),
+    };
   }
 
   private async learn(check: RecoveryCheck): Promise<void> {
@@ -106,16 +122,16 @@ export class AfterBody {
   /** Ends the check for an error that no call has caught. */
   private abort(failure: ScriptFailure, faulted: FaultedRun | null): void {
     const { error } = failure;
-    if (this.loop.state !== 'running') return;
+    if (!this.harness.isRunning) return;
     if (faulted === null)
       this.remark = uncheckedSentence(`a later call ends the run (${summaryOf(error, this.run, ERROR_LENGTH_MAX)})`);
     else if (error instanceof ScenarioError && KILLED_OWNER.test(messageOf(error)))
       this.remark = 'Not judged: the recovery after a kill, since the function uses a client of the killed task.';
     else this.fail(failure);
-    this.loop.end();
+    this.harness.end();
   }
 
   private fail(failure: ScriptFailure): void {
-    this.failure ??= { ...failure, isRecovery: true, atMicros: this.loop.run.nowMicros };
+    this.failure ??= { ...failure, isRecovery: true, atMicros: this.harness.loop.run.nowMicros };
   }
 }

@@ -7,8 +7,8 @@ import { isHandshake } from '../../../../sim/world/client/commands/appCommands.t
 import { refusalsIn } from '../../session/sweep/errorReplies.ts';
 import type { Round } from '../../session/sweep/round.ts';
 import { currentProcess } from '../context.ts';
-import type { EventLoop } from '../eventLoop.ts';
 import { promiseState } from '../promiseState.ts';
+import type { Harness } from '../body/harness.ts';
 
 const HTTP_CHANNELS = ['undici:request:error', 'http.client.request.error'];
 
@@ -29,18 +29,19 @@ interface WatchedCalls {
 }
 
 /** Begins to watch. Returns a function that ends this. */
-export const watchClientFailures = (loop: EventLoop, round: Round): (() => WatchedCalls) => {
+export const watchClientFailures = ({ loop, traffic }: Harness, round: Round): (() => WatchedCalls) => {
   const [promises, requests] = [[] as unknown[], new Set<string>()];
   const onRequestError = (message: unknown): void => {
     if (currentProcess()?.loop === loop) requests.add(`HTTP ${(message as { error: Error }).error?.name}`);
   };
+  const onCall = (promise: unknown, command: unknown): void => void (isLibrarys(command) || promises.push(promise));
   const stop = (): void => {
-    loop.onCall = null;
+    traffic.callListeners.delete(onCall);
     for (const channel of HTTP_CHANNELS) unsubscribe(channel, onRequestError);
   };
-  loop.onCall = (promise, command) => void (isLibrarys(command) || promises.push(promise));
+  traffic.callListeners.add(onCall);
   for (const channel of HTTP_CHANNELS) subscribe(channel, onRequestError);
-  loop.cleanups.push(stop);
+  loop.atEnd(stop);
   return () => {
     stop();
     const rejections = promises.map(promiseState).filter((state) => state.startsWith('<rejected>'));

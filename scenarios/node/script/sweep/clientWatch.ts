@@ -12,6 +12,7 @@ import { withLongStacks } from '../../runtime/longStacks.ts';
 import { sourceLineOf } from '../commandOrigins.ts';
 import type { EventLoop } from '../eventLoop.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
+import type { ClientClass, ClientEvents } from '../intercept/loopHooks.ts';
 
 /** The options of both libraries that the advice depends on. */
 interface ClientOptions {
@@ -29,9 +30,7 @@ interface ClientOptions {
   readonly socket?: { readonly host?: string; readonly socketTimeout?: number; readonly reconnectStrategy?: unknown };
 }
 
-export interface ClientClass {
-  /** The file of the library that exports it. */
-  readonly file: string;
+interface KnownClass extends ClientClass {
   readonly defaults: ClientOptions;
 }
 
@@ -51,7 +50,7 @@ interface Client {
  */
 type Symptom = 'gaveUp' | 'readOnly' | 'unsubscribed' | 'waiting' | 'listening';
 
-export interface StuckClient extends ClientClass {
+export interface StuckClient extends KnownClass {
   readonly symptom: Symptom;
   readonly machine: string;
   /** The source line that has connected it. */
@@ -65,7 +64,7 @@ export interface StuckClient extends ClientClass {
   readonly quietMicros: number;
 }
 
-interface Watched extends ClientClass {
+interface Watched extends KnownClass {
   readonly process: ScriptProcess;
   readonly origin: Error;
   readonly since: number;
@@ -83,7 +82,7 @@ interface Watched extends ClientClass {
 const hostOf = ({ host, socket, url }: ClientOptions): string | undefined =>
   host ?? socket?.host ?? (url !== undefined && URL.canParse(url) ? new URL(url).hostname : undefined);
 
-export class ClientWatch {
+export class ClientWatch implements ClientEvents {
   /** The clients that were stuck when the run ended, or when they were closed for good. */
   stuck: readonly StuckClient[] = [];
   private readonly loop: EventLoop;
@@ -95,7 +94,7 @@ export class ClientWatch {
   constructor(loop: EventLoop) {
     this.loop = loop;
     loop.run.world.applications.traps.observers.add((passage) => this.observe(passage));
-    loop.cleanups.unshift(() => this.conclude());
+    loop.atEnd(() => this.conclude(), 'first');
   }
 
   connecting(client: Client, process: ScriptProcess, library: ClientClass): void {
@@ -124,7 +123,6 @@ export class ClientWatch {
     if (watched?.closed === null) watched.closed = { at: this.loop.run.nowMicros, stuck: this.judge(client, watched) };
   }
 
-  /** Notes that a client which is not open has been given a command. */
   usedClosed(client: Client): void {
     const watched = this.clients.get(client);
     if (watched !== undefined) watched.isUsedClosed = true;

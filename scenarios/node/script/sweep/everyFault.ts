@@ -32,6 +32,7 @@ import { ClientWatch } from './clientWatch.ts';
 import { type UsualTraffic, Floods } from './floods.ts';
 import type { UsualRecovery, RepeatedFunction } from './recoveryCheck.ts';
 import { periodText, uncheckedSentence } from './recoveryText.ts';
+import type { Harness } from '../body/harness.ts';
 
 /** The fault of a run, and the call of `sim.everyFault` that it belongs to. */
 export interface SweepTarget {
@@ -50,7 +51,7 @@ export interface Skip {
 }
 
 interface SweepParts {
-  readonly loop: EventLoop;
+  readonly harness: Harness;
   readonly tasks: Tasks;
   readonly programs: ScriptPrograms;
   readonly runner: RunnerState;
@@ -138,6 +139,7 @@ export class EveryFault {
   isDry = false;
   readonly readMembers: Set<string> = new Set();
   readonly floods: Floods;
+  private readonly harness: Harness;
   private readonly loop: EventLoop;
   private readonly tasks: Tasks;
   private readonly programs: ScriptPrograms;
@@ -153,21 +155,23 @@ export class EveryFault {
   private isRunning = false;
 
   constructor(
-    { loop, tasks, programs, runner }: SweepParts,
+    { harness, tasks, programs, runner }: SweepParts,
     run: { readonly target?: SweepTarget; readonly skip?: Skip },
   ) {
-    this.loop = loop;
+    this.harness = harness;
+    this.loop = harness.loop;
     this.tasks = tasks;
     this.programs = programs;
     this.runner = runner;
     this.target = run.target ?? null;
     this.skip = run.skip ?? null;
-    this.isShown = !loop.isSilent;
-    this.floods = new Floods(loop);
-    this.afterBody = new AfterBody(loop, runner);
-    this.clients = loop.clients = this.target && new ClientWatch(loop);
+    this.isShown = !harness.isSilent;
+    this.floods = new Floods(harness);
+    this.afterBody = new AfterBody(harness, runner);
+    this.clients = this.target && new ClientWatch(harness.loop);
+    if (this.clients !== null) harness.traffic.followClients(this.clients);
     // The previous dry run has printed what comes before the call that it skipped.
-    loop.isSilent ||= (this.skip?.from ?? 0) > 0;
+    if ((this.skip?.from ?? 0) > 0) harness.setSilent(true);
   }
 
   get hasBegun(): boolean {
@@ -189,7 +193,7 @@ export class EveryFault {
    * commands, and they must then neither fail the test nor hit its assertions.
    */
   withdrawArmed(kept: ReadonlySet<string> = new Set()): void {
-    if (!this.hasInjected && !this.loop.hasResumed) return;
+    if (!this.hasInjected && !this.harness.hasResumed) return;
     for (const [index, text] of armedFaults(this.loop)) if (!kept.has(text)) this.loop.run.world.plan.withdraw(index);
   }
 
@@ -205,12 +209,12 @@ export class EveryFault {
 
   /** Call it after the body. It resumes the event loop if the recovery can be learned or checked. */
   checkRecovery(): void {
-    const { loop, target, round, finishFault, afterBody, functions } = this;
-    const { error, escaped } = loop.failure ?? {};
+    const { harness, loop, target, round, finishFault, afterBody, functions } = this;
+    const { error, escaped } = harness.failure ?? {};
     if (this.isDry || !this.hasBegun) return;
     if (target === null) {
       if (functions.length === 0) afterBody.remark = uncheckedSentence('the option recovery is false');
-      if (functions.length === 0 || loop.failure !== null) return;
+      if (functions.length === 0 || harness.failure !== null) return;
       // A later call may spin on what the first has left, such as a lock.
       this.floods.watch(
         this.calls.map(({ peak }) => peak),
@@ -221,7 +225,7 @@ export class EveryFault {
     const { baseline, call, fault } = target;
     if (round === null || finishFault === null || !this.hasInjected || this.whyVoid !== null) return;
     const hasCrashed = escaped === 'uncaught' && !isAssertion(error);
-    const isStuck = this.floods.hasEnded || loop.isAbandoned || (this.isRunning && error instanceof ScenarioError);
+    const isStuck = this.floods.hasEnded || (this.isRunning && error instanceof ScenarioError);
     if (hasCrashed || isStuck || loop.run.checkLimits() !== null) {
       afterBody.remark =
         'Not checked: the assertions and the recovery after a hang, a flood or an unhandled error that is accepted.';
@@ -244,34 +248,34 @@ export class EveryFault {
     options: EveryFaultOptions,
     sleep: (ms: number) => Promise<void>,
   ): Promise<PromiseSettledResult<Awaited<Result>>> {
-    const { loop, target } = this;
+    const { harness, loop, target } = this;
     checkArgument('sim.everyFault', 'the first argument', work, FUNCTION);
     checkOptions('sim.everyFault', options, EVERY_FAULT_OPTIONS);
-    if (loop.hasResumed) return never();
+    if (harness.hasResumed) return never();
     if (this.isRunning)
       throw new ScenarioError(
         'sim.everyFault: another call is still running; put the concurrent work into one function',
       );
     const index = this.count++;
-    if (this.skip !== null) loop.isSilent = !this.isShown || index !== this.skip.from - 1;
-    const clock = { sleep, skip: sleep, act: runOutsideScript };
+    if (this.skip !== null) harness.setSilent(!this.isShown || index !== this.skip.from - 1);
+    const clock = { nowMs: this.afterBody.steps.clock.nowMs, sleep, skip: sleep, act: runOutsideScript };
     if (this.skip !== null && index >= this.skip.from)
       return this.runDry(dryResult(this.skip, index) as PromiseSettledResult<Awaited<Result>>, clock);
     const own = target?.call.index === index ? target : null;
     const round = runOutsideScript(() => new Round(loop.run, own?.fault ?? null));
-    const [origins, firstTask] = [loop.origins, this.tasks.started.length];
+    const [origins, firstTask] = [harness.traffic.origins, this.tasks.started.length];
     const peak = target === null ? this.floods.measure() : target.call.peak;
     if (own !== null) this.watch(round, own);
-    const repeated = { index, caller, work, tookMs: 0 };
+    const repeated = { index, post: (call: () => void) => void caller.post(call), work, tookMs: 0 };
     if (options.recovery !== false) this.functions.push(repeated);
     this.isRunning = true;
     if (round.outage !== null) await this.beginOutage(round, own as SweepTarget, clock);
     this.isCalled ||= own !== null;
-    const [stopWatching, fromMicros] = [watchClientFailures(loop, round), loop.run.nowMicros];
-    loop.unsettled = 'the function of sim.everyFault';
+    const [stopWatching, fromMicros] = [watchClientFailures(harness, round), loop.run.nowMicros];
+    harness.setAwaited('the function of sim.everyFault');
     const [settled] = await Promise.allSettled([(async (): Promise<Awaited<Result>> => await work())()]);
-    if (loop.hasResumed) return never();
-    loop.unsettled = null;
+    if (harness.hasResumed) return never();
+    harness.setAwaited(null);
     repeated.tookMs = (loop.run.nowMicros - fromMicros) / MICROS_PER_MS;
     const { count, failures } = stopWatching();
     const isArmedHit = target === null && round.passages.some((passage) => round.isHit(passage));
@@ -280,11 +284,11 @@ export class EveryFault {
     if (own !== null && options.kinds === undefined && count > 0 && outcome.status === 'fulfilled')
       this.isUndisturbed = failures.isSubsetOf(own.call.clientFailures);
     await (own === null ? round.finish(clock) : this.finishFault?.(clock));
-    if (loop.hasResumed || round.whyVoid !== null) return never();
+    if (harness.hasResumed || round.whyVoid !== null) return never();
     this.isRunning = false;
     if (round.isUnhit) throw missedError();
     if (own !== null) this.withdrawArmed(own.call.armedLater);
-    if (target === null && loop.failure === null) {
+    if (target === null && harness.failure === null) {
       const spawned = this.tasks.started.slice(firstTask).map((task) => task.machine);
       const armedLater = new Set(armedFaults(loop).map(([, text]) => text));
       const call = { index, origin, accept: options.accept ?? [], round, origins, peak, armedLater };
@@ -298,15 +302,15 @@ export class EveryFault {
 
   /** Resolves when the function is to begin. It then has until two minutes after the outage. */
   private async beginOutage(round: Round, { call, fault }: SweepTarget, clock: RoundClock): Promise<void> {
-    const { loop } = this;
+    const { harness, loop } = this;
     await round.begin(clock);
-    if (loop.hasResumed || round.whyVoid !== null) return never();
+    if (harness.hasResumed || round.whyVoid !== null) return never();
     const limitMs = SETTLING_MS + 2 * call.tookMs + (round.outage?.isBefore ? 0 : (fault.forMs ?? 0));
-    loop.extendLimit(limitMs);
+    harness.extendLimit(limitMs);
     loop.schedule(
       Math.ceil(limitMs * MICROS_PER_MS),
       () => {
-        if (this.outcome !== null || loop.hasResumed) return;
+        if (this.outcome !== null || harness.hasResumed) return;
         const message = `${periodText(isHealthy(round.world))}, and the function did not settle`;
         loop.fail(withFrames(new ScenarioError(message), framesOf(call.origin)));
       },
@@ -385,18 +389,18 @@ export class EveryFault {
 
   /** Gives the fault its time, and ends the run if the client floods the server or the deployment does not fail over. */
   private watch(round: Round, { fault, call }: SweepTarget): void {
-    const { loop } = this;
+    const { harness, loop } = this;
     this.round = round;
-    loop.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
+    harness.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
     this.floods.watch([call.peak], 'after the fault, a client');
-    loop.watchers.push(() => {
-      if (loop.failure === null && !loop.hasResumed) this.whyVoid = round.whyVoid;
+    loop.afterEachTurn(() => {
+      if (harness.failure === null && !harness.hasResumed) this.whyVoid = round.whyVoid;
       if (this.whyVoid !== null) throw new ScenarioError(this.whyVoid);
     });
     const killed = killedMachineOf(fault);
     const restarted = killed === null ? null : this.programs.restartAfterKill(killed);
     this.finishFault = async (clock) => {
-      if (loop.hasResumed) loop.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
+      if (harness.hasResumed) harness.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
       await round.finish(clock);
       await restarted?.();
       return round.whyVoid === null;

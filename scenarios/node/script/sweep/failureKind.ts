@@ -13,19 +13,15 @@ import { type FailureSetup, type Saved, saveRecording } from '../failure.ts';
 import { failureText, summaryOf } from '../failures/failureText.ts';
 import type { ScriptResult } from '../runScript.ts';
 import { toldTest } from '../toldTest.ts';
-import type { AcceptMatch } from './acceptedFailures.ts';
 import { adviceLines } from './clientAdvice.ts';
-import type { SweepTarget } from './everyFault.ts';
+import type { FailedTrial, FailureList } from './runSweep.ts';
 
 /**
  * The failures with the same fault and message, at the same line of the test, whose commands have the same shape and
  * source lines. All but `faults` is of the first.
  */
-export interface FailureKind {
+export interface FailureKind extends Pick<FailedTrial, 'number' | 'acceptance' | 'unrecovered'> {
   readonly faults: Trial[];
-  /** The value of `FAULTLINE_FAULT` that repeats it. */
-  readonly number: number;
-  readonly acceptance: AcceptMatch;
   /** Whether the test runner has recorded the failure, so that it cannot be accepted. */
   readonly isRecorded: boolean;
   readonly error: unknown;
@@ -35,8 +31,6 @@ export interface FailureKind {
   readonly sequel: readonly string[] | null;
   /** The error's message on one line. */
   readonly message: string;
-  /** The message of a failed recovery, if the run has failed in another way too. */
-  readonly unrecovered: string | null;
   /** The client options that cure it. */
   readonly advice: readonly string[];
   /** The calls of `sim` that repeat an outage. */
@@ -70,11 +64,7 @@ const outcomeSentence = (result: ScriptResult): string => {
 };
 
 /** Returns a text that is equal for the failures that are listed as one. */
-export const failureKeyOf = (
-  result: ScriptResult,
-  { call, fault }: SweepTarget,
-  unrecovered: string | null,
-): string => {
+const failureKeyOf = (result: ScriptResult, { call, fault, unrecovered }: FailedTrial): string => {
   const sent = isOutage(fault) ? null : fault.command.whole.command;
   const [shape, lines] = [isOutage(fault) ? fault : fault.command.shape, sent && callPath(call.origins.originOf(sent))];
   const message = result.failure?.isInvariant ? '' : messageShape(failureText(result.failure?.error, result));
@@ -90,16 +80,10 @@ export const failureKeyOf = (
 };
 
 /** Describes a failure, and saves its run. `isFirst` is set for the first failure of a sweep. */
-export const failureKindOf = (
+const failureKindOf = (
   setup: FailureSetup,
   result: ScriptResult,
-  {
-    call,
-    fault,
-    number,
-    acceptance,
-    unrecovered,
-  }: SweepTarget & Pick<FailureKind, 'number' | 'acceptance' | 'unrecovered'>,
+  { call, fault, number, acceptance, unrecovered }: FailedTrial,
   isFirst: boolean,
 ): FailureKind => {
   const [{ round, hasInjected, isCalled }, { error } = {}] = [result.sweep, result.failure ?? undefined];
@@ -126,3 +110,26 @@ export const failureKindOf = (
     saved: told && saveRecording(setup, result, told.test, number),
   };
 };
+
+/** The kinds of failure of one seed's sweep. */
+export class FailureKinds implements FailureList {
+  readonly #setup: FailureSetup;
+  readonly #kinds = new Map<string, FailureKind>();
+
+  constructor(setup: FailureSetup) {
+    this.#setup = setup;
+  }
+
+  get size(): number {
+    return this.#kinds.size;
+  }
+
+  get all(): readonly FailureKind[] {
+    return [...this.#kinds.values()];
+  }
+
+  add(result: ScriptResult, trial: FailedTrial): void {
+    const describe = (): FailureKind => failureKindOf(this.#setup, result, trial, this.size === 0);
+    this.#kinds.getOrInsertComputed(failureKeyOf(result, trial), describe).faults.push(trial.fault);
+  }
+}

@@ -2,7 +2,7 @@
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { MICROS_PER_SECOND } from '../../../../engine/core/units.ts';
 import { counted } from '../../session/sweep/sweepText.ts';
-import type { EventLoop } from '../eventLoop.ts';
+import type { Harness } from '../body/harness.ts';
 
 /** The commands in one second that count as a flood: this many, and ten times the most without the fault. */
 const FLOOD_COMMANDS = 2000;
@@ -24,18 +24,21 @@ export interface UsualTraffic {
 export class Floods {
   /** Whether the run was ended for a flood. */
   hasEnded = false;
-  private readonly loop: EventLoop;
+  private readonly harness: Harness;
 
-  constructor(loop: EventLoop) {
-    this.loop = loop;
+  constructor(harness: Harness) {
+    this.harness = harness;
   }
 
   /** Measures the traffic from now to the end of the body. */
   measure(): UsualTraffic {
     const peak = { commands: 0, connections: 0 };
     this.count((count) => {
-      if (this.loop.hasResumed) return;
-      Object.assign(peak, { commands: Math.max(peak.commands, count), connections: this.loop.connections.opened });
+      if (this.harness.hasResumed) return;
+      Object.assign(peak, {
+        commands: Math.max(peak.commands, count),
+        connections: this.harness.traffic.connections.opened,
+      });
     });
     return peak;
   }
@@ -49,9 +52,10 @@ export class Floods {
     this.count((count) => {
       if (count === commandsMax) this.end(who, `at least ${counted(FLOOD_COMMANDS, 'command')} were sent`);
     });
-    const { run, connections, watchers } = this.loop;
+    const [{ loop }, { connections }] = [this.harness, this.harness.traffic];
+    const { run } = loop;
     let second = { fromMicros: run.nowMicros, failed: connections.failed };
-    watchers.push(() => {
+    loop.afterEachTurn(() => {
       if (run.nowMicros - second.fromMicros > MICROS_PER_SECOND)
         second = { fromMicros: run.nowMicros, failed: connections.failed };
       if (!this.hasEnded && connections.failed - second.failed >= attemptsMax)
@@ -61,14 +65,14 @@ export class Floods {
 
   private end(who: string, what: string): void {
     this.hasEnded = true;
-    this.loop.fail(
+    this.harness.loop.fail(
       new ScenarioError(`${who} floods the server: ${what} within a second. Make it wait between attempts`),
     );
   }
 
   /** From now on, calls `onCommand` for each command, with the number of those in the current second. */
   private count(onCommand: (count: number) => void): void {
-    const { run } = this.loop;
+    const { run } = this.harness.loop;
     let second = { fromMicros: run.nowMicros, commands: 0 };
     run.world.applications.traps.observers.add(({ side }) => {
       if (run.nowMicros - second.fromMicros > MICROS_PER_SECOND) second = { fromMicros: run.nowMicros, commands: 0 };

@@ -2,7 +2,6 @@
  * Calls the functions of `sim.everyFault` again after the body. The run without a fault learns what later calls do, and
  * a run with a fault checks that they do the same.
  */
-import { ScenarioError } from '../../../../engine/core/errors.ts';
 import type { Passage } from '../../../../sim/applications/traps/passage.ts';
 import { bytesText } from '../../../../sim/base/text/bytesText.ts';
 import { expiringKeys } from '../../session/sweep/expiries.ts';
@@ -18,14 +17,13 @@ import {
   wireProblem,
 } from '../../session/sweep/wire.ts';
 import { inexcusableIn, isAssertion } from '../errorKinds.ts';
-import type { ScriptFailure } from '../eventLoop.ts';
-import type { ScriptProcess } from '../scriptProcess.ts';
 
 /** A function of `sim.everyFault`. */
 export interface RepeatedFunction {
   /** The position of its call among those of the body. */
   readonly index: number;
-  readonly caller: ScriptProcess;
+  /** Runs a callback where the function was first called. */
+  readonly post: (call: () => void) => void;
   readonly work: () => unknown;
   readonly tookMs: number;
 }
@@ -95,13 +93,9 @@ export class RecoveryCheck {
     return GAPS_MS.length * usualMs.reduce((sum, ms) => sum + 2 * ms + Math.max(...GAPS_MS), LEARNED_CALL_MS);
   }
 
-  /**
-   * Takes an error that would fail the test if the body were still running. Returns whether it has: an assertion is
-   * ignored, and a task that throws fails only its call.
-   */
-  absorbs({ error, escaped }: ScriptFailure): boolean {
-    if (escaped === 'task') this.endCall?.({ kind: 'rejects', reason: error });
-    return escaped === 'uncaught' ? isAssertion(error) : escaped === 'task' || !(error instanceof ScenarioError);
+  /** Ends the running call as if it had rejected. */
+  failCall(reason: unknown): void {
+    this.endCall?.({ kind: 'rejects', reason });
   }
 
   async learn(): Promise<UsualRecovery> {
@@ -181,13 +175,13 @@ export class RecoveryCheck {
     return key && bytesText(key);
   }
 
-  private async call({ caller, work }: RepeatedFunction, limitMs: number): Promise<LaterCall> {
+  private async call({ post, work }: RepeatedFunction, limitMs: number): Promise<LaterCall> {
     const { steps, passages } = this;
     const [from, fromMs] = [passages.length, steps.nowMs];
     const problem = await new Promise<CallProblem | null>((resolve) => {
       this.endCall = resolve;
       void steps.clock.sleep(limitMs).then(() => resolve({ kind: 'hangs' }));
-      caller.post(() => {
+      post(() => {
         (async () => work())().then(
           () => resolve(null),
           (reason: unknown) => resolve({ kind: 'rejects', reason }),

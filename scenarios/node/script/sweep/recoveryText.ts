@@ -1,18 +1,18 @@
 /** Says what has stayed broken after a fault, and why the recovery of a test is checked only in part or not at all. */
 import { messageShape } from '../../session/sweep/acceptance.ts';
 import { lostListenersText } from '../../session/sweep/wire.ts';
-import { summaryOf } from '../failures/failureText.ts';
-import { BODY_MACHINE } from '../tasks.ts';
+import { type Redacting, summaryOf } from '../failures/failureText.ts';
 import type { UsualRecovery, CallProblem, RecoveryProblem, Unrecovered } from './recoveryCheck.ts';
 
-type Redacting = Parameters<typeof summaryOf>[1];
+export interface RunWording extends Redacting {
+  /** Returns the words that name a machine, such as ` of 'web'`, or '' if it needs no name. */
+  readonly ofMachine: (machine: string) => string;
+}
 
 const REASON_LENGTH_MAX = 60;
 const ERROR_LENGTH_MAX = 200;
 
-const ofMachine = (machine: string): string => (machine === BODY_MACHINE ? '' : ` of '${machine}'`);
-
-const problemText = (problem: RecoveryProblem, run: Redacting): string => {
+const problemText = (problem: RecoveryProblem, run: RunWording): string => {
   switch (problem.kind) {
     case 'rejects':
       return `failed with ${summaryOf(problem.reason, run, ERROR_LENGTH_MAX)}`;
@@ -21,13 +21,13 @@ const problemText = (problem: RecoveryProblem, run: Redacting): string => {
     case 'refused':
       return `got ${problem.code} for ${problem.command}`;
     case 'unserved':
-      return `ended without a successful command${ofMachine(problem.machine)}`;
+      return `ended without a successful command${run.ofMachine(problem.machine)}`;
     case 'listeners':
-      return lostListenersText(problem.wanted, problem.found, ofMachine(problem.wanted.machine));
+      return lostListenersText(problem.wanted, problem.found, run.ofMachine(problem.wanted.machine));
   }
 };
 
-const callsText = ({ problem, attempts }: Unrecovered, run: Redacting): string => {
+const callsText = ({ problem, attempts }: Unrecovered, run: RunWording): string => {
   const last = problemText(problem, run);
   if (attempts.length === 0) return last;
   return attempts.every((one) => messageShape(problemText(one, run)) === messageShape(last))
@@ -39,12 +39,12 @@ const callsText = ({ problem, attempts }: Unrecovered, run: Redacting): string =
 export const periodText = (isHealthy: boolean): string =>
   isHealthy ? 'Redis was healthy for 2 minutes' : 'The fault was over for 2 minutes';
 
-export const brokenSentence = (unrecovered: Unrecovered, isHealthy: boolean, run: Redacting): string =>
+export const brokenSentence = (unrecovered: Unrecovered, isHealthy: boolean, run: RunWording): string =>
   `${periodText(isHealthy)}, and ${callsText(unrecovered, run)}`;
 
 export const uncheckedSentence = (why: string): string => `Not checked: the recovery, since ${why}.`;
 
-const laterCallText = (problem: CallProblem, run: Redacting): string =>
+const laterCallText = (problem: CallProblem, run: RunWording): string =>
   problem.kind === 'hangs'
     ? 'a later call does not settle even without a fault'
     : `a later call fails even without a fault (${summaryOf(problem.reason, run, REASON_LENGTH_MAX)})`;
@@ -54,7 +54,7 @@ export const isUsable = ({ calls, listeners }: UsualRecovery): boolean =>
   listeners.length > 0 || [...calls.values()].some(({ problem, served }) => problem === null || served.size > 0);
 
 /** Says what the check cannot judge, or returns ''. */
-export const baselineSentence = (baseline: UsualRecovery, run: Redacting): string => {
+export const baselineSentence = (baseline: UsualRecovery, run: RunWording): string => {
   const problem = [...baseline.calls.values()].find((usual) => usual.problem !== null)?.problem;
   if (!problem) return '';
   return isUsable(baseline)

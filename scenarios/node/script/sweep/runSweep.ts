@@ -1,4 +1,4 @@
-/** Runs a body again for each fault that its run without a fault has planned, and keeps each kind of failure. */
+/** Runs a body again for each fault that its run without a fault has planned, and passes on the failures. */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { failuresOf } from '../../../../sim/run/failures.ts';
 import { isOutage } from '../../session/sweep/round.ts';
@@ -11,15 +11,13 @@ import {
   takenSentence,
   untriedSentence,
 } from '../../session/sweep/sweepText.ts';
-import type { FailureSetup } from '../failure.ts';
 import { failureText, shortened, summaryOf } from '../failures/failureText.ts';
-import { type ScriptResult, invariantFailure, runScript } from '../runScript.ts';
+import { type ScriptResult, type ScriptSetup, invariantFailure, runScript } from '../runScript.ts';
 import type { RunSelection } from '../testRunner/runSelection.ts';
 import { type SweepShard, hasFault } from '../testRunner/shard.ts';
-import { AcceptedFailures } from './acceptedFailures.ts';
+import { type AcceptMatch, AcceptedFailures } from './acceptedFailures.ts';
 import { DryRuns } from './dryRuns.ts';
 import type { SweepTarget } from './everyFault.ts';
-import { type FailureKind, failureKeyOf, failureKindOf } from './failureKind.ts';
 import { printLine, progressPrinter } from './sweepOutput.ts';
 
 const REASONS_MAX = 3;
@@ -32,6 +30,22 @@ const shardSentence = (shard: SweepShard | undefined, planned: number, elsewhere
     ? ''
     : `Shard ${shard.index}/${shard.count} has ${(planned - elsewhere).toLocaleString('en-US')} of ${counted(planned, 'fault')}.`;
 
+/** A fault with which the test has failed. */
+export interface FailedTrial extends SweepTarget {
+  /** The value of `FAULTLINE_FAULT` that repeats it. */
+  readonly number: number;
+  readonly acceptance: AcceptMatch;
+  /** The message of a failed recovery, if the run has failed in another way too. */
+  readonly unrecovered: string | null;
+}
+
+/** Keeps what is needed of the failed runs of one seed. */
+export interface FailureList {
+  /** The number of kinds of failure. */
+  readonly size: number;
+  add(result: ScriptResult, trial: FailedTrial): void;
+}
+
 /** The sweeps of one `simulate` call, over all its seeds. */
 export class Sweeps {
   /** The faults that were tried with the latest seed. */
@@ -42,7 +56,7 @@ export class Sweeps {
   elsewhere: readonly Trial[] = [];
   readonly shard: SweepShard | undefined;
   readonly accepted: AcceptedFailures = new AcceptedFailures();
-  private readonly setup: FailureSetup;
+  private readonly setup: ScriptSetup;
   /** The number of the one fault to try, if `FAULTLINE_FAULT` is set. */
   private readonly only: number | undefined;
   private readonly totals = { seeds: 0, passed: 0, accepted: 0, rejected: 0, planned: 0, elsewhere: 0 };
@@ -58,7 +72,7 @@ export class Sweeps {
   private dryRuns: DryRuns | null = null;
   private readonly showProgress = progressPrinter(() => performance.now());
 
-  constructor(setup: FailureSetup, { fault, shard }: RunSelection) {
+  constructor(setup: ScriptSetup, { fault, shard }: RunSelection) {
     this.setup = setup;
     this.only = fault;
     this.shard = shard;
@@ -75,25 +89,26 @@ export class Sweeps {
     return (this.dryRuns = new DryRuns(this.setup)).begin(seed);
   }
 
-  /** Tries the faults that `clean` has planned, and returns the failures. `ended` is called for each other run. */
+  /** Tries the faults that `clean` has planned, and adds the failed runs to `kinds`. `ended` is called for each other run. */
   async run(
     clean: ScriptResult,
     ended: (result: ScriptResult, fault: number) => void,
-  ): Promise<readonly FailureKind[]> {
+    kinds: FailureList,
+  ): Promise<void> {
     const { only, shard, totals } = this;
     const { seed } = clean;
     const { baseline, remark } = clean.sweep.afterBody;
     const targets = (['faults', 'outages'] as const).flatMap((part) =>
       clean.sweep.calls.flatMap((call) => call.plan[part].map((fault): SweepTarget => ({ call, fault, baseline }))),
     );
-    if (targets.length === 0) return [];
+    if (targets.length === 0) return;
     if (only !== undefined && only > targets.length)
       throw new ScenarioError(
         `FAULTLINE_FAULT is ${only}, but seed ${seed} of this test has ${counted(targets.length, 'fault')}; run only the test whose report printed it`,
       );
     this.remarks.add(remark);
     for (const call of clean.sweep.calls) this.accepted.add(call);
-    const [kinds, tried, excused] = [new Map<string, FailureKind>(), [] as Trial[], new Set<Trial>()];
+    const [tried, excused] = [[] as Trial[], new Set<Trial>()];
     const isInShard = (index: number): boolean => shard === undefined || hasFault(shard, seed, index + 1);
     const elsewhere = targets.flatMap(({ fault }, index) => (isInShard(index) ? [] : [fault]));
     const own = [...targets.entries()].filter(([index]) =>
@@ -121,12 +136,7 @@ export class Sweeps {
         ended(result, index + 1);
         continue;
       }
-      const key = failureKeyOf(result, target, unrecovered);
-      const kind =
-        kinds.get(key) ??
-        failureKindOf(this.setup, result, { ...target, number: index + 1, acceptance, unrecovered }, kinds.size === 0);
-      kinds.set(key, kind);
-      kind.faults.push(target.fault);
+      kinds.add(result, { ...target, number: index + 1, acceptance, unrecovered });
     }
     if (tried.length === 0 && elsewhere.length === 0)
       throw new ScenarioError(`sim.everyFault: no fault was tried. ${this.voidSentences().join(' ')}`);
@@ -138,7 +148,6 @@ export class Sweeps {
     totals.elsewhere += elsewhere.length;
     totals.passed += tried.length - excused.size;
     totals.accepted += excused.size;
-    return [...kinds.values()];
   }
 
   /** Says how many faults of the latest seed belong to the shard, or returns '' without one. */
@@ -189,11 +198,13 @@ export class Sweeps {
    * Judges a run by `accept`. What an accepted error would hide becomes the run's failure: a failed recovery, or a
    * violated invariant. `unrecovered` describes a failed recovery that is neither that failure nor accepted.
    */
-  private judge(target: SweepTarget, result: ScriptResult): Pick<FailureKind, 'acceptance' | 'unrecovered'> {
+  private judge(target: SweepTarget, result: ScriptResult): Pick<FailedTrial, 'acceptance' | 'unrecovered'> {
     const { failure: recovery } = result.sweep.afterBody;
-    let acceptance = this.accepted.judge(target, result);
+    const { redact, sweep, runner } = result;
+    const run = { ...target, redact, hasInjected: sweep.hasInjected, hasRecorded: runner.hasRecorded };
+    let acceptance = this.accepted.judge(run, result.failure);
     if (recovery !== null && recovery !== result.failure) {
-      const second = this.accepted.judge(target, result, recovery);
+      const second = this.accepted.judge(run, recovery);
       if (acceptance !== 'accepted')
         return { acceptance, unrecovered: second === 'accepted' ? null : failureText(recovery.error, result) };
       Object.assign(result, { failure: recovery, endedMicros: recovery.atMicros });
@@ -202,7 +213,10 @@ export class Sweeps {
     // A body that has thrown may have ended before the steps of its scenario's plan.
     const isViolated = (): boolean => failuresOf(result.report).some(({ kind }) => kind !== 'entry');
     if (acceptance === 'accepted' && result.failure?.isInvariant !== true && isViolated())
-      acceptance = this.accepted.judge(target, Object.assign(result, { failure: invariantFailure(result.report) }));
+      acceptance = this.accepted.judge(
+        run,
+        Object.assign(result, { failure: invariantFailure(result.report) }).failure,
+      );
     return { acceptance, unrecovered: null };
   }
 

@@ -1,7 +1,14 @@
 /** Which runs a test makes: those of its option `seeds`, unless variables select others. */
 import { checkArgument, integer } from '../../../authoring/checkOptions.ts';
-import type { FileSubject } from '../failures/testFiles.ts';
 import { type SweepShard, hasFault, selectedShard, shardSlug } from './shard.ts';
+import type { RunName } from './runName.ts';
+
+/** What a saved file is about: `json` is the recording of a run, and `txt` the report of a seed's sweep. */
+export interface FileSubject extends RunName {
+  readonly extension: 'json' | 'txt';
+  /** The `shardSlug` of a report that covers only one shard. */
+  readonly part?: string | undefined;
+}
 
 export interface RunSelection {
   readonly seeds: Iterable<number>;

@@ -12,6 +12,8 @@ import type { World } from '../../../../sim/run/world.ts';
 
 /** How a round lets simulated time pass, and changes the run. */
 export interface RoundClock {
+  /** The time that the clients feel, from any origin. */
+  nowMs(): number;
   /** Waits while the clients are at work. */
   sleep(ms: number): Promise<void>;
   /** Waits for the servers, which needs no real time. */

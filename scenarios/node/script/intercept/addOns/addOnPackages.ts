@@ -1,6 +1,6 @@
 /**
  * Finds the JavaScript around a native add-on. A client may queue a request there and pass it to the add-on later, from a
- * callback that is not the body's, so its classes and functions are refused too.
+ * callback that is not the script's, so its classes and functions are refused too.
  */
 import { EventEmitter } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
 /**
- * Refuses a script (a `simulate()` test body) the native add-ons that are neither known nor allowed.
+ * Refuses a script the native add-ons that are neither known nor allowed.
  *
  * Invariant: no native code of such an add-on runs for a script. It is refused when the script loads it, and when the
  * script calls one that real code has loaded. If it was loaded before Faultline, no body begins.

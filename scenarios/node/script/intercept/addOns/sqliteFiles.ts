@@ -1,5 +1,5 @@
 /**
- * Keeps a body or a program from using a file through SQLite, whose native code would change the real disk. A database
+ * Keeps a script from using a file through SQLite, whose native code would change the real disk. A database
  * in memory works, but one that real code has opened may only be read.
  *
  * Invariant: a database that real code has opened on a file is refused too, and so is all that was made from it.
