@@ -69,12 +69,27 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'scenarios/node/store',
   'scenarios/node/internals',
   'scenarios/node/runtime',
+  'scenarios/node/errors',
   'scenarios/node/binary',
   'scenarios/node/replay',
   'scenarios/node/session',
+  'scenarios/node/sweep',
   'scenarios/node/postgres',
-  'scenarios/node/script',
+  'scenarios/node/loop',
+  'scenarios/node/loop/addOns',
+  'scenarios/node/loop/intercept',
+  'scenarios/node/loop/program',
   'scenarios/node/app',
+  'scenarios/node/script/body',
+  'scenarios/node/script/modules',
+  'scenarios/node/script/testRunner',
+  'scenarios/node/script/outside',
+  'scenarios/node/script/database',
+  'scenarios/node/script/programs',
+  'scenarios/node/script/everyFault',
+  'scenarios/node/script/run',
+  'scenarios/node/script/repeat',
+  'scenarios/node/script/failures',
   'scenarios/node/runner',
   'scenarios/node/real',
   'scenarios/node/live',
@@ -198,6 +213,25 @@ describe('the source layout', () => {
       ['sim/inputs', 'sim/search', 'sim/stored'].some((one) => isIn(path, one));
     const ofRun = internal.filter(({ from }) => isIn(from, 'sim') && from !== 'sim/index.ts' && !isOutsideRun(from));
     expect(named(ofRun.filter(({ to }) => isOutsideRun(to)))).toEqual([]);
+  });
+
+  test.each([
+    ['loop', 'sweep'],
+    ['app', 'sweep'],
+    ['script', 'app'],
+    ['live', 'loop'],
+    ['live', 'script'],
+  ])('scenarios/node/%s does not depend on scenarios/node/%s', (user, used) => {
+    const ofUser = internal.filter(({ from }) => isIn(from, `scenarios/node/${user}`));
+    expect(ofUser.length).toBeGreaterThan(10);
+    expect(named(ofUser.filter(({ to }) => isIn(to, `scenarios/node/${used}`)))).toEqual([]);
+  });
+
+  test('each folder of the simulated Node.js, of the sweep and of simulate is a layer', () => {
+    const folders = ['loop', 'sweep', 'script', 'live']
+      .flatMap((name) => filesIn(`scenarios/node/${name}`))
+      .map(dirname);
+    expect([...new Set(folders)].filter((folder) => !RANKS.has(folder))).toEqual([]);
   });
 
   test.each(ACYCLIC)('the subfolders of %s have no import cycle', (layer) =>

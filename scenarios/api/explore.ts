@@ -28,7 +28,7 @@ import { ANYTHING } from '../../sim/base/schema/stored.ts';
 import { checkScenario } from '../../sim/run/validate/checkScenario.ts';
 import { chaosOn } from '../authoring/chaosOn.ts';
 import { FUNCTION, checkArgument, checkOptions, integer, predicateField } from '../authoring/checkOptions.ts';
-import { withSecretNames } from '../node/runtime/appSecrets.ts';
+import { withSecretNames } from '../node/runtime/secrets.ts';
 import { withFittedPlan } from '../node/runner/fittedPlan.ts';
 import { evaluateProperty } from '../node/runner/evaluateProperty.ts';
 import { loadCustomModules } from '../node/runner/loadCustomModules.ts';

@@ -33,7 +33,7 @@ import {
   oneOfNames,
   predicateField,
 } from '../authoring/checkOptions.ts';
-import { withSecretNames } from '../node/runtime/appSecrets.ts';
+import { withSecretNames } from '../node/runtime/secrets.ts';
 import { withFittedPlan } from '../node/runner/fittedPlan.ts';
 import { replayLine } from '../node/io/replayLine.ts';
 import { withOrigin } from '../node/replay/resultOrigin.ts';

@@ -15,20 +15,20 @@ import { formedTopology, formsMsOf } from '../authoring/formedShapes.ts';
 import { isShape } from '../authoring/shapes.ts';
 import { withVersions } from '../authoring/topologies.ts';
 import { checkBinaryNames } from '../node/binary/binaries.ts';
-import { currentProcess } from '../node/script/context.ts';
+import { currentProcess } from '../node/loop/context.ts';
 import { NO_GAPS, addGaps, gapsText } from '../node/script/database/sqlGaps.ts';
-import { type FailureSetup, explainFailure } from '../node/script/failure.ts';
+import { type FailureSetup, explainFailure } from '../node/script/failures/failure.ts';
 import { TestFiles } from '../node/script/failures/testFiles.ts';
 import { interceptTests } from '../node/script/run/interceptTests.ts';
-import { awaitRealConnections } from '../node/script/intercept/realConnections.ts';
+import { awaitRealConnections } from '../node/loop/intercept/realConnections.ts';
 import { OutsideState } from '../node/script/outside/outsideState.ts';
-import type { ScriptResult } from '../node/script/runScript.ts';
-import { type RunSelection, selectRuns } from '../node/script/testRunner/runSelection.ts';
-import { withoutSecretsIn } from '../node/script/secrets/scriptSecrets.ts';
-import type { Simulation } from '../node/script/simulation.ts';
-import { Sweeps } from '../node/script/sweep/runSweep.ts';
-import { explainSweep } from '../node/script/sweep/sweepFailure.ts';
-import { BODY_MACHINE } from '../node/script/tasks.ts';
+import type { ScriptResult } from '../node/script/run/runScript.ts';
+import { type RunSelection, selectRuns } from '../node/script/repeat/runSelection.ts';
+import { withoutSecretsIn } from '../node/script/run/scriptSecrets.ts';
+import type { Simulation } from '../node/script/body/simulation.ts';
+import { Sweeps } from '../node/script/repeat/runSweep.ts';
+import { explainSweep } from '../node/script/failures/sweepFailure.ts';
+import { BODY_MACHINE } from '../node/script/body/tasks.ts';
 import { RunnerState } from '../node/script/testRunner/runnerState.ts';
 import { BINARY_OPTIONS, type BinaryOptions, CUSTOM_CODE, type LoadedCode, inlineCode } from './customCode.ts';
 import { SAVE_DIRECTORY_DEFAULT } from './librarySave.ts';
@@ -39,8 +39,8 @@ import { PATTERNS } from './app.ts';
 export { type PostgresOptions, postgres } from '../node/script/database/postgres.ts';
 export type { Settings } from '../authoring/settings.ts';
 export type { CommandFault } from '../../sim/base/text/stepKindName.ts';
-export type { Outage } from '../node/session/sweep/outages.ts';
-export type { AcceptedFailure, EveryFaultOptions, SweepFault } from '../node/session/sweep/sweepPlan.ts';
+export type { Outage } from '../node/sweep/outages.ts';
+export type { AcceptedFailure, EveryFaultOptions, SweepFault } from '../node/sweep/sweepPlan.ts';
 export type { SimulateError, TestFailure } from '../node/script/failures/failureData.ts';
 export type { AtCommandOptions, DnsFault, Fault, FaultOptions, FaultTarget, Faults } from '../node/session/faults.ts';
 export type {
@@ -56,8 +56,8 @@ export type {
   StartedDatabase,
   StartedProgram,
   TypedStep,
-} from '../node/script/simulation.ts';
-import { FailureKinds } from '../node/script/sweep/failureKind.ts';
+} from '../node/script/body/simulation.ts';
+import { FailureKinds } from '../node/script/failures/failureKind.ts';
 
 /** Options for `simulate`. */
 export interface SimulateOptions extends BinaryOptions {

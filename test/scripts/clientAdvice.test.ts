@@ -10,7 +10,7 @@ import { createClient, createCluster } from 'redis';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { SimulateError, Simulation } from '../../scenarios/api/test.ts';
 import type { Shape } from '../../scenarios/authoring/shapes.ts';
-import type { Outage } from '../../scenarios/node/session/sweep/outages.ts';
+import type { Outage } from '../../scenarios/node/sweep/outages.ts';
 import { ignore } from './clients.ts';
 import { capturePrinted, failureOf, run } from './helpers.ts';
 

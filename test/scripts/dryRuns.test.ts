@@ -13,7 +13,7 @@ import { LRUCache } from 'lru-cache';
 import sinon from 'sinon';
 import { afterAll, describe, expect, test, vi } from 'vitest';
 import type { Simulation } from '../../scenarios/api/test.ts';
-import { promiseState } from '../../scenarios/node/script/promiseState.ts';
+import { promiseState } from '../../scenarios/node/errors/promiseState.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { ignore } from './clients.ts';
 import { type Body, capturePrinted, failureOf, run } from './helpers.ts';

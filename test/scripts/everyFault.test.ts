@@ -8,7 +8,7 @@ import { createClient } from 'redis';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import type { EveryFaultOptions, SimulateOptions, Simulation } from '../../scenarios/api/test.ts';
 import { shapeTopology } from '../../scenarios/authoring/shapes.ts';
-import { progressPrinter } from '../../scenarios/node/script/sweep/sweepOutput.ts';
+import { progressPrinter } from '../../scenarios/node/script/repeat/sweepOutput.ts';
 import { withTls } from '../../sim/inputs/importers/tlsLines.ts';
 import { withProxy } from '../../sim/model/topology/writtenProxies.ts';
 import { faultlineAt } from '../support/inProcess.ts';

@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import * as fc from 'fast-check';
 import type { Simulation } from '../../scenarios/api/test.ts';
 import { SHAPES, shapeTopology } from '../../scenarios/authoring/shapes.ts';
-import { type ScriptResult, runScript } from '../../scenarios/node/script/runScript.ts';
+import { type ScriptResult, runScript } from '../../scenarios/node/script/run/runScript.ts';
 import { OutsideState } from '../../scenarios/node/script/outside/outsideState.ts';
 import { RunnerState } from '../../scenarios/node/script/testRunner/runnerState.ts';
 import { idleScenario, openScenario } from '../../sim/index.ts';

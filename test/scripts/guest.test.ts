@@ -11,7 +11,7 @@ import { gunzipSync, gzip } from 'node:zlib';
 import { Redis } from 'ioredis';
 import { createClient } from 'redis';
 import { afterEach, expect, test, vi } from 'vitest';
-import { installing, intercept } from '../../scenarios/node/script/intercept/replace.ts';
+import { installing, intercept } from '../../scenarios/node/loop/replace.ts';
 import { ignore } from './clients.ts';
 import { type Body, failureOf, run } from './helpers.ts';
 import { reached } from './noNetwork.ts';

@@ -10,8 +10,8 @@ import { formedTopology, formsMsOf } from '../../scenarios/authoring/formedShape
 import { withSettings } from '../../scenarios/authoring/settings.ts';
 import { SHAPES, shapeTopology } from '../../scenarios/authoring/shapes.ts';
 import { withVersions } from '../../scenarios/authoring/topologies.ts';
-import { judged } from '../../scenarios/node/script/conclude.ts';
-import { type ScriptSetup, runScript } from '../../scenarios/node/script/runScript.ts';
+import { judged } from '../../scenarios/node/script/run/conclude.ts';
+import { type ScriptSetup, runScript } from '../../scenarios/node/script/run/runScript.ts';
 import { OutsideState } from '../../scenarios/node/script/outside/outsideState.ts';
 import { RunnerState } from '../../scenarios/node/script/testRunner/runnerState.ts';
 import { InteractiveRun, type Topology, idleScenario, openScenario } from '../../sim/index.ts';

@@ -18,7 +18,7 @@ import {
 import type { PlacedApp } from '../../check/failures.ts';
 import type { DeploymentFile } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
 import { appsOf, assignAppZones, servicesIn } from '../options/appFlags.ts';
-import { type AppSpec, instanceNames } from '../../node/runtime/appSpec.ts';
+import { type AppSpec, instanceNames } from '../../node/runtime/spec.ts';
 import { type CheckFlags, type CheckOptions, parseCheckFlags } from '../options/checkOptions.ts';
 import { dnsArguments, dnsOf } from '../options/dnsFlags.ts';
 import { CheckRuns } from '../../node/runner/checkRuns.ts';

@@ -11,7 +11,7 @@ import { appsOf, deploymentIn } from '../options/appFlags.ts';
 import { type ExploreFlags, type Search, parseExploreFlags } from '../options/exploreOptions.ts';
 import { printExplored } from './exploreOutput.ts';
 import { CampaignRunner, type FinishedCampaign, exploreSetup } from './exploreRun.ts';
-import { withSecretNames } from '../../node/runtime/appSecrets.ts';
+import { withSecretNames } from '../../node/runtime/secrets.ts';
 import { searchStarts } from './resumeSearch.ts';
 import { loadInputs } from '../options/inputs.ts';
 import { translate } from '../../node/io/language.ts';

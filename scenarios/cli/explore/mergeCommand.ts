@@ -27,7 +27,7 @@ import type { ShardPart } from '../documents/exploreDocument.ts';
 import { type LoadedShard, shardDocuments, shardsOf } from '../run/shardReports.ts';
 import { shrinkGroups } from './shrinkGroups.ts';
 import type { Topology } from '../../../sim/model/topology/topology.ts';
-import { withSecretNames } from '../../node/runtime/appSecrets.ts';
+import { withSecretNames } from '../../node/runtime/secrets.ts';
 import { loadInput } from '../options/inputs.ts';
 import type { ShrunkFailure } from '../../node/runner/exploreJob.ts';
 import { seedPool } from '../../node/runner/seedPool.ts';

@@ -10,8 +10,8 @@ import type { ReadText, Topology } from '../../../sim/model/topology/topology.ts
 import { type DeploymentFlags, choiceOf, deploymentFiles, variableOf } from './deploymentFlags.ts';
 import { readTextFile, readerBeside } from '../../node/io/files.ts';
 import { durationMsOf, parseCount } from './options.ts';
-import { withSecretNames } from '../../node/runtime/appSecrets.ts';
-import type { AppSpec } from '../../node/runtime/appSpec.ts';
+import { withSecretNames } from '../../node/runtime/secrets.ts';
+import type { AppSpec } from '../../node/runtime/spec.ts';
 import { type AppOptions, WATCHDOG_MB_MAX, WATCHDOG_MS_MAX, loadApp } from '../../node/app/loadApp.ts';
 
 /** The raw application flags, as parsed by commander. */

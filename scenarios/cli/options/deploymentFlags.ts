@@ -6,7 +6,7 @@ import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { DeploymentChoice, DeploymentFile } from '../../../sim/inputs/importers/deployment/importDeployment.ts';
 import type { Topology } from '../../../sim/model/topology/topology.ts';
-import { holdsSecret } from '../../node/runtime/appSecrets.ts';
+import { holdsSecret } from '../../node/runtime/secrets.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { envFlag } from '../../node/io/replayLine.ts';
 import { quoteArgument } from '../../../sim/base/text/command.ts';

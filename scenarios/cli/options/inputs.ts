@@ -25,7 +25,7 @@ import { scenarioFor } from '../../check/importedScenario.ts';
 import type { SavedRun } from '../../index.ts';
 import { deploymentFileOf } from '../../authoring/resolve.ts';
 import { assignAppZones, servicesIn } from './appFlags.ts';
-import { withSecretNames } from '../../node/runtime/appSecrets.ts';
+import { withSecretNames } from '../../node/runtime/secrets.ts';
 import { checkBinaryNames } from '../../node/binary/binaries.ts';
 import { withoutRecordings } from '../../node/runner/recordApps.ts';
 import {

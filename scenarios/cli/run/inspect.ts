@@ -5,7 +5,7 @@
 import inspector from 'node:inspector';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import type { AppSpec } from '../../node/runtime/appSpec.ts';
+import type { AppSpec } from '../../node/runtime/spec.ts';
 
 /** Waits until a debugger has attached. Node.js prints the inspector's address to stderr. */
 export const waitForDebugger = (): void => {

@@ -27,8 +27,8 @@ import { mapPasswords } from '../../../sim/model/secrets/mapPasswords.ts';
 import { Placeholders, revealSecrets } from '../../../sim/model/secrets/placeholders.ts';
 import { Redactor, namesIn } from '../../../sim/model/secrets/redactor.ts';
 import { appLineText } from '../output/appOutputText.ts';
-import { secretsOf } from '../../node/runtime/appSecrets.ts';
-import type { AppSpec } from '../../node/runtime/appSpec.ts';
+import { secretsOf } from '../../node/runtime/secrets.ts';
+import type { AppSpec } from '../../node/runtime/spec.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/base/text/command.ts';
 

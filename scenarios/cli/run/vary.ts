@@ -26,7 +26,7 @@ import { type Style, grouped, indent, plural, seconds, styleFor, table, wrap } f
 import { findScenario } from '../../index.ts';
 import { allowingLessHarm, runAs, versionNamed } from '../options/versionFlag.ts';
 import { CompiledModules } from '../../node/runtime/modules/compiledModules.ts';
-import { holdsSecret } from '../../node/runtime/appSecrets.ts';
+import { holdsSecret } from '../../node/runtime/secrets.ts';
 import { appWorkloads } from '../../node/app/appWorkload.ts';
 import { columnRanges, metricRows } from '../output/appMetrics.ts';
 import {

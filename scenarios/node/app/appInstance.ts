@@ -10,15 +10,15 @@ import { ApplicationError } from '../../../sim/applications/applicationError.ts'
 import { failedAssertionIn } from '../../../sim/applications/crashes.ts';
 import type { OutsideClient } from '../../../sim/applications/outside/outsideClient.ts';
 import type { DrivenRun } from '../../../sim/run/live/drivenRun.ts';
-import { insidePath } from '../runtime/appModules.ts';
+import { insidePath } from '../runtime/moduleLoader.ts';
 import { Destinations } from '../runtime/destinations.ts';
 import { AppDisk } from '../runtime/disk/appDisk.ts';
 import { withPaths } from '../runtime/modules/scriptNames.ts';
 import { serviceEnv } from '../runtime/serviceEnv.ts';
 import { userFrames } from '../runtime/userFrames.ts';
-import type { EventLoop } from '../script/eventLoop.ts';
-import { Program, type ProgramExit, type ProgramSetup } from '../script/program/program.ts';
-import { ScriptProcess } from '../script/scriptProcess.ts';
+import type { EventLoop } from '../loop/eventLoop.ts';
+import { Program, type ProgramExit, type ProgramSetup } from '../loop/program/program.ts';
+import { ScriptProcess } from '../loop/scriptProcess.ts';
 import type { NodeApp } from './appWorkload.ts';
 import { startUsers } from './users.ts';
 

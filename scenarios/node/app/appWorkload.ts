@@ -1,11 +1,11 @@
 /** Turns an application into workloads of a run: one for each instance, each on its own machine. */
 import type { AppWorkload } from '../../../sim/applications/appHost.ts';
 import type { WorkloadFactory } from '../../../sim/run/customCode.ts';
-import { secretsOf } from '../runtime/appSecrets.ts';
-import { type AppSpec, instanceNames } from '../runtime/appSpec.ts';
+import { secretsOf } from '../runtime/secrets.ts';
+import { type AppSpec, instanceNames } from '../runtime/spec.ts';
 import { CompiledModules } from '../runtime/modules/compiledModules.ts';
 import { SourceMaps, modulesOf } from '../runtime/sourceMaps.ts';
-import type { ProgramCode } from '../script/program/programCode.ts';
+import type { ProgramCode } from '../loop/program/programCode.ts';
 
 /** A workload that `runApps` can start. */
 export interface NodeApp extends AppWorkload {

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Said, said } from '../../../engine/core/said.ts';
 import { checkedPatterns } from '../../../sim/applications/progress.ts';
-import type { AppSpec } from '../runtime/appSpec.ts';
+import type { AppSpec } from '../runtime/spec.ts';
 import { isDebugged } from '../runtime/modules/scriptNames.ts';
 import { bundleProgram } from '../runtime/modules/bundleProgram.ts';
 

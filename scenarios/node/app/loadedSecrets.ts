@@ -8,11 +8,11 @@ import { said } from '../../../engine/core/said.ts';
 import { ApplicationError } from '../../../sim/applications/applicationError.ts';
 import { Redactor, namesIn } from '../../../sim/model/secrets/redactor.ts';
 import type { DrivenRun } from '../../../sim/run/live/drivenRun.ts';
-import { secretsOf } from '../runtime/appSecrets.ts';
+import { secretsOf } from '../runtime/secrets.ts';
 import { serviceEnv } from '../runtime/serviceEnv.ts';
-import { currentProcess } from '../script/context.ts';
-import type { EventLoop } from '../script/eventLoop.ts';
-import type { LoopHooks } from '../script/intercept/loopHooks.ts';
+import { currentProcess } from '../loop/context.ts';
+import type { EventLoop } from '../loop/eventLoop.ts';
+import type { LoopHooks } from '../loop/loopHooks.ts';
 
 /** Each secret slows down every command and line of the run. */
 const SECRETS_MAX = 1000;

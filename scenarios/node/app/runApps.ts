@@ -2,17 +2,17 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { ScenarioRun } from '../../../sim/run/live/scenarioRun.ts';
-import { currentProcess, runOutsideScript } from '../script/context.ts';
-import { EventLoop, type Turns } from '../script/eventLoop.ts';
-import { interceptNode } from '../script/intercept/interceptNode.ts';
-import { watchRealWork } from '../script/intercept/realWork.ts';
-import { hasFakeTimers } from '../script/intercept/timers.ts';
-import { watchTurns } from '../script/program/programWatchdog.ts';
-import { takeTurn } from '../script/intercept/turns.ts';
+import { currentProcess, runOutsideScript } from '../loop/context.ts';
+import { EventLoop, type Turns } from '../loop/eventLoop.ts';
+import { interceptNode } from '../loop/intercept/interceptNode.ts';
+import { watchRealWork } from '../loop/intercept/realWork.ts';
+import { hasFakeTimers } from '../loop/intercept/timers.ts';
+import { watchTurns } from '../loop/program/programWatchdog.ts';
+import { takeTurn } from '../loop/turns.ts';
 import { AppInstance } from './appInstance.ts';
 import type { NodeApp } from './appWorkload.ts';
 import { watchLoadedSecrets } from './loadedSecrets.ts';
-import type { LoopHooks, ScriptFailure } from '../script/intercept/loopHooks.ts';
+import type { LoopHooks, ScriptFailure } from '../loop/loopHooks.ts';
 
 /**
  * Gives the errors that Node.js makes for an application the stacks of its own errors. What it prints is part of the

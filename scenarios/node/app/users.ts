@@ -6,9 +6,9 @@ import http from 'node:http';
 import https from 'node:https';
 import { text } from 'node:stream/consumers';
 import type { PeerPlace } from '../../../sim/run/live/peerNetwork.ts';
-import type { AppMocks } from '../runtime/appMocks.ts';
-import { runInBackground } from '../script/context.ts';
-import type { ScriptProcess } from '../script/scriptProcess.ts';
+import type { AppMocks } from '../runtime/mocks.ts';
+import { runInBackground } from '../loop/context.ts';
+import type { ScriptProcess } from '../loop/scriptProcess.ts';
 
 interface UserRequest {
   readonly method?: string;

@@ -1,7 +1,7 @@
 /**
  * The undocumented parts of `process` and of the module loader.
  *
- * This folder holds the accesses to Node's internals, except for the simulated TCP handles in `script/intercept`.
+ * This folder holds the accesses to Node's internals, except for the simulated TCP handles in `loop/intercept`.
  * `test/unit/scenarios/node/internals.test.ts` tries each on the running Node.js, and names the one that has changed.
  */
 import { runInThisContext } from 'node:vm';

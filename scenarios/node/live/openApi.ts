@@ -5,7 +5,7 @@ import { record } from '../../../sim/base/schema/stored.ts';
 import { type Schema, schemaOf } from '../../../sim/run/validate/jsonSchema.ts';
 import { ENTRY } from '../../../sim/run/validate/planFields.ts';
 import { type ControlRoute, ROUTES } from './routes.ts';
-import { OUTAGE_NAMES } from '../session/sweep/outages.ts';
+import { OUTAGE_NAMES } from '../sweep/outages.ts';
 
 const ref = (name: string): Schema => ({ $ref: `#/components/schemas/${name}` });
 const typed = (type: string | readonly string[], description: string): Schema => ({ type, description });

@@ -6,7 +6,7 @@ import { type SchemaFields, needed } from '../../../sim/base/schema/field.ts';
 import { name, target, text, whole } from '../../../sim/base/schema/parameters.ts';
 import { quotedAccount } from '../io/accountText.ts';
 import type { LiveDeployment } from './liveDeployment.ts';
-import { ROUND_END_FIELDS, ROUND_FIELDS, type RoundEndRequest, type RoundRequest } from './sweep/roundRequests.ts';
+import { ROUND_END_FIELDS, ROUND_FIELDS, type RoundEndRequest, type RoundRequest } from './roundRequests.ts';
 import { AFTER, AWAITED, HOUR_MS, WAIT_OPTIONS, type WaitOptions, type WaitedFor } from '../session/waits.ts';
 
 export interface ControlRoute {

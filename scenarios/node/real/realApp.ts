@@ -11,7 +11,7 @@ import { AppOutput } from '../../../sim/applications/appOutput.ts';
 import { withoutAnsi } from '../../../sim/base/text/withoutAnsi.ts';
 import type { AppLine } from '../../../sim/model/report.ts';
 import type { ExpandedScenario } from '../../../sim/model/scenario.ts';
-import { type AppSpec, instanceNames } from '../runtime/appSpec.ts';
+import { type AppSpec, instanceNames } from '../runtime/spec.ts';
 import { serviceEnv } from '../runtime/serviceEnv.ts';
 import { type ProcessEnvironment, SupervisedProcess } from './supervisedProcess.ts';
 

@@ -6,7 +6,7 @@ import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { expandScenario } from '../../../sim/index.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { cleanUpRun } from './cleanUpRun.ts';
-import type { AppSpec } from '../runtime/appSpec.ts';
+import type { AppSpec } from '../runtime/spec.ts';
 import type { RunNames } from './names.ts';
 import type { Programs } from './programs.ts';
 import { realRun } from './realRun.ts';

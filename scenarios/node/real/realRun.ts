@@ -22,7 +22,7 @@ import type { ExpandedScenario } from '../../../sim/model/scenario.ts';
 import { FrameSwitch } from './net/frameSwitch.ts';
 import { LinkRules } from './net/linkRules.ts';
 import { withAppMachines } from './realApp.ts';
-import type { AppSpec } from '../runtime/appSpec.ts';
+import type { AppSpec } from '../runtime/spec.ts';
 import { publicAddressesOf, withAddresses } from './net/loopbackAddresses.ts';
 import { DnsRecords } from './net/dnsRecords.ts';
 import type { RunNames } from './names.ts';

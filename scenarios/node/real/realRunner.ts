@@ -9,7 +9,7 @@ import { said } from '../../../engine/core/said.ts';
 import { builtProgram } from '../../../engine/node/packageRoot.ts';
 import { expandScenario } from '../../../sim/index.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
-import type { AppSpec } from '../runtime/appSpec.ts';
+import type { AppSpec } from '../runtime/spec.ts';
 import { cleanUpRun, clearLeftovers } from './cleanUpRun.ts';
 import { runNames } from './names.ts';
 import type { Programs } from './programs.ts';

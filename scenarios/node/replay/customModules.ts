@@ -1,6 +1,6 @@
 /** Names the user's code that a run needs. It is plain data, so workers and replay commands can load that code too. */
 import type { Binaries } from '../binary/binaries.ts';
-import type { AppSpec } from '../runtime/appSpec.ts';
+import type { AppSpec } from '../runtime/spec.ts';
 
 /** The URLs of custom modules, grouped by the export that is used. */
 export interface CustomModules {

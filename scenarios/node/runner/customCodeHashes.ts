@@ -8,14 +8,14 @@ import { readFileSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Said, said } from '../../../engine/index.ts';
-import type { AppModule, AppSpec } from '../runtime/appSpec.ts';
+import type { AppModule, AppSpec } from '../runtime/spec.ts';
 import { type Binaries, binaryFlags } from '../binary/binaries.ts';
 import { shownPath } from '../io/files.ts';
 import type { CustomModules } from '../replay/customModules.ts';
 import { quoteArgument } from '../../../sim/base/text/command.ts';
 import { appFlags } from '../replay/savedModules.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
-import { redactedEnv } from '../runtime/appSecrets.ts';
+import { redactedEnv } from '../runtime/secrets.ts';
 
 export interface CustomCodeHash {
   /** The command-line flag that names the code, quoted for a shell, such as `--module own.mjs`. */

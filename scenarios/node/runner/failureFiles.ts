@@ -13,7 +13,7 @@ import { type SavedRun, saveRun, savedRunText } from '../../authoring/savedRun.t
 import { regressionTestText } from '../../authoring/regressionTest.ts';
 import { pathFrom, makeDirectory } from '../io/files.ts';
 import { type CustomModules, NO_CUSTOM_MODULES } from '../replay/customModules.ts';
-import { redactedEnv } from '../runtime/appSecrets.ts';
+import { redactedEnv } from '../runtime/secrets.ts';
 import { recordApps } from './recordApps.ts';
 import { type Outputs, writeTextFile, writeTextFiles } from '../io/outputs.ts';
 import type { RunnerSetup } from './runner.ts';

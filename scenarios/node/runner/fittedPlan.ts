@@ -1,7 +1,7 @@
 /** Adapts a generated plan to the binaries and applications that a run loads. */
 import { withAppTargets } from '../../../sim/fault/expandPlan.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
-import { instanceNames } from '../runtime/appSpec.ts';
+import { instanceNames } from '../runtime/spec.ts';
 import { withBinaryVersions } from '../binary/binaryVersions.ts';
 import type { CustomModules } from '../replay/customModules.ts';
 

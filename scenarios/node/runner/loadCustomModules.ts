@@ -10,7 +10,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { AnyProperty, CheckFactory, OwnParts, WorkloadFactory } from '../../../sim/index.ts';
-import type { AppSpec } from '../runtime/appSpec.ts';
+import type { AppSpec } from '../runtime/spec.ts';
 import type { Binaries } from '../binary/binaries.ts';
 import { shownPath } from '../io/files.ts';
 import { quoteArgument } from '../../../sim/base/text/command.ts';

@@ -2,7 +2,7 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { Verification } from '../../../sim/index.ts';
 import type { Arrival } from '../../../sim/model/results/recordings.ts';
-import type { AppSpec } from '../runtime/appSpec.ts';
+import type { AppSpec } from '../runtime/spec.ts';
 import { SourceMaps, modulesOf } from '../runtime/sourceMaps.ts';
 import { userFrames } from '../runtime/userFrames.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';

@@ -9,8 +9,8 @@ import { type Said, said } from '../../../engine/core/said.ts';
 import { realPasswords } from '../../../sim/model/secrets/placeholders.ts';
 import { REDIS_PORT, isLoopback } from '../../../sim/model/topology/addresses.ts';
 import type { ProcessSpec, Topology } from '../../../sim/model/topology/topology.ts';
-import type { AppSpec } from './appSpec.ts';
-import { secretsOf } from './appSecrets.ts';
+import type { AppSpec } from './spec.ts';
+import { secretsOf } from './secrets.ts';
 import { serviceEnv } from './serviceEnv.ts';
 import { portsOf, serversAt } from '../../../sim/model/topology/proxies.ts';
 

@@ -4,7 +4,7 @@
  */
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import { dirname, resolve } from 'node:path';
-import type { AppModule } from './appSpec.ts';
+import type { AppModule } from './spec.ts';
 import { HEAD_LENGTH } from './modules/moduleText.ts';
 import { type AppSourcePosition, isFaultlineFile } from './userFrames.ts';
 

@@ -14,11 +14,12 @@ export const AREAS = {
   },
   explain: { sources: 'sim/inputs/logs, scenarios/cli/explain*', tests: [/\/(?:logs\/|explain)/] },
   scripts: {
-    sources: 'scenarios/node/{script,session,runtime,internals,postgres}, scenarios/api/{test,matchers}.ts',
+    sources:
+      'scenarios/node/{script,loop,sweep,errors,session,runtime,internals,postgres}, scenarios/api/{test,matchers}.ts',
     tests: [
       /^test\/(?:scripts\/|smoke\/simulate|interop\/(?:nodeTwin|commandFaults|outages|postgres))/,
       /^test\/installed\/(?:addOns|assertions|runners|modules|scripts|commonjs|databases|libraries|orms|services|tooling)/,
-      /\/scenarios\/node\/(?:script|session|runtime|internals|postgres)/,
+      /\/scenarios\/node\/(?:script|loop|sweep|errors|session|runtime|internals|postgres)/,
     ],
   },
   apps: {

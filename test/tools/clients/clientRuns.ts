@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
-import type { AppSpec } from '../../../scenarios/node/runtime/appSpec.ts';
+import type { AppSpec } from '../../../scenarios/node/runtime/spec.ts';
 import { loadApp } from '../../../scenarios/node/app/loadApp.ts';
 import { loadInput } from '../../../scenarios/cli/options/inputs.ts';
 import { STALL_MS_MAX } from '../fidelity/fidelityState.ts';

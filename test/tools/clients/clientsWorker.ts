@@ -1,7 +1,7 @@
 /** A worker thread that simulates an application of `scenarios/clients`, and replies with its last line of output. */
 import { parentPort } from 'node:worker_threads';
 import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
-import type { AppSpec } from '../../../scenarios/node/runtime/appSpec.ts';
+import type { AppSpec } from '../../../scenarios/node/runtime/spec.ts';
 import { appWorkloads } from '../../../scenarios/node/app/appWorkload.ts';
 import { runAsync } from '../../../scenarios/node/runner/runAsync.ts';
 

@@ -15,7 +15,7 @@ import type { Redis } from 'ioredis';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
 import { readSavedRun, saveRun } from '../../../index.ts';
-import type { AppSpec } from '../../../node/runtime/appSpec.ts';
+import type { AppSpec } from '../../../node/runtime/spec.ts';
 import { buildName } from '../../../node/io/buildName.ts';
 import {
   type AppSettings,

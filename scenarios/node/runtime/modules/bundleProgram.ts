@@ -11,7 +11,7 @@ import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../../engine/core/said.ts';
 import { realProcess } from '../../internals/process.ts';
 import { shownPath } from '../../io/files.ts';
-import type { AppModule } from '../appSpec.ts';
+import type { AppModule } from '../spec.ts';
 import { notFound } from './loadProblems.ts';
 import { isCommonJs, needsCompiling, resolveCommonJs, resolveImport } from './moduleKind.ts';
 import { nodeRequire } from './nodeRequire.ts';

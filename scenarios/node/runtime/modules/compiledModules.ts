@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { extname } from 'node:path';
 import { Script } from 'node:vm';
-import type { AppModule } from '../appSpec.ts';
+import type { AppModule } from '../spec.ts';
 import { isCommonJs, resolveCommonJs, resolveImport } from './moduleKind.ts';
 import { type EsText, commonJsText, esText } from './moduleText.ts';
 import { isDebugged, withHiddenName } from './scriptNames.ts';

@@ -14,7 +14,7 @@ import { runInNewContext } from 'node:vm';
 import { type Said, said } from '../../../../engine/core/said.ts';
 import { MICROS_PER_MS, MS_PER_SECOND, msAsSeconds } from '../../../../engine/core/units.ts';
 import { ApplicationError } from '../../../../sim/applications/applicationError.ts';
-import type { AppSpec } from '../appSpec.ts';
+import type { AppSpec } from '../spec.ts';
 import { unwindAsyncContexts } from '../../internals/process.ts';
 import { isDebugged } from '../modules/scriptNames.ts';
 import { BYTES_PER_MB, heapLimitMb, liveBytes, usedBytes } from './memory.ts';

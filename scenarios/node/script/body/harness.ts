@@ -12,9 +12,9 @@
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { MICROS_PER_MS, MS_PER_SECOND } from '../../../../engine/core/units.ts';
 import type { InteractiveRun } from '../../../../sim/index.ts';
-import { EventLoop, PHASE, type Turns } from '../eventLoop.ts';
-import type { LoopHooks, ScriptFailure } from '../intercept/loopHooks.ts';
-import { Drain, isFailedCheck } from '../drain.ts';
+import { EventLoop, PHASE, type Turns } from '../../loop/eventLoop.ts';
+import type { LoopHooks, ScriptFailure } from '../../loop/loopHooks.ts';
+import { Drain, isFailedCheck } from './drain.ts';
 import { Traffic } from './traffic.ts';
 
 /** The most promises and clock reads in one turn. Beyond it, the test is assumed to loop forever. */

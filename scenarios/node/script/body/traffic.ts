@@ -6,11 +6,11 @@ import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import type { ClientRequest } from 'node:http';
 import type { ActionLog } from '../../../../sim/applications/outside/actionLog.ts';
 import type { InteractiveRun } from '../../../../sim/index.ts';
-import { currentProcess } from '../context.ts';
-import type { EventLoop } from '../eventLoop.ts';
-import type { ClientEvents, TrafficHooks } from '../intercept/loopHooks.ts';
-import type { ScriptProcess } from '../scriptProcess.ts';
-import { type ClientCall, CommandOrigins } from '../commandOrigins.ts';
+import { currentProcess } from '../../loop/context.ts';
+import type { EventLoop } from '../../loop/eventLoop.ts';
+import type { ClientEvents, TrafficHooks } from '../../loop/loopHooks.ts';
+import type { ScriptProcess } from '../../loop/scriptProcess.ts';
+import { type ClientCall, CommandOrigins } from './commandOrigins.ts';
 
 /** Receives the promise of a command, with the first argument of the client's method. */
 type CallListener = (promise: unknown, command: unknown) => void;

@@ -11,12 +11,12 @@ import { checkArgument, predicateField } from '../../../authoring/checkOptions.t
 import type { Database } from '../../postgres/database.ts';
 import type { AcceptedConnection, DatabaseServer, ServerHost } from '../../postgres/databaseServer.ts';
 import { queryOnce } from '../../postgres/queryOnce.ts';
-import { runOutsideScript } from '../context.ts';
-import { type EventLoop, PHASE } from '../eventLoop.ts';
-import { ANY_ADDRESS, type PeerEnd } from '../peers.ts';
-import type { ScriptProcess } from '../scriptProcess.ts';
-import type { StartedDatabase } from '../simulation.ts';
-import type { Tasks } from '../tasks.ts';
+import { runOutsideScript } from '../../loop/context.ts';
+import { type EventLoop, PHASE } from '../../loop/eventLoop.ts';
+import { ANY_ADDRESS, type PeerEnd } from '../../loop/peers.ts';
+import type { ScriptProcess } from '../../loop/scriptProcess.ts';
+import type { StartedDatabase } from '../body/simulation.ts';
+import type { Tasks } from '../body/tasks.ts';
 import { databaseOf } from './postgres.ts';
 import type { SqlGaps } from './sqlGaps.ts';
 import { SqlLog } from './sqlLog.ts';

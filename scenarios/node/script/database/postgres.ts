@@ -2,9 +2,9 @@
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { FUNCTION, checkOptions } from '../../../authoring/checkOptions.ts';
 import { Database } from '../../postgres/database.ts';
-import { currentProcess } from '../context.ts';
-import { ignoreConnectionsTo } from '../intercept/realSockets.ts';
-import type { PreparedDatabase } from '../simulation.ts';
+import { currentProcess } from '../../loop/context.ts';
+import { ignoreConnectionsTo } from '../../loop/intercept/realSockets.ts';
+import type { PreparedDatabase } from '../body/simulation.ts';
 
 /** Options for `postgres`. */
 export interface PostgresOptions {

@@ -1,5 +1,5 @@
 /** What a test that passes has not tried, because transactions never overlap. */
-import { counted } from '../../session/sweep/sweepText.ts';
+import { counted } from '../../sweep/sweepText.ts';
 
 export interface SqlGaps {
   /** The number of statements that have waited for the transaction of another connection. */

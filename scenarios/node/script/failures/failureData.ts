@@ -1,5 +1,5 @@
 /** The failures of a `simulate()` test as data, for reporters and scripts. */
-import type { SweepFault } from '../../session/sweep/sweepPlan.ts';
+import type { SweepFault } from '../../sweep/sweepPlan.ts';
 
 /** One way in which a test has failed. Its texts are redacted. */
 export interface TestFailure {

@@ -11,7 +11,7 @@ import { pathFrom, shownPath } from '../../io/files.ts';
 import { writeTextFile } from '../../io/outputs.ts';
 import { makeDirectory } from '../../io/files.ts';
 import type { TestName } from '../testRunner/testName.ts';
-import type { FileSubject } from '../testRunner/runSelection.ts';
+import type { FileSubject } from '../repeat/runSelection.ts';
 
 /** With up to three bytes for a letter, a name stays below the 255 bytes that file systems allow. */
 const LETTERS_MAX = 60;

@@ -2,8 +2,8 @@
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { shownPath } from '../../io/files.ts';
 import { userFrames } from '../../runtime/userFrames.ts';
-import { withText } from '../errorText.ts';
-import type { ScriptProcess } from '../scriptProcess.ts';
+import { withText } from '../../errors/errorText.ts';
+import type { ScriptProcess } from '../../loop/scriptProcess.ts';
 
 type Loop = ScriptProcess['loop'];
 

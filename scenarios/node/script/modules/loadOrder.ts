@@ -3,8 +3,8 @@
  * processes only the first time, so the modules of concurrent imports would otherwise interleave differently later.
  */
 import { setImmediate as nextIteration } from 'node:timers/promises';
-import { runOutsideScript } from '../context.ts';
-import { intercept } from '../intercept/replace.ts';
+import { runOutsideScript } from '../../loop/context.ts';
+import { intercept } from '../../loop/replace.ts';
 
 /** The latest `import()` of each run, and the one before it, until its loader has been called. */
 const queues = new WeakMap<object, { readonly last: Promise<unknown>; ahead: Promise<unknown> | undefined }>();

@@ -2,11 +2,11 @@
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { loadedModules, realProcess, setLoadedModules } from '../../internals/process.ts';
 import { shownPath } from '../../io/files.ts';
-import { type InterceptedCall, intercept } from '../intercept/replace.ts';
+import { type InterceptedCall, intercept } from '../../loop/replace.ts';
 import { closureOf } from '../../internals/inspector.ts';
 import { type CommonModule, RequireCache } from './requires.ts';
 import { RunCache, fileOf, importingProcess, isUserFile, loadForPackage, noteKept } from './runModules.ts';
-import type { ScriptProcess } from '../scriptProcess.ts';
+import type { ScriptProcess } from '../../loop/scriptProcess.ts';
 
 /** The real `node:module`, since a test runner may give its tests a substitute. */
 const Module = realProcess.getBuiltinModule('node:module');

@@ -1,6 +1,6 @@
 /** Follows the calls of `require` in a `simulate()` test body, for the CommonJS loaders of Node.js and Jest. */
-import { guardLoadedClients } from '../intercept/clients.ts';
-import type { ScriptProcess } from '../scriptProcess.ts';
+import { guardLoadedClients } from '../../loop/intercept/clients.ts';
+import type { ScriptProcess } from '../../loop/scriptProcess.ts';
 import { noteLoadFailure, noteLoaded } from './failedReloads.ts';
 import { RunCache, importingProcess, isUserFile, loadForPackage, noteKept } from './runModules.ts';
 

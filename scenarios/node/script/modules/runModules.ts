@@ -10,10 +10,10 @@ import { isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageOf } from '../../runtime/modules/loadProblems.ts';
 import { isFaultlineFile } from '../../runtime/userFrames.ts';
-import { currentProcess } from '../context.ts';
-import { noteKeptModule } from '../outside/keptModules.ts';
-import type { ScriptProcess } from '../scriptProcess.ts';
-import { BODY_MACHINE } from '../tasks.ts';
+import { currentProcess } from '../../loop/context.ts';
+import { noteKeptModule } from './keptModules.ts';
+import type { ScriptProcess } from '../../loop/scriptProcess.ts';
+import { BODY_MACHINE } from '../body/tasks.ts';
 import { noteLoading } from './failedReloads.ts';
 
 /** Returns the process of the body or of a task, if its code is running. Programs have a loader of their own. */

@@ -1,5 +1,5 @@
 /** Shows each run its own modules in a loader's cache that is a `Map`. */
-import { intercept } from '../intercept/replace.ts';
+import { intercept } from '../../loop/replace.ts';
 import { type RunCache, importingProcess, noteKept } from './runModules.ts';
 
 export type Registry = Map<string, unknown>;

@@ -1,7 +1,7 @@
 /** Puts back the environment variables that a run has set. */
-import { callSites, isInLoader } from '../callSites.ts';
-import { isScriptCode } from '../context.ts';
-import { watchEnvironment } from '../secrets/watchEnvironment.ts';
+import { callSites, isInLoader } from '../../errors/callSites.ts';
+import { isScriptCode } from '../../loop/context.ts';
+import { watchEnvironment } from '../../loop/watchEnvironment.ts';
 import { ownerOfSite } from './owners.ts';
 
 const FRAMES_MAX = 30;

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { types } from 'node:util';
 import type { AnyNode } from 'acorn';
 import { type Hidden, type Scope, fileOfScript, hiddenOf } from '../../internals/inspector.ts';
-import type { Timeout } from '../../runtime/appTimers.ts';
+import type { Timeout } from '../../runtime/timers.ts';
 import { ownerOfFile } from './owners.ts';
 import { parentsIn, tryParsing } from './syntax.ts';
 

@@ -7,7 +7,7 @@ import { hash } from 'node:crypto';
 import { inspect, types } from 'node:util';
 import { BOOKKEEPING, listenersOf } from '../../internals/emitters.ts';
 import { hiddenOf, keysOf, variablesIn } from '../../internals/inspector.ts';
-import { MOCK_MARK } from '../intercept/replace.ts';
+import { MOCK_MARK } from '../../loop/replace.ts';
 
 /** Keys and values in turn. A key that is no string stands for an entry, or for another part without a name. */
 export type Members = readonly unknown[];

@@ -8,20 +8,20 @@
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { hasInspector } from '../../internals/inspector.ts';
 import { shownPath } from '../../io/files.ts';
-import { listText } from '../../session/sweep/sweepText.ts';
-import { runOutsideScript } from '../context.ts';
-import { withText } from '../errorText.ts';
-import type { EventLoop } from '../eventLoop.ts';
+import { listText } from '../../sweep/sweepText.ts';
+import { runOutsideScript } from '../../loop/context.ts';
+import { withText } from '../../errors/errorText.ts';
+import type { EventLoop } from '../../loop/eventLoop.ts';
 import { saveEnvironment } from './environment.ts';
 import { Globals } from './globals.ts';
 import { saveHttpMock } from './httpMocks.ts';
-import { watchKeptModules } from './keptModules.ts';
+import { watchKeptModules } from '../modules/keptModules.ts';
 import { ownerOfFile } from './owners.ts';
 import { Reach } from './reach.ts';
 import { readByRealCallbacks } from './realCallbacks.ts';
 import { type StateName, isShared, nameText, variableOf } from './stateName.ts';
 import { WrittenFiles } from './writtenFiles.ts';
-import type { ScriptFailure } from '../intercept/loopHooks.ts';
+import type { ScriptFailure } from '../../loop/loopHooks.ts';
 
 const NAMES_MAX = 5;
 

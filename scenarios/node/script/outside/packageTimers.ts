@@ -8,9 +8,9 @@
  * Invariant: a run that passes leaves no such timer pending, unless the option `shared` lists its package.
  */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
-import type { Timeout } from '../../runtime/appTimers.ts';
-import { runOutsideScript } from '../context.ts';
-import type { ScriptProcess } from '../scriptProcess.ts';
+import type { Timeout } from '../../runtime/timers.ts';
+import { runOutsideScript } from '../../loop/context.ts';
+import type { ScriptProcess } from '../../loop/scriptProcess.ts';
 import type { RunnerState } from '../testRunner/runnerState.ts';
 import { keeperOf } from './keptTimers.ts';
 import type { Harness } from '../body/harness.ts';

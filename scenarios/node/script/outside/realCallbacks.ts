@@ -4,7 +4,7 @@ import { listenersOf } from '../../internals/emitters.ts';
 import { fileOfFunction, sourceOfScript } from '../../internals/inspector.ts';
 import { activeHandles, realProcess } from '../../internals/process.ts';
 import { pendingTimeouts } from '../../internals/timers.ts';
-import { isGuarded } from '../intercept/realLibraries.ts';
+import { isGuarded } from '../../loop/intercept/realLibraries.ts';
 import { ownerOfFile } from './owners.ts';
 import { Reach } from './reach.ts';
 import type { StateName } from './stateName.ts';

@@ -6,10 +6,10 @@ import fs from 'node:fs';
 import { dirname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { shownPath } from '../../io/files.ts';
-import { callSites, isInLoader } from '../callSites.ts';
-import { runOutsideScript } from '../context.ts';
-import { intercept } from '../intercept/replace.ts';
-import type { ScriptProcess } from '../scriptProcess.ts';
+import { callSites, isInLoader } from '../../errors/callSites.ts';
+import { runOutsideScript } from '../../loop/context.ts';
+import { intercept } from '../../loop/replace.ts';
+import type { ScriptProcess } from '../../loop/scriptProcess.ts';
 import { ownerOfSite } from './owners.ts';
 
 /** `replace` leaves nothing of what the path had before, and `change` does. */

@@ -1,12 +1,12 @@
 /** Adds what only a `simulate()` test body needs to the simulated Node.js: its modules, its files and its test runner. */
-import { addInterceptor, interceptNode } from '../intercept/interceptNode.ts';
-import type { ThreadHooks } from '../intercept/loopHooks.ts';
+import { addInterceptor, interceptNode } from '../../loop/intercept/interceptNode.ts';
+import type { ThreadHooks } from '../../loop/loopHooks.ts';
 import { unfinishedImport } from '../modules/failedReloads.ts';
-import { watchImport } from '../intercept/imports.ts';
+import { watchImport } from '../modules/imports.ts';
 import { requireInRun } from '../modules/nodeModules.ts';
 import { forCaller, noteFileCall, watchFileCalls } from '../outside/writtenFiles.ts';
 import { watchRunner } from '../testRunner/runners.ts';
-import { hasFakeTimers } from '../intercept/timers.ts';
+import { hasFakeTimers } from '../../loop/intercept/timers.ts';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 
 export const THREAD_HOOKS: ThreadHooks = {

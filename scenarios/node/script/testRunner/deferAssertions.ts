@@ -2,8 +2,8 @@
 import assert from 'node:assert';
 import { syncBuiltinESMExports } from 'node:module';
 import { withLongStacks } from '../../runtime/longStacks.ts';
-import { currentProcess } from '../context.ts';
-import type { AnyFunction } from '../intercept/replace.ts';
+import { currentProcess } from '../../loop/context.ts';
+import type { AnyFunction } from '../../loop/replace.ts';
 import { jestMatchers } from './expectState.ts';
 import { isJest } from './jestTests.ts';
 

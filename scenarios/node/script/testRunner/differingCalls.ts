@@ -3,7 +3,7 @@
  * calls, so a check in `afterEach` would pass although it fails for another seed. Reading such calls is an error.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { callSites } from '../callSites.ts';
+import { callSites } from '../../errors/callSites.ts';
 import { globalExpectState } from './expectState.ts';
 import { type RunName, runText } from './runName.ts';
 import type { OuterMock } from './mockJournal.ts';

@@ -4,7 +4,7 @@
  *
  * Invariant: a failure that the runner has recorded stays there.
  */
-import { currentProcess } from '../context.ts';
+import { currentProcess } from '../../loop/context.ts';
 import { deferAssertions } from './deferAssertions.ts';
 import { type ExpectState, globalExpectState } from './expectState.ts';
 import { type Snapshots, watchSnapshots } from './snapshots.ts';

@@ -1,6 +1,6 @@
 /** Reports the uses of Jest's mocks to the journal. Source: `jest-mock`, versions 29 and 30. */
 import { createRequire } from 'node:module';
-import { intercept } from '../intercept/replace.ts';
+import { intercept } from '../../loop/replace.ts';
 import { closureOf } from '../../internals/inspector.ts';
 import { type MockAccess, listAccess, openJournal } from './mockJournal.ts';
 import type { TrialMock } from './proveRunner.ts';

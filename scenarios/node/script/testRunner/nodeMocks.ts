@@ -3,7 +3,7 @@
  * are created after Faultline is loaded. Nor can it read their implementations, which stay as a script leaves them.
  */
 import { realProcess } from '../../internals/process.ts';
-import { type AnyFunction, type InterceptedCall, intercept } from '../intercept/replace.ts';
+import { type AnyFunction, type InterceptedCall, intercept } from '../../loop/replace.ts';
 import { type MockAccess, openJournal } from './mockJournal.ts';
 
 interface MockContext {

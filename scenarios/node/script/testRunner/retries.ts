@@ -2,7 +2,7 @@
  * Keeps a runner's retry from erasing a failure of `simulate`. The same seeds give the same runs, so a retry can pass only
  * through what the failed attempt has left behind, such as the calls of a mock.
  */
-import { withText } from '../errorText.ts';
+import { withText } from '../../errors/errorText.ts';
 
 interface Attempts {
   latest: number;

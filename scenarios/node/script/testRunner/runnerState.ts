@@ -6,9 +6,9 @@
  * undone. So that this holds for concurrent tests too, runs take turns. Nothing is undone once a test has ended, and a
  * runner's errors and verdicts are never changed.
  */
-import { isScriptCode, wakingProcess } from '../context.ts';
-import { withText } from '../errorText.ts';
-import { hasFakeTimers } from '../intercept/timers.ts';
+import { isScriptCode, wakingProcess } from '../../loop/context.ts';
+import { withText } from '../../errors/errorText.ts';
+import { hasFakeTimers } from '../../loop/intercept/timers.ts';
 import { beginLoads } from '../modules/failedReloads.ts';
 import { DifferingCalls, liftGuards } from './differingCalls.ts';
 import type { ExpectState } from './expectState.ts';
@@ -22,7 +22,7 @@ import { type TestRunner, currentRunner, mayRecordFailures } from './runners.ts'
 import type { CallingTest } from './testContext.ts';
 import { type TestName, nameCall } from './testName.ts';
 import { isVitest, runningVitestTests } from './vitestTests.ts';
-import { takeTurn } from '../intercept/turns.ts';
+import { takeTurn } from '../../loop/turns.ts';
 
 /** Undoes the latest run of any test, if its `simulate` is still running. */
 let undoLastRun = (): void => {};

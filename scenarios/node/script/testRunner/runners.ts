@@ -1,9 +1,9 @@
 /** Finds out which test runner has called `simulate`. */
 import { realProcess } from '../../internals/process.ts';
-import { callSites } from '../callSites.ts';
-import { followJestModules } from '../modules/jestModules.ts';
+import { callSites } from '../../errors/callSites.ts';
+import { followJestModules } from './jestModules.ts';
 import { followNodeModules } from '../modules/nodeModules.ts';
-import { followVitestModules } from '../modules/vitestModules.ts';
+import { followVitestModules } from './vitestModules.ts';
 import { followJestMocks, jestOf } from './jestMocks.ts';
 import { JEST_TESTS, isJest } from './jestTests.ts';
 import type { MockJournal } from './mockJournal.ts';

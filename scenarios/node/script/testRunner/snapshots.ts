@@ -1,6 +1,6 @@
 /** Follows the snapshots that a run's own code takes with Vitest or Jest. Concurrent tests keep theirs. */
 import { withLongStacks } from '../../runtime/longStacks.ts';
-import { type InterceptedCall, intercept } from '../intercept/replace.ts';
+import { type InterceptedCall, intercept } from '../../loop/replace.ts';
 
 interface SnapshotState {
   /** The number of snapshots of each test, from which the next one gets its name. */

@@ -1,7 +1,7 @@
 /** Names a call of `simulate` in a way that stays the same from one run of its test to the next. */
 import { realProcess } from '../../internals/process.ts';
-import { callPath } from '../callPath.ts';
-import { callerFile } from '../callSites.ts';
+import { callPath } from '../../errors/callPath.ts';
+import { callerFile } from '../../errors/callSites.ts';
 import type { RunnerTests } from './testContext.ts';
 
 export interface TestName {

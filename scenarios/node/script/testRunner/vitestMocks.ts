@@ -1,5 +1,5 @@
 /** Reports the uses of Vitest's mocks to the journal. Source: `@vitest/spy`, versions 3 to 5. */
-import { type InterceptedCall, intercept } from '../intercept/replace.ts';
+import { type InterceptedCall, intercept } from '../../loop/replace.ts';
 import { closureOf, keysOf } from '../../internals/inspector.ts';
 import { type MockAccess, type MockJournal, listAccess, openJournal } from './mockJournal.ts';
 import type { TrialMock } from './proveRunner.ts';

@@ -25,8 +25,8 @@ import {
   suspendTimeout,
 } from '../../../../scenarios/node/internals/timers.ts';
 import { ZLIB_HANDLES } from '../../../../scenarios/node/internals/zlib.ts';
-import { ServerHandle } from '../../../../scenarios/node/script/intercept/serverHandle.ts';
-import { TcpHandle } from '../../../../scenarios/node/script/intercept/tcpHandle.ts';
+import { ServerHandle } from '../../../../scenarios/node/loop/intercept/serverHandle.ts';
+import { TcpHandle } from '../../../../scenarios/node/loop/intercept/tcpHandle.ts';
 import { sources } from '../../../support/sources.ts';
 
 const FUNCTION = expect.any(Function);
@@ -284,7 +284,7 @@ test.each(
 test("only scenarios/node/internals names Node's internals", () => {
   // The modules in `inside` imitate Node's classes, and the others use the internals of libraries and test runners.
   const others =
-    /\/(?:internals|inside|testRunner|examples|clients|postgres)\/|\/intercept\/(?:clients|replace)\.ts$|\/modules\/(?:jest|vitest)Modules\.ts$/;
+    /\/(?:internals|inside|testRunner|examples|clients|postgres)\/|\/loop\/(?:intercept\/clients|replace)\.ts$/;
   const internal = /(?:\.|['"]|\{ )_(?!_|isStdio)[a-z]\w+|node:internal|getOwnPropertySymbols|nodeBinding/g;
   expect(
     sources

@@ -1,6 +1,6 @@
 /** Tests how an application's connections are routed, and the errors for unreachable destinations. */
 import { expect, test } from 'vitest';
-import type { AppSpec } from '../../../../../scenarios/node/runtime/appSpec.ts';
+import type { AppSpec } from '../../../../../scenarios/node/runtime/spec.ts';
 import { appWorkloads } from '../../../../../scenarios/node/app/appWorkload.ts';
 import { loadApp } from '../../../../../scenarios/node/app/loadApp.ts';
 import { resolvedScenario } from '../../../../simulation/resolvedScenario.ts';

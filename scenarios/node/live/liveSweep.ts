@@ -1,0 +1,312 @@
+/**
+ * The sweep of the control API, for tests on real ports. The caller runs its test once for each round, and resets the
+ * deployment in between, so the plan outlives a run.
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import { keySlot } from '../../../engine/index.ts';
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import type { InteractiveRun } from '../../../sim/index.ts';
+import type { CommandFault } from '../../../sim/base/text/stepKindName.ts';
+import { LiveError } from '../session/waits.ts';
+import { type AcceptedFault, covers, narrowestAt, narrowestFault } from '../sweep/acceptance.ts';
+import { refusalsIn } from '../sweep/errorReplies.ts';
+import { type HangUp, HangWatch } from './hangWatch.ts';
+import type { RoundClock } from '../sweep/outageSteps.ts';
+import type { Outage, PlannedOutage } from '../sweep/outages.ts';
+import { Round, isOutage } from '../sweep/round.ts';
+import { LIVE_FAULTS, type RoundEndRequest, type RoundRequest } from './roundRequests.ts';
+import { type PlannedFault, type SweepPlan, type Trial, planSweep } from '../sweep/sweepPlan.ts';
+import {
+  commandText,
+  faultSentence,
+  outageSentence,
+  outageText,
+  reactionSentence,
+  repeatsSentence,
+  sweptText,
+  takenSentence,
+} from '../sweep/sweepText.ts';
+import { type Background, WireCheck } from '../sweep/wireCheck.ts';
+
+/** A delay takes real time here, so the default has no long one. */
+const LENGTHS_MS: readonly number[] = [200, 3000];
+/** A client sits out a restart in real time. Skipping a long one would only put the servers' clocks ahead of its own. */
+const RESTART_MS = 2000;
+/** Many clients reconnect only at their next command, so waiting for that would make each outage slow. */
+const RECONNECT_MS_MAX = 500;
+/** Twice the default `socket_timeout` of redis-py 8. */
+const TIMEOUT_MS = 10_000;
+const OTHER_SLOTS = 'An outage may have missed its shard, since the keys change between rounds; use fixed keys.';
+
+/** The fault of a round, with the arguments of the step `atCommand` that has the same effect. */
+export interface RoundFault extends Omit<RoundOutage, 'kind'> {
+  readonly kind: CommandFault;
+  readonly pattern: string;
+  readonly client: string;
+  readonly nth: number;
+  /** The narrowest `at` that covers it, and the one that has `*` for the IDs in its key. */
+  readonly at: string;
+  readonly atAnyId: string;
+  /** The `script` that tells it from the other scripts at `at`, or null if it needs none. */
+  readonly script: string | null;
+  /** The shortest length with which its kind is tried, or null. */
+  readonly shortestMs: number | null;
+}
+
+export interface RoundOutage {
+  readonly kind: Outage;
+  readonly forMs: number | null;
+  readonly text: string;
+  /** The indexes of the entries of `accept` that cover the fault. */
+  readonly coveredBy: readonly number[];
+}
+
+export interface RoundResult {
+  /** The number of faults in the sweep, and a description of it. */
+  readonly faults: number;
+  readonly summary: string;
+  /** What the client did after the fault, or ''. */
+  readonly reaction: string;
+  /** False if the deployment has not done what the fault needs, so that the round shows nothing. */
+  readonly applies: boolean;
+  readonly whyNot: string | null;
+  /** Says that the outage may have missed the code, or is ''. */
+  readonly remark: string;
+  /** The calls of pytest's fixture that repeat an outage. */
+  readonly python: readonly string[];
+  /** Whether a command got an error reply that its client passes on. */
+  readonly hasErrorReply: boolean;
+}
+
+/** Each is a sentence, or null. */
+export interface RoundVerdict {
+  readonly hang: string | null;
+  readonly unrecovered: string | null;
+}
+
+/** The deployment, as far as a sweep needs it. */
+export interface SweptDeployment {
+  readonly run: InteractiveRun;
+  act(change: () => void): void;
+  skip(ms: number): Promise<void>;
+}
+
+/** What the first round has shown. */
+interface CleanRound {
+  readonly round: Round;
+  readonly plan: SweepPlan;
+  readonly trials: readonly Trial[];
+  /** Null if neither the recovery check nor an outage needs it. */
+  readonly background: Background | null;
+}
+
+interface CurrentRound {
+  readonly round: Round;
+  readonly clock: RoundClock;
+  readonly wire: WireCheck;
+  readonly hangs: HangWatch;
+  hasEnded: boolean;
+}
+
+export class LiveSweep {
+  private readonly live: SweptDeployment;
+  private readonly hangUp: HangUp;
+  private options: RoundRequest = {};
+  private clean: CleanRound | null = null;
+  private current: CurrentRound | null = null;
+
+  constructor(live: SweptDeployment, hangUp: HangUp) {
+    this.live = live;
+    this.hangUp = hangUp;
+  }
+
+  /** Begins a round, and resolves to its fault when the tested code can begin. */
+  async begin({ number, warmUp = false, ...options }: RoundRequest): Promise<RoundFault | RoundOutage | null> {
+    const isFirst = number === undefined && !warmUp;
+    if (!isFirst && Object.keys(options).length > 0)
+      throw new ScenarioError(
+        said`the options of a sweep belong to the first round, which has neither number nor warmUp`,
+      );
+    if (warmUp && number !== undefined) throw new ScenarioError(said`a round with warmUp has no number`);
+    if (warmUp && this.clean === null)
+      throw new LiveError(said`there is no sweep to keep; begin with a round without warmUp`);
+    const fault = number === undefined ? null : this.clean?.trials[number - 1];
+    if (fault === undefined)
+      throw new LiveError(said`the sweep has no fault ${number ?? 0}; begin with a round without a number`);
+    if (isFirst) [this.options, this.clean] = [{ kinds: LIVE_FAULTS, lengthsMs: LENGTHS_MS, ...options }, null];
+    this.abandon();
+    this.live.act(() => (this.current = this.open(fault)));
+    if (fault === null) return null;
+    const { accept = [] } = this.options;
+    if (!isOutage(fault)) return describeFault(fault, this.clean?.plan.faults ?? [], accept);
+    if (this.current !== null) await this.beginOutage(this.current, fault);
+    return describeOutage(fault, accept);
+  }
+
+  /** Ends the round, and resolves when the deployment and the clients have recovered. */
+  async end({ readers = Infinity, hasRaised = false }: RoundEndRequest = {}): Promise<RoundResult> {
+    const { current, options } = this;
+    if (current === null || current.hasEnded) throw new LiveError(said`no round of a sweep is running`);
+    current.hasEnded = true;
+    const { round, clock, wire } = current;
+    if (this.hasBackgroundWork) await wire.awaitHit();
+    await round.finish(clock);
+    if (round.isUnhit)
+      throw new LiveError(
+        said`this round did not send the command ${round.aimed?.pattern ?? ''}, which the first round sent`,
+      );
+    const { plan, trials, background, round: first } = (this.clean ??= await this.learn(current, readers));
+    const isJudged = background !== null && (round.aimed ?? round.outage) !== null && round.whyVoid === null;
+    if (isJudged && (options.recovery === true || round.outage !== null)) await wire.awaitReturn(background, hasRaised);
+    return {
+      faults: trials.length,
+      summary: [
+        `${sweptText(trials)}.`,
+        repeatsSentence([plan], 'raising `repeats`'),
+        takenSentence([plan]),
+        options.recovery === true ? background?.remark : '',
+      ]
+        .filter(Boolean)
+        .join(' '),
+      reaction: reactionSentence(round, first),
+      applies: round.whyVoid === null,
+      whyNot: round.isUnreplaced ? 'no replica replaced the lost primary' : round.whyVoid,
+      remark: usesOtherSlots(round) ? OTHER_SLOTS : '',
+      python: round.outageSteps?.lines.map(([, python]) => python) ?? [],
+      hasErrorReply: round.own.some(({ reply }) => refusalsIn(reply).length > 0),
+    };
+  }
+
+  /** Judges the round that has ended, including the commands that were sent since. */
+  check(): RoundVerdict {
+    const { current, clean } = this;
+    if (current?.hasEnded !== true || clean === null)
+      throw new LiveError(said`no round of a sweep has ended since the last check`);
+    this.abandon();
+    const { round, wire, hangs } = current;
+    if (round.whyVoid !== null) return { hang: null, unrecovered: null };
+    if (round === clean.round) for (const code of wire.lastingErrors().keys()) clean.background?.errors.add(code);
+    const isChecked = this.options.recovery === true && clean.background !== null;
+    return { hang: hangs.sentence, unrecovered: isChecked ? wire.brokenSentence(clean.background) : null };
+  }
+
+  /** Stops watching the current round. */
+  abandon(): void {
+    for (const part of ['round', 'wire', 'hangs'] as const) this.current?.[part].stop();
+    this.current = null;
+  }
+
+  private get hasBackgroundWork(): boolean {
+    const { listeners = [], periodic = new Map() } = this.clean?.background ?? {};
+    return listeners.length + periodic.size > 0;
+  }
+
+  private open(fault: Trial | null): CurrentRound {
+    const { live } = this;
+    const { run } = live;
+    const { timeoutMs = TIMEOUT_MS } = this.options;
+    const check = (): void => {
+      if (run !== live.run) throw new LiveError(said`the deployment was reset or stopped`);
+    };
+    const skip = async (ms: number): Promise<void> => {
+      check();
+      await live.skip(Math.ceil(ms));
+      check();
+    };
+    // Skipping no time brings the run up to the real clock, and rejects if the deployment has stopped.
+    const sleep = (ms: number): Promise<void> => delay(ms).then(() => skip(0));
+    // A client at work could sleep through a restart that is skipped.
+    const isFelt = fault?.fault === 'restarted' && (!fault.isBefore || this.hasBackgroundWork);
+    const clock: RoundClock = {
+      nowMs: () => performance.now(),
+      sleep,
+      skip: isFelt ? sleep : skip,
+      act: (change) => live.act(change),
+      reconnectMsMax: RECONNECT_MS_MAX,
+    };
+    const round = new Round(run, fault);
+    const [wire, hangs] = [new WireCheck(round, clock, timeoutMs), new HangWatch(run.world, timeoutMs, this.hangUp)];
+    return { round, clock, wire, hangs, hasEnded: false };
+  }
+
+  private async beginOutage({ round, clock, wire, hangs }: CurrentRound, outage: PlannedOutage): Promise<void> {
+    const { fault, primary, isBefore } = outage;
+    const background = this.clean?.background ?? null;
+    await round.begin(clock);
+    wire.noteOutage();
+    if (round.whyVoid !== null) {
+      // The tested code still runs, and would wait for a paused primary without end.
+      if (round.world.process(primary)?.state === 'paused')
+        clock.act(() => void this.live.run.inject({ do: 'repair', target: primary }));
+    } else if (isBefore && background !== null && !(await wire.awaitListeners(background)) && fault === 'silent') {
+      // The tested code may wait for these listeners.
+      hangs.closeSilent(primary);
+      await wire.awaitListeners(background);
+    }
+    if (fault === 'silent' && this.current?.hangs === hangs) hangs.start(primary);
+  }
+
+  private async learn({ round, wire }: CurrentRound, readers: number): Promise<CleanRound> {
+    const { recovery = false, suspended = false } = this.options;
+    const plan = planSweep(round, { ...this.options, accept: [] }, { mayPause: () => false, mayKill: () => false });
+    if (plan.seen === 0)
+      throw new LiveError(
+        said`no command was sent, so no fault was tried; handshakes, PING and commands to sentinels do not count`,
+      );
+    // The servers' time cannot be skipped while the caller's code runs, so a silent primary is replaced before that.
+    const outages = plan.outages.map((one) => ({
+      ...one,
+      ...(one.forMs !== undefined && { forMs: RESTART_MS }),
+      ...(one.fault === 'silent' && { isBefore: true }),
+    }));
+    const trials = [...plan.faults, ...outages];
+    if (trials.length === 0)
+      throw new LiveError(
+        said`none of the kinds applies; primaryLost needs a write on a deployment that fails over, demoted and silent need such a deployment, and resharded needs a key in a cluster`,
+      );
+    const background = recovery || outages.length > 0 ? await wire.learn(trials, suspended, readers) : null;
+    return { round, plan, trials, background };
+  }
+}
+
+/** An outage of one shard is aimed at the first round's key, and a real client's random keys do not repeat. */
+const usesOtherSlots = ({ outage, own, world }: Round): boolean => {
+  if (outage === null || outage.key === null || outage.fault === 'restarted' || outage.fault === 'resetTwice')
+    return false;
+  const slots = new Set(own.flatMap(({ subjects }) => subjects.flatMap(({ keys }) => keys.map((key) => keySlot(key)))));
+  return (
+    world.groups.of(outage.primary).topology.cluster !== undefined && slots.size > 0 && !slots.has(keySlot(outage.key))
+  );
+};
+
+const coveringIndexes = (accept: readonly AcceptedFault[], trial: Trial): readonly number[] =>
+  accept.flatMap((entry, index) => (covers(entry, trial) ? [index] : []));
+
+const describeOutage = (outage: PlannedOutage, accept: readonly AcceptedFault[]): RoundOutage => ({
+  kind: outage.fault,
+  forMs: outage.forMs ?? null,
+  text: `${outageText(outage)}. ${outageSentence(outage)}`,
+  coveredBy: coveringIndexes(accept, outage),
+});
+
+const describeFault = (
+  planned: PlannedFault,
+  all: readonly PlannedFault[],
+  accept: readonly AcceptedFault[],
+): RoundFault => {
+  const { fault: kind, pattern, machine: client, nth, forMs = null } = planned;
+  return {
+    kind,
+    pattern,
+    client,
+    nth,
+    forMs,
+    text: `${kind} at ${commandText(planned)}. ${faultSentence(planned)}`,
+    coveredBy: coveringIndexes(accept, planned),
+    at: narrowestAt([planned], all),
+    atAnyId: narrowestAt([planned], []),
+    script: narrowestFault([planned], all).script ?? null,
+    shortestMs: forMs && Math.min(...all.flatMap((one) => one.forMs ?? [])),
+  };
+};

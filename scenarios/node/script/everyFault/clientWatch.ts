@@ -1,0 +1,215 @@
+/**
+ * Follows each ioredis and node-redis client through a run with a fault, and notes those that end up stuck.
+ *
+ * Invariant: it only reads. It calls no function of a client's options.
+ */
+import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
+import { ErrorReply } from '../../../../engine/index.ts';
+import type { AppConnectionTraffic } from '../../../../sim/applications/appConnection.ts';
+import type { Passage } from '../../../../sim/applications/traps/passage.ts';
+import { blockMicrosOf } from '../../../../sim/world/client/commands/appCommands.ts';
+import { withLongStacks } from '../../runtime/longStacks.ts';
+import { sourceLineOf } from '../body/commandOrigins.ts';
+import type { EventLoop } from '../../loop/eventLoop.ts';
+import type { ScriptProcess } from '../../loop/scriptProcess.ts';
+import type { ClientClass, ClientEvents } from '../../loop/loopHooks.ts';
+
+/** The options of both libraries that the advice depends on. */
+interface ClientOptions {
+  readonly host?: string;
+  readonly url?: string;
+  readonly connectionName?: string | null;
+  readonly sentinels?: unknown;
+  readonly role?: string;
+  readonly failoverDetector?: boolean;
+  readonly sentinelRetryStrategy?: unknown;
+  readonly reconnectOnError?: unknown;
+  readonly autoResubscribe?: boolean;
+  readonly socketTimeout?: number;
+  readonly pingInterval?: number;
+  readonly socket?: { readonly host?: string; readonly socketTimeout?: number; readonly reconnectStrategy?: unknown };
+}
+
+interface KnownClass extends ClientClass {
+  readonly defaults: ClientOptions;
+}
+
+interface Client {
+  readonly options?: ClientOptions;
+  readonly status?: string;
+  readonly isOpen?: boolean;
+  /** The clients of an ioredis cluster. */
+  nodes?(): readonly object[];
+}
+
+/**
+ * - `gaveUp`: it has stopped reconnecting, and is still needed.
+ * - `readOnly`: its connection has got READONLY.
+ * - `unsubscribed`: its new connection lacks the subscriptions of an earlier one.
+ * - `waiting`, `listening`: its connection leads to a process that is gone, and has a command or only subscriptions.
+ */
+type Symptom = 'gaveUp' | 'readOnly' | 'unsubscribed' | 'waiting' | 'listening';
+
+export interface StuckClient extends KnownClass {
+  readonly symptom: Symptom;
+  readonly machine: string;
+  /** The source line that has connected it. */
+  readonly line: string | undefined;
+  readonly options: ClientOptions;
+  /** How it finds its server. `address` is any other way, by which a new connection may lead to the same one. */
+  readonly finds: 'cluster' | 'sentinel' | 'endpoint' | 'address';
+  /** The longest timeout of a blocking command on its machine, where several clients may share their options. */
+  readonly blockMicros: number;
+  /** The longest time in which it has written nothing to a connection that does not reply. */
+  readonly quietMicros: number;
+}
+
+interface Watched extends KnownClass {
+  readonly process: ScriptProcess;
+  readonly origin: Error;
+  readonly since: number;
+  /** Its latest connection to a data node. */
+  connection: AppConnectionTraffic | null;
+  /** The connection on which it has last subscribed, unless it has unsubscribed since. */
+  subscribedOn: AppConnectionTraffic | null;
+  /** The client of a cluster or of sentinels that has created it. */
+  parent: Watched | undefined;
+  isUsedClosed: boolean;
+  /** When the application closed it, and its state at that time. */
+  closed: { readonly at: number; readonly stuck: StuckClient | null } | null;
+}
+
+const hostOf = ({ host, socket, url }: ClientOptions): string | undefined =>
+  host ?? socket?.host ?? (url !== undefined && URL.canParse(url) ? new URL(url).hostname : undefined);
+
+export class ClientWatch implements ClientEvents {
+  /** The clients that were stuck when the run ended, or when they were closed for good. */
+  stuck: readonly StuckClient[] = [];
+  private readonly loop: EventLoop;
+  private readonly clients: Map<Client, Watched> = new Map();
+  private readonly byConnection: WeakMap<AppConnectionTraffic, Watched> = new WeakMap();
+  private readonly readOnly: WeakSet<AppConnectionTraffic> = new WeakSet();
+  private readonly blockMicros: Map<string, number> = new Map();
+
+  constructor(loop: EventLoop) {
+    this.loop = loop;
+    loop.run.world.applications.traps.observers.add((passage) => this.observe(passage));
+    loop.atEnd(() => this.conclude(), 'first');
+  }
+
+  connecting(client: Client, process: ScriptProcess, library: ClientClass): void {
+    const known = this.clients.get(client);
+    if (known?.process === process) return void Object.assign(known, { closed: null, isUsedClosed: false });
+    const Own = process.program?.Error ?? Error;
+    this.clients.set(client, {
+      ...{ ...library, process, origin: withLongStacks(Own, () => new Own()), since: this.loop.run.nowMicros },
+      ...{ connection: null, subscribedOn: null, isUsedClosed: false, closed: null },
+      parent: this.parentOf(client, process),
+    });
+    process.cleanups.add(() => this.clients.delete(client));
+  }
+
+  opened(client: Client, localPort: number): void {
+    const watched = this.clients.get(client);
+    const app = this.loop.run.world.applications.runs.find(({ name }) => name === watched?.process.simulated.name);
+    const connection = app?.traffic.connectionAt(localPort);
+    if (watched === undefined || connection?.isData !== true) return;
+    watched.connection = connection;
+    this.byConnection.set(connection, watched);
+  }
+
+  closing(client: Client): void {
+    const watched = this.clients.get(client);
+    if (watched?.closed === null) watched.closed = { at: this.loop.run.nowMicros, stuck: this.judge(client, watched) };
+  }
+
+  usedClosed(client: Client): void {
+    const watched = this.clients.get(client);
+    if (watched !== undefined) watched.isUsedClosed = true;
+  }
+
+  private observe({ command, side, reply, machine }: Passage): void {
+    if (command === null) return;
+    const { connection, name, argv, isBlocking } = command;
+    if (reply instanceof ErrorReply && reply.code === 'READONLY') this.readOnly.add(connection);
+    if (side !== 'request') return;
+    if (isBlocking) {
+      // The timeout of WAIT is in milliseconds.
+      const micros = blockMicrosOf(name, argv) / (name.startsWith('wait') ? MS_PER_SECOND : 1);
+      this.blockMicros.set(machine, Math.max(micros, this.blockMicros.get(machine) ?? 0));
+    }
+    const watched = name.endsWith('subscribe') ? this.byConnection.get(connection) : undefined;
+    if (watched !== undefined) watched.subscribedOn = name.endsWith('unsubscribe') ? null : connection;
+  }
+
+  /** node-redis hides the members of such a client, so every later client of the process is assumed to be one. */
+  private parentOf(client: Client, process: ScriptProcess): Watched | undefined {
+    const isHelper = client.options?.connectionName?.includes('-cluster(') === true;
+    return [...this.clients].findLast(
+      ([other, watched]) =>
+        watched.process === process &&
+        (client.status === undefined
+          ? client.options !== undefined && /client\/dist\/lib\/(?:cluster|sentinel)\//.test(watched.file)
+          : other.nodes !== undefined && (isHelper || other.nodes().includes(client))),
+    )?.[1];
+  }
+
+  private conclude(): void {
+    const all = [...this.clients.values()];
+    this.stuck = [...this.clients].flatMap(([client, watched]) => {
+      const { closed, process } = watched;
+      if (closed === null) return this.judge(client, watched) ?? [];
+      const isReplaced = all.some((other) => other.process === process && other.since >= closed.at);
+      return isReplaced ? [] : (closed.stuck ?? []);
+    });
+    this.clients.clear();
+  }
+
+  private symptomOf(client: Client, watched: Watched): Symptom | null {
+    const { connection, subscribedOn, parent, isUsedClosed, process } = watched;
+    const { world } = this.loop.run;
+    if (client.status === 'end' || client.isOpen === false) {
+      const isReplaced = [...this.clients.values()].some(
+        (other) => other.process === process && other.subscribedOn?.isOpen === true && other.since > watched.since,
+      );
+      return parent === undefined && (isUsedClosed || (subscribedOn !== null && !isReplaced)) ? 'gaveUp' : null;
+    }
+    if (connection?.isOpen !== true || connection.server === null || connection.proxy !== null) return null;
+    const server = world.process(connection.server);
+    if (server?.state === 'dead' || (server?.startedAt ?? 0) > connection.openedAt) {
+      if (connection.pending().length > 0) return 'waiting';
+      return connection.subscriptions.size > 0 ? 'listening' : null;
+    }
+    if (this.readOnly.has(connection)) return 'readOnly';
+    return subscribedOn !== null && subscribedOn !== connection ? 'unsubscribed' : null;
+  }
+
+  private findsOf(options: ClientOptions, { parent, connection }: Watched): StuckClient['finds'] {
+    const server = connection?.server ?? null;
+    const { cluster, managed } = server === null ? {} : this.loop.run.world.groups.of(server).topology;
+    if (cluster !== undefined && parent?.file.endsWith('/cluster/index.js') === true) return 'cluster';
+    if (options.sentinels) return 'sentinel';
+    return managed !== undefined && hostOf(options) === managed.endpoint ? 'endpoint' : 'address';
+  }
+
+  private judge(client: Client, watched: Watched): StuckClient | null {
+    const { options } = client;
+    const symptom = options && this.symptomOf(client, watched);
+    if (!symptom) return null;
+    const machine = watched.process.simulated.name;
+    const times = [
+      ...(watched.connection?.awaited(Infinity) ?? []).map(({ sentAt }) => sentAt),
+      this.loop.run.nowMicros,
+    ];
+    return {
+      ...{ symptom, machine, options, file: watched.file, defaults: watched.defaults },
+      line: sourceLineOf((watched.parent ?? watched).origin),
+      finds: this.findsOf(options, watched),
+      blockMicros: this.blockMicros.get(machine) ?? 0,
+      quietMicros:
+        times.length === 1
+          ? Infinity
+          : times.reduce((most, at, index) => Math.max(most, at - (times[index - 1] ?? at)), 0),
+    };
+  }
+}

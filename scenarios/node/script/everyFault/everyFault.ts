@@ -1,0 +1,409 @@
+/** `sim.everyFault` within one run of a body: it runs the function as a round, with the run's one fault or with none. */
+import { ScenarioError } from '../../../../engine/core/errors.ts';
+import { MICROS_PER_MS } from '../../../../engine/core/units.ts';
+import { isHealthy } from '../../../../sim/run/live/liveState.ts';
+import { armedSteps } from '../../../../sim/run/live/steps.ts';
+import { FUNCTION, checkArgument, checkOptions } from '../../../authoring/checkOptions.ts';
+import type { RoundClock } from '../../sweep/outageSteps.ts';
+import { Round, killedMachineOf, recoveryMsMax } from '../../sweep/round.ts';
+import {
+  type AcceptedFailure,
+  EVERY_FAULT_OPTIONS,
+  type EveryFaultOptions,
+  type SweepPlan,
+  type Trial,
+  planSweep,
+} from '../../sweep/sweepPlan.ts';
+import { KILLING_FAULTS, counted, listText, takenSentence } from '../../sweep/sweepText.ts';
+import { callPath } from '../../errors/callPath.ts';
+import { framesOf, withFrames } from '../../errors/callSites.ts';
+import type { CommandOrigins } from '../body/commandOrigins.ts';
+import { runOutsideScript } from '../../loop/context.ts';
+import { inexcusableIn, isAssertion, isOfClient } from '../../errors/errorKinds.ts';
+import { withText } from '../../errors/errorText.ts';
+import { type EventLoop, PHASE } from '../../loop/eventLoop.ts';
+import type { ScriptPrograms } from '../programs/programs.ts';
+import type { ScriptProcess } from '../../loop/scriptProcess.ts';
+import { BODY_MACHINE, type ScriptTask, type Tasks } from '../body/tasks.ts';
+import type { RunnerState } from '../testRunner/runnerState.ts';
+import { AfterBody, type FaultedRun } from './afterBody.ts';
+import { watchClientFailures } from './clientFailures.ts';
+import { ClientWatch } from './clientWatch.ts';
+import { type UsualTraffic, Floods } from './floods.ts';
+import type { UsualRecovery, RepeatedFunction } from '../../sweep/recoveryCheck.ts';
+import { periodText, uncheckedSentence } from '../../sweep/recoveryText.ts';
+import type { Harness } from '../body/harness.ts';
+
+/** The fault of a run, and the call of `sim.everyFault` that it belongs to. */
+export interface SweepTarget {
+  readonly call: SweptCall;
+  readonly fault: Trial;
+  /** What later calls do without a fault, or null if the recovery is not checked. */
+  readonly baseline: UsualRecovery | null;
+}
+
+/** The calls of `sim.everyFault` that a dry run skips. */
+export interface Skip {
+  /** The position of the first. */
+  readonly from: number;
+  /** The reason with which the first is reported as rejected. Without it, all are fulfilled. */
+  readonly reason?: Error;
+}
+
+interface SweepParts {
+  readonly harness: Harness;
+  readonly tasks: Tasks;
+  readonly programs: ScriptPrograms;
+  readonly runner: RunnerState;
+}
+
+/** A call of `sim.everyFault` in the run without a fault. */
+export interface SweptCall {
+  /** The call's position among those of its body. */
+  readonly index: number;
+  /** An error whose stack leads to the call. */
+  readonly origin: Error;
+  readonly accept: readonly AcceptedFailure[];
+  readonly round: Round;
+  readonly plan: SweepPlan;
+  readonly origins: CommandOrigins;
+  readonly tookMs: number;
+  /** The ways in which the calls of clients fail even without a fault. */
+  readonly clientFailures: ReadonlySet<string>;
+  /** The faults of `sim.atCommand` that are still armed after the call, and so are meant for later commands. */
+  readonly armedLater: ReadonlySet<string>;
+  /** The traffic from the call to the end of the body. */
+  readonly peak: UsualTraffic;
+}
+
+/** How long a function may take after an outage, beyond twice its usual time. */
+const SETTLING_MS = 120_000;
+
+/** The body of a run that has failed is not resumed for the recovery check. */
+const never = (): Promise<never> => new Promise(() => {});
+
+export const missedError = (): Error =>
+  new ScenarioError(
+    "sim.everyFault: a rerun did not send the command that the first run sent. Look for state that outlives the body, such as a module's cache, and import 'faultline/test' before libraries that keep Math.random or Date",
+  );
+
+/** Whether a task on the machine was killed, and neither the machine nor the task's code has had a task since. */
+const isCutShort = (tasks: readonly ScriptTask[], machine: string): boolean => {
+  const index = tasks.findLastIndex((task) => task.machine === machine);
+  return tasks[index]?.isKilled === true && tasks.slice(index + 1).every(({ code }) => code !== tasks[index]?.code);
+};
+
+/** Returns the steps of `sim.atCommand` that wait for their commands, each with its index and a description. */
+const armedFaults = ({ run: { world } }: EventLoop): readonly (readonly [number, string])[] => {
+  const armed = new Set(armedSteps(world).map(({ entry }) => entry));
+  return world.plan
+    .reports()
+    .flatMap(({ entry }, index) =>
+      armed.has(entry) ? [[index, JSON.stringify([entry.target, entry.with])] as const] : [],
+    );
+};
+
+/** Returns a proxy of a result that calls `onRead` when one of the named members is read. */
+const observed = <Result extends object>(
+  result: Result,
+  names: readonly string[],
+  onRead: (name: string) => void,
+): Result =>
+  new Proxy(result, {
+    get: (_, name) => {
+      if (names.includes(name as string)) onRead(name as string);
+      return Reflect.get(result, name);
+    },
+  });
+
+const dryResult = ({ from, reason }: Skip, index: number): PromiseSettledResult<unknown> =>
+  reason !== undefined && index === from ? { status: 'rejected', reason } : { status: 'fulfilled', value: undefined };
+
+export class EveryFault {
+  /** The finished calls of a run without a fault. */
+  readonly calls: SweptCall[] = [];
+  /** The round that had the run's fault, and how its function ended. */
+  round: Round | null = null;
+  outcome: PromiseSettledResult<unknown> | null = null;
+  /** Whether that function has been called. */
+  isCalled = false;
+  /** Whether it has resolved in a sweep of all kinds, and its clients are known to have hidden the fault from it. */
+  isUndisturbed = false;
+  /** Why the run was given up, if the deployment has not done what its fault needs. */
+  whyVoid: string | null = null;
+  readonly afterBody: AfterBody;
+  readonly clients: ClientWatch | null;
+  /** The rejections that no failed call of a client explains, and that the body has not looked at. */
+  readonly unanswered: Set<PromiseSettledResult<unknown>> = new Set();
+  /** Whether a function was skipped, and which members of the result in its place the body has read. */
+  isDry = false;
+  readonly readMembers: Set<string> = new Set();
+  readonly floods: Floods;
+  private readonly harness: Harness;
+  private readonly loop: EventLoop;
+  private readonly tasks: Tasks;
+  private readonly programs: ScriptPrograms;
+  private readonly runner: RunnerState;
+  private readonly target: SweepTarget | null;
+  private readonly skip: Skip | null;
+  /** Whether the run prints the test's output. */
+  private readonly isShown: boolean;
+  private readonly functions: RepeatedFunction[] = [];
+  /** Waits until the run's fault is over. */
+  private finishFault: FaultedRun['finish'] | null = null;
+  private count = 0;
+  private isRunning = false;
+
+  constructor(
+    { harness, tasks, programs, runner }: SweepParts,
+    run: { readonly target?: SweepTarget; readonly skip?: Skip },
+  ) {
+    this.harness = harness;
+    this.loop = harness.loop;
+    this.tasks = tasks;
+    this.programs = programs;
+    this.runner = runner;
+    this.target = run.target ?? null;
+    this.skip = run.skip ?? null;
+    this.isShown = !harness.isSilent;
+    this.floods = new Floods(harness);
+    this.afterBody = new AfterBody(harness, runner);
+    this.clients = this.target && new ClientWatch(harness.loop);
+    if (this.clients !== null) harness.traffic.followClients(this.clients);
+    // The previous dry run has printed what comes before the call that it skipped.
+    if ((this.skip?.from ?? 0) > 0) harness.setSilent(true);
+  }
+
+  get hasBegun(): boolean {
+    return this.count > 0;
+  }
+
+  /** The indexes of the plan's steps that only prepare an outage, clean up or read. */
+  get chores(): readonly number[] {
+    return [...(this.round?.outageSteps?.chores ?? []), ...this.afterBody.steps.chores];
+  }
+
+  /** Whether the run's fault has begun. */
+  get hasInjected(): boolean {
+    return this.round !== null && !this.round.isUnhit;
+  }
+
+  /**
+   * Withdraws the test's own armed faults, except those to keep. The run's fault may have kept the function from their
+   * commands, and they must then neither fail the test nor hit its assertions.
+   */
+  withdrawArmed(kept: ReadonlySet<string> = new Set()): void {
+    if (!this.hasInjected && !this.harness.hasResumed) return;
+    for (const [index, text] of armedFaults(this.loop)) if (!kept.has(text)) this.loop.run.world.plan.withdraw(index);
+  }
+
+  /** Throws if the body has ended without completing its calls, reaching the one with the fault, or heeding its error. */
+  checkFinished(): void {
+    if (this.isRunning)
+      throw new ScenarioError(
+        'sim.everyFault: the body ended before the function; await the result of sim.everyFault()',
+      );
+    if (this.target !== null && this.round === null) throw missedError();
+    for (const outcome of this.unanswered) throw (outcome as PromiseRejectedResult).reason;
+  }
+
+  /** Call it after the body. It resumes the event loop if the recovery can be learned or checked. */
+  checkRecovery(): void {
+    const { harness, loop, target, round, finishFault, afterBody, functions } = this;
+    const { error, escaped } = harness.failure ?? {};
+    if (this.isDry || !this.hasBegun) return;
+    if (target === null) {
+      if (functions.length === 0) afterBody.remark = uncheckedSentence('the option recovery is false');
+      if (functions.length === 0 || harness.failure !== null) return;
+      // A later call may spin on what the first has left, such as a lock.
+      this.floods.watch(
+        this.calls.map(({ peak }) => peak),
+        'a client',
+      );
+      return afterBody.begin(functions, null);
+    }
+    const { baseline, call, fault } = target;
+    if (round === null || finishFault === null || !this.hasInjected || this.whyVoid !== null) return;
+    const hasCrashed = escaped === 'uncaught' && !isAssertion(error);
+    const isStuck = this.floods.hasEnded || (this.isRunning && error instanceof ScenarioError);
+    if (hasCrashed || isStuck || loop.run.checkLimits() !== null) {
+      afterBody.remark =
+        'Not checked: the assertions and the recovery after a hang, a flood or an unhandled error that is accepted.';
+      return;
+    }
+    if (baseline === null) return;
+    afterBody.begin(functions, {
+      baseline,
+      origin: call.origin,
+      listeners: round.listeners,
+      killed: killedMachineOf(fault),
+      finish: finishFault,
+    });
+  }
+
+  /** Runs the function on the caller's machine. Its errors fail the test, also if they are caught. */
+  async run<Result>(
+    { caller, origin }: { readonly caller: ScriptProcess; readonly origin: Error },
+    work: () => Result,
+    options: EveryFaultOptions,
+    sleep: (ms: number) => Promise<void>,
+  ): Promise<PromiseSettledResult<Awaited<Result>>> {
+    const { harness, loop, target } = this;
+    checkArgument('sim.everyFault', 'the first argument', work, FUNCTION);
+    checkOptions('sim.everyFault', options, EVERY_FAULT_OPTIONS);
+    if (harness.hasResumed) return never();
+    if (this.isRunning)
+      throw new ScenarioError(
+        'sim.everyFault: another call is still running; put the concurrent work into one function',
+      );
+    const index = this.count++;
+    if (this.skip !== null) harness.setSilent(!this.isShown || index !== this.skip.from - 1);
+    const clock = { nowMs: this.afterBody.steps.clock.nowMs, sleep, skip: sleep, act: runOutsideScript };
+    if (this.skip !== null && index >= this.skip.from)
+      return this.runDry(dryResult(this.skip, index) as PromiseSettledResult<Awaited<Result>>, clock);
+    const own = target?.call.index === index ? target : null;
+    const round = runOutsideScript(() => new Round(loop.run, own?.fault ?? null));
+    const [origins, firstTask] = [harness.traffic.origins, this.tasks.started.length];
+    const peak = target === null ? this.floods.measure() : target.call.peak;
+    if (own !== null) this.watch(round, own);
+    const repeated = { index, post: (call: () => void) => void caller.post(call), work, tookMs: 0 };
+    if (options.recovery !== false) this.functions.push(repeated);
+    this.isRunning = true;
+    if (round.outage !== null) await this.beginOutage(round, own as SweepTarget, clock);
+    this.isCalled ||= own !== null;
+    const [stopWatching, fromMicros] = [watchClientFailures(harness, round), loop.run.nowMicros];
+    harness.setAwaited('the function of sim.everyFault');
+    const [settled] = await Promise.allSettled([(async (): Promise<Awaited<Result>> => await work())()]);
+    if (harness.hasResumed) return never();
+    harness.setAwaited(null);
+    repeated.tookMs = (loop.run.nowMicros - fromMicros) / MICROS_PER_MS;
+    const { count, failures } = stopWatching();
+    const isArmedHit = target === null && round.passages.some((passage) => round.isHit(passage));
+    const usual = isArmedHit ? new Set<string>() : (target?.call.clientFailures ?? null);
+    const outcome = this.judge(settled, own, this.tasks.started.slice(firstTask), { failures, usual });
+    if (own !== null && options.kinds === undefined && count > 0 && outcome.status === 'fulfilled')
+      this.isUndisturbed = failures.isSubsetOf(own.call.clientFailures);
+    await (own === null ? round.finish(clock) : this.finishFault?.(clock));
+    if (harness.hasResumed || round.whyVoid !== null) return never();
+    this.isRunning = false;
+    if (round.isUnhit) throw missedError();
+    if (own !== null) this.withdrawArmed(own.call.armedLater);
+    if (target === null && harness.failure === null) {
+      const spawned = this.tasks.started.slice(firstTask).map((task) => task.machine);
+      const armedLater = new Set(armedFaults(loop).map(([, text]) => text));
+      const call = { index, origin, accept: options.accept ?? [], round, origins, peak, armedLater };
+      const { tookMs } = repeated;
+      this.plan({ ...call, tookMs, clientFailures: usual ?? failures }, options, caller.simulated.name, spawned);
+    }
+    return this.unanswered.has(outcome)
+      ? observed(outcome, ['status', 'reason'], () => this.unanswered.delete(outcome))
+      : outcome;
+  }
+
+  /** Resolves when the function is to begin. It then has until two minutes after the outage. */
+  private async beginOutage(round: Round, { call, fault }: SweepTarget, clock: RoundClock): Promise<void> {
+    const { harness, loop } = this;
+    await round.begin(clock);
+    if (harness.hasResumed || round.whyVoid !== null) return never();
+    const limitMs = SETTLING_MS + 2 * call.tookMs + (round.outage?.isBefore ? 0 : (fault.forMs ?? 0));
+    harness.extendLimit(limitMs);
+    loop.schedule(
+      Math.ceil(limitMs * MICROS_PER_MS),
+      () => {
+        if (this.outcome !== null || harness.hasResumed) return;
+        const message = `${periodText(isHealthy(round.world))}, and the function did not settle`;
+        loop.fail(withFrames(new ScenarioError(message), framesOf(call.origin)));
+      },
+      PHASE.timers,
+    );
+  }
+
+  /** Takes the place of a call in a dry run. As much time passes as after a function that ends at once. */
+  private async runDry<Result extends object>(result: Result, clock: RoundClock): Promise<Result> {
+    if (!this.isDry) {
+      this.isDry = true;
+      this.floods.watch(null, 'a client');
+      this.runner.defer();
+    }
+    await runOutsideScript(() => new Round(this.loop.run, null)).finish(clock);
+    return observed(result, ['status', 'value', 'reason'], (name) => this.readMembers.add(name));
+  }
+
+  /**
+   * Returns the result of a call whose function has settled, and fails the test for a rejection that cannot be an answer
+   * to a fault. `own` is the fault of this call, and `tasks` are those that have started since the call. `usual` has the
+   * failures of clients that no fault has caused, and is null if there has been no fault.
+   */
+  private judge<Value>(
+    settled: PromiseSettledResult<Value>,
+    own: SweepTarget | null,
+    tasks: readonly ScriptTask[],
+    { failures, usual }: { readonly failures: ReadonlySet<string>; readonly usual: ReadonlySet<string> | null },
+  ): PromiseSettledResult<Value> {
+    const killed = own && killedMachineOf(own.fault);
+    const isKilled = killed !== null && isCutShort(tasks, killed);
+    if (settled.status === 'fulfilled') {
+      const reason = isKilled ? new Error(`the task on '${killed}' was killed`) : null;
+      const outcome = reason === null ? settled : ({ status: 'rejected', reason } as const);
+      if (own !== null) this.outcome = outcome;
+      return outcome;
+    }
+    const { reason } = settled;
+    if (own !== null) this.outcome = settled;
+    const inexcusable = inexcusableIn(reason);
+    if (inexcusable !== undefined) this.loop.fail(inexcusable);
+    else if (usual === null)
+      this.loop.fail(withText(reason, 'The function of sim.everyFault must succeed when there is no fault.'));
+    else if (!isKilled && !isOfClient(reason) && [...failures].every((one) => usual.has(one)))
+      this.unanswered.add(settled);
+    return settled;
+  }
+
+  private plan(
+    call: Omit<SweptCall, 'plan'>,
+    options: EveryFaultOptions,
+    caller: string,
+    spawned: readonly string[],
+  ): void {
+    const mayPause = (machine: string): boolean => machine !== BODY_MACHINE && machine !== caller;
+    const mayKill = (machine: string): boolean =>
+      mayPause(machine) && (spawned.includes(machine) || this.programs.runsOn(machine));
+    const plan = planSweep(call.round, options, {
+      mayPause,
+      mayKill,
+      linesOf: (command) => callPath(call.origins.originOf(command)),
+    });
+    if (plan.seen === 0)
+      throw new ScenarioError(
+        'sim.everyFault: the function sent no command, so no fault was tried. It must return a promise for its work; SQL, handshakes, PING and commands to sentinels do not count',
+      );
+    const count = plan.faults.length + plan.outages.length;
+    if (count === 0 && plan.taken.length > 0)
+      throw new ScenarioError(`sim.everyFault: no fault was tried. ${takenSentence([plan])}`);
+    if (count === 0)
+      throw new ScenarioError(
+        `sim.everyFault: none of the kinds applies to the function's ${counted(plan.seen, 'command')}. paused needs a program or a task of sim.spawn, ${listText(KILLING_FAULTS, 'and')} a program or a task that the function spawns, primaryLost a write on a deployment that fails over, demoted and silent such a deployment, and resharded a key in a cluster`,
+      );
+    this.calls.push({ ...call, plan });
+  }
+
+  /** Gives the fault its time, and ends the run if the client floods the server or the deployment does not fail over. */
+  private watch(round: Round, { fault, call }: SweepTarget): void {
+    const { harness, loop } = this;
+    this.round = round;
+    harness.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
+    this.floods.watch([call.peak], 'after the fault, a client');
+    loop.afterEachTurn(() => {
+      if (harness.failure === null && !harness.hasResumed) this.whyVoid = round.whyVoid;
+      if (this.whyVoid !== null) throw new ScenarioError(this.whyVoid);
+    });
+    const killed = killedMachineOf(fault);
+    const restarted = killed === null ? null : this.programs.restartAfterKill(killed);
+    this.finishFault = async (clock) => {
+      if (harness.hasResumed) harness.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
+      await round.finish(clock);
+      await restarted?.();
+      return round.whyVoid === null;
+    };
+  }
+}

@@ -1,0 +1,135 @@
+/** Takes from a failed run of a sweep what its report needs, so that the run itself need not be kept. */
+import { BYTES_PER_MIB } from '../../../../engine/core/units.ts';
+import type { TestAction } from '../../../../sim/model/results/testActions.ts';
+import { messageShape } from '../../sweep/acceptance.ts';
+import { isOutage } from '../../sweep/round.ts';
+import type { Trial } from '../../sweep/sweepPlan.ts';
+import { reactionSentence } from '../../sweep/sweepText.ts';
+import { callPath } from '../../errors/callPath.ts';
+import { sourceLineOf } from '../body/commandOrigins.ts';
+import { signatureOf } from '../repeat/diagnose.ts';
+import { inexcusableIn, isAssertion } from '../../errors/errorKinds.ts';
+import { type FailureSetup, type Saved, saveRecording } from './failure.ts';
+import { failureText, summaryOf } from '../../errors/failureText.ts';
+import type { ScriptResult } from '../run/runScript.ts';
+import { toldTest } from './toldTest.ts';
+import { adviceLines } from '../everyFault/clientAdvice.ts';
+import type { FailedTrial, FailureList } from '../repeat/runSweep.ts';
+
+/**
+ * The failures with the same fault and message, at the same line of the test, whose commands have the same shape and
+ * source lines. All but `faults` is of the first.
+ */
+export interface FailureKind extends Pick<FailedTrial, 'number' | 'acceptance' | 'unrecovered'> {
+  readonly faults: Trial[];
+  /** Whether the test runner has recorded the failure, so that it cannot be accepted. */
+  readonly isRecorded: boolean;
+  readonly error: unknown;
+  /** The source line of the command. */
+  readonly line: string | undefined;
+  /** What the client and the function did after the fault, or null if the fault never began. */
+  readonly sequel: readonly string[] | null;
+  /** The error's message on one line. */
+  readonly message: string;
+  /** The client options that cure it. */
+  readonly advice: readonly string[];
+  /** The calls of `sim` that repeat an outage. */
+  readonly calls: readonly string[];
+  readonly isRecovery: boolean;
+  /** What the test did. Only the first kind of failure has this. */
+  readonly actions: readonly TestAction[];
+  /** The recording, or null if none is wanted. */
+  readonly saved: Saved | null;
+}
+
+/** No more runs are saved once a sweep has written this much. `FAULTLINE_FAULT` saves any other. */
+const SAVED_LENGTH_MAX = 64 * BYTES_PER_MIB;
+
+const UNCALLED = 'The run ended before the function was called.';
+
+const outcomeSentence = (result: ScriptResult): string => {
+  const { outcome } = result.sweep;
+  const { error, escaped } = result.failure ?? {};
+  if (escaped === 'uncaught' && !isAssertion(error))
+    return 'An error was not handled, which would end a real process and fails the test.';
+  if (escaped === 'task' && !isAssertion(error))
+    return 'A task threw, which fails the test. If this error is acceptable, catch it inside the task.';
+  if (outcome === null) return '';
+  if (outcome.status === 'fulfilled') return 'The function resolved.';
+  if (result.sweep.unanswered.has(outcome) && error === outcome.reason)
+    return 'The function rejected, although no call of a client had failed. If this error is acceptable, let the body look at the result.';
+  return inexcusableIn(outcome.reason) === undefined
+    ? `The function rejected: ${summaryOf(outcome.reason, result)}`
+    : '';
+};
+
+/** Returns a text that is equal for the failures that are listed as one. */
+const failureKeyOf = (result: ScriptResult, { call, fault, unrecovered }: FailedTrial): string => {
+  const sent = isOutage(fault) ? null : fault.command.whole.command;
+  const [shape, lines] = [isOutage(fault) ? fault : fault.command.shape, sent && callPath(call.origins.originOf(sent))];
+  const message = result.failure?.isInvariant ? '' : messageShape(failureText(result.failure?.error, result));
+  return JSON.stringify([
+    call.index,
+    shape,
+    lines,
+    fault.fault,
+    signatureOf(result),
+    message,
+    messageShape(unrecovered ?? ''),
+  ]);
+};
+
+/** Describes a failure, and saves its run. `isFirst` is set for the first failure of a sweep. */
+const failureKindOf = (
+  setup: FailureSetup,
+  result: ScriptResult,
+  { call, fault, number, acceptance, unrecovered }: FailedTrial,
+  isFirst: boolean,
+): FailureKind => {
+  const [{ round, hasInjected, isCalled }, { error } = {}] = [result.sweep, result.failure ?? undefined];
+  const sent = isOutage(fault) ? null : fault.command.sent;
+  const isSaved = setup.files !== null && setup.files.written < SAVED_LENGTH_MAX;
+  const told = isFirst || isSaved ? toldTest(result, round?.stepIndexes ?? []) : null;
+  return {
+    faults: [],
+    number,
+    acceptance,
+    unrecovered,
+    advice: hasInjected ? adviceLines(result.sweep.clients?.stuck ?? []) : [],
+    calls: round?.outageSteps?.lines.map(([javaScript]) => javaScript) ?? [],
+    isRecovery: result.failure?.isRecovery === true,
+    isRecorded: result.runner.hasRecorded,
+    error,
+    line: sent === null ? undefined : sourceLineOf(call.origins.originOf(sent)),
+    sequel:
+      round !== null && hasInjected
+        ? [reactionSentence(round, call.round), outcomeSentence(result), ...(isCalled ? [] : [UNCALLED])]
+        : null,
+    message: failureText(error, result),
+    actions: isFirst ? (told?.actions ?? []) : [],
+    saved: told && saveRecording(setup, result, told.test, number),
+  };
+};
+
+/** The kinds of failure of one seed's sweep. */
+export class FailureKinds implements FailureList {
+  readonly #setup: FailureSetup;
+  readonly #kinds = new Map<string, FailureKind>();
+
+  constructor(setup: FailureSetup) {
+    this.#setup = setup;
+  }
+
+  get size(): number {
+    return this.#kinds.size;
+  }
+
+  get all(): readonly FailureKind[] {
+    return [...this.#kinds.values()];
+  }
+
+  add(result: ScriptResult, trial: FailedTrial): void {
+    const describe = (): FailureKind => failureKindOf(this.#setup, result, trial, this.size === 0);
+    this.#kinds.getOrInsertComputed(failureKeyOf(result, trial), describe).faults.push(trial.fault);
+  }
+}

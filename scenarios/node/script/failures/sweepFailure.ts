@@ -1,0 +1,206 @@
+/** Builds the error of a test that passes without a fault, but fails with some faults of `sim.everyFault`. */
+import { groupBy } from '../../../../sim/base/groupBy.ts';
+import { actionLines } from '../../io/actionText.ts';
+import { HASH_LENGTH, entryText, messageShape, narrowestError, narrowestFault } from '../../sweep/acceptance.ts';
+import { isOutage } from '../../sweep/round.ts';
+import type { PlannedFault, Trial } from '../../sweep/sweepPlan.ts';
+import {
+  atCommands,
+  commandText,
+  counted,
+  faultSentence,
+  lengthText,
+  listText,
+  outageSentence,
+  outageText,
+  sweptText,
+} from '../../sweep/sweepText.ts';
+import { sourceLineOf } from '../body/commandOrigins.ts';
+import { outlivingLines } from '../repeat/diagnose.ts';
+import { withText } from '../../errors/errorText.ts';
+import { type FailureSetup, type Saved, paragraphsText, trySaving, viewCommand } from './failure.ts';
+import { type TestFailure, withFailures } from './failureData.ts';
+import { shortened } from '../../errors/failureText.ts';
+import type { ScriptResult } from '../run/runScript.ts';
+import { BODY_MACHINE } from '../body/tasks.ts';
+import { runVariables } from '../testRunner/runName.ts';
+import { shardSlug } from '../repeat/shard.ts';
+import type { FailureKind } from './failureKind.ts';
+import type { Sweeps } from '../repeat/runSweep.ts';
+
+const LABEL_WIDTH = 11;
+/** The number of failures that the error describes. */
+const SHOWN_MAX = 5;
+const ACCEPT_LINE =
+  'To keep a known failure, paste its entry into sim.everyFault(fn, { accept: [ … ] }), and give the reason.';
+const RECOVERY_LINE =
+  'The recovery check calls the function again after the body. In a regression test, do that yourself.';
+const REGRESSION_LINES: readonly string[] = [
+  'In a regression test, arm the fault, and run your function with Promise.allSettled. Before the assertions,',
+  "sleep for the fault's forMs, if it has one, and await sim.heal() and sim.wait('healthy').",
+];
+
+const callText = ({ pattern, fault, machine, needsMachine, nth, forMs }: PlannedFault): string => {
+  const options = [
+    ...(needsMachine ? [`machine: '${machine}'`] : []),
+    ...(nth > 1 ? [`nth: ${nth}`] : []),
+    ...(forMs === undefined ? [] : [`forMs: ${forMs}`]),
+  ];
+  return `await sim.atCommand('${pattern}', '${fault}'${options.length === 0 ? '' : `, { ${options.join(', ')} }`});`;
+};
+
+/** Names a script by its hash if the sweep has another one with the same first key. */
+const scriptText = ({ command: { label, sent } }: PlannedFault, all: readonly PlannedFault[]): string =>
+  sent?.hash && all.some(({ command }) => command.label === label && command.sent?.hash !== sent.hash)
+    ? ` (script ${sent.hash.slice(0, HASH_LENGTH)})`
+    : '';
+
+const headingOf = ({ faults, line }: FailureKind, all: readonly PlannedFault[]): string => {
+  const [first] = faults as [Trial];
+  if (isOutage(first)) return outageText(first);
+  const others = new Set(atCommands(faults).map(({ command }) => command)).size - 1;
+  return [
+    `${first.fault} at ${commandText(first)}${scriptText(first, all)}`,
+    first.machine === BODY_MACHINE ? '' : ` of '${first.machine}'`,
+    line === undefined ? '' : `, ${line}`,
+    others === 0 ? '' : `, and at ${others} more like it`,
+  ].join('');
+};
+
+const row = (label: string, text: string): string => `${`${label}:`.padEnd(LABEL_WIDTH)} ${text}`;
+
+const RECORDED_SENTENCE =
+  'the test runner has already recorded this failure, as it does for expect.soft and snapshots.';
+
+/** Returns a labelled row, and the rows that continue it. */
+const rows = (label: string, texts: readonly string[]): readonly string[] =>
+  texts.map((text, index) => (index === 0 ? row(label, text) : `${' '.repeat(LABEL_WIDTH)} ${text}`));
+
+/** Returns the entries of `accept` for a failure and its failed recovery, or none if they would not be accepted. */
+const entriesOf = (
+  { faults, message, unrecovered, isRecorded, sequel }: FailureKind,
+  all: readonly Trial[],
+): readonly string[] =>
+  (isRecorded || sequel === null ? [] : [message, unrecovered ?? []].flat()).map((text) =>
+    entryText({ ...narrowestFault(faults, all), error: narrowestError(text), reason: 'TODO' }),
+  );
+
+const acceptLines = (kind: FailureKind, all: readonly Trial[]): readonly string[] => {
+  const { acceptance, isRecorded } = kind;
+  if (isRecorded)
+    return [
+      `${acceptance === 'refused' ? 'Its entry of accept is refused' : 'It cannot be accepted'}: ${RECORDED_SENTENCE}`,
+      'To accept it, use an assertion that throws.',
+    ];
+  const otherError = kind.isRecovery
+    ? 'An entry of accept has this fault, but only an entry whose error matches accepts a failed recovery.'
+    : 'An entry of accept has this fault, but another error.';
+  return [
+    ...(acceptance === 'otherError' ? [otherError] : []),
+    ...entriesOf(kind, all).map((entry) => row('To accept', `${entry},`)),
+  ];
+};
+
+const storyOf = (faults: readonly Trial[]): string => {
+  const [first] = faults as [Trial];
+  if (isOutage(first)) return outageSentence(first);
+  const lengths = atCommands(faults).flatMap(({ command, forMs }) =>
+    command === first.command && forMs ? lengthText(forMs) : [],
+  );
+  return faultSentence(first, listText(lengths, 'or'));
+};
+
+const kindLines = (setup: FailureSetup, kind: FailureKind, all: readonly Trial[], seed: number): readonly string[] => {
+  const { faults, number, sequel, message, unrecovered, error, saved } = kind;
+  const [[first], place] = [faults as [Trial], sourceLineOf(error)];
+  return [
+    ...(sequel === null ? ['The fault never began.'] : [storyOf(faults), ...sequel]),
+    row('Failure', `${shortened(message)}${place === undefined ? '' : ` (${place})`}`),
+    unrecovered === null ? '' : row('Afterwards', shortened(unrecovered)),
+    ...rows('Advice', kind.advice),
+    row('Repeat', `run the test with ${runVariables({ seed, fault: number })}`),
+    ...rows('As a test', isOutage(first) ? kind.calls : [callText(first)]),
+    ...(sequel === null ? [] : acceptLines(kind, all)),
+    saved === null
+      ? ''
+      : row('Recording', saved.file === undefined ? `not saved: ${saved.problem}` : viewCommand(setup, saved.file)),
+  ].filter((line) => line !== '');
+};
+
+/** If not all can be shown, each message comes once before any comes again. The first failure stays first. */
+const inShownOrder = (kinds: readonly FailureKind[]): readonly FailureKind[] => {
+  if (kinds.length <= SHOWN_MAX) return kinds;
+  const groups = groupBy(kinds, ({ message }) => messageShape(message));
+  const ranks = new Map(groups.flatMap((group) => group.map((kind, rank) => [kind, rank] as const)));
+  return kinds.toSorted(
+    (left, right) => (ranks.get(left) ?? 0) - (ranks.get(right) ?? 0) || left.number - right.number,
+  );
+};
+
+const dataOf = (kind: FailureKind, all: readonly Trial[], seed: number): readonly TestFailure[] => {
+  const { faults, number, line, message, unrecovered, error, saved } = kind;
+  const [first] = faults as [Trial];
+  const failure = {
+    ...{ seed, fault: first.fault, faultNumber: number, command: isOutage(first) ? null : commandText(first) },
+    ...{ sourceLine: line ?? null, message, errorLine: sourceLineOf(error) ?? null, recording: saved?.file ?? null },
+  };
+  const [accept = null, second = null] = entriesOf(kind, all);
+  return [
+    { ...failure, accept },
+    ...(unrecovered === null ? [] : [{ ...failure, message: unrecovered, errorLine: null, accept: second }]),
+  ];
+};
+
+const restLines = (count: number, saved: Saved | null): readonly string[] => [
+  `${counted(count, 'more failure')} ${count === 1 ? 'is' : 'are'} not shown. The error's property failures has all of them.`,
+  saved === null
+    ? 'With the option saveTo, the whole report is saved as a file.'
+    : saved.file === undefined
+      ? `The whole report was not saved: ${saved.problem}`
+      : `The whole report is in ${saved.file}`,
+];
+
+/** Returns the error of the first failure, extended with a description of the kinds of failure. */
+export const explainSweep = async (
+  setup: FailureSetup,
+  sweeps: Sweeps,
+  found: readonly FailureKind[],
+  { seed, redact }: ScriptResult,
+): Promise<Error> => {
+  const [kinds, { tried, excused, elsewhere, shard }, { files }] = [inShownOrder(found), sweeps, setup];
+  // Headings and entries of `accept` must also tell a fault from those of other shards.
+  const all = [...tried, ...elsewhere];
+  const failed = kinds.reduce((sum, { faults }) => sum + faults.length, 0);
+  const sections = kinds.map((kind, index) => {
+    const mark = `${index + 1}. `;
+    return [
+      mark + headingOf(kind, atCommands(all)),
+      ...kindLines(setup, kind, all, seed).map((line) => ' '.repeat(mark.length) + line),
+    ];
+  });
+  const ways = kinds.length === failed ? '' : `, in ${counted(kinds.length, 'way')}`;
+  const which = tried.length === 1 ? 'this fault' : `${failed} of ${sweptText(tried)}${ways}`;
+  const accepted = excused.size === 0 ? '' : ` It accepts ${counted(excused.size, 'other failure')}.`;
+  const opening = [
+    [
+      `With seed ${seed}, the test passes without a fault, but fails with ${which}.${accepted} ${sweeps.seedShardSentence()}`.trimEnd(),
+    ],
+    await outlivingLines(setup, { seed, faults: null }),
+  ];
+  const ending = [
+    actionLines(kinds[0]?.actions ?? [], 'What the test did in the first of these:'),
+    [
+      ...(kinds.some((kind) => entriesOf(kind, all).length > 0) ? [ACCEPT_LINE] : []),
+      ...(kinds.some(({ faults }) => atCommands(faults).length > 0) ? REGRESSION_LINES : []),
+      ...(kinds.some(({ isRecovery, unrecovered }) => isRecovery || unrecovered !== null) ? [RECOVERY_LINE] : []),
+    ],
+    sweeps.leftOutLines(),
+  ];
+  const report = { seed, extension: 'txt', part: shard && shardSlug(shard) } as const;
+  const save = (): Saved | null =>
+    files && trySaving(() => files.write(report, redact(paragraphsText([...opening, ...sections, ...ending])), redact));
+  const rest = kinds.length > SHOWN_MAX ? restLines(kinds.length - SHOWN_MAX, save()) : [];
+  const failures = kinds.flatMap((kind) => dataOf(kind, all, seed));
+  const text = paragraphsText([...opening, ...sections.slice(0, SHOWN_MAX), rest, ...ending]);
+  return withFailures(withText(kinds[0]?.error, text), failures);
+};

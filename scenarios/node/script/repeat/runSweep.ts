@@ -1,0 +1,241 @@
+/** Runs a body again for each fault that its run without a fault has planned, and passes on the failures. */
+import { ScenarioError } from '../../../../engine/core/errors.ts';
+import { failuresOf } from '../../../../sim/run/failures.ts';
+import { isOutage } from '../../sweep/round.ts';
+import type { SweepPlan, Trial } from '../../sweep/sweepPlan.ts';
+import {
+  counted,
+  outageText,
+  repeatsSentence,
+  sweptText,
+  takenSentence,
+  untriedSentence,
+} from '../../sweep/sweepText.ts';
+import { failureText, shortened, summaryOf } from '../../errors/failureText.ts';
+import { type ScriptResult, type ScriptSetup, invariantFailure, runScript } from '../run/runScript.ts';
+import type { RunSelection } from './runSelection.ts';
+import { type SweepShard, hasFault } from './shard.ts';
+import { type AcceptMatch, AcceptedFailures } from '../../sweep/acceptedFailures.ts';
+import { DryRuns } from './dryRuns.ts';
+import type { SweepTarget } from '../everyFault/everyFault.ts';
+import { printLine, progressPrinter } from './sweepOutput.ts';
+
+const REASONS_MAX = 3;
+const REASON_LENGTH_MAX = 60;
+
+const UNDISTURBED = 'Not tried: the handling of errors, since no call of a client failed while the function ran.';
+
+const shardSentence = (shard: SweepShard | undefined, planned: number, elsewhere: number): string =>
+  shard === undefined
+    ? ''
+    : `Shard ${shard.index}/${shard.count} has ${(planned - elsewhere).toLocaleString('en-US')} of ${counted(planned, 'fault')}.`;
+
+/** A fault with which the test has failed. */
+export interface FailedTrial extends SweepTarget {
+  /** The value of `FAULTLINE_FAULT` that repeats it. */
+  readonly number: number;
+  readonly acceptance: AcceptMatch;
+  /** The message of a failed recovery, if the run has failed in another way too. */
+  readonly unrecovered: string | null;
+}
+
+/** Keeps what is needed of the failed runs of one seed. */
+export interface FailureList {
+  /** The number of kinds of failure. */
+  readonly size: number;
+  add(result: ScriptResult, trial: FailedTrial): void;
+}
+
+/** The sweeps of one `simulate` call, over all its seeds. */
+export class Sweeps {
+  /** The faults that were tried with the latest seed. */
+  tried: readonly Trial[] = [];
+  /** Those of them whose failures were accepted. */
+  excused: ReadonlySet<Trial> = new Set();
+  /** The faults of the latest seed that belong to other shards. */
+  elsewhere: readonly Trial[] = [];
+  readonly shard: SweepShard | undefined;
+  readonly accepted: AcceptedFailures = new AcceptedFailures();
+  private readonly setup: ScriptSetup;
+  /** The number of the one fault to try, if `FAULTLINE_FAULT` is set. */
+  private readonly only: number | undefined;
+  private readonly totals = { seeds: 0, passed: 0, accepted: 0, rejected: 0, planned: 0, elsewhere: 0 };
+  /** The number of runs that showed nothing, by their fault and the reason. */
+  private readonly voids: Map<string, { readonly what: string; readonly why: string; count: number }> = new Map();
+  /** What the recovery check could not judge. */
+  private readonly remarks: Set<string> = new Set();
+  /** The first reasons with which the function rejected. They may show a bug that the assertions overlook. */
+  private readonly reasons: Set<string> = new Set();
+  /** Whether the clients have hidden every fault from the function. */
+  private isUndisturbed = true;
+  private plans: readonly SweepPlan[] = [];
+  private dryRuns: DryRuns | null = null;
+  private readonly showProgress = progressPrinter(() => performance.now());
+
+  constructor(setup: ScriptSetup, { fault, shard }: RunSelection) {
+    this.setup = setup;
+    this.only = fault;
+    this.shard = shard;
+  }
+
+  /** Whether a fault was left to another shard. A test without a sweep leaves none. */
+  get isPartial(): boolean {
+    return this.totals.elsewhere > 0;
+  }
+
+  /** Returns a seed's run without a fault. The first seed has dry runs, unless only one fault is to be repeated. */
+  begin(seed: number): Promise<ScriptResult> {
+    if (this.dryRuns !== null || this.only !== undefined) return runScript(this.setup, seed);
+    return (this.dryRuns = new DryRuns(this.setup)).begin(seed);
+  }
+
+  /** Tries the faults that `clean` has planned, and adds the failed runs to `kinds`. `ended` is called for each other run. */
+  async run(
+    clean: ScriptResult,
+    ended: (result: ScriptResult, fault: number) => void,
+    kinds: FailureList,
+  ): Promise<void> {
+    const { only, shard, totals } = this;
+    const { seed } = clean;
+    const { baseline, remark } = clean.sweep.afterBody;
+    const targets = (['faults', 'outages'] as const).flatMap((part) =>
+      clean.sweep.calls.flatMap((call) => call.plan[part].map((fault): SweepTarget => ({ call, fault, baseline }))),
+    );
+    if (targets.length === 0) return;
+    if (only !== undefined && only > targets.length)
+      throw new ScenarioError(
+        `FAULTLINE_FAULT is ${only}, but seed ${seed} of this test has ${counted(targets.length, 'fault')}; run only the test whose report printed it`,
+      );
+    this.remarks.add(remark);
+    for (const call of clean.sweep.calls) this.accepted.add(call);
+    const [tried, excused] = [[] as Trial[], new Set<Trial>()];
+    const isInShard = (index: number): boolean => shard === undefined || hasFault(shard, seed, index + 1);
+    const elsewhere = targets.flatMap(({ fault }, index) => (isInShard(index) ? [] : [fault]));
+    const own = [...targets.entries()].filter(([index]) =>
+      only === undefined ? isInShard(index) : only === index + 1,
+    );
+    let hasRejected = false;
+    for (const [done, [index, target]] of own.entries()) {
+      const failures = kinds.size === 0 ? '' : `, ${counted(kinds.size, 'kind')} of failure so far`;
+      this.showProgress(`seed ${seed}, ${done} of ${counted(own.length, 'fault')} tried${failures}`);
+      const result = await runScript(this.setup, seed, { faults: null, target, isShown: only !== undefined });
+      const { whyVoid, afterBody } = result.sweep;
+      if (whyVoid !== null) {
+        this.countVoid(target.fault, whyVoid);
+        ended(result, index + 1);
+        continue;
+      }
+      const { acceptance, unrecovered } = this.judge(target, result);
+      tried.push(target.fault);
+      this.isUndisturbed &&= result.sweep.isUndisturbed;
+      hasRejected ||= result.sweep.outcome?.status === 'rejected';
+      if (acceptance === 'accepted') excused.add(target.fault);
+      if (result.failure === null || acceptance === 'accepted') {
+        this.remarks.add(afterBody.remark);
+        if (result.failure === null) this.countRejection(result);
+        ended(result, index + 1);
+        continue;
+      }
+      kinds.add(result, { ...target, number: index + 1, acceptance, unrecovered });
+    }
+    if (tried.length === 0 && elsewhere.length === 0)
+      throw new ScenarioError(`sim.everyFault: no fault was tried. ${this.voidSentences().join(' ')}`);
+    if (kinds.size === 0) await this.dryRuns?.check(hasRejected);
+    [this.tried, this.excused, this.plans] = [tried, excused, clean.sweep.calls.map(({ plan }) => plan)];
+    this.elsewhere = elsewhere;
+    totals.seeds++;
+    totals.planned += targets.length;
+    totals.elsewhere += elsewhere.length;
+    totals.passed += tried.length - excused.size;
+    totals.accepted += excused.size;
+  }
+
+  /** Says how many faults of the latest seed belong to the shard, or returns '' without one. */
+  seedShardSentence(): string {
+    const planned = this.plans.reduce((sum, { faults, outages }) => sum + faults.length + outages.length, 0);
+    return shardSentence(this.shard, planned, this.elsewhere.length);
+  }
+
+  /** Says what the latest seed has left out. */
+  leftOutLines(): readonly string[] {
+    const plans = this.only === undefined ? this.plans : [];
+    return [
+      untriedSentence(plans),
+      repeatsSentence(plans, '{ repeats: Infinity }'),
+      takenSentence(plans),
+      ...this.voidSentences(),
+    ].filter((line) => line !== '');
+  }
+
+  /** Prints the line of a test that has passed, if it called `sim.everyFault`, or else only a remark that is not empty. */
+  printPass(remark: string): void {
+    const { seeds, passed, accepted, rejected, planned, elsewhere } = this.totals;
+    if (seeds === 0) return remark === '' ? undefined : printLine(remark, 'simulate');
+    const last = sweptText(this.tried.filter((fault) => !this.excused.has(fault)));
+    const all = seeds === 1 ? last : `${counted(passed, 'fault')} in ${seeds} seeds, ${last} in the last`;
+    const reasons = this.accepted.reasons.map((reason) => shortened(reason.replace(/\s+/g, ' ')));
+    const clauses = [
+      this.setup.runner.seesVerdict ? `passed ${all}` : `the body threw no error with ${all}`,
+      ...(rejected === 0 ? [] : [`the function rejected with ${rejected} of them (${[...this.reasons].join('; ')})`]),
+      ...(accepted === 0 ? [] : [`accepted ${counted(accepted, 'failure')} (${reasons.join('; ')})`]),
+    ];
+    printLine(
+      [
+        `${clauses.join('; ')}.`,
+        shardSentence(this.shard, planned, elsewhere),
+        ...this.leftOutLines(),
+        this.isUndisturbed && this.only === undefined && !this.isPartial ? UNDISTURBED : '',
+        remark,
+        ...this.remarks,
+        ...(this.dryRuns?.remarks ?? []),
+      ]
+        .filter(Boolean)
+        .join(' '),
+    );
+  }
+
+  /**
+   * Judges a run by `accept`. What an accepted error would hide becomes the run's failure: a failed recovery, or a
+   * violated invariant. `unrecovered` describes a failed recovery that is neither that failure nor accepted.
+   */
+  private judge(target: SweepTarget, result: ScriptResult): Pick<FailedTrial, 'acceptance' | 'unrecovered'> {
+    const { failure: recovery } = result.sweep.afterBody;
+    const { redact, sweep, runner } = result;
+    const run = { ...target, redact, hasInjected: sweep.hasInjected, hasRecorded: runner.hasRecorded };
+    let acceptance = this.accepted.judge(run, result.failure);
+    if (recovery !== null && recovery !== result.failure) {
+      const second = this.accepted.judge(run, recovery);
+      if (acceptance !== 'accepted')
+        return { acceptance, unrecovered: second === 'accepted' ? null : failureText(recovery.error, result) };
+      Object.assign(result, { failure: recovery, endedMicros: recovery.atMicros });
+      acceptance = second;
+    }
+    // A body that has thrown may have ended before the steps of its scenario's plan.
+    const isViolated = (): boolean => failuresOf(result.report).some(({ kind }) => kind !== 'entry');
+    if (acceptance === 'accepted' && result.failure?.isInvariant !== true && isViolated())
+      acceptance = this.accepted.judge(
+        run,
+        Object.assign(result, { failure: invariantFailure(result.report) }).failure,
+      );
+    return { acceptance, unrecovered: null };
+  }
+
+  private countRejection(result: ScriptResult): void {
+    const { outcome } = result.sweep;
+    if (outcome?.status !== 'rejected') return;
+    this.totals.rejected++;
+    if (this.reasons.size < REASONS_MAX) this.reasons.add(summaryOf(outcome.reason, result, REASON_LENGTH_MAX));
+  }
+
+  private countVoid(fault: Trial, why: string): void {
+    const what = isOutage(fault) ? outageText(fault) : '';
+    const known = this.voids.get(`${what} ${why}`) ?? { what, why, count: 0 };
+    this.voids.set(`${what} ${why}`, { ...known, count: known.count + 1 });
+  }
+
+  private voidSentences(): readonly string[] {
+    return [...this.voids.values()].map(
+      ({ what, why, count }) => `Left out: ${what || `primaryLost at ${counted(count, 'command')}`}, since ${why}.`,
+    );
+  }
+}

@@ -1,0 +1,107 @@
+/**
+ * The entries of a sweep's option `accept`: which faults one covers, and the narrowest that covers a failure.
+ *
+ * Invariant: the entry that is printed for a failure accepts that failure.
+ */
+import { createHash } from 'node:crypto';
+import { inspect } from 'node:util';
+import type { Bytes } from '../../../engine/index.ts';
+import { type Subject, patternFor } from '../../../sim/applications/traps/passage.ts';
+import { bytesText } from '../../../sim/base/text/bytesText.ts';
+import { matchedKey, patternOf } from '../../../sim/world/client/commands/commandPattern.ts';
+import { isOutage } from './round.ts';
+import type { AcceptedFailure, PlannedFault, SweptCommand, Trial } from './sweepPlan.ts';
+import { atCommands } from './sweepText.ts';
+
+/** The part of an entry that is known before the fault is tried. */
+export type AcceptedFault = Omit<AcceptedFailure, 'error' | 'reason'>;
+
+/** Matches the IDs, timestamps and measurements that another seed may change, among the words of `WORDS`. */
+const GENERATED = /^(?:(?=.*\d[a-zA-Z]).{6,}|(?=(?:[^A-Z]*[A-Z]){5})(?=.*[a-z]).{16,}|.*\d{9}.*|-?\d+\.\d{4,})$/;
+const WORDS = /((?:[\w-]|(?<=\d)\.(?=\d))+)/;
+/** A longer pattern is cut, and ends with a digest of the whole message instead. */
+const PATTERN_LENGTH_MAX = 240;
+export const HASH_LENGTH = 6;
+const WHOLE = { breakLength: Infinity, maxStringLength: null } as const;
+const LITERAL_KEY = /^[^\s\p{C}\uFFFD*?[\]\\'"]{1,60}$/u;
+
+const isGenerated = (part: string, index: number): boolean => index % 2 === 1 && GENERATED.test(part);
+
+/** The commands of a transaction stand for both its MULTI and its EXEC. */
+const subjectsOf = ({ request, reply, whole }: SweptCommand): readonly Subject[] => [
+  ...whole.subjects.slice(1),
+  (request ?? reply ?? whole).subjects[0],
+];
+
+const matches = (at: string, { name, keys }: Subject): boolean => matchedKey(patternOf(at), name, keys) !== undefined;
+
+const scriptOf = (trial: Trial): string | null => (isOutage(trial) ? null : (trial.command.sent?.hash ?? null));
+
+export const covers = ({ fault, at, script, fromMs }: AcceptedFault, trial: Trial): boolean =>
+  fault === trial.fault &&
+  (at === undefined || isOutage(trial) || subjectsOf(trial.command).some((one) => matches(at, one))) &&
+  (script === undefined || scriptOf(trial)?.startsWith(script) === true) &&
+  (fromMs === undefined || (trial.forMs ?? 0) >= fromMs);
+
+/**
+ * Returns the `at` for the faults of one failure. It has `*` for the IDs in their keys, unless that would also cover
+ * another key of `all` the sweep's faults, and theirs is the same with every seed.
+ */
+export const narrowestAt = (faults: readonly PlannedFault[], all: readonly PlannedFault[]): string => {
+  const [subject, ...others] = faults.map(({ command }) => subjectsOf(command)[0] as Subject) as [Subject];
+  const [pattern, [key = '' as Bytes]] = [patternFor(subject), subject.keys];
+  const hasOtherKey = (one: Subject): boolean => matches(pattern, one) && !one.keys.includes(key);
+  const text = bytesText(key);
+  const isFixed = LITERAL_KEY.test(text) && !text.split(WORDS).some(isGenerated) && !others.some(hasOtherKey);
+  return isFixed && all.some(({ command }) => subjectsOf(command).some(hasOtherKey))
+    ? `${subject.name.toUpperCase()} ${text}`
+    : pattern;
+};
+
+/** Returns what covers the faults of one failure. It has a script or a length only if that leaves out one of `all`. */
+export const narrowestFault = (faults: readonly Trial[], all: readonly Trial[]): AcceptedFault => {
+  const [first] = faults as [Trial];
+  const wide = {
+    fault: first.fault,
+    ...(!isOutage(first) && { at: narrowestAt(atCommands(faults), atCommands(all)) }),
+  };
+  const [covered, script] = [all.filter((one) => covers(wide, one)), scriptOf(first)];
+  const fromMs = Math.min(...faults.map(({ forMs = 0 }) => forMs));
+  return {
+    ...wide,
+    ...(script !== null && covered.some((one) => scriptOf(one) !== script) && { script: script.slice(0, HASH_LENGTH) }),
+    ...(covered.some(({ forMs = 0 }) => forMs < fromMs) && { fromMs }),
+  };
+};
+
+/** Returns the parts of a regular expression that matches the text with any generated IDs. */
+const patternParts = (text: string): readonly string[] =>
+  text.split(WORDS).flatMap((part, index) => {
+    if (isGenerated(part, index)) return String.raw`[\w.-]+`;
+    return [...part].map((letter) => letter.replace(/[\\^$.*+?()[\]{}|/]/, '\\$&').replace(/\p{Cc}/u, '.'));
+  });
+
+/** Returns a text that is equal for messages that differ only in generated IDs. */
+export const messageShape = (message: string): string => patternParts(message).join('');
+
+/** Returns the message followed by a digest of all of it but its generated IDs. */
+export const withDigest = (message: string): string =>
+  `${message} #${createHash('sha256').update(messageShape(message)).digest('hex').slice(0, HASH_LENGTH)}`;
+
+export const hasDigest = (error: RegExp | string): boolean => / #[\da-f]{6}\$\/$/.test(String(error));
+
+/** Returns the `error` for a message of one line. */
+export const narrowestError = (message: string): RegExp => {
+  const parts = patternParts(message);
+  let length = 0;
+  const end = parts.findIndex((part) => (length += part.length) > PATTERN_LENGTH_MAX);
+  const kept = end < 0 ? parts : [...parts.slice(0, end), '.*', withDigest(message).slice(message.length)];
+  return new RegExp(`^${kept.join('')}$`);
+};
+
+/** Returns an entry as JavaScript. */
+export const entryText = ({ fault, at, script, fromMs, error, reason }: AcceptedFailure): string => {
+  const given = Object.entries({ fault, at, script, fromMs, error, reason }).filter(([, value]) => value !== undefined);
+  const textOf = (value: unknown): string => (typeof value === 'string' ? inspect(value, WHOLE) : String(value));
+  return `{ ${given.map(([name, value]) => `${name}: ${textOf(value)}`).join(', ')} }`;
+};

@@ -1,0 +1,111 @@
+/** Judges failures by the option `accept` of the sweeps of one `simulate` call, and finds the entries that match none. */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { withoutAnsi } from '../../../sim/base/text/withoutAnsi.ts';
+import { covers, entryText, hasDigest, withDigest } from './acceptance.ts';
+import type { AcceptedFailure, Trial } from './sweepPlan.ts';
+import { callPath } from '../errors/callPath.ts';
+import { framesOf, withFrames } from '../errors/callSites.ts';
+import { messageOf } from '../errors/errorText.ts';
+import { type Redacting, failureText } from '../errors/failureText.ts';
+
+/**
+ * What `accept` says about a failure:
+ *
+ * - `accepted`: an entry matches it.
+ * - `refused`: an entry matches it, but the test runner has recorded it.
+ * - `otherError`: an entry covers its fault, but not its error.
+ * - `unlisted`: no entry covers its fault, or the fault never began.
+ */
+export type AcceptMatch = 'accepted' | 'refused' | 'otherError' | 'unlisted';
+
+interface Failure {
+  readonly error: unknown;
+  readonly isRecovery?: true;
+}
+
+/** A call that has the option `accept`, in the run without a fault. */
+interface AcceptingCall {
+  readonly accept: readonly AcceptedFailure[];
+  /** An error whose stack leads to the call. */
+  readonly origin: Error;
+}
+
+/** A run with a fault. */
+export interface TriedRun extends Redacting {
+  readonly call: AcceptingCall;
+  readonly fault: Trial;
+  /** Whether its fault has begun. */
+  readonly hasInjected: boolean;
+  /** Whether the test runner has recorded a failure. */
+  readonly hasRecorded: boolean;
+}
+
+interface Use {
+  readonly entry: AcceptedFailure;
+  readonly origin: Error;
+  /** How far the entry has come in any seed. */
+  state: 'untried' | 'tried' | 'matched';
+}
+
+const STALE_REASONS = {
+  untried: 'The sweep tries no such fault. Check the entry, and the options kinds and lengthsMs.',
+  tried: 'Its fault was tried, and the test no longer fails in this way. If the bug is fixed, remove the entry.',
+} as const;
+
+/** A failed recovery is a second way to fail, which an entry must name. */
+const matchesError = ({ error: wanted }: AcceptedFailure, { error, isRecovery }: Failure, run: Redacting): boolean =>
+  wanted === undefined
+    ? isRecovery !== true
+    : [
+        failureText(error, run),
+        withoutAnsi(messageOf(error)),
+        // A pattern such as /3/ must not match the digest by chance.
+        ...(hasDigest(wanted) ? [withDigest(failureText(error, run))] : []),
+      ].some((text) => (typeof wanted === 'string' ? text.includes(wanted) : text.search(wanted) >= 0));
+
+export class AcceptedFailures {
+  /** The entries by their text and the lines that call `sim.everyFault`, since each run creates them again. */
+  private readonly uses: Map<string, Use> = new Map();
+  private readonly usesByCall: WeakMap<AcceptingCall, readonly Use[]> = new WeakMap();
+
+  /** The reasons of the entries that have matched. */
+  get reasons(): readonly string[] {
+    return [
+      ...new Set([...this.uses.values()].flatMap(({ entry, state }) => (state === 'matched' ? entry.reason : []))),
+    ];
+  }
+
+  /** Notes the entries of a call in a run without a fault. */
+  add(call: AcceptingCall): void {
+    const uses = call.accept.map((entry) => {
+      const key = `${callPath(call.origin).join()} ${entryText(entry)}`;
+      const use = this.uses.get(key) ?? { entry, origin: call.origin, state: 'untried' };
+      this.uses.set(key, use);
+      return use;
+    });
+    this.usesByCall.set(call, uses);
+  }
+
+  /** Notes a run with a fault, and judges one of its failures. */
+  judge(run: TriedRun, failure: Failure | null): AcceptMatch {
+    const { call, fault } = run;
+    const covering = (this.usesByCall.get(call) ?? []).filter(({ entry }) => covers(entry, fault));
+    if (covering.length === 0 || !run.hasInjected) return 'unlisted';
+    const matching = failure === null ? [] : covering.filter(({ entry }) => matchesError(entry, failure, run));
+    for (const use of covering) use.state = matching.includes(use) || use.state === 'matched' ? 'matched' : 'tried';
+    return matching.length === 0 ? 'otherError' : run.hasRecorded ? 'refused' : 'accepted';
+  }
+
+  /** Throws if an entry has matched no failure. Otherwise the bug that it names could return unseen. */
+  checkAllMatched(): void {
+    const stale = [...this.uses.values()].flatMap(({ state, ...use }) =>
+      state === 'matched' ? [] : [{ ...use, why: STALE_REASONS[state] }],
+    );
+    if (stale[0] === undefined) return;
+    const lines = [
+      `sim.everyFault: ${stale.length === 1 ? 'an entry of accept matches' : `${stale.length} entries of accept match`} no failure.`,
+      ...stale.flatMap(({ entry, why }) => [`  ${entryText(entry)}`, `    ${why}`]),
+    ];
+    throw withFrames(new ScenarioError(lines.join('\n')), framesOf(stale[0].origin));
+  }
+}

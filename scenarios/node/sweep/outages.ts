@@ -1,0 +1,200 @@
+/** The outages of a sweep: faults of a whole group of servers, which are tried once or twice rather than at each command. */
+import { type Bytes, keySlot } from '../../../engine/index.ts';
+import { HANDSHAKES_MS } from '../../../sim/fault/linkKinds.ts';
+import { sentinelServices } from '../../../sim/model/topology/sentinelService.ts';
+import { isHealthy } from '../../../sim/run/live/liveState.ts';
+import type { World } from '../../../sim/run/world.ts';
+import type { GroupView } from '../../../sim/verify/views/groupViews.ts';
+import type { NodeView } from '../../../sim/verify/views/nodeView.ts';
+import { extendExpiries, freezeExpiries } from './expiries.ts';
+import { type CodeLine, OutageError, type OutageSteps, commandStep, sleepLine, waitLine } from './outageSteps.ts';
+
+/** A fault of a whole group of servers, which `sim.everyFault` tries once or twice. */
+export type Outage = 'restarted' | 'resetTwice' | 'demoted' | 'silent' | 'resharded';
+
+export const OUTAGE_NAMES: readonly Outage[] = ['restarted', 'resetTwice', 'demoted', 'silent', 'resharded'];
+
+/** One outage of the group that a function uses. */
+export interface PlannedOutage {
+  readonly fault: Outage;
+  /** The primary that has served the function's first command to the group, or whose replica has. */
+  readonly primary: string;
+  /** The name of the group, if the function uses several. */
+  readonly group: string | null;
+  /** The first key that the function has used there. */
+  readonly key: Bytes | null;
+  /** The length of a restart. */
+  readonly forMs?: number;
+  /** Whether the outage is over before the function begins. */
+  readonly isBefore: boolean;
+}
+
+/** The name of the node that `resharded` adds to a cluster, if the deployment has such a node. */
+export const SPARE_NODE = 'spare';
+
+/** How long a lost primary may stay unreplaced before the deployment is found not to fail over. */
+export const FAILOVER_MS_MAX = 180_000;
+export const UNREPLACED = 'the deployment did not fail over within 180 s';
+const READY_MS_MAX = 5000;
+/** The set-up's last writes reach the replicas within this time. */
+const REPLICATION_MS = 50;
+/** Redis acts on SIGTERM in its next cron, which runs ten times a second. */
+const STOPPING_MS = 150;
+/** After a promotion, the other replicas and the sentinels learn of it within this time. */
+const SPREADING_MS = 3000;
+const GOSSIP_MS = 3000;
+/** How long a silent primary still accepts connections once the function has begun. */
+const FROZEN_AFTER_CALL_MS = 1000;
+/** The pause between the steps of a slot's migration. Its keys have moved after two, and ASK is replied for two more. */
+const MIGRATION_PAUSE_MS = 500;
+
+/** Begins an outage, and returns a function that waits for its end. */
+type OutageScript = (steps: OutageSteps, outage: PlannedOutage, group: GroupView) => Promise<() => Promise<void>>;
+
+const runningNames = ({ views }: GroupView): readonly string[] =>
+  views.flatMap(({ name, process }) => (process.state === 'running' ? name : []));
+
+const viewOf = ({ views }: World, name: string): NodeView => views.find((view) => view.name === name) as NodeView;
+
+const replicasOf = (world: World, primary: string): readonly [NodeView, ...NodeView[]] => {
+  const [first, ...others] = world.applications.traps.world.replicasOf(primary);
+  if (first === undefined) throw new OutageError(`${primary} had no replica`);
+  return [first, ...others];
+};
+
+const restarted: OutageScript = async (steps, { forMs = 0, isBefore }, group) => {
+  const names = runningNames(group);
+  const forgetful = group.topology.processes.find(
+    ({ kind, persistentData, dataDirectory }) => kind === 'redis' && !persistentData && dataDirectory?.isLostAtRestart,
+  );
+  if (forgetful !== undefined) throw new OutageError(`${forgetful.name} cannot keep its data`);
+  // With a save point, Redis saves when it is terminated.
+  await steps.perform(commandStep('CONFIG', 'SET', 'save', '3600 1'), names, 'chores');
+  if (!isBefore) await extendExpiries(steps, forMs);
+  steps.inject({ do: 'terminate', forMs }, names);
+  const endMs = steps.nowMs + forMs;
+  await steps.sleep(STOPPING_MS);
+  return async () => {
+    if (steps.nowMs < endMs) await steps.sleep(Math.ceil(endMs - steps.nowMs));
+    await steps.healthy();
+  };
+};
+
+const resetTwice: OutageScript = async (steps, _, group) => {
+  const proxies = group.topology.proxies?.map(({ name }) => name) ?? [];
+  steps.inject({ do: 'reset', with: { to: 'the clients', twice: true } }, [...runningNames(group), ...proxies]);
+  const endMs = steps.nowMs + HANDSHAKES_MS;
+  return async () => {
+    if (steps.nowMs < endMs) await steps.sleep(Math.ceil(endMs - steps.nowMs));
+  };
+};
+
+const demoted: OutageScript = async (steps, { primary }, { topology, sentinels: [sentinel] }) => {
+  const [[replica], former] = [replicasOf(steps.world, primary), viewOf(steps.world, primary)];
+  const [service] = sentinelServices(topology);
+  if (topology.cluster !== undefined) await steps.perform(commandStep('CLUSTER', 'FAILOVER'), [replica.name]);
+  else if (sentinel === undefined || service === undefined) await steps.perform(commandStep('FAILOVER'), [primary]);
+  else await steps.perform(commandStep('SENTINEL', 'FAILOVER', service.name), [sentinel.name]);
+  return async () => {
+    const line: CodeLine = [
+      `await sim.until(() => sim.state().servers.find(({ name }) => name === '${primary}').role === 'replica');`,
+      `while ('${primary}', 'replica') not in [(s['name'], s['role']) for s in faultline.state()['servers']]: faultline.skip(0.1)`,
+    ];
+    await steps.until(() => former.role === 'replica', line, `${primary} did not become a replica within a minute`);
+    await steps.healthy();
+  };
+};
+
+/** Returns an address next to the machine's own that no machine has. */
+export const freeAddressNear = (address: string, taken: readonly string[]): string => {
+  const candidates = Array.from({ length: 253 }, (_, index) => address.replace(/\d+$/, String(254 - index)));
+  return candidates.find((one) => !taken.includes(one)) ?? address;
+};
+
+/** Starts a replica in place of a silent primary. On a machine of its own, it gets a new address, as a new pod would. */
+const replace = async (
+  steps: OutageSteps,
+  former: NodeView,
+  promoted: NodeView,
+  { topology }: GroupView,
+): Promise<void> => {
+  const { name, process } = former;
+  const { machines } = steps.world.scenario.topology;
+  steps.inject({ do: 'kill', with: { silently: true } }, [name], 'chores');
+  const { pod } = machines.find((machine) => machine.name === process.machine.name) ?? {};
+  if (process.machine.processes.length === 1 && pod === undefined) {
+    const taken = [...machines, ...steps.world.servers.map(({ machine }) => machine)].map(({ address }) => address);
+    steps.inject(
+      { do: 'newAddress', with: { address: freeAddressNear(process.machine.address, taken) } },
+      [name],
+      'chores',
+    );
+  }
+  steps.inject({ do: 'repair' }, [name], 'chores');
+  if ((topology.cluster ?? topology.managed) !== undefined) return;
+  await steps.until(() => former.role !== null, sleepLine(100), `${name} did not start again within a minute`);
+  if (former.role === 'primary')
+    await steps.perform({ do: 'follow', with: { primary: promoted.name } }, [name], 'chores');
+};
+
+const silent: OutageScript = async (steps, { primary, isBefore }, group) => {
+  const replicas = replicasOf(steps.world, primary);
+  const promoted = (): NodeView | undefined => replicas.find(({ role }) => role === 'primary');
+  const thaw = isBefore ? null : await freezeExpiries(steps);
+  steps.inject({ do: 'pause' }, [primary]);
+  await steps.until(() => promoted() !== undefined, waitLine('failover'), UNREPLACED, FAILOVER_MS_MAX);
+  const successor = promoted() as NodeView;
+  await steps.sleep(SPREADING_MS);
+  await thaw?.();
+  // The replica returns even if the function is still running, since that may wait for it.
+  const restored = (async (): Promise<void> => {
+    if (!isBefore) await steps.clock.skip(FROZEN_AFTER_CALL_MS);
+    await replace(steps, viewOf(steps.world, primary), successor, group);
+    await steps.healthy();
+  })();
+  restored.catch(() => {});
+  return () => restored;
+};
+
+const resharded: OutageScript = async (steps, { key }) => {
+  const { clusterWatch } = steps.world.observers;
+  const slot = keySlot(key as Bytes);
+  const from = clusterWatch.owner(slot)?.name;
+  const hasSpare = clusterWatch.views.some(({ name, isOutside }) => name === SPARE_NODE && isOutside);
+  const to = hasSpare ? SPARE_NODE : clusterWatch.owners().find(({ name }) => name !== from)?.name;
+  if (from === undefined || to === undefined) throw new OutageError('the cluster had no other node for the slot');
+  const thaw = await freezeExpiries(steps);
+  if (hasSpare) {
+    await steps.perform({ do: 'addNode', with: { member: from } }, [to]);
+    await steps.sleep(GOSSIP_MS);
+  }
+  await thaw();
+  const move = { to, slots: `${slot}-${slot}`, pauseMs: MIGRATION_PAUSE_MS, perMigrate: 10_000 };
+  const moved = steps.start({ do: 'moveSlots', with: move }, from, 'moved');
+  await steps.sleep(2 * MIGRATION_PAUSE_MS + STOPPING_MS);
+  return moved;
+};
+
+const SCRIPTS: Readonly<Record<Outage, OutageScript>> = { restarted, resetTwice, demoted, silent, resharded };
+
+/**
+ * Takes an outage to the point at which the function begins, and returns a function that waits for its end.
+ * `awaitClients` waits for the clients to reconnect. Rejects with `OutageError`.
+ */
+export const beginOutage = async (
+  steps: OutageSteps,
+  outage: PlannedOutage,
+  awaitClients: () => Promise<void>,
+): Promise<() => Promise<void>> => {
+  const { world } = steps;
+  await steps.sleep(REPLICATION_MS);
+  await steps.until(() => isHealthy(world), null, 'the deployment was not healthy before the call', READY_MS_MAX);
+  const begin = (): ReturnType<OutageScript> => SCRIPTS[outage.fault](steps, outage, world.groups.of(outage.primary));
+  if (!outage.isBefore) return begin();
+  const thaw = await freezeExpiries(steps);
+  const end = await begin();
+  await end();
+  await awaitClients();
+  await thaw();
+  return async () => {};
+};
