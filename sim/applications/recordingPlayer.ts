@@ -2,6 +2,8 @@
  * Replays one process start of an application from its recording. It repeats the recorded calls while its input matches
  * the recorded input. After a mismatch, such as from a changed plan, the application's reaction is unknown, so the
  * player stops.
+ *
+ * It plays only the recordings of release 1. Later ones are arrivals, like those of any outside client.
  */
 import type { KeepAliveTiming } from '../../engine/host.ts';
 import { type Connection, type Timer, ms } from '../../engine/index.ts';

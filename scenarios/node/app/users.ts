@@ -6,7 +6,7 @@ import http from 'node:http';
 import https from 'node:https';
 import { text } from 'node:stream/consumers';
 import type { PeerPlace } from '../../../sim/run/live/peerNetwork.ts';
-import type { AppMocks } from '../runtime/mocks.ts';
+import type { Mocks } from '../runtime/mocks.ts';
 import { runInBackground } from '../loop/context.ts';
 import type { ScriptProcess } from '../loop/scriptProcess.ts';
 
@@ -62,7 +62,7 @@ const send = (request: UserRequest, places: readonly PeerPlace[]): Promise<UserR
   });
 
 /** Calls `users`. Its requests wait until the application first listens. */
-export const startUsers = (process: ScriptProcess, users: NonNullable<AppMocks['users']>): void => {
+export const startUsers = (process: ScriptProcess, users: NonNullable<Mocks['users']>): void => {
   const { loop, peers } = process;
   const listening = new Promise<void>((resolve) =>
     loop.when(

@@ -2,20 +2,20 @@
 import timers from 'node:timers';
 import { MICROS_PER_MS, micros } from '../../../engine/core/units.ts';
 import type { Timer } from '../../../engine/index.ts';
-import { AppTimers } from '../runtime/timers.ts';
+import { Timers } from '../runtime/timers.ts';
 import { currentProcess, runOutsideScript } from './context.ts';
 
 const timeouts = new WeakMap<Timer, NodeJS.Timeout>();
 
 /** Returns the timers of the running code, or null if that is left over from a process that has ended. */
-export const currentTimers = (): AppTimers | null => {
+export const currentTimers = (): Timers | null => {
   const process = currentProcess();
   if (process === undefined) return REAL_TIMERS;
   return process.hasEnded ? null : process.timers;
 };
 
 /** They do not keep the process alive. */
-const REAL_TIMERS: AppTimers = new AppTimers(
+const REAL_TIMERS: Timers = new Timers(
   {
     monotonicMicros: () => micros(Math.floor(performance.now() * MICROS_PER_MS)),
     setTimer: (delayMs, call) => {

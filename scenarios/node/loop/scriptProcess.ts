@@ -12,7 +12,7 @@ import { KillForecast } from '../../../sim/run/live/killForecast.ts';
 import { Resolver } from '../../../sim/world/net/dnsServer.ts';
 import type { Destinations } from '../runtime/destinations.ts';
 import { cryptoOf } from '../runtime/crypto.ts';
-import { AppTimers } from '../runtime/timers.ts';
+import { Timers } from '../runtime/timers.ts';
 import { packageOf } from '../runtime/modules/loadProblems.ts';
 import { isFaultlineFile } from '../runtime/userFrames.ts';
 import { unsupportedError } from '../runtime/unsupportedError.ts';
@@ -68,7 +68,7 @@ export class ScriptProcess {
   readonly simulated: SimProcess;
   readonly host: RuntimeHost;
   readonly realm: RuntimeRealm;
-  readonly timers: AppTimers;
+  readonly timers: Timers;
   readonly destinations: Destinations;
   readonly peers: Peers;
   readonly addOns: readonly string[];
@@ -100,7 +100,7 @@ export class ScriptProcess {
         return (...args) => resource.runInAsyncScope(() => runInScript(this, () => call(...args)));
       },
     };
-    this.timers = new AppTimers(this.host, this.realm, () => (this.hasEnded ? currentTimers() : null));
+    this.timers = new Timers(this.host, this.realm, () => (this.hasEnded ? currentTimers() : null));
     this.destinations = destinations;
     this.peers = new Peers(this);
     simulated.whenEnded(() => {

@@ -21,7 +21,7 @@ export class Immediate {
   readonly handle: Handle;
   readonly stop: () => void;
 
-  constructor(immediates: AppImmediates) {
+  constructor(immediates: Immediates) {
     this.handle = new Handle(immediates.realm);
     this.stop = () => immediates.remove(this);
   }
@@ -45,7 +45,7 @@ export class Immediate {
   }
 }
 
-export class AppImmediates {
+export class Immediates {
   readonly realm: RuntimeRealm;
   private readonly host: TimerHost;
   private readonly pending: Map<Immediate, Pending> = new Map();

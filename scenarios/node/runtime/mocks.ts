@@ -6,13 +6,13 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 
-export interface AppMocks {
+export interface Mocks {
   readonly modules: ReadonlyMap<string, unknown>;
   readonly globals: Readonly<Record<string, unknown>>;
   readonly users: ((world: object) => unknown) | null;
 }
 
-export const NO_MOCKS: AppMocks = { modules: new Map(), globals: {}, users: null };
+export const NO_MOCKS: Mocks = { modules: new Map(), globals: {}, users: null };
 
 const EXPORTS: readonly string[] = ['modules', 'globals', 'users'];
 
@@ -23,7 +23,7 @@ const isTable = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
 
 /** Validates a mocks module's exports. Throws a `ScenarioError` that names `path` if an export would have no effect. */
-export const mocksOf = (path: string, exported: unknown): AppMocks => {
+export const mocksOf = (path: string, exported: unknown): Mocks => {
   const named = Object.fromEntries(Object.entries(exported as object).filter(([name]) => name !== '__esModule'));
   const other = Object.keys(named).find((name) => !EXPORTS.includes(name));
   if (other !== undefined || Object.keys(named).length === 0) {
@@ -43,6 +43,6 @@ export const mocksOf = (path: string, exported: unknown): AppMocks => {
   return {
     modules: new Map(Object.entries(modules).map(([name, value]) => [plainName(name), value])),
     globals,
-    users: users as AppMocks['users'],
+    users: users as Mocks['users'],
   };
 };

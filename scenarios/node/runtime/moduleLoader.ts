@@ -13,7 +13,7 @@ import { type ImportSite, type LoadProblems, packageOf } from './modules/loadPro
 import { needsCompiling } from './modules/moduleKind.ts';
 import type { LoaderRealm } from './runtime.ts';
 import { shownPath } from '../io/files.ts';
-import { type AppMocks, NO_MOCKS, mocksOf, plainName } from './mocks.ts';
+import { type Mocks, NO_MOCKS, mocksOf, plainName } from './mocks.ts';
 import { unsupportedError } from './unsupportedError.ts';
 import { nodeRequire } from './modules/nodeRequire.ts';
 
@@ -60,7 +60,7 @@ const THREAD_MODULE_USERS: ReadonlyMap<string, readonly string[]> = new Map([
 /** Matches the entry files of the package `esm`, which would bypass the mocks and the simulated disk. */
 const ESM_PACKAGE = /[\\/]node_modules[\\/]esm[\\/](?:esm|index)\.js$/;
 
-export class AppModules {
+export class ModuleLoader {
   private readonly realm: LoaderRealm;
   private readonly compiled: CompiledModules;
   private readonly problems: LoadProblems;
@@ -137,7 +137,7 @@ export class AppModules {
    * Loads the user's mocks module, installs its mocks and calls `done`. The mocks module's own imports are not mocked,
    * because they load before the mocks are installed.
    */
-  installMocks(module: AppModule | undefined, done: (mocks: AppMocks) => void): void {
+  installMocks(module: AppModule | undefined, done: (mocks: Mocks) => void): void {
     if (module === undefined) return done(NO_MOCKS);
     this.start(module, (exports) => {
       const mocks = mocksOf(shownPath(module.file), exports);

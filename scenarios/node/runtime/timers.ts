@@ -1,7 +1,7 @@
 /** An application's `setTimeout`, `setInterval` and `setImmediate`, on the simulated process's clock. */
 import type { Timer } from '../../../engine/index.ts';
 import { ms } from '../../../engine/index.ts';
-import { Immediate, AppImmediates } from './immediates.ts';
+import { Immediate, Immediates } from './immediates.ts';
 import { Handle } from './handle.ts';
 import type { RuntimeRealm, TimerHost } from './runtime.ts';
 import { MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../../engine/core/units.ts';
@@ -26,7 +26,7 @@ export class Timeout {
   readonly repeats: boolean;
   /** It is null for the timers of Node.js and of Faultline. */
   origin: Origin | null = null;
-  private timers: AppTimers;
+  private timers: Timers;
   private readonly call: () => void;
   private callInContext: () => void;
   private readonly delayMs: number;
@@ -34,7 +34,7 @@ export class Timeout {
   private isCleared = false;
   private handle: Handle;
 
-  constructor(timers: AppTimers, delay: unknown, call: () => void, repeats: boolean) {
+  constructor(timers: Timers, delay: unknown, call: () => void, repeats: boolean) {
     const wanted = Math.trunc(Number(delay));
     this.timers = timers;
     this.handle = new Handle(timers.realm);
@@ -66,7 +66,7 @@ export class Timeout {
   }
 
   /** Starts the delay again, as a timer of that process. */
-  moveTo(timers: AppTimers): void {
+  moveTo(timers: Timers): void {
     this.disarm();
     if (timers !== this.timers) {
       this.timers = timers;
@@ -132,21 +132,21 @@ export class Timeout {
 export const isSimulatedTimer = (timer: unknown): timer is Timeout | Immediate =>
   timer instanceof Timeout || timer instanceof Immediate;
 
-export class AppTimers {
+export class Timers {
   readonly host: TimerHost;
   readonly realm: RuntimeRealm;
   readonly pending: Set<Timeout> = new Set();
   /** Returns the timers that take over a refreshed one, if this process can no longer fire it. */
-  readonly heir: () => AppTimers | null;
-  private readonly immediates: AppImmediates;
+  readonly heir: () => Timers | null;
+  private readonly immediates: Immediates;
   private readonly byId: Map<number, Timeout> = new Map();
   private readonly ids: WeakMap<Timeout, number> = new WeakMap();
 
-  constructor(host: TimerHost, realm: RuntimeRealm, heir: () => AppTimers | null) {
+  constructor(host: TimerHost, realm: RuntimeRealm, heir: () => Timers | null) {
     this.heir = heir;
     this.host = host;
     this.realm = realm;
-    this.immediates = new AppImmediates(host, realm);
+    this.immediates = new Immediates(host, realm);
   }
 
   set(delay: unknown, call: () => void, repeats = false): Timeout {

@@ -9,7 +9,7 @@ import { resolve } from 'node:path';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { consoleOf } from '../../runtime/console.ts';
 import { randomFraction } from '../../runtime/crypto.ts';
-import { AppModules, insidePath } from '../../runtime/moduleLoader.ts';
+import { ModuleLoader, insidePath } from '../../runtime/moduleLoader.ts';
 import type { AppDisk } from '../../runtime/disk/appDisk.ts';
 import { addOnKind, addOnName, addOnRefusal } from '../../runtime/knownAddOns.ts';
 import { LoadProblems } from '../../runtime/modules/loadProblems.ts';
@@ -24,7 +24,7 @@ import { builtinsOf } from './programBuiltins.ts';
 import type { ProgramCode } from './programCode.ts';
 import { createProcess } from './programProcess.ts';
 import { bridgeClasses, createRealm } from './programRealm.ts';
-import type { AppMocks } from '../../runtime/mocks.ts';
+import type { Mocks } from '../../runtime/mocks.ts';
 import { shownPath } from '../../io/files.ts';
 import { userFrames } from '../../runtime/userFrames.ts';
 
@@ -51,9 +51,9 @@ export interface ProgramSetup {
   readonly cutsStacks: boolean;
   readonly say: (text: string, stream: 'stdout' | 'stderr') => void;
   /** Returns the function that receives the exports of each CommonJS module, in which it finds Redis clients. */
-  readonly watch: (modules: AppModules) => AppModules['loaded'];
+  readonly watch: (modules: ModuleLoader) => ModuleLoader['loaded'];
   /** Receives the mocks, once the entry module has begun. */
-  readonly mocked: (mocks: AppMocks) => void;
+  readonly mocked: (mocks: Mocks) => void;
   /** Receives the error of an unsupported call, and the frames of its caller. */
   readonly refused: (error: Error, frames: readonly string[]) => void;
   /** Receives an uncaught error before a handler of the program does. */
@@ -71,7 +71,7 @@ export class Program implements ProcessOwner {
   isLoaded = false;
   private readonly setup: ProgramSetup;
   private readonly process: NodeJS.Process;
-  private readonly modules: AppModules;
+  private readonly modules: ModuleLoader;
   private readonly problems: LoadProblems;
   /** Whether its mocks, if any, have loaded. */
   private hasMocks = false;
@@ -91,7 +91,7 @@ export class Program implements ProcessOwner {
     this.setup = setup;
     this.Error = realm.global['Error'] as ErrorConstructor;
     this.problems = new LoadProblems(realm, code.sources);
-    this.modules = Object.assign(new AppModules(realm, code.compiled, this.problems, builtin), {
+    this.modules = Object.assign(new ModuleLoader(realm, code.compiled, this.problems, builtin), {
       main: code.entry.file,
       failed: (error: unknown) => this.failToLoad(error),
       loadAddOn: (path: string) => this.loadAddOn(path),
@@ -137,7 +137,7 @@ export class Program implements ProcessOwner {
       }
     };
     const { mocks, entry } = setup.code;
-    const begin = (installed: AppMocks): void => {
+    const begin = (installed: Mocks): void => {
       this.hasMocks = true;
       modules.start(entry, () => {
         this.isLoaded = true;

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { type Context, createContext, runInContext } from 'node:vm';
 import type { UnixMs } from '../../../../engine/core/units.ts';
 import { osOf } from '../../runtime/processFacts.ts';
-import { type AppModules, insidePath } from '../../runtime/moduleLoader.ts';
+import { type ModuleLoader, insidePath } from '../../runtime/moduleLoader.ts';
 import type { AppDisk } from '../../runtime/disk/appDisk.ts';
 import { filesOf } from '../../runtime/disk/appFiles.ts';
 import type { LoaderRealm } from '../../runtime/runtime.ts';
@@ -21,7 +21,7 @@ type Members = Readonly<Record<string, unknown>>;
 export interface ProgramParts {
   readonly script: ScriptProcess;
   readonly realm: LoaderRealm;
-  readonly modules: AppModules;
+  readonly modules: ModuleLoader;
   readonly disk: AppDisk;
   readonly say: (text: string) => void;
 }
