@@ -148,7 +148,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
         group: name = 'n1',
       } = read<{ group?: string; faults: CheckRow[]; findings: Finding[]; inputs: object }>(file);
       expect(readBaseline(join(directory, file), topologyOf('any', [{ name }]))).toMatchObject({
-        hasScope: true,
+        isExhaustive: true,
         inputs,
         findings: findings.map(({ id }) => id),
         report: {

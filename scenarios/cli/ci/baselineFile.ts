@@ -2,7 +2,6 @@
  * Reads the baseline: an earlier report of `check --json`, with which the current check is compared. Any release of
  * Faultline may have written it. Only the fields that the comparison needs are validated and kept.
  */
-import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -15,72 +14,21 @@ import { FREE_TEXT, count, like, listOf } from '../../../sim/base/schema/stored.
 import { phrase } from '../../../sim/base/text/phrase.ts';
 import { serverGroupsOf } from '../../../sim/model/topology/serverGroups.ts';
 import { SPEED_NAMES } from '../../../sim/model/topology/size.ts';
-import { LATER_FIELDS, type Topology } from '../../../sim/model/topology/topology.ts';
+import type { Topology } from '../../../sim/model/topology/topology.ts';
 import type { CheckDeploymentOptions, DeploymentCheck } from '../../check/checkDeployment.ts';
 import { rulesFor } from '../../check/findings/findingRules.ts';
-import { type StoredFinding, upgradeCheck } from '../../check/upgradeCheck.ts';
-import type { CheckReport, CheckRow } from '../../check/table.ts';
+import type { CheckRow } from '../../check/table.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { quoteArgument } from '../../../sim/base/text/command.ts';
-import { proxiesWithoutOrigins } from '../../../sim/model/topology/proxies.ts';
 import { KNOWN_NOW } from './knownChecks.ts';
-import { without } from '../../../sim/model/topology/editProcess.ts';
+import { fingerprintOf } from './fingerprintOf.ts';
 import type { CheckInputs } from '../documents/baselineDocument.ts';
-import { mayLackFindings, upgradeInputs } from './upgradeBaseline.ts';
+import { type StoredBaseline, type UpgradedBaseline, upgradeBaseline } from './upgradeBaseline.ts';
 
 /** The saved result of an earlier check, with which the current check is compared. */
-export interface Baseline {
+export interface Baseline extends UpgradedBaseline {
   readonly file: string;
-  readonly report: CheckReport;
-  /** Whether the report records which faults were selected, the size of the data and what was not modelled. */
-  readonly hasScope: boolean;
-  /** Whether the report may show data loss or downtime for a fault without a finding for it. */
-  readonly mayLackFindings: boolean;
-  /**
-   * Whether the deployment is unchanged, but this release simulates details of it that the baseline's release ignored.
-   */
-  readonly isRemodelled?: boolean;
-  /** The IDs of the findings in the baseline's deployment files. */
-  readonly findings: readonly string[];
-  /** The IDs of the baseline's findings whose fix was not safe to deploy directly. */
-  readonly hazardous?: readonly string[];
-  readonly required: { readonly ok: boolean; readonly line: string } | null;
-  readonly inputs: CheckInputs;
 }
-
-const fingerprintOf = (topology: Topology, ignored: readonly string[] = []): string => {
-  const {
-    warnings: _warnings,
-    notes: _notes,
-    phrases: _phrases,
-    name: _name,
-    substitutedImages: _images,
-    exposure: _exposure,
-    ...simulated
-  } = topology;
-  const model = {
-    ...simulated,
-    processes: topology.processes.map(({ origin: _origin, dataDirectory, ...process }) => ({
-      ...process,
-      isLostAtRestart: dataDirectory?.isLostAtRestart,
-    })),
-    ...proxiesWithoutOrigins(topology),
-    omissions: topology.omissions?.map(({ name }) => name),
-  };
-  const json = JSON.stringify(model, (key, value: unknown) => (ignored.includes(key) ? undefined : value));
-  return createHash('sha256').update(json).digest('hex');
-};
-
-/**
- * Whether the deployment is unchanged although its hash differs from the baseline's, because this Faultline release
- * imports fields that the baseline's release ignored.
- */
-const isRemodelled = ({ inputs, outcome }: BaselineDocument, topology: Topology): boolean => {
-  if (inputs === undefined || !mayLackFindings(inputs) || inputs.fingerprint === fingerprintOf(topology)) return false;
-  const { omissions } = outcome.scope;
-  const earlier = omissions.length === 0 ? without(topology, 'omissions') : { ...topology, omissions };
-  return [topology, earlier].some((candidate) => fingerprintOf(candidate, LATER_FIELDS) === inputs.fingerprint);
-};
 
 /**
  * Returns what a finished check tested, such as the deployment's hash and the first seed. The JSON report stores this,
@@ -161,14 +109,11 @@ const documentOf = (isOlder: boolean): Field => {
     {
       leftOut: NAMES,
       unserved: FREE_TEXT,
-      required: orNull(like({ line: '' }, { ok: FLAG })),
+      required: orNull(like({ line: '' }, { ok: FLAG }, { phrase: like({ values: { text: '' } }) })),
       inputs: like({}, { fingerprint: orNull(FREE_TEXT), firstSeed: count(), rules: NAMES }, { known: NAMES }),
     },
   );
 };
-
-type BaselineDocument = CheckReport &
-  Partial<Pick<Baseline, 'required' | 'inputs'>> & { readonly findings: readonly StoredFinding[] };
 
 /**
  * Reads the baseline file for `topology`, the group of servers being checked. Returns null if it has no result for
@@ -204,23 +149,9 @@ export const parseBaseline = (
   if (Array.isArray(groups) ? value === undefined : isFurther) return null;
   if (!hasField(value, 'faults') || !hasField(value, 'findings'))
     throw new ConfigError(said`baseline: ${file} is not a report of check --json`);
-  const isOlder = !hasField(value, 'outcome');
-  const document = readingFile(file, () => readAs<BaselineDocument>(documentOf(isOlder), value, ''));
-  const { report } = upgradeCheck(topology, document);
-  const inputs = upgradeInputs(document.inputs, report, hasField(value, 'gist'));
-  return {
-    file,
-    report: { ...report, faults: report.faults.map(withoutStoredMessages) },
-    hasScope: !isOlder,
-    mayLackFindings: mayLackFindings(inputs),
-    isRemodelled: !isOlder && isRemodelled(document, topology),
-    findings: document.findings.filter(({ afterMends }) => afterMends !== true).map(({ id }) => id),
-    hazardous: document.findings
-      .filter(({ mend }) => (mend?.rollout?.safety ?? 'direct') !== 'direct')
-      .map(({ id }) => id),
-    required: document.required ?? null,
-    inputs,
-  };
+  const stored = readingFile(file, () => readAs<StoredBaseline>(documentOf(!hasField(value, 'outcome')), value, ''));
+  const { report, ...baseline } = upgradeBaseline(stored, topology);
+  return { ...baseline, file, report: { ...report, faults: report.faults.map(withoutStoredMessages) } };
 };
 
 /**

@@ -49,8 +49,9 @@ export const compareChecks = (baseline: Baseline, present: CurrentCheck): Baseli
     ...report,
     faults: report.faults.filter(({ cell }) => !cells.includes(cell)),
   });
+  const explained = baseline.explained?.filter((cell) => !cells.includes(cell)) ?? null;
   const comparison = compareKnown(
-    { ...baseline, report: without(baseline.report) },
+    { ...baseline, report: without(baseline.report), explained },
     { ...present, report: without(present.report) },
   );
   const why = said`Not compared, because they violate an invariant that the release of the baseline did not check`;
@@ -75,12 +76,13 @@ const compareKnown = (baseline: Baseline, present: CurrentCheck): BaselineCompar
   const regressions = parts.flatMap((part) => part.regressions);
   const improvements = parts.flatMap((part) => part.improvements);
   const gaps = parts.flatMap((part) => part.gaps);
-  if (!baseline.isRemodelled && !isResampled(baseline, present))
-    return { ...header, compared, regressions, improvements, gaps };
+  const why =
+    baseline.caveat ??
+    (isResampled(baseline, present)
+      ? said`The deployment is unchanged, and these results differ only because of other seeds or options`
+      : null);
+  if (why === null) return { ...header, compared, regressions, improvements, gaps };
   const differing = [...new Set([...regressions, ...improvements].map(({ subject }) => subject))];
-  const why = baseline.isRemodelled
-    ? said`What the baseline recorded of the deployment is unchanged, but this release models more of it. Write a new baseline after you have read these results`
-    : said`The deployment is unchanged, and these results differ only because of other seeds or options`;
   return {
     ...header,
     compared,
@@ -112,7 +114,7 @@ const skipReasonOf = ({ outcome, seeds }: CheckReport, { cell, kinds }: CheckRow
 };
 
 const compareFaults = (
-  { report: then, hasScope }: Baseline,
+  { report: then, isExhaustive, size }: Baseline,
   now: CheckReport,
 ): PartialComparison & { readonly compared: number } => {
   const earlier = new Map(then.faults.map((row) => [row.cell, row]));
@@ -125,10 +127,10 @@ const compareFaults = (
   const counterpartOf = (row: CheckRow): EarlierRows | null => {
     const same = earlier.get(row.cell);
     if (same !== undefined) return worstRows([same]);
-    // A baseline without a scope may lack a fault that was possible in its deployment.
+    // A baseline that is not exhaustive may lack a fault that was possible in its deployment.
     // Such a fault counts as added only if another of the same kind has disappeared, as when a node is renamed.
     const isNew =
-      skipReasonOf(then, row) === null && (hasScope || (removedKinds.has(faultKindOf(row)) && !row.isSharedHost));
+      skipReasonOf(then, row) === null && (isExhaustive || (removedKinds.has(faultKindOf(row)) && !row.isSharedHost));
     return isNew ? (worstOfKind.get(faultKindOf(row)) ?? null) : null;
   };
   const rows = now.faults.toSorted(byHarm).map((row) => ({ row, counterpart: counterpartOf(row) }));
@@ -167,7 +169,7 @@ const compareFaults = (
       ),
       ...gap('removed', namesOf(missingFor(null)), said`No longer in the deployment`),
       ...(then.withinMs === now.withinMs ? [] : [lengthGap(then, now)]),
-      ...sizeGaps(hasScope ? then.outcome.scope.size : undefined, now.outcome.scope.size),
+      ...sizeGaps(size, now.outcome.scope.size),
     ],
   };
 };
@@ -197,15 +199,11 @@ const sizeGaps = (then: Scope['size'], now: Scope['size']): readonly ComparisonG
  * Whether a finding that the baseline lacks only explains data loss or downtime that the baseline already had. Such a
  * finding is not a regression.
  */
-const isOldHarm = (
-  { covers = [] }: Finding,
-  { report, mayLackFindings }: Baseline,
-  { regressions }: PartialComparison,
-): boolean => {
+const isOldHarm = ({ covers = [] }: Finding, { explained }: Baseline, { regressions }: PartialComparison): boolean => {
   // Normally the baseline must contain one of the faults that the finding explains. Skip that test if it may lack
   // the finding, since `--only` may have excluded those faults.
   return (
-    covers.some((name) => mayLackFindings || report.faults.some(({ cell }) => cell === name)) &&
+    covers.some((name) => explained?.includes(name) ?? true) &&
     !regressions.some(({ subject }) => covers.includes(subject))
   );
 };
@@ -232,7 +230,7 @@ const compareFindings = (
     gaps: [
       ...gap(
         'rollout',
-        gone.filter((id) => isSought(id) && baseline.hazardous?.includes(id) === true),
+        gone.filter((id) => isSought(id) && baseline.hazardous.includes(id)),
         said`DO NOT DEPLOY THIS CHANGE DIRECTLY. Check the earlier files, and follow the rollout steps of these findings`,
       ),
       ...gap(
@@ -265,15 +263,14 @@ const breaks = (report: CheckReport, part: string, { survives }: Requirements): 
 const compareRequirements = (baseline: Baseline, { report, required, require }: CurrentCheck): PartialComparison => {
   if (require === null || required === null) return { regressions: [], improvements: [], gaps: [] };
   const all = parseRequirements(require);
-  const wasMet = baseline.required?.ok === true && baseline.required.line.startsWith(`met: ${require} (`);
+  const wasMet = baseline.required?.met === require;
   const parts = require.split(',').map((text) => {
     const part = text.trim();
     return { part, before: !wasMet && breaks(baseline.report, part, all), after: breaks(report, part, all) };
   });
-  const known = baseline.report.outcome.scope.omissions.map(({ name }): string => name);
   const omitted = required.reasons
     .flatMap(({ phrase: { code, values } }) => (code === 'require.omitted' ? [values['name'] as string] : []))
-    .filter((name) => wasMet || (baseline.hasScope && !known.includes(name)));
+    .filter((name) => wasMet || baseline.omissions?.includes(name) === false);
   const isComplete = baseline.report.faults.every((row) => skipReasonOf(report, row) === null);
   return {
     regressions: [

@@ -1,10 +1,53 @@
 /**
- * Fills in what the baselines of earlier releases do not record: the findings and invariants that their release could
- * detect. Comparisons use them, so that upgrading Faultline does not fail a pull request that changed nothing.
+ * Turns the JSON report of any release into a baseline. It fills in what earlier releases did not record, such as the
+ * findings and invariants that they could detect, so that upgrading Faultline does not fail a pull request that changed
+ * nothing.
+ *
+ * Invariant: the comparison does not need to know which release wrote a baseline.
  */
+import { type Said, said } from '../../../engine/core/said.ts';
+import type { Scope } from '../../../sim/model/results/outcome.ts';
+import { without } from '../../../sim/model/topology/editProcess.ts';
+import { LATER_FIELDS, type Topology } from '../../../sim/model/topology/topology.ts';
 import { UNEXPLAINED } from '../../check/findings/unexplained.ts';
 import type { CheckReport } from '../../check/table.ts';
+import { type StoredFinding, upgradeCheck } from '../../check/upgradeCheck.ts';
 import type { CheckInputs } from '../documents/baselineDocument.ts';
+import { fingerprintOf } from './fingerprintOf.ts';
+
+/** The output of `check --json`, from any release. */
+export interface StoredBaseline extends CheckReport {
+  readonly findings: readonly StoredFinding[];
+  readonly required?: StoredJudgement | null;
+  readonly inputs?: CheckInputs;
+}
+
+interface StoredJudgement {
+  readonly ok: boolean;
+  readonly line: string;
+  readonly phrase?: { readonly values: { readonly text: string } };
+}
+
+export interface UpgradedBaseline {
+  readonly report: CheckReport;
+  readonly inputs: CheckInputs;
+  /** Whether the report has every fault of its deployment, except those that it records as skipped. */
+  readonly isExhaustive: boolean;
+  /** The declared size of the data. Undefined for a tiny dataset. */
+  readonly size: Scope['size'];
+  /** The names of the parts that were not modelled, or null if they are unknown. */
+  readonly omissions: readonly string[] | null;
+  /** The IDs of the findings in the baseline's deployment files. */
+  readonly findings: readonly string[];
+  /** The IDs of the baseline's findings whose fix was not safe to deploy directly. */
+  readonly hazardous: readonly string[];
+  /** The faults whose data loss and downtime the findings account for, or null if any fault may lack its finding. */
+  readonly explained: readonly string[] | null;
+  /** The result of `--require`. `met` is its value if the requirements were met. */
+  readonly required: { readonly ok: boolean; readonly met: string | null } | null;
+  /** Why no difference from the baseline counts as a regression or an improvement, or null if differences count. */
+  readonly caveat: Said | null;
+}
 
 const words = (all: string): readonly string[] => all.trim().split(/\s+/);
 
@@ -47,17 +90,49 @@ const KNOWN_BEFORE: readonly string[] = `
   .trim()
   .split(/\s+/);
 
-/**
- * Whether a baseline was written by release 0.10 or earlier. Those releases could report data loss or downtime for a
- * fault without raising a finding for it.
- */
-export const mayLackFindings = ({ known = KNOWN_BEFORE }: Partial<CheckInputs>): boolean =>
-  !known.includes(UNEXPLAINED.loss.id);
+/** Upgrades `stored` for a comparison with a check of `topology`. */
+export const upgradeBaseline = (stored: StoredBaseline, topology: Topology): UpgradedBaseline => {
+  const { findings, required = null } = stored;
+  const { report } = upgradeCheck(topology, stored);
+  const inputs = upgradeInputs(stored, report);
+  // A report without an outcome gets the scope of `topology`, which says nothing about the baseline's deployment.
+  const scope = 'outcome' in (stored as object) ? report.outcome.scope : null;
+  // Releases up to 0.10 could report data loss or downtime without a finding, and did not import `LATER_FIELDS`.
+  const isEarly = !inputs.known.includes(UNEXPLAINED.loss.id);
+  return {
+    report,
+    inputs,
+    isExhaustive: scope !== null,
+    size: scope?.size,
+    omissions: scope?.omissions.map(({ name }) => name) ?? null,
+    findings: findings.filter(({ afterMends }) => afterMends !== true).map(({ id }) => id),
+    hazardous: findings.filter(({ mend }) => (mend?.rollout?.safety ?? 'direct') !== 'direct').map(({ id }) => id),
+    explained: isEarly ? null : report.faults.map(({ cell }) => cell),
+    required: required && { ok: required.ok, met: required.ok ? metText(required) : null },
+    caveat:
+      isEarly && scope !== null && isRemodelled(inputs, scope, topology)
+        ? said`What the baseline recorded of the deployment is unchanged, but this release models more of it. Write a new baseline after you have read these results`
+        : null,
+  };
+};
 
-/** Returns what a baseline's check tested. `hasGist` tells whether its JSON has the field `gist`. */
-export const upgradeInputs = (stored: CheckInputs | undefined, report: CheckReport, hasGist: boolean): CheckInputs => {
-  const rules = [...FIRST_RULES, ...(hasGist ? SECOND_RULES : [])].filter(
+const upgradeInputs = (stored: StoredBaseline, report: CheckReport): CheckInputs => {
+  const rules = [...FIRST_RULES, ...('gist' in stored ? SECOND_RULES : [])].filter(
     (id) => !report.outcome.coverage.unfinishedFindings.includes(id),
   );
-  return { fingerprint: null, firstSeed: 1, rules, known: KNOWN_BEFORE, ...stored };
+  return { fingerprint: null, firstSeed: 1, rules, known: KNOWN_BEFORE, ...stored.inputs };
+};
+
+/** Returns the requirements that were met. A report without an outcome has them only in its English summary line. */
+const metText = ({ phrase, line }: StoredJudgement): string | null =>
+  phrase?.values.text ?? /^met: (.*?) \(/.exec(line)?.[1] ?? null;
+
+/**
+ * Whether the deployment is unchanged although its hash differs from the baseline's, because this Faultline release
+ * imports fields that the baseline's release ignored.
+ */
+const isRemodelled = ({ fingerprint }: CheckInputs, { omissions }: Scope, topology: Topology): boolean => {
+  if (fingerprint === fingerprintOf(topology)) return false;
+  const earlier = omissions.length === 0 ? without(topology, 'omissions') : { ...topology, omissions };
+  return [topology, earlier].some((candidate) => fingerprintOf(candidate, LATER_FIELDS) === fingerprint);
 };

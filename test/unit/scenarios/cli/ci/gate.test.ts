@@ -219,6 +219,19 @@ describe('comparison of findings and requirements with a baseline', () => {
     expect(against({ asked }, { asked, topology }).ok).toBe(false);
     expect(against({ asked, topology }, { asked, topology }).ok).toBe(true);
   });
+
+  test.each<readonly [string, object]>([
+    ['an English line', {}],
+    ['a Korean line', { line: '충족: rto<=15s (장애 1개)' }],
+    ['a line but no phrase', { phrase: undefined }],
+  ])('requirements count as met in a baseline whose result has %s', (_, change) => {
+    const made = { rows: [row('main/power', { down: 15_500 })], asked: { require: 'rto<=15s' } };
+    const met = JSON.parse(jsonOf({ asked: made.asked })) as { readonly required: object };
+    // The rows break the requirement on both sides, so only the stored result shows that it used to be met.
+    const json = JSON.stringify({ ...JSON.parse(jsonOf(made)), required: { ...met.required, ...change } });
+    const { gate } = judgeFixture(made, { baseline: parseBaseline('base.json', json, topologyOf()) });
+    expect(texts(gate.comparison?.regressions)).toEqual(['breaks the requirement rto<=15s']);
+  });
 });
 
 describe('the baseline file', () => {
