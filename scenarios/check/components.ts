@@ -17,6 +17,8 @@ export interface Component {
   readonly kind: ComponentKind;
   /** Display name: the process, machine or zone. For links, `a - b`, or `a` together with its co-located clients. */
   readonly name: string;
+  /** For links, the names of the two machines or zones. */
+  readonly ends?: readonly [string, string];
   /** The machines in this component. For links, the machines on one side. */
   readonly machines: readonly string[];
   /** For links, the machines on the other side. Empty means all other machines. */
@@ -113,21 +115,19 @@ const links = (
   inZone: (zone: string) => readonly string[],
   hosts: readonly Pick<Component, 'name' | 'machines'>[],
 ): readonly Component[] => {
-  const component = (name: string, side: readonly string[], others: readonly string[]): Component => ({
-    kind: 'links',
-    name,
-    machines: side,
-    others,
-    processes: [],
-  });
+  const component = (
+    ends: readonly [string, string],
+    side: readonly string[],
+    others: readonly string[],
+  ): Component => ({ kind: 'links', name: ends.join(' - '), ends, machines: side, others, processes: [] });
   const zonePairs =
     zones.length < 3
       ? []
-      : pairsOf(zones).map(([left, right]) => component(`${left} - ${right}`, inZone(left), inZone(right)));
+      : pairsOf(zones).map(([left, right]) => component([left, right], inZone(left), inZone(right)));
   const machinePairs =
     hosts.length < 2 || hosts.length > LINKED_MACHINES_MAX
       ? []
-      : pairsOf(hosts).map(([left, right]) => component(`${left.name} - ${right.name}`, left.machines, right.machines));
+      : pairsOf(hosts).map(([left, right]) => component([left.name, right.name], left.machines, right.machines));
   return [...zonePairs, ...machinePairs];
 };
 

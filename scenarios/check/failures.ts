@@ -73,8 +73,12 @@ const FAULTS_OF: Readonly<Record<Component['kind'], readonly FailureFault[]>> = 
   links: ['partition'],
 };
 
+/** Returns the name of one fault, such as `n1/lag-then-crash`. */
+export const failureName = (component: string, fault: FailureFault): string =>
+  `${component}/${fault.replaceAll(' ', '-')}`;
+
 const faultCaseOf = (failures: readonly Failure[]): FaultCase => ({
-  name: failures.map(({ component, fault }) => `${component.name}/${fault.replaceAll(' ', '-')}`).join(' + '),
+  name: failures.map(({ component, fault }) => failureName(component.name, fault)).join(' + '),
   failures,
 });
 

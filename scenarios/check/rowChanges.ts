@@ -130,10 +130,9 @@ export type EarlierRows = Readonly<Record<RowChange['kind'], CheckRow>>;
  * Returns a key shared by faults that differ only in component names, such as `process/kill`. The two faults of a pair
  * are sorted, because their original order depends on the names.
  */
-export const faultKindOf = ({ kinds, fault }: CheckRow): string =>
-  fault
-    .split(' + ')
-    .map((one, index) => `${kinds[index]}/${one}`)
+export const faultKindOf = ({ failures }: CheckRow): string =>
+  failures
+    .map(({ kind, fault }) => `${kind}/${fault}`)
     .sort()
     .join();
 

@@ -24,7 +24,7 @@ import type { Availability, CaseOutcome, RowOutcome } from './caseRun.ts';
 import type { CheckOutcome } from './summary/checkOutcome.ts';
 import type { Headroom } from './headroom.ts';
 import type { ComponentKind } from './components.ts';
-import type { FaultCase } from './failures.ts';
+import type { FailureFault, FaultCase } from './failures.ts';
 import { type Variant, variedName } from './variants.ts';
 import { type RaceSample, type VariedOutcome, countsForDowntime, isEmptying, lossRunsOf } from './races.ts';
 import { PER_CENT } from '../../engine/core/units.ts';
@@ -42,12 +42,23 @@ export interface SeedDistribution {
   readonly max: number;
 }
 
+/** One of the faults that a row injects. */
+export interface RowFailure {
+  readonly component: string;
+  readonly kind: ComponentKind;
+  readonly fault: FailureFault;
+  /** For links, the names of the two machines or zones. */
+  readonly ends?: readonly [string, string];
+}
+
 /** The result of one fault, over all its seeds. */
 export interface CheckRow {
   /** The component name, or the two names of a pair joined by ` + `. */
   readonly component: string;
   readonly kinds: readonly ComponentKind[];
   readonly fault: string;
+  /** The fault, or each fault of a pair. */
+  readonly failures: readonly RowFailure[];
   /** Set if the component is a Docker host that containers are assumed to share. */
   readonly isSharedHost?: true;
   /** The worst value of each quantity across all runs. */
@@ -172,6 +183,12 @@ export const rowOf = (
     component: failures.map(({ component }) => component.name).join(' + '),
     kinds: failures.map(({ component }) => component.kind),
     fault: failures.map(({ fault }) => fault).join(' + '),
+    failures: failures.map(({ component: { name: component, kind, ends }, fault }) => ({
+      component,
+      kind,
+      fault,
+      ...(ends && { ends }),
+    })),
     ...(failures.some(({ component }) => component.isSharedHost) ? { isSharedHost: true } : {}),
     outcome: worstOutcome(outcomes, worst),
     verdict,

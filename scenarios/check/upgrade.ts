@@ -177,7 +177,7 @@ export const upgradeSummary = (
     return [
       said`This upgrade fails even without a fault: one version cannot read the other's snapshots, which leaves ${stranded.join(', ')} without data.`,
     ];
-  const trap = rows.find(({ name, leftBehind }) => name.startsWith('then/') && leftBehind.length > 0);
+  const trap = rows.find(({ name, leftBehind }) => name !== 'back' && leftBehind.length > 0);
   const back = rows.find(({ name }) => name === 'back');
   return [
     trap === undefined

@@ -12,9 +12,10 @@ import {
 import { phrase } from '../../sim/base/text/phrase.ts';
 import type { Topology } from '../../sim/model/topology/topology.ts';
 import { FAULT_MS } from './caseScenario.ts';
+import type { FailureFault } from './failures.ts';
 import { checkOutcomeOf } from './summary/checkOutcome.ts';
 import type { Finding } from './findings/finding.ts';
-import type { CheckReport, CheckRow } from './table.ts';
+import type { CheckReport, CheckRow, RowFailure } from './table.ts';
 import { said } from '../../engine/core/said.ts';
 
 /** `afterMends` marks a problem that appeared only once the other fixes had been applied. */
@@ -38,7 +39,10 @@ export const upgradeCheck = (
   }));
   const own = withFirst(all.flatMap(({ isLater, finding }) => (isLater ? [] : [finding])));
   const later = all.flatMap(({ isLater, finding }) => (isLater ? [asAdvisory(finding)] : []));
-  return { report: withOutcomes(report, topology, own), findings: [...own, ...later] };
+  return {
+    report: withOutcomes({ ...report, faults: report.faults.map(withFailures) }, topology, own),
+    findings: [...own, ...later],
+  };
 };
 
 /** Gives a fix that has no diff a list of its new lines. */
@@ -68,6 +72,23 @@ const asAdvisory = ({ covers: _covers, ...finding }: Finding): Finding => {
     says: String(says),
     phrases: { ...finding.phrases, [String(says)]: { code: says.code, values: says.values } },
   };
+};
+
+/** Releases up to 1.0 recorded the faults of a row only in names, such as `a - b/partition + c/kill`. */
+const withFailures = (row: CheckRow): CheckRow => {
+  if ('failures' in (row as object)) return row;
+  const [names, faults] = [row.cell.split(' + '), row.fault.split(' + ')];
+  const failures = row.kinds.map((kind, index): RowFailure => {
+    const component = (names[index] ?? '').replace(/\/[^/]*$/, '');
+    const [one = '', other = ''] = component.split(' - ');
+    return {
+      component,
+      kind,
+      fault: (faults[index] ?? '') as FailureFault,
+      ...(kind === 'links' && { ends: [one, other] }),
+    };
+  });
+  return { ...row, failures };
 };
 
 const withOutcomes = (report: CheckReport, topology: Topology, findings: readonly Finding[]): CheckReport => {

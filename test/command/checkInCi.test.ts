@@ -150,3 +150,20 @@ test('the finding about slow DNS fails a check only if slowDns is set', { tags: 
     errors: expect.stringContaining('--slow-dns: expected a duration'),
   });
 });
+
+test('a baseline written with --lang ko is compared like an English one', async () => {
+  write('compose.yaml', DURABLE);
+  const check = `npx faultline check compose.yaml ${QUICK} --seeds 1 --require 'rpo<=5s' --json`;
+  for (const language of ['en', 'ko']) write(`${language}.json`, (await typed(`${check} --lang ${language}`)).out);
+  expect(JSON.parse(read('ko.json')).required).toMatchObject({ ok: true, line: expect.stringMatching(/^met: /) });
+  write('compose.yaml', DURABLE.replace('--appendonly yes', '--appendonly no'));
+  const against = async (file: string): Promise<object> => ({
+    ...JSON.parse((await typed(`${check} --baseline ${file}`)).out).baseline,
+    file: '',
+  });
+  const english = await against('en.json');
+  expect(english).toMatchObject({
+    regressions: expect.arrayContaining([expect.objectContaining({ subject: 'rpo<=5s' })]),
+  });
+  expect(await against('ko.json')).toEqual(english);
+});

@@ -11,6 +11,7 @@ import {
   shownVerdict,
   verdictLabel,
 } from '../../scenarios/check/rowLabels.ts';
+import { failureName } from '../../scenarios/check/failures.ts';
 import { failCell, lostCell } from '../../scenarios/check/summary/faultLines.ts';
 import { outageText } from '../../scenarios/check/summary/rowText.ts';
 import type { CheckReport, CheckRow } from '../../scenarios/check/table.ts';
@@ -236,7 +237,9 @@ const FOLDED_MIN = 4;
 /** Renders the matrix of fault pairs. It is symmetric, so only the lower half is filled. */
 const pairsMap = (rows: readonly CheckRow[], cell: (row: CheckRow, isShort: boolean) => HTMLElement): HTMLElement => {
   const known = new Map(rows.map((row) => [row.cell, row]));
-  const names = [...new Set(rows.flatMap((row) => row.cell.split(' + ')))];
+  const names = [
+    ...new Set(rows.flatMap(({ failures }) => failures).map(({ component, fault }) => failureName(component, fault))),
+  ];
   return scrolled(
     element(
       'table',

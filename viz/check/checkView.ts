@@ -25,7 +25,7 @@ import { headroomView } from './headroomView.ts';
 import { summaryView } from '../panels/summary.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import { type FixText, fixWords, rolloutText, severityLabel } from '../../scenarios/check/findings/fixText.ts';
-import { caseProof } from '../../scenarios/check/findings/proofs.ts';
+import { namedCaseProof } from '../../scenarios/check/findings/proofs.ts';
 
 /** Opens the run of a fault case, given its scenario as JSON. */
 export type OpenRun = (name: string, scenario: string, seed: number) => void;
@@ -148,7 +148,7 @@ const evidenceLink = (
   const suspect = suspectsOf(topology).find((candidate) => candidate.id === id);
   const own = (marginal === 'slower' ? suspect?.atSpeed?.(SLOWER) : suspect)?.proof;
   const isOfTable = marginal !== 'slower' && covers?.includes(proof.failure) === true;
-  const scenario = (isOfTable ? caseProof(...proof.failure.split(' + '))(topology) : own)?.scenario;
+  const scenario = (isOfTable ? namedCaseProof(topology, proof.failure) : own)?.scenario;
   if (scenario === undefined) return null;
   const made = element('button', { type: 'button', class: 'link evidence-run' }, text('test.evidence'));
   made.addEventListener('click', () => open(`${id}.json`, JSON.stringify(varied(scenario, proof.variant)), proof.seed));

@@ -6,7 +6,7 @@ import type { FindingRule } from './finding.ts';
 import {
   WITHOUT_FAILOVER,
   caseProof,
-  caseProofOf,
+  powerOffProof,
   originsOf,
   placementFix,
   primaryOff,
@@ -88,12 +88,12 @@ const crowdedMachine: FindingRule = {
     return {
       says: said`${there.length} of ${primaries.length} primaries are on machine ${place}: if it fails, the remaining primaries are not a majority`,
       where: originsOf(there),
-      control: caseProof(`${there[0]?.name}/pause`),
+      control: caseProof({ component: there[0]?.name, fault: 'pause' }),
       mend: separateHostsFix(topology, there),
       // Power off the host of the first of these primaries. Look that host up in the topology under test, since the fix
       // may have moved the primary.
-      proof: caseProofOf((one) =>
-        one.processes.filter(({ name }) => name === there[0]?.name).map((process) => `${hostOf(one, process)}/power`),
+      proof: powerOffProof((one) =>
+        one.processes.filter(({ name }) => name === there[0]?.name).map((process) => hostOf(one, process)),
       ),
     };
   },
@@ -117,8 +117,8 @@ const crowdedZone: FindingRule = {
     return {
       says: said`${there.length} of ${primaries.length} primaries are in ${place}: if that zone fails, the remaining primaries are not a majority, and replicas cannot vote`,
       where: originsOf(there),
-      proof: caseProof(`${place}/power`),
-      control: caseProof(`${there[0]?.name}/pause`),
+      proof: caseProof({ component: place, fault: 'power' }),
+      control: caseProof({ component: there[0]?.name, fault: 'pause' }),
       mend: spread(topology, zones),
     };
   },

@@ -8,7 +8,7 @@ import type { FindingRule } from './finding.ts';
 import {
   WITHOUT_FAILOVER,
   caseProof,
-  caseProofOf,
+  powerOffProof,
   describeLoss,
   directiveFix,
   originsOf,
@@ -60,7 +60,10 @@ const restartsEmpty: FindingRule = {
     return {
       says: !hasReplicas ? comesBack : said`${comesBack}, and its replicas then copy that state`,
       where: originsOf([primary]),
-      proof: caseProof(`${primary.name}/${primary.restart === 'no' && hasReplicas ? 'restart' : 'kill'}`),
+      proof: caseProof({
+        component: primary.name,
+        fault: primary.restart === 'no' && hasReplicas ? 'restart' : 'kill',
+      }),
       isBad: losesMuch,
       shows: showsEmptied,
       mayCause: (harm) => isLostAtRestart(harm) || (harm.kind === 'loss' && !failsOver(topology)),
@@ -99,7 +102,7 @@ const noVolume: FindingRule = {
         ? planProof(said`all pods with data are deleted at the same time`, (one) =>
             runningNodesOf(one).map(({ machine }) => ({ do: 'deletePod', target: machine })),
           )
-        : caseProof(`${primary.name}/replace`),
+        : caseProof({ component: primary.name, fault: 'replace' }),
       isBad: losesMuch,
       shows: showsEmptied,
       // Without a volume, a cluster node also loses its identity, which can cause a permanent outage.
@@ -134,7 +137,7 @@ const minReplicasUnset: FindingRule = {
     return {
       says: said`a primary that is cut off keeps accepting writes, which are all lost`,
       where: originsOf(dataNodesOf(topology)),
-      proof: caseProof(`${hostOf(topology, primary)}/partition-with-clients`),
+      proof: caseProof({ component: hostOf(topology, primary), fault: 'partition with clients' }),
       isBad: (outcome) => lossHarm(outcome) >= HARM.wide,
       shows: describeLoss,
       mayCause: isSplitBrain,
@@ -206,10 +209,10 @@ const minReplicasNeedsAll: FindingRule = {
     return {
       says: said`min-replicas-to-write ${wanted} needs every replica, so writes stop whenever any data node is down`,
       where: originsOf([primary]),
-      proof: caseProofOf((one) =>
+      proof: powerOffProof((one) =>
         replicasOf(one)
           .slice(0, 1)
-          .map((replica) => `${hostOf(one, replica)}/power`),
+          .map((replica) => hostOf(one, replica)),
       ),
       mayCause: ({ kind }) => kind === 'downtime',
       mend: { kind: 'replicas', count: wanted + 1 },
@@ -262,7 +265,9 @@ const noRestartPolicy: FindingRule = {
             : said`there is no restart policy, so a server that exits stays down`,
       where: originsOf(stopped),
       ...(primary.restart === 'no' && {
-        proof: caseProof(failsOver(topology) ? `${host?.name}/power` : `${primary.name}/kill`),
+        proof: caseProof(
+          failsOver(topology) ? { component: host?.name, fault: 'power' } : { component: primary.name, fault: 'kill' },
+        ),
       }),
       isBad: (outcome) => downtimeHarm(outcome) === HARM.endless,
       mayCause: ({ level }) => level === HARM.endless,
@@ -350,7 +355,7 @@ const noMasterauth: FindingRule = {
     return {
       says: said`${primary.name} has no masterauth: after a failover it cannot log in to the new primary, so it never rejoins as a replica`,
       where: originsOf([primary]),
-      proof: caseProof(`${primary.name}/pause`),
+      proof: caseProof({ component: primary.name, fault: 'pause' }),
       isBad: isLeftOut,
       mayCause: ({ level }) => level === HARM.endless,
       shows: (outcome) =>

@@ -114,7 +114,7 @@ export const suspectOfHarm = (proposal: Proposal, harm: Harm, topology: Topology
   const suspicion = {
     ...proposal.suspicion,
     ...(UNEXPLAINED[harm.kind].id === proposal.id && describeUnexplained(harm, topology)),
-    proof: caseProof(...harm.row.cell.split(' + ')),
+    proof: caseProof(...harm.row.failures),
     isBad: (run: CaseOutcome) => !isLessened(harm, rowOf(harm.faultCase, [run])),
     shows: harm.kind === 'loss' ? describeLoss : describeOutage,
   };

@@ -149,7 +149,7 @@ const budgetTooWide: FindingRule = {
       says: said`${awayMax} of ${count} pods of ${set} can be evicted at the same time: during a node drain, too few sentinels remain to elect a primary`,
       where: originsOf(sentinelsOf(topology)),
       isBad: ({ writeOutageMs }) => writeOutageMs > OUTAGE_MS_LONG,
-      control: caseProof(`${hostOf(topology, primary)}/drain`),
+      control: caseProof({ component: hostOf(topology, primary), fault: 'drain' }),
       mend: { kind: 'budget', away: spared },
       proof: planProof(
         said`${spared + 1} nodes are drained at the same time, and new pods cannot be scheduled for ${UNSCHEDULABLE_MS / 1000} s`,
@@ -219,7 +219,7 @@ const podsPinned: FindingRule = {
     return {
       says: said`all ${nodes.length} pods can run only on ${host ?? ''}, so its loss ends the service`,
       where: originsOf(nodes),
-      proof: caseProof(`${host}/power`),
+      proof: caseProof({ component: host, fault: 'power' }),
       mend: null,
       advice: said`remove the nodeSelector, nodeName or affinity that names ${host ?? ''}, and require a separate node for each pod`,
     };

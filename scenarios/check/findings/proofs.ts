@@ -8,50 +8,69 @@ import { describeMeasurement, extentPhrase } from '../../../sim/model/results/ou
 import { at } from '../../authoring/plan.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import { FAULT_MS, caseScenario, recoveryWindowMs } from '../caseScenario.ts';
-import { isMaintenance, operatorFailures, pairedFailures, singleFailures } from '../failures.ts';
+import {
+  type FailureFault,
+  type FaultCase,
+  isMaintenance,
+  operatorFailures,
+  pairedFailures,
+  singleFailures,
+} from '../failures.ts';
 import type { Proof, Prover, Suspicion } from './finding.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 import { directiveName } from '../../../sim/inputs/importers/versionNotes.ts';
 import { primariesOf } from '../../../sim/inputs/importers/roles.ts';
 import { HARM, downtimeHarm } from '../summary/harms.ts';
 
+/** Builds the run of the first fault case that `isWanted` accepts. Pairs are many, so they are listed only if needed. */
+const proofWhere = (
+  topology: Topology,
+  isWanted: (faultCase: FaultCase) => boolean,
+  mayBePair: boolean,
+): Proof | null => {
+  const faultCase =
+    [...singleFailures(topology), ...operatorFailures(topology)].find(isWanted) ??
+    (mayBePair ? pairedFailures(topology).find(isWanted) : undefined);
+  return faultCase === undefined
+    ? null
+    : { name: faultCase.name, scenario: caseScenario(topology, faultCase, recoveryWindowMs(topology)) };
+};
+
+/** Builds the run of the fault case with this name, or returns null if the topology has none. */
+export const namedCaseProof = (topology: Topology, name: string): Proof | null =>
+  proofWhere(topology, (faultCase) => faultCase.name === name, true);
+
 /**
- * Returns a function that builds, for a topology, the run of the named fault or pair of faults, such as `n1/kill`. That
+ * Returns a function that builds, for a topology, the run of a fault, or of a pair of faults in either order. That
  * function returns null if the topology has no such fault.
  */
 export const caseProof =
-  (...names: readonly string[]) =>
-  (topology: Topology): Proof | null => {
-    const faultCases = [
-      ...(names.length === 1 ? singleFailures : pairedFailures)(topology),
-      ...operatorFailures(topology),
-    ];
-    const faultCase = faultCases.find(
+  (...wanted: readonly { readonly component: string | undefined; readonly fault: FailureFault }[]) =>
+  (topology: Topology): Proof | null =>
+    proofWhere(
+      topology,
       ({ failures }) =>
-        failures.length === names.length &&
-        failures.every(({ component, fault }) => names.includes(`${component.name}/${fault.replaceAll(' ', '-')}`)),
+        failures.length === wanted.length &&
+        failures.every(({ component, fault }) =>
+          wanted.some((one) => one.component === component.name && one.fault === fault),
+        ),
+      wanted.length > 1,
     );
-    return faultCase === undefined
-      ? null
-      : { name: faultCase.name, scenario: caseScenario(topology, faultCase, recoveryWindowMs(topology)) };
-  };
 
 /**
- * Like `caseProof`, but `namesOf` derives the fault names from the topology. Fixed names would not work after a fix
- * that scales a service, since that renames its containers.
+ * Like `caseProof`, for a loss of power on the hosts that `hostsOf` picks from the topology. Fixed names would not work
+ * after a fix that scales a service, since that renames its containers.
  */
-export const caseProofOf =
-  (namesOf: (topology: Topology) => readonly (string | undefined)[]) =>
-  (topology: Topology): Proof | null => {
-    const names = namesOf(topology).filter((name) => name !== undefined);
-    return names.length === 0 ? null : caseProof(...names)(topology);
-  };
+export const powerOffProof =
+  (hostsOf: (topology: Topology) => readonly string[]) =>
+  (topology: Topology): Proof | null =>
+    caseProof(...hostsOf(topology).map((component) => ({ component, fault: 'power' as const })))(topology);
 
 /** Builds a run that cuts power to the first primary's machine, even if a fix has renamed that machine. */
-export const primaryOff: Prover = caseProofOf((topology) =>
+export const primaryOff: Prover = powerOffProof((topology) =>
   primariesOf(topology)
     .slice(0, 1)
-    .map((primary) => `${hostOf(topology, primary)}/power`),
+    .map((primary) => hostOf(topology, primary)),
 );
 
 /** Returns a function that builds, for a topology, a run that injects the given steps at `FAULT_MS`. */

@@ -31,7 +31,7 @@ export const remediesFor = (
   topology: Topology,
 ): readonly Remedy[] => {
   // Propose nothing for a proxy's faults, since automatic fixes cannot edit a proxy's configuration.
-  const isOfProxy = topology.proxies?.some(({ name }) => row.cell.startsWith(`${name}/`)) === true;
+  const isOfProxy = topology.proxies?.some(({ name }) => name === row.failures[0]?.component) === true;
   if (about === 'other' || isOfProxy) return [];
   const all = about === 'loss' ? forLoss(row, requirements, topology) : forDowntime(requirements, topology);
   return all.filter((remedy) => remedy.length > 0);

@@ -6,7 +6,7 @@ import type { FindingRule, Suspicion } from './finding.ts';
 import {
   WITHOUT_FAILOVER,
   caseProof,
-  caseProofOf,
+  powerOffProof,
   describeFailovers,
   originsOf,
   planProof,
@@ -25,12 +25,12 @@ const majorityOf = (count: number): number => Math.floor(count / 2) + 1;
  * (`control`). `isShared` means that both are on one machine.
  */
 const withSentinelDown = (primary: ProcessSpec, isShared: boolean): Pick<Suspicion, 'proof' | 'control'> => {
-  const both = caseProofOf((topology) => {
+  const both = powerOffProof((topology) => {
     const hosts = new Set([primary, ...sentinelsOf(topology)].map((process) => hostOf(topology, process)));
-    return [...hosts].slice(0, 2).map((host) => `${host}/power`);
+    return [...hosts].slice(0, 2);
   });
   return isShared
-    ? { proof: primaryOff, control: caseProof(`${primary.name}/pause`) }
+    ? { proof: primaryOff, control: caseProof({ component: primary.name, fault: 'pause' }) }
     : { proof: both, control: primaryOff };
 };
 

@@ -198,7 +198,7 @@ const graceTooShort = rule(
       ? null
       : {
           says: said`the final save takes about ${duration(times.saveMs)}, longer than the grace period: a server that is stopped is killed first, and restarts from an older snapshot`,
-          proof: caseProof(`${primary.name}/replace`),
+          proof: caseProof({ component: primary.name, fault: 'replace' }),
           isBad: isInterrupted('grace'),
           mend: { kind: 'grace', seconds: secondsFor(times.saveMs) + (primary.preStop === undefined ? 0 : 60) },
         },
@@ -250,7 +250,7 @@ const updateOutrunsSync = rule(
     const overflows = bufferedBytes(sized) > Math.max(hardLimitOf(primary), sized.backlogBytes) / MARGIN;
     return {
       says: said`a rolling update stops the next pod while a replica is still in a full sync, which takes about ${duration(timesOfAll.inSyncMs)}: the update can leave no up-to-date copy of the data`,
-      proof: caseProof(`${set}/rolling-update`),
+      proof: caseProof({ component: set, fault: 'rolling update' }),
       isBad: ({ outcome }) => (outcome.size?.stopsDuringSync ?? 0) > 0,
       mend: { kind: 'minReady', seconds: secondsFor(timesOfAll.inSyncMs + timesOfAll.loadMs) },
       alongWith: overflows ? [largerBuffer(sized)] : [],

@@ -14,6 +14,7 @@ import { chartPhrases, extentPhrase } from '../../../sim/model/results/outcomeTe
 import { type Topology, directiveOf } from '../../../sim/model/topology/topology.ts';
 import type { Finding } from '../findings/finding.ts';
 import { instructionText, isUsable } from '../findings/fixText.ts';
+import { UNEXPLAINED } from '../findings/unexplained.ts';
 import { assuming } from '../variants.ts';
 import { type CheckReport, type CheckRow, isSurvived } from '../table.ts';
 import { HARM, harmOf, isUnmeasured, rankedRows } from './harms.ts';
@@ -251,7 +252,8 @@ const changeLines = ({
   if (otherwise !== undefined) return [line('change', 'neutral', said`Change first: ${otherwise}.`)];
   const isSound = report.faults.every((row) => harmOf(row, report) <= HARM.outage && !isUnmeasured(row));
   const isComplete = only === null && partlyRun.length === 0 && report.outcome.scope.omissions.length === 0;
-  if (!isSound || !isComplete || findings.some(({ id }) => id.startsWith('unexplained-'))) {
+  const isUnexplained = findings.some(({ id }) => id === UNEXPLAINED.loss.id || id === UNEXPLAINED.downtime.id);
+  if (!isSound || !isComplete || isUnexplained) {
     const sentence = findings.some(({ mend }) => isUsable(mend))
       ? said`There is no first change to recommend, but a finding has a fix.`
       : said`No finding proposes a change.`;

@@ -37,23 +37,16 @@ const EVENTS: Readonly<Record<FailureFault, Said>> = {
 };
 
 /** Returns the subject and event of each fault in a row, such as `redis-main` and `crashes`. */
-export const eventsOf = ({
-  component,
-  fault,
-  kinds,
-  isSharedHost,
-}: CheckRow): readonly (readonly [Sentence, Sentence])[] =>
-  component.split(' + ').map((name, index) => {
-    const [one = '', other = ''] = name.split(' - ');
-    if (kinds[index] === 'links') return [said`the link between ${one} and ${other}`, said`is cut`];
-    const own = fault.split(' + ')[index] ?? '';
+export const eventsOf = ({ failures, isSharedHost }: CheckRow): readonly (readonly [Sentence, Sentence])[] =>
+  failures.map(({ component: name, kind, fault, ends }) => {
+    if (ends !== undefined) return [said`the link between ${ends[0]} and ${ends[1]}`, said`is cut`];
     return [
       isSharedHost === true && name === 'docker-host'
         ? said`the Docker host`
-        : kinds[index] === 'set'
+        : kind === 'set'
           ? said`the set of pods ${name}`
           : name,
-      Object.hasOwn(EVENTS, own) ? EVENTS[own as FailureFault] : own,
+      Object.hasOwn(EVENTS, fault) ? EVENTS[fault] : fault,
     ];
   });
 

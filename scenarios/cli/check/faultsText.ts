@@ -93,7 +93,7 @@ const section = (style: Style, title: string, rows: readonly CheckRow[], order: 
     .sort(([left], [right]) => order(left, right))
     .map(([row, ...twins]) => [
       twins.length === 0 ? row.component : `${row.component} (+${twins.length})`,
-      variedName(faultText(row.fault), row.race?.variant),
+      variedName(faultText(row), row.race?.variant),
       `${verdictText(colours, row)}${row.isMarginal === true ? ' ~' : ''}`,
       `${row.recovered}/${row.runs}`,
       lossText(row),
@@ -165,11 +165,8 @@ const isHarmless = (row: CheckRow): boolean => {
 };
 
 /** Translates the name of a fault (`kill`) or of a fault pair (`kill + power`). */
-const faultText = (fault: string): string =>
-  fault
-    .split(' + ')
-    .map((one) => localize(undefined, one))
-    .join(' + ');
+const faultText = ({ failures }: CheckRow): string =>
+  failures.map(({ fault }) => localize(undefined, fault)).join(' + ');
 
 const symbolNotes = (rows: readonly CheckRow[]): readonly string[] => [
   ...(rows.some(({ isMarginal }) => isMarginal === true)

@@ -91,7 +91,7 @@ const documentOf = (isOlder: boolean): Field => {
       problems: NAMES,
       ...(isOlder ? {} : { outcome }),
     },
-    { app: like({}, { lostShare: SPREAD }) },
+    { app: like({}, { lostShare: SPREAD }), failures: listOf(like({ kind: '', fault: '' })) },
   );
   const coverage = like({}, { only: orNull(FREE_TEXT), notRun: NAMES, unfinishedFindings: NAMES });
   const bytes = number('bytes', '', { max: Number.MAX_SAFE_INTEGER });

@@ -76,13 +76,13 @@ export const diagnosticsOf = (
   const start = inRepository(report.cannotStart ?? locator.locate(topology.processes[0]?.origin ?? ''));
   const atKey = (key: string): Location =>
     config === null ? start : inRepository({ file: config.file, line: config.lineOf(key) });
+  const rowNamed = (cell: string) => report.faults.find((row) => row.cell === cell);
   const atFault = (cell: string): Location => {
-    const names = cell.split(/ [+-] /).map((part) => part.split('/')[0]);
+    const names = rowNamed(cell)?.failures.flatMap(({ component, ends }) => ends ?? component) ?? [];
     const process = topology.processes.find(({ name, machine }) => names.includes(name) || names.includes(machine));
     return process === undefined ? start : inRepository(locator.locate(process.origin));
   };
-  const reproduce = (cell: string): string =>
-    `reproduce: ${show(cell)} --seed ${report.faults.find((row) => row.cell === cell)?.seed}`;
+  const reproduce = (cell: string): string => `reproduce: ${show(cell)} --seed ${rowNamed(cell)?.seed}`;
   const other = (
     rule: keyof typeof OTHER_RULES,
     subject: string,

@@ -3,8 +3,12 @@ import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { caseScenario } from '../../../../scenarios/check/caseScenario.ts';
 import { componentsOf } from '../../../../scenarios/check/components.ts';
 import { faultCaseNamed, pairedFailures, planOf, singleFailures } from '../../../../scenarios/check/failures.ts';
+import { caseProof, namedCaseProof } from '../../../../scenarios/check/findings/proofs.ts';
+import { type CheckRow, rowOf } from '../../../../scenarios/check/table.ts';
+import { upgradeCheck } from '../../../../scenarios/check/upgradeCheck.ts';
 import { sentinelTopology } from '../../../../scenarios/authoring/topologies.ts';
 import type { Topology } from '../../../../sim/model/topology/topology.ts';
+import { report, run } from './checkFixtures.ts';
 
 const beside = sentinelTopology({ replicas: 2, sentinels: 3, quorum: 2, placement: 'beside' });
 const zoned: Topology = {
@@ -19,6 +23,26 @@ describe('components of a deployment', () => {
       componentsOf(topology).filter((one) => one.kind === kind).length;
     expect(['process', 'machine', 'zone', 'links'].map((kind) => count(beside, kind))).toEqual([6, 3, 0, 3]);
     expect(['process', 'machine', 'zone', 'links'].map((kind) => count(zoned, kind))).toEqual([6, 3, 3, 6]);
+  });
+});
+
+describe('the faults of a row', () => {
+  test('the rows of an older report get the same faults from their names as new rows have', () => {
+    const rows = [...singleFailures(zoned), ...pairedFailures(zoned)].map((faultCase) => rowOf(faultCase, [run()]));
+    const stored = rows.map(({ failures: _failures, ...row }) => row as CheckRow);
+    expect(upgradeCheck(zoned, { ...report(rows), faults: stored }).report.faults).toEqual(rows);
+  });
+
+  test('the run of a pair is found by its name, and by its faults in either order', () => {
+    const pair = faultCaseNamed(zoned, 'n1/kill + zone-1 - zone-2/partition');
+    const { failures } = rowOf(pair, [run()]);
+    expect(failures).toEqual([
+      { component: 'n1', kind: 'process', fault: 'kill' },
+      { component: 'zone-1 - zone-2', kind: 'links', fault: 'partition', ends: ['zone-1', 'zone-2'] },
+    ]);
+    expect(caseProof(...failures.toReversed())(zoned)?.name).toBe(pair.name);
+    expect(namedCaseProof(zoned, pair.name)?.name).toBe(pair.name);
+    expect(namedCaseProof(beside, pair.name)).toBeNull();
   });
 });
 

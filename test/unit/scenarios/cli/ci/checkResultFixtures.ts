@@ -2,7 +2,7 @@
 import { gateOpening } from '../../../../../scenarios/cli/ci/gateOpening.ts';
 import { type CheckDeploymentOptions, loadDeployment } from '../../../../../scenarios/check/checkDeployment.ts';
 import { type FaultCoverage, checkOutcomeOf } from '../../../../../scenarios/check/summary/checkOutcome.ts';
-import type { FaultCase } from '../../../../../scenarios/check/failures.ts';
+import type { FailureFault, FaultCase } from '../../../../../scenarios/check/failures.ts';
 import type { Finding, FindingSeverity } from '../../../../../scenarios/check/findings/finding.ts';
 import { judgeRequirements, parseRequirements } from '../../../../../scenarios/check/requirements.ts';
 import type { CheckRow } from '../../../../../scenarios/check/table.ts';
@@ -43,6 +43,7 @@ const ZERO = { median: 0, p99: 0, max: 0 };
 
 export const row = (cell: string, { down = 0, loss = 'none' }: Harm = {}, more: Partial<CheckRow> = {}): CheckRow => {
   const [component = '', fault = ''] = cell.split('/');
+  const kind = fault === 'power' ? 'machine' : 'process';
   const isEnded = typeof down === 'number';
   const ended = isEnded && down > 1000 ? 'recovers' : 'serves on';
   const availability = down === 'never' ? 'not even repaired' : down === 'afterRepair' ? 'when repaired' : ended;
@@ -52,7 +53,8 @@ export const row = (cell: string, { down = 0, loss = 'none' }: Harm = {}, more: 
     cell,
     component,
     fault,
-    kinds: [fault === 'power' ? 'machine' : 'process'],
+    kinds: [kind],
+    failures: [{ component, kind, fault: fault as FailureFault }],
     outcome: {
       data: loss === 'unknown' ? UNKNOWN : measured({ ...lost, extent: typeof loss === 'number' ? 'recent' : loss }),
       downtime:
