@@ -4,7 +4,15 @@ import type { SimulateError, Simulation } from '../../scenarios/api/test.ts';
 import { SEED } from '../support/seed.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { failureOf, run } from './helpers.ts';
-import { DEFECT_COUNT, bodyOf, exposingKinds, generateApplications, optionsOf } from './unrecoveringClients.ts';
+import {
+  type Application,
+  DEFECT_COUNT,
+  acceptedIn,
+  bodyOf,
+  exposingKinds,
+  generateApplications,
+  optionsOf,
+} from './unrecoveringClients.ts';
 
 const applications = generateApplications(SEED, fewerInCi(6, 1) * DEFECT_COUNT);
 const sweep = (sim: Simulation, work: () => unknown) => sim.everyFault(work, { lengthsMs: [200] });
@@ -19,4 +27,28 @@ test.for(applications)(
 
 test.for(applications)('the remedy of an application that $defect passes ($deployment)', (application) =>
   expect(run(bodyOf(application, true, sweep), optionsOf(application))).resolves.toBeUndefined(),
+);
+
+const surrounded = generateApplications(SEED + 1, fewerInCi(8, 1) * DEFECT_COUNT, true);
+
+/** Tries the faults that expose the defect, and the one whose failure is accepted. */
+const sweepOf = (application: Application) => (sim: Simulation, work: () => unknown) =>
+  sim.everyFault(work, {
+    kinds: [...new Set([...exposingKinds(application), ...acceptedIn(application).map(({ fault }) => fault)])] as never,
+    accept: acceptedIn(application),
+  });
+
+test.for(surrounded)('$surroundings do not hide that an application $defect ($deployment)', async (application) => {
+  const body = bodyOf(application, false, sweepOf(application));
+  const error = (await failureOf(body, optionsOf(application))) as SimulateError;
+  const found = new Set(error.failures?.map(({ fault }) => fault));
+  expect([...found.intersection(new Set(exposingKinds(application)))].sort(), error.message).toEqual(
+    exposingKinds(application),
+  );
+});
+
+test.for(surrounded)(
+  '$surroundings do not fail the remedy of an application that $defect ($deployment)',
+  (application) =>
+    expect(run(bodyOf(application, true, sweepOf(application)), optionsOf(application))).resolves.toBeUndefined(),
 );

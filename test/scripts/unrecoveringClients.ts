@@ -1,15 +1,27 @@
 /**
  * Generates applications with one planted way of not recovering. Each defect states the kinds of fault that expose it,
- * and has a remedy that recovers from all of them.
+ * and has a remedy that recovers from all of them. Around it are things that real services have, chosen at random.
  */
+import assert from 'node:assert/strict';
 import { Redis, type RedisOptions } from 'ioredis';
-import type { SimulateOptions, Simulation } from '../../scenarios/api/test.ts';
+import type { AcceptedFailure, SimulateOptions, Simulation } from '../../scenarios/api/test.ts';
 import { RandomStreams } from '../../sim/base/random/streams.ts';
 import { ignore } from './clients.ts';
 
 type Options = Omit<RedisOptions, 'replyMapping'>;
 
 type Deployment = 'standalone' | 'managed' | 'sentinel' | 'cluster';
+
+const SURROUNDINGS = [
+  'expiring keys',
+  'a transaction',
+  'a second client',
+  'a twin client',
+  'a lazy connection',
+  'a poller',
+  'a later write',
+  'an accepted failure',
+] as const;
 
 export interface Application {
   readonly defect: keyof typeof DEFECTS;
@@ -19,6 +31,7 @@ export interface Application {
   readonly key: string;
   readonly retryMs: number;
   readonly seed: number;
+  readonly surroundings: readonly (typeof SURROUNDINGS)[number][];
 }
 
 interface Context extends Application {
@@ -26,11 +39,15 @@ interface Context extends Application {
   readonly isFixed: boolean;
   /** Connects a client that survives every fault, unless the options prevent that. */
   connect(options?: Options): Promise<Redis>;
+  /** Sends a command, perhaps inside a transaction. */
+  send(redis: Redis, name: 'set' | 'evalsha' | 'eval', ...args: readonly (string | number)[]): Promise<unknown>;
 }
 
 interface Defect {
   readonly deployments: readonly Deployment[];
   readonly exposedBy: readonly string[];
+  /** Whether only the function's error shows it. */
+  readonly isSilentOnWire?: true;
   /** Sets the application up, and returns its function. */
   start(context: Context): Promise<() => Promise<unknown>>;
 }
@@ -42,7 +59,7 @@ const writing =
   (optionsOf: (context: Context) => Options): Defect['start'] =>
   async (context) => {
     const redis = await context.connect(context.isFixed ? {} : optionsOf(context));
-    return () => redis.set(context.key, 1);
+    return () => context.send(redis, 'set', context.key, 1);
   };
 
 const DEFECTS = {
@@ -80,11 +97,13 @@ const DEFECTS = {
   'loads its script once': {
     deployments: ['standalone'],
     exposedBy: ['restarted'],
-    start: async ({ connect, isFixed, key }) => {
+    start: async ({ connect, send, isFixed, key }) => {
       const redis = await connect();
       const hash = (await redis.script('LOAD', SCRIPT)) as string;
       return () =>
-        redis.evalsha(hash, 1, key).catch((error) => (isFixed ? redis.eval(SCRIPT, 1, key) : Promise.reject(error)));
+        send(redis, 'evalsha', hash, 1, key).catch((error) =>
+          isFixed ? send(redis, 'eval', SCRIPT, 1, key) : Promise.reject(error),
+        );
     },
   },
   'does not subscribe again': {
@@ -108,6 +127,40 @@ const DEFECTS = {
       return () => redis.set(key, 1);
     },
   },
+  'ends its poller': {
+    deployments: ['standalone'],
+    exposedBy: ['restarted'],
+    start: async ({ sim, connect, isFixed, key }) => {
+      const [redis, poller] = [await connect(), await connect({ maxRetriesPerRequest: 3 })];
+      const next = () => sim.sleep(900).then(poll);
+      const poll = (): Promise<unknown> => poller.llen('outbox').then(next, () => isFixed && next());
+      void next();
+      return () => redis.set(key, 1);
+    },
+  },
+  'never clears its flag': {
+    deployments: ['standalone'],
+    exposedBy: RESETS,
+    start: async ({ connect, send, isFixed, key }) => {
+      const redis = await connect({ socketTimeout: undefined });
+      let isUp = true;
+      redis.on('close', () => (isUp = false)).on('ready', () => (isUp ||= isFixed));
+      return () => (isUp ? send(redis, 'set', key, 1) : Promise.reject(new Error('the cache is unavailable')));
+    },
+  },
+  'has a lock without an expiry': {
+    deployments: ['standalone'],
+    exposedBy: ['replyLost'],
+    isSilentOnWire: true,
+    start: async ({ connect, isFixed, key }) => {
+      const redis = await connect({ socketTimeout: undefined });
+      return async () => {
+        const locked = await (isFixed ? redis.set('lock', 1, 'EX', 600, 'NX') : redis.set('lock', 1, 'NX'));
+        if (locked === null) throw new Error('busy');
+        await redis.set(key, 1).then(() => redis.del('lock'));
+      };
+    },
+  },
   'remembers the owner of its key': {
     deployments: ['cluster'],
     exposedBy: ['demoted', 'primaryLost', 'resharded', 'silent'],
@@ -122,7 +175,7 @@ const DEFECTS = {
 
 export const DEFECT_COUNT = Object.keys(DEFECTS).length;
 
-export const generateApplications = (seed: number, count: number): readonly Application[] => {
+export const generateApplications = (seed: number, count: number, isSurrounded = false): readonly Application[] => {
   const random = new RandomStreams(seed).named('unrecovering clients');
   const names = Object.keys(DEFECTS) as (keyof typeof DEFECTS)[];
   return Array.from({ length: count }, (_, index) => {
@@ -130,10 +183,11 @@ export const generateApplications = (seed: number, count: number): readonly Appl
     return {
       defect,
       deployment: random.pick(DEFECTS[defect].deployments),
-      swallows: random.below(2) === 0,
+      swallows: random.below(2) === 0 && (DEFECTS[defect] as Defect).isSilentOnWire !== true,
       key: `${random.pick(['cart', 'user', 'page'])}:${random.below(1000)}`,
       retryMs: random.pick([50, 200, 2000]),
       seed: 1 + random.below(1000),
+      surroundings: isSurrounded ? SURROUNDINGS.filter(() => random.below(2) === 0) : [],
     };
   });
 };
@@ -143,7 +197,34 @@ export const exposingKinds = ({ defect }: Application): readonly string[] =>
 
 export const optionsOf = ({ deployment, seed }: Application): SimulateOptions => ({ deployment, seeds: [seed] });
 
-/** Returns the body of a test without assertions. `underFaults` runs the function with a sweep or with one outage. */
+/** Sets up what surrounds the function, which is all correct, and returns the function with it. */
+const surround = async (context: Context, work: () => Promise<unknown>): Promise<() => Promise<unknown>> => {
+  const { sim, connect, send, key, surroundings } = context;
+  const has = (name: Application['surroundings'][number]) => surroundings.includes(name);
+  const other = await connect({ maxRetriesPerRequest: null });
+  const quietly = (call: Promise<unknown>) => call.catch(ignore);
+  if (has('expiring keys')) await other.set('session', 1, 'EX', 30).then(() => other.set('profile', 1, 'EX', 86_400));
+  if (has('a poller')) {
+    const poller = await connect();
+    const poll = (): unknown => quietly(poller.set('heartbeat', 1)).then(() => sim.sleep(700).then(poll));
+    poll();
+  }
+  return async () => {
+    if (has('expiring keys')) await quietly(Promise.all([other.get('session'), other.set('seen', 1, 'EX', 3600)]));
+    if (has('a second client')) await quietly(other.sadd('audit', key));
+    if (has('a twin client')) await quietly(send(other, 'set', key, 1));
+    if (has('a later write')) setTimeout(() => quietly(other.set('flushed', 1)), 300);
+    return work();
+  };
+};
+
+const ACCEPTED = 'a receipt is missing';
+
+/** Returns the entries that accept the failure which has nothing to do with the defect. */
+export const acceptedIn = ({ surroundings }: Application): readonly AcceptedFailure[] =>
+  surroundings.includes('an accepted failure') ? [{ fault: 'restarted', error: ACCEPTED, reason: 'known' }] : [];
+
+/** Returns the body of a test. `underFaults` runs the function with a sweep or with one outage. */
 export const bodyOf =
   (
     application: Application,
@@ -151,23 +232,43 @@ export const bodyOf =
     underFaults: (sim: Simulation, work: () => unknown) => Promise<unknown>,
   ) =>
   async (sim: Simulation): Promise<void> => {
-    const { deployment, defect, swallows, retryMs } = application;
-    const connect = async (own: Options = {}): Promise<Redis> => {
-      const options = {
-        socketTimeout: 5000,
-        retryStrategy: () => retryMs,
-        reconnectOnError: ({ message }: Error) => message.startsWith('READONLY'),
-        ...own,
-      } as never;
-      const client =
-        deployment === 'cluster'
-          ? new Redis.Cluster(sim.nodes, { redisOptions: options })
-          : deployment === 'sentinel'
-            ? new Redis({ ...sim.sentinel, ...(options as object) })
-            : new Redis(sim.url, options);
-      await new Promise((ready) => (client as Redis).on('error', ignore).once('ready', ready));
-      return client as Redis;
+    const { deployment, defect, swallows, retryMs, surroundings } = application;
+    const connecting =
+      (lazyConnect: boolean) =>
+      async (own: Options = {}): Promise<Redis> => {
+        const options = {
+          socketTimeout: 5000,
+          retryStrategy: () => retryMs,
+          reconnectOnError: ({ message }: Error) => message.startsWith('READONLY'),
+          ...own,
+        } as never;
+        const client =
+          deployment === 'cluster'
+            ? new Redis.Cluster(sim.nodes, { lazyConnect, redisOptions: options })
+            : deployment === 'sentinel'
+              ? new Redis({ ...sim.sentinel, lazyConnect, ...(options as object) })
+              : new Redis(sim.url, { lazyConnect, ...(options as object) });
+        (client as Redis).on('error', ignore);
+        if (!lazyConnect) await new Promise((ready) => (client as Redis).once('ready', ready));
+        return client as Redis;
+      };
+    const send: Context['send'] = async (redis, name, ...args) => {
+      if (!surroundings.includes('a transaction')) return redis.call(name, ...args);
+      const [[error] = []] = (await redis.multi([[name, ...args]]).exec()) ?? [];
+      return error ? Promise.reject(error) : 'OK';
     };
-    const work = await DEFECTS[defect].start({ ...application, sim, isFixed, connect });
-    await underFaults(sim, () => (swallows ? work().catch(ignore) : work()));
+    const context = { ...application, sim, isFixed, send, connect: connecting(false) };
+    const own = await DEFECTS[defect].start({
+      ...context,
+      connect: connecting(surroundings.includes('a lazy connection')),
+    });
+    const quiet = () => (swallows ? own().catch(ignore) : own());
+    const work = surroundings.length === 0 ? quiet : await surround(context, quiet);
+    let hasRestarted = false;
+    if (surroundings.includes('an accepted failure'))
+      setInterval(() => {
+        hasRestarted ||= sim.state().servers.every(({ kind, state }) => kind !== 'redis' || state === 'down');
+      }, 3000);
+    await underFaults(sim, work);
+    assert.ok(!hasRestarted, ACCEPTED);
   };

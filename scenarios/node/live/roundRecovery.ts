@@ -1,0 +1,166 @@
+/**
+ * Drives the judge of the recovery for real clients, whose code cannot be called again. So it sees only the work that
+ * continues by itself, and the errors that the next call would get too.
+ */
+import type { AppConnectionTraffic } from '../../../sim/applications/appConnection.ts';
+import type { Passage } from '../../../sim/applications/traps/passage.ts';
+import { writeOf } from '../sweep/laterWork.ts';
+import { ListenerCounts } from '../sweep/listeners.ts';
+import type { RoundClock } from '../sweep/outageSteps.ts';
+import {
+  type Background,
+  type IdlePeriod,
+  RecoveryJudge,
+  type Started,
+  backgroundOf,
+  errorKindOf,
+  lastingErrors,
+  watchIdle,
+} from '../sweep/recoveryJudge.ts';
+import { backgroundText, unjudgedRecovery } from '../sweep/recoveryText.ts';
+import { type Remark, notJudged, notTried } from '../sweep/remarks.ts';
+import { type Round, isOutage } from '../sweep/round.ts';
+import type { Trial } from '../sweep/sweepPlan.ts';
+import { lengthText, someText } from '../sweep/sweepText.ts';
+import { type CommandResult, Wire, liveConnections } from '../sweep/wire.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+
+/** A command is periodic if it succeeds in each of these periods after the first round. */
+const PERIODS = 3;
+const PERIOD: IdlePeriod = { ms: 250, resultsMax: Infinity };
+const POLL_MS = 20;
+
+/** What the first round has shown about the clients. */
+export interface UsualClients extends Background {
+  /** The kinds of error that remain even without a fault. */
+  readonly errors: Set<string>;
+  /** What the check cannot judge. */
+  readonly unjudged: readonly Remark[];
+  /** The writes that have followed the round. */
+  readonly untried: readonly Remark[];
+}
+
+/** Only these faults take scripts and roles away. After the others, an error reply is the application's own matter. */
+const changesServers = (trial: Round['aimed'] | Round['outage']): boolean =>
+  trial !== null && (isOutage(trial) || trial.fault === 'primaryLost');
+
+const unjudgedIn = (trials: readonly Trial[], hasBackground: boolean, hindrance: string | null): readonly Remark[] => {
+  if (hasBackground) return hindrance === null ? [] : [notJudged(`the subscriptions, since ${hindrance}`)];
+  const why = hindrance ?? 'nothing uses Redis in the background';
+  return [
+    trials.some(changesServers) ? notJudged(`the recovery beyond error replies, since ${why}`) : unjudgedRecovery(why),
+  ];
+};
+
+const lastingText = ({ pattern, code }: CommandResult): string =>
+  code === 'NOSCRIPT'
+    ? `${pattern} got ${code}, and the client did not load the script before the round ended`
+    : `${pattern} got ${code}, and the client kept its connection to that replica until the round ended`;
+
+export class RoundRecovery {
+  readonly #round: Round;
+  readonly #clock: RoundClock;
+  readonly #timeoutMs: number;
+  /** It continues after the round's end, until `stop`. */
+  readonly #wire: Wire;
+  readonly #atStart: ListenerCounts;
+  /** The connections that were open when the round ended. A test may close them before the check. */
+  #kept: readonly AppConnectionTraffic[] = [];
+  /** When the fault has begun. Any success since then counts, since a long job may have finished by now. */
+  #faultMicros = 0;
+  /** What has not returned in time. */
+  readonly #missing = new Set<string>();
+
+  constructor(round: Round, clock: RoundClock, timeoutMs: number) {
+    this.#round = round;
+    this.#clock = clock;
+    this.#timeoutMs = timeoutMs;
+    this.#wire = new Wire(round.world);
+    this.#atStart = new ListenerCounts(round.world);
+  }
+
+  stop(): void {
+    this.#wire.stop();
+  }
+
+  /** Watches the clients after the first round. Only `readers` of their subscribed connections are being read. */
+  async learn(trials: readonly Trial[], isSuspended: boolean, readers: number): Promise<UsualClients> {
+    const [{ world }, periods] = [this.#round, [] as Awaited<ReturnType<typeof watchIdle>>[]];
+    const written = new Set<object>();
+    const observe = (passage: Passage): void =>
+      void (writeOf(world, passage) && written.add(passage.command ?? passage));
+    world.applications.traps.observers.add(observe);
+    while (periods.length < (isSuspended ? 0 : PERIODS)) periods.push(await watchIdle(this.#wire, this.#clock, PERIOD));
+    world.applications.traps.observers.delete(observe);
+    this.#kept = liveConnections(world);
+    const { listeners: all, periodic } = backgroundOf(world, periods);
+    // A client that is not being read cannot notice that its subscription is gone.
+    const isUnread = this.#kept.filter(({ subscriptions }) => subscriptions.size > 0).length > readers;
+    const listeners = all.filter(({ kind }) => kind !== 'subscription' || !isUnread);
+    const unread = isUnread ? 'no thread of the test reads one of the subscriptions' : null;
+    const hindrance = isSuspended ? 'the event loop cannot run while the round ends' : unread;
+    const later = periods
+      .flatMap(({ results }) => results)
+      .filter(({ command, pattern }) => written.has(command) && !periodic.some(({ work }) => work.has(pattern)));
+    const laterText = `${someText(later.map(({ pattern }) => pattern))} after the block (let the block wait for that)`;
+    return {
+      ...{ listeners, periodic, errors: new Set(), untried: later.length === 0 ? [] : [notTried(laterText)] },
+      unjudged: unjudgedIn(trials, listeners.length + periodic.length > 0, hindrance),
+    };
+  }
+
+  /** Call it when the outage has begun. */
+  noteOutage(): void {
+    this.#faultMicros = this.#wire.nowMicros;
+  }
+
+  /** Waits for the command of the round's fault, which background work may send later than in the first round. */
+  awaitHit(): Promise<void> {
+    return this.#until(() => !this.#round.isUnhit);
+  }
+
+  /** Waits for the listeners that the round began with, and resolves to whether they have returned. */
+  awaitListeners(usual: Background): Promise<boolean> {
+    return this.#awaitAll(usual, { listeners: this.#atStart, hasBegun: () => false });
+  }
+
+  /** Waits for the listeners and the periodic commands. Code that has raised an error may not have started them. */
+  async awaitReturn(usual: Background, hasRaised: boolean): Promise<void> {
+    const isReported = this.#missing.size > 0;
+    const hasBegun = (pattern: string): boolean =>
+      !hasRaised || this.#wire.results.some((one) => one.pattern === pattern);
+    const listeners = hasRaised ? this.#atStart : this.#round.listeners;
+    await this.#awaitAll(isReported ? { ...usual, listeners: [] } : usual, { listeners, hasBegun });
+    this.#kept = liveConnections(this.#round.world);
+  }
+
+  /** Returns a sentence for each thing that has stayed broken. */
+  brokenSentences({ errors }: UsualClients): readonly string[] {
+    const { outage, aimed } = this.#round;
+    const lasting = changesServers(outage ?? aimed) ? this.lastingErrors() : [];
+    return [
+      ...[...this.#missing].map((text) => `The fault was over for ${lengthText(this.#timeoutMs)}, and ${text}`),
+      ...new Set(lasting.filter((result) => !errors.has(errorKindOf(result))).map(lastingText)),
+    ];
+  }
+
+  lastingErrors(): readonly CommandResult[] {
+    return lastingErrors(this.#wire, new Set([...this.#kept, ...liveConnections(this.#round.world)]));
+  }
+
+  async #awaitAll(usual: Background, started: Started): Promise<boolean> {
+    const { world, step } = this.#round;
+    const fromMicros = Math.max(this.#faultMicros, Math.ceil((step?.atMs ?? 0) * MICROS_PER_MS) + 1);
+    const judge = new RecoveryJudge(this.#wire, usual, started, fromMicros);
+    const ofMachine = (machine: string): string => (world.applications.outside.length > 1 ? ` of '${machine}'` : '');
+    await this.#until(() => judge.background().length === 0);
+    const problems = judge.background();
+    for (const problem of problems) this.#missing.add(backgroundText(problem, { ofMachine }));
+    return problems.length === 0;
+  }
+
+  async #until(isMet: () => boolean): Promise<void> {
+    const endMs = this.#clock.nowMs() + this.#timeoutMs;
+    while (!isMet() && this.#clock.nowMs() < endMs) await this.#clock.sleep(POLL_MS);
+  }
+}
