@@ -16,7 +16,7 @@ import { isShape } from '../authoring/shapes.ts';
 import { withVersions } from '../authoring/topologies.ts';
 import { checkBinaryNames } from '../node/binary/binaries.ts';
 import { currentProcess } from '../node/loop/context.ts';
-import { NO_GAPS, addGaps, gapsText } from '../node/script/database/sqlGaps.ts';
+import { NO_GAPS, addGaps, untriedSql } from '../node/script/database/sqlGaps.ts';
 import { type FailureSetup, explainFailure } from '../node/script/failures/failure.ts';
 import { TestFiles } from '../node/script/failures/testFiles.ts';
 import { interceptTests } from '../node/script/run/interceptTests.ts';
@@ -195,7 +195,7 @@ const runSeeds = async (setup: FailureSetup, selection: RunSelection): Promise<v
     throw new Error(
       `sim.sometimes: never true in any seed: ${never.join(', ')}. Add seeds, or faults that bring it about`,
     );
-  sweeps.printPass([gapsText(sqlGaps), ...setup.outside.remarks()].filter(Boolean).join(' '));
+  sweeps.printPass([...untriedSql(sqlGaps), ...setup.outside.remarks()]);
 };
 
 /**

@@ -15,9 +15,15 @@ const receivedOf = (error: unknown, message: string): string =>
     ? ` Received: ${inspect((error as { readonly actual: unknown }).actual, { breakLength: Infinity })}`
     : '';
 
+/** Begins the lines of a program's log in an error. They are no part of the failure. */
+export const OUTPUT_HEADING = '\n\nIts last output:';
+
+/** Returns the message without colours, and without the lines of a log. */
+export const ownMessageOf = (error: unknown): string => withoutAnsi(messageOf(error)).split(OUTPUT_HEADING, 1).join();
+
 /** Returns the whole message. Runners put the compared values on its next lines. */
 export const failureText = (error: unknown, { redact }: Redacting): string => {
-  const message = withoutAnsi(messageOf(error));
+  const message = ownMessageOf(error);
   return redact(message + receivedOf(error, message))
     .replace(/\s+/g, ' ')
     .trim();

@@ -23,11 +23,13 @@ import {
   outageSentence,
   outageText,
   reactionSentence,
-  repeatsSentence,
   sweptText,
-  takenSentence,
+  untriedRepeats,
+  untriedTaken,
 } from '../sweep/sweepText.ts';
-import { type Background, WireCheck } from '../sweep/wireCheck.ts';
+import { RoundRecovery, type UsualClients } from './roundRecovery.ts';
+import { notTried, remarkLines, textsOf } from '../sweep/remarks.ts';
+import { errorKindOf } from '../sweep/recoveryJudge.ts';
 
 /** A delay takes real time here, so the default has no long one. */
 const LENGTHS_MS: readonly number[] = [200, 3000];
@@ -37,7 +39,7 @@ const RESTART_MS = 2000;
 const RECONNECT_MS_MAX = 500;
 /** Twice the default `socket_timeout` of redis-py 8. */
 const TIMEOUT_MS = 10_000;
-const OTHER_SLOTS = 'An outage may have missed its shard, since the keys change between rounds; use fixed keys.';
+const OTHER_SLOTS = 'an outage that may have missed its shard, since the keys change between rounds (use fixed keys)';
 
 /** The fault of a round, with the arguments of the step `atCommand` that has the same effect. */
 export interface RoundFault extends Omit<RoundOutage, 'kind'> {
@@ -73,16 +75,22 @@ export interface RoundResult {
   readonly whyNot: string | null;
   /** Says that the outage may have missed the code, or is ''. */
   readonly remark: string;
+  /** What the sweep and this round leave open. Each continues `Not tried:` or `Not judged:`. */
+  readonly notTried: readonly string[];
+  readonly notJudged: readonly string[];
   /** The calls of pytest's fixture that repeat an outage. */
   readonly python: readonly string[];
   /** Whether a command got an error reply that its client passes on. */
   readonly hasErrorReply: boolean;
 }
 
-/** Each is a sentence, or null. */
+/** Each text is a sentence. */
 export interface RoundVerdict {
   readonly hang: string | null;
+  /** The first of the problems. */
   readonly unrecovered: string | null;
+  /** Each thing that has stayed broken. */
+  readonly problems: readonly string[];
 }
 
 /** The deployment, as far as a sweep needs it. */
@@ -98,13 +106,13 @@ interface CleanRound {
   readonly plan: SweepPlan;
   readonly trials: readonly Trial[];
   /** Null if neither the recovery check nor an outage needs it. */
-  readonly background: Background | null;
+  readonly background: UsualClients | null;
 }
 
 interface CurrentRound {
   readonly round: Round;
   readonly clock: RoundClock;
-  readonly wire: WireCheck;
+  readonly wire: RoundRecovery;
   readonly hangs: HangWatch;
   hasEnded: boolean;
 }
@@ -159,20 +167,27 @@ export class LiveSweep {
     const { plan, trials, background, round: first } = (this.clean ??= await this.learn(current, readers));
     const isJudged = background !== null && (round.aimed ?? round.outage) !== null && round.whyVoid === null;
     if (isJudged && (options.recovery === true || round.outage !== null)) await wire.awaitReturn(background, hasRaised);
+    const remarks = [
+      ...untriedRepeats([plan], 'raising `repeats`'),
+      ...untriedTaken([plan]),
+      ...(background?.untried ?? []),
+      ...(options.recovery === true ? (background?.unjudged ?? []) : []),
+    ];
+    const missed = [
+      ...(usesOtherSlots(round) ? [OTHER_SLOTS] : []),
+      ...(round.outage !== null && round.isDueAgain && round.whyVoid === null
+        ? [`${round.outage.fault} for a connection that the block opens (use each client before the block)`]
+        : []),
+    ].map(notTried);
     return {
       faults: trials.length,
-      summary: [
-        `${sweptText(trials)}.`,
-        repeatsSentence([plan], 'raising `repeats`'),
-        takenSentence([plan]),
-        options.recovery === true ? background?.remark : '',
-      ]
-        .filter(Boolean)
-        .join(' '),
+      summary: [`${sweptText(trials)}.`, ...remarkLines(remarks)].join(' '),
       reaction: reactionSentence(round, first),
       applies: round.whyVoid === null,
       whyNot: round.isUnreplaced ? 'no replica replaced the lost primary' : round.whyVoid,
-      remark: usesOtherSlots(round) ? OTHER_SLOTS : '',
+      remark: remarkLines(missed).join(' '),
+      notTried: textsOf([...remarks, ...missed], 'Not tried'),
+      notJudged: textsOf(remarks, 'Not judged'),
       python: round.outageSteps?.lines.map(([, python]) => python) ?? [],
       hasErrorReply: round.own.some(({ reply }) => refusalsIn(reply).length > 0),
     };
@@ -185,10 +200,11 @@ export class LiveSweep {
       throw new LiveError(said`no round of a sweep has ended since the last check`);
     this.abandon();
     const { round, wire, hangs } = current;
-    if (round.whyVoid !== null) return { hang: null, unrecovered: null };
-    if (round === clean.round) for (const code of wire.lastingErrors().keys()) clean.background?.errors.add(code);
-    const isChecked = this.options.recovery === true && clean.background !== null;
-    return { hang: hangs.sentence, unrecovered: isChecked ? wire.brokenSentence(clean.background) : null };
+    if (round.whyVoid !== null) return { hang: null, unrecovered: null, problems: [] };
+    if (round === clean.round) for (const one of wire.lastingErrors()) clean.background?.errors.add(errorKindOf(one));
+    const problems =
+      this.options.recovery === true && clean.background !== null ? wire.brokenSentences(clean.background) : [];
+    return { hang: hangs.sentence, unrecovered: problems[0] ?? null, problems };
   }
 
   /** Stops watching the current round. */
@@ -198,8 +214,8 @@ export class LiveSweep {
   }
 
   private get hasBackgroundWork(): boolean {
-    const { listeners = [], periodic = new Map() } = this.clean?.background ?? {};
-    return listeners.length + periodic.size > 0;
+    const { listeners = [], periodic = [] } = this.clean?.background ?? {};
+    return listeners.length + periodic.length > 0;
   }
 
   private open(fault: Trial | null): CurrentRound {
@@ -226,7 +242,10 @@ export class LiveSweep {
       reconnectMsMax: RECONNECT_MS_MAX,
     };
     const round = new Round(run, fault);
-    const [wire, hangs] = [new WireCheck(round, clock, timeoutMs), new HangWatch(run.world, timeoutMs, this.hangUp)];
+    const [wire, hangs] = [
+      new RoundRecovery(round, clock, timeoutMs),
+      new HangWatch(run.world, timeoutMs, this.hangUp),
+    ];
     return { round, clock, wire, hangs, hasEnded: false };
   }
 

@@ -121,13 +121,16 @@ const REPLIES: Readonly<Record<ControlRoute['returns'] | 'Event' | 'Server' | 'E
       'false if the deployment did not do what the fault needs, so that the round shows nothing',
     ),
     whyNot: typed(['string', 'null'], 'why the round does not apply, for people'),
-    remark: typed('string', 'says that an outage may have missed the shard of the keys, for people; otherwise empty'),
+    remark: typed('string', 'says what the outage may have missed, for people; otherwise empty'),
+    notTried: listOf(typed('string', 'something that the sweep or this round has not tried, for people')),
+    notJudged: listOf(typed('string', 'something that the sweep cannot judge, for people')),
     python: listOf(typed('string', "a line that repeats the round's outage with the pytest fixture")),
     hasErrorReply: typed('boolean', 'whether a command of the round got an error other than NOSCRIPT or a redirection'),
   }),
   RoundChecked: having({
     hang: typed(['string', 'null'], 'the command whose connection had to be closed, for people'),
-    unrecovered: typed(['string', 'null'], 'what has stayed broken, for people; null without `recovery`'),
+    unrecovered: typed(['string', 'null'], 'the first of the `problems`'),
+    problems: listOf(typed('string', 'something that has stayed broken, for people; none without `recovery`')),
   }),
   Nothing: { type: 'object' },
   Saved: {

@@ -1,7 +1,7 @@
 /** The bodies of the requests that begin and end a round of the control API's sweep. */
 import { MS_PER_MINUTE } from '../../../engine/core/units.ts';
 import { said } from '../../../engine/core/said.ts';
-import { type SchemaFields, list, needed, object } from '../../../sim/base/schema/field.ts';
+import { type SchemaFields, list, object } from '../../../sim/base/schema/field.ts';
 import { flag, text, whole } from '../../../sim/base/schema/parameters.ts';
 import type { CommandFault } from '../../../sim/base/text/stepKindName.ts';
 import { patternFormProblem } from '../../../sim/world/client/commands/commandPattern.ts';
@@ -18,7 +18,7 @@ const ACCEPTED_FAULT = object<AcceptedFault>(
   'AcceptedFault',
   'the faults at which the caller accepts a failure',
   {
-    fault: needed(text('the fault', KINDS)),
+    fault: text('the fault (default: any)', KINDS),
     at: text('a pattern of its command, such as `SET order:*` (default: any command); an outage takes none'),
     script: text("the start of the SHA-1 of its command's Lua script (default: any)"),
     fromMs: whole('ms', 'the shortest delay or restart (default: any)', { min: 1, max: 60 * MS_PER_MINUTE }),
@@ -27,7 +27,7 @@ const ACCEPTED_FAULT = object<AcceptedFault>(
     const problem = entry.at === undefined ? null : patternFormProblem(entry.at);
     if (problem !== null) context.reject('at', problem);
     if (entry.at !== undefined && OUTAGE_NAMES.some((name) => name === entry.fault))
-      context.reject('at', said`${entry.fault} is an outage, which begins at no command; remove at`);
+      context.reject('at', said`${entry.fault ?? ''} is an outage, which begins at no command; remove at`);
     return entry;
   },
 );

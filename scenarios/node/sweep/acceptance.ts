@@ -16,8 +16,11 @@ import { atCommands } from './sweepText.ts';
 /** The part of an entry that is known before the fault is tried. */
 export type AcceptedFault = Omit<AcceptedFailure, 'error' | 'reason'>;
 
-/** Matches the IDs, timestamps and measurements that another seed may change, among the words of `WORDS`. */
-const GENERATED = /^(?:(?=.*\d[a-zA-Z]).{6,}|(?=(?:[^A-Z]*[A-Z]){5})(?=.*[a-z]).{16,}|.*\d{9}.*|-?\d+\.\d{4,})$/;
+/** Matches the random IDs among the words of `WORDS`. Neither `1500ms` nor a name in camel case is one. */
+const RANDOM_ID =
+  /^(?!-?[\d.]+[a-zA-Z]{1,3}$|[a-z]*(?:[A-Z][a-z]{2,})+$)(?:(?=.*\d[a-zA-Z]).{6,}|(?=(?:[^A-Z]*[A-Z]){5})(?=.*[a-z]).{16,})$/;
+/** Matches the words that may be timestamps or measurements, but also amounts. */
+const LONG_NUMBER = /^(?:.*\d{9}.*|-?\d+\.\d{4,})$/;
 const WORDS = /((?:[\w-]|(?<=\d)\.(?=\d))+)/;
 /** A longer pattern is cut, and ends with a digest of the whole message instead. */
 const PATTERN_LENGTH_MAX = 240;
@@ -25,7 +28,8 @@ export const HASH_LENGTH = 6;
 const WHOLE = { breakLength: Infinity, maxStringLength: null } as const;
 const LITERAL_KEY = /^[^\s\p{C}\uFFFD*?[\]\\'"]{1,60}$/u;
 
-const isGenerated = (part: string, index: number): boolean => index % 2 === 1 && GENERATED.test(part);
+const isGenerated = (part: string, index: number): boolean =>
+  index % 2 === 1 && (RANDOM_ID.test(part) || LONG_NUMBER.test(part));
 
 /** The commands of a transaction stand for both its MULTI and its EXEC. */
 const subjectsOf = ({ request, reply, whole }: SweptCommand): readonly Subject[] => [
@@ -38,7 +42,7 @@ const matches = (at: string, { name, keys }: Subject): boolean => matchedKey(pat
 const scriptOf = (trial: Trial): string | null => (isOutage(trial) ? null : (trial.command.sent?.hash ?? null));
 
 export const covers = ({ fault, at, script, fromMs }: AcceptedFault, trial: Trial): boolean =>
-  fault === trial.fault &&
+  (fault ?? trial.fault) === trial.fault &&
   (at === undefined || isOutage(trial) || subjectsOf(trial.command).some((one) => matches(at, one))) &&
   (script === undefined || scriptOf(trial)?.startsWith(script) === true) &&
   (fromMs === undefined || (trial.forMs ?? 0) >= fromMs);
@@ -74,30 +78,50 @@ export const narrowestFault = (faults: readonly Trial[], all: readonly Trial[]):
   };
 };
 
-/** Returns the parts of a regular expression that matches the text with any generated IDs. */
-const patternParts = (text: string): readonly string[] =>
+/** Returns the parts of a regular expression that matches the text with any random IDs, and any words that `vary`. */
+const patternParts = (text: string, varies: (word: string, index: number) => boolean): readonly string[] =>
   text.split(WORDS).flatMap((part, index) => {
-    if (isGenerated(part, index)) return String.raw`[\w.-]+`;
+    if (index % 2 === 1 && (RANDOM_ID.test(part) || varies(part, index))) return String.raw`[\w.-]+`;
     return [...part].map((letter) => letter.replace(/[\\^$.*+?()[\]{}|/]/, '\\$&').replace(/\p{Cc}/u, '.'));
   });
 
-/** Returns a text that is equal for messages that differ only in generated IDs. */
-export const messageShape = (message: string): string => patternParts(message).join('');
+/** Returns a text that is equal for messages that differ only in random IDs and long numbers. */
+export const messageShape = (message: string): string => patternParts(message, isGenerated).join('');
 
-/** Returns the message followed by a digest of all of it but its generated IDs. */
-export const withDigest = (message: string): string =>
-  `${message} #${createHash('sha256').update(messageShape(message)).digest('hex').slice(0, HASH_LENGTH)}`;
+const digestOf = (shape: string): string =>
+  ` #${createHash('sha256').update(shape).digest('hex').slice(0, HASH_LENGTH)}`;
 
-export const hasDigest = (error: RegExp | string): boolean => / #[\da-f]{6}\$\/$/.test(String(error));
+/** Returns the message followed by each of its two digests: with its long numbers, and without. */
+const withDigests = (message: string): readonly string[] =>
+  [patternParts(message, () => false).join(''), messageShape(message)].map((shape) => message + digestOf(shape));
 
-/** Returns the `error` for a message of one line. */
-export const narrowestError = (message: string): RegExp => {
-  const parts = patternParts(message);
+const hasDigest = (error: RegExp | string): boolean => / #[\da-f]{6}\$\/$/.test(String(error));
+
+/** Whether a second run can show that a part of the message varies. */
+export const mayVary = (message: string): boolean =>
+  message.split(WORDS).some((part, index) => index % 2 === 1 && /\d/.test(part) && !RANDOM_ID.test(part));
+
+/**
+ * Returns the `error` for a message of one line. It keeps each number, unless one of the messages of `another` run is
+ * the same apart from its numbers, and has a different one there.
+ */
+export const narrowestError = (message: string, another: readonly string[] = []): RegExp => {
+  const withoutNumbers = (text: string): string => patternParts(text, (word) => /\d/.test(word)).join('');
+  const words = (another.find((other) => withoutNumbers(other) === withoutNumbers(message)) ?? message).split(WORDS);
+  const parts = patternParts(message, (word, index) => word !== words[index]);
   let length = 0;
   const end = parts.findIndex((part) => (length += part.length) > PATTERN_LENGTH_MAX);
-  const kept = end < 0 ? parts : [...parts.slice(0, end), '.*', withDigest(message).slice(message.length)];
-  return new RegExp(`^${kept.join('')}$`);
+  const isExact = parts.join('') === patternParts(message, () => false).join('');
+  const digest = digestOf(isExact ? parts.join('') : messageShape(message));
+  return new RegExp(`^${(end < 0 ? parts : [...parts.slice(0, end), '.*', digest]).join('')}$`);
 };
+
+/** Whether the `error` of an entry matches a message of one line. */
+export const matchesMessage = (error: RegExp | string, message: string): boolean =>
+  // A pattern such as /3/ must not match a digest by chance.
+  [message, ...(hasDigest(error) ? withDigests(message) : [])].some((text) =>
+    typeof error === 'string' ? text.includes(error) : text.search(error) >= 0,
+  );
 
 /** Returns an entry as JavaScript. */
 export const entryText = ({ fault, at, script, fromMs, error, reason }: AcceptedFailure): string => {

@@ -1,12 +1,10 @@
 /** Judges failures by the option `accept` of the sweeps of one `simulate` call, and finds the entries that match none. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import { withoutAnsi } from '../../../sim/base/text/withoutAnsi.ts';
-import { covers, entryText, hasDigest, withDigest } from './acceptance.ts';
+import { covers, entryText, matchesMessage } from './acceptance.ts';
 import type { AcceptedFailure, Trial } from './sweepPlan.ts';
 import { callPath } from '../errors/callPath.ts';
 import { framesOf, withFrames } from '../errors/callSites.ts';
-import { messageOf } from '../errors/errorText.ts';
-import { type Redacting, failureText } from '../errors/failureText.ts';
+import { type Redacting, failureText, ownMessageOf } from '../errors/failureText.ts';
 
 /**
  * What `accept` says about a failure:
@@ -53,15 +51,15 @@ const STALE_REASONS = {
 } as const;
 
 /** A failed recovery is a second way to fail, which an entry must name. */
-const matchesError = ({ error: wanted }: AcceptedFailure, { error, isRecovery }: Failure, run: Redacting): boolean =>
-  wanted === undefined
-    ? isRecovery !== true
-    : [
-        failureText(error, run),
-        withoutAnsi(messageOf(error)),
-        // A pattern such as /3/ must not match the digest by chance.
-        ...(hasDigest(wanted) ? [withDigest(failureText(error, run))] : []),
-      ].some((text) => (typeof wanted === 'string' ? text.includes(wanted) : text.search(wanted) >= 0));
+const matchesError = (
+  { fault, error: wanted }: AcceptedFailure,
+  { error, isRecovery }: Failure,
+  run: Redacting,
+): boolean => {
+  if (wanted === undefined) return isRecovery !== true;
+  if (fault === undefined && isRecovery !== true) return false;
+  return matchesMessage(wanted, failureText(error, run)) || matchesMessage(wanted, ownMessageOf(error));
+};
 
 export class AcceptedFailures {
   /** The entries by their text and the lines that call `sim.everyFault`, since each run creates them again. */
@@ -93,7 +91,9 @@ export class AcceptedFailures {
     if (covering.length === 0 || !run.hasInjected) return 'unlisted';
     const matching = failure === null ? [] : covering.filter(({ entry }) => matchesError(entry, failure, run));
     for (const use of covering) use.state = matching.includes(use) || use.state === 'matched' ? 'matched' : 'tried';
-    return matching.length === 0 ? 'otherError' : run.hasRecorded ? 'refused' : 'accepted';
+    if (matching.length === 0)
+      return covering.some(({ entry }) => entry.fault !== undefined) ? 'otherError' : 'unlisted';
+    return run.hasRecorded ? 'refused' : 'accepted';
   }
 
   /** Throws if an entry has matched no failure. Otherwise the bug that it names could return unseen. */

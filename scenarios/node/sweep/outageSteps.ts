@@ -73,14 +73,18 @@ export const commandStep = (...argv: readonly string[]): Omit<Step, 'target'> =>
 
 export class OutageSteps {
   /** The code that repeats the steps so far. */
-  readonly lines: CodeLine[] = [];
+  readonly lines: CodeLine[];
   /** The indexes of the plan's steps that are the outage itself, and of those that only prepare it or clean up. */
-  readonly main: number[] = [];
-  readonly chores: number[] = [];
+  readonly main: number[];
+  readonly chores: number[];
   readonly clock: RoundClock;
   private readonly run: InteractiveRun;
 
-  constructor(run: InteractiveRun, clock: RoundClock) {
+  /** It continues the notes of `earlier`. */
+  constructor(run: InteractiveRun, clock: RoundClock, earlier: OutageSteps | null = null) {
+    this.lines = earlier?.lines ?? [];
+    this.main = earlier?.main ?? [];
+    this.chores = earlier?.chores ?? [];
     this.run = run;
     this.clock = clock;
   }

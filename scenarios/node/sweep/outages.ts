@@ -27,6 +27,8 @@ export interface PlannedOutage {
   readonly forMs?: number;
   /** Whether the outage is over before the function begins. */
   readonly isBefore: boolean;
+  /** The number of connections to the group that the clients had after the function, without a fault. */
+  readonly connections: number;
 }
 
 /** The name of the node that `resharded` adds to a cluster, if the deployment has such a node. */
@@ -177,6 +179,12 @@ const resharded: OutageScript = async (steps, { key }) => {
 
 const SCRIPTS: Readonly<Record<Outage, OutageScript>> = { restarted, resetTwice, demoted, silent, resharded };
 
+/** Waits until the deployment is ready for an outage. Rejects with `OutageError`. */
+export const awaitReady = async (steps: OutageSteps): Promise<void> => {
+  await steps.sleep(REPLICATION_MS);
+  await steps.until(() => isHealthy(steps.world), null, 'the deployment was not healthy before the call', READY_MS_MAX);
+};
+
 /**
  * Takes an outage to the point at which the function begins, and returns a function that waits for its end.
  * `awaitClients` waits for the clients to reconnect. Rejects with `OutageError`.
@@ -187,8 +195,6 @@ export const beginOutage = async (
   awaitClients: () => Promise<void>,
 ): Promise<() => Promise<void>> => {
   const { world } = steps;
-  await steps.sleep(REPLICATION_MS);
-  await steps.until(() => isHealthy(world), null, 'the deployment was not healthy before the call', READY_MS_MAX);
   const begin = (): ReturnType<OutageScript> => SCRIPTS[outage.fault](steps, outage, world.groups.of(outage.primary));
   if (!outage.isBefore) return begin();
   const thaw = await freezeExpiries(steps);

@@ -5,6 +5,7 @@ import type { World } from '../../../sim/run/world.ts';
 import { isShape } from '../../authoring/shapes.ts';
 import type { PlannedOutage } from './outages.ts';
 import type { Round } from './round.ts';
+import { liveConnections } from './wire.ts';
 
 /** A call that begins during a short restart meets code that waits for its connection. */
 const SHORT_RESTART_MS = 8000;
@@ -13,6 +14,16 @@ const SHORT_RESTART_MS = 8000;
  * the commands that wait so long.
  */
 const LONG_RESTART_MS = 120_000;
+
+/** Returns the server if it is a primary, and otherwise the primary that it follows. */
+export const primaryOf = ({ views, observers }: World, server: string): string => {
+  const { primary } = views.find(({ name }) => name === server) ?? {};
+  return (primary && observers.places.node(primary)?.name) || server;
+};
+
+/** Returns the number of the clients' connections to the server's group. */
+export const connectionsTo = (world: World, server: string): number =>
+  liveConnections(world).filter((one) => world.groups.of(one.server ?? '') === world.groups.of(server)).length;
 
 export const planOutages = ({ world, own }: Round): readonly PlannedOutage[] => {
   const uses = own.flatMap(({ command, subjects }) => {
@@ -25,8 +36,13 @@ export const planOutages = ({ world, own }: Round): readonly PlannedOutage[] => 
   const groups = groupBy(uses, ({ group }) => group);
   return groups.flatMap((same): readonly PlannedOutage[] => {
     const { view, key, group } = same.find((use) => use.key !== null) ?? same[0];
-    const { name: primary } = (view.primary && world.observers.places.node(view.primary)) || view;
-    const shared = { primary, key, group: groups.length > 1 ? group.name : null };
+    const primary = primaryOf(world, view.name);
+    const shared = {
+      primary,
+      key,
+      group: groups.length > 1 ? group.name : null,
+      connections: connectionsTo(world, primary),
+    };
     const failsOver = world.applications.traps.world.replicasOf(primary).length > 0;
     const isSharded = group.topology.cluster !== undefined && key !== null;
     return [

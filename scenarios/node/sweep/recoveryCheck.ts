@@ -1,186 +1,263 @@
 /**
- * Calls the functions of `sim.everyFault` again after the body. The run without a fault learns what later calls do, and
- * a run with a fault checks that they do the same.
+ * Calls the functions of a sweep again after the tested code. The run without a fault learns what later calls do, and a
+ * run with a fault checks that they do the same.
+ *
+ * Invariant: a failure is excused only by an experiment, and each excuse is named.
  */
-import type { Passage } from '../../../sim/applications/traps/passage.ts';
-import { bytesText } from '../../../sim/base/text/bytesText.ts';
-import { expiringKeys } from './expiries.ts';
+import type { Bytes } from '../../../engine/index.ts';
+import { inexcusableIn, isAssertion } from '../errors/errorKinds.ts';
+import { type ExpiringData, putBack, saveExpiring } from './expiringData.ts';
+import { type LaterWork, LaterWrites, TRAILING_MS, laterMsMax } from './laterWork.ts';
 import type { OutageSteps } from './outageSteps.ts';
 import {
-  ListenerCounts,
-  type Listeners,
-  type Replies,
-  type UsualReplies,
+  type Background,
+  type BackgroundProblem,
+  type IdlePeriod,
+  RecoveryJudge,
+  type Started,
   type WireProblem,
-  repliesIn,
-  usualReplies,
-  wireProblem,
-} from './wire.ts';
-import { inexcusableIn, isAssertion } from '../errors/errorKinds.ts';
+  backgroundOf,
+  errorKindOf,
+  watchIdle,
+} from './recoveryJudge.ts';
+import { type UsualClient, callClients } from './usualWork.ts';
+import { type CommandResult, Wire, kindOfReply, remainingErrors } from './wire.ts';
 
-/** A function of `sim.everyFault`. */
+/** A function of a sweep. */
 export interface RepeatedFunction {
   /** The position of its call among those of the body. */
   readonly index: number;
   /** Runs a callback where the function was first called. */
   readonly post: (call: () => void) => void;
   readonly work: () => unknown;
+  readonly later: LaterWork;
   readonly tookMs: number;
 }
 
 /** How a later call has gone wrong. */
 export type CallProblem = { readonly kind: 'hangs' } | { readonly kind: 'rejects'; readonly reason: unknown };
 
-/** What has stayed broken after a fault. */
-export type RecoveryProblem =
-  | CallProblem
-  | WireProblem
-  | { readonly kind: 'listeners'; readonly wanted: Listeners; readonly found: number };
-
-interface LaterCall extends Replies {
+interface LaterCall {
   readonly problem: CallProblem | null;
+  /** An assertion that has failed meanwhile, outside the function's promise. */
+  readonly stray: CallProblem | null;
+  readonly results: readonly CommandResult[];
   readonly tookMs: number;
 }
 
 /** What later calls of one function do without a fault. */
-interface UsualCall extends UsualReplies {
+interface UsualCall {
   /** If they fail even then, only the wire is judged. */
   readonly problem: CallProblem | null;
+  readonly hasStray: boolean;
   readonly tookMs: number;
-  /** A key of the function that has an expiry. */
-  readonly expiring: string | undefined;
+  readonly clients: readonly UsualClient[];
+  /** The kinds of error that remain. */
+  readonly errors: ReadonlySet<string>;
+  /** The commands that each call sends, with the kinds of their replies. */
+  readonly replies: ReadonlySet<string>;
 }
 
-export interface UsualRecovery {
+export interface UsualRecovery extends Background {
   /** By the position of the function's call. */
   readonly calls: ReadonlyMap<number, UsualCall>;
-  readonly listeners: readonly Listeners[];
+  readonly expiring: ExpiringData;
 }
 
-/** `problem` is that of the last attempt, and `attempts` has that of each. */
-export interface Unrecovered {
-  readonly problem: RecoveryProblem;
-  readonly attempts: readonly RecoveryProblem[];
+/** How one attempt of a function has gone wrong. */
+export interface FailedAttempt {
+  readonly call: CallProblem | null;
+  readonly wire: readonly WireProblem[];
 }
 
-/** The result of the check. With `expiring`, the calls have failed, but the expiry of that key can explain it. */
-export type Recovery = Unrecovered | { readonly problem: null; readonly expiring?: string | undefined };
+/** A function of which no attempt has worked. */
+export interface FailedCalls {
+  readonly attempts: readonly FailedAttempt[];
+  /** The number of clients that it usually uses. */
+  readonly clients: number;
+}
+
+export interface Recovery {
+  readonly calls: readonly FailedCalls[];
+  readonly background: readonly BackgroundProblem[];
+  /** The assertions that every attempt has failed, although it got the usual replies. */
+  readonly assertions: readonly unknown[];
+  /** The keys that had to be put back before something worked again. */
+  readonly putBack: readonly Bytes[];
+}
+
+/** The attempts of one function in a run with a fault. */
+interface Attempts {
+  readonly repeated: RepeatedFunction;
+  readonly usual: UsualCall;
+  readonly calls: LaterCall[];
+  /** Each of the attempts, or null once one has worked. */
+  failed: FailedAttempt[] | null;
+}
 
 /** A lost reply can execute the function's commands twice, so what works only twice must not be expected again. */
 const LEARNED_CALLS = 2;
 /** The time between the starts of the attempts, two minutes in all. It outlasts a circuit breaker of one minute. */
 const GAPS_MS: readonly number[] = [1000, 4000, 10_000, 15_000, 30_000, 30_000, 30_000];
+const GAP_MS_MAX = Math.max(...GAPS_MS);
 const LEARNED_CALL_MS = 10_000;
-const TRAILING_MS = 10;
-const LISTENERS_POLL_MS = 50;
+/** A command is periodic if it succeeds in two such periods. */
+const PERIOD: IdlePeriod = { ms: 15_000, resultsMax: 1000 };
+/** The time between them. It outlasts the outages, so that work which ends by itself meanwhile is not expected back. */
+const PAUSE: IdlePeriod = { ms: 180_000, resultsMax: 2000 };
+const POLL_MS = 50;
+
+const repliesIn = (results: readonly CommandResult[]): ReadonlySet<string> =>
+  new Set(results.map(({ pattern, reply }) => `${pattern} ${kindOfReply(reply)}`));
+
+const isOfAssertion = (problem: CallProblem | null): boolean =>
+  problem?.kind === 'rejects' && isAssertion(inexcusableIn(problem.reason));
 
 export class RecoveryCheck {
-  private readonly steps: OutageSteps;
-  private readonly functions: readonly RepeatedFunction[];
-  private readonly passages: Passage[] = [];
+  readonly #steps: OutageSteps;
+  readonly #functions: readonly RepeatedFunction[];
+  readonly #wire: Wire;
   /** Ends the running call. */
-  private endCall: ((problem: CallProblem | null) => void) | null = null;
+  #endCall: ((problem: CallProblem | null) => void) | null = null;
+  #stray: CallProblem | null = null;
 
   constructor(steps: OutageSteps, functions: readonly RepeatedFunction[]) {
-    this.steps = steps;
-    this.functions = functions;
-    steps.world.applications.traps.observers.add((passage) => this.passages.push(passage));
+    this.#steps = steps;
+    this.#functions = functions;
+    this.#wire = new Wire(steps.world);
   }
 
   /** The longest time that `learn` or `check` takes. */
   limitMs(baseline: UsualRecovery | null): number {
-    const usualMs = this.functions.map(({ index, tookMs }) => baseline?.calls.get(index)?.tookMs ?? tookMs);
-    return GAPS_MS.length * usualMs.reduce((sum, ms) => sum + 2 * ms + Math.max(...GAPS_MS), LEARNED_CALL_MS);
+    const callsMs = this.#functions.map(
+      ({ index, tookMs, later }) => 2 * (baseline?.calls.get(index)?.tookMs ?? tookMs) + laterMsMax(later) + GAP_MS_MAX,
+    );
+    return (GAPS_MS.length + 1) * callsMs.reduce((sum, ms) => sum + ms, GAP_MS_MAX);
   }
 
   /** Ends the running call as if it had rejected. */
   failCall(reason: unknown): void {
-    this.endCall?.({ kind: 'rejects', reason });
+    this.#endCall?.({ kind: 'rejects', reason });
+  }
+
+  /** Notes an assertion that has failed outside the promise of a call. */
+  noteAssertion(reason: unknown): void {
+    this.#stray ??= { kind: 'rejects', reason };
   }
 
   async learn(): Promise<UsualRecovery> {
-    const { steps, functions } = this;
-    const later = new Map(functions.map(({ index }) => [index, [] as LaterCall[]]));
+    const [{ world, clock }, wire] = [this.#steps, this.#wire];
+    const expiring = await saveExpiring(this.#steps);
+    const later = new Map(this.#functions.map(({ index }) => [index, [] as LaterCall[]]));
     for (let count = 0; count < LEARNED_CALLS; count++)
-      for (const one of functions) later.get(one.index)?.push(await this.call(one, 2 * one.tookMs + LEARNED_CALL_MS));
-    const expiring = await expiringKeys(steps);
-    await steps.clock.sleep(2 * LISTENERS_POLL_MS);
-    const usualOf = (calls: readonly LaterCall[]): UsualCall => ({
-      ...usualReplies(calls),
-      problem: calls.find(({ problem }) => problem !== null)?.problem ?? null,
-      tookMs: Math.max(...calls.map(({ problem, tookMs }) => (problem?.kind === 'hangs' ? 0 : tookMs))),
-      expiring: calls.flatMap(({ keys }) => [...keys]).find((key) => expiring.has(key)),
-    });
-    const calls = new Map([...later].map(([index, calls]) => [index, usualOf(calls)]));
-    return { calls, listeners: new ListenerCounts(steps.world).all };
-  }
-
-  /** `had` counts the listeners that this run has had, and `killed` is the machine whose process the fault has killed. */
-  async check(baseline: UsualRecovery, had: ListenerCounts, killed: string | null): Promise<Recovery> {
-    const { steps } = this;
-    const wanted = baseline.listeners
-      .filter(({ machine }) => machine !== killed)
-      .map((listeners) => ({ ...listeners, count: Math.min(listeners.count, had.countOf(listeners)) }));
-    const back = new ListenerCounts(steps.world);
-    const missing = (): Listeners | undefined => {
-      back.look();
-      return wanted.find((listeners) => back.countOf(listeners) < listeners.count);
+      for (const one of this.#functions)
+        later.get(one.index)?.push(await this.#call(one, 2 * one.tookMs + LEARNED_CALL_MS));
+    const periods = [await watchIdle(wire, clock, PERIOD)];
+    if (periods.some(({ results }) => results.length > 0)) {
+      await watchIdle(wire, clock, PAUSE);
+      periods.push(await watchIdle(wire, clock, PERIOD));
+    }
+    const background = backgroundOf(world, periods);
+    const periodic = new Set(background.periodic.flatMap(({ work }) => [...work.keys()]));
+    const idle = (periods.at(-1)?.results ?? []).filter(({ pattern }) => periodic.has(pattern));
+    const usualOf = (calls: readonly LaterCall[]): UsualCall => {
+      const results = calls.map((call) => call.results);
+      const own = results.map((all) => repliesIn(all.filter(({ pattern }) => !periodic.has(pattern))));
+      const refused = [
+        ...results.flatMap(remainingErrors),
+        ...periods.flatMap((one) => one.results.filter(({ code }) => code !== null)),
+      ];
+      return {
+        problem: calls.find(({ problem }) => problem !== null)?.problem ?? null,
+        hasStray: this.#stray !== null || calls.some(({ stray }) => stray !== null),
+        tookMs: Math.max(...calls.map(({ problem, tookMs }) => (problem?.kind === 'hangs' ? 0 : tookMs))),
+        clients: callClients(world, results, idle),
+        errors: new Set(refused.map(errorKindOf)),
+        replies: own.reduce((all, one) => all.intersection(one)),
+      };
     };
-    const failing = new Map<number, (Unrecovered & { call: LaterCall; usual: UsualCall }) | null>();
-    const isFailing = (): boolean => [...failing.values()].some(Boolean);
-    for (const gapMs of GAPS_MS) {
-      const endMs = steps.nowMs + gapMs;
-      // One function may undo what another does, so all are called until each has worked once.
-      for (const one of failing.size === 0 || isFailing() ? this.functions : []) {
-        const usual = baseline.calls.get(one.index);
-        if (usual === undefined) continue;
-        const call = await this.call(one, gapMs + 2 * usual.tookMs);
-        const problem = failing.get(one.index) === null ? null : this.problemOf(call, usual, killed);
-        failing.set(
-          one.index,
-          problem && { call, usual, problem, attempts: [...(failing.get(one.index)?.attempts ?? []), problem] },
-        );
-      }
-      while (!isFailing() && missing() !== undefined && steps.nowMs < endMs) await steps.clock.sleep(LISTENERS_POLL_MS);
-      if (!isFailing() && missing() === undefined) return { problem: null };
-      await steps.clock.sleep(Math.max(0, endMs - steps.nowMs));
+    return { ...background, expiring, calls: new Map([...later].map(([index, calls]) => [index, usualOf(calls)])) };
+  }
+
+  async check(baseline: UsualRecovery, started: Started): Promise<Recovery> {
+    const steps = this.#steps;
+    const judge = new RecoveryJudge(this.#wire, baseline, started);
+    const all = this.#functions.flatMap((repeated): readonly Attempts[] => {
+      const usual = baseline.calls.get(repeated.index);
+      return usual === undefined ? [] : [{ repeated, usual, calls: [], failed: [] }];
+    });
+    const recoveryNow = (keys: readonly Bytes[] = []): Recovery => {
+      const failing = all.flatMap(({ failed, ...one }) =>
+        failed === null ? [] : { ...one, attempts: failed.slice(0, GAPS_MS.length) },
+      );
+      // The first call may have left the test's own counters wrong. That does not change what Redis replies.
+      const isUnjudged = ({ attempts, calls, usual }: (typeof failing)[number]): boolean =>
+        isOfAssertion(attempts.at(-1)?.call ?? null) &&
+        attempts.at(-1)?.wire.length === 0 &&
+        calls.some(({ results }) => usual.replies.isSubsetOf(repliesIn(results)));
+      return {
+        calls: failing.flatMap((one) =>
+          isUnjudged(one) ? [] : { attempts: one.attempts, clients: one.usual.clients.length },
+        ),
+        background: judge.background(),
+        assertions: failing
+          .filter(isUnjudged)
+          .map(({ attempts }) => (attempts.at(-1)?.call as { reason: unknown }).reason),
+        putBack: keys,
+      };
+    };
+    for (const gapMs of GAPS_MS) if (await this.#attempt(judge, all, gapMs)) return recoveryNow();
+    const before = recoveryNow();
+    const used = new Set(
+      all.flatMap(({ calls, failed }) =>
+        failed === null ? [] : (calls.at(-1)?.results ?? []).flatMap(({ keys }) => keys),
+      ),
+    );
+    const keys = await putBack(steps, baseline.expiring, used);
+    if (keys.length === 0) return before;
+    await this.#attempt(judge, all, GAP_MS_MAX);
+    const countOf = ({ calls, background }: Recovery): number => calls.length + background.length;
+    return recoveryNow(countOf(recoveryNow()) < countOf(before) ? keys : []);
+  }
+
+  /** Calls the functions unless all have worked, and waits for the rest. Resolves to whether all has recovered. */
+  async #attempt(judge: RecoveryJudge, all: readonly Attempts[], gapMs: number): Promise<boolean> {
+    const { clock } = this.#steps;
+    const endMs = clock.nowMs() + gapMs;
+    const isFailing = (): boolean => all.some(({ failed }) => failed !== null);
+    const rejudge = (one: Attempts): void => {
+      const [{ usual, calls, failed }, last] = [one, one.calls.at(-1)];
+      if (failed === null || last === undefined) return;
+      const call = usual.problem === null ? (last.problem ?? (usual.hasStray ? null : last.stray)) : null;
+      const wire = judge.call(
+        usual,
+        calls.map(({ results }) => results),
+      );
+      if (call === null && wire.length === 0) one.failed = null;
+      else failed[calls.length - 1] = { call, wire };
+    };
+    // One function may undo what another does, so all are called until each has worked once.
+    for (const one of isFailing() ? all : []) {
+      one.calls.push(await this.#call(one.repeated, gapMs + 2 * one.usual.tookMs));
+      rejudge(one);
     }
-    let expiring: string | undefined;
-    for (const { call, usual, ...unrecovered } of [...failing.values()].filter((one) => one !== null)) {
-      expiring = await this.expiringKeyOf(call, usual);
-      if (expiring === undefined) return unrecovered;
+    const hasRecovered = (): boolean => judge.background().length === 0 && !isFailing();
+    for (let pollMs = POLL_MS; !hasRecovered(); pollMs *= 2) {
+      if (clock.nowMs() >= endMs) return false;
+      await clock.sleep(Math.min(pollMs, GAPS_MS[0] as number, Math.ceil(endMs - clock.nowMs())));
+      // A client that shares its commands with periodic work is counted together with that.
+      all.forEach(rejudge);
     }
-    const lost = missing();
-    if (lost === undefined) return { problem: null, expiring };
-    return { problem: { kind: 'listeners', wanted: lost, found: back.countOf(lost) }, attempts: [] };
+    return true;
   }
 
-  private problemOf(call: LaterCall, usual: UsualCall, killed: string | null): RecoveryProblem | null {
-    const { problem } = call;
-    // The first call may have left the test's own counters wrong.
-    const isIgnored = problem?.kind === 'rejects' && isAssertion(inexcusableIn(problem.reason));
-    if (problem !== null && usual.problem === null && !isIgnored) return problem;
-    // A command that a machine sends periodically may have fallen into each usual call by chance.
-    const isExcused = (machine: string): boolean =>
-      (machine === killed && this.steps.world.process(machine)?.state === 'dead') ||
-      [...(repliesIn(this.passages).served.get(machine) ?? [])].some((one) => usual.served.get(machine)?.has(one));
-    return wireProblem(usual, call, isExcused);
-  }
-
-  /** If Redis answers and the function still fails, a lease that is alive or a session that has ended can explain it. */
-  private async expiringKeyOf(call: LaterCall, usual: UsualCall): Promise<string | undefined> {
-    if (call.served.size === 0 || wireProblem(usual, call, () => false) !== null) return undefined;
-    const expiring = await expiringKeys(this.steps);
-    const key = [...call.keys].find((one) => expiring.has(one)) ?? usual.expiring;
-    return key && bytesText(key);
-  }
-
-  private async call({ post, work }: RepeatedFunction, limitMs: number): Promise<LaterCall> {
-    const { steps, passages } = this;
-    const [from, fromMs] = [passages.length, steps.nowMs];
+  async #call({ post, work, later }: RepeatedFunction, limitMs: number): Promise<LaterCall> {
+    const { clock, world } = this.#steps;
+    const [fromMicros, fromMs] = [this.#wire.nowMicros, clock.nowMs()];
+    this.#stray = null;
     const problem = await new Promise<CallProblem | null>((resolve) => {
-      this.endCall = resolve;
-      void steps.clock.sleep(limitMs).then(() => resolve({ kind: 'hangs' }));
+      this.#endCall = resolve;
+      void clock.sleep(limitMs).then(() => resolve({ kind: 'hangs' }));
       post(() => {
         (async () => work())().then(
           () => resolve(null),
@@ -188,8 +265,11 @@ export class RecoveryCheck {
         );
       });
     });
-    const tookMs = steps.nowMs - fromMs;
-    await steps.clock.sleep(TRAILING_MS);
-    return { ...repliesIn(passages.slice(from)), problem, tookMs };
+    const tookMs = clock.nowMs() - fromMs;
+    const writes = new LaterWrites(world, later);
+    await clock.sleep(TRAILING_MS);
+    if (problem === null) await writes.wait(clock);
+    writes.stop();
+    return { problem, stray: this.#stray, results: this.#wire.since(fromMicros), tookMs };
   }
 }

@@ -1,48 +1,110 @@
-/** Says what has stayed broken after a fault, and why the recovery of a test is checked only in part or not at all. */
-import { messageShape } from './acceptance.ts';
-import { lostListenersText } from './wire.ts';
+/** Says what has stayed broken after a fault, and why a recovery is judged only in part or not at all. */
+import { bytesText } from '../../../sim/base/text/bytesText.ts';
 import { type Redacting, summaryOf } from '../errors/failureText.ts';
-import type { UsualRecovery, CallProblem, RecoveryProblem, Unrecovered } from './recoveryCheck.ts';
+import { messageShape } from './acceptance.ts';
+import type { CallProblem, FailedAttempt, FailedCalls, Recovery, UsualRecovery } from './recoveryCheck.ts';
+import type { BackgroundProblem, WireProblem } from './recoveryJudge.ts';
+import { type Remark, notJudged } from './remarks.ts';
+import { someText } from './sweepText.ts';
+import { ANY_COMMAND } from './usualWork.ts';
 
 export interface RunWording extends Redacting {
   /** Returns the words that name a machine, such as ` of 'web'`, or '' if it needs no name. */
   readonly ofMachine: (machine: string) => string;
 }
 
+/** One thing that has stayed broken. */
+export interface Breakage {
+  /** Continues a sentence that says how long the fault has been over. */
+  readonly text: string;
+  /** The machine of the client that is broken, or null if the wire shows nothing wrong with any. */
+  readonly machine: string | null;
+}
+
 const REASON_LENGTH_MAX = 60;
 const ERROR_LENGTH_MAX = 200;
 
-const problemText = (problem: RecoveryProblem, run: RunWording): string => {
-  switch (problem.kind) {
-    case 'rejects':
-      return `failed with ${summaryOf(problem.reason, run, ERROR_LENGTH_MAX)}`;
-    case 'hangs':
-      return 'did not settle';
-    case 'refused':
-      return `got ${problem.code} for ${problem.command}`;
-    case 'unserved':
-      return `ended without a successful command${run.ofMachine(problem.machine)}`;
-    case 'listeners':
-      return lostListenersText(problem.wanted, problem.found, run.ofMachine(problem.wanted.machine));
-  }
+export const backgroundText = (problem: BackgroundProblem, { ofMachine }: Pick<RunWording, 'ofMachine'>): string => {
+  const [whose, names] = [ofMachine(problem.machine), someText(problem.names)];
+  if (problem.problem === 'periodic') return `${names}${whose} did not succeed again`;
+  const { kind, wanted } = problem;
+  if (wanted === 1) return `the ${kind}${whose} did not return`;
+  return `${problem.names.length} of ${wanted} ${kind}s${whose} did not return (${names})`;
 };
 
-const callsText = ({ problem, attempts }: Unrecovered, run: RunWording): string => {
-  const last = problemText(problem, run);
-  if (attempts.length === 0) return last;
-  return attempts.every((one) => messageShape(problemText(one, run)) === messageShape(last))
-    ? `all ${attempts.length} calls ${last}`
-    : `none of ${attempts.length} calls worked; the last ${last}`;
+/** A function's only client needs no name. */
+const wireText = (problem: WireProblem, clients: number, run: RunWording): string => {
+  if (problem.problem === 'refused') return `got ${problem.result.code} for ${problem.result.label}`;
+  const [kind = ANY_COMMAND] = clients === 1 ? [] : problem.client.work.keys();
+  return `ended without a successful ${kind}${run.ofMachine(problem.machine)}`;
 };
+
+const machineOf = (problem: WireProblem): string =>
+  problem.problem === 'refused' ? problem.result.command.by : problem.machine;
+
+/** A call that fails may not reach its other clients, so it is one breakage with all that its wire shows. */
+const breakagesIn = ({ call, wire }: FailedAttempt, clients: number, run: RunWording): readonly Breakage[] => {
+  if (call === null) return wire.map((one) => ({ text: wireText(one, clients, run), machine: machineOf(one) }));
+  const own = call.kind === 'hangs' ? 'did not settle' : `failed with ${summaryOf(call.reason, run, ERROR_LENGTH_MAX)}`;
+  const others = wire.filter((one) =>
+    one.problem === 'refused' ? !own.includes(String(one.result.code)) : clients > 1,
+  );
+  const texts = [...new Set(others.map((one) => wireText(one, clients, run)))];
+  return [
+    {
+      text: texts.length === 0 ? own : `${own} (they ${texts.join(', and ')})`,
+      machine: wire[0] ? machineOf(wire[0]) : null,
+    },
+  ];
+};
+
+const callBreakages = ({ attempts, clients }: FailedCalls, run: RunWording): readonly Breakage[] => {
+  const all = attempts.map((attempt) => breakagesIn(attempt, clients, run));
+  return (all.at(-1) ?? []).map(({ text, machine }) => {
+    const isAlways = all.every((some) => some.some((one) => messageShape(one.text) === messageShape(text)));
+    const count = attempts.length;
+    return {
+      machine,
+      text: isAlways ? `all ${count} calls ${text}` : `none of ${count} calls worked; the last ${text}`,
+    };
+  });
+};
+
+/** Returns each thing that has stayed broken once. The periodic work of a client that no call can use is not another. */
+export const breakagesOf = ({ calls, background }: Recovery, run: RunWording): readonly Breakage[] => {
+  const dead = calls.flatMap(({ attempts }) =>
+    (attempts.at(-1)?.wire ?? []).flatMap((one) => (one.problem === 'unserved' ? one.client.connection : [])),
+  );
+  const all = [
+    ...calls.flatMap((one) => callBreakages(one, run)),
+    ...background
+      .filter((one) => one.problem === 'listeners' || !dead.includes(one.client.connection))
+      .map((one) => ({ text: backgroundText(one, run), machine: one.machine })),
+  ];
+  return [...new Map(all.map((one) => [one.text, one])).values()];
+};
+
+/** Names what the check has excused. */
+export const excusesOf = ({ assertions, putBack: [key] }: Recovery, run: RunWording): readonly Remark[] => [
+  ...assertions.map((error) =>
+    notJudged(
+      `later calls that get the usual replies, but fail an assertion (${summaryOf(error, run, REASON_LENGTH_MAX)})`,
+    ),
+  ),
+  ...(key === undefined
+    ? []
+    : [
+        notJudged(
+          `later calls that work only once the expiring keys are put back (${summaryOf({ message: bytesText(key) }, run, REASON_LENGTH_MAX)})`,
+        ),
+      ]),
+];
 
 /** Says how long the deployment has been well. */
 export const periodText = (isHealthy: boolean): string =>
   isHealthy ? 'Redis was healthy for 2 minutes' : 'The fault was over for 2 minutes';
 
-export const brokenSentence = (unrecovered: Unrecovered, isHealthy: boolean, run: RunWording): string =>
-  `${periodText(isHealthy)}, and ${callsText(unrecovered, run)}`;
-
-export const uncheckedSentence = (why: string): string => `Not checked: the recovery, since ${why}.`;
+export const unjudgedRecovery = (why: string): Remark => notJudged(`the recovery, since ${why}`);
 
 const laterCallText = (problem: CallProblem, run: RunWording): string =>
   problem.kind === 'hangs'
@@ -50,14 +112,16 @@ const laterCallText = (problem: CallProblem, run: RunWording): string =>
     : `a later call fails even without a fault (${summaryOf(problem.reason, run, REASON_LENGTH_MAX)})`;
 
 /** Whether the run without a fault has shown anything that a run with a fault can be compared with. */
-export const isUsable = ({ calls, listeners }: UsualRecovery): boolean =>
-  listeners.length > 0 || [...calls.values()].some(({ problem, served }) => problem === null || served.size > 0);
+export const isUsable = ({ calls, listeners, periodic }: UsualRecovery): boolean =>
+  listeners.length + periodic.length > 0 ||
+  [...calls.values()].some(({ problem, clients }) => problem === null || clients.length > 0);
 
-/** Says what the check cannot judge, or returns ''. */
-export const baselineSentence = (baseline: UsualRecovery, run: RunWording): string => {
+/** Says what the check cannot judge. */
+export const baselineRemarks = (baseline: UsualRecovery, run: RunWording): readonly Remark[] => {
   const problem = [...baseline.calls.values()].find((usual) => usual.problem !== null)?.problem;
-  if (!problem) return '';
-  return isUsable(baseline)
-    ? `The recovery is judged by replies and listeners alone, since ${laterCallText(problem, run)}.`
-    : uncheckedSentence(laterCallText(problem, run));
+  if (!problem) return [];
+  const why = laterCallText(problem, run);
+  return [
+    isUsable(baseline) ? notJudged(`the recovery beyond replies and listeners, since ${why}`) : unjudgedRecovery(why),
+  ];
 };

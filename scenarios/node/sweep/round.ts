@@ -1,6 +1,6 @@
 /**
  * One execution of the code that a sweep tests, without a fault or with one. It records the commands of that code, and
- * afterwards waits until the fault is over and the clients are back.
+ * afterwards waits until the fault is over, the clients are back, and the later work is done.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { patternOf } from '../../../sim/world/client/commands/commandPattern.ts';
@@ -20,8 +20,10 @@ import {
   type RoundClock,
   SERVER_POLL_MS,
 } from './outageSteps.ts';
-import { FAILOVER_MS_MAX, type PlannedOutage, UNREPLACED, beginOutage } from './outages.ts';
-import { ListenerCounts } from './wire.ts';
+import { FAILOVER_MS_MAX, type PlannedOutage, UNREPLACED, awaitReady, beginOutage } from './outages.ts';
+import { ListenerCounts } from './listeners.ts';
+import { type LaterWork, LaterWrites, NO_LATER_WORK, TRAILING_MS, shapeOf, writeOf } from './laterWork.ts';
+import { connectionsTo, primaryOf } from './planOutages.ts';
 
 /** One fault at one command, as `atCommand` takes it. */
 export interface AimedFault {
@@ -32,14 +34,14 @@ export interface AimedFault {
   readonly forMs?: number;
 }
 
-/** The commands that are sent within this time after the code has finished still count as its own. */
-const TRAILING_MS = 10;
 const POLL_MS = 10;
 /** Stands for the tested code among the calls that repeat an outage. */
 const CALL_LINE: CodeLine = ['await Promise.allSettled([fn()]);', '...  # the block'];
 const RECONNECT_MS_MAX = 5000;
 /** A client that has backed off during an outage takes longer. */
 const OUTAGE_RECONNECT_MS_MAX = 10_000;
+
+export const UNFELT = 'no client was connected';
 
 export const isOutage = (fault: AimedFault | PlannedOutage): fault is PlannedOutage => 'isBefore' in fault;
 
@@ -70,11 +72,20 @@ export const countedFor = (
   );
 };
 
+interface Mark {
+  readonly atMicros: number;
+  readonly count: number;
+}
+
 export class Round {
   readonly aimed: AimedFault | null;
   readonly outage: PlannedOutage | null;
   /** The steps of the outage, once it has begun. */
   outageSteps: OutageSteps | null = null;
+  /** Whether the tested code opens a connection that the outage has come too early for. */
+  isDueAgain = false;
+  /** Whether the outage has been repeated for that connection. */
+  isRepeated = false;
   /** The most listeners that each machine has had during the round. */
   readonly listeners: ListenerCounts;
   /** All passages from the start of the round to the end of its recovery. */
@@ -85,8 +96,13 @@ export class Round {
   private readonly stepIndex: number;
   /** The commands that may still await a reply. */
   private pending: SentCommand[] = [];
+  private readonly later: LaterWork;
   /** When the tested code's time ended, and how many passages it had by then. */
-  private end: { readonly atMicros: number; readonly count: number } | null = null;
+  private end: Mark | null = null;
+  /** The same for its later work. */
+  private laterEnd: Mark | null = null;
+  /** Whether a client has felt the outage. */
+  private isFelt = false;
 
   /** Resolves to a function that waits for the end of the outage. */
   private begun: Promise<(() => Promise<void>) | undefined> | null = null;
@@ -96,10 +112,11 @@ export class Round {
   private isListening = false;
 
   /** Begins to record, and arms a fault at a command. */
-  constructor(run: InteractiveRun, fault: AimedFault | PlannedOutage | null) {
+  constructor(run: InteractiveRun, fault: AimedFault | PlannedOutage | null, later: LaterWork = NO_LATER_WORK) {
     const { applications, plan } = run.world;
     const aimed = fault === null || isOutage(fault) ? null : fault;
     this.run = run;
+    this.later = later;
     this.aimed = aimed;
     this.outage = fault !== null && isOutage(fault) ? fault : null;
     this.listeners = new ListenerCounts(run.world);
@@ -145,12 +162,24 @@ export class Round {
     return atMs !== null && endedMs === undefined && this.run.nowMicros / MICROS_PER_MS > atMs + FAILOVER_MS_MAX;
   }
 
-  /** The passages of the tested code: what was sent or answered in its time, and the later replies to what it sent. */
+  /**
+   * The passages of the tested code: what was sent or answered in its time, and the later replies to what it sent. Those
+   * of its later work count too, unless such commands also come without it.
+   */
   get own(): readonly Passage[] {
-    const { atMicros = Infinity, count = Infinity } = this.end ?? {};
-    return this.passages.filter(
-      ({ side, command }, index) => index < count || (side === 'reply' && (command?.sentAt ?? Infinity) <= atMicros),
-    );
+    const upTo = (mark: Mark | null): readonly Passage[] => {
+      const { atMicros = Infinity, count = Infinity } = mark ?? {};
+      return this.passages.filter(
+        ({ side, command }, index) => index < count || (side === 'reply' && (command?.sentAt ?? Infinity) <= atMicros),
+      );
+    };
+    const { writes, background } = this.later;
+    const [direct, all] = [new Set(upTo(this.end)), upTo(this.laterEnd)];
+    const lastOf = new Map(all.map((passage) => [passage.command ?? passage, passage]));
+    return all.filter((passage) => {
+      const last = lastOf.get(passage.command ?? passage) as Passage;
+      return direct.has(passage) || writes.has(writeOf(this.world, last) ?? '') || !background.has(shapeOf(last));
+    });
   }
 
   /** Whether the request has written on a primary that a replica can replace. */
@@ -163,13 +192,43 @@ export class Round {
     return this.run.world.applications.traps.hits.has(passage);
   }
 
-  /** Takes the outage to the point at which the tested code begins. Check `whyVoid` afterwards. */
-  async begin(clock: RoundClock): Promise<void> {
-    if (this.outage === null) return;
-    this.outageSteps = new OutageSteps(this.run, clock);
-    const awaitClients = (): Promise<void> => this.awaitClients(clock);
-    await (this.begun = this.noteProblem(beginOutage(this.outageSteps, this.outage, awaitClients)));
-    this.outageSteps.lines.push(CALL_LINE);
+  /**
+   * Takes the outage to the point at which the tested code begins. Check `whyVoid` afterwards. An outage that no client
+   * would feel is left to `repeat`, if the caller `canRepeat`.
+   */
+  async begin(clock: RoundClock, canRepeat: boolean = false): Promise<void> {
+    const { outage } = this;
+    if (outage === null) return;
+    const steps = (this.outageSteps = new OutageSteps(this.run, clock));
+    const begin = async (): Promise<(() => Promise<void>) | undefined> => {
+      await awaitReady(steps);
+      const connections = connectionsTo(this.world, outage.primary);
+      this.isFelt = connections > 0 || !outage.isBefore;
+      this.isDueAgain = connections < outage.connections && (outage.isBefore || outage.fault === 'resetTwice');
+      if (this.isFelt) return beginOutage(steps, outage, () => this.awaitClients(clock));
+      if (!canRepeat || !this.isDueAgain) throw new OutageError(UNFELT);
+      return undefined;
+    };
+    await (this.begun = this.noteProblem(begin()));
+    steps.lines.push(CALL_LINE);
+  }
+
+  /** Brings about the whole outage once more, if it `isDueAgain`. Check `whyVoid` afterwards. */
+  async repeat(clock: RoundClock): Promise<void> {
+    const { outage, world } = this;
+    if (outage === null || !this.isDueAgain || this.whyVoid !== null) return;
+    const steps = (this.outageSteps = new OutageSteps(this.run, clock, this.outageSteps));
+    const again = { ...outage, isBefore: true, primary: primaryOf(world, outage.primary) };
+    const repeat = async (): Promise<void> => {
+      this.listeners.look();
+      if (connectionsTo(world, again.primary) === 0) throw new OutageError(UNFELT);
+      await awaitReady(steps);
+      this.isRepeated = true;
+      await beginOutage(steps, again, () => this.awaitClients(clock));
+      steps.lines.push(CALL_LINE);
+    };
+    await this.noteProblem(repeat());
+    if (this.isFelt && !this.isRepeated) this.outageProblem = null;
   }
 
   /** Call it when the tested code has finished. It resolves when assertions can begin. */
@@ -193,7 +252,13 @@ export class Round {
     const { sleep, skip } = clock;
     const { run, aimed } = this;
     await sleep(TRAILING_MS);
-    this.end = { atMicros: run.nowMicros, count: this.passages.length };
+    const mark = (): Mark => ({ atMicros: run.nowMicros, count: this.passages.length });
+    const writes = new LaterWrites(run.world, this.later);
+    this.end = this.laterEnd = mark();
+    // A fault that has begun must be over before the rest of the later work can be expected.
+    if (this.outage === null && (aimed === null || this.isUnhit))
+      await writes.wait(clock, () => aimed !== null && !this.isUnhit);
+    this.laterEnd = mark();
     if (this.isUnhit) await this.awaitClients(clock);
     const isActive = (): boolean => run.world.plan.active()[this.stepIndex] === true && !this.isUnreplaced;
     if (aimed?.forMs !== undefined)
@@ -204,6 +269,8 @@ export class Round {
     }
     if (this.begun !== null) await this.noteProblem(this.begun.then((end) => end?.()));
     await this.awaitClients(clock);
+    if ((aimed ?? this.outage) !== null) await writes.wait(clock);
+    writes.stop();
     this.listeners.look();
     this.stop();
   }

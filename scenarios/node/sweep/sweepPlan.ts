@@ -1,11 +1,9 @@
 /** Lists the faults that a sweep tries, from the commands of its round without a fault. */
 import { types } from 'node:util';
-import { ErrorReply, type Reply, Status } from '../../../engine/index.ts';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { MS_PER_DAY } from '../../../engine/core/units.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { SentCommand } from '../../../sim/applications/appTraffic.ts';
-import { itemsOf } from '../../../sim/applications/observedCommand.ts';
 import { type Passage, passageLabel, patternFor } from '../../../sim/applications/traps/passage.ts';
 import { COMMAND_FAULTS, COMMAND_FAULT_NAMES } from '../../../sim/fault/commandKind.ts';
 import { groupBy } from '../../../sim/base/groupBy.ts';
@@ -19,6 +17,7 @@ import { commandContent } from './commandContent.ts';
 import { OUTAGE_NAMES, type Outage, type PlannedOutage } from './outages.ts';
 import { planOutages, unpersistedIn } from './planOutages.ts';
 import { type AimedFault, type Round, countedFor } from './round.ts';
+import { kindOfReply } from './wire.ts';
 
 /** A kind of fault that `sim.everyFault` tries. */
 export type SweepFault = CommandFault | Outage;
@@ -27,8 +26,8 @@ const KINDS: readonly SweepFault[] = [...COMMAND_FAULT_NAMES, ...OUTAGE_NAMES];
 
 /** An entry of the option `accept` of `sim.everyFault`. */
 export interface AcceptedFailure {
-  /** The kind of fault with which the test fails. */
-  readonly fault: SweepFault;
+  /** The kind of fault with which the test fails. Without it, the entry accepts a failed recovery from any fault. */
+  readonly fault?: SweepFault;
   /** The commands at which it may, as a pattern of `sim.atCommand`. Default: all. An outage takes none. */
   readonly at?: string;
   /** The start of the SHA-1 of the command's Lua script. Default: any. */
@@ -66,8 +65,9 @@ const PATTERN = generated('', (value, path) => {
 const REASON = predicateField('a text that is not blank', (value) => String(value).trim() !== '');
 
 const ENTRY = record(
-  { fault: FREE_TEXT, reason: FREE_TEXT },
+  { reason: FREE_TEXT },
   {
+    fault: FREE_TEXT,
     at: PATTERN,
     script: predicateField(
       'the start of a SHA-1',
@@ -82,10 +82,12 @@ const ENTRY = record(
 );
 
 const ACCEPTED_FAILURE = generated('', (value, path) => {
-  const { fault, at, reason } = readAs<AcceptedFailure>(ENTRY, value, path);
-  readAs(KIND, fault, `${path}.fault`);
+  const { fault, at, error, reason } = readAs<AcceptedFailure>(ENTRY, value, path);
+  if (fault !== undefined) readAs(KIND, fault, `${path}.fault`);
+  else if (error === undefined)
+    throw new ScenarioError(said`${path}: ${said`give the fault, or the error of a failed recovery`}`);
   readAs(REASON, reason, `${path}.reason`);
-  if (at !== undefined && OUTAGE_NAMES.some((name) => name === fault))
+  if (at !== undefined && fault !== undefined && OUTAGE_NAMES.some((name) => name === fault))
     throw new ScenarioError(
       said`${`${path}.at`}: ${said`${fault} is an outage, which begins at no command; remove at`}`,
     );
@@ -159,13 +161,6 @@ export interface SweepTargets {
   /** Returns the source lines that led to a command. Absent if the clients run in other processes. */
   linesOf?(command: SentCommand): readonly string[];
 }
-
-const kindOfReply = (reply: Reply | undefined): string => {
-  if (reply instanceof ErrorReply) return reply.code;
-  if (reply instanceof Status) return reply.text;
-  if (typeof reply === 'number' || typeof reply === 'bigint') return `:${Math.sign(Number(reply))}`;
-  return typeof reply === 'object' && reply !== null ? `*${Math.sign(itemsOf(reply).length)}` : typeof reply;
-};
 
 const commandsOf = (passages: readonly Passage[]): readonly SweptCommand[] => {
   const groups = Map.groupBy(passages, (passage) => passage.command ?? passage);

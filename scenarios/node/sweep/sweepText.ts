@@ -10,6 +10,7 @@ import type { PlannedOutage } from './outages.ts';
 import { type Round, countedFor, isOutage } from './round.ts';
 import type { PlannedFault, SweepFault, SweepPlan, Trial } from './sweepPlan.ts';
 import { bytesText } from '../../../sim/base/text/bytesText.ts';
+import { type Remark, notTried } from './remarks.ts';
 
 const PATTERNS_SHOWN = 3;
 
@@ -20,6 +21,12 @@ export const lengthText = (ms: number): string => (ms < MS_PER_SECOND ? `${ms} m
 
 export const listText = (items: readonly string[], word: 'and' | 'or'): string =>
   items.length < 2 ? items.join() : `${items.slice(0, -1).join(', ')} ${word} ${items.at(-1)}`;
+
+/** Lists the first few of the distinct items. */
+export const someText = (items: readonly string[]): string => {
+  const all = [...new Set(items)];
+  return listText([...all.slice(0, PATTERNS_SHOWN), ...(all.length > PATTERNS_SHOWN ? ['others'] : [])], 'and');
+};
 
 /** Names a fault's command, as in `INCR stock` or `a message on news`. */
 export const commandText = ({ command: { sent, label } }: PlannedFault): string =>
@@ -147,24 +154,19 @@ export const reactionSentence = (round: Round, clean: Round): string => {
   return COMMAND_FAULTS[aimed.fault].toSender !== undefined || !hit ? '' : retrySentence(round, clean, hit);
 };
 
-/** Says which commands a sweep has left out as repeats, or returns ''. `option` says how to try them all. */
-export const repeatsSentence = (plans: readonly SweepPlan[], option: string): string => {
-  const repeats = new Map<string, number>();
-  for (const [pattern, count] of plans.flatMap((plan) => [...plan.repeats]))
-    repeats.set(pattern, (repeats.get(pattern) ?? 0) + count);
-  const total = [...repeats.values()].reduce((sum, count) => sum + count, 0);
-  const patterns = [...repeats.keys()];
-  const shown = [...patterns.slice(0, PATTERNS_SHOWN), ...(patterns.length > PATTERNS_SHOWN ? ['others'] : [])];
-  return total === 0 ? '' : `Left out: ${counted(total, 'repeat')} of ${listText(shown, 'and')}; ${option} tries all.`;
+/** Names the commands that a sweep has left out as repeats. `option` says how to try them all. */
+export const untriedRepeats = (plans: readonly SweepPlan[], option: string): readonly Remark[] => {
+  const repeats = plans.flatMap((plan) => [...plan.repeats]);
+  const total = repeats.reduce((sum, [, count]) => sum + count, 0);
+  const patterns = someText(repeats.map(([pattern]) => pattern));
+  return total === 0 ? [] : [notTried(`${counted(total, 'repeat')} of ${patterns} (${option} tries all)`)];
 };
 
-/** Says which faults were left out for those that the test has armed itself, or returns ''. */
-export const takenSentence = (plans: readonly SweepPlan[]): string => {
+/** Names the faults that were left out for those that the test has armed itself. */
+export const untriedTaken = (plans: readonly SweepPlan[]): readonly Remark[] => {
   const taken = plans.flatMap((plan) => plan.taken);
-  const commands = listText([...new Set(taken.map(commandText))].slice(0, PATTERNS_SHOWN), 'and');
-  return taken.length === 0
-    ? ''
-    : `Left out: ${counted(taken.length, 'fault')} at ${commands}, where the test's own fault begins.`;
+  const text = `${counted(taken.length, 'fault')} at ${someText(taken.map(commandText))}, where the test's own fault begins`;
+  return taken.length === 0 ? [] : [notTried(text)];
 };
 
 export const KILLING_FAULTS: readonly SweepFault[] = COMMAND_FAULT_NAMES.filter(killsSender);
@@ -178,8 +180,8 @@ const NEEDS: readonly (readonly [SweepFault, string])[] = [
   ['resharded', 'a key in a cluster'],
 ];
 
-/** Says which of the wanted kinds applied to no command, and what they need, or returns ''. */
-export const untriedSentence = (plans: readonly SweepPlan[]): string => {
+/** Names the wanted kinds that applied to no command, and what they need. */
+export const untriedKinds = (plans: readonly SweepPlan[]): readonly Remark[] => {
   const untried = NEEDS.filter(([fault]) => plans.some((plan) => plan.untried.includes(fault)));
   const parts = groupBy(untried, ([, needs]) => needs).map(
     (same) =>
@@ -191,7 +193,7 @@ export const untriedSentence = (plans: readonly SweepPlan[]): string => {
   const unpersisted = [...new Set(plans.flatMap((plan) => plan.unpersisted))];
   if (unpersisted.length > 0)
     parts.push(`a restart that loses the data (nothing is persisted on ${listText(unpersisted, 'and')})`);
-  return parts.length === 0 ? '' : `Not tried: ${parts.join(', ')}.`;
+  return parts.map(notTried);
 };
 
 export const atCommands = (trials: readonly Trial[]): readonly PlannedFault[] =>

@@ -30,6 +30,8 @@ interface KeyLifetime extends Lifetime {
   offset: number;
   /** `perhapsGone` if a command such as SREM may have removed the last element, which deletes the key and its TTL. */
   state: 'present' | 'perhapsGone' | 'gone';
+  /** Set if a command has removed it before its expiry. */
+  wasRemoved?: true;
 }
 
 /** An executed command. */
@@ -83,6 +85,8 @@ const ownEnd = ({ expiresAt, fields, prunedAt = 0 }: Lifetime): number =>
   Math.min(expiresAt, fields?.values().reduce((last, field) => Math.max(last, field.expiresAt), prunedAt) ?? Infinity);
 
 export class Expiries {
+  /** Whether a hash field has been given a TTL. */
+  hasTimedFields = false;
   private readonly tree: HistoryTree;
   private readonly finder = new WrittenKeys();
   /** By database and key, the key's latest lifetime in each replication history. */
@@ -114,6 +118,12 @@ export class Expiries {
       (time) => time !== undefined && time <= atMicros && atMicros < time + MICROS_PER_MS,
     );
     return expiresAt === undefined ? null : expiresAt + MICROS_PER_MS;
+  }
+
+  /** Whether the latest value of a key has reached its expiry time, rather than having been removed before it. */
+  hasExpired(database: number, key: Bytes, now: number): boolean {
+    const life = this.databases.get(database)?.get(key)?.at(-1);
+    return life !== undefined && life.wasRemoved !== true && life.expiresAt <= now;
   }
 
   /** Updates the expiry times for an executed write. `operation` is null for a command from the plan. */
@@ -171,6 +181,7 @@ export class Expiries {
     const life = isNew ? this.begin(target, last, stored, execution) : last;
     Object.assign(life, { id: note.id, offset: note.offset });
     if (how === 'deletes') life.state = 'gone';
+    if (how === 'deletes' && isLive) life.wasRemoved = true;
     if (how === 'deletes' || (!isNew && !isLive)) return [[life]];
     if (stored !== undefined) life.expiresAt = storedTime(execution, stored.atMs);
     else {
@@ -235,6 +246,7 @@ export class Expiries {
         const isStored = hash !== null && hash.has(field);
         own.expiresAt = isStored ? storedTime(execution, hash.expiryOf(field)) : timeAfter(execution, own.expiresAt);
         fields.set(field, own);
+        this.hasTimedFields ||= own.expiresAt < Infinity;
       }
       return [[life, own]];
     });

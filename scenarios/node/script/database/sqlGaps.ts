@@ -1,5 +1,6 @@
 /** What a test that passes has not tried, because transactions never overlap. */
 import { counted } from '../../sweep/sweepText.ts';
+import { type Remark, notTried } from '../../sweep/remarks.ts';
 
 export interface SqlGaps {
   /** The number of statements that have waited for the transaction of another connection. */
@@ -15,13 +16,14 @@ export const addGaps = (left: SqlGaps, right: SqlGaps): SqlGaps => ({
   earlyWrite: left.earlyWrite ?? right.earlyWrite,
 });
 
-/** Returns the sentences for the line of a pass, or ''. */
-export const gapsText = ({ waits, earlyWrite }: SqlGaps): string =>
+export const untriedSql = ({ waits, earlyWrite }: SqlGaps): readonly Remark[] =>
   [
-    waits > 0 &&
-      `Not tried: ${counted(waits, 'race')} in SQL, where a statement waited for the transaction of another connection.`,
-    earlyWrite !== null &&
-      `Not tried: a reader between ${earlyWrite} and the COMMIT that follows it. On real PostgreSQL, it would see the write in Redis, but not the transaction's rows.`,
+    waits === 0
+      ? []
+      : `${counted(waits, 'race')} in SQL, where a statement waited for the transaction of another connection`,
+    earlyWrite === null
+      ? []
+      : `a reader between ${earlyWrite} and the COMMIT that follows it (on real PostgreSQL, it would see the write in Redis, but not the transaction's rows)`,
   ]
-    .filter(Boolean)
-    .join(' ');
+    .flat()
+    .map(notTried);

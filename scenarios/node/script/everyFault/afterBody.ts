@@ -7,7 +7,6 @@ import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { MICROS_PER_MS } from '../../../../engine/core/units.ts';
 import { isHealthy } from '../../../../sim/run/live/liveState.ts';
 import { OutageSteps, type RoundClock } from '../../sweep/outageSteps.ts';
-import type { ListenerCounts } from '../../sweep/wire.ts';
 import { KILLED_OWNER } from '../../loop/borrowing.ts';
 import { framesOf, withFrames } from '../../errors/callSites.ts';
 import { runOutsideScript } from '../../loop/context.ts';
@@ -16,25 +15,30 @@ import { type EventLoop, PHASE } from '../../loop/eventLoop.ts';
 import { summaryOf } from '../../errors/failureText.ts';
 import type { RunnerState } from '../testRunner/runnerState.ts';
 import { RecoveryCheck, type RepeatedFunction, type UsualRecovery } from '../../sweep/recoveryCheck.ts';
-import {
-  type RunWording,
-  baselineSentence,
-  brokenSentence,
-  isUsable,
-  uncheckedSentence,
-} from '../../sweep/recoveryText.ts';
 import type { Harness } from '../body/harness.ts';
 import type { ScriptFailure } from '../../loop/loopHooks.ts';
 import { isAssertion } from '../../errors/errorKinds.ts';
 import { BODY_MACHINE } from '../body/tasks.ts';
+import type { Started } from '../../sweep/recoveryJudge.ts';
+import {
+  type RunWording,
+  baselineRemarks,
+  breakagesOf,
+  excusesOf,
+  isUsable,
+  periodText,
+  unjudgedRecovery,
+} from '../../sweep/recoveryText.ts';
+import { type Remark, notJudged } from '../../sweep/remarks.ts';
 
 /** The run with a fault whose recovery is to be checked. */
 export interface FaultedRun {
   readonly baseline: UsualRecovery;
   /** An error whose stack leads to the call of `sim.everyFault`. */
   readonly origin: Error;
-  readonly listeners: ListenerCounts;
-  readonly killed: string | null;
+  readonly started: Started;
+  /** The machine of the task that the fault has killed. Unlike a program, a task does not start again by itself. */
+  readonly killedTask: string | null;
   /** Waits until the fault is over, since the body may have ended early. Resolves to false if the run shows nothing. */
   readonly finish: (clock: RoundClock) => Promise<boolean>;
 }
@@ -43,6 +47,8 @@ export interface FaultedRun {
 export interface RecoveryFailure extends ScriptFailure {
   readonly isRecovery: true;
   readonly atMicros: number;
+  /** Whether the wire shows a client that has stayed broken. */
+  readonly isOfClient: boolean;
 }
 
 const ERROR_LENGTH_MAX = 100;
@@ -54,21 +60,19 @@ const loopClock = (loop: EventLoop): RoundClock => {
   return { nowMs: () => loop.run.nowMicros / MICROS_PER_MS, sleep, skip: sleep, act: runOutsideScript };
 };
 
-/**
- * Takes an error that would fail the test if the body were still running. Returns whether it has: an assertion is
- * ignored, and a task that throws fails only its call.
- */
+/** Takes an error that would fail the test if the body were still running. Returns whether it only counts against a call. */
 const absorbs = (check: RecoveryCheck, { error, escaped }: ScriptFailure): boolean => {
+  const isStray = escaped === 'uncaught' ? isAssertion(error) : escaped !== 'task' && !(error instanceof ScenarioError);
   if (escaped === 'task') check.failCall(error);
-  return escaped === 'uncaught' ? isAssertion(error) : escaped === 'task' || !(error instanceof ScenarioError);
+  if (isStray) check.noteAssertion(error);
+  return isStray || escaped === 'task';
 };
 
 export class AfterBody {
   /** What the run without a fault has learned, unless there is nothing to compare. */
   baseline: UsualRecovery | null = null;
-  failure: RecoveryFailure | null = null;
-  /** What the line of a pass must add, or ''. */
-  remark = '';
+  readonly failures: RecoveryFailure[] = [];
+  readonly remarks: Remark[] = [];
   readonly steps: OutageSteps;
   private readonly harness: Harness;
   private readonly runner: RunnerState;
@@ -83,7 +87,7 @@ export class AfterBody {
   begin(functions: readonly RepeatedFunction[], faulted: FaultedRun | null): void {
     const { harness, runner, steps } = this;
     if (!runner.canShelter) {
-      this.remark = uncheckedSentence('this test runner may record the assertions of further calls');
+      this.remarks.push(unjudgedRecovery('this test runner may record the assertions of further calls'));
       return;
     }
     const check = new RecoveryCheck(steps, functions);
@@ -111,17 +115,18 @@ export class AfterBody {
   private async learn(check: RecoveryCheck): Promise<void> {
     const baseline = await check.learn();
     this.baseline = isUsable(baseline) ? baseline : null;
-    this.remark = baselineSentence(baseline, this.run);
+    this.remarks.push(...baselineRemarks(baseline, this.run));
   }
 
-  private async check(check: RecoveryCheck, { baseline, listeners, killed, origin }: FaultedRun): Promise<void> {
-    const recovery = await check.check(baseline, listeners, killed);
-    if (recovery.problem !== null) {
-      const message = brokenSentence(recovery, isHealthy(this.steps.world), this.run);
-      this.fail({ error: withFrames(new Error(message), framesOf(origin)) });
-    } else if (recovery.expiring !== undefined) {
-      const key = summaryOf({ message: recovery.expiring }, this.run, ERROR_LENGTH_MAX);
-      this.remark = `Not judged: later calls that fail after a fault, since the expiry of ${key} can explain them.`;
+  private async check(check: RecoveryCheck, { baseline, started, killedTask, origin }: FaultedRun): Promise<void> {
+    const recovery = await check.check(baseline, started);
+    if (!this.harness.isRunning) return;
+    this.remarks.push(...excusesOf(recovery, this.run));
+    for (const { text, machine } of breakagesOf(recovery, this.run)) {
+      const error = withFrames(new Error(`${periodText(isHealthy(this.steps.world))}, and ${text}`), framesOf(origin));
+      if (machine === null || machine !== killedTask) this.fail({ error }, machine !== null);
+      else
+        this.remarks.push(notJudged(`the recovery after a kill, since nothing starts the work of '${machine}' again`));
     }
   }
 
@@ -130,14 +135,16 @@ export class AfterBody {
     const { error } = failure;
     if (!this.harness.isRunning) return;
     if (faulted === null)
-      this.remark = uncheckedSentence(`a later call ends the run (${summaryOf(error, this.run, ERROR_LENGTH_MAX)})`);
+      this.remarks.push(
+        unjudgedRecovery(`a later call ends the run (${summaryOf(error, this.run, ERROR_LENGTH_MAX)})`),
+      );
     else if (error instanceof ScenarioError && KILLED_OWNER.test(messageOf(error)))
-      this.remark = 'Not judged: the recovery after a kill, since the function uses a client of the killed task.';
-    else this.fail(failure);
+      this.remarks.push(notJudged('the recovery after a kill, since the function uses a client of the killed task'));
+    else this.fail(failure, false);
     this.harness.end();
   }
 
-  private fail(failure: ScriptFailure): void {
-    this.failure ??= { ...failure, isRecovery: true, atMicros: this.harness.loop.run.nowMicros };
+  private fail(failure: ScriptFailure, isOfClient: boolean): void {
+    this.failures.push({ ...failure, isRecovery: true, isOfClient, atMicros: this.harness.loop.run.nowMicros });
   }
 }

@@ -14,7 +14,7 @@ import {
   type Trial,
   planSweep,
 } from '../../sweep/sweepPlan.ts';
-import { KILLING_FAULTS, counted, listText, takenSentence } from '../../sweep/sweepText.ts';
+import { KILLING_FAULTS, counted, listText, untriedTaken } from '../../sweep/sweepText.ts';
 import { callPath } from '../../errors/callPath.ts';
 import { framesOf, withFrames } from '../../errors/callSites.ts';
 import type { CommandOrigins } from '../body/commandOrigins.ts';
@@ -26,13 +26,27 @@ import type { ScriptPrograms } from '../programs/programs.ts';
 import type { ScriptProcess } from '../../loop/scriptProcess.ts';
 import { BODY_MACHINE, type ScriptTask, type Tasks } from '../body/tasks.ts';
 import type { RunnerState } from '../testRunner/runnerState.ts';
-import { AfterBody, type FaultedRun } from './afterBody.ts';
+import { AfterBody } from './afterBody.ts';
 import { watchClientFailures } from './clientFailures.ts';
 import { ClientWatch } from './clientWatch.ts';
 import { type UsualTraffic, Floods } from './floods.ts';
 import type { UsualRecovery, RepeatedFunction } from '../../sweep/recoveryCheck.ts';
-import { periodText, uncheckedSentence } from '../../sweep/recoveryText.ts';
+import { periodText, unjudgedRecovery } from '../../sweep/recoveryText.ts';
 import type { Harness } from '../body/harness.ts';
+import {
+  HOLD_MS,
+  type LaterWork,
+  NO_LATER_WORK,
+  type Survey,
+  TRAILING_MS,
+  hold,
+  laterMsMax,
+  shapeOf,
+  writeOf,
+} from '../../sweep/laterWork.ts';
+import { notJudged, notTried, remarkLines } from '../../sweep/remarks.ts';
+import type { Started } from '../../sweep/recoveryJudge.ts';
+import { resultsOf } from '../../sweep/wire.ts';
 
 /** The fault of a run, and the call of `sim.everyFault` that it belongs to. */
 export interface SweepTarget {
@@ -48,6 +62,8 @@ export interface Skip {
   readonly from: number;
   /** The reason with which the first is reported as rejected. Without it, all are fulfilled. */
   readonly reason?: Error;
+  /** Holds the body at the first, to see what the clients send: after its function, or without it from this time on. */
+  readonly hold?: 'called' | number;
 }
 
 interface SweepParts {
@@ -74,6 +90,8 @@ export interface SweptCall {
   readonly armedLater: ReadonlySet<string>;
   /** The traffic from the call to the end of the body. */
   readonly peak: UsualTraffic;
+  /** The kinds of write that have come too long after the function to be tried. It grows until the end of the body. */
+  readonly untriedWrites: ReadonlySet<string>;
 }
 
 /** How long a function may take after an outage, beyond twice its usual time. */
@@ -138,6 +156,8 @@ export class EveryFault {
   /** Whether a function was skipped, and which members of the result in its place the body has read. */
   isDry = false;
   readonly readMembers: Set<string> = new Set();
+  /** What the clients have sent while the body was held. */
+  survey: Survey | null = null;
   readonly floods: Floods;
   private readonly harness: Harness;
   private readonly loop: EventLoop;
@@ -146,17 +166,18 @@ export class EveryFault {
   private readonly runner: RunnerState;
   private readonly target: SweepTarget | null;
   private readonly skip: Skip | null;
+  private readonly later: readonly LaterWork[];
   /** Whether the run prints the test's output. */
   private readonly isShown: boolean;
   private readonly functions: RepeatedFunction[] = [];
   /** Waits until the run's fault is over. */
-  private finishFault: FaultedRun['finish'] | null = null;
+  private finishFault: ((clock: RoundClock) => Promise<void>) | null = null;
   private count = 0;
   private isRunning = false;
 
   constructor(
     { harness, tasks, programs, runner }: SweepParts,
-    run: { readonly target?: SweepTarget; readonly skip?: Skip },
+    run: { readonly target?: SweepTarget; readonly skip?: Skip; readonly later: readonly LaterWork[] },
   ) {
     this.harness = harness;
     this.loop = harness.loop;
@@ -165,6 +186,7 @@ export class EveryFault {
     this.runner = runner;
     this.target = run.target ?? null;
     this.skip = run.skip ?? null;
+    this.later = run.later;
     this.isShown = !harness.isSilent;
     this.floods = new Floods(harness);
     this.afterBody = new AfterBody(harness, runner);
@@ -213,7 +235,7 @@ export class EveryFault {
     const { error, escaped } = harness.failure ?? {};
     if (this.isDry || !this.hasBegun) return;
     if (target === null) {
-      if (functions.length === 0) afterBody.remark = uncheckedSentence('the option recovery is false');
+      if (functions.length === 0) afterBody.remarks.push(unjudgedRecovery('the option recovery is false'));
       if (functions.length === 0 || harness.failure !== null) return;
       // A later call may spin on what the first has left, such as a lock.
       this.floods.watch(
@@ -227,18 +249,43 @@ export class EveryFault {
     const hasCrashed = escaped === 'uncaught' && !isAssertion(error);
     const isStuck = this.floods.hasEnded || (this.isRunning && error instanceof ScenarioError);
     if (hasCrashed || isStuck || loop.run.checkLimits() !== null) {
-      afterBody.remark =
-        'Not checked: the assertions and the recovery after a hang, a flood or an unhandled error that is accepted.';
+      afterBody.remarks.push(
+        notJudged('the assertions and the recovery after a hang, a flood or an unhandled error that is accepted'),
+      );
       return;
     }
-    if (baseline === null) return;
+    if (baseline === null) {
+      if (round.isDueAgain)
+        afterBody.remarks.push(
+          notTried(`${fault.fault} for a connection that the function opens (needs the recovery check)`),
+        );
+      return;
+    }
+    const killed = killedMachineOf(fault);
     afterBody.begin(functions, {
       baseline,
       origin: call.origin,
-      listeners: round.listeners,
-      killed: killedMachineOf(fault),
-      finish: finishFault,
+      started: this.startedIn(round),
+      killedTask: killed === null || this.programs.runsOn(killed) ? null : killed,
+      finish: async (clock) => {
+        await finishFault(clock);
+        if (round.isDueAgain) harness.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
+        await round.repeat(clock);
+        this.whyVoid = round.whyVoid;
+        return this.whyVoid === null;
+      },
     });
+  }
+
+  /** A function or body that has failed may not have started the periodic work that it starts without a fault. */
+  private startedIn({ listeners, passages }: Round): Started {
+    const isWhole = this.outcome?.status === 'fulfilled' && this.harness.failure === null;
+    const seen = new Set(
+      isWhole ? [] : passages.flatMap((passage) => resultsOf(passage, 0).map(({ pattern }) => pattern)),
+    );
+    const hasBegun = (pattern: string): boolean =>
+      isWhole || seen.has(pattern) || this.later.some(({ background }) => background.has(pattern));
+    return { listeners, hasBegun };
   }
 
   /** Runs the function on the caller's machine. Its errors fail the test, also if they are caught. */
@@ -260,13 +307,15 @@ export class EveryFault {
     if (this.skip !== null) harness.setSilent(!this.isShown || index !== this.skip.from - 1);
     const clock = { nowMs: this.afterBody.steps.clock.nowMs, sleep, skip: sleep, act: runOutsideScript };
     if (this.skip !== null && index >= this.skip.from)
-      return this.runDry(dryResult(this.skip, index) as PromiseSettledResult<Awaited<Result>>, clock);
+      return this.runDry(this.skip, index, work, clock) as Promise<PromiseSettledResult<Awaited<Result>>>;
+    const later = this.later[index] ?? NO_LATER_WORK;
+    harness.extendLimit(2 * laterMsMax(later));
     const own = target?.call.index === index ? target : null;
-    const round = runOutsideScript(() => new Round(loop.run, own?.fault ?? null));
+    const round = runOutsideScript(() => new Round(loop.run, own?.fault ?? null, later));
     const [origins, firstTask] = [harness.traffic.origins, this.tasks.started.length];
     const peak = target === null ? this.floods.measure() : target.call.peak;
     if (own !== null) this.watch(round, own);
-    const repeated = { index, post: (call: () => void) => void caller.post(call), work, tookMs: 0 };
+    const repeated = { index, post: (call: () => void) => void caller.post(call), work, later, tookMs: 0 };
     if (options.recovery !== false) this.functions.push(repeated);
     this.isRunning = true;
     if (round.outage !== null) await this.beginOutage(round, own as SweepTarget, clock);
@@ -291,7 +340,16 @@ export class EveryFault {
     if (target === null && harness.failure === null) {
       const spawned = this.tasks.started.slice(firstTask).map((task) => task.machine);
       const armedLater = new Set(armedFaults(loop).map(([, text]) => text));
-      const call = { index, origin, accept: options.accept ?? [], round, origins, peak, armedLater };
+      const call = {
+        index,
+        origin,
+        accept: options.accept ?? [],
+        round,
+        origins,
+        peak,
+        armedLater,
+        untriedWrites: this.watchWrites(later),
+      };
       const { tookMs } = repeated;
       this.plan({ ...call, tookMs, clientFailures: usual ?? failures }, options, caller.simulated.name, spawned);
     }
@@ -301,9 +359,9 @@ export class EveryFault {
   }
 
   /** Resolves when the function is to begin. It then has until two minutes after the outage. */
-  private async beginOutage(round: Round, { call, fault }: SweepTarget, clock: RoundClock): Promise<void> {
+  private async beginOutage(round: Round, { call, fault, baseline }: SweepTarget, clock: RoundClock): Promise<void> {
     const { harness, loop } = this;
-    await round.begin(clock);
+    await round.begin(clock, baseline !== null);
     if (harness.hasResumed || round.whyVoid !== null) return never();
     const limitMs = SETTLING_MS + 2 * call.tookMs + (round.outage?.isBefore ? 0 : (fault.forMs ?? 0));
     harness.extendLimit(limitMs);
@@ -318,15 +376,43 @@ export class EveryFault {
     );
   }
 
-  /** Takes the place of a call in a dry run. As much time passes as after a function that ends at once. */
-  private async runDry<Result extends object>(result: Result, clock: RoundClock): Promise<Result> {
+  /** Takes the place of a call in a dry run. Unless it holds the body, as much time passes as after a function that ends at once. */
+  private async runDry(skip: Skip, index: number, work: () => unknown, clock: RoundClock): Promise<object> {
+    const { harness, loop, runner } = this;
+    const held = index === skip.from ? skip.hold : undefined;
     if (!this.isDry) {
       this.isDry = true;
       this.floods.watch(null, 'a client');
-      this.runner.defer();
+      runner.defer();
     }
-    await runOutsideScript(() => new Round(this.loop.run, null)).finish(clock);
-    return observed(result, ['status', 'value', 'reason'], (name) => this.readMembers.add(name));
+    const round = runOutsideScript(() => new Round(loop.run, null));
+    if (held === undefined) {
+      await round.finish(clock);
+      return observed(dryResult(skip, index), ['status', 'value', 'reason'], (name) => this.readMembers.add(name));
+    }
+    round.stop();
+    const [result] = await Promise.allSettled([held === 'called' ? (async () => work())() : undefined]);
+    await clock.sleep(held === 'called' ? TRAILING_MS : Math.max(0, held - loop.run.nowMicros) / MICROS_PER_MS);
+    harness.extendLimit(HOLD_MS);
+    const { survey, done } = hold(loop.run.world, this.afterBody.steps.clock);
+    this.survey = survey;
+    await done;
+    // The rest of the body may have to clean up, but its assertions would fail.
+    if (runner.canShelter) return result;
+    harness.end();
+    return never();
+  }
+
+  /** Returns the writes that the hold has seen too late, and adds those that programs make after its length. */
+  private watchWrites({ untried, background }: LaterWork): ReadonlySet<string> {
+    const [writes, { world, nowMicros }] = [new Set(untried), this.loop.run];
+    world.applications.traps.observers.add((passage) => {
+      const isLate =
+        world.kernel.now > nowMicros + HOLD_MS * MICROS_PER_MS && !this.harness.hasResumed && !this.isRunning;
+      const write = isLate && this.programs.runsOn(passage.machine) ? writeOf(world, passage) : null;
+      if (write !== null && !background.has(shapeOf(passage))) writes.add(write);
+    });
+    return writes;
   }
 
   /**
@@ -379,7 +465,7 @@ export class EveryFault {
       );
     const count = plan.faults.length + plan.outages.length;
     if (count === 0 && plan.taken.length > 0)
-      throw new ScenarioError(`sim.everyFault: no fault was tried. ${takenSentence([plan])}`);
+      throw new ScenarioError(`sim.everyFault: no fault was tried. ${remarkLines(untriedTaken([plan])).join(' ')}`);
     if (count === 0)
       throw new ScenarioError(
         `sim.everyFault: none of the kinds applies to the function's ${counted(plan.seen, 'command')}. paused needs a program or a task of sim.spawn, ${listText(KILLING_FAULTS, 'and')} a program or a task that the function spawns, primaryLost a write on a deployment that fails over, demoted and silent such a deployment, and resharded a key in a cluster`,
@@ -403,7 +489,6 @@ export class EveryFault {
       if (harness.hasResumed) harness.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
       await round.finish(clock);
       await restarted?.();
-      return round.whyVoid === null;
     };
   }
 }

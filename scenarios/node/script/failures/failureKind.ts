@@ -1,7 +1,7 @@
 /** Takes from a failed run of a sweep what its report needs, so that the run itself need not be kept. */
 import { BYTES_PER_MIB } from '../../../../engine/core/units.ts';
 import type { TestAction } from '../../../../sim/model/results/testActions.ts';
-import { messageShape } from '../../sweep/acceptance.ts';
+import { matchesMessage, mayVary, messageShape, narrowestError } from '../../sweep/acceptance.ts';
 import { isOutage } from '../../sweep/round.ts';
 import type { Trial } from '../../sweep/sweepPlan.ts';
 import { reactionSentence } from '../../sweep/sweepText.ts';
@@ -15,12 +15,22 @@ import type { ScriptResult } from '../run/runScript.ts';
 import { toldTest } from './toldTest.ts';
 import { adviceLines } from '../everyFault/clientAdvice.ts';
 import type { FailedTrial, FailureList } from '../repeat/runSweep.ts';
+import { messagesWithOtherSeed } from '../repeat/otherSeed.ts';
+
+export interface FailureMessage {
+  /** The message on one line. */
+  readonly text: string;
+  /** The `error` of its entry of `accept`. */
+  readonly pattern: RegExp;
+  /** Whether it is about a client that has stayed broken. */
+  readonly isOfClient: boolean;
+}
 
 /**
  * The failures with the same fault and message, at the same line of the test, whose commands have the same shape and
  * source lines. All but `faults` is of the first.
  */
-export interface FailureKind extends Pick<FailedTrial, 'number' | 'acceptance' | 'unrecovered'> {
+export interface FailureKind extends Pick<FailedTrial, 'number' | 'acceptance'> {
   readonly faults: Trial[];
   /** Whether the test runner has recorded the failure, so that it cannot be accepted. */
   readonly isRecorded: boolean;
@@ -29,8 +39,8 @@ export interface FailureKind extends Pick<FailedTrial, 'number' | 'acceptance' |
   readonly line: string | undefined;
   /** What the client and the function did after the fault, or null if the fault never began. */
   readonly sequel: readonly string[] | null;
-  /** The error's message on one line. */
-  readonly message: string;
+  /** The run's own failure, and what else has stayed broken. */
+  readonly messages: readonly [FailureMessage, ...FailureMessage[]];
   /** The client options that cure it. */
   readonly advice: readonly string[];
   /** The calls of `sim` that repeat an outage. */
@@ -45,6 +55,9 @@ export interface FailureKind extends Pick<FailedTrial, 'number' | 'acceptance' |
 /** No more runs are saved once a sweep has written this much. `FAULTLINE_FAULT` saves any other. */
 const SAVED_LENGTH_MAX = 64 * BYTES_PER_MIB;
 
+/** Matches the words of the recovery check, whose numbers do not vary. */
+const CHECK_WORDS = /^.* for 2 minutes, and (?:(?:all|none of) \d+ calls)?/;
+const REPEATED = 'The function opens its own connection, so the outage came after the body, before the later calls.';
 const UNCALLED = 'The run ended before the function was called.';
 
 const outcomeSentence = (result: ScriptResult): string => {
@@ -75,7 +88,7 @@ const failureKeyOf = (result: ScriptResult, { call, fault, unrecovered }: Failed
     fault.fault,
     signatureOf(result),
     message,
-    messageShape(unrecovered ?? ''),
+    unrecovered.map(({ error }) => messageShape(failureText(error, result))),
   ]);
 };
 
@@ -83,18 +96,16 @@ const failureKeyOf = (result: ScriptResult, { call, fault, unrecovered }: Failed
 const failureKindOf = (
   setup: FailureSetup,
   result: ScriptResult,
-  { call, fault, number, acceptance, unrecovered }: FailedTrial,
+  { call, fault, number, acceptance }: FailedTrial,
   isFirst: boolean,
-): FailureKind => {
+): Omit<FailureKind, 'faults' | 'messages'> => {
   const [{ round, hasInjected, isCalled }, { error } = {}] = [result.sweep, result.failure ?? undefined];
   const sent = isOutage(fault) ? null : fault.command.sent;
   const isSaved = setup.files !== null && setup.files.written < SAVED_LENGTH_MAX;
   const told = isFirst || isSaved ? toldTest(result, round?.stepIndexes ?? []) : null;
   return {
-    faults: [],
     number,
     acceptance,
-    unrecovered,
     advice: hasInjected ? adviceLines(result.sweep.clients?.stuck ?? []) : [],
     calls: round?.outageSteps?.lines.map(([javaScript]) => javaScript) ?? [],
     isRecovery: result.failure?.isRecovery === true,
@@ -103,9 +114,13 @@ const failureKindOf = (
     line: sent === null ? undefined : sourceLineOf(call.origins.originOf(sent)),
     sequel:
       round !== null && hasInjected
-        ? [reactionSentence(round, call.round), outcomeSentence(result), ...(isCalled ? [] : [UNCALLED])]
+        ? [
+            reactionSentence(round, call.round),
+            outcomeSentence(result),
+            ...(isCalled ? [] : [UNCALLED]),
+            round.isRepeated ? REPEATED : '',
+          ]
         : null,
-    message: failureText(error, result),
     actions: isFirst ? (told?.actions ?? []) : [],
     saved: told && saveRecording(setup, result, told.test, number),
   };
@@ -114,22 +129,38 @@ const failureKindOf = (
 /** The kinds of failure of one seed's sweep. */
 export class FailureKinds implements FailureList {
   readonly #setup: FailureSetup;
-  readonly #kinds = new Map<string, FailureKind>();
+  readonly #kinds: { readonly key: string; readonly kind: FailureKind }[] = [];
 
   constructor(setup: FailureSetup) {
     this.#setup = setup;
   }
 
   get size(): number {
-    return this.#kinds.size;
+    return this.#kinds.length;
   }
 
   get all(): readonly FailureKind[] {
-    return [...this.#kinds.values()];
+    return this.#kinds.map(({ kind }) => kind);
   }
 
-  add(result: ScriptResult, trial: FailedTrial): void {
-    const describe = (): FailureKind => failureKindOf(this.#setup, result, trial, this.size === 0);
-    this.#kinds.getOrInsertComputed(failureKeyOf(result, trial), describe).faults.push(trial.fault);
+  async add(result: ScriptResult, trial: FailedTrial): Promise<void> {
+    const key = failureKeyOf(result, trial);
+    const failures = [result.failure, ...trial.unrecovered];
+    const texts = failures.map((failure) => failureText(failure?.error, result));
+    const isAlike = ({ pattern }: FailureMessage, index: number): boolean =>
+      (index === 0 && result.failure?.isInvariant === true) || matchesMessage(pattern, texts[index] ?? '');
+    const known = this.#kinds.find((one) => one.key === key && one.kind.messages.every(isAlike));
+    if (known !== undefined) return void known.kind.faults.push(trial.fault);
+    const described = failureKindOf(this.#setup, result, trial, this.size === 0);
+    const isAcceptable = !described.isRecorded && described.sequel !== null;
+    const others =
+      isAcceptable && texts.some((text) => mayVary(text.replace(CHECK_WORDS, '')))
+        ? await messagesWithOtherSeed(this.#setup, result.seed, trial)
+        : [];
+    const messages = texts.map((text, index): FailureMessage => {
+      const isOfClient = result.sweep.afterBody.failures.some((one) => one === failures[index] && one.isOfClient);
+      return { text, pattern: narrowestError(text, others), isOfClient };
+    }) as [FailureMessage];
+    this.#kinds.push({ key, kind: { ...described, messages, faults: [trial.fault] } });
   }
 }

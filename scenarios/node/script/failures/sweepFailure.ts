@@ -1,7 +1,7 @@
 /** Builds the error of a test that passes without a fault, but fails with some faults of `sim.everyFault`. */
 import { groupBy } from '../../../../sim/base/groupBy.ts';
 import { actionLines } from '../../io/actionText.ts';
-import { HASH_LENGTH, entryText, messageShape, narrowestError, narrowestFault } from '../../sweep/acceptance.ts';
+import { HASH_LENGTH, entryText, messageShape, narrowestFault } from '../../sweep/acceptance.ts';
 import { isOutage } from '../../sweep/round.ts';
 import type { PlannedFault, Trial } from '../../sweep/sweepPlan.ts';
 import {
@@ -27,6 +27,7 @@ import { runVariables } from '../testRunner/runName.ts';
 import { shardSlug } from '../repeat/shard.ts';
 import type { FailureKind } from './failureKind.ts';
 import type { Sweeps } from '../repeat/runSweep.ts';
+import { remarkLines } from '../../sweep/remarks.ts';
 
 const LABEL_WIDTH = 11;
 /** The number of failures that the error describes. */
@@ -76,16 +77,31 @@ const RECORDED_SENTENCE =
 const rows = (label: string, texts: readonly string[]): readonly string[] =>
   texts.map((text, index) => (index === 0 ? row(label, text) : `${' '.repeat(LABEL_WIDTH)} ${text}`));
 
-/** Returns the entries of `accept` for a failure and its failed recovery, or none if they would not be accepted. */
-const entriesOf = (
-  { faults, message, unrecovered, isRecorded, sequel }: FailureKind,
-  all: readonly Trial[],
-): readonly string[] =>
-  (isRecorded || sequel === null ? [] : [message, unrecovered ?? []].flat()).map((text) =>
-    entryText({ ...narrowestFault(faults, all), error: narrowestError(text), reason: 'TODO' }),
-  );
+/** What the entries of `accept` must tell apart. */
+interface Swept {
+  /** All faults, also those of other shards. */
+  readonly all: readonly Trial[];
+  readonly kinds: readonly FailureKind[];
+}
 
-const acceptLines = (kind: FailureKind, all: readonly Trial[]): readonly string[] => {
+/**
+ * Returns the entries of `accept` for a failure and its failed recovery, or none if they would not be accepted. A broken
+ * client that several faults show gets one entry for all.
+ */
+const entriesOf = ({ faults, messages, isRecorded, sequel }: FailureKind, { all, kinds }: Swept): readonly string[] =>
+  (isRecorded || sequel === null ? [] : messages).map(({ pattern, isOfClient }) => {
+    const showing = kinds.filter((kind) => kind.messages.some((one) => one.pattern.source === pattern.source));
+    const places = new Set(showing.map((kind) => JSON.stringify(narrowestFault(kind.faults, all))));
+    const names = [...new Set(showing.flatMap((kind) => kind.faults.map(({ fault }) => fault)))];
+    const common = names.length === 1 ? { fault: names[0] as Trial['fault'] } : {};
+    return entryText({
+      ...(isOfClient && places.size > 1 ? common : narrowestFault(faults, all)),
+      error: pattern,
+      reason: 'TODO',
+    });
+  });
+
+const acceptLines = (kind: FailureKind, swept: Swept): readonly string[] => {
   const { acceptance, isRecorded } = kind;
   if (isRecorded)
     return [
@@ -97,7 +113,7 @@ const acceptLines = (kind: FailureKind, all: readonly Trial[]): readonly string[
     : 'An entry of accept has this fault, but another error.';
   return [
     ...(acceptance === 'otherError' ? [otherError] : []),
-    ...entriesOf(kind, all).map((entry) => row('To accept', `${entry},`)),
+    ...entriesOf(kind, swept).map((entry) => row('To accept', `${entry},`)),
   ];
 };
 
@@ -110,17 +126,24 @@ const storyOf = (faults: readonly Trial[]): string => {
   return faultSentence(first, listText(lengths, 'or'));
 };
 
-const kindLines = (setup: FailureSetup, kind: FailureKind, all: readonly Trial[], seed: number): readonly string[] => {
-  const { faults, number, sequel, message, unrecovered, error, saved } = kind;
+const kindLines = (setup: FailureSetup, kind: FailureKind, swept: Swept, seed: number): readonly string[] => {
+  const {
+    faults,
+    number,
+    sequel,
+    messages: [{ text: message }, ...unrecovered],
+    error,
+    saved,
+  } = kind;
   const [[first], place] = [faults as [Trial], sourceLineOf(error)];
   return [
     ...(sequel === null ? ['The fault never began.'] : [storyOf(faults), ...sequel]),
     row('Failure', `${shortened(message)}${place === undefined ? '' : ` (${place})`}`),
-    unrecovered === null ? '' : row('Afterwards', shortened(unrecovered)),
+    ...unrecovered.map(({ text }) => row('Afterwards', shortened(text))),
     ...rows('Advice', kind.advice),
     row('Repeat', `run the test with ${runVariables({ seed, fault: number })}`),
     ...rows('As a test', isOutage(first) ? kind.calls : [callText(first)]),
-    ...(sequel === null ? [] : acceptLines(kind, all)),
+    ...(sequel === null ? [] : acceptLines(kind, swept)),
     saved === null
       ? ''
       : row('Recording', saved.file === undefined ? `not saved: ${saved.problem}` : viewCommand(setup, saved.file)),
@@ -130,25 +153,27 @@ const kindLines = (setup: FailureSetup, kind: FailureKind, all: readonly Trial[]
 /** If not all can be shown, each message comes once before any comes again. The first failure stays first. */
 const inShownOrder = (kinds: readonly FailureKind[]): readonly FailureKind[] => {
   if (kinds.length <= SHOWN_MAX) return kinds;
-  const groups = groupBy(kinds, ({ message }) => messageShape(message));
+  const groups = groupBy(kinds, ({ messages }) => messageShape(messages[0].text));
   const ranks = new Map(groups.flatMap((group) => group.map((kind, rank) => [kind, rank] as const)));
   return kinds.toSorted(
     (left, right) => (ranks.get(left) ?? 0) - (ranks.get(right) ?? 0) || left.number - right.number,
   );
 };
 
-const dataOf = (kind: FailureKind, all: readonly Trial[], seed: number): readonly TestFailure[] => {
-  const { faults, number, line, message, unrecovered, error, saved } = kind;
+const dataOf = (kind: FailureKind, swept: Swept, seed: number): readonly TestFailure[] => {
+  const { faults, number, line, messages, error, saved } = kind;
   const [first] = faults as [Trial];
   const failure = {
     ...{ seed, fault: first.fault, faultNumber: number, command: isOutage(first) ? null : commandText(first) },
-    ...{ sourceLine: line ?? null, message, errorLine: sourceLineOf(error) ?? null, recording: saved?.file ?? null },
+    ...{ sourceLine: line ?? null, recording: saved?.file ?? null },
   };
-  const [accept = null, second = null] = entriesOf(kind, all);
-  return [
-    { ...failure, accept },
-    ...(unrecovered === null ? [] : [{ ...failure, message: unrecovered, errorLine: null, accept: second }]),
-  ];
+  const entries = entriesOf(kind, swept);
+  return messages.map(({ text }, index) => ({
+    ...failure,
+    message: text,
+    errorLine: index === 0 ? (sourceLineOf(error) ?? null) : null,
+    accept: entries[index] ?? null,
+  }));
 };
 
 const restLines = (count: number, saved: Saved | null): readonly string[] => [
@@ -170,12 +195,13 @@ export const explainSweep = async (
   const [kinds, { tried, excused, elsewhere, shard }, { files }] = [inShownOrder(found), sweeps, setup];
   // Headings and entries of `accept` must also tell a fault from those of other shards.
   const all = [...tried, ...elsewhere];
+  const swept = { all, kinds };
   const failed = kinds.reduce((sum, { faults }) => sum + faults.length, 0);
   const sections = kinds.map((kind, index) => {
     const mark = `${index + 1}. `;
     return [
       mark + headingOf(kind, atCommands(all)),
-      ...kindLines(setup, kind, all, seed).map((line) => ' '.repeat(mark.length) + line),
+      ...kindLines(setup, kind, swept, seed).map((line) => ' '.repeat(mark.length) + line),
     ];
   });
   const ways = kinds.length === failed ? '' : `, in ${counted(kinds.length, 'way')}`;
@@ -190,17 +216,17 @@ export const explainSweep = async (
   const ending = [
     actionLines(kinds[0]?.actions ?? [], 'What the test did in the first of these:'),
     [
-      ...(kinds.some((kind) => entriesOf(kind, all).length > 0) ? [ACCEPT_LINE] : []),
+      ...(kinds.some((kind) => entriesOf(kind, swept).length > 0) ? [ACCEPT_LINE] : []),
       ...(kinds.some(({ faults }) => atCommands(faults).length > 0) ? REGRESSION_LINES : []),
-      ...(kinds.some(({ isRecovery, unrecovered }) => isRecovery || unrecovered !== null) ? [RECOVERY_LINE] : []),
+      ...(kinds.some(({ isRecovery, messages }) => isRecovery || messages.length > 1) ? [RECOVERY_LINE] : []),
     ],
-    sweeps.leftOutLines(),
+    remarkLines(sweeps.untried()),
   ];
   const report = { seed, extension: 'txt', part: shard && shardSlug(shard) } as const;
   const save = (): Saved | null =>
     files && trySaving(() => files.write(report, redact(paragraphsText([...opening, ...sections, ...ending])), redact));
   const rest = kinds.length > SHOWN_MAX ? restLines(kinds.length - SHOWN_MAX, save()) : [];
-  const failures = kinds.flatMap((kind) => dataOf(kind, all, seed));
+  const failures = kinds.flatMap((kind) => dataOf(kind, swept, seed));
   const text = paragraphsText([...opening, ...sections.slice(0, SHOWN_MAX), rest, ...ending]);
   return withFailures(withText(kinds[0]?.error, text), failures);
 };

@@ -22,6 +22,7 @@ import { readByRealCallbacks } from './realCallbacks.ts';
 import { type StateName, isShared, nameText, variableOf } from './stateName.ts';
 import { WrittenFiles } from './writtenFiles.ts';
 import type { ScriptFailure } from '../../loop/loopHooks.ts';
+import { type Remark, notJudged } from '../../sweep/remarks.ts';
 
 const NAMES_MAX = 5;
 
@@ -132,17 +133,17 @@ export class OutsideState {
     throw withText(this.#failure.error, this.problem);
   }
 
-  /** Returns what the line of a pass must add. */
-  remarks(): readonly string[] {
-    if (!hasInspector()) return ["Not checked: state outside the body, since that needs Node's inspector."];
+  /** Returns what a pass leaves open. */
+  remarks(): readonly Remark[] {
+    if (!hasInspector()) return [notJudged("state outside the body, since that needs Node's inspector")];
     const collectors = textsOf(this.#unshared(this.#reach.written.changes()));
     const files = [...new Set(this.#reach.hiddenSelves.values())].map(shownPath);
-    const sentence = (start: string, list: readonly string[]): readonly string[] =>
-      list.length === 0 ? [] : [`${start} ${listText(list, 'and')}.`];
+    const remark = (start: string, list: readonly string[]): readonly Remark[] =>
+      list.length === 0 ? [] : [notJudged(`${start} ${listText(list, 'and')}`)];
     return [
-      ...sentence('Collected over all runs:', collectors),
-      ...sentence('Shared by all runs, and not checked:', this.shared),
-      ...sentence("Not checked: the state that an arrow function reaches through 'this' in", files),
+      ...remark('what all runs have collected in', collectors),
+      ...remark('what all runs share in', this.shared),
+      ...remark("the state that an arrow function reaches through 'this' in", files),
     ];
   }
 

@@ -16,6 +16,7 @@ import type { MachineLog } from './programLog.ts';
 import { guardModule } from '../../loop/intercept/clients.ts';
 import { failedAssertionIn } from '../../../../sim/applications/crashes.ts';
 import type { Harness } from '../body/harness.ts';
+import { OUTPUT_HEADING } from '../../errors/failureText.ts';
 
 const RESTART_MICROS = MICROS_PER_SECOND;
 const READY_SECONDS = 60;
@@ -172,7 +173,7 @@ export class Supervisor {
       .slice(-LINES_SHOWN)
       .map((line) => redactText(redactor, line))
       .map((line) => `\n  ${line.length > SHOWN_LENGTH_MAX ? `${line.slice(0, SHOWN_LENGTH_MAX)}…` : line}`);
-    const text = `the program on ${simulated.name} ${problem.replace(MOCK_OPTIONS, MOCK_OPTION)}${lines.length === 0 ? '' : `\n\nIts last output:${lines.join('')}`}`;
+    const text = `the program on ${simulated.name} ${problem.replace(MOCK_OPTIONS, MOCK_OPTION)}${lines.length === 0 ? '' : OUTPUT_HEADING + lines.join('')}`;
     loop.fail(withFrames(new ScenarioError(escapeControls(redactor.text(text))), stackOf(cause?.error)), escaped);
   }
 

@@ -11,7 +11,8 @@ import { sourceLineOf } from '../body/commandOrigins.ts';
 import { messageOf } from '../../errors/errorText.ts';
 import { summaryOf } from '../../errors/failureText.ts';
 import { type ScriptResult, type ScriptSetup, runScript } from '../run/runScript.ts';
-import { type Skip, missedError } from '../everyFault/everyFault.ts';
+import type { Skip } from '../everyFault/everyFault.ts';
+import { type Remark, notJudged } from '../../sweep/remarks.ts';
 
 interface Failure {
   /** The error on one line, with its source line. */
@@ -27,9 +28,9 @@ interface Ending {
   readonly doubt: string | null;
 }
 
-const UNCHECKED = 'Not checked: whether state inside a package hides a failure';
+const unchecked = (why: string): Remark => notJudged(`whether state inside a package hides a failure, since ${why}`);
 const SKIPPED = 'sim.everyFault: the function was skipped in a dry run';
-const IDLE = 'The assertions after the call hold even when the function does nothing.';
+const IDLE = notJudged('what the function does, since the assertions after the call hold even when it does nothing');
 
 /** Matches numbers and IDs, which a library may draw from a counter or pool of its own. */
 const VARYING = /[\w-]*\d[\w-]*|[\w-]{16,}/g;
@@ -76,33 +77,33 @@ const leakError = (before: Ending, after: Ending): Error | null => {
 };
 
 export class DryRuns {
-  /** What the line of a pass must add. */
-  readonly remarks: Set<string> = new Set();
+  /** Whether the test runner allows them. */
+  readonly arePossible: boolean;
+  readonly remarks: Remark[] = [];
   private readonly setup: ScriptSetup;
   /** The earlier dry runs that have failed, and so are repeated after the faults. */
   private readonly failed: { readonly seed: number; readonly skip: Skip; readonly ending: Ending }[] = [];
 
   constructor(setup: ScriptSetup) {
     this.setup = setup;
+    this.arePossible = setup.runner.canShelter;
+    if (!this.arePossible) this.remarks.push(unchecked('this test runner may record the failures of that experiment'));
   }
 
-  /** Makes the earlier dry runs, and returns the run without a fault. That is the first one with no call left to skip. */
-  async begin(seed: number): Promise<ScriptResult> {
+  /**
+   * Makes the earlier dry runs of the call at this position, and prints what comes before it. If the body has no such
+   * call, that is the run without a fault, which is returned.
+   */
+  async begin(seed: number, from: number): Promise<ScriptResult | null> {
     const { setup } = this;
-    if (!setup.runner.canShelter) {
-      this.remarks.add(`${UNCHECKED}, since this test runner may record the failures of that experiment.`);
-      return runScript(setup, seed);
-    }
-    for (let from = 0; ; from++) {
-      const result = await runScript(setup, seed, { faults: null, isShown: true, skip: { from } });
-      const { isDry, calls, readMembers } = result.sweep;
-      if (!isDry && result.failure === null && calls.length < from) throw missedError();
-      if (!isDry) return result;
-      this.note(result, { from });
-      if (!readMembers.has('status') && !readMembers.has('reason')) continue;
-      const skip = { from, reason: new Error(SKIPPED) };
+    const result = await runScript(setup, seed, { faults: null, isShown: true, skip: { from } });
+    const { isDry, readMembers } = result.sweep;
+    if (!isDry) return result;
+    this.note(result, { from });
+    const skip = { from, reason: new Error(SKIPPED) };
+    if (readMembers.has('status') || readMembers.has('reason'))
       this.note(await runScript(setup, seed, { faults: null, skip }), skip);
-    }
+    return null;
   }
 
   /** Repeats the dry runs that have failed, after the faults. `hasRejected` is whether the function did with any. */
@@ -115,7 +116,7 @@ export class DryRuns {
       if (leak !== null) throw leak;
       // A body that throws the reason again has no further assertion.
       if (after.doubt !== null && (skip.reason === undefined || result.failure?.error !== skip.reason))
-        this.remarks.add(`${UNCHECKED}, since ${after.doubt}.`);
+        this.remarks.push(unchecked(after.doubt));
     }
   }
 
@@ -123,7 +124,7 @@ export class DryRuns {
     const ending = endingOf(result);
     if (ending.failures.size > 0) this.failed.push({ seed: result.seed, skip, ending });
     else if (skip.reason !== undefined) return;
-    else if (ending.doubt !== null) this.remarks.add(`${UNCHECKED}, since ${ending.doubt}.`);
-    else if (!result.sweep.readMembers.has('value')) this.remarks.add(IDLE);
+    else if (ending.doubt !== null) this.remarks.push(unchecked(ending.doubt));
+    else if (!result.sweep.readMembers.has('value')) this.remarks.push(IDLE);
   }
 }

@@ -6,12 +6,13 @@ import type { SweepPlan, Trial } from '../../sweep/sweepPlan.ts';
 import {
   counted,
   outageText,
-  repeatsSentence,
+  someText,
   sweptText,
-  takenSentence,
-  untriedSentence,
+  untriedKinds,
+  untriedRepeats,
+  untriedTaken,
 } from '../../sweep/sweepText.ts';
-import { failureText, shortened, summaryOf } from '../../errors/failureText.ts';
+import { shortened, summaryOf } from '../../errors/failureText.ts';
 import { type ScriptResult, type ScriptSetup, invariantFailure, runScript } from '../run/runScript.ts';
 import type { RunSelection } from './runSelection.ts';
 import { type SweepShard, hasFault } from './shard.ts';
@@ -19,11 +20,16 @@ import { type AcceptMatch, AcceptedFailures } from '../../sweep/acceptedFailures
 import { DryRuns } from './dryRuns.ts';
 import type { SweepTarget } from '../everyFault/everyFault.ts';
 import { printLine, progressPrinter } from './sweepOutput.ts';
+import { firstRun } from './firstRun.ts';
+import { type Remark, notJudged, notTried, remarkLines } from '../../sweep/remarks.ts';
+import { untriedWrites } from '../../sweep/laterWork.ts';
+import { sourceLineOf } from '../body/commandOrigins.ts';
+import type { RecoveryFailure } from '../everyFault/afterBody.ts';
 
 const REASONS_MAX = 3;
 const REASON_LENGTH_MAX = 60;
 
-const UNDISTURBED = 'Not tried: the handling of errors, since no call of a client failed while the function ran.';
+const UNDISTURBED = notTried('the handling of errors, since no call of a client failed while the function ran');
 
 const shardSentence = (shard: SweepShard | undefined, planned: number, elsewhere: number): string =>
   shard === undefined
@@ -35,15 +41,15 @@ export interface FailedTrial extends SweepTarget {
   /** The value of `FAULTLINE_FAULT` that repeats it. */
   readonly number: number;
   readonly acceptance: AcceptMatch;
-  /** The message of a failed recovery, if the run has failed in another way too. */
-  readonly unrecovered: string | null;
+  /** What has stayed broken, apart from the run's own failure and from what is accepted. */
+  readonly unrecovered: readonly RecoveryFailure[];
 }
 
 /** Keeps what is needed of the failed runs of one seed. */
 export interface FailureList {
   /** The number of kinds of failure. */
   readonly size: number;
-  add(result: ScriptResult, trial: FailedTrial): void;
+  add(result: ScriptResult, trial: FailedTrial): Promise<void>;
 }
 
 /** The sweeps of one `simulate` call, over all its seeds. */
@@ -62,8 +68,10 @@ export class Sweeps {
   private readonly totals = { seeds: 0, passed: 0, accepted: 0, rejected: 0, planned: 0, elsewhere: 0 };
   /** The number of runs that showed nothing, by their fault and the reason. */
   private readonly voids: Map<string, { readonly what: string; readonly why: string; count: number }> = new Map();
-  /** What the recovery check could not judge. */
-  private readonly remarks: Set<string> = new Set();
+  /** What the runs have left open, by its text. */
+  private readonly remarks: Map<string, Remark> = new Map();
+  /** The source lines at which accepted failures have ended the body. */
+  private readonly endings: Set<string> = new Set();
   /** The first reasons with which the function rejected. They may show a bug that the assertions overlook. */
   private readonly reasons: Set<string> = new Set();
   /** Whether the clients have hidden every fault from the function. */
@@ -85,8 +93,8 @@ export class Sweeps {
 
   /** Returns a seed's run without a fault. The first seed has dry runs, unless only one fault is to be repeated. */
   begin(seed: number): Promise<ScriptResult> {
-    if (this.dryRuns !== null || this.only !== undefined) return runScript(this.setup, seed);
-    return (this.dryRuns = new DryRuns(this.setup)).begin(seed);
+    const hasDryRuns = this.dryRuns === null && this.only === undefined;
+    return firstRun(this.setup, seed, hasDryRuns ? (this.dryRuns = new DryRuns(this.setup)) : null);
   }
 
   /** Tries the faults that `clean` has planned, and adds the failed runs to `kinds`. `ended` is called for each other run. */
@@ -97,7 +105,7 @@ export class Sweeps {
   ): Promise<void> {
     const { only, shard, totals } = this;
     const { seed } = clean;
-    const { baseline, remark } = clean.sweep.afterBody;
+    const { baseline, remarks } = clean.sweep.afterBody;
     const targets = (['faults', 'outages'] as const).flatMap((part) =>
       clean.sweep.calls.flatMap((call) => call.plan[part].map((fault): SweepTarget => ({ call, fault, baseline }))),
     );
@@ -106,7 +114,10 @@ export class Sweeps {
       throw new ScenarioError(
         `FAULTLINE_FAULT is ${only}, but seed ${seed} of this test has ${counted(targets.length, 'fault')}; run only the test whose report printed it`,
       );
-    this.remarks.add(remark);
+    this.note([
+      ...remarks,
+      ...untriedWrites(clean.sweep.calls.flatMap((call) => [...call.untriedWrites].map(clean.redact))),
+    ]);
     for (const call of clean.sweep.calls) this.accepted.add(call);
     const [tried, excused] = [[] as Trial[], new Set<Trial>()];
     const isInShard = (index: number): boolean => shard === undefined || hasFault(shard, seed, index + 1);
@@ -125,21 +136,24 @@ export class Sweeps {
         ended(result, index + 1);
         continue;
       }
+      const { failure: first } = result;
       const { acceptance, unrecovered } = this.judge(target, result);
       tried.push(target.fault);
       this.isUndisturbed &&= result.sweep.isUndisturbed;
       hasRejected ||= result.sweep.outcome?.status === 'rejected';
       if (acceptance === 'accepted') excused.add(target.fault);
       if (result.failure === null || acceptance === 'accepted') {
-        this.remarks.add(afterBody.remark);
+        this.note(afterBody.remarks);
         if (result.failure === null) this.countRejection(result);
+        if (first !== null && first.isInvariant !== true && first.isRecovery !== true && !result.hasBodyEnded)
+          this.endings.add(sourceLineOf(first.error) ?? 'in the body');
         ended(result, index + 1);
         continue;
       }
-      kinds.add(result, { ...target, number: index + 1, acceptance, unrecovered });
+      await kinds.add(result, { ...target, number: index + 1, acceptance, unrecovered });
     }
     if (tried.length === 0 && elsewhere.length === 0)
-      throw new ScenarioError(`sim.everyFault: no fault was tried. ${this.voidSentences().join(' ')}`);
+      throw new ScenarioError(`sim.everyFault: no fault was tried. ${remarkLines(this.voidRemarks()).join(' ')}`);
     if (kinds.size === 0) await this.dryRuns?.check(hasRejected);
     [this.tried, this.excused, this.plans] = [tried, excused, clean.sweep.calls.map(({ plan }) => plan)];
     this.elsewhere = elsewhere;
@@ -156,21 +170,21 @@ export class Sweeps {
     return shardSentence(this.shard, planned, this.elsewhere.length);
   }
 
-  /** Says what the latest seed has left out. */
-  leftOutLines(): readonly string[] {
+  /** Returns what the latest seed has left out. */
+  untried(): readonly Remark[] {
     const plans = this.only === undefined ? this.plans : [];
     return [
-      untriedSentence(plans),
-      repeatsSentence(plans, '{ repeats: Infinity }'),
-      takenSentence(plans),
-      ...this.voidSentences(),
-    ].filter((line) => line !== '');
+      ...untriedKinds(plans),
+      ...untriedRepeats(plans, '{ repeats: Infinity }'),
+      ...untriedTaken(plans),
+      ...this.voidRemarks(),
+    ];
   }
 
-  /** Prints the line of a test that has passed, if it called `sim.everyFault`, or else only a remark that is not empty. */
-  printPass(remark: string): void {
+  /** Prints the result of a test that has passed, if it called `sim.everyFault`, or else only the given remarks. */
+  printPass(others: readonly Remark[]): void {
     const { seeds, passed, accepted, rejected, planned, elsewhere } = this.totals;
-    if (seeds === 0) return remark === '' ? undefined : printLine(remark, 'simulate');
+    if (seeds === 0) return remarkLines(others).forEach((line) => printLine(line, 'simulate'));
     const last = sweptText(this.tried.filter((fault) => !this.excused.has(fault)));
     const all = seeds === 1 ? last : `${counted(passed, 'fault')} in ${seeds} seeds, ${last} in the last`;
     const reasons = this.accepted.reasons.map((reason) => shortened(reason.replace(/\s+/g, ' ')));
@@ -179,36 +193,41 @@ export class Sweeps {
       ...(rejected === 0 ? [] : [`the function rejected with ${rejected} of them (${[...this.reasons].join('; ')})`]),
       ...(accepted === 0 ? [] : [`accepted ${counted(accepted, 'failure')} (${reasons.join('; ')})`]),
     ];
-    printLine(
-      [
-        `${clauses.join('; ')}.`,
-        shardSentence(this.shard, planned, elsewhere),
-        ...this.leftOutLines(),
-        this.isUndisturbed && this.only === undefined && !this.isPartial ? UNDISTURBED : '',
-        remark,
-        ...this.remarks,
-        ...(this.dryRuns?.remarks ?? []),
-      ]
-        .filter(Boolean)
-        .join(' '),
-    );
+    const remarks = [
+      ...this.untried(),
+      ...(this.isUndisturbed && this.only === undefined && !this.isPartial ? [UNDISTURBED] : []),
+      ...this.remarks.values(),
+      ...(this.endings.size === 0
+        ? []
+        : [notJudged(`any assertions after an accepted failure (${someText([...this.endings])})`)]),
+      ...(this.dryRuns?.remarks ?? []),
+      ...others,
+    ];
+    const headline = `${clauses.join('; ')}. ${shardSentence(this.shard, planned, elsewhere)}`.trimEnd();
+    printLine([headline, ...remarkLines(remarks)].join('\n  '));
+  }
+
+  private note(remarks: readonly Remark[]): void {
+    for (const remark of remarks) this.remarks.set(remark.text, remark);
   }
 
   /**
    * Judges a run by `accept`. What an accepted error would hide becomes the run's failure: a failed recovery, or a
-   * violated invariant. `unrecovered` describes a failed recovery that is neither that failure nor accepted.
+   * violated invariant.
    */
   private judge(target: SweepTarget, result: ScriptResult): Pick<FailedTrial, 'acceptance' | 'unrecovered'> {
-    const { failure: recovery } = result.sweep.afterBody;
     const { redact, sweep, runner } = result;
     const run = { ...target, redact, hasInjected: sweep.hasInjected, hasRecorded: runner.hasRecorded };
     let acceptance = this.accepted.judge(run, result.failure);
-    if (recovery !== null && recovery !== result.failure) {
-      const second = this.accepted.judge(run, recovery);
-      if (acceptance !== 'accepted')
-        return { acceptance, unrecovered: second === 'accepted' ? null : failureText(recovery.error, result) };
-      Object.assign(result, { failure: recovery, endedMicros: recovery.atMicros });
-      acceptance = second;
+    const unrecovered: RecoveryFailure[] = [];
+    for (const recovery of sweep.afterBody.failures.filter((one) => one !== result.failure)) {
+      const own = this.accepted.judge(run, recovery);
+      if (own === 'accepted') continue;
+      if (acceptance !== 'accepted') unrecovered.push(recovery);
+      else {
+        Object.assign(result, { failure: recovery, endedMicros: recovery.atMicros });
+        acceptance = own;
+      }
     }
     // A body that has thrown may have ended before the steps of its scenario's plan.
     const isViolated = (): boolean => failuresOf(result.report).some(({ kind }) => kind !== 'entry');
@@ -217,7 +236,7 @@ export class Sweeps {
         run,
         Object.assign(result, { failure: invariantFailure(result.report) }).failure,
       );
-    return { acceptance, unrecovered: null };
+    return { acceptance, unrecovered };
   }
 
   private countRejection(result: ScriptResult): void {
@@ -233,9 +252,9 @@ export class Sweeps {
     this.voids.set(`${what} ${why}`, { ...known, count: known.count + 1 });
   }
 
-  private voidSentences(): readonly string[] {
-    return [...this.voids.values()].map(
-      ({ what, why, count }) => `Left out: ${what || `primaryLost at ${counted(count, 'command')}`}, since ${why}.`,
+  private voidRemarks(): readonly Remark[] {
+    return [...this.voids.values()].map(({ what, why, count }) =>
+      notTried(`${what || `primaryLost at ${counted(count, 'command')}`}, since ${why}`),
     );
   }
 }

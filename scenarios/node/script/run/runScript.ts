@@ -39,6 +39,7 @@ import { unfiredError } from './unfired.ts';
 import { Harness } from '../body/harness.ts';
 import type { ScriptFailure } from '../../loop/loopHooks.ts';
 import { THREAD_HOOKS, interceptTests, rejectFakeTimers } from './interceptTests.ts';
+import type { LaterWork } from '../../sweep/laterWork.ts';
 
 /**
  * How long a healthy deployment keeps running after the test body ends, before its data is checked. It only has to
@@ -80,6 +81,8 @@ export interface Rerun {
   readonly target?: SweepTarget;
   /** The calls of `sim.everyFault` whose functions are skipped. From the first of them on, the run is sheltered. */
   readonly skip?: Skip;
+  /** The later work of each call of `sim.everyFault`, if it is that of another seed. */
+  readonly later?: readonly LaterWork[];
   /** Whether the run is kept from the test runner, so that it can fail without failing the test. */
   readonly isSheltered?: boolean;
   /** Whether the test's output is printed. By default, only that of the first run is. */
@@ -97,6 +100,8 @@ export interface ScriptResult {
   readonly runner: RunnerView;
   readonly seed: number;
   readonly endedMicros: number;
+  /** Whether the body has run to its end. */
+  readonly hasBodyEnded: boolean;
   /** The run after its whole recovery phase. For a run that passed, reading this or `world` replays its recording. */
   readonly report: RunReport;
   /** The recording of the run, or null if the run exceeded the size limit for recordings. */
@@ -120,6 +125,12 @@ export interface ScriptResult {
  */
 export const runScript = (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<ScriptResult> =>
   withoutSecrets((options) => runOnce(setup, seed, options), rerun);
+
+const laterWorks = new WeakMap<ScriptSetup, Map<number, LaterWork[]>>();
+
+/** Returns the later work of each call of `sim.everyFault`, as far as it is known for this seed. Its runs await that. */
+export const laterWorkIn = (setup: ScriptSetup, seed: number): LaterWork[] =>
+  laterWorks.getOrInsertComputed(setup, () => new Map()).getOrInsertComputed(seed, () => []);
 
 /** The scripts whose bodies add the spare node to their cluster. */
 const withSpare = new WeakSet<ScriptSetup>();
@@ -232,7 +243,8 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   const chaos = new Chaos(loop, rerun?.faults ?? null);
   const programs = new ScriptPrograms(harness, tasks);
   const databases = new ScriptDatabases(loop, tasks);
-  const sweep = new EveryFault({ harness, tasks, programs, runner: setup.runner }, rerun ?? {});
+  const later = rerun?.later ?? laterWorkIn(setup, run.world.kernel.seed);
+  const sweep = new EveryFault({ harness, tasks, programs, runner: setup.runner }, { ...rerun, later });
   const sometimes = new Map<string, boolean>();
   const replay = (): RunReport => {
     checkTracked(run);
@@ -242,8 +254,10 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   };
   const steps = new TestSteps(() => run.nowMicros, redactor);
   const sim = new Script({ harness, tasks, programs, databases, chaos, sweep, steps, sometimes, replay });
+  let hasBodyEnded = false;
   const ended = (result: object | null): void => {
     if (harness.hasResumed) return;
+    hasBodyEnded = result !== null;
     if (result === null)
       loop.fail(
         new ScenarioError(`the body was killed with its machine '${BODY_MACHINE}'; kill a task of sim.spawn() instead`),
@@ -267,7 +281,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   await watchRealWork(() => harness.complete({ afterBody, lastTurns: () => timers.runDown(setup.runner) }));
   setup.runner.checkTest();
   sweep.withdrawArmed();
-  const unrecovered = harness.failure === null ? sweep.afterBody.failure : null;
+  const unrecovered = harness.failure === null ? (sweep.afterBody.failures[0] ?? null) : null;
   const endedMicros = unrecovered?.atMicros ?? body?.endedMicros ?? run.nowMicros;
   // A run that ends right after a fault gets the long recovery phase, which costs more than the wait.
   if (sweep.round !== null || harness.hasResumed) run.advance(run.world.plan.changedAt + SETTLED_MICROS);
@@ -279,6 +293,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
     otherErrors: [],
     seed: run.world.kernel.seed,
     endedMicros,
+    hasBodyEnded,
     get report() {
       return end().report;
     },
