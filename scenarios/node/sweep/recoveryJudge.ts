@@ -2,8 +2,12 @@
  * Judges on the wire whether the clients have recovered from a fault, on either clock. Listeners must return, periodic
  * work must resume, and each client of a call that is repeated must work again.
  */
+import { scriptHashOf } from '../../../engine/core/sha.ts';
 import type { AppConnectionTraffic } from '../../../sim/applications/appConnection.ts';
+import type { SentCommand } from '../../../sim/applications/appTraffic.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
 import type { World } from '../../../sim/run/world.ts';
+import { isScriptLoad } from '../../../sim/world/client/commands/appCommands.ts';
 import { ListenerCounts, type Listeners, type LostListeners } from './listeners.ts';
 import type { RoundClock } from './outageSteps.ts';
 import { type UsualClient, missingWork, periodicClients, workIn } from './usualWork.ts';
@@ -82,19 +86,28 @@ const isReadOnly = ({ views, groups }: World, { command: { connection }, code }:
       (code === 'READONLY' || (code === 'EXECABORT' && groups.of(name).topology.cluster === undefined)),
   );
 
+/** Returns the hash of the script whose source the command carries, or null. */
+const loadedBy = ({ name, argv, hash }: SentCommand): string | null => {
+  if (isScriptLoad(name, argv)) return argv[2] === undefined ? null : scriptHashOf(argv[2]);
+  return name.startsWith('evalsha') ? null : hash;
+};
+
 /**
  * Returns the errors that the next call would get too, for code that cannot be called again. One failed call proves
  * nothing, unless the client has neither loaded its script, nor left the replica. It has kept the connections in `open`.
+ * `isMissed` says whether a pattern has worked for fewer clients than usual, so that its successes are those of others.
  */
-export const lastingErrors = (wire: Wire, open: ReadonlySet<AppConnectionTraffic>): readonly CommandResult[] => {
-  const isLoaded = ({ command: { by }, atMicros }: CommandResult): boolean =>
-    wire
-      .since(atMicros)
-      .some(
-        ({ command: { by: machine, name, hash } }) =>
-          machine === by && (name === 'script' || (hash !== null && !name.startsWith('evalsha'))),
-      );
-  return remainingErrors(wire.results).filter((result) =>
+export const lastingErrors = (
+  wire: Wire,
+  open: ReadonlySet<AppConnectionTraffic>,
+  isMissed: (pattern: string) => boolean = () => false,
+): readonly CommandResult[] => {
+  const isLoaded = ({ command: { hash }, atMicros }: CommandResult): boolean =>
+    wire.since(atMicros).some(({ command }) => hash !== null && loadedBy(command) === hash);
+  const ofMissed = groupBy(wire.results, ({ command }) => command.connection)
+    .flatMap((own) => remainingErrors(own))
+    .filter(({ pattern }) => isMissed(pattern));
+  return [...new Set([...remainingErrors(wire.results), ...ofMissed])].filter((result) =>
     result.code === 'NOSCRIPT'
       ? !isLoaded(result)
       : isReadOnly(wire.world, result) && open.has(result.command.connection),
