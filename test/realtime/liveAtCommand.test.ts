@@ -247,7 +247,6 @@ describe('the routes of a sweep', () => {
     [{ timeoutMs: 0 }, 'timeoutMs'],
     [{ accept: [{ fault: 'silent', at: 'GET a' }] }, 'is an outage'],
     [{ kind: 'delayed' }, 'kind'],
-    [{ accept: [{ at: 'GET a' }] }, 'fault'],
     [{ accept: [{ fault: 'delayed', at: 'GET a b' }] }, 'at most one key pattern'],
     [{ warmUp: true, number: 1 }, 'has no number'],
     [{ number: 1, repeats: 2 }, 'belong to the first round'],
@@ -260,7 +259,7 @@ describe('the routes of a sweep', () => {
     const before = live.state();
     const options = { kinds: ['silent'], timeoutMs: 300 };
     await round(live, options, () => connect(live).set('a', 1));
-    expect(await post(live, 'check')).toMatchObject({ hang: null, unrecovered: null });
+    expect(await post(live, 'check')).toMatchObject({ hang: null, unrecovered: null, problems: [] });
     expect(await post(live, 'check')).toMatchObject(refusal(409, 'no round of a sweep has ended'));
     const old = connect(live);
     await old.ping();
@@ -274,6 +273,33 @@ describe('the routes of a sweep', () => {
     await live.reset();
     expect(live.state()).toMatchObject({ isHealthy: true, faults: [], clients: before.clients });
     expect(await connect(live).set('a', 2)).toBe('OK');
+  });
+
+  test('an outage counts only for the clients that are connected before it', async () => {
+    const live = await started('managed');
+    const clients: Redis[] = [];
+    const read = () => {
+      const redis = connect(live);
+      clients.push(redis);
+      return redis.get('a');
+    };
+    const options = { kinds: ['demoted'], accept: [{}] };
+    const first = await round(live, options, () => Promise.all([read(), read()]));
+    expect(first).toMatchObject({ faults: 1, outages: 1, notTried: [] });
+    for (const one of clients.splice(0)) one.disconnect();
+    await live.reset();
+    expect(await round(live, { number: 1 }, read)).toMatchObject({
+      fault: { coveredBy: [0] },
+      applies: false,
+      whyNot: 'no client was connected',
+    });
+    for (const one of clients.splice(0)) one.disconnect();
+    await live.reset();
+    await read();
+    expect(await round(live, { number: 1 }, read)).toMatchObject({
+      applies: true,
+      notTried: [expect.stringContaining('demoted for a connection that the block opens')],
+    });
   });
 
   test('a round needs a fault of the current sweep', async () => {

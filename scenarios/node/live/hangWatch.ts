@@ -56,11 +56,14 @@ export class HangWatch {
 
   private look(primary: string, fromMicros: number): void {
     for (const connection of this.connections) {
-      const [[command], isSilent] = [connection.pending(), this.isSilent(connection, primary)];
+      const [pending, isSilent] = [connection.pending(), this.isSilent(connection, primary)];
+      const [command] = pending;
       const isWaiting = command ? isSilent || !command.isBlocking : isSilent && connection.subscriptions.size > 0;
       if (!isWaiting || !this.isOverdue(command ?? connection)) continue;
       // A listener that was there before the tested code is a matter for the recovery check.
-      if (command && (!command.isBlocking || command.sentAt > fromMicros)) this.sentence ??= this.describe(command);
+      if (command && (!command.isBlocking || command.sentAt > fromMicros))
+        // MULTI would not tell one transaction from another.
+        this.sentence ??= this.describe(pending.find(({ name }) => name !== 'multi') ?? command);
       this.hangUp(connection);
     }
   }

@@ -27,9 +27,8 @@ import {
   untriedRepeats,
   untriedTaken,
 } from '../sweep/sweepText.ts';
-import { RoundRecovery, type UsualClients } from './roundRecovery.ts';
+import { RoundRecovery, type UsualClients, runningWork } from './roundRecovery.ts';
 import { notTried, remarkLines, textsOf } from '../sweep/remarks.ts';
-import { errorKindOf } from '../sweep/recoveryJudge.ts';
 
 /** A delay takes real time here, so the default has no long one. */
 const LENGTHS_MS: readonly number[] = [200, 3000];
@@ -68,6 +67,8 @@ export interface RoundResult {
   /** The number of faults in the sweep, and a description of it. */
   readonly faults: number;
   readonly summary: string;
+  /** How many of the faults are outages. They come last. */
+  readonly outages: number;
   /** What the client did after the fault, or ''. */
   readonly reaction: string;
   /** False if the deployment has not done what the fault needs, so that the round shows nothing. */
@@ -143,8 +144,10 @@ export class LiveSweep {
     if (fault === undefined)
       throw new LiveError(said`the sweep has no fault ${number ?? 0}; begin with a round without a number`);
     if (isFirst) [this.options, this.clean] = [{ kinds: LIVE_FAULTS, lengthsMs: LENGTHS_MS, ...options }, null];
+    const [clock, usual] = [this.clockFor(fault), fault === null ? null : this.clean?.background];
+    const running = usual?.periodic.length ? await runningWork(this.live.run.world, clock, usual) : new Set<string>();
     this.abandon();
-    this.live.act(() => (this.current = this.open(fault)));
+    this.live.act(() => (this.current = this.open(fault, clock, running)));
     if (fault === null) return null;
     const { accept = [] } = this.options;
     if (!isOutage(fault)) return describeFault(fault, this.clean?.plan.faults ?? [], accept);
@@ -168,7 +171,7 @@ export class LiveSweep {
     const isJudged = background !== null && (round.aimed ?? round.outage) !== null && round.whyVoid === null;
     if (isJudged && (options.recovery === true || round.outage !== null)) await wire.awaitReturn(background, hasRaised);
     const remarks = [
-      ...untriedRepeats([plan], 'raising `repeats`'),
+      ...(plan.faults.length === 0 ? [] : untriedRepeats([plan], 'raising `repeats`')),
       ...untriedTaken([plan]),
       ...(background?.untried ?? []),
       ...(options.recovery === true ? (background?.unjudged ?? []) : []),
@@ -181,6 +184,7 @@ export class LiveSweep {
     ].map(notTried);
     return {
       faults: trials.length,
+      outages: trials.filter(isOutage).length,
       summary: [`${sweptText(trials)}.`, ...remarkLines(remarks)].join(' '),
       reaction: reactionSentence(round, first),
       applies: round.whyVoid === null,
@@ -201,7 +205,7 @@ export class LiveSweep {
     this.abandon();
     const { round, wire, hangs } = current;
     if (round.whyVoid !== null) return { hang: null, unrecovered: null, problems: [] };
-    if (round === clean.round) for (const one of wire.lastingErrors()) clean.background?.errors.add(errorKindOf(one));
+    if (round === clean.round && clean.background !== null) wire.noteUsual(clean.background);
     const problems =
       this.options.recovery === true && clean.background !== null ? wire.brokenSentences(clean.background) : [];
     return { hang: hangs.sentence, unrecovered: problems[0] ?? null, problems };
@@ -218,10 +222,9 @@ export class LiveSweep {
     return listeners.length + periodic.length > 0;
   }
 
-  private open(fault: Trial | null): CurrentRound {
+  private clockFor(fault: Trial | null): RoundClock {
     const { live } = this;
     const { run } = live;
-    const { timeoutMs = TIMEOUT_MS } = this.options;
     const check = (): void => {
       if (run !== live.run) throw new LiveError(said`the deployment was reset or stopped`);
     };
@@ -234,16 +237,20 @@ export class LiveSweep {
     const sleep = (ms: number): Promise<void> => delay(ms).then(() => skip(0));
     // A client at work could sleep through a restart that is skipped.
     const isFelt = fault?.fault === 'restarted' && (!fault.isBefore || this.hasBackgroundWork);
-    const clock: RoundClock = {
+    return {
       nowMs: () => performance.now(),
       sleep,
       skip: isFelt ? sleep : skip,
       act: (change) => live.act(change),
       reconnectMsMax: RECONNECT_MS_MAX,
     };
+  }
+
+  private open(fault: Trial | null, clock: RoundClock, running: ReadonlySet<string>): CurrentRound {
+    const [{ run }, { timeoutMs = TIMEOUT_MS }] = [this.live, this.options];
     const round = new Round(run, fault);
     const [wire, hangs] = [
-      new RoundRecovery(round, clock, timeoutMs),
+      new RoundRecovery(round, clock, timeoutMs, running),
       new HangWatch(run.world, timeoutMs, this.hangUp),
     ];
     return { round, clock, wire, hangs, hasEnded: false };

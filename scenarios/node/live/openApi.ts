@@ -114,11 +114,12 @@ const REPLIES: Readonly<Record<ControlRoute['returns'] | 'Event' | 'Server' | 'E
   }),
   RoundEnded: having({
     faults: typed('integer', 'the number of faults in the sweep'),
+    outages: typed('integer', 'how many of these faults are outages, which come last'),
     summary: typed('string', 'what the sweep tries and leaves out, for people'),
     reaction: typed('string', 'what the client did after the fault, for people; empty if nothing is known'),
     applies: typed(
       'boolean',
-      'false if the deployment did not do what the fault needs, so that the round shows nothing',
+      'false if the deployment did not do what the fault needs, or no client could feel it, so that the round shows nothing',
     ),
     whyNot: typed(['string', 'null'], 'why the round does not apply, for people'),
     remark: typed('string', 'says what the outage may have missed, for people; otherwise empty'),

@@ -4,6 +4,7 @@
  */
 import type { AppConnectionTraffic } from '../../../sim/applications/appConnection.ts';
 import type { Passage } from '../../../sim/applications/traps/passage.ts';
+import type { World } from '../../../sim/run/world.ts';
 import { writeOf } from '../sweep/laterWork.ts';
 import { ListenerCounts } from '../sweep/listeners.ts';
 import type { RoundClock } from '../sweep/outageSteps.ts';
@@ -22,6 +23,7 @@ import { type Remark, notJudged, notTried } from '../sweep/remarks.ts';
 import { type Round, isOutage } from '../sweep/round.ts';
 import type { Trial } from '../sweep/sweepPlan.ts';
 import { lengthText, someText } from '../sweep/sweepText.ts';
+import { workIn } from '../sweep/usualWork.ts';
 import { type CommandResult, Wire, liveConnections } from '../sweep/wire.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
@@ -34,6 +36,8 @@ const POLL_MS = 20;
 export interface UsualClients extends Background {
   /** The kinds of error that remain even without a fault. */
   readonly errors: Set<string>;
+  /** For how many clients each kind of command has worked. */
+  readonly work: Map<string, number>;
   /** What the check cannot judge. */
   readonly unjudged: readonly Remark[];
   /** The writes that have followed the round. */
@@ -57,6 +61,19 @@ const lastingText = ({ pattern, code }: CommandResult): string =>
     ? `${pattern} got ${code}, and the client did not load the script before the round ended`
     : `${pattern} got ${code}, and the client kept its connection to that replica until the round ended`;
 
+/** Returns the patterns of the periodic work that runs already. It waits for all of them, or for one period. */
+export const runningWork = async (world: World, clock: RoundClock, usual: Background): Promise<ReadonlySet<string>> => {
+  const [wire, endMs] = [new Wire(world), clock.nowMs() + PERIOD.ms];
+  const wanted = new Set(usual.periodic.flatMap(({ work }) => [...work.keys()]));
+  const seen = (): ReadonlySet<string> => new Set(wire.results.map(({ pattern }) => pattern));
+  try {
+    while (!wanted.isSubsetOf(seen()) && clock.nowMs() < endMs) await clock.sleep(POLL_MS);
+  } finally {
+    wire.stop();
+  }
+  return seen();
+};
+
 export class RoundRecovery {
   readonly #round: Round;
   readonly #clock: RoundClock;
@@ -64,6 +81,8 @@ export class RoundRecovery {
   /** It continues after the round's end, until `stop`. */
   readonly #wire: Wire;
   readonly #atStart: ListenerCounts;
+  /** The patterns of the periodic work that was running before the round. */
+  readonly #running: ReadonlySet<string>;
   /** The connections that were open when the round ended. A test may close them before the check. */
   #kept: readonly AppConnectionTraffic[] = [];
   /** When the fault has begun. Any success since then counts, since a long job may have finished by now. */
@@ -71,7 +90,8 @@ export class RoundRecovery {
   /** What has not returned in time. */
   readonly #missing = new Set<string>();
 
-  constructor(round: Round, clock: RoundClock, timeoutMs: number) {
+  constructor(round: Round, clock: RoundClock, timeoutMs: number, running: ReadonlySet<string>) {
+    this.#running = running;
     this.#round = round;
     this.#clock = clock;
     this.#timeoutMs = timeoutMs;
@@ -104,7 +124,13 @@ export class RoundRecovery {
       .filter(({ command, pattern }) => written.has(command) && !periodic.some(({ work }) => work.has(pattern)));
     const laterText = `${someText(later.map(({ pattern }) => pattern))} after the block (let the block wait for that)`;
     return {
-      ...{ listeners, periodic, errors: new Set(), untried: later.length === 0 ? [] : [notTried(laterText)] },
+      ...{
+        listeners,
+        periodic,
+        errors: new Set(),
+        work: new Map(),
+        untried: later.length === 0 ? [] : [notTried(laterText)],
+      },
       unjudged: unjudgedIn(trials, listeners.length + periodic.length > 0, hindrance),
     };
   }
@@ -128,30 +154,42 @@ export class RoundRecovery {
   async awaitReturn(usual: Background, hasRaised: boolean): Promise<void> {
     const isReported = this.#missing.size > 0;
     const hasBegun = (pattern: string): boolean =>
-      !hasRaised || this.#wire.results.some((one) => one.pattern === pattern);
+      !hasRaised || this.#running.has(pattern) || this.#wire.results.some((one) => one.pattern === pattern);
     const listeners = hasRaised ? this.#atStart : this.#round.listeners;
     await this.#awaitAll(isReported ? { ...usual, listeners: [] } : usual, { listeners, hasBegun });
     this.#kept = liveConnections(this.#round.world);
   }
 
+  /** Notes what the first round has shown until its check, which is later than `learn`. */
+  noteUsual({ errors, work }: UsualClients): void {
+    for (const result of this.#lastingErrors(work)) errors.add(errorKindOf(result));
+    for (const [kind, count] of workIn(this.#round.world, this.#wire.results)) work.set(kind, count);
+  }
+
   /** Returns a sentence for each thing that has stayed broken. */
-  brokenSentences({ errors }: UsualClients): readonly string[] {
+  brokenSentences({ errors, work }: UsualClients): readonly string[] {
     const { outage, aimed } = this.#round;
-    const lasting = changesServers(outage ?? aimed) ? this.lastingErrors() : [];
+    const lasting = changesServers(outage ?? aimed) ? this.#lastingErrors(work) : [];
     return [
       ...[...this.#missing].map((text) => `The fault was over for ${lengthText(this.#timeoutMs)}, and ${text}`),
       ...new Set(lasting.filter((result) => !errors.has(errorKindOf(result))).map(lastingText)),
     ];
   }
 
-  lastingErrors(): readonly CommandResult[] {
-    return lastingErrors(this.#wire, new Set([...this.#kept, ...liveConnections(this.#round.world)]));
+  get #fromMicros(): number {
+    return Math.max(this.#faultMicros, Math.ceil((this.#round.step?.atMs ?? 0) * MICROS_PER_MS) + 1);
+  }
+
+  #lastingErrors(usual: ReadonlyMap<string, number>): readonly CommandResult[] {
+    const { world } = this.#round;
+    const done = workIn(world, this.#wire.since(this.#fromMicros));
+    const isMissed = (pattern: string): boolean => (done.get(pattern) ?? 0) < (usual.get(pattern) ?? 1);
+    return lastingErrors(this.#wire, new Set([...this.#kept, ...liveConnections(world)]), isMissed);
   }
 
   async #awaitAll(usual: Background, started: Started): Promise<boolean> {
-    const { world, step } = this.#round;
-    const fromMicros = Math.max(this.#faultMicros, Math.ceil((step?.atMs ?? 0) * MICROS_PER_MS) + 1);
-    const judge = new RecoveryJudge(this.#wire, usual, started, fromMicros);
+    const { world } = this.#round;
+    const judge = new RecoveryJudge(this.#wire, usual, started, this.#fromMicros);
     const ofMachine = (machine: string): string => (world.applications.outside.length > 1 ? ` of '${machine}'` : '');
     await this.#until(() => judge.background().length === 0);
     const problems = judge.background();
