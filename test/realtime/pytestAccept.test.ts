@@ -17,6 +17,14 @@ const FAILURES: Failures = {
   test_never_tried: ['accept[1] (replyLost at DEL a) matches no failure', 'never tried'],
   test_without_fault: ['before every_fault injected any fault'],
   test_after_loop: ['ValueError: afterwards', 'failed after the loop', 'called 2 times'],
+  test_collected: ["assert ['a mail was lost'] == []", 'failed after the loop'],
+  test_measured: ['fails with 1 fault.', String.raw`r"^ValueError: lost 5000000000 in \d[\d.e+-]* s$"`],
+  test_each_problem: ['AssertionError: EVAL a got NOSCRIPT', '2. restarted', 'Unrecovered: EVAL b got NOSCRIPT'],
+  test_any_fault: [
+    'fails with 3 faults, in 1 way.',
+    'in 2 other rounds (restarted, resetTwice)',
+    '{"error": "^Unrecovered: The fault was over for 1 s, and the subscription did not return$", "reason": ""},',
+  ],
   test_after_break: ['outside the body of a `for` loop'],
   test_misuse: ['loops cannot be nested'],
   test_not_resumed: ['did not reach that loop'],
@@ -63,8 +71,12 @@ if (hasToolchain(PYTEST)) {
     const { output } = await run('pytest -n 2 --tb=short test_accept.py test_messages.py');
     expectReports(output, FAILURES);
     // The subtest is counted too.
-    expect(output).toContain(`${Object.keys(FAILURES).length + 1} failed, 33 passed, 1 skipped, 1 xfailed`);
+    expect(output).toContain(`${Object.keys(FAILURES).length + 1} failed, 47 passed, 1 skipped, 1 xfailed`);
     expect(output).toContain('test_fresh passed: 0 faults at 1 command; accepted 1 failure (known).');
+    expect(output).not.toContain('Unrecovered: EVAL a');
+    expect(output).toMatch(
+      /test_no_repetition passed: .*\n {2}Not judged: .*; any assertions after an accepted failure \(test_accept.py:\d+\); what the test's variables had collected in 2 rounds, since it was called again\.\n/,
+    );
   });
 
   test('accept erases no failure of another plugin', { tags: 'nightly' }, async () => {

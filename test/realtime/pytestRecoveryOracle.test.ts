@@ -1,10 +1,16 @@
-/** Generates redis-py applications that each have one way of not recovering, and sweeps them and their remedies. */
+/**
+ * Generates redis-py applications that each have one way of not recovering, and sweeps them and their remedies. Around
+ * the defect are things that real services have, chosen at random. None may hide a defect, or fail a remedy.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { RandomStreams } from '../../sim/base/random/streams.ts';
 import { PYTEST, hasToolchain, runInCopy } from '../support/examples.ts';
 import { reportMissing } from '../support/requireTool.ts';
+import { SEED } from '../support/seed.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const HEADER = `import contextlib, threading, time, uuid
 import pytest
@@ -13,6 +19,7 @@ from redis.backoff import NoBackoff
 from redis.retry import Retry
 
 SCRIPT = "return redis.call('SET', KEYS[1], 1)"
+OTHER_SCRIPT = "return redis.call('SET', KEYS[1], 1, 'GET')"
 
 def connect(faultline, retries=0, **options):
     options = {"socket_timeout": 1, "socket_connect_timeout": 1, "retry": Retry(NoBackoff(), retries), **options}
@@ -57,6 +64,9 @@ def repeating(call):
             ready.set()
     return work
 
+def polling(call):
+    return repeating(lambda: (call(), time.sleep(0.02)))
+
 @contextlib.contextmanager
 def running(work, lives=10**6):
     """Runs work on a thread, which ends after as many errors as it has lives."""
@@ -77,11 +87,17 @@ def running(work, lives=10**6):
 
 interface Program {
   readonly client?: string;
+  /** Whether the client is created before the loop. */
+  readonly isShared?: boolean;
+  /** Whether the round does not use the client before the block. */
+  readonly isLazy?: boolean;
   readonly setUp?: string;
   /** A context manager around the block. */
   readonly around?: string;
   readonly block?: string;
   readonly check?: string;
+  /** The entries of `accept`. */
+  readonly accept?: readonly string[];
 }
 
 interface Defect {
@@ -91,6 +107,8 @@ interface Defect {
   readonly bug: Program;
   readonly remedy: Program;
   readonly message: string;
+  /** The remedy's call for a second client, if that must differ. */
+  readonly twinBlock?: string;
 }
 
 const lives = (work: string, count: number): Pick<Defect, 'bug' | 'remedy'> => ({
@@ -104,6 +122,8 @@ const IN_CI: readonly Defect[] = [
     bug: { setUp: 'sha = client.script_load(SCRIPT)', block: 'quietly(lambda: client.evalsha(sha, 1, key))' },
     remedy: { setUp: 'client.script_load(SCRIPT)', block: 'quietly(lambda: client.register_script(SCRIPT)([key]))' },
     message: 'got NOSCRIPT',
+    // A client that loads the same script would cure the defect.
+    twinBlock: 'client.eval(OTHER_SCRIPT, 1, key)',
   },
   {
     ...{ name: 'read_only', on: 'managed', fault: 'demoted' },
@@ -139,7 +159,7 @@ const NIGHTLY: readonly Defect[] = [
   },
   {
     ...{ name: 'heartbeat', on: 'standalone', fault: 'restarted' },
-    ...lives('repeating(lambda c=connect(faultline): (c.set("alive", 1), time.sleep(0.02)))', 1),
+    ...lives('polling(lambda c=connect(faultline): c.set("alive", 1))', 1),
     message: 'SET alive did not succeed again',
   },
   {
@@ -176,22 +196,106 @@ const PROVOCATIONS: Readonly<Record<string, Program>> = {
   lost_load: { block: 'client.register_script(SCRIPT)([key])' },
 };
 
+const callOf = ({ block = 'client.set(key, 1)' }: Program): string => block;
+
+/** Adds statements and context managers to those of a program. */
+const extended = (program: Program, more: Program): Program => {
+  const joined = (separator: string, ...parts: (string | undefined)[]): string => parts.filter(Boolean).join(separator);
+  return {
+    ...program,
+    setUp: joined('; ', program.setUp, more.setUp),
+    around: joined(', ', program.around, more.around),
+    check: joined('; ', program.check, more.check),
+    accept: [...(program.accept ?? []), ...(more.accept ?? [])],
+  };
+};
+
+/** Lets a second client make its call first, since the defect's error may end the block. */
+const withClient = (program: Program, name: string, call: string): Program => ({
+  ...extended(program, { setUp: `${name} = connect(faultline); ${name}.get(key)` }),
+  block: `quietly(lambda: ${call.replaceAll('client', name)}); ${callOf(program)}`,
+});
+
+const TWIN = 'a healthy client with the same commands';
+
+/** They are applied in this order. */
+const SURROUNDINGS = {
+  transactions: (program) => ({
+    ...program,
+    block: callOf(program).replaceAll(/(?<=client)\.(?:set|evalsha)\([^)]*\)/g, '.pipeline()$&.execute()'),
+  }),
+  'expiring keys': (program) => ({
+    ...extended(program, {
+      setUp: 'with_ttl = connect(faultline); with_ttl.set("lease", 1, px=100); with_ttl.close()',
+    }),
+    block: callOf(program).replaceAll('.set(key, 1)', '.set(key, 1, ex=600)'),
+  }),
+  'a healthy client': (program) => withClient(program, 'cache', 'client.get(key)'),
+  [TWIN]: (program, { remedy, twinBlock = callOf(remedy) }) => {
+    // It makes its call twice, so that it succeeds after the defect's error.
+    const call = `quietly(lambda: ${twinBlock.replaceAll('client', 'twin')})`;
+    const first = withClient(program, 'twin', twinBlock);
+    return extended(first, { around: remedy.around ?? '', check: call });
+  },
+  'a poller': (program) =>
+    extended(program, { around: 'running(polling(lambda c=connect(faultline): c.get("flags")))' }),
+  'a client that outlives the rounds': (program) => ({ ...program, isShared: true }),
+  'a lazy connection': (program) => ({ ...program, isLazy: true }),
+  'an accepted assertion': (program, { fault }) =>
+    extended(program, {
+      check: 'assert fault.kind is None, "unrelated"',
+      accept: [`{"fault": "${fault}", "error": "^unrelated", "reason": "known"}`],
+    }),
+  'an accepted dead client': (program, { fault }) =>
+    fault === 'demoted' || fault === 'resharded'
+      ? program
+      : extended(program, {
+          around: 'running(polling(lambda c=connect(faultline): c.get("metrics")), 1)',
+          accept: ['{"error": "and GET metrics did not succeed again$", "reason": "known"}'],
+        }),
+} satisfies Record<string, (program: Program, defect: Defect) => Program>;
+type Surrounding = keyof typeof SURROUNDINGS;
+
+const surround = (program: Program, defect: Defect, names: readonly Surrounding[]): Program =>
+  names.reduce((inner, name) => SURROUNDINGS[name](inner, defect), program);
+
+const random = new RandomStreams(SEED).named('surroundings');
+const chosen = (): readonly Surrounding[] =>
+  (Object.keys(SURROUNDINGS) as Surrounding[]).filter(() => random.below(2) === 0);
+
+/** The first cases are fixed, since each guards one rule of the judge. */
+const CASES = [
+  ...(
+    [
+      [0, ['transactions', TWIN]],
+      [3, ['transactions', 'an accepted dead client']],
+      [1, [TWIN, 'a client that outlives the rounds', 'a lazy connection']],
+    ] as const
+  ).map(([index, names]) => ({ defect: IN_CI[index] as Defect, names: names as readonly Surrounding[] })),
+  ...fewerInCi([...IN_CI, ...NIGHTLY, ...IN_CI, ...NIGHTLY], IN_CI.length).map((defect) => ({
+    defect,
+    names: chosen(),
+  })),
+];
+
+const clientLine = ({ client = 'connect(faultline)' }: Program): string => `client = ${client}`;
+
 const bodyOf = (program: Program, block: readonly string[]): string =>
   [
-    `client, key = ${program.client ?? 'connect(faultline)'}, key_for(faultline)`,
-    'client.get(key)',
+    program.isShared ? '' : clientLine(program),
+    'key = key_for(faultline)',
+    program.isLazy ? '' : 'client.get(key)',
     program.setUp ?? '',
-    `with ${program.around ?? 'contextlib.nullcontext()'}:`,
+    `with ${program.around || 'contextlib.nullcontext()'}:`,
     ...block.map((line) => `    ${line}`),
     program.check ?? '',
   ].join('\n        ');
 
-const callOf = ({ block = 'client.set(key, 1)' }: Program): string => block;
-
 const testOf = (name: string, on: string, program: Program, options: string): string => `
 @pytest.mark.faultline("${on}")
 def test_${name}(faultline):
-    for fault in faultline.every_fault(timeout=3, ${options}):
+    ${program.isShared ? clientLine(program) : ''}
+    for fault in faultline.every_fault(timeout=3, accept=[${program.accept?.join(', ') ?? ''}], ${options}):
         ${bodyOf(program, ['with fault:', `    ${callOf(program)}`])}
 `;
 
@@ -218,28 +322,50 @@ if (hasToolchain(PYTEST)) {
     expect(reportOf('bug'), output).toContain(message);
     expect(reportOf('bug')).toContain(`{"fault": "${fault}", "error": `);
     expect(output).toContain('1 failed, 1 passed');
-    expect(output).not.toContain('Not applicable');
+    expect(output).not.toContain('Not tried');
     return reportOf('bug');
   };
 
   const options = { timeout: 340_000 };
   const nightly = { ...options, tags: 'nightly' };
 
-  test.each(IN_CI)('a sweep finds the defect $name, and passes its remedy', options, async (defect) => {
-    await findsOnlyTheBug(defect);
-  });
+  test.each(CASES.map(({ defect, names }) => [defect.name, names.join(', ') || 'nothing', defect, names] as const))(
+    'a sweep finds the defect %s, and passes its remedy, with %s around it',
+    options,
+    async (_name, _names, defect, names) => {
+      const { on, fault } = defect;
+      const message = defect.message
+        .replace('READONLY', names.includes('transactions') ? 'EXECABORT' : '$&')
+        .replace(/^the (subscription|blocking consumer)/, names.includes(TWIN) ? '1 of 2 $1s' : '$&');
+      const { output, reportOf } = await run(
+        (['bug', 'remedy'] as const).map((form) =>
+          testOf(form, on, surround(defect[form], defect, names), kindsOf(defect)),
+        ),
+      );
+      // Nothing can connect a client that each round creates before the outage.
+      const isUnreachable = names.includes('a lazy connection') && !names.includes('a client that outlives the rounds');
+      const passOf = (name: string): string => new RegExp(`test_${name} passed: .*(?:\n  .*)*`).exec(output)?.[0] ?? '';
+      const isNamed = (name: string): boolean => new RegExp(`Not tried: .*${fault}`).test(passOf(name));
+      // An outage that is not tried leaves its entries without a failure.
+      const isStale = (name: string): boolean =>
+        reportOf(name).includes('never tried') && !reportOf(name).includes('but fails with');
+      if (!isUnreachable || !(isNamed('bug') || isStale('bug'))) expect(reportOf('bug'), output).toContain(message);
+      if (!isUnreachable || !isStale('remedy')) expect(passOf('remedy'), output).not.toBe('');
+      if (!isUnreachable) expect(isNamed('remedy'), output).toBe(false);
+    },
+  );
 
   test.each([...IN_CI, ...NIGHTLY])('the entry for $name accepts it, and its calls run', nightly, async (defect) => {
     const { on, fault, bug, remedy, message } = defect;
     const report = await findsOnlyTheBug(defect);
-    const entries = report.match(/\{"fault": .*"reason".*/g)?.map((one) => one.replace('""}', '"known"}')) ?? [];
+    const entries = report.match(/\{"fault": .*"reason".*/g)?.map((one) => one.replace('""},', '"known"}')) ?? [];
     const [, calls = ''] = /in place of `with fault`:\n((?: {5}.*\n)+)/.exec(report) ?? [];
     const lines = calls
       .split('\n')
       .map((line) => line.slice(5).replace(/^\.\.\..*/, `quietly(lambda: ${callOf(remedy)})`));
     const { output, reportOf } = await run([
-      testOf('pasted', on, bug, `${kindsOf(defect)}, accept=[${entries.join(' ')}]`),
-      testOf('broad', on, bug, `${kindsOf(defect)}, accept=[{"fault": "${fault}", "reason": "any"}]`),
+      testOf('pasted', on, { ...bug, accept: entries }, kindsOf(defect)),
+      testOf('broad', on, { ...bug, accept: [`{"fault": "${fault}", "reason": "any"}`] }, kindsOf(defect)),
       testOf('unchecked', on, bug, `${kindsOf(defect)}, recovery=False`),
       `\n@pytest.mark.faultline("${on}")\ndef test_calls(faultline):\n        ${bodyOf(remedy, lines)}\n`,
     ]);
@@ -256,6 +382,6 @@ if (hasToolchain(PYTEST)) {
   test('a sweep of a cluster says that its outages can miss keys that change', nightly, async () => {
     const program = { setUp: 'key = repr(fault)' };
     const { output } = await run([testOf('keys', 'cluster', program, 'kinds=["resharded"]')]);
-    expect(output).toContain('An outage may have missed its shard');
+    expect(output).toContain('Not tried: an outage that may have missed its shard');
   });
 } else reportMissing('the plugin: see install_python in .ci/install');

@@ -39,6 +39,7 @@ const FAILURES: Readonly<Record<string, readonly string[]>> = {
   no_command: ['no command was sent'],
   missed_command: ['this round did not send the command INCRBY a, which the first round sent'],
   hidden_by_accepted: ['fails with 1 fault.', 'Unrecovered: EVAL got NOSCRIPT', 'Only an entry whose `error` matches'],
+  idle_pool: ['fails with 2 faults.', 'SADD visitors got READONLY', 'waited 1 s for a reply to SADD visitors'],
   outage_at: ['FaultlineError', 'silent is an outage, which begins at no command'],
   unknown_kind: ['FaultlineError', 'kinds', 'primaryLost'],
   unfired: ["the fault delayed never began, because fewer than 2 commands of 'outside' matched 'GET a'"],
@@ -46,18 +47,20 @@ const FAILURES: Readonly<Record<string, readonly string[]>> = {
 };
 
 const IDLE = 'since nothing uses Redis in the background.';
-const UNCHECKED = `Not checked: the recovery, ${IDLE}`;
-const BY_ERRORS = `The recovery is judged by error replies alone, ${IDLE}`;
-const UNREPLACED = `3 faults at 2 commands. ${BY_ERRORS} Not applicable: 1 fault, because no replica replaced the lost primary.`;
+const UNJUDGED = `\n  Not judged: the recovery, ${IDLE}`;
+const BY_ERRORS = `\n  Not judged: the recovery beyond error replies, ${IDLE}`;
+const UNREPLACED = `2 faults at 2 commands.\n  Not tried: primaryLost, since no replica replaced the lost primary.${BY_ERRORS}`;
 const SUMMARY = [
-  'blocked_loop passed: 1 fault (1 outage). The recovery is judged by error replies alone, since the event loop cannot run while the round ends.',
-  `errors_are_kept passed: 2 faults at 1 command. ${UNCHECKED}`,
-  `idempotent passed: 6 faults (3 at 1 command, 3 outages). ${BY_ERRORS}`,
-  `repeats[2] passed: 2 faults at 2 commands. Left out: 2 repeats of SET item:*; raising \`repeats\` tries all. ${UNCHECKED}`,
-  `repeats[None] passed: 4 faults at 4 commands. ${UNCHECKED}`,
-  `unreplaced[False] passed: ${UNREPLACED}`,
+  'blocked_loop passed: 1 fault (1 outage).\n  Not judged: the recovery beyond error replies, since the event loop cannot run while the round ends.',
+  `errors_are_kept passed: 2 faults at 1 command.${UNJUDGED}`,
+  `idempotent passed: 6 faults (3 at 1 command, 3 outages).${BY_ERRORS}`,
+  `new_client[False] passed: 0 of 2 faults (2 outages).\n  Not tried: demoted and silent, since no client was connected (use the client in the round, before \`with fault\`).${BY_ERRORS}`,
+  `new_client[True] passed: 2 faults (2 outages).\n  Not tried: demoted and silent for a connection that the block opens (use each client before the block).${BY_ERRORS}`,
+  `repeats[2] passed: 2 faults at 2 commands.\n  Not tried: 2 repeats of SET item:* (raising \`repeats\` tries all).${UNJUDGED}`,
+  `repeats[None] passed: 4 faults at 4 commands.${UNJUDGED}`,
+  `unreplaced[False] passed: ${UNREPLACED.slice(0, -1)}; what the test's variables had collected in 2 rounds, since it was called again.`,
   `unreplaced[True] passed: ${UNREPLACED}`,
-  `unreplaced_silence passed: 1 fault (1 outage). ${BY_ERRORS} Not applicable: 1 fault, because the deployment did not fail over within 180 s.`,
+  `unreplaced_silence passed: 0 of 1 fault (1 outage).\n  Not tried: silent, since the deployment did not fail over within 180 s.${BY_ERRORS}`,
 ];
 
 if (hasToolchain(PYTEST)) {
@@ -74,10 +77,10 @@ if (hasToolchain(PYTEST)) {
   afterAll(() => rmSync(parent, { recursive: true }));
 
   test('only the expected Python tests of faults at commands fail', () => {
-    expect(output).toContain(`${Object.keys(FAILURES).length} failed, 9 passed`);
+    expect(output).toContain(`${Object.keys(FAILURES).length} failed, 11 passed`);
   });
 
-  test('the summary of pytest has one line for each sweep that has not failed', () => {
+  test('the summary of pytest has a headline and the remarks of each sweep that has not failed', () => {
     expect(output).toContain(`=\n${SUMMARY.map((line) => `test_sweeps.py::test_${line}\n`).join('')}=`);
   });
 

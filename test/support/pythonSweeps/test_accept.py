@@ -2,11 +2,16 @@
 
 import contextlib
 import re
+import secrets
 import time
 import unittest
 
 import pytest
 from counter import KNOWN, connect, rounds
+from redis import Redis
+from redis.backoff import NoBackoff
+from redis.exceptions import NoScriptError
+from redis.retry import Retry
 
 EVENTS = []
 
@@ -64,6 +69,56 @@ def test_after_loop(faultline):
     for _, count in rounds(faultline):
         assert count == 1
     raise ValueError("afterwards")
+
+
+def test_collected(faultline):
+    """The round with the problem has passed in the first call."""
+    problems = []
+    for fault, count in rounds(faultline, keys="ba"):
+        if "INCRBY b" in repr(fault):
+            problems.append("a mail was lost")
+        else:
+            assert count == 1
+    assert problems == []
+
+
+def test_no_repetition(faultline, kinds=[]):  # noqa: B006
+    """Without code after the loop, no round that has passed runs again."""
+    for fault, count in rounds(faultline, keys="ba"):
+        kinds.append(fault.kind)
+        assert len(kinds) <= 4
+        assert count == 1 or "INCRBY b" in repr(fault)
+
+
+def test_measured(faultline):
+    for _, count in rounds(faultline, []):
+        if count > 1:
+            raise ValueError(f"lost 5000000000 in 0.{secrets.randbelow(10**9):09} s")
+
+
+def test_each_problem(faultline):
+    """An entry without `fault` matches neither the other script nor the assertion."""
+    client, known = connect(faultline), {"error": "EVAL a got NOSCRIPT", "reason": "known"}
+    for fault in faultline.every_fault(kinds=["restarted"], accept=[known]):
+        shas = {"a": client.script_load("return 1"), "b": client.script_load("return 2")}
+        with fault:
+            client.get("a")
+        for key, sha in shas.items():
+            with contextlib.suppress(NoScriptError):
+                client.evalsha(sha, 1, key)
+        assert fault.kind is None, "EVAL a got NOSCRIPT"
+
+
+def test_any_fault(faultline):
+    client = connect(faultline)
+    for fault in faultline.every_fault(kinds=["restarted", "resetTwice"], timeout=1):
+        worker = Redis(*faultline.addresses["n1"], retry=Retry(NoBackoff(), 0)).pubsub()
+        worker.subscribe(news=print)
+        worker.run_in_thread(0.05, daemon=True, exception_handler=lambda _, __, thread: thread.stop())
+        while client.pubsub_numsub("news")[0][1] == 0:
+            time.sleep(0.01)
+        with fault:
+            client.get("a")
 
 
 def test_after_break(faultline, calls=[]):  # noqa: B006
@@ -171,6 +226,7 @@ def test_many(faultline):
         (KNOWN | {"error": re.compile(b"a")}, "must be a string"),
         (KNOWN | {"reason": " "}, "needs a `reason`"),
         ({"reason": "known"}, "needs a `fault`"),
+        ({"at": "GET a", "error": "a", "reason": "known"}, "needs a `fault`"),
         ("replyLost", "must be a dict"),
     ],
 )

@@ -211,6 +211,27 @@ def test_unreplaced_silence(faultline):
             client.set("a", 1)
 
 
+@pytest.mark.faultline("managed")
+def test_idle_pool(faultline):
+    client = Redis.from_url(faultline.url)
+    for fault in faultline.every_fault(kinds=["demoted", "silent"], timeout=1):
+        with fault:
+            client.sadd("visitors", "ada")
+
+
+@pytest.mark.faultline("managed")
+@pytest.mark.parametrize("is_kept", [False, True])
+def test_new_client(faultline, is_kept):
+    """A client of an earlier round does not make the outage count."""
+    clients = []
+    for fault in faultline.every_fault(kinds=["demoted", "silent"]):
+        client = Redis.from_url(faultline.url)
+        clients += [client] if is_kept else []
+        with fault:
+            client.sadd("visitors", "ada")
+        assert fault.error is None
+
+
 @pytest.mark.asyncio
 async def test_blocked_loop(faultline, client):
     for fault in faultline.every_fault(kinds=["resetTwice"]):

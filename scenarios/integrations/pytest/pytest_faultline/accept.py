@@ -15,13 +15,16 @@ _KEYS = ("fault", "at", "script", "from_seconds", "error", "reason")
 
 
 class _Required(TypedDict):
-    fault: str
     reason: str
 
 
 class Accept(_Required, total=False):
-    """A failure that `every_fault` accepts. `at` is a pattern of `at_command`; `error` is searched in the message."""
+    """A failure that `every_fault` accepts. `at` is a pattern of `at_command`; `error` is searched in the message.
 
+    An entry without `fault` needs `error`, and matches only failed recoveries.
+    """
+
+    fault: str
     at: str
     script: str
     from_seconds: float
@@ -38,7 +41,7 @@ def quoted(text: str) -> str:
 @dataclass
 class Entry:
     name: str
-    fault: str
+    fault: str | None
     at: str | None
     error: re.Pattern[str] | None
     reason: str
@@ -50,6 +53,9 @@ class Entry:
 
     def staleness(self) -> str:
         """Says why the entry has matched no failure."""
+        if self.fault is None:
+            why = "Without `fault`, it matches only a failed recovery. If the bug is fixed, remove the entry."
+            return f"{self.name} (any fault) matches no failure.\n{why}"
         if self.other_errors:
             why = f"Its fault failed with another error: {self.other_errors[0]}"
         elif self.has_passed:
@@ -71,8 +77,10 @@ def _entry(name: str, given: object) -> Entry:
                 raise FaultlineError(f"every_fault: {name}.{key} must be a positive number, not {value!r}")
         elif not isinstance(value.pattern if key == "error" and isinstance(value, re.Pattern) else value, str):
             raise FaultlineError(f"every_fault: {name}.{key} must be a string, not {value!r}")
-    if "fault" not in given:
-        raise FaultlineError(f"every_fault: {name} needs a `fault`, such as 'replyLost'")
+    if "fault" not in given and given.keys() - {"reason"} != {"error"}:
+        raise FaultlineError(
+            f"every_fault: {name} needs a `fault`, such as 'replyLost'; for a failed recovery, `error` alone is enough"
+        )
     if not given.get("reason", "").strip():
         raise FaultlineError(f"every_fault: {name} needs a `reason` that says why the failure is acceptable")
     if given.get("error") == "":
@@ -84,7 +92,7 @@ def _entry(name: str, given: object) -> Entry:
     place = {key: given[key] for key in ("fault", "at", "script") if key in given}
     if "from_seconds" in given:
         place["fromMs"] = round(given["from_seconds"] * 1000)
-    return Entry(name, given["fault"], given.get("at"), error, given["reason"].strip(), place)
+    return Entry(name, given.get("fault"), given.get("at"), error, given["reason"].strip(), place)
 
 
 def entries_of(accept: Iterable[Accept]) -> list[Entry]:

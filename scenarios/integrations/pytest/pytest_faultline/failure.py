@@ -1,7 +1,6 @@
 """A failure of a round that no entry of `accept` matches."""
 
 from dataclasses import dataclass
-from functools import cached_property
 
 from .fault import Json
 from .messages import pattern_of
@@ -14,14 +13,19 @@ class Failure:
     place: tuple[str, int]
     message: str
     story: list[str]
+    is_recovery: bool
+    another: str = ""
+    """The message of a second round with the same fault, which shows the numbers that vary."""
     recording: str = ""
     """A sentence that says where its run is saved. Of failures that are alike, only the first has one."""
 
-    @cached_property
+    @property
     def pattern(self) -> str:
-        return pattern_of(self.message)
+        return pattern_of(self.message, self.another)
 
     @property
     def likeness(self) -> tuple[object, ...]:
-        """Equal for failures that are listed once."""
+        """Equal for failures that are listed once. A client that stays broken is one, whatever has broken it."""
+        if self.is_recovery:
+            return (self.pattern,)
         return *(self.planned.get(name) for name in ("kind", "pattern", "atAnyId", "script")), self.place, self.pattern

@@ -10,6 +10,7 @@ from .accept import OUTAGES
 from .background import count_readers
 from .client_errors import ClientErrors
 from .command import FaultlineError
+from .pools import Pools
 from .verdicts import is_failure, is_interruption
 
 if TYPE_CHECKING:
@@ -20,6 +21,7 @@ else:
 Json = dict[str, Any]
 Request = Callable[[str, Json], Json]
 
+UNFELT = "no client was connected"
 _HANG_ADVICE = "Faultline then closed that connection. Give the client a `socket_timeout` below the sweep's `timeout`."
 
 
@@ -47,7 +49,10 @@ def misuse(problem: str) -> NoReturn:
 class Fault:
     """One round of `Faultline.every_fault`. Only the commands of its `with` block are hit."""
 
-    def __init__(self, request: Request, begin: Json) -> None:
+    def __init__(self, request: Request, begin: Json, usual_pools: Pools | None = None) -> None:
+        """`usual_pools` are connected before the block."""
+        self._usual_pools = usual_pools
+        self._pools: Pools | None = None
         self._error: Exception | None = None
         self._needs_reading = False
         self._client_errors: ClientErrors | None = None
@@ -80,7 +85,10 @@ class Fault:
         self._entries += 1
         if self._entries > 1:
             misuse("a round entered `with fault` twice; put all that is to be hit in one block")
+        if self._usual_pools is not None:
+            self._usual_pools.connect()
         self._planned = self._request("/sweep/begin", self._begin)["fault"]
+        self._pools = Pools()
         if self._planned is not None:
             self._client_errors = ClientErrors()
         return self
@@ -88,6 +96,8 @@ class Fault:
     def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> bool:
         """Returns when held commands are delivered, the deployment is healthy, and clients had time to reconnect."""
         __tracebackhide__ = True
+        if self._pools is not None:
+            self._pools.stop()
         has_client_error = self._client_errors is not None and self._client_errors.stop(error)
         if error is not None and self._planned is not None and is_failure(error):
             # The report needs the client's reaction.
@@ -104,7 +114,9 @@ class Fault:
         if self._problem:
             misuse(self._problem)
         if self._is_void:
-            self._error = FaultlineError(self._why_void) if self._error is None else self._error
+            # An outage that no client would feel has not begun, so the deployment is healthy.
+            if self._error is None and self._why_void != UNFELT:
+                self._error = FaultlineError(self._why_void)
         elif self._error is not None and self._result is not None:
             self._needs_reading = not has_client_error and not self._result["hasErrorReply"]
         return True
@@ -119,8 +131,8 @@ class Fault:
         if self._findings is None:
             self._findings = []
             verdict = self._request("/sweep/check", {})
-            for kind, text in (Hung, verdict["hang"]), (Unrecovered, verdict["unrecovered"]):
-                self._findings += [] if text is None else [kind(text)]
+            self._findings += [] if verdict["hang"] is None else [Hung(verdict["hang"])]
+            self._findings += map(Unrecovered, verdict["problems"])
         return self._findings
 
     def _check_answer(self) -> None:
@@ -148,6 +160,11 @@ class Fault:
     @property
     def _is_void(self) -> bool:
         return self._why_void is not None
+
+    @property
+    def _has_new_pool(self) -> bool:
+        """Whether the outage has met only a client of an earlier round."""
+        return self._pools is not None and self._usual_pools is not None and self._pools.replaces(self._usual_pools)
 
     def _story(self, clients: int) -> list[str]:
         """The lines that describe this round for a failing test."""

@@ -148,7 +148,7 @@ def pytest_runtest_makereport(item: pytest.Item, call: Call) -> Generator[None, 
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Prints one line for each loop of `every_fault` in a test that has passed."""
+    """Prints the summary of each loop of `every_fault` in a test that has passed."""
     lines = [
         f"{report.nodeid} passed: {text}"
         for report in terminalreporter.getreports("passed")
@@ -158,4 +158,4 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
     if lines:
         terminalreporter.section("Faultline")
     for line in sorted(lines):
-        terminalreporter.line(line)
+        terminalreporter.line(line.replace("\n", "\n  "))

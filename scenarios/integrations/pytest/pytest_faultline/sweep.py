@@ -2,31 +2,43 @@
 
 A sweep outlives a call of its test. In each later call, the loop begins with a warm-up round without a fault. It
 gives the fresh clients the state that the first round gave the old ones, and shows that the test can be called again.
+If code follows the loop, the last call also repeats the rounds that earlier calls have passed, to get their data.
 """
 
 import contextlib
+import os
 import sys
-from collections import Counter
 from collections.abc import Callable, Iterator
 
 from .accept import Entry
 from .command import FaultlineError
 from .failure import Failure
-from .fault import Fault, Json, Misuse, Request, Unanswerable, Unrecovered, misuse
-from .loop_site import Stack, place_in_loop, stack_of
-from .messages import is_match, message_of
+from .fault import UNFELT, Fault, Hung, Json, Misuse, Request, Unanswerable, Unrecovered, misuse
+from .loop_site import Stack, has_code_after_loop, place_in_loop, stack_of
+from .messages import is_match, may_vary, message_of
 from .origins import contexts, packages_of, reachable
+from .pools import Pools
+from .remarks import Remarks
 from .verdicts import is_stop
+
+_UNFELT_HINT = " (use the client in the round, before `with fault`)"
 
 
 def counted(count: int, noun: str) -> str:
     return f"{count} {noun}{'' if count == 1 else 's'}"
 
 
-def _accepts(covering: list[Entry], error: BaseException) -> bool:
-    """Notes the error in each entry. Only an entry with `error` matches a failed recovery."""
+def _matches(entry: Entry, error: BaseException) -> bool:
+    """Only an entry with `error` matches a failed recovery, and one without `fault` matches nothing else."""
     is_recovery = isinstance(error, Unrecovered)
-    matching = [one for one in covering if (not is_recovery if one.error is None else is_match(one.error, error))]
+    if entry.error is None:
+        return not is_recovery
+    return (is_recovery or entry.fault is not None) and is_match(entry.error, error)
+
+
+def _accepts(covering: list[Entry], error: BaseException) -> bool:
+    """Notes the error in each entry."""
+    matching = [one for one in covering if _matches(one, error)]
     for entry in covering:
         entry.is_used |= entry in matching
         entry.other_errors.append(message_of(error))
@@ -40,8 +52,6 @@ class Sweep:
         self.saved_run = saved_run
         self.entries = entries
         self.failures: list[Failure] = []
-        self.failed = 0
-        self.accepted = 0
         self.is_running = False
         """Whether the current call of the test has begun the loop, and not reached its end."""
         self._options = options
@@ -50,10 +60,33 @@ class Sweep:
         self._has_ended = False
         self._is_outside = False
         self._tried = 0
-        self._void: Counter[str] = Counter()
-        self._remarks: set[str] = set()
+        self._verdicts: dict[int, str] = {}
+        """Whether each fault has `passed`, has `failed`, is `accepted` or is `void`, by its number."""
+        self._completed: set[int] = set()
+        """The faults whose latest round has raised nothing."""
+        self._in_call: set[int] = set()
+        """The faults whose rounds the current call of the test has completed."""
+        self._needs_all = False
+        """Whether code after the loop has yet to run with the data of all completed rounds."""
+        self._unsure: list[Failure] = []
+        """The failures of the latest fault, if one more round with it must show which of their numbers vary."""
+        self._unsure_number = 0
+        self._remarks = Remarks()
+        self._pools: Pools | None = None
+        """Those of the current call's round without a fault."""
         self._round: Fault | None = None
         self._stack: Stack = {}
+
+    @property
+    def failed(self) -> int:
+        return self._count("failed")
+
+    @property
+    def accepted(self) -> int:
+        return self._count("accepted")
+
+    def _count(self, verdict: str) -> int:
+        return sum(one == verdict for one in self._verdicts.values())
 
     @property
     def untried(self) -> int:
@@ -70,11 +103,12 @@ class Sweep:
 
     def rounds(self, request: Request, reset: Callable[[], None]) -> Iterator[Fault]:
         __tracebackhide__ = True
-        begin = {"warmUp": True} if self._plan else self._options
-        self._has_ended = False
+        begin: Json = {"warmUp": True} if self._plan else self._options
+        self._has_ended, self._in_call = False, set()
         while True:
             reset()
-            fault = self._round = Fault(request, begin)
+            is_outage = "number" in begin and begin["number"] > self._plan["faults"] - self._plan["outages"]
+            fault = self._round = Fault(request, begin, self._pools if is_outage else None)
             self._stack = stack_of(sys._getframe(1))
             yield fault
             if fault._entries == 0:
@@ -85,20 +119,40 @@ class Sweep:
             self._plan = self._plan or fault._result
             for entry in self._end_round(fault):
                 entry.has_passed = True
-            if self.untried == 0:
+            if "number" not in begin:
+                self._pools = fault._pools
+            else:
+                self._unsure = []
+                self._verdicts.setdefault(begin["number"], "passed")
+                self._completed.add(begin["number"])
+                self._in_call.add(begin["number"])
+            if (number := self._next_number()) is None:
                 break
-            begin = {"number": self._tried + 1}
-        self.is_running, self._has_ended = False, True
+            begin = {"number": number}
+        self.is_running, self._has_ended, self._needs_all = False, True, False
+
+    def _next_number(self) -> int | None:
+        if self._unsure:
+            return self._unsure_number
+        if self.untried:
+            return self._tried + 1
+        return min(self._completed - self._in_call, default=None) if self._needs_all and not self.failures else None
 
     def _end_round(self, fault: Fault) -> list[Entry]:
         """Returns the entries that cover its fault."""
         self._round, self._stack = None, {}
-        self._tried += fault._planned is not None
-        self._remarks.add((fault._result or {}).get("remark", ""))
-        self._void.update(filter(None, [fault._why_void]))
-        return (
-            [] if fault._planned is None or fault._is_void else [self.entries[i] for i in fault._planned["coveredBy"]]
-        )
+        self._remarks.add_round(fault._result or {})
+        if fault._planned is None:
+            return []
+        self._tried = max(self._tried, fault._begin["number"])
+        kind, why = fault._planned["kind"], fault._why_void
+        if why is not None:
+            self._verdicts.setdefault(fault._begin["number"], "void")
+            self._remarks.add_void(kind, why + (_UNFELT_HINT if why == UNFELT else ""))
+            return []
+        if fault._has_new_pool:
+            self._remarks.add_new_connection(kind)
+        return [self.entries[index] for index in fault._planned["coveredBy"]]
 
     def take(self, error: BaseException) -> bool:
         """Ends the round with the exception that has ended the test. Returns false if it is not the fault's failure."""
@@ -110,6 +164,8 @@ class Sweep:
         if (place := place_in_loop(error, self._stack)) is None:
             self._is_outside = True
             return False
+        self._needs_all |= has_code_after_loop(error, self._stack)
+        has_ended_body = not isinstance(error, (Unanswerable, Hung, Unrecovered))
         if isinstance(error, Unanswerable) and error.__cause__ is not None:
             error = error.__cause__
             place = place_in_loop(error, self._stack) or place
@@ -119,27 +175,43 @@ class Sweep:
             errors += [one for one in fault._wire_failures() if one is not error]
         story, covering = fault._story(self._clients), self._end_round(fault)
         unmatched = [one for one in errors if not _accepts(covering, one)]
-        if not unmatched:
-            self.accepted += 1
-        elif not fault._is_void:
-            self.failed += 1
-            self.failures += [Failure(fault._planned, place, message_of(one), story) for one in unmatched]
+        number = fault._begin["number"]
+        self._completed.discard(number)
         self.is_running = False
+        if self._unsure:
+            for failure, other in zip(self._unsure, unmatched, strict=False):
+                failure.another = message_of(other)
+            self._unsure = []
+        elif not unmatched:
+            self._verdicts[number] = "accepted"
+            if has_ended_body:
+                self._remarks.add_ending(f"{os.path.basename(place[0])}:{place[1]}")
+        elif not fault._is_void:
+            self._verdicts[number] = "failed"
+            found = [
+                Failure(fault._planned, place, message_of(one), story, isinstance(one, Unrecovered))
+                for one in unmatched
+            ]
+            self.failures += found
+            if any(may_vary(one.message) for one in found):
+                self._unsure, self._unsure_number = found, number
         return True
 
     def summary(self) -> str:
-        """One line about a loop that has passed."""
-        swept, _, rest = str(self._plan["summary"]).partition(".")
+        """The headline of a loop that has passed, and a line for each kind of remark."""
+        swept, passed = self._swept, self._count("passed")
+        if passed < self._tried:
+            _, _, commands = swept.partition(" at ")
+            swept = f"{passed} of {swept}" if swept.endswith(")") else f"{counted(passed, 'fault')} at {commands}"
         if self.accepted:
             reasons = "; ".join(dict.fromkeys(" ".join(entry.reason.split()) for entry in self.entries))
-            passed = self._tried - self.accepted
-            if swept.endswith(")"):
-                swept = f"{passed} of {swept}"
-            else:
-                swept = f"{counted(passed, 'fault')} at {swept.partition(' at ')[2]}"
             swept += f"; accepted {counted(self.accepted, 'failure')} ({reasons})"
-        void = [f"Not applicable: {counted(count, 'fault')}, because {why}." for why, count in self._void.items()]
-        return " ".join(filter(None, [f"{swept}.{rest}", *void, *sorted(self._remarks)]))
+        lost = self._tried - len(self._in_call)
+        return "\n".join([f"{swept}.", *self._remarks.lines(counted(lost, "round") if lost else None)])
+
+    @property
+    def _swept(self) -> str:
+        return str(self._plan["summary"]).partition(".")[0]
 
     def story(self) -> str:
         """Says how far the loop came, for a test that has ended with an error other than a fault's failure."""
@@ -147,14 +219,13 @@ class Sweep:
         if not self._plan:
             return "The test failed before every_fault injected any fault."
         if self.is_complete and self._has_ended:
-            return f"The test failed after the loop of every_fault, which had tried {self._plan['summary']}"
+            return f"The test failed after the loop of every_fault, which had tried {self._swept}."
         if fault is None or "number" not in fault._begin:
             return "This is not the failure of a round with a fault, so `accept` cannot cover it."
         lines = fault._story(self._clients) or ["The round had not entered `with fault`."]
         if self._is_outside:
             lines.append("The error came from outside the body of a `for` loop, so it cannot be accepted or resumed.")
-        if later := self.untried - 1:
+        number = fault._begin["number"]
+        if later := self._plan["faults"] - max(number, self._tried):
             lines.append(f"Not tried: {counted(later, 'later fault')}.")
-        return "\n".join(
-            [f"The test failed in the round of fault {self._tried + 1} of {self._plan['faults']}.", *lines]
-        )
+        return "\n".join([f"The test failed in the round of fault {number} of {self._plan['faults']}.", *lines])

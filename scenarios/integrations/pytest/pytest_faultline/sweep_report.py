@@ -6,7 +6,6 @@ from pathlib import Path
 
 from .accept import quoted
 from .failure import Failure
-from .fault import Unrecovered
 from .recordings import Recordings
 from .sweep import Sweep, counted
 
@@ -15,15 +14,35 @@ _LINE_LENGTH_MAX = 600
 _RECOVERY = "Only an entry whose `error` matches accepts a failed recovery. `recovery=False` turns the check off."
 
 
+def _place(alike: list[Failure]) -> dict[str, object]:
+    """The narrowest keys of an entry that cover these faults. Those of a failed recovery can differ in any way."""
+    first = alike[0].planned
+
+    def common(name: str) -> str | None:
+        value = first.get(name)
+        return quoted(value) if value and all(one.planned.get(name) == value for one in alike) else None
+
+    if common("kind") is None:
+        return {}
+    from_ms = min(one.planned["forMs"] or 0 for one in alike)
+    return {
+        "fault": common("kind"),
+        "at": common("at") or common("atAnyId"),
+        "script": common("script"),
+        "from_seconds": from_ms > (first.get("shortestMs") or from_ms) and f"{from_ms / 1000:g}",
+    }
+
+
+def _others(alike: list[Failure]) -> list[str]:
+    kinds = dict.fromkeys(one.planned["kind"] for one in alike[1:])
+    which = "" if kinds.keys() == {alike[0].planned["kind"]} else f" ({', '.join(kinds)})"
+    return [f"It fails in the same way in {counted(len(alike) - 1, 'other round')}{which}."] if kinds else []
+
+
 def _block(number: int, alike: list[Failure], start: Path) -> str:
     first = alike[0]
-    at = first.planned.get("at" if len({one.planned.get("at") for one in alike}) == 1 else "atAnyId")
-    from_ms = min(one.planned["forMs"] or 0 for one in alike)
     values = {
-        "fault": quoted(first.planned["kind"]),
-        "at": at and quoted(at),
-        "script": first.planned.get("script") and quoted(first.planned["script"]),
-        "from_seconds": from_ms > (first.planned.get("shortestMs") or from_ms) and f"{from_ms / 1000:g}",
+        **_place(alike),
         "error": quoted(first.pattern),
         "reason": quoted(""),
     }
@@ -31,10 +50,10 @@ def _block(number: int, alike: list[Failure], start: Path) -> str:
     lines = [
         *first.story[:1],
         f"{os.path.relpath(first.place[0], start)}:{first.place[1]}: {first.message}",
-        *([f"It fails in the same way in {counted(len(alike) - 1, 'other round')}."] if alike[1:] else []),
+        *_others(alike),
         *first.story[1:],
         first.recording,
-        *([_RECOVERY] if first.message.startswith(f"{Unrecovered.__name__}:") else []),
+        *([_RECOVERY] if first.is_recovery else []),
         "To accept it, add this to `accept`, with a reason:",
         f"  {{{entry}}},",
     ]
@@ -54,7 +73,7 @@ def _cut(line: str) -> str:
     if len(line) <= _LINE_LENGTH_MAX:
         return line
     # A part of an entry could not be pasted.
-    return "     (too long; see the full report)" if line.lstrip().startswith('{"fault"') else f"{line[:200]}..."
+    return "     (too long; see the full report)" if line.endswith('"reason": ""},') else f"{line[:200]}..."
 
 
 def sweep_report(sweeps: list[Sweep], recordings: Recordings, start: Path, with_stale: bool) -> list[str]:
@@ -62,7 +81,7 @@ def sweep_report(sweeps: list[Sweep], recordings: Recordings, start: Path, with_
     blocks = [_block(number, alike, start) for number, alike in enumerate(groups_of(sweeps), 1)]
     stale = [one.staleness() for sweep in sweeps if with_stale for one in sweep.stale]
     failed, accepted = sum(sweep.failed for sweep in sweeps), sum(sweep.accepted for sweep in sweeps)
-    ways = f", in {counted(len(blocks), 'way')}" if len(blocks) < failed else ""
+    ways = f", in {counted(len(blocks), 'way')}" if len(blocks) != failed else ""
     others = f" It accepts {counted(accepted, 'other failure')}." if accepted else ""
     head = [f"The test passes without a fault, but fails with {counted(failed, 'fault')}{ways}.{others}"][:failed]
     whole = [*head, *blocks, *stale]

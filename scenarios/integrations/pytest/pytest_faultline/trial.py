@@ -162,7 +162,7 @@ class Trial:
         latest = self.loops.latest or self.loops.sweeps[-1]
         again = (
             f"The test was called {self._calls} times, to resume the loop after each failure. Each call needs the same "
-            "state at its start, so keep state in function-scoped fixtures. Its variables see only its own rounds."
+            "state at its start, so keep state in function-scoped fixtures. Its variables miss the rounds that failed."
         )
         is_soft = self.has_recorded_failure and latest.is_complete and not latest.is_running
         return [
