@@ -177,6 +177,8 @@ const NIGHTLY: readonly Defect[] = [
     },
     remedy: { check: 'assert client.get(key) == b"1"' },
     message: "assert None == b'1'",
+    // A client that writes the same key would make up for the lost write.
+    twinBlock: 'client.set("{order:1}:twin", 1)',
   },
 ];
 
