@@ -147,7 +147,11 @@ export const KINDS: readonly KindRow[] = [
     {
       says: 'Kills the process, like kill -9. A restart policy may restart it immediately. With forMs, it stays down for that long and then restarts.',
       label: 'Kill the process',
-      may: { silently: flag('leave the connections of applications and proxies open and silent for good') },
+      may: {
+        silently: flag(
+          'leave the connections of applications and proxies open and unacknowledged, as if the machine were gone',
+        ),
+      },
     },
   ),
   fault(

@@ -1,9 +1,11 @@
 /** Tests what the outages of `sim.everyFault` do to the servers, and that their reports and recordings repeat them. */
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
+import { createClient } from 'redis';
 import { describe, expect, test } from 'vitest';
 import type { Outage, SimulateError, SimulateOptions, Simulation } from '../../scenarios/api/test.ts';
 import { shapeTopology } from '../../scenarios/authoring/shapes.ts';
@@ -21,7 +23,7 @@ const OUTAGES: readonly Outage[] = ['restarted', 'resetTwice', 'demoted', 'silen
 const STURDY = {
   socketTimeout: 5000,
   maxRetriesPerRequest: null,
-  reconnectOnError: ({ message }: Error) => message.startsWith('READONLY') && (2 as const),
+  reconnectOnError: ({ message }: Error) => message.includes('READONLY') && (2 as const),
 };
 
 const connect = (sim: Simulation, deployment: Deployment = 'standalone', options: object = STURDY) =>
@@ -108,27 +110,63 @@ describe('the state after an outage', () => {
     ]);
   });
 
-  test("a cluster's client hangs on a silent node to which it had not yet connected", async () => {
+  test("without keepalive, a cluster's client hangs on a silent node to which it had not yet connected", async () => {
     const body: Body = async (sim) => {
-      const redis = connect(sim, 'cluster', {});
+      const redis = connect(sim, 'cluster', { keepAlive: 0 });
       await new Promise((ready) => redis.once('ready', ready));
       await sim.everyFault(() => Promise.all(['a', 'b', 'c'].map((key) => redis.get(key))), { kinds: ['silent'] });
     };
     const { message } = await failureOf(body, { deployment: 'cluster' });
     expect(message).toMatch(/^Redis was healthy for 2 minutes, and the function did not settle/);
   });
+});
 
-  test('a silent connection is not detected by keepalive', async () => {
-    const { message } = await failureOf(
-      async (sim) => {
-        const redis = connect(sim, 'managed', { keepAlive: 1000 });
-        await redis.ping();
+describe('TCP keepalive', () => {
+  test.for(['managed', 'sentinel', 'cluster'] as const)(
+    'on %s, does not rescue a command that is written to the machine of a silent primary',
+    async (deployment) => {
+      const body: Body = async (sim) => {
+        const redis = connect(sim, deployment, {});
+        await redis.get('k');
         await sim.everyFault(() => redis.get('k'), { kinds: ['silent'] });
+      };
+      const { message } = await failureOf(body, { deployment });
+      expect(message).toMatch(/^Redis was healthy for 2 minutes, and the function did not settle/);
+    },
+  );
+
+  test('brings back the idle subscribers of ioredis and node-redis after silent', () =>
+    run(
+      async (sim) => {
+        await connect(sim, 'managed', {}).subscribe('news');
+        await (await createClient({ url: sim.url }).on('error', ignore).connect()).subscribe('news', ignore);
+        await sim.everyFault(() => connect(sim, 'managed', {}).publish('news', 'hello'), { kinds: ['silent'] });
       },
       { deployment: 'managed' },
-    );
-    expect(message).toMatch(/^Redis was healthy for 2 minutes, and the function did not settle/);
-  });
+    ));
+
+  // The idle time is 30 s, and ten probes follow, a second apart. Retransmissions end after 924.6 s.
+  test.for([
+    ['an idle connection', 0, null, 40],
+    ['an idle connection whose first probe a frozen server has acknowledged', 35, null, 70],
+    ['a command that a frozen server has acknowledged', 5, 2, 42],
+    ['a command that is written after the kill', 5, 10, 935],
+  ] as const)('after a silent kill, %s times out as on Linux', ([, killSeconds, writeSeconds, seconds]) =>
+    run(
+      async (sim) => {
+        const redis = connect(sim, 'standalone', { retryStrategy: null });
+        await redis.ping();
+        const [start, failed] = [Date.now(), once(redis, 'error')];
+        if (writeSeconds !== null) setTimeout(() => redis.get('k').catch(ignore), writeSeconds * 1000);
+        await sim.pause('n1');
+        await sim.sleep(killSeconds * 1000);
+        await sim.kill('n1', { silently: true });
+        const [{ code }] = await failed;
+        expect([code, Math.round((Date.now() - start) / 1000)]).toEqual(['ETIMEDOUT', seconds]);
+      },
+      { limitMs: 1_000_000 },
+    ),
+  );
 });
 
 describe('which outages are tried', () => {

@@ -46,8 +46,8 @@ export const faultsKorean: Readonly<Record<string, string>> = {
   'how long to wait for the command (default: until the plan ends)': '명령을 기다리는 시간. 없으면 계획이 끝날 때까지',
   "also reset the successor of each application's connection, at its first command":
     '애플리케이션의 각 연결을 대신하는 새 연결도 첫 명령에서 리셋',
-  'leave the connections of applications and proxies open and silent for good':
-    '애플리케이션과 프록시의 연결을 열린 채 영원히 응답 없이 둠',
+  'leave the connections of applications and proxies open and unacknowledged, as if the machine were gone':
+    '서버가 사라진 것처럼 애플리케이션과 프록시의 연결을 열린 채 ACK 없이 둠',
   'the time at which the wait ends; recordings of `everyFault` use it':
     '기다림이 끝나는 시각. `everyFault`의 기록이 사용함',
   'Makes the DNS server stop responding.': '네임 서버가 아무에게도 응답하지 않습니다.',

@@ -45,7 +45,7 @@ const STOPPING_MS = 150;
 /** After a promotion, the other replicas and the sentinels learn of it within this time. */
 const SPREADING_MS = 3000;
 const GOSSIP_MS = 3000;
-/** How long a silent primary still accepts connections once the function has begun. */
+/** How long a silent primary without clients still accepts connections once the function has begun. */
 const FROZEN_AFTER_CALL_MS = 1000;
 /** The pause between the steps of a slot's migration. Its keys have moved after two, and ASK is replied for two more. */
 const MIGRATION_PAUSE_MS = 500;
@@ -139,6 +139,11 @@ const replace = async (
     await steps.perform({ do: 'follow', with: { primary: promoted.name } }, [name], 'chores');
 };
 
+/**
+ * The primary is frozen until it is replaced, so its kernel acknowledges data and keepalive probes. After that, nothing
+ * does. A call that begins during the outage meets the state that its client is less likely to survive: an open
+ * connection leads to a machine that is gone, and a new one is accepted by the frozen primary.
+ */
 const silent: OutageScript = async (steps, { primary, isBefore }, group) => {
   const replicas = replicasOf(steps.world, primary);
   const promoted = (): NodeView | undefined => replicas.find(({ role }) => role === 'primary');
@@ -148,9 +153,12 @@ const silent: OutageScript = async (steps, { primary, isBefore }, group) => {
   const successor = promoted() as NodeView;
   await steps.sleep(SPREADING_MS);
   await thaw?.();
+  const isConnected = steps.world.applications.runs.some(({ traffic }) =>
+    traffic.openConnections().some(({ server }) => server === primary),
+  );
   // The replica returns even if the function is still running, since that may wait for it.
   const restored = (async (): Promise<void> => {
-    if (!isBefore) await steps.clock.skip(FROZEN_AFTER_CALL_MS);
+    if (!isBefore && !isConnected) await steps.clock.skip(FROZEN_AFTER_CALL_MS);
     await replace(steps, viewOf(steps.world, primary), successor, group);
     await steps.healthy();
   })();

@@ -92,6 +92,7 @@ export class Flow {
   private isClosing = false;
   private isFinSent = false;
   private isDead = false;
+  private isReceiverLost = false;
 
   /** `connection` is unique among all connections that ever use this link. */
   constructor(kernel: Kernel, sender: SimSocket, receiver: SimSocket, link: Link, back: Link, connection: number) {
@@ -149,6 +150,11 @@ export class Flow {
     };
   }
 
+  /** From now on, no segment is delivered or acknowledged, even if the receiver's machine is up. */
+  loseReceiver(): void {
+    this.isReceiverLost = true;
+  }
+
   /** Sends a segment with flags but no data, to complete the handshake. */
   sendEmpty(flags: number, departure: Micros): void {
     this.transmit(EMPTY, flags, departure);
@@ -173,7 +179,7 @@ export class Flow {
    */
   reaches(): boolean {
     const { stack, boot } = this.receiver;
-    return this.link.cuts === 0 && stack.isUp && stack.boot === boot;
+    return this.link.cuts === 0 && stack.isUp && stack.boot === boot && !this.isReceiverLost;
   }
 
   /** Handles an arriving segment. */
@@ -193,7 +199,7 @@ export class Flow {
   obstacle(): 'cut' | 'down' | 'rebooted' | null {
     const { stack, boot, localAddress } = this.receiver;
     if (this.link.cuts > 0) return 'cut';
-    if (!stack.isUp || !stack.has(localAddress)) return 'down';
+    if (this.isReceiverLost || !stack.isUp || !stack.has(localAddress)) return 'down';
     return stack.boot === boot ? null : 'rebooted';
   }
 
@@ -453,7 +459,7 @@ export class Flow {
   private probe(): void {
     if (this.unacknowledged === 0) return;
     const { stack, boot } = this.receiver;
-    if (this.link.cuts === 0 && this.back.cuts === 0 && stack.isUp) {
+    if (this.link.cuts === 0 && this.back.cuts === 0 && stack.isUp && !this.isReceiverLost) {
       if (stack.boot === boot) return this.onAcknowledged();
       if (stack.has(this.receiver.localAddress)) return this.answerReset();
     }

@@ -63,10 +63,10 @@ export class KeepAlive {
   private isAnswered(socket: SimSocket): boolean {
     const out = socket.out;
     const back = socket.in;
-    if (out === null || back === null || out.link.cuts > 0 || back.link.cuts > 0) return false;
-    const { stack, boot, localAddress } = out.receiver;
-    if (!stack.isUp || !stack.has(localAddress)) return false;
-    if (stack.boot === boot && !out.receiver.isClosed()) return true;
+    if (out === null || back === null || back.link.cuts > 0) return false;
+    const obstacle = out.obstacle();
+    if (obstacle === 'cut' || obstacle === 'down') return false;
+    if (obstacle === null && !out.receiver.isClosed()) return true;
     socket.fail('reset');
     return false;
   }

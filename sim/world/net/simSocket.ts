@@ -74,7 +74,6 @@ export class SimSocket implements Connection, TurnWork {
   private isLeftToChild = false;
   private isSubmitted = false;
   private isWritableDue = false;
-  private isSilenced = false;
   private error: NetError | null = null;
 
   constructor(
@@ -171,9 +170,7 @@ export class SimSocket implements Connection, TurnWork {
     const intervalMicros = intervalMs === undefined ? undefined : Math.max(1, intervalMs) * MICROS_PER_MS;
     this.probes?.stop();
     this.probes =
-      this.state === CLOSED || this.isSilenced || idleMs <= 0
-        ? null
-        : new KeepAlive(this, idleMs * MICROS_PER_MS, intervalMicros, probes);
+      this.state === CLOSED || idleMs <= 0 ? null : new KeepAlive(this, idleMs * MICROS_PER_MS, intervalMicros, probes);
     this.probes?.arm();
   }
 
@@ -247,14 +244,12 @@ export class SimSocket implements Connection, TurnWork {
   }
 
   /**
-   * Lets nothing more pass in either direction, not even a FIN or RST, as if a proxy in between kept the connection open.
-   * Keepalive does not detect that.
+   * Acts as if the peer's machine were gone for good: it sends nothing more, not even a FIN or RST, and acknowledges
+   * nothing. Keepalive ends an idle connection, and the retransmission limit one with unacknowledged data.
    */
   silence(): void {
-    this.isSilenced = true;
-    this.probes?.stop();
-    this.out?.hold();
-    this.in?.hold();
+    this.out?.loseReceiver();
+    this.in?.kill();
   }
 
   becomeWritable(): void {
