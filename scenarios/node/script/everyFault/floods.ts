@@ -1,4 +1,7 @@
-/** Ends a run in which a client sends commands or reconnects without a pause. Simulated time would hardly pass, so it would take hours. */
+/**
+ * Ends a run in which a client sends commands or reconnects without a pause. Simulated time would hardly pass, so it
+ * would take hours. A backlog is no flood, since it ends.
+ */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { MICROS_PER_SECOND } from '../../../../engine/core/units.ts';
 import { counted } from '../../sweep/sweepText.ts';
@@ -9,6 +12,8 @@ const FLOOD_COMMANDS = 2000;
 const FLOOD_FACTOR = 10;
 /** The commands in one second that end a dry run, which may come before the run that shows what is usual. */
 const DRY_FLOOD_COMMANDS = 10_000;
+/** The rate at which a backlog in the application's own code, which is not observed, may grow after a fault. */
+const BACKLOG_COMMANDS_PER_SECOND = 100;
 
 /** The failed connection attempts in one second that do: this many, and 50 for each connection without the fault. */
 const FLOOD_ATTEMPTS = 1000;
@@ -49,9 +54,7 @@ export class Floods {
     const commandsMax = usual === null ? DRY_FLOOD_COMMANDS : FLOOD_COMMANDS + FLOOD_FACTOR * most('commands');
     const attemptsMax = FLOOD_ATTEMPTS + ATTEMPTS_PER_CONNECTION * most('connections');
     // The limits vary with the seed, so the messages leave them out: `accept` must match them in each.
-    this.count((count) => {
-      if (count === commandsMax) this.end(who, `at least ${counted(FLOOD_COMMANDS, 'command')} were sent`);
-    });
+    this.watchCommands(commandsMax, () => this.end(who, `at least ${counted(FLOOD_COMMANDS, 'command')} were sent`));
     const [{ loop }, { connections }] = [this.harness, this.harness.traffic];
     const { run } = loop;
     let second = { fromMicros: run.nowMicros, failed: connections.failed };
@@ -60,6 +63,24 @@ export class Floods {
         second = { fromMicros: run.nowMicros, failed: connections.failed };
       if (!this.hasEnded && connections.failed - second.failed >= attemptsMax)
         this.end(who, `at least ${counted(FLOOD_ATTEMPTS, 'connection attempt')} failed`);
+    });
+  }
+
+  /** The seconds that reach `commandsMax` must together send no more than the backlog that preceded the first. */
+  private watchCommands(commandsMax: number, onFlood: () => void): void {
+    const { loop, traffic } = this.harness;
+    const fromMicros = loop.run.nowMicros;
+    let [unsent, backlog, flushed] = [0, 0, 0];
+    traffic.callListeners.add(() => void unsent++);
+    this.count((count) => {
+      if (count === 1 && flushed === 0) {
+        const seconds = (loop.run.nowMicros - fromMicros) / MICROS_PER_SECOND;
+        backlog = unsent + BACKLOG_COMMANDS_PER_SECOND * seconds;
+      }
+      unsent = Math.max(0, unsent - 1);
+      if (count < commandsMax || this.hasEnded) return;
+      flushed += count === commandsMax ? count : 1;
+      if (flushed > backlog) onFlood();
     });
   }
 
