@@ -58,6 +58,13 @@ const compare = async (shape: RealShape, outage: RealOutage, names: readonly Pro
 
 const USUAL = probesWith(['default', 'tuned']);
 const WRITERS = USUAL.filter((name) => name.endsWith('writer'));
+/** The real silent primary stays frozen, so its kernel answers keepalive probes. These subscribers do not rely on them. */
+const UNPROBED: readonly ProbeName[] = [
+  ...WRITERS,
+  'ioredis noKeepAlive subscriber',
+  'node-redis noKeepAlive subscriber',
+  'node-redis tuned subscriber',
+];
 const NIGHTLY = { tags: 'nightly' };
 
 /** Waits for all, so that no server outlives a failure. */
@@ -100,8 +107,8 @@ requireRedis(() => {
   // In a cluster, a subscriber chooses its node at random.
   test('clients end in the same state after silent', NIGHTLY, () =>
     together([
-      compare('managed', 'silent', USUAL),
-      compare('sentinel', 'silent', USUAL),
+      compare('managed', 'silent', UNPROBED),
+      compare('sentinel', 'silent', [...UNPROBED, 'ioredis tuned subscriber']),
       compare('cluster', 'silent', WRITERS),
     ]),
   );

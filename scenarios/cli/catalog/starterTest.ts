@@ -8,6 +8,7 @@ import { quoteArgument } from '../../../sim/base/text/command.ts';
 import type { Topology } from '../../../sim/model/topology/topology.ts';
 import { speaksTls } from '../../../sim/model/topology/topology.ts';
 import { serviceEnv } from '../../node/runtime/serviceEnv.ts';
+import { ADVISED, type AdvisedOption, optionCode } from '../../node/script/everyFault/advisedOptions.ts';
 
 export interface Starter {
   readonly text: string;
@@ -51,16 +52,17 @@ const clientFor = (topology: Topology): string => {
   return `const redis = new ${client}.on('error', () => {});`;
 };
 
+const optionLines = (option: AdvisedOption, reason: string, isTyped: boolean): readonly string[] => [
+  ...[reason, ...option.price].map((line) => `  // ${line}`),
+  `  ${optionCode(option).replace('(error)', isTyped ? '(error: Error)' : '$&')},`,
+];
+
 /** Returns the declaration of the client options that the deployment's outages need. */
 const optionsFor = (topology: Topology, isTyped: boolean): readonly string[] => [
   'const OPTIONS = {',
-  '  // Without this, ioredis waits for ever for a primary that has gone silent.',
-  '  socketTimeout: 5000,',
+  ...optionLines(ADVISED.socketTimeout, 'Without this, ioredis hangs on a primary that has gone silent.', isTyped),
   ...('REDIS_URL' in serviceEnv(topology)
-    ? [
-        '  // Without this, it stays on a primary that has become a replica.',
-        `  reconnectOnError: (error${isTyped ? ': Error' : ''}) => error.message.startsWith('READONLY'),`,
-      ]
+    ? optionLines(ADVISED.reconnectOnError, 'Without this, it stays on a primary that has become a replica.', isTyped)
     : []),
   '};',
 ];

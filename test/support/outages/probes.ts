@@ -20,11 +20,12 @@ const backoff = (times: number): number => Math.min(times * 100, 2000);
 /** The options of ioredis and of node-redis. `tuned` has what a sweep advises, and `impatient` gives up after 30 s. */
 const OPTIONS = {
   default: [{}, {}],
+  noKeepAlive: [{ keepAlive: 0 }, { socket: { keepAlive: false } }],
   tuned: [
     {
       socketTimeout: 5000,
       failoverDetector: true,
-      reconnectOnError: (error: Error) => error.message.startsWith('READONLY') && (2 as const),
+      reconnectOnError: (error: Error) => error.message.includes('READONLY') && (2 as const),
     },
     { pingInterval: 1000, socket: { socketTimeout: 5000, reconnectStrategy: backoff } },
   ],

@@ -1,32 +1,30 @@
 /**
- * Names the option that cures a client which a fault has left stuck. It says nothing if no option is known to help.
+ * Chooses the options that cure a client which a fault has left stuck. It has none if no option is known to help.
  *
  * Invariant: `test/scripts/clientAdvice.test.ts` applies each piece of advice, and its fault must then pass.
  */
 import { readFileSync } from 'node:fs';
-import { MICROS_PER_MS, MS_PER_SECOND } from '../../../../engine/core/units.ts';
-import { BODY_MACHINE } from '../body/tasks.ts';
+import { MICROS_PER_MS } from '../../../../engine/core/units.ts';
+import { ADVISED, type AdvisedOption, TIMEOUT_MS, ioredisTimeout, nodeRedisTimeout } from './advisedOptions.ts';
 import type { StuckClient } from './clientWatch.ts';
 
-interface Cure {
-  /** The properties to add to the client's options, as code. */
-  readonly code: string;
-  readonly price?: string;
+export interface PlacedOption extends AdvisedOption {
+  /** The properties of the client's options in which it is nested, outermost first. */
+  readonly path: readonly string[];
 }
 
-const TIMEOUT_MS = 5000;
+/** What one fault has shown about one client. It keeps no object of the run. */
+export interface ClientAdvice extends Pick<StuckClient, 'machine' | 'line' | 'opener' | 'connectionName' | 'symptom'> {
+  readonly library: string;
+  readonly fault: string;
+  readonly options: readonly PlacedOption[];
+}
+
 /** The timeout on a machine with long blocking commands. It outlasts BullMQ's, which wait for up to 10 s. */
 const BLOCKING_TIMEOUT_MS = 15_000;
 const BLOCK_MICROS_MAX = 10_000 * MICROS_PER_MS;
-const BACKOFF = '(times) => Math.min(times * 100, 2000)';
 
-const SYMPTOM_TEXTS: Readonly<Record<StuckClient['symptom'], string>> = {
-  gaveUp: 'has stopped reconnecting',
-  readOnly: 'stays connected to the former primary',
-  unsubscribed: 'has reconnected without its subscriptions',
-  waiting: 'waits on a dead connection',
-  listening: 'listens on a dead connection',
-};
+const placed = (option: AdvisedOption, ...path: readonly string[]): PlacedOption => ({ ...option, path });
 
 /** Whether the client's package has at least this version. */
 const isAtLeast = ({ file }: StuckClient, major: number, minor: number): boolean => {
@@ -47,84 +45,65 @@ const timeoutMsOf = ({ blockMicros }: StuckClient): number | null =>
       ? BLOCKING_TIMEOUT_MS
       : null;
 
-const blockingPrice = (timeoutMs: number): string =>
-  `A command that blocks for ${timeoutMs / MS_PER_SECOND} s then breaks its connection too.`;
-
-const ioredisSilenceCure = (client: StuckClient, hasTimeout: boolean): Cure | null => {
-  const { symptom, finds, options } = client;
-  const timeoutMs = timeoutMsOf(client);
-  // In version 5, the subscriber of a cluster does not get its options.
-  if (finds === 'address' || options.connectionName?.includes('-cluster(') === true) return null;
-  if (symptom === 'waiting' && hasTimeout && timeoutMs !== null && options.socketTimeout === undefined) {
-    const code = `socketTimeout: ${timeoutMs}`;
-    return { code: finds === 'cluster' ? `redisOptions: { ${code} }` : code, price: blockingPrice(timeoutMs) };
-  }
+const ioredisSilenceCure = (client: StuckClient, isValkey: boolean): readonly PlacedOption[] => {
+  const { symptom, finds, options, hasUnacknowledged } = client;
+  const [timeoutMs, path] = [timeoutMsOf(client), finds === 'cluster' ? ['redisOptions'] : []];
+  // In iovalkey and version 5, the subscriber of a cluster does not get its options.
+  const isUnconfigurable = options.connectionName?.includes('-cluster(') === true && !isAtLeast(client, 6, 2);
+  if (finds === 'address' || isUnconfigurable) return [];
+  const hasTimeout = isValkey || isAtLeast(client, 5, 4);
+  if (symptom === 'waiting' && hasTimeout && timeoutMs !== null && options.socketTimeout === undefined)
+    return [placed(ioredisTimeout(timeoutMs), ...path)];
   const followsPrimary = finds === 'sentinel' && options.role === client.defaults.role;
-  return followsPrimary && options.failoverDetector !== true ? { code: 'failoverDetector: true' } : null;
+  if (followsPrimary && options.failoverDetector !== true) return [placed(ADVISED.failoverDetector)];
+  return hasUnacknowledged || options.keepAlive === ADVISED.keepAlive.value ? [] : [placed(ADVISED.keepAlive, ...path)];
 };
 
-const ioredisCure = (client: StuckClient, hasTimeout: boolean): Cure | null => {
-  const { symptom, file, finds, options, defaults } = client;
+const ioredisCure = (client: StuckClient, isValkey: boolean): readonly PlacedOption[] => {
+  const { symptom, file, finds, options, defaults, isRefusalWrapped } = client;
   switch (symptom) {
     case 'gaveUp':
-      if (file.endsWith('/cluster/index.js')) return { code: `clusterRetryStrategy: ${BACKOFF}` };
+      if (file.endsWith('/cluster/index.js')) return [placed(ADVISED.clusterRetryStrategy)];
       // The client may also have given up on its sentinels.
       return finds === 'sentinel' && options.sentinelRetryStrategy !== defaults.sentinelRetryStrategy
-        ? null
-        : { code: `retryStrategy: ${BACKOFF}` };
+        ? []
+        : [placed(ADVISED.retryStrategy)];
     case 'readOnly':
-      // With 2, ioredis sends the refused command again.
-      return finds === 'endpoint' && !options.reconnectOnError
-        ? { code: "reconnectOnError: (error) => error.message.startsWith('READONLY') && 2" }
-        : null;
+      // A function that looks only at the start of the message misses a wrapped error.
+      return finds === 'endpoint' && (!options.reconnectOnError || isRefusalWrapped)
+        ? [placed(ADVISED.reconnectOnError)]
+        : [];
     case 'unsubscribed':
-      return finds !== 'cluster' && options.autoResubscribe === false ? { code: 'autoResubscribe: true' } : null;
+      return finds !== 'cluster' && options.autoResubscribe === false ? [placed(ADVISED.autoResubscribe)] : [];
     case 'waiting':
     case 'listening':
-      return ioredisSilenceCure(client, hasTimeout);
+      return ioredisSilenceCure(client, isValkey);
   }
 };
 
-const nodeRedisCure = (client: StuckClient): Cure | null => {
-  const { symptom, finds, options, quietMicros } = client;
-  if (symptom === 'gaveUp') return { code: `socket: { reconnectStrategy: ${BACKOFF} }` };
-  const timeoutMs = timeoutMsOf(client);
-  if ((symptom !== 'waiting' && symptom !== 'listening') || timeoutMs === null) return null;
-  if (symptom === 'listening' && finds === 'cluster') return null;
+const nodeRedisCure = (client: StuckClient): readonly PlacedOption[] => {
+  const { symptom, finds, options, quietMicros, isSubscriber } = client;
+  if (symptom === 'gaveUp') return [placed(ADVISED.reconnectStrategy, 'socket')];
+  const [timeoutMs, path] = [timeoutMsOf(client), finds === 'cluster' ? ['defaults'] : []];
+  if ((symptom !== 'waiting' && symptom !== 'listening') || timeoutMs === null) return [];
+  if (isSubscriber && finds === 'cluster') return [];
   // Each write restarts this timeout.
-  if (options.socket?.socketTimeout !== undefined || quietMicros < timeoutMs * MICROS_PER_MS) return null;
+  if (options.socket?.socketTimeout !== undefined || quietMicros < timeoutMs * MICROS_PER_MS) return [];
   // In version 5, a cluster's client keeps reconnecting to the lost node.
-  if (!(finds === 'endpoint' ? isAtLeast(client, 5, 1) : finds === 'cluster' && isAtLeast(client, 6, 0))) return null;
+  if (!(finds === 'endpoint' ? isAtLeast(client, 5, 1) : finds === 'cluster' && isAtLeast(client, 6, 0))) return [];
   // Without PING, an idle connection times out too. The default strategy never reconnects after a timeout.
-  const ping = (options.pingInterval || Infinity) < timeoutMs ? '' : 'pingInterval: 1000, ';
-  const code = `${ping}socket: { socketTimeout: ${timeoutMs}, reconnectStrategy: ${BACKOFF} }`;
-  return {
-    code: finds === 'cluster' ? `defaults: { ${code} }` : code,
-    price: `${blockingPrice(timeoutMs)} Each write restarts the timeout.`,
-  };
-};
-
-const linesOf = (client: StuckClient): readonly string[] => {
-  const { file, machine, line, symptom } = client;
-  const library = /\/(ioredis|iovalkey)[^/]*\/built\//.exec(file)?.[1] ?? 'node-redis';
-  const cure =
-    library === 'node-redis'
-      ? nodeRedisCure(client)
-      : ioredisCure(client, library === 'iovalkey' || isAtLeast(client, 5, 4));
-  if (cure === null) return [];
-  const place = `${machine === BODY_MACHINE ? '' : ` of '${machine}'`}${line === undefined ? '' : ` (${line})`}`;
   return [
-    `The ${library} client${place} ${SYMPTOM_TEXTS[symptom]}. Set in its options:`,
-    `  ${cure.code},`,
-    ...(cure.price === undefined ? [] : [cure.price]),
+    ...((options.pingInterval || Infinity) < timeoutMs ? [] : [placed(ADVISED.pingInterval, ...path)]),
+    placed(nodeRedisTimeout(timeoutMs), ...path, 'socket'),
+    placed(ADVISED.reconnectStrategy, ...path, 'socket'),
   ];
 };
 
-const CLIENTS_MAX = 3;
-
-/** Returns the lines of advice for the first few stuck clients that an option cures. */
-export const adviceLines = (clients: readonly StuckClient[]): readonly string[] => {
-  const distinct = new Map(clients.map(linesOf).map((lines) => [lines.join('\n'), lines]));
-  distinct.delete('');
-  return [...distinct.values()].slice(0, CLIENTS_MAX).flat();
-};
+/** Returns the advice for those clients that an option cures. `fault` has left them stuck. */
+export const adviceFor = (clients: readonly StuckClient[], fault: string): readonly ClientAdvice[] =>
+  clients.flatMap((client) => {
+    const { file, machine, line, opener, connectionName, symptom } = client;
+    const library = /\/(ioredis|iovalkey)[^/]*\/built\//.exec(file)?.[1] ?? 'node-redis';
+    const options = library === 'node-redis' ? nodeRedisCure(client) : ioredisCure(client, library === 'iovalkey');
+    return options.length === 0 ? [] : { library, machine, line, opener, connectionName, symptom, fault, options };
+  });

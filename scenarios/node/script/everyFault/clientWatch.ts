@@ -9,6 +9,7 @@ import type { AppConnectionTraffic } from '../../../../sim/applications/appConne
 import type { Passage } from '../../../../sim/applications/traps/passage.ts';
 import { blockMicrosOf } from '../../../../sim/world/client/commands/appCommands.ts';
 import { withLongStacks } from '../../runtime/longStacks.ts';
+import { callingPackageOf } from './callingPackage.ts';
 import { sourceLineOf } from '../body/commandOrigins.ts';
 import type { EventLoop } from '../../loop/eventLoop.ts';
 import type { ScriptProcess } from '../../loop/scriptProcess.ts';
@@ -19,6 +20,10 @@ interface ClientOptions {
   readonly host?: string;
   readonly url?: string;
   readonly connectionName?: string | null;
+  readonly redisOptions?: { readonly connectionName?: string | null };
+  /** In node-redis the connection's name, and in ioredis that of the sentinels' service. */
+  readonly name?: string;
+  readonly keepAlive?: unknown;
   readonly sentinels?: unknown;
   readonly role?: string;
   readonly failoverDetector?: boolean;
@@ -46,7 +51,8 @@ interface Client {
  * - `gaveUp`: it has stopped reconnecting, and is still needed.
  * - `readOnly`: its connection has got READONLY.
  * - `unsubscribed`: its new connection lacks the subscriptions of an earlier one.
- * - `waiting`, `listening`: its connection leads to a process that is gone, and has a command or only subscriptions.
+ * - `waiting`, `listening`: its connection leads to a process that is gone, and has a command or only subscriptions. A
+ *   subscriber's PING counts as a command.
  */
 type Symptom = 'gaveUp' | 'readOnly' | 'unsubscribed' | 'waiting' | 'listening';
 
@@ -55,7 +61,15 @@ export interface StuckClient extends KnownClass {
   readonly machine: string;
   /** The source line that has connected it. */
   readonly line: string | undefined;
+  /** The package that has connected it for the application. */
+  readonly opener: string | undefined;
+  readonly connectionName: string | undefined;
   readonly options: ClientOptions;
+  readonly isSubscriber: boolean;
+  /** Whether READONLY came inside another error, as it does from a script before Redis 7. */
+  readonly isRefusalWrapped: boolean;
+  /** Whether it has written to its connection since the server was gone, which keeps TCP keepalive from probing. */
+  readonly hasUnacknowledged: boolean;
   /** How it finds its server. `address` is any other way, by which a new connection may lead to the same one. */
   readonly finds: 'cluster' | 'sentinel' | 'endpoint' | 'address';
   /** The longest timeout of a blocking command on its machine, where several clients may share their options. */
@@ -82,13 +96,21 @@ interface Watched extends KnownClass {
 const hostOf = ({ host, socket, url }: ClientOptions): string | undefined =>
   host ?? socket?.host ?? (url !== undefined && URL.canParse(url) ? new URL(url).hostname : undefined);
 
+/** The helpers of an ioredis cluster put their role before the name. */
+const connectionNameOf = ({ options = {}, status }: Client): string | undefined =>
+  (status === undefined ? options.name : (options.redisOptions ?? options).connectionName)?.replace(
+    /^ioredis-cluster\(\w+\):?/,
+    '',
+  ) || undefined;
+
 export class ClientWatch implements ClientEvents {
   /** The clients that were stuck when the run ended, or when they were closed for good. */
   stuck: readonly StuckClient[] = [];
   private readonly loop: EventLoop;
   private readonly clients: Map<Client, Watched> = new Map();
   private readonly byConnection: WeakMap<AppConnectionTraffic, Watched> = new WeakMap();
-  private readonly readOnly: WeakSet<AppConnectionTraffic> = new WeakSet();
+  /** The latest error with READONLY on each connection. */
+  private readonly readOnly: WeakMap<AppConnectionTraffic, ErrorReply> = new WeakMap();
   private readonly blockMicros: Map<string, number> = new Map();
 
   constructor(loop: EventLoop) {
@@ -131,7 +153,7 @@ export class ClientWatch implements ClientEvents {
   private observe({ command, side, reply, machine }: Passage): void {
     if (command === null) return;
     const { connection, name, argv, isBlocking } = command;
-    if (reply instanceof ErrorReply && reply.code === 'READONLY') this.readOnly.add(connection);
+    if (reply instanceof ErrorReply && /(?:^|-)READONLY /.test(reply.text)) this.readOnly.set(connection, reply);
     if (side !== 'request') return;
     if (isBlocking) {
       // The timeout of WAIT is in milliseconds.
@@ -178,7 +200,8 @@ export class ClientWatch implements ClientEvents {
     const server = world.process(connection.server);
     if (server?.state === 'dead' || (server?.startedAt ?? 0) > connection.openedAt) {
       if (connection.pending().length > 0) return 'waiting';
-      return connection.subscriptions.size > 0 ? 'listening' : null;
+      if (connection.subscriptions.size === 0) return null;
+      return connection.awaited(1).length > 0 ? 'waiting' : 'listening';
     }
     if (this.readOnly.has(connection)) return 'readOnly';
     return subscribedOn !== null && subscribedOn !== connection ? 'unsubscribed' : null;
@@ -197,13 +220,18 @@ export class ClientWatch implements ClientEvents {
     const symptom = options && this.symptomOf(client, watched);
     if (!symptom) return null;
     const machine = watched.process.simulated.name;
-    const times = [
-      ...(watched.connection?.awaited(Infinity) ?? []).map(({ sentAt }) => sentAt),
-      this.loop.run.nowMicros,
-    ];
+    const [{ connection }, { origin }] = [watched, watched.parent ?? watched];
+    const sentTimes = (connection?.awaited(Infinity) ?? []).map(({ sentAt }) => sentAt);
+    const times = [...sentTimes, this.loop.run.nowMicros];
+    // A silent primary's successor starts when the primary is gone.
+    const goneAt = this.loop.run.world.process(connection?.server ?? '')?.startedAt ?? 0;
+    const refusal = connection === null ? undefined : this.readOnly.get(connection);
     return {
       ...{ symptom, machine, options, file: watched.file, defaults: watched.defaults },
-      line: sourceLineOf((watched.parent ?? watched).origin),
+      ...{ line: sourceLineOf(origin), opener: callingPackageOf(origin), connectionName: connectionNameOf(client) },
+      isSubscriber: (connection?.subscriptions.size ?? 0) > 0,
+      isRefusalWrapped: refusal !== undefined && refusal.code !== 'READONLY',
+      hasUnacknowledged: sentTimes.some((at) => at >= goneAt),
       finds: this.findsOf(options, watched),
       blockMicros: this.blockMicros.get(machine) ?? 0,
       quietMicros:

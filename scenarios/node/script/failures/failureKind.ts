@@ -13,7 +13,7 @@ import { type FailureSetup, type Saved, saveRecording } from './failure.ts';
 import { failureText, summaryOf } from '../../errors/failureText.ts';
 import type { ScriptResult } from '../run/runScript.ts';
 import { toldTest } from './toldTest.ts';
-import { adviceLines } from '../everyFault/clientAdvice.ts';
+import { type ClientAdvice, adviceFor } from '../everyFault/clientAdvice.ts';
 import type { FailedTrial, FailureList } from '../repeat/runSweep.ts';
 import { messagesWithOtherSeed } from '../repeat/otherSeed.ts';
 
@@ -41,8 +41,8 @@ export interface FailureKind extends Pick<FailedTrial, 'number' | 'acceptance'> 
   readonly sequel: readonly string[] | null;
   /** The run's own failure, and what else has stayed broken. */
   readonly messages: readonly [FailureMessage, ...FailureMessage[]];
-  /** The client options that cure it. */
-  readonly advice: readonly string[];
+  /** The options that cure the clients which any of its faults has left stuck. */
+  readonly advice: ClientAdvice[];
   /** The calls of `sim` that repeat an outage. */
   readonly calls: readonly string[];
   readonly isRecovery: boolean;
@@ -98,7 +98,7 @@ const failureKindOf = (
   result: ScriptResult,
   { call, fault, number, acceptance }: FailedTrial,
   isFirst: boolean,
-): Omit<FailureKind, 'faults' | 'messages'> => {
+): Omit<FailureKind, 'faults' | 'messages' | 'advice'> => {
   const [{ round, hasInjected, isCalled }, { error } = {}] = [result.sweep, result.failure ?? undefined];
   const sent = isOutage(fault) ? null : fault.command.sent;
   const isSaved = setup.files !== null && setup.files.written < SAVED_LENGTH_MAX;
@@ -106,7 +106,6 @@ const failureKindOf = (
   return {
     number,
     acceptance,
-    advice: hasInjected ? adviceLines(result.sweep.clients?.stuck ?? []) : [],
     calls: round?.outageSteps?.lines.map(([javaScript]) => javaScript) ?? [],
     isRecovery: result.failure?.isRecovery === true,
     isRecorded: result.runner.hasRecorded,
@@ -150,6 +149,8 @@ export class FailureKinds implements FailureList {
     const isAlike = ({ pattern }: FailureMessage, index: number): boolean =>
       (index === 0 && result.failure?.isInvariant === true) || matchesMessage(pattern, texts[index] ?? '');
     const known = this.#kinds.find((one) => one.key === key && one.kind.messages.every(isAlike));
+    const advice = result.sweep.hasInjected ? adviceFor(result.sweep.clients?.stuck ?? [], trial.fault.fault) : [];
+    known?.kind.advice.push(...advice);
     if (known !== undefined) return void known.kind.faults.push(trial.fault);
     const described = failureKindOf(this.#setup, result, trial, this.size === 0);
     const isAcceptable = !described.isRecorded && described.sequel !== null;
@@ -161,6 +162,6 @@ export class FailureKinds implements FailureList {
       const isOfClient = result.sweep.afterBody.failures.some((one) => one === failures[index] && one.isOfClient);
       return { text, pattern: narrowestError(text, others), isOfClient };
     }) as [FailureMessage];
-    this.#kinds.push({ key, kind: { ...described, messages, faults: [trial.fault] } });
+    this.#kinds.push({ key, kind: { ...described, messages, advice: [...advice], faults: [trial.fault] } });
   }
 }

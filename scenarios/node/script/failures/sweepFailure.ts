@@ -25,6 +25,7 @@ import type { ScriptResult } from '../run/runScript.ts';
 import { BODY_MACHINE } from '../body/tasks.ts';
 import { runVariables } from '../testRunner/runName.ts';
 import { shardSlug } from '../repeat/shard.ts';
+import { adviceParagraphs } from './adviceText.ts';
 import type { FailureKind } from './failureKind.ts';
 import type { Sweeps } from '../repeat/runSweep.ts';
 import { remarkLines } from '../../sweep/remarks.ts';
@@ -140,7 +141,6 @@ const kindLines = (setup: FailureSetup, kind: FailureKind, swept: Swept, seed: n
     ...(sequel === null ? ['The fault never began.'] : [storyOf(faults), ...sequel]),
     row('Failure', `${shortened(message)}${place === undefined ? '' : ` (${place})`}`),
     ...unrecovered.map(({ text }) => row('Afterwards', shortened(text))),
-    ...rows('Advice', kind.advice),
     row('Repeat', `run the test with ${runVariables({ seed, fault: number })}`),
     ...rows('As a test', isOutage(first) ? kind.calls : [callText(first)]),
     ...(sequel === null ? [] : acceptLines(kind, swept)),
@@ -214,6 +214,7 @@ export const explainSweep = async (
     await outlivingLines(setup, { seed, faults: null }),
   ];
   const ending = [
+    ...adviceParagraphs(found.flatMap(({ advice }) => advice)),
     actionLines(kinds[0]?.actions ?? [], 'What the test did in the first of these:'),
     [
       ...(kinds.some((kind) => entriesOf(kind, swept).length > 0) ? [ACCEPT_LINE] : []),
